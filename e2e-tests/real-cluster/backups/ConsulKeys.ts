@@ -48,10 +48,6 @@ export class ConsulKeys {
     }
   }
 
-  async delete(): Promise<void> {
-    await this.#request('DELETE', `kv/${PREFIX}?recurse`);
-  }
-
   /** Throws if the cluster has any of the keys. */
   async expectNone(): Promise<void> {
     const keys = await this.#request('GET', `kv/${PREFIX}?keys&consistent`);

@@ -22,6 +22,7 @@ import { readConsulVersion } from '../truth/consulVersion';
 import { ConsulKeys, KEY_COUNT } from './ConsulKeys';
 
 const WITHIN_MS = 180_000;
+const READ_A_KEY = ['consul', 'kv', 'get', 'data/1/café-1'];
 
 /** Three servers without volumes, and a client agent. */
 export const BACKED_UP: AppUnderTest = { ...APPS.consul, namespace: 'backups' };
@@ -42,13 +43,12 @@ export async function plainRestored(run: Run): Promise<void> {
     await run.report.check(
       'backups, plain: the client agent is connected',
       async () => {
-        const read = ['consul', 'kv', 'get', 'data/1/café-1'];
-        await run.kubectl.mustExec(ref.namespace, 'consul-client', read);
+        await run.kubectl.mustExec(ref.namespace, 'consul-client', READ_A_KEY);
       },
     );
     await run.report.check(
-      'backups: restored by hand with age and consul',
-      () => restoredByHand(run, ref, keys, id),
+      'backups: restored with the manual’s steps without Backstage',
+      () => restoredByHand(run, ref, { keys, proxy }, id),
     );
   });
 }
@@ -208,35 +208,60 @@ export async function restoredAfterLoss(
   return id;
 }
 
-/** Restores the stored file without Backstage. */
+/** Loses all servers again, and follows the manual's steps without Backstage. */
 async function restoredByHand(
   run: Run,
   { namespace }: AppRef,
-  keys: ConsulKeys,
+  { keys, proxy }: { keys: ConsulKeys; proxy: KubectlProxy },
   id: string,
 ): Promise<string> {
-  await shell('age', ['--version']).catch(() => {
-    throw new Skip('age is not installed');
-  });
+  for (const program of ['age', 'curl', 'jq']) {
+    await shell(program, ['--version']).catch(() => {
+      throw new Skip(`${program} is not installed`);
+    });
+  }
   const { directory, key } = run.backupStore;
   const files = await readdir(directory, { recursive: true });
   const stored = files.find(name => name.includes(id) && name.endsWith('.age'));
   if (!stored) throw new Error(`The store has no .age file for ${id}.`);
-  await keys.delete();
-  await keys.expectNone();
+  const file = join(directory, stored);
+  await run.kubectl.run([
+    ...['--namespace', namespace, 'delete', 'pod', ...keys.servers],
+    ...['--force', '--grace-period=0'],
+  ]);
+  await eventually(WITHIN_MS, () => keys.expectNone(), CONSUL_EVERY_MS);
+  const addressOf = async (pod: string): Promise<string> =>
+    (await run.kubectl.get(['--namespace', namespace, `pod/${pod}`]))[0].status
+      .podIP;
+  const api = `/api/v1/namespaces/${namespace}/pods/${keys.servers[0]}:8500/proxy`;
+  const steps = await documentedCommands(
+    run.checkout,
+    'backup-restore.md',
+    'Restore without Backstage',
+  );
   const folder = await mkdtemp(join(tmpdir(), 'stateful-apps-restore-'));
   try {
-    await writeFile(join(folder, 'key.txt'), key);
-    const exec = `kubectl -n ${namespace} exec ${keys.servers[0]}`;
-    // One command: a lone `cat >` closes its stdout, and containerd then cuts its input short.
-    const restore =
-      'cat > /tmp/backup.snap && consul snapshot restore /tmp/backup.snap';
+    await writeFile(join(folder, 'backup-key.txt'), key);
     await run.kubectl.script(`cd '${folder}'
-      age -d -i key.txt -o backup.snap '${join(directory, stored)}'
-      ${exec} -i -- sh -c '${restore}' < backup.snap`);
+      cp '${file}' backup.snap.age
+      cp '${file.replace(/snap\.age$/, 'json')}' backup.json
+      export no_proxy=127.0.0.1
+      CONSUL_HTTP_ADDR='${proxy.url}${api}'
+      CLIENT_IPS=${await addressOf('consul-client')}
+      ${steps}`);
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
-  // Followers install the snapshot after the leader has answered.
-  return eventually(WITHIN_MS, () => keys.expectAll(), CONSUL_EVERY_MS);
+  const running = await Promise.all(keys.servers.map(addressOf));
+  const served = await proxy.fetch(`${api}/v1/health/service/consul?passing`);
+  const dead = ((await served.json()) as Array<{ Node: { Address: string } }>)
+    .map(({ Node }) => Node.Address)
+    .filter(address => !running.includes(address));
+  if (dead.length > 0) throw new Error(`The catalog serves ${dead}.`);
+  // Followers install the snapshot after the leader has answered, and the client needs a server.
+  const check = async () => {
+    await run.kubectl.mustExec(namespace, 'consul-client', READ_A_KEY);
+    return keys.expectAll();
+  };
+  return eventually(WITHIN_MS, check, CONSUL_EVERY_MS);
 }

@@ -32,7 +32,7 @@ export class KubectlProxy {
 
   private constructor(
     private readonly child: ChildProcess,
-    private readonly url: string,
+    readonly url: string,
   ) {}
 
   fetch(path: string, init: RequestInit = {}): Promise<Response> {

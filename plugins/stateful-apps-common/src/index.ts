@@ -58,6 +58,18 @@ export {
 } from './assess/sentView';
 export { summarizeApp } from './assess/summarizeApp';
 export { THRESHOLDS } from './assess/thresholds';
+/** @internal */
+export { compareState, withoutNames } from './backups/compareState';
+/** @internal */
+export { describeChanges, listSome } from './backups/describeChanges';
+/** @internal */
+export { changes as recordChanges } from './backups/diff';
+/** @internal */
+export {
+  type CatalogEntry,
+  type NamedDigest,
+  type SnapshotState,
+} from './backups/SnapshotState';
 export {
   compareRestored,
   diffKeys,
@@ -302,6 +314,27 @@ export {
   consulRightsOf,
   usesAcls,
 } from './repair/consul/aclPermissions';
+/** @internal */
+export {
+  type DeadNode,
+  findDeadNodes,
+  isSameGossipPool,
+  type NodesAndMembers,
+} from './repair/restore/deadNodes';
+/** @internal */
+export {
+  DEFAULT_KEY_LIMITS,
+  fitsInUrl,
+  type KeyLimits,
+  operationBytes,
+  whyNotWritable,
+} from './repair/restore/keyWrites';
+/** @internal */
+export {
+  findLeftovers,
+  isServed,
+  type Leftovers,
+} from './repair/restore/leftovers';
 /** @internal */
 export { RECOVERY_GUIDE_URL } from './repair/consul/recoveryGuide';
 export { nodesToHear } from './repair/consul/facts/gatherRepairFacts';

@@ -7,7 +7,8 @@ import { parseJson, readBody } from '../apiServer/body';
 import { ConsulApi, toFailedResult } from './api';
 import { MARKER } from './scripts';
 
-const MAX_BYTES = 64 * 1024;
+/** The response repeats each check, with the name of its key. */
+const MAX_BYTES = 4 * 1024 * 1024;
 
 /** Starts the result for a token without the permissions. It is part of the gateway's protocol, so never reword it. */
 export const MISSING_ACL_PREFIX = 'lacks ';
@@ -32,6 +33,23 @@ export async function checkAclPermissions(
       Segment: permission === 'key:write' ? MARKER : '',
     };
   });
+  const allowed = await authorize(api, checks);
+  if ('exitCode' in allowed) return allowed;
+  const missing = permissions.filter((_, index) => !allowed[index]);
+  return missing.length === 0
+    ? { exitCode: 0, stdout: '', stderr: '' }
+    : {
+        exitCode: 1,
+        stdout: '',
+        stderr: `${MISSING_ACL_PREFIX}${missing.join(', ')}`,
+      };
+}
+
+/** Whether the token passes each of at most 64 checks. */
+export async function authorize(
+  api: ConsulApi,
+  checks: Array<{ Resource: string; Access: string; Segment: string }>,
+): Promise<boolean[] | ContainerResult> {
   const answers = await api(
     {
       method: 'POST',
@@ -47,18 +65,11 @@ export async function checkAclPermissions(
   );
   if ('exitCode' in answers) return answers;
   const { data } = answers;
-  if (data?.length !== permissions.length) {
+  if (data?.length !== checks.length) {
     throw new GatewayError(
       'malformed',
       "Consul did not report the token's ACL permissions.",
     );
   }
-  const missing = permissions.filter((_, index) => !data[index].Allow);
-  return missing.length === 0
-    ? { exitCode: 0, stdout: '', stderr: '' }
-    : {
-        exitCode: 1,
-        stdout: '',
-        stderr: `${MISSING_ACL_PREFIX}${missing.join(', ')}`,
-      };
+  return data.map(({ Allow }) => Allow);
 }

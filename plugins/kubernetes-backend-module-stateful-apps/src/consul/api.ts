@@ -11,6 +11,7 @@ import { errorFromStatus } from '../apiServer/errors';
 import { RequestBody } from '../apiServer/exchange';
 import { podProxyPath } from '../apiServer/paths';
 import { isProxyFailure } from '../apiServer/status';
+import { changeOnce } from '../apiServer/writes';
 
 /** A request to Consul's HTTP API. */
 export interface ConsulRequest {
@@ -46,6 +47,23 @@ export async function toFailedResult(
     stdout: '',
     stderr: text ?? `Status ${response.statusCode}`,
   };
+}
+
+/** The result of a command that prints nothing. */
+export const DONE: ContainerResult = { exitCode: 0, stdout: '', stderr: '' };
+
+/** Sends a change once, and ignores the body of a successful response. */
+export function sendChange(
+  api: ConsulApi,
+  request: ConsulRequest,
+): Promise<ContainerResult> {
+  return changeOnce(() =>
+    api(request, async response => {
+      if (response.statusCode !== 200) return toFailedResult(response);
+      response.resume();
+      return DONE;
+    }),
+  );
 }
 
 const MAX_JSON_BYTES = 32 * 1024 * 1024;

@@ -5,17 +5,11 @@ import {
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { ConsulApi, readJson, toFailedResult } from './api';
-
-/** Serf's status of a live member. */
-const ALIVE = 1;
+import { readMembers } from './catalog';
 
 const selfSchema = z.object({
   DebugConfig: z.object({ DisableCoordinates: z.boolean().optional() }),
 });
-
-const membersSchema = z.array(
-  z.object({ Name: z.string(), Status: z.number() }),
-);
 
 const coordinatesSchema = z.array(
   z.object({ Node: z.string(), Coord: z.unknown() }),
@@ -24,6 +18,7 @@ const coordinatesSchema = z.array(
 const nodesSchema = z.array(
   z.object({
     Node: z.string(),
+    ID: z.string().optional(),
     TaggedAddresses: z.record(z.string(), z.unknown()).nullish(),
   }),
 );
@@ -54,6 +49,7 @@ export async function joinAgents(
 /**
  * Prints the nodes that their own agents have registered. The leader registers
  * a new gossip member without tagged addresses; only the agent's sync adds them.
+ * Also prints the nodes whose name a live member with another node ID has.
  */
 export async function readAgents(api: ConsulApi): Promise<ContainerResult> {
   // Read before the nodes: a coordinate that is missing because its node was
@@ -61,23 +57,24 @@ export async function readAgents(api: ConsulApi): Promise<ContainerResult> {
   const coordinates = await readCoordinates(api);
   if (coordinates && 'exitCode' in coordinates) return coordinates;
   const [members, nodes] = await Promise.all([
-    readJson(api, { path: ['agent', 'members'] }, membersSchema),
+    readMembers(api),
     readJson(api, { path: ['catalog', 'nodes'] }, nodesSchema),
   ]);
   if ('exitCode' in members) return members;
   if ('exitCode' in nodes) return nodes;
-  const alive = new Set(
-    members.filter(({ Status }) => Status === ALIVE).map(({ Name }) => Name),
+  const alive = new Map(
+    members.filter(it => it.status === 'alive').map(it => [it.name, it.nodeId]),
   );
-  const agents = nodes
-    .filter(node => Object.keys(node.TaggedAddresses ?? {}).length > 0)
-    .map(
-      ({ Node: name }): RegisteredAgent => ({
-        name,
-        isAlive: alive.has(name),
-        heartbeat: coordinates && (coordinates.get(name) ?? ''),
-      }),
-    );
+  const agents = nodes.flatMap<RegisteredAgent>(node => {
+    const { Node: name, ID: id } = node;
+    const memberId = alive.get(name);
+    if (id && memberId && id !== memberId) {
+      return [{ name, isAlive: false, replacedNodeId: id }];
+    }
+    if (Object.keys(node.TaggedAddresses ?? {}).length === 0) return [];
+    const heartbeat = coordinates && (coordinates.get(name) ?? '');
+    return [{ name, isAlive: alive.has(name), heartbeat }];
+  });
   return { exitCode: 0, stdout: JSON.stringify(agents), stderr: '' };
 }
 

@@ -78,6 +78,11 @@ describe('runConsulCommand', () => {
     { command: 'transfer-leader', nodeId: 'a-b' },
     { command: 'force-leave', member: 'consul-1' },
     { command: 'delete-node', nodeId: 'a-b' },
+    { command: 'destroy-sessions', sessionIds: ['a-b'] },
+    {
+      command: 'deregister-services',
+      services: [{ node: 'n', serviceId: 's' }],
+    },
   ])(
     'reports an unknown outcome if the connection breaks during a write (%j)',
     async command => {
@@ -107,6 +112,70 @@ describe('runConsulCommand', () => {
       ['raw', 'stale'],
     ]);
     expect((await read('other')).exitCode).toBe(1);
+  });
+
+  it('sends a transaction again without the keys that have changed', async () => {
+    const Errors = [{ OpIndex: 1, What: 'failed to delete, index is stale' }];
+    const first = serverReturning(JSON.stringify({ Errors }), 409);
+    const second = serverReturning('{}');
+    const { stdout } = await runConsulCommand(
+      (...call) => (first.asked.length > 0 ? second : first).ask(...call),
+      {
+        command: 'write-keys',
+        keys: [{ key: 'a', value: '', flags: '0' }],
+        deletes: ['locked', 'z'],
+        indexes: [0, 4, 5],
+      },
+    );
+    expect(stdout).toBe('[1]');
+    expect(JSON.parse(second.asked[0].body as string)).toMatchObject([
+      { KV: { Verb: 'cas', Key: 'a', Index: 0 } },
+      { KV: { Verb: 'delete-cas', Key: 'z', Index: 5 } },
+    ]);
+  });
+
+  it('does not take a denied key for a changed one', async () => {
+    const Errors = [{ OpIndex: 0, What: 'Permission denied' }];
+    const { ask } = serverReturning(JSON.stringify({ Errors }), 409);
+    const write = { keys: [], deletes: ['a'], indexes: [1] };
+    expect(
+      await runConsulCommand(ask, { command: 'write-keys', ...write }),
+    ).toMatchObject({ exitCode: 1 });
+  });
+
+  it('keeps a session ID out of errors', async () => {
+    const { ask } = serverReturning('Session "a-b" is denied', 403);
+    expect(
+      await runConsulCommand(ask, {
+        command: 'destroy-sessions',
+        sessionIds: ['a-b'],
+      }),
+    ).toMatchObject({ stderr: 'Session "<session>" is denied' });
+  });
+
+  it('does not report every node as dead if ACLs hide the members', async () => {
+    const { ask } = serverReturning('[]');
+    const result = await runConsulCommand(ask, { command: 'read-nodes' });
+    expect(result.exitCode).toBe(1);
+  });
+
+  it('matches agents by node ID', async () => {
+    const answers = {
+      self: { DebugConfig: {} },
+      members: [{ Name: 'shop', Status: 1, Tags: { id: 'new' } }],
+      nodes: [{ Node: 'shop', ID: 'old', TaggedAddresses: { lan: 'a' } }],
+    };
+    const { stdout } = await runConsulCommand(
+      (request, take) =>
+        serverReturning(JSON.stringify(answers[request.path[1]])).ask(
+          request,
+          take,
+        ),
+      { command: 'read-agents' },
+    );
+    expect(JSON.parse(stdout)).toEqual([
+      { name: 'shop', isAlive: false, replacedNodeId: 'old' },
+    ]);
   });
 
   it('uses a separate marker for restores', async () => {

@@ -6,11 +6,14 @@ import { readBody } from '../apiServer/body';
 import { changeOnce } from '../apiServer/writes';
 import { checkAclPermissions } from './aclCheck';
 import { ConsulApi, ConsulRequest, toFailedResult } from './api';
+import { deregisterServices, readNodes } from './catalog';
 import { joinAgents, readAgents } from './clientAgents';
 import { deleteCatalogNode } from './deleteCatalogNode';
+import { destroySessions } from './destroySessions';
 import { digestRecords } from './digests';
-import { countKeys, writeKeys } from './keys';
+import { countKeys } from './keys';
 import { markerOf } from './scripts';
+import { checkKeys, readKeyLimits, writeKeys } from './writeKeys';
 
 const MAX_BYTES = 64 * 1024;
 
@@ -102,6 +105,16 @@ export async function runConsulCommand(
       return countKeys(api);
     case 'write-keys':
       return writeKeys(api, command);
+    case 'read-key-limits':
+      return readKeyLimits(api);
+    case 'check-keys':
+      return checkKeys(api, command.keys);
+    case 'destroy-sessions':
+      return destroySessions(api, command.sessionIds);
+    case 'deregister-services':
+      return deregisterServices(api, command.services);
+    case 'read-nodes':
+      return readNodes(api);
     case 'join-agents':
       return joinAgents(api, command.addresses);
     case 'read-agents':

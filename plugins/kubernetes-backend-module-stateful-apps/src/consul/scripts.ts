@@ -15,6 +15,11 @@ type RunCommand = Exclude<
       | 'check-rights'
       | 'read-restore-facts'
       | 'write-keys'
+      | 'read-key-limits'
+      | 'check-keys'
+      | 'destroy-sessions'
+      | 'deregister-services'
+      | 'read-nodes'
       | 'join-agents'
       | 'read-agents';
   }

@@ -71,11 +71,21 @@ async function serveCommand(
   response.json(result);
 }
 
-/** Key names and values may be secrets, so the audit log gets only their number. */
+/** Keys and session IDs may be secrets, so the audit log gets only their number. */
 function auditedFields(command: Command) {
-  if (command.command !== 'write-keys') return command;
-  const { keys, deletes } = command;
-  return { ...command, keys: keys.length, deletes: deletes.length };
+  switch (command.command) {
+    case 'write-keys': {
+      const { keys, deletes } = command;
+      const counts = { keys: keys.length, deletes: deletes.length };
+      return { command: command.command, ...counts };
+    }
+    case 'check-keys':
+      return { ...command, keys: command.keys.length };
+    case 'destroy-sessions':
+      return { ...command, sessionIds: command.sessionIds.length };
+    default:
+      return command;
+  }
 }
 
 async function run(
@@ -114,11 +124,18 @@ async function run(
     case 'digest-records':
     case 'count-keys':
     case 'write-keys':
+    case 'read-key-limits':
+    case 'destroy-sessions':
+    case 'deregister-services':
+    case 'read-nodes':
     case 'join-agents':
     case 'read-agents': {
       await requirePod(client, upstream, pod);
       return runConsulCommand(members.consul(upstream, pod), command);
     }
+    case 'check-keys':
+      // The proxy forwards no token that could be checked.
+      return { exitCode: 0, stdout: '[]', stderr: '' };
     case 'check-rights':
       return noToken(upstream, target, command.rights);
     default: {

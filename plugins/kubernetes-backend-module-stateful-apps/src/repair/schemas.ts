@@ -86,11 +86,39 @@ export const repairSchemas = {
         command: z.literal('write-keys'),
         keys: z.array(keyWrite).max(MAX_OPERATIONS),
         deletes: z.array(key).max(MAX_OPERATIONS),
+        indexes: z.array(z.number().int().min(0)).optional(),
       })
       .refine(
         ({ keys, deletes }) => keys.length + deletes.length <= MAX_OPERATIONS,
         { path: ['keys'], error: `exceeds ${MAX_OPERATIONS} operations` },
+      )
+      .refine(
+        ({ keys, deletes, indexes }) =>
+          !indexes || indexes.length === keys.length + deletes.length,
+        { path: ['indexes'], error: 'must have one index per operation' },
       ),
+    z.strictObject({ command: z.literal('read-key-limits') }),
+    z.strictObject({
+      command: z.literal('check-keys'),
+      keys: z.array(key).min(1).max(MAX_OPERATIONS),
+    }),
+    z.strictObject({
+      command: z.literal('destroy-sessions'),
+      sessionIds: z.array(z.guid()).max(MAX_OPERATIONS),
+    }),
+    z.strictObject({
+      command: z.literal('deregister-services'),
+      // Without a service ID, Consul would deregister the whole node.
+      services: z
+        .array(
+          z.strictObject({
+            node: z.string().min(1),
+            serviceId: z.string().min(1),
+          }),
+        )
+        .max(MAX_OPERATIONS),
+    }),
+    z.strictObject({ command: z.literal('read-nodes') }),
     z.strictObject({
       command: z.literal('join-agents'),
       addresses: z.array(address).min(1).max(32),

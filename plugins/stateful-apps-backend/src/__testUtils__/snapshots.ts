@@ -65,3 +65,31 @@ export async function* streamOf(
     yield bytes.subarray(at, at + chunkBytes);
   }
 }
+
+export function sessionRecord(ID: string, Name: string, Node = 'consul-0') {
+  return [3, { ID, Name, Node }] as TestRecord;
+}
+
+/** A node with its services and checks. A service is its name, or its fields with an optional check `Status`. */
+export function nodeRecords(
+  node: { Node: string; ID: string; Address: string; NodeMeta?: object },
+  options: { services?: any[]; isExternal?: boolean } = {},
+): TestRecord[] {
+  const { services = [], isExternal } = options;
+  const NodeMeta = isExternal ? null : { 'consul-network-segment': '' };
+  const instances = services.map(it => (it.Service ? it : { Service: it }));
+  return [
+    {},
+    ...instances.map(({ Status: _, ...it }) => ({
+      Service: { ID: it.Service, Port: 80, ...it },
+    })),
+    ...instances
+      .filter(({ Status }) => Status)
+      .map(({ Service, Status }) => ({
+        Check: { CheckID: `service:${Service}`, ServiceID: Service, Status },
+      })),
+    ...(isExternal
+      ? []
+      : [{ Check: { CheckID: 'serfHealth', Status: 'passing' } }]),
+  ].map(fields => [0, { NodeMeta, ...node, ...fields }]);
+}

@@ -1,5 +1,6 @@
 import {
   BackupDiff,
+  compareState,
   diffKeys,
   KeyChange,
 } from '@stateful-apps/backstage-plugin-common';
@@ -16,14 +17,15 @@ interface Excerpt {
 }
 
 /**
- * The effect of a restore on the live keys. Reads the live snapshot once, so
+ * The effect of a restore on the live cluster. Reads the live snapshot once, so
  * that names and values agree. With `values`, reads the backup twice.
  */
 export async function diffSnapshots(
   snapshots: { backup: Snapshot; live: Snapshot },
-  options: { prefix?: string; values?: boolean } = {},
+  options: { prefix?: string; keys?: string[]; values?: boolean } = {},
 ): Promise<Omit<BackupDiff, 'backupId' | 'asOf'>> {
-  const selection = { prefix: options.prefix };
+  const { prefix, keys } = options;
+  const selection = prefix || keys ? { prefix, keys } : undefined;
   const backup = await digestSnapshot(snapshots.backup(), selection);
 
   // Snapshots are sorted by key, so only the first differences can be listed.
@@ -44,6 +46,7 @@ export async function diffSnapshots(
   const diff = {
     ...diffKeys(backup, live, MAX_ITEMS),
     counts: { backup: backup.counts, live: live.counts },
+    changes: compareState(backup, live, selection),
   };
   if (!options.values || diff.items.length === 0) return diff;
 

@@ -6,7 +6,7 @@ import Router from 'express-promise-router';
 import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
 import { addRoute, jsonRoutes, sendJson } from '../lib/apiRoutes';
-import { appRefFromPath, readQuery } from '../lib/http';
+import { appRefFromPath, queryWithKeys, readQuery } from '../lib/http';
 import { BackupCall, BackupService } from './service/BackupService';
 
 const BACKUPS = `${APP_PATH}/backups` as const;
@@ -29,6 +29,7 @@ const runId = z.object({ runId: z.guid('must be the ID of a backup run') });
 const createQuery = z.object({ wait: flag });
 const diffQuery = z.object({
   prefix: z.string().max(2048).optional(),
+  keys: z.array(z.string().min(1).max(2048)).max(100).optional(),
   values: flag,
 });
 
@@ -112,7 +113,7 @@ export function createBackupRouter(options: {
 
   forUsers(`GET ${BACKUPS}/{id}/diff`, (request, call) => {
     const { id } = readQuery(backupId, request.params);
-    const query = readQuery(diffQuery, request.query);
+    const query = readQuery(diffQuery, queryWithKeys(request));
     return service.diff(appRefFromPath(request), id, query, call);
   });
 

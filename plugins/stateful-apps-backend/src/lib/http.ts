@@ -19,6 +19,14 @@ export function readQuery<T>(schema: z.ZodType<T>, input: unknown): T {
   throw new InputError(`Invalid request: ${text}`);
 }
 
+/** The query, with the repeated parameter `key` as `keys`. Express would turn a long list into an object. */
+export function queryWithKeys(request: Request): object {
+  const { key, ...query } = request.query;
+  if (key === undefined) return query;
+  const { searchParams } = new URL(request.url, 'http://localhost');
+  return { ...query, keys: searchParams.getAll('key') };
+}
+
 /** The app that a path names. */
 export function appRefFromPath(request: Request): AppRef {
   return readQuery(appRefSchema, request.params);

@@ -14,6 +14,7 @@ import {
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppAuthorizer, AppPermission } from '../auth/AppAuthorizer';
+import { notesOf, presentRun } from './journal/restricted';
 import { RepairCall, RepairService } from './RepairService';
 import { repairDisabledReason, RepairSettings } from './settings';
 
@@ -67,7 +68,7 @@ export class AuthorizedRepairService implements RepairService {
         call,
       );
     }
-    return this.#inner.start(ref, approval, call);
+    return this.#present(await this.#inner.start(ref, approval, call), call);
   }
 
   async list(ref: AppRef, call: RepairCall): Promise<RepairsView> {
@@ -77,8 +78,11 @@ export class AuthorizedRepairService implements RepairService {
       ref,
       call.credentials,
     );
-    const repairs = all.repairs.filter(
-      ({ setUid }) => readsEarlier || setUid === present?.uid,
+    const decisions = new Map<string, Promise<boolean>>();
+    const repairs = await Promise.all(
+      all.repairs
+        .filter(({ setUid }) => readsEarlier || setUid === present?.uid)
+        .map(run => this.#present(run, call, decisions)),
     );
     const view = { ...all, repairs };
     const off = await this.#denialReason(EXECUTE, ref, call);
@@ -91,14 +95,14 @@ export class AuthorizedRepairService implements RepairService {
     await this.#requireRead(ref, call);
     const run = await this.#inner.get(ref, id, call);
     await this.#requireRead(ref, call, run.setUid);
-    return run;
+    return this.#present(run, call);
   }
 
   async cancel(ref: AppRef, id: string, call: RepairCall): Promise<RepairRun> {
     await this.#requirePermission(EXECUTE, ref, call);
     const { setUid } = await this.#inner.get(ref, id, call);
     await this.#requirePermission(EXECUTE, ref, call, setUid);
-    return this.#inner.cancel(ref, id, call);
+    return this.#present(await this.#inner.cancel(ref, id, call), call);
   }
 
   async listBackups(
@@ -124,6 +128,28 @@ export class AuthorizedRepairService implements RepairService {
     const { setUid } = await this.#inner.get(ref, id, call);
     await this.#requirePermission(DOWNLOAD, ref, call, setUid);
     return this.#inner.readBackup(ref, id, name, call);
+  }
+
+  /**
+   * Names tokens, locks and services only to users who may restore or download.
+   *
+   * @param decisions - By StatefulSet UID, so that a list asks the policy once.
+   */
+  async #present(
+    run: RepairRun,
+    call: RepairCall,
+    decisions = new Map<string, Promise<boolean>>(),
+  ): Promise<RepairRun> {
+    if (!notesOf(run).some(({ restricted }) => restricted)) return run;
+    const { ref, setUid } = run;
+    const may = async (permission: AppPermission) =>
+      (await this.#denialReason(permission, ref, call, setUid)) === undefined;
+    const maySeeNames = async () =>
+      (await may(DOWNLOAD)) ||
+      ((await may(EXECUTE)) &&
+        (await may(statefulAppsBackupRestorePermission)));
+    if (!decisions.has(setUid)) decisions.set(setUid, maySeeNames());
+    return presentRun(run, await decisions.get(setUid)!);
   }
 
   async #requireRead(

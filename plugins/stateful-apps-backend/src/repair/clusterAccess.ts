@@ -57,6 +57,7 @@ const RIGHTS: Record<RepairAction['type'], readonly string[]> = {
   'safety-backup': [],
   'restore-backup': [...EXEC, 'get pods/proxy', 'update pods/proxy'],
   'restore-keys': [...EXEC, 'get pods/proxy', 'update pods/proxy'],
+  'release-locks': ['update pods/proxy'],
   'reconcile-nodes': [...EXEC, 'get pods/proxy', 'update pods/proxy'],
   'verify-restore': EXEC,
   'accept-loss': ['patch statefulsets'],

@@ -6,7 +6,7 @@ import express, { Request } from 'express';
 import Router from 'express-promise-router';
 import { z } from 'zod';
 import { addRoute, jsonRoutes } from '../lib/apiRoutes';
-import { appRefFromPath, readQuery } from '../lib/http';
+import { appRefFromPath, queryWithKeys, readQuery } from '../lib/http';
 import { RepairCall, RepairService } from './RepairService';
 import { approvalSchema, repairQuerySchema } from './schemas';
 
@@ -43,7 +43,7 @@ export function createRepairRouter(options: {
   const json = jsonRoutes(router, callOf);
 
   json(`GET ${APP_PATH}/repair-plan`, (request, call) => {
-    const repair = readQuery(repairQuerySchema, planQueryOf(request));
+    const repair = readQuery(repairQuerySchema, queryWithKeys(request));
     return repairer.plan(appRefFromPath(request), repair, call);
   });
 
@@ -107,14 +107,6 @@ async function prefetched(
     yield first.value;
     yield* { [Symbol.asyncIterator]: () => rest };
   })();
-}
-
-/** Collects the repeated parameter `key`. Express would turn a long list into an object. */
-function planQueryOf(request: Request): object {
-  const { key, ...query } = request.query;
-  if (key === undefined) return query;
-  const { searchParams } = new URL(request.url, 'http://localhost');
-  return { ...query, keys: searchParams.getAll('key') };
 }
 
 function idOf(request: Request): string {

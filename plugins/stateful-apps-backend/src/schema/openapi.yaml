@@ -671,15 +671,21 @@ paths:
       - { $ref: '#/components/parameters/backupId' }
     get:
       operationId: GetBackupDiff
-      summary: The keys that a restore would add, change or remove
+      summary: What a restore would add, change or remove
       description: >-
-        For users only. Requires stateful-apps.app.read, and a leader.
+        For users only. Requires stateful-apps.app.read, and a leader. Records
+        besides keys are named only to users who may restore or download.
       parameters:
         - name: prefix
           in: query
           allowReserved: true
           description: Compares only the keys with this prefix.
           schema: { type: string, maxLength: 2048 }
+        - name: key
+          in: query
+          allowReserved: true
+          description: Compares only this key. Repeat it for more keys.
+          schema: { type: array, maxItems: 100, items: { type: string } }
         - name: values
           in: query
           allowReserved: true
@@ -1928,6 +1934,7 @@ components:
         - DisruptionAllowed
         - CanStart
         - BackupCompatible
+        - FederationKept
 
     RepairRequest:
       description: A repair, maintenance operation or restore.
@@ -2395,6 +2402,69 @@ components:
           properties:
             backup: { $ref: '#/components/schemas/SnapshotCounts' }
             live: { $ref: '#/components/schemas/SnapshotCounts' }
+        changes: { $ref: '#/components/schemas/RestoreChanges' }
+
+    ChangeTotals:
+      type: object
+      additionalProperties: false
+      required: [added, changed, removed]
+      properties:
+        added: { $ref: '#/components/schemas/Count' }
+        changed: { $ref: '#/components/schemas/Count' }
+        removed: { $ref: '#/components/schemas/Count' }
+
+    RestoreChanges:
+      description: What a restore changes. Never contains a secret.
+      type: object
+      additionalProperties: false
+      required: [warnings, keys, records]
+      properties:
+        warnings:
+          description: The most dangerous first.
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [code, message, count]
+            properties:
+              code:
+                enum:
+                  - vault
+                  - access-returns
+                  - access-ends
+                  - services-vanish
+                  - locks-change
+                  - auth-methods
+                  - held-keys
+                  - prefix-siblings
+              message: { type: string }
+              count: { $ref: '#/components/schemas/Count' }
+              names: { type: array, maxItems: 100, items: { type: string } }
+        keys: { $ref: '#/components/schemas/ChangeTotals' }
+        records:
+          description: The types besides keys that differ. Empty for selected keys.
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [type, title, totals]
+            properties:
+              type: { type: string, example: tokens }
+              title: { type: string }
+              totals: { $ref: '#/components/schemas/ChangeTotals' }
+              items:
+                description: At most 100 named records of each kind of change.
+                type: array
+                items:
+                  type: object
+                  additionalProperties: false
+                  required: [name, change]
+                  properties:
+                    name: { type: string }
+                    change: { enum: [added, changed, removed] }
+        areNamesHidden:
+          description: The caller may neither restore nor download, so `names` and `items` are omitted.
+          const: true
 
     RepairBackupsView:
       type: object
@@ -2492,6 +2562,7 @@ components:
         isBackupRefused:
           description: The restore stopped because the backup failed verification or Consul refused it.
           const: true
+        changes: { $ref: '#/components/schemas/RestoreChanges' }
 
     Bytes:
       type: string

@@ -65,9 +65,10 @@ export function diffKeys(
   };
 }
 
-function* changes(
-  backup: Map<string, RecordDigest>,
-  live: Map<string, RecordDigest>,
+/** The records that a restore of `backup` adds, changes or removes. @internal */
+export function* changes(
+  backup: Map<string, Pick<RecordDigest, 'digest'>>,
+  live: Map<string, Pick<RecordDigest, 'digest'>>,
 ): Generator<[string, KeyChange['change']]> {
   for (const [name, { digest }] of backup) {
     const current = live.get(name);
@@ -116,12 +117,14 @@ const INTERNAL_TYPES = [
  * the backup's index and the target's last index before the restore. For
  * single keys, pass the index of the last write.
  *
+ * With `namesOnlyKeys`, tokens, policies and config entries are only counted.
+ *
  * @public
  */
 export function compareRestored(
   backup: SnapshotDigest,
   live: SnapshotDigest,
-  options: { restoredAtIndex: number },
+  options: { restoredAtIndex: number; namesOnlyKeys?: boolean },
 ): RestoreComparison {
   const restoredAt = options.restoredAtIndex;
   const wasDeleted = deletedAfter(live.tombstones, restoredAt);
@@ -144,7 +147,9 @@ export function compareRestored(
     }
     for (const [finding, ids] of findings) {
       const isNote = Object.values<string>(NOTES).includes(finding);
-      (isNote ? notes : problems).push(`${label} ${finding}: ${sample(ids)}.`);
+      const isNamed = type === 'keys' || !options.namesOnlyKeys;
+      const found = isNamed ? sample(ids) : ids.length;
+      (isNote ? notes : problems).push(`${label} ${finding}: ${found}.`);
     }
   }
 

@@ -1,4 +1,5 @@
 import { AppRef } from './ref';
+import { RestoreChanges } from './restoreChanges';
 
 /**
  * Why a backup was taken.
@@ -183,7 +184,7 @@ export interface KeyChange {
   values?: { backup?: string; live?: string; isTruncated?: boolean };
 }
 
-/** Response of `GET /apps/{cluster}/{namespace}/{name}/backups/{id}/diff`: the effect of a restore on the live keys. @public */
+/** Response of `GET /apps/{cluster}/{namespace}/{name}/backups/{id}/diff`: the effect of a restore on the live cluster. @public */
 export interface BackupDiff {
   backupId: string;
   /** When the live keys were read. */
@@ -194,4 +195,6 @@ export interface BackupDiff {
   isTruncated: boolean;
   /** Records of every type in the backup and in the live cluster. */
   counts: { backup: SnapshotCounts; live: SnapshotCounts };
+  /** Warnings, and the changes to records besides keys. */
+  changes?: RestoreChanges;
 }

@@ -20,6 +20,7 @@ export * from './repairAction';
 export * from './repairRequest';
 export * from './repairRun';
 export * from './resources';
+export * from './restoreChanges';
 export * from './serverViews';
 export * from './setup';
 export * from './timeline';

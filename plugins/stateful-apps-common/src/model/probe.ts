@@ -161,6 +161,8 @@ export interface ConsulProbe {
    * datacenter.
    */
   isFederated?: true;
+  /** From `agent/self`: the primary datacenter, if it is another one. */
+  primaryDatacenter?: string;
   /**
    * From `agent/self`: it is a client agent, so its other responses come from
    * servers elsewhere.

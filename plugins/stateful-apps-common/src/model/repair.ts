@@ -35,6 +35,8 @@ export const REPAIR_GUARDS = {
     'Nothing known keeps a new pod from starting, or from joining this cluster.',
   BackupCompatible:
     'The running Consul can read the backup: it is not from a newer version or from Consul Enterprise.',
+  FederationKept:
+    'In a federation, the backup is from this datacenter, and its effect on the others is known.',
 } as const;
 
 /** @public */

@@ -65,8 +65,10 @@ export interface ClientAgent {
  * - `check-restore`, `safety-backup`: verify a stored backup and the path to
  *   Consul, and back up the current data. Neither changes Consul.
  * - `restore-backup`, `restore-keys`: replace all data, or the selected keys.
- * - `reconcile-nodes`: deregisters the backup's former servers, and reconnects
- *   its client agents.
+ * - `release-locks`: destroys the backup's sessions that had ended before the
+ *   restore, which frees their locks.
+ * - `reconcile-nodes`: deregisters the backup's nodes and service instances that
+ *   are known to be dead, and reconnects its client agents.
  * - `verify-restore`: compares the cluster with the backup.
  * - `accept-loss`: clears the status of a data loss that the restore has fixed.
  * - `await`: waits for a condition, and changes nothing.
@@ -113,7 +115,10 @@ export type RepairAction =
       prefix?: string;
     }
   | { type: 'safety-backup' }
-  | { type: 'restore-backup' | 'reconcile-nodes'; backup: string }
+  | {
+      type: 'restore-backup' | 'release-locks' | 'reconcile-nodes';
+      backup: string;
+    }
   | { type: 'accept-loss'; setUid: string }
   | { type: 'await'; until: RepairCondition }
   | { type: 'verify' };

@@ -1,6 +1,7 @@
 import { AppRef } from './ref';
 import { RepairPlan } from './repair';
 import { RepairRequest } from './repairRequest';
+import { RestoreChanges } from './restoreChanges';
 
 /**
  * The state of a repair.
@@ -29,6 +30,8 @@ export interface RepairNote {
    * - `restore-verified`: every server has the restored data.
    * - `interrupted`: the backend crashed or lost its lock during the step.
    * - `safety-backup-taken`, `safety-backup-failed`: the result of the backup before a restore.
+   * - `restore-compared`: the backup was compared with the cluster just before the restore.
+   * - `keys-held`: a restore of selected keys left locked keys alone.
    * - `restore-sent`: a backup is about to be sent to Consul.
    * - `restore-abandoned`: the restore did not take effect and is not retried.
    * - `backup-refused`: the backup failed verification, or Consul refused it.
@@ -40,6 +43,8 @@ export interface RepairNote {
     | 'interrupted'
     | 'safety-backup-taken'
     | 'safety-backup-failed'
+    | 'restore-compared'
+    | 'keys-held'
     | 'restore-sent'
     | 'restore-abandoned'
     | 'backup-refused';
@@ -94,6 +99,8 @@ export interface RepairRun {
   isSafetyBackupFailed?: true;
   /** Set if a restore stopped because the backup failed verification or Consul refused it. */
   isBackupRefused?: true;
+  /** What a restore changes, as compared just before its first write. */
+  changes?: RestoreChanges;
 }
 
 /** Body of `POST /apps/{cluster}/{namespace}/{name}/repairs`. @public */

@@ -1,3 +1,4 @@
+import { describeChanges } from '../backups/describeChanges';
 import { cleanText, escapeMarkdown } from '../lib/text';
 import { AppRef, RepairRequest, RepairRun, RepairState } from '../model';
 import { lossOfRun } from './dataLoss';
@@ -98,6 +99,7 @@ export function describeRun(run: RepairRun): string {
       // All prechecks passed, or the repair would not have started.
       ...plan.guards.map(({ sentence }) => literal(sentence)),
     ]),
+    ...changesOf(run),
     '## Steps',
     ...(plan.why ? [literal(plan.why)] : []),
     plan.steps.map((_step, index) => stepOf(run, index)).join('\n'),
@@ -107,6 +109,20 @@ export function describeRun(run: RepairRun): string {
     literal(lossOfRun(run)),
   ];
   return `${parts.filter(Boolean).join('\n\n')}\n`;
+}
+
+/** What a restore changed, unless it ended before its first write. */
+function changesOf({ changes, state }: RepairRun): string[] {
+  if (!changes || state === 'stopped') return [];
+  const { warnings, records } = describeChanges(changes);
+  const lines = [
+    ...warnings.map(text => `**Warning:** ${literal(text)}`),
+    ...records.map(literal),
+  ];
+  return [
+    '## Changes',
+    lines.length > 0 ? list(lines) : 'The cluster already matched the backup.',
+  ];
 }
 
 /** The last note describes the final state. */

@@ -52,6 +52,8 @@ export interface RegisteredAgent {
   isAlive: boolean;
   /** Changes whenever the agent reports its network coordinate to a server. Absent if coordinates are disabled. */
   heartbeat?: string;
+  /** The node's ID, if a live member with another ID has its name. That member cannot register until the node is deleted. */
+  replacedNodeId?: string;
 }
 
 /** What `read-restore-facts` prints, as JSON. @public */
@@ -121,7 +123,14 @@ export const NO_TOKEN = 2;
  *   Prints {@link RestoreFacts}. `isEmpty` marks a server that knows no token yet.
  * - `write-keys`: sets and deletes at most 64 keys in one transaction, with the
  *   `snapshotToken` if there is one. Consul accepts 512 KiB of JSON per
- *   transaction; send a larger key alone.
+ *   transaction; send a larger key alone. `indexes` has the expected
+ *   `ModifyIndex` of each key and then each delete, 0 for a new key. Keys that
+ *   have changed are left out, and their positions printed as a JSON list.
+ * - `read-key-limits`: prints `valueBytes` and `transactionBytes` as JSON.
+ * - `check-keys`: prints a JSON list of the positions of the keys that the token
+ *   may not write.
+ * - `destroy-sessions`, `deregister-services`: succeed for those that do not exist.
+ * - `read-nodes`: prints the catalog's `nodes` and the gossip `members` as JSON.
  * - `join-agents`: joins these gossip addresses and prints how many answered.
  * - `read-agents`: prints a JSON list of {@link RegisteredAgent}.
  *
@@ -139,7 +148,20 @@ export type ServerCommand =
   | { command: 'read-disk' }
   | { command: 'read-pid' }
   | { command: 'read-restore-facts'; isEmpty?: boolean }
-  | { command: 'write-keys'; keys: KeyWrite[]; deletes: string[] }
+  | {
+      command: 'write-keys';
+      keys: KeyWrite[];
+      deletes: string[];
+      indexes?: number[];
+    }
+  | { command: 'read-key-limits' }
+  | { command: 'check-keys'; keys: string[] }
+  | { command: 'destroy-sessions'; sessionIds: string[] }
+  | {
+      command: 'deregister-services';
+      services: Array<{ node: string; serviceId: string }>;
+    }
+  | { command: 'read-nodes' }
   | { command: 'join-agents'; addresses: string[] }
   | { command: 'read-agents' }
   | { command: 'digest-records' }

@@ -46,6 +46,11 @@ function createHttpClient(deps: {
         api(options).json(`GET ${APP_PATH}/backups/runs/{runId}`, {
           path: { ...ref, runId },
         }),
+      diff: (ref, id, { prefix, keys }, options) =>
+        api(options).json(`GET ${APP_PATH}/backups/{id}/diff`, {
+          path: { ...ref, id },
+          query: { prefix, key: keys },
+        }),
       rehearse: (ref, id, options) =>
         api(options).json(`POST ${APP_PATH}/backups/{id}/rehearsals`, {
           path: { ...ref, id },

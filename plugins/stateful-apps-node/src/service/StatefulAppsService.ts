@@ -4,6 +4,7 @@ import {
   AppListView,
   AppRef,
   AppView,
+  BackupDiff,
   BackupRun,
   BackupsView,
   ConsulMembersView,
@@ -16,6 +17,7 @@ import {
   DescribedEntitiesView,
   HealthState,
   PreflightReport,
+  KeySelection,
   Rehearsal,
   RepairApproval,
   RepairPlanView,
@@ -49,6 +51,14 @@ export interface BackupsService {
     runId: string,
     options: { credentials: BackstageCredentials; signal?: AbortSignal },
   ): Promise<BackupRun>;
+
+  /** What a restore of the backup, or of a prefix or some keys, would change. Absent in an older implementation. */
+  diff?(
+    ref: AppRef,
+    backupId: string,
+    selection: KeySelection,
+    options: { credentials: BackstageCredentials; signal?: AbortSignal },
+  ): Promise<BackupDiff>;
 
   /** Starts a trial restore into a scratch pod and returns without waiting for it. */
   rehearse(

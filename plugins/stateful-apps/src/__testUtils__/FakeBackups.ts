@@ -24,6 +24,25 @@ export class FakeBackups {
     { key: 'app/c', change: 'changed', values: { backup: '', live: '/w==' } },
     { key: 'other', change: 'removed', values: { live: base64('new') } },
   ];
+  stateChanges: any = {
+    warnings: [
+      {
+        code: 'access-returns',
+        message: 'Revoke it again.',
+        count: 5,
+        names: ['token a', 'token b', 'token c', 'token <d>'],
+      },
+    ],
+    keys: { added: 1, changed: 1, removed: 1 },
+    records: [
+      {
+        type: 'services',
+        title: 'Service instances',
+        totals: { added: 0, changed: 0, removed: 1 },
+        items: [{ name: 'shop on node-1', change: 'removed' }],
+      },
+    ],
+  };
   /** Error messages that routes answer with, by route name. */
   failures: Record<string, string> = {};
   /** Path and query of each request, below `/backups`. */
@@ -69,6 +88,7 @@ export class FakeBackups {
         items,
         isTruncated: false,
         counts: { backup: { tokens: 2 }, live: { tokens: 3 } },
+        changes: this.stateChanges,
       };
     }),
   ];

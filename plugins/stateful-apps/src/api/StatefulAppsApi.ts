@@ -78,11 +78,11 @@ export interface BackupsApi {
   /** The decrypted snapshot of a backup. */
   download(ref: AppRef, id: string): Promise<Blob>;
 
-  /** The keys that a restore would add, change and remove. `values` requires the download permission. */
+  /** What a restore would add, change and remove. `values` requires the download permission. */
   diff(
     ref: AppRef,
     id: string,
-    query?: { prefix?: string; values?: boolean },
+    query?: { prefix?: string; keys?: string[]; values?: boolean },
   ): Promise<BackupDiff>;
 
   /** Starts a trial restore into a scratch pod and returns without waiting for it. */

@@ -68,10 +68,17 @@ export class StatefulAppsClient implements StatefulAppsApi {
       const path = { ...ref, id };
       return (await this.#api.send(`GET ${BACKUP}/download`, { path })).blob();
     },
-    diff: (ref, id, { prefix, values } = {}) =>
+    diff: (ref, id, { prefix, keys, values } = {}) =>
       this.#api.json(`GET ${BACKUP}/diff`, {
         path: { ...ref, id },
-        query: withoutEmpty({ prefix, values: values || undefined }),
+        query: {
+          // The keys imply their common prefix, and the URL has room only for them.
+          ...withoutEmpty({
+            prefix: keys ? undefined : prefix,
+            values: values || undefined,
+          }),
+          key: keys,
+        },
       }),
     rehearse: (ref, id) =>
       this.#api.json(`POST ${BACKUP}/rehearsals`, { path: { ...ref, id } }),

@@ -131,8 +131,9 @@ export const backupsMessages = {
     rehearse: 'The rehearsal failed: {{message}}',
   },
   diff: {
-    title: 'Compare the backup of {{time}} with the live keys',
-    heading: 'Key changes',
+    title: 'Compare the backup of {{time}} with the live cluster',
+    heading: 'What the restore changes',
+    keys: 'Key changes',
     loading: 'Comparing the backup with the live keys',
     failed: 'The backup could not be compared with the live keys: {{message}}',
     stale:
@@ -145,8 +146,6 @@ export const backupsMessages = {
       'Only the first {{shown}} changes are listed. Filter by a prefix to see the others.',
     incomplete:
       'Too many keys differ to list the changes of the selected keys. The plan names the keys that it restores.',
-    otherRecords: 'Other records that differ in number: {{records}}.',
-    record: '{{type}} ({{live}} now, {{backup}} in the backup)',
     prefix: 'Key prefix',
     prefixHelp: 'For example config/. Prefixes are case-sensitive.',
     values: 'Show values',
@@ -165,9 +164,29 @@ export const backupsMessages = {
     tooMany:
       'The selection is too large for one restore. Select fewer keys, or restore a prefix.',
   },
+  warning: {
+    vault: 'Stop Vault first',
+    'access-returns': 'Access that returns: {{total}}',
+    'access-ends': 'Access that ends: {{total}}',
+    'services-vanish': 'Service instances that vanish: {{total}}',
+    'locks-change': 'Locks that change hands: {{total}}',
+    'auth-methods': 'Components that use auth methods need a restart',
+    'held-keys': 'Locked keys that are not restored: {{total}}',
+    'prefix-siblings': 'The prefix matches more than one folder',
+  },
+  records: {
+    label: 'Other records',
+    added: 'A restore adds',
+    changed: 'A restore changes',
+    removed: 'A restore removes',
+    more: 'Show more ({{left}} left)',
+    unlisted: 'and {{left}} more',
+    hidden: 'Names require the permission to restore or to download backups.',
+  },
   restore: {
     all: 'Restore the backup',
     prefix: 'Restore the keys under {{prefix}}',
+    startingWith: 'Restore all keys that start with {{prefix}}',
     keys_one: 'Restore {{count}} key',
     keys_other: 'Restore {{count}} keys',
     recover: 'Restore the backup of {{time}}',

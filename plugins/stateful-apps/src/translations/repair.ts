@@ -58,6 +58,7 @@ export const repairMessages = {
     DisruptionAllowed: 'PodDisruptionBudgets allow it',
     CanStart: 'New pods can start',
     BackupCompatible: 'This Consul version can read the backup',
+    FederationKept: 'The effect on other datacenters is known',
   },
   notChecked: 'Not checked',
   outcome: {

@@ -173,6 +173,27 @@ describe('a restore', () => {
     );
   });
 
+  it('logs the changes of the selection before the approval', async () => {
+    const warning = { message: 'Locks stay.', count: 1, names: ['jobs/a'] };
+    const keys = { added: 0, changed: 2, removed: 0 };
+    backups.diff = jest.fn(async () => ({
+      changes: { warnings: [warning], keys, records: [] },
+    }));
+    await rig.run(RESTORE, { ...ref, prefix: 'jobs/' }, { isDryRun: true });
+    expect(backups.diff.mock.calls[0][2]).toEqual({ prefix: 'jobs/' });
+    expect(rig.log).toContain('Locks stay. Affected: 1 (jobs/a).');
+    expect(rig.log).toContain('Keys changed: 2.');
+  });
+
+  it('goes on if the cluster cannot be compared', async () => {
+    backups.diff = async () => {
+      throw await backendError(503, 'There is no leader.');
+    };
+    await rig.run(RESTORE, ref);
+    expect(rig.log).toMatch(/the changes are unknown: .*no leader/);
+    expect(requested()).toHaveLength(1);
+  });
+
   it('ignores the approval of a different restore', async () => {
     rig.onSleep = () => {
       rig.onSleep = undefined;

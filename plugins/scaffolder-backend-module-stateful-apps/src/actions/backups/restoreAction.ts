@@ -3,6 +3,7 @@ import {
   AppRef,
   AppView,
   BackupsView,
+  describeChanges,
   describeRun,
   RepairRequest,
   RepairsView,
@@ -11,7 +12,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { awaitApproval } from '../../lib/awaitRepair';
-import { callApps } from '../../lib/errors';
+import { callApps, explainError } from '../../lib/errors';
 import { followRepair } from '../../lib/followRepair';
 import { appRefShape, parseInput } from '../../lib/input';
 import {
@@ -156,7 +157,7 @@ export function createRestoreAction({
         const denied = repairs.off ?? backups.denied.restore;
         if (denied) logger.warn(`You cannot approve it yourself. ${denied}`);
         const page = `${appUrl}${repairPath(view, request)}`;
-        logger.info(`Review the key changes and approve the plan: ${page}`);
+        logger.info(`Review the changes and approve the plan: ${page}`);
         approved = await awaitApproval(view, before, {
           ...context,
           matches,
@@ -190,6 +191,41 @@ async function logRestorePlan(
   logPlan(view.ref, request, plan, context.logger);
   if (refusal) {
     throw new Error(`${unchanged}: a precheck failed. ${refusal.sentence}`);
+  }
+  await logChanges(view.ref, request, context);
+}
+
+/** A cluster without a leader cannot be compared, but its restore can be approved. */
+async function logChanges(
+  ref: AppRef,
+  { backup, keys, prefix }: RestoreRequest,
+  { apps, credentials, logger, signal }: RepairContext,
+): Promise<void> {
+  try {
+    const options = { credentials, signal };
+    const diff = await apps.backups?.diff?.(
+      ref,
+      backup,
+      { keys, prefix },
+      options,
+    );
+    if (!diff?.changes) return;
+    const { warnings, records } = describeChanges(diff.changes);
+    // One message each, because the scaffolder can reorder separate lines.
+    if (warnings.length > 0)
+      logger.warn(['Warnings:', ...warnings].join('\n  '));
+    logger.info(
+      records.length > 0
+        ? ['The restore changes:', ...records].join('\n  ')
+        : 'The cluster already matches the backup.',
+    );
+  } catch (error) {
+    signal?.throwIfAborted();
+    logger.warn(
+      `The backup could not be compared with the cluster, so the changes are unknown: ${explainError(
+        error,
+      )}`,
+    );
   }
 }
 

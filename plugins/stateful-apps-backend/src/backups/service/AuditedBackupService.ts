@@ -8,7 +8,12 @@ import {
   Rehearsal,
 } from '@stateful-apps/backstage-plugin-common';
 import { CallAuditor } from '../../auth/CallAuditor';
-import { BackupCall, BackupService, Upload } from './BackupService';
+import {
+  BackupCall,
+  BackupService,
+  DiffOptions,
+  Upload,
+} from './BackupService';
 
 /** Records every call, including refused ones. `BackupRunner` records the backups themselves. */
 export class AuditedBackupService implements BackupService {
@@ -80,7 +85,7 @@ export class AuditedBackupService implements BackupService {
   diff(
     ref: AppRef,
     id: string,
-    options: { prefix?: string; values?: boolean },
+    options: DiffOptions,
     call: BackupCall,
   ): Promise<BackupDiff> {
     const { prefix, values = false } = options;

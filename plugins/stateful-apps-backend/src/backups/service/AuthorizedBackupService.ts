@@ -18,7 +18,12 @@ import {
 import { AppAuthorizer, AppPermission } from '../../auth/AppAuthorizer';
 import { AppStore } from '../../state/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
-import { BackupCall, BackupService, Upload } from './BackupService';
+import {
+  BackupCall,
+  BackupService,
+  DiffOptions,
+  Upload,
+} from './BackupService';
 
 const PERMISSIONS: Readonly<Record<BackupOperation, AppPermission[]>> = {
   create: [statefulAppsBackupCreatePermission],
@@ -96,16 +101,15 @@ export class AuthorizedBackupService implements BackupService {
   async diff(
     ref: AppRef,
     id: string,
-    options: { prefix?: string; values?: boolean },
+    options: DiffOptions,
     call: BackupCall,
   ): Promise<BackupDiff> {
     await this.#requireRead(ref, call);
     if (options.values) await this.#require('download', ref, call);
-    // Comparing an upload shows whether its values are the live ones, so it confirms guesses.
-    const isUploadDenied =
+    const isReadOnly =
       (await this.#denialReason('download', ref, call)) !== undefined &&
       (await this.#denialReason('restore', ref, call)) !== undefined;
-    return this.#inner(ref).diff(ref, id, { ...options, isUploadDenied }, call);
+    return this.#inner(ref).diff(ref, id, { ...options, isReadOnly }, call);
   }
 
   async rehearse(

@@ -25,6 +25,15 @@ export interface Upload {
   length?: number;
 }
 
+/** What a comparison covers. */
+export interface DiffOptions {
+  prefix?: string;
+  keys?: string[];
+  values?: boolean;
+  /** Set if the caller may neither restore nor download. */
+  isReadOnly?: boolean;
+}
+
 /** The backups API. Failures are errors of `@backstage/errors`. */
 export interface BackupService {
   list(ref: AppRef, call: BackupCall): Promise<BackupsView>;
@@ -54,7 +63,7 @@ export interface BackupService {
   diff(
     ref: AppRef,
     id: string,
-    options: { prefix?: string; values?: boolean; isUploadDenied?: boolean },
+    options: DiffOptions,
     call: BackupCall,
   ): Promise<BackupDiff>;
 

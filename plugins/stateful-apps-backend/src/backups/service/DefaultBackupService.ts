@@ -15,6 +15,7 @@ import {
   recoveryOffer,
   Rehearsal,
   stringifyAppRef,
+  withoutNames,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Clock, isoTime } from '../../lib/clock';
@@ -33,7 +34,12 @@ import { LiveSnapshots } from '../runs/LiveSnapshots';
 import { isOfSet, RepairActivity, replacesData } from '../runs/RepairActivity';
 import { BackupSettings, isActive, scheduleOf } from '../settings';
 import { BackupAccess } from './BackupAccess';
-import { BackupCall, BackupService, Upload } from './BackupService';
+import {
+  BackupCall,
+  BackupService,
+  DiffOptions,
+  Upload,
+} from './BackupService';
 
 /** Each of these makes Consul's leader write a whole snapshot. */
 const MAX_MANUAL_RUNS = 3;
@@ -178,12 +184,13 @@ export class DefaultBackupService implements BackupService {
   async diff(
     ref: AppRef,
     id: string,
-    options: { prefix?: string; values?: boolean; isUploadDenied?: boolean },
+    options: DiffOptions,
     call: BackupCall,
   ): Promise<BackupDiff> {
     const { access, storage, snapshots, clock } = this.options;
     const backup = await access.resolve(ref, id, call.credentials);
-    if (backup.trigger === 'upload' && options.isUploadDenied) {
+    // Comparing an upload shows whether its values are the live ones, so it confirms guesses.
+    if (backup.trigger === 'upload' && options.isReadOnly) {
       throw new NotAllowedError(
         'Comparing an upload requires the permission stateful-apps.snapshot.download, or the permissions to restore.',
       );
@@ -204,6 +211,7 @@ export class DefaultBackupService implements BackupService {
     this.#diffs++;
     try {
       const diff = await diffSnapshots(sources, options);
+      if (options.isReadOnly) diff.changes &&= withoutNames(diff.changes);
       return { backupId: id, asOf, ...diff };
     } catch (error) {
       if (!(error instanceof GatewayError)) throw error;

@@ -1,23 +1,26 @@
 import { InputError } from '@backstage/errors';
 import {
   KeySelection,
+  NamedDigest,
   RecordDigest,
   SnapshotDigest,
+  SnapshotState,
 } from '@stateful-apps/backstage-plugin-common';
 import { isUtf8 } from 'node:buffer';
 import { hash } from 'node:crypto';
 import { readState } from './archive';
+import { addRegistration, Keep } from './catalog';
 import {
   bytesOf,
   decode,
-  endOfValue,
   Fields,
   fieldsOf,
   MsgpackError,
   MsgpackValue,
   text,
 } from './msgpack';
-import { RecordReader, registrationOf, StateRecord } from './records';
+import { identify, scopeOf } from './recordNames';
+import { RecordReader, StateRecord } from './records';
 
 export interface SnapshotKey {
   key: string;
@@ -29,13 +32,32 @@ export interface SnapshotKey {
 /** Digests stay in memory, so their number and their names are limited. */
 const MAX_DIGESTS = 1_000_000;
 const MAX_NAME_CHARACTERS = 128 * 1024 ** 2;
+const MAX_VAULTS = 1000;
+
+const REGISTRATIONS = ['nodes', 'services', 'checks'];
 
 /** Consul derives these from the Raft log or from the other fields. */
 const DERIVED_FIELDS = ['CreateIndex', 'ModifyIndex', 'Hash'];
 
+/** Consul's bookkeeping, and records that it derives from others. */
+const NOT_COMPARED = new Set([
+  'tombstones',
+  'coordinates',
+  'indexes',
+  'chunkingState',
+  'federationStates',
+  'systemMetadata',
+  'virtualIps',
+  'freeVirtualIps',
+  'serviceNames',
+]);
+
+/** Vault's Consul storage keeps this key under its `path`. */
+const VAULT_KEY = /(?<=^|\/)core\/keyring$/;
+
 /**
- * Digests the keys, tokens, policies and config entries of a snapshot. With a
- * selection, only the selected keys are digested. Counts cover all records.
+ * Digests the records of a snapshot. With a selection, only the selected keys,
+ * the sessions and the catalog are kept. Counts cover all records.
  *
  * @param onKey - Sees each selected key. Its value is a view of a larger buffer.
  */
@@ -43,19 +65,86 @@ export async function digestSnapshot(
   bytes: AsyncIterable<Uint8Array>,
   selection?: KeySelection,
   onKey?: (key: SnapshotKey, digest: string) => void,
-): Promise<SnapshotDigest> {
+): Promise<SnapshotState> {
   const isSelected = selector(selection);
-  const records: SnapshotDigest['records'] = {
-    keys: new Map(),
-    tokens: new Map(),
-    policies: new Map(),
-    configEntries: new Map(),
+  const keep = limitedKeep();
+  const keys = new Map<string, RecordDigest>();
+  const others = new Map<string, Map<string, RecordDigest & NamedDigest>>();
+  const recordsOf = (type: string) =>
+    others.get(type) ?? others.set(type, new Map()).get(type)!;
+  const state: Omit<SnapshotState, 'index' | 'counts' | 'nodes'> = {
+    records: {
+      keys,
+      tokens: recordsOf('tokens'),
+      policies: recordsOf('policies'),
+      configEntries: recordsOf('configEntries'),
+    },
+    others,
+    tombstones: new Map(),
+    locks: new Map(),
+    catalog: new Map(),
+    vaultPaths: [],
+    unaddressableKeys: new Set(),
   };
-  const tombstones = new Map<string, number>();
-  const nodes = new Map<string, SnapshotDigest['nodes'][number]>();
+
+  function addKey(fields: Fields): void {
+    const entry = keyOf(fields);
+    const { key } = entry;
+    if (VAULT_KEY.test(key) && state.vaultPaths.length < MAX_VAULTS) {
+      state.vaultPaths.push(key.replace(VAULT_KEY, ''));
+    }
+    if (!isSelected(key)) return;
+    const digest = sha256(entry.value) + (entry.flags || '');
+    onKey?.(entry, digest);
+    keep(keys, key, { digest, modifyIndex: modifyIndexOf(fields) });
+    const session = text(fields, 'Session');
+    if (session) state.locks.set(key, session);
+    if (!isAddressable(fields)) state.unaddressableKeys.add(key);
+  }
+
+  function addTombstone(fields: Fields): void {
+    const { key } = keyOf(fields);
+    // The tombstone of a recursive delete is a prefix of the selected keys.
+    const prefix = selection?.prefix ?? '';
+    if (key.startsWith(prefix) || prefix.startsWith(key)) {
+      keep(state.tombstones, key, modifyIndexOf(fields));
+    }
+  }
+
+  function addOther(type: string, record: MsgpackValue): void {
+    if (REGISTRATIONS.includes(type)) {
+      addRegistration(state.catalog, fieldsOf(record), keep);
+    }
+    if (selection && type !== 'sessions') return;
+    const { id, name, content } = identify(type, record) ?? {};
+    if (!content) return;
+    const digest = digestFields(content);
+    // A record without an ID is known by its content, so a change counts as a removal and an addition.
+    keep(recordsOf(type), id || digest.digest, { ...digest, name });
+    if (type === 'sessions' && id) {
+      state.catalog.get(text(content, 'Node'))?.sessions.push(id);
+    }
+  }
+
+  const batches = readRecords(bytes, ({ type, buffer, at }) => {
+    if (type === 'keys') addKey(fieldsOf(decode(buffer, at)));
+    else if (type === 'tombstones') addTombstone(fieldsOf(decode(buffer, at)));
+    else if (!NOT_COMPARED.has(type)) addOther(type, decode(buffer, at));
+  });
+  for (;;) {
+    const next = await batches.next();
+    if (!next.done) continue;
+    const nodes = [...state.catalog].map(
+      ([name, { id, address, isServer }]) => ({ id, name, address, isServer }),
+    );
+    return { ...next.value, ...state, nodes };
+  }
+}
+
+function limitedKeep(): Keep {
   let size = 0;
   let characters = 0;
-  function keep<T>(map: Map<string, T>, name: string, value: T): void {
+  return (map, name, value) => {
     characters += name.length;
     if (++size > MAX_DIGESTS || characters > MAX_NAME_CHARACTERS) {
       throw new InputError(
@@ -63,49 +152,7 @@ export async function digestSnapshot(
       );
     }
     map.set(name, value);
-  }
-
-  const batches = readRecords(bytes, record => {
-    const { type, buffer, at } = record;
-    if (type === 'nodes' || type === 'services') {
-      const node = registrationOf(record)?.node;
-      if (node && (type === 'nodes' || node.isServer)) {
-        keep(nodes, node.name, node);
-      }
-    } else if (type === 'keys') {
-      const fields = fieldsOf(decode(buffer, at));
-      const key = keyOf(fields);
-      if (!isSelected(key.key)) return;
-      const digest = sha256(key.value) + (key.flags || '');
-      onKey?.(key, digest);
-      keep(records.keys, key.key, {
-        digest,
-        modifyIndex: modifyIndexOf(fields),
-      });
-    } else if (type === 'tombstones') {
-      const fields = fieldsOf(decode(buffer, at));
-      const { key } = keyOf(fields);
-      // The tombstone of a recursive delete is a prefix of the selected keys.
-      const prefix = selection?.prefix ?? '';
-      if (key.startsWith(prefix) || prefix.startsWith(key)) {
-        keep(tombstones, key, modifyIndexOf(fields));
-      }
-    } else if (!selection && (type === 'tokens' || type === 'policies')) {
-      const fields = fieldsOf(decode(buffer, at));
-      const id = text(fields, type === 'tokens' ? 'AccessorID' : 'ID');
-      keep(records[type], id, digestFields(fields));
-    } else if (!selection && type === 'configEntries') {
-      const { kind, fields } = configEntryOf(decode(buffer, at));
-      const name = `${scopeOf(fields)}${kind}/${text(fields, 'Name') || kind}`;
-      keep(records[type], name, digestFields(fields));
-    }
-  });
-  for (;;) {
-    const next = await batches.next();
-    if (next.done) {
-      return { ...next.value, records, tombstones, nodes: [...nodes.values()] };
-    }
-  }
+  };
 }
 
 /**
@@ -122,7 +169,7 @@ export async function* readKeys(
     const fields = fieldsOf(decode(buffer, at));
     const { key, value, flags } = keyOf(fields);
     if (!isSelected(key)) return undefined;
-    if (!Buffer.from(key).equals(bytesOf(fields, 'Key'))) {
+    if (!isAddressable(fields)) {
       throw new InputError(
         `The key ${JSON.stringify(
           key,
@@ -184,26 +231,8 @@ function escapeBytes(name: Buffer): string {
     .replace(/[\x80-\xff]/g, byte => `\\x${byte.charCodeAt(0).toString(16)}`);
 }
 
-/** Enterprise allows the same name in each partition and namespace. */
-function scopeOf(fields: Fields): string {
-  const partition = text(fields, 'Partition') || 'default';
-  const namespace = text(fields, 'Namespace') || 'default';
-  const scope = `[${partition}/${namespace}] `;
-  return scope === '[default/default] ' ? '' : scope;
-}
-
-/** The record is a string that holds two msgpack values: the kind, and a request with the entry. */
-function configEntryOf(record: MsgpackValue): { kind: string; fields: Fields } {
-  if (!Buffer.isBuffer(record)) {
-    throw new MsgpackError('a config entry has an unknown layout');
-  }
-  const kind = String(decode(record));
-  const entry = fieldsOf(decode(record, endOfValue(record, 0))).get('Entry');
-  // Some kinds, such as proxy-defaults, wrap the entry in a string again.
-  return {
-    kind,
-    fields: fieldsOf(Buffer.isBuffer(entry) ? decode(entry) : entry),
-  };
+function isAddressable(fields: Fields): boolean {
+  return isUtf8(bytesOf(fields, 'Key')) && scopeOf(fields) === '';
 }
 
 function digestFields(fields: Fields): RecordDigest {
@@ -211,7 +240,8 @@ function digestFields(fields: Fields): RecordDigest {
     ([name]) => !DERIVED_FIELDS.includes(name),
   );
   const isEphemeral =
-    Boolean(fields.get('ExpirationTime')) || text(fields, 'AuthMethod') !== '';
+    Boolean(fields.get('ExpirationTime')) ||
+    String(fields.get('AuthMethod') ?? '') !== '';
   return {
     digest: sha256(canonical(new Map(content))),
     modifyIndex: modifyIndexOf(fields),

@@ -1,7 +1,6 @@
 import {
   AppInputs,
   RepairAction,
-  RepairNote,
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
@@ -9,6 +8,7 @@ import { RestoreSource } from '../../backups/types';
 import { Clock } from '../../lib/clock';
 import { RepairBackups } from '../backup/RepairBackups';
 import { RepairHold } from '../journal/RepairJournal';
+import { JournalNote } from '../journal/restricted';
 
 /**
  * The gateway for actions. RBAC permissions were checked before the repair
@@ -36,7 +36,7 @@ export interface ActionContext {
   /** Adds a note to the step's journal entry. */
   note: (
     text: string,
-    about?: Omit<RepairNote, 'at' | 'text'>,
+    about?: Omit<JournalNote, 'at' | 'text'>,
   ) => Promise<void>;
 }
 

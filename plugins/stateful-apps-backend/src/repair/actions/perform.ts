@@ -1,6 +1,7 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import { checkRestore, takeSafetyBackup } from '../restore/prepare';
 import { reconcileNodes } from '../restore/reconcileNodes';
+import { releaseLocks } from '../restore/releaseLocks';
 import { restoreBackup } from '../restore/restoreBackup';
 import { restoreKeys } from '../restore/restoreKeys';
 import { acceptLoss, verifyRestore } from '../restore/verifyRestore';
@@ -41,6 +42,7 @@ const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   'restore-keys': restoreKeys,
   'verify-restore': verifyRestore,
   'accept-loss': acceptLoss,
+  'release-locks': releaseLocks,
   'reconcile-nodes': reconcileNodes,
   await: async () => 'No action was needed.',
   verify,

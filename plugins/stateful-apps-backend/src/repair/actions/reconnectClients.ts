@@ -21,24 +21,35 @@ const BATCH = 16;
 
 const MAX_NAMED = 10;
 
-export const reconnectClients: ActionHandler<'reconnect-clients'> = (
+export const reconnectClients: ActionHandler<'reconnect-clients'> = async (
   { pod, agents },
   context,
-) => reconnectAgents(context, pod, agents);
+) => {
+  const { missing, problem } = await awaitAgents(context, pod, agents);
+  const count = `Client agents reconnected: ${
+    agents.length - missing.length
+  } of ${agents.length}.`;
+  if (missing.length === 0) return count;
+  throw new UnfinishedError(
+    `${count} No contact with a server: ${namesOf(
+      missing,
+    )}. Restart each of these agents that still runs.${problem}`,
+  );
+};
 
 /**
  * Has the server in `pod` join these client agents, and waits until each has
  * reached a server. Gossip does not prove that, and neither does a catalog
  * entry that came back with the snapshot: only a new entry or heartbeat does.
  *
- * @returns a sentence with their number.
- * @throws UnfinishedError that names the agents that are not connected.
+ * @returns the agents that are not connected, and the last error as a sentence to append.
  */
-export async function reconnectAgents(
+export async function awaitAgents(
   context: ActionContext,
   pod: string,
   agents: readonly ClientAgent[],
-): Promise<string> {
+): Promise<{ missing: ClientAgent[]; problem: string }> {
+  if (agents.length === 0) return { missing: [], problem: '' };
   let missing = [...agents];
   let problem = '';
   let restored: Map<string, RegisteredAgent> | undefined;
@@ -56,6 +67,12 @@ export async function reconnectAgents(
       await runInServer(context, target, { command: 'read-agents' }),
     );
     restored ??= new Map(listed.map(agent => [agent.name, agent]));
+    // A restored node that is passing reserves its name, so its successor could never register.
+    for (const { name, replacedNodeId: nodeId } of listed) {
+      if (!nodeId) continue;
+      await runInServer(context, target, { command: 'delete-node', nodeId });
+      restored.delete(name);
+    }
     const connected = new Set(listed.filter(isConnected).map(it => it.name));
     missing = missing.filter(({ name }) => !connected.has(name));
     if (missing.length === 0) return true;
@@ -80,15 +97,7 @@ export async function reconnectAgents(
     context.signal.throwIfAborted();
     if (error instanceof LockLostError) throw error;
   }
-  const count = `Client agents reconnected: ${
-    agents.length - missing.length
-  } of ${agents.length}.`;
-  if (missing.length === 0) return count;
-  throw new UnfinishedError(
-    `${count} No contact with a server: ${namesOf(
-      missing,
-    )}. Restart each of these agents that still runs.${problem}`,
-  );
+  return { missing, problem };
 }
 
 function namesOf(agents: readonly ClientAgent[]): string {

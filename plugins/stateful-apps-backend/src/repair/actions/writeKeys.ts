@@ -1,50 +1,56 @@
+import {
+  DEFAULT_KEY_LIMITS,
+  operationBytes,
+} from '@stateful-apps/backstage-plugin-common';
 import { KeyWrite, RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
 import { runInServer } from './servers';
 
-/** Consul's default limits for one transaction. */
+/** Consul's limit for one transaction. */
 const MAX_OPERATIONS = 64;
-const MAX_BYTES = 512 * 1024;
-
-/** More than the JSON around one operation's key and value. */
-const OVERHEAD_BYTES = 96;
 
 interface Changes {
-  keys: KeyWrite[];
-  deletes: string[];
+  keys: Iterable<KeyWrite> | AsyncIterable<KeyWrite>;
+  deletes: Iterable<string>;
 }
 
-/**
- * Sets and deletes any number of keys, in as few transactions as Consul's
- * limits allow. The whole is not atomic, but repeating it is safe.
- */
+/** Splits changes into as few transactions as Consul's limits allow. A key that exceeds them is alone. */
+export async function* inTransactions(
+  changes: Changes,
+  { transactionBytes } = DEFAULT_KEY_LIMITS,
+): AsyncGenerator<{ keys: KeyWrite[]; deletes: string[] }> {
+  let keys: KeyWrite[] = [];
+  let deletes: string[] = [];
+  let bytes = 0;
+  function* reserve(size: number) {
+    const count = keys.length + deletes.length;
+    if (
+      count === MAX_OPERATIONS ||
+      (count && bytes + size > transactionBytes)
+    ) {
+      yield { keys, deletes };
+      [keys, deletes, bytes] = [[], [], 0];
+    }
+    bytes += size;
+  }
+  for await (const { key, value, flags } of changes.keys) {
+    yield* reserve(operationBytes(key, value.length));
+    keys.push({ key, value, flags });
+  }
+  for (const key of changes.deletes) {
+    yield* reserve(operationBytes(key));
+    deletes.push(key);
+  }
+  if (bytes > 0) yield { keys, deletes };
+}
+
+/** Sets and deletes any number of keys. The whole is not atomic, but repeating it is safe. */
 export async function writeKeys(
   context: ActionContext,
   target: RepairTarget,
-  changes: { keys: Iterable<KeyWrite>; deletes: Iterable<string> },
+  changes: Changes,
 ): Promise<void> {
-  let batch: Changes = { keys: [], deletes: [] };
-  let bytes = 0;
-  const flush = async () => {
-    if (bytes === 0) return;
+  for await (const batch of inTransactions(changes)) {
     await runInServer(context, target, { command: 'write-keys', ...batch });
-    batch = { keys: [], deletes: [] };
-    bytes = 0;
-  };
-  const reserve = async (key: string, value = '') => {
-    const size =
-      Buffer.byteLength(JSON.stringify(key)) + value.length + OVERHEAD_BYTES;
-    const isFull = batch.keys.length + batch.deletes.length === MAX_OPERATIONS;
-    if (isFull || bytes + size > MAX_BYTES) await flush();
-    bytes += size;
-  };
-  for (const { key, value, flags } of changes.keys) {
-    await reserve(key, value);
-    batch.keys.push({ key, value, flags });
   }
-  for (const key of changes.deletes) {
-    await reserve(key);
-    batch.deletes.push(key);
-  }
-  await flush();
 }

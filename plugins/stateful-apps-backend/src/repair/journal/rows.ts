@@ -7,6 +7,7 @@ import {
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { appColumns } from '../../lib/database/queries';
+import { notesOf } from './restricted';
 
 /**
  * The first release stored these notes without a code. The sentences are a
@@ -90,13 +91,14 @@ export function toRun(row: RepairRow, steps: readonly StepRow[]): RepairRun {
 
 /** Lifts the notes that clients of a restore act on into fields of the run. */
 function restoreResults(steps: RepairStepRun[]): Partial<RepairRun> {
-  const safety = steps
-    .flatMap(({ notes }) => notes)
-    .findLast(({ code }) => code === 'safety-backup-taken');
+  const notes = notesOf({ steps });
+  const safety = notes.findLast(({ code }) => code === 'safety-backup-taken');
+  const compared = notes.findLast(({ restricted }) => restricted?.changes);
   const failure = steps.find(({ outcome }) => outcome === 'failed');
   const codes = failure?.notes.map(({ code }) => code) ?? [];
   return {
     ...(safety && { safetyBackup: safety.backup }),
+    ...(compared && { changes: compared.restricted?.changes }),
     ...(codes.includes('safety-backup-failed') && {
       isSafetyBackupFailed: true,
     }),

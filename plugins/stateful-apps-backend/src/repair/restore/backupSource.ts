@@ -3,14 +3,19 @@ import {
   BackupManifest,
   KeySelection,
   RepairNote,
-  SnapshotDigest,
+  SnapshotState,
 } from '@stateful-apps/backstage-plugin-common';
-import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
+import {
+  RepairTarget,
+  ServerCommand,
+} from '@stateful-apps/backstage-plugin-node';
 import { digestSnapshot } from '../../backups/snapshot/contents';
 import { RestoreSource } from '../../backups/types';
 import { ActionContext } from '../actions/ActionContext';
+import { isOutcomeUnknown, UnfinishedError } from '../actions/errors';
 import { retryFor } from '../actions/retryFor';
-import { currentServers } from '../actions/servers';
+import { currentServers, runInServer } from '../actions/servers';
+import { LockLostError } from '../journal/RepairJournal';
 
 /** Long enough for an election, or for Consul to finish a change of its Raft configuration. */
 export const LEADER_RETRY_MS = 30_000;
@@ -19,7 +24,7 @@ export const LEADER_RETRY_MS = 30_000;
 export interface OpenBackup {
   manifest: BackupManifest;
   read(): AsyncIterable<Uint8Array>;
-  digest(selection?: KeySelection): Promise<SnapshotDigest>;
+  digest(selection?: KeySelection): Promise<SnapshotState>;
 }
 
 /** Throws if this backend replica runs without backups, as after a change of the config. */
@@ -62,14 +67,47 @@ export function pickServer(context: ActionContext): RepairTarget {
 export function digestLive(
   context: ActionContext,
   selection?: KeySelection,
-): Promise<SnapshotDigest> {
+  onKey?: Parameters<typeof digestSnapshot>[2],
+): Promise<SnapshotState> {
   const { gateway, signal } = context;
   return retryFor(context, LEADER_RETRY_MS, () =>
     digestSnapshot(
       gateway.save(pickServer(context), 'snapshot', { signal }),
       selection,
+      onKey,
     ),
   );
+}
+
+/** Runs a command that is safe to repeat, and retries it during an election. */
+export function runInLeader(
+  context: ActionContext,
+  command: ServerCommand,
+): Promise<string> {
+  return retryFor(context, LEADER_RETRY_MS, () =>
+    runInServer(context, pickServer(context), command),
+  );
+}
+
+/** Whether the runner repeats the step, or another backend replica has taken over. */
+export function mustRetry({ signal }: ActionContext, error: unknown): boolean {
+  return (
+    signal.aborted || error instanceof LockLostError || isOutcomeUnknown(error)
+  );
+}
+
+/** Runs a cleanup whose failure must not fail a restore that has taken effect. */
+export async function leftToOperator<T>(
+  context: ActionContext,
+  instruction: string,
+  cleanup: () => Promise<T>,
+): Promise<T> {
+  try {
+    return await cleanup();
+  } catch (error) {
+    if (mustRetry(context, error)) throw error;
+    throw new UnfinishedError(`${instruction} Cause: ${errorSentence(error)}`);
+  }
 }
 
 /** The message of an error as a complete sentence. */

@@ -1,4 +1,3 @@
-import { diffKeys } from '@stateful-apps/backstage-plugin-common';
 import { BadBackupFileError } from '../../backups/repository/BackupFiles';
 import { InvalidSnapshotError } from '../../backups/snapshot/archive';
 import { ActionHandler } from '../actions/ActionContext';
@@ -6,12 +5,12 @@ import { checkRestorePath } from '../actions/restorePath';
 import { retryFor } from '../actions/retryFor';
 import { LockLostError } from '../journal/RepairJournal';
 import {
-  digestLive,
   errorSentence,
   openBackup,
   pickServer,
   requireSource,
 } from './backupSource';
+import { checkKeys } from './checkKeys';
 
 /** Covers a server that restarts during the check, without delaying a refusal for long. */
 const CHECK_RETRY_MS = 5_000;
@@ -40,13 +39,8 @@ export const checkRestore: ActionHandler<'check-restore'> = async (
     });
 
   if (keys !== undefined || prefix !== undefined) {
-    const selection = { keys, prefix };
-    const { totals } = diffKeys(
-      await backup.digest(selection),
-      await digestLive(context, selection),
-      0,
-    );
-    return `The backup is intact. Keys to add: ${totals.added}, to change: ${totals.changed}, to delete: ${totals.removed}.`;
+    const { plan } = await checkKeys(context, backup, { keys, prefix });
+    return `The backup is intact, and Consul can accept every change. Keys to write: ${plan.writes.size}, to delete: ${plan.deletes.size}, locked and left alone: ${plan.held.length}.`;
   }
   await retryFor(context, CHECK_RETRY_MS, () =>
     checkRestorePath(context, pickServer(context), {

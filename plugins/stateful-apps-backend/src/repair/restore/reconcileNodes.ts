@@ -1,144 +1,218 @@
 import {
-  cleanText,
+  CatalogEntry,
   ClientAgent,
-  ConsulProbe,
-  SnapshotDigest,
-  stringifyAppRef,
+  DeadNode,
+  findDeadNodes,
+  isSameGossipPool,
+  isServed,
+  Leftovers,
+  NodesAndMembers,
 } from '@stateful-apps/backstage-plugin-common';
-import { isIP, isIPv6 } from 'node:net';
+import { chunk } from '../../lib/chunk';
+import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { UnfinishedError } from '../actions/errors';
-import { readPod } from '../actions/pods';
-import { reconnectAgents } from '../actions/reconnectClients';
-import { retryFor } from '../actions/retryFor';
-import { runInServer } from '../actions/servers';
-import { LEADER_RETRY_MS, openBackup, pickServer } from './backupSource';
+import { awaitAgents } from '../actions/reconnectClients';
+import {
+  digestLive,
+  leftToOperator,
+  openBackup,
+  pickServer,
+  runInLeader,
+} from './backupSource';
+import { isOwnBackup, joinAbsentAgents, toAgent } from './joinAbsentAgents';
+import { leftoversOf, noteWithNames, sessionDigest } from './report';
 
-type CatalogNode = SnapshotDigest['nodes'][number];
+type Catalog = Map<string, CatalogEntry>;
 
-/** The catalog does not record an agent's gossip port, so Consul's default is assumed. */
-const GOSSIP_PORT = 8301;
+/** The leader corrects the address of a member once a minute. */
+const MOVED_MS = 90_000;
+const POLL_MS = 3_000;
 
-/** Limits the requests for pods. Gossip spreads from these agents to the others. */
-const MAX_POD_LOOKUPS = 50;
-
-const POD_NAME = /^[a-z0-9][a-z0-9.-]{0,252}$/;
+const BATCH = 64;
 
 /**
- * A restore brings back the backup's catalog. Its former servers block the
- * names of their successors, and its client agents may have no servers.
+ * A restore brings back the backup's catalog. Its dead nodes are served as
+ * passing and block the names of their successors, and its client agents may
+ * have no servers.
  */
 export const reconcileNodes: ActionHandler<'reconcile-nodes'> = async (
   { backup: id },
   context,
 ) => {
   const backup = await openBackup(context, id);
-  const { counts, app, trigger } = backup.manifest;
-  if (!counts) {
+  if (!backup.manifest.counts) {
     throw new UnfinishedError(
       "The backup's catalog cannot be decoded. Deregister the former servers, and restart client agents that have no servers.",
     );
   }
-  const { nodes } = await backup.digest({ keys: [] });
-  const probes = [...(context.inputs()?.probes.values() ?? [])].filter(
-    (probe): probe is ConsulProbe => probe.kind === 'consul',
+  const leftovers = leftoversOf(context);
+  const isOwn = isOwnBackup(context, backup.manifest);
+  const { catalog, clients, unreached, stillDead } = await leftToOperator(
+    context,
+    'The catalog may serve dead addresses. Deregister each node that is not an alive member with the same node ID, and restart client agents that have no servers.',
+    async () => {
+      const saved = (await backup.digest({ keys: [] })).catalog;
+      return {
+        catalog: saved,
+        ...(await cleanCatalog(context, saved, { leftovers, isOwn })),
+      };
+    },
   );
-  await deregisterFormerServers(context, nodes, probes);
-
-  // Joining the agents of another cluster would merge the two gossip pools.
-  const isOwn =
-    stringifyAppRef(app) === stringifyAppRef(context.run.ref) &&
-    !context.run.plan.backup?.isForeign &&
-    trigger !== 'upload';
-  if (!isOwn) {
-    return 'The backup may be of another cluster, so its client agents were not contacted. Restart client agents that have no servers.';
-  }
-  return reconnectFormerClients(context, nodes, probes);
-};
-
-async function deregisterFormerServers(
-  context: ActionContext,
-  nodes: CatalogNode[],
-  probes: ConsulProbe[],
-): Promise<void> {
-  const current = new Set(
-    probes.flatMap(({ nodeId, raftServers = [] }) => [
-      nodeId,
-      ...raftServers.map(server => server.nodeId),
-    ]),
-  );
-  const former = nodes.filter(
-    ({ id, isServer }) => isServer && id && !current.has(id),
-  );
-  for (const { id: nodeId } of former) {
-    await retryFor(context, LEADER_RETRY_MS, () =>
-      runInServer(context, pickServer(context), {
-        command: 'delete-node',
-        nodeId,
-      }),
-    );
-  }
-  await context.note(`Former servers deregistered: ${former.length}.`);
-}
-
-/**
- * An address in the backup may belong to another cluster's agent by now. It is
- * joined only if the gossip key keeps strangers out, or if the pod with the
- * agent's name still has that address.
- */
-async function reconnectFormerClients(
-  context: ActionContext,
-  nodes: CatalogNode[],
-  probes: ConsulProbe[],
-): Promise<string> {
-  const members = new Map(
-    probes
-      .flatMap(probe => probe.members ?? [])
-      .filter(({ role, status }) => role === 'client' && status === 'alive')
-      .map(member => [member.name, member]),
-  );
-  const isEncrypted = probes.some(({ config }) => config?.encrypt);
-  // External services are registered as nodes without an ID, and run no agent.
-  const clients = nodes.filter(
-    ({ id, isServer, address }) => id && !isServer && isIP(address),
-  );
-  const agents: ClientAgent[] = [];
-  const unconfirmed: string[] = [];
-  let lookups = 0;
-  for (const { name, address } of clients) {
-    const member = members.get(name);
-    if (member) {
-      agents.push(toAgent(name, member.address, member.port));
-    } else if (
-      isEncrypted ||
-      (lookups++ < MAX_POD_LOOKUPS && (await hasPod(context, name, address)))
-    ) {
-      agents.push(toAgent(name, address, GOSSIP_PORT));
-    } else {
-      unconfirmed.push(cleanText(name, 100));
-    }
-  }
-  if (clients.length === 0) return 'The backup has no client agents.';
-  const result = await reconnectAgents(
+  const { missing, problem } = await awaitAgents(
     context,
     pickServer(context).pod,
-    agents,
+    clients,
   );
-  if (unconfirmed.length === 0) return result;
-  throw new UnfinishedError(
-    `${result} Client agents not contacted, because their addresses may have been reused: ${unconfirmed.length}, such as ${unconfirmed[0]}. Restart each one that still runs and is not a member.`,
-  );
-}
 
-async function hasPod(
+  const isUnknown =
+    !leftovers && [...catalog.values()].some(it => it.services.size > 0);
+  const left: Array<[string, string[], string]> = [
+    [
+      'No contact with a server',
+      missing.map(({ name }) => name),
+      `Restart each of these agents that still runs, and check that its ACL token is in the backup.${problem}`,
+    ],
+    [
+      'Client agents not contacted, because they did not answer or their addresses may have been reused',
+      isOwn ? unreached : [],
+      'Restart each one that still runs and is not a member.',
+    ],
+    [
+      'Nodes that are still registered at an old address',
+      stillDead,
+      'Deregister them, which also ends their sessions.',
+    ],
+    [
+      'Service instances without an agent that were failing, but are passing in the backup',
+      leftovers?.failingServices ?? [],
+      'Check them, and deregister those that are down.',
+    ],
+  ];
+  const found = left.filter(([, names]) => names.length > 0);
+  const result = await noteWithNames(context, count =>
+    [
+      clients.length > 0
+        ? `Client agents reconnected: ${clients.length - missing.length} of ${
+            clients.length
+          }.`
+        : 'No client agent is a member.',
+      !isOwn &&
+        unreached.length > 0 &&
+        'The backup may be of another cluster, so its client agents were not contacted. Restart client agents that have no servers.',
+      ...found.map(([what, names, fix]) => `${what}: ${count(names)}. ${fix}`),
+      isUnknown &&
+        'The cluster could not be compared before the restore. Check the catalog for service instances that have ended since the backup.',
+    ]
+      .filter(Boolean)
+      .join(' '),
+  );
+  if (found.length > 0 || isUnknown) throw new UnfinishedError(result);
+  return result;
+};
+
+/** Removes what is known to be dead, and finds the client agents to wait for. */
+async function cleanCatalog(
   context: ActionContext,
-  name: string,
-  address: string,
-): Promise<boolean> {
-  if (!POD_NAME.test(name)) return false;
-  return (await readPod(context, name))?.status?.podIP === address;
+  catalog: Catalog,
+  { leftovers, isOwn }: { leftovers?: Leftovers; isOwn: boolean },
+): Promise<{
+  clients: ClientAgent[];
+  unreached: string[];
+  stillDead: string[];
+}> {
+  const ended = new Set(leftovers?.endedSessions);
+  // Deregistering a node ends its sessions, and a moved agent's can still run.
+  const mustWait = ({ cause, entry }: DeadNode) =>
+    cause === 'moved' &&
+    entry.sessions.some(session => !ended.has(sessionDigest(session)));
+  const removed = new Map<string, DeadNode>();
+  // The leader registers a failed member again, as critical and without services.
+  const deadIn = (state: NodesAndMembers) =>
+    findDeadNodes(catalog, state).filter(({ name }) => !removed.has(name));
+  const deregister = async (nodes: DeadNode[]) => {
+    for (const node of nodes.filter(it => !mustWait(it))) {
+      const nodeId = node.entry.id;
+      await runInLeader(context, { command: 'delete-node', nodeId });
+      removed.set(node.name, node);
+    }
+  };
+
+  let state = await readNodes(context);
+  await deregister(
+    deadIn(state).filter(it => it.cause !== 'absent' || it.entry.isServer),
+  );
+  const services = await deregisterServices(context, catalog, leftovers);
+
+  // From the backup, because the leader may have removed them from the catalog already.
+  const absentIn = ({ members }: NodesAndMembers) => {
+    const names = new Set(members.map(({ name }) => name));
+    return [...catalog].filter(
+      ([name, it]) => it.hasAgent && !it.isServer && !names.has(name),
+    );
+  };
+  const isSamePool = ({ members }: NodesAndMembers) =>
+    isSameGossipPool(catalog, members);
+  const running =
+    isOwn && !isSamePool(state)
+      ? await joinAbsentAgents(context, absentIn(state))
+      : [];
+
+  const since = context.clock.elapsed();
+  for (;;) {
+    state = await readNodes(context);
+    await deregister(deadIn(state));
+    const isLate = context.clock.elapsed() - since >= MOVED_MS;
+    if (deadIn(state).length === 0 || isLate) break;
+    await sleep(context.clock, POLL_MS, context.signal);
+    context.signal.throwIfAborted();
+  }
+  const namesOf = (isServer: boolean) =>
+    [...removed.values()]
+      .filter(({ entry }) => entry.isServer === isServer)
+      .map(({ name, entry }) => `${name} at ${entry.address}`);
+  await noteWithNames(
+    context,
+    count =>
+      `Former servers deregistered: ${count(
+        namesOf(true),
+      )}. Dead client nodes deregistered: ${count(
+        namesOf(false),
+      )}. Stale service instances deregistered: ${count(services)}.`,
+  );
+
+  const members = state.members
+    .filter(({ role, status }) => role === 'client' && status === 'alive')
+    .map(({ name, address, port }) => toAgent(name, address, port));
+  const clients = new Map([...running, ...members].map(it => [it.name, it]));
+  return {
+    clients: [...clients.values()],
+    unreached: (isSamePool(state) ? [] : absentIn(state))
+      .map(([name]) => name)
+      .filter(name => !clients.has(name)),
+    stillDead: deadIn(state).map(({ name }) => name),
+  };
 }
 
-function toAgent(name: string, ip: string, port: number): ClientAgent {
-  return { name, address: `${isIPv6(ip) ? `[${ip}]` : ip}:${port}` };
+async function readNodes(context: ActionContext): Promise<NodesAndMembers> {
+  return JSON.parse(await runInLeader(context, { command: 'read-nodes' }));
+}
+
+/** Deregisters the stale instances that their agents have not corrected yet. Returns their names. */
+async function deregisterServices(
+  context: ActionContext,
+  saved: Catalog,
+  { staleServices = [] }: Partial<Leftovers> = {},
+): Promise<string[]> {
+  if (staleServices.length === 0) return [];
+  const { catalog } = await digestLive(context, { keys: [] });
+  const names: string[] = [];
+  const served = staleServices.filter(({ node, serviceId }) => {
+    const { name, endpoint } = saved.get(node)!.services.get(serviceId)!;
+    return isServed(catalog.get(node), serviceId, endpoint) && names.push(name);
+  });
+  for (const services of chunk(served, BATCH)) {
+    await runInLeader(context, { command: 'deregister-services', services });
+  }
+  return names;
 }

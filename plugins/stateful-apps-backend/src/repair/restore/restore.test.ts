@@ -307,6 +307,53 @@ describe('restoring a backup', () => {
     expect((await stage.api(`/backups/${upload.id}/diff`)).status).toBe(403);
   });
 
+  it('names tokens and locks only to users who may restore or download', async () => {
+    const file = await readFile(
+      join(__dirname, '../../backups/snapshot/__fixtures__/consul-1.14.11.tgz'),
+    );
+    const { body: upload } = await stage.api('/backups/upload', file);
+    const run = await restore(upload.id);
+    expectDescribed(`${APP}/repairs/{id}`, 200, run);
+    // The practice cluster cannot destroy sessions.
+    expect(run.why).toMatch(/^The data was restored, but work is left/);
+    const routes = [
+      `/repairs/${run.id}`,
+      '/repairs',
+      `/backups/${run.safetyBackup}/diff`,
+    ];
+    const NAMES = /77e82982|read-app|lock2|192\.0\.2\.1/;
+    const seenWithout = (denied: RegExp, paths = routes) => {
+      stage.policy = name => ({
+        result: denied.test(name)
+          ? AuthorizeResult.DENY
+          : AuthorizeResult.ALLOW,
+      });
+      return Promise.all(
+        paths.map(async path => {
+          const { status, body } = await stage.api(path);
+          expect(status).toBe(200);
+          return NAMES.test(JSON.stringify(body));
+        }),
+      );
+    };
+    expect(await seenWithout(/download/)).toEqual([true, true, true]);
+    expect(await seenWithout(/restore/)).toEqual([true, true, true]);
+    expect(await seenWithout(/download|execute/)).not.toContain(true);
+    const plan = `/repair-plan?repair=restore&backup=${upload.id}`;
+    expect(
+      await seenWithout(/download|restore/, [...routes, plan, '/timeline']),
+    ).not.toContain(true);
+    const { body: hidden } = await stage.api(routes[0]);
+    expect(hidden.changes).toMatchObject({ areNamesHidden: true });
+    expect(hidden.changes.warnings[0].count).toBeGreaterThan(0);
+    expect(JSON.stringify([stage.audited, stage.notifications])).not.toMatch(
+      NAMES,
+    );
+
+    stage.policy = () => ({ result: AuthorizeResult.ALLOW });
+    await restore(run.safetyBackup);
+  });
+
   it.each(['stateful-apps.backup.restore', 'stateful-apps.repair.execute'])(
     'requires the permission %s',
     async denied => {

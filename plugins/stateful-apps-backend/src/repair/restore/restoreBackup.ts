@@ -1,19 +1,28 @@
+import {
+  compareState,
+  findLeftovers,
+} from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { readKeys } from '../../backups/snapshot/contents';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
-import { ActionUndoneError, isOutcomeUnknown } from '../actions/errors';
+import { ActionUndoneError } from '../actions/errors';
 import { restoreThrough } from '../actions/restorePath';
 import { retryFor } from '../actions/retryFor';
 import { writeKeys } from '../actions/writeKeys';
 import { LockLostError } from '../journal/RepairJournal';
+import { JournalNote } from '../journal/restricted';
 import {
+  digestLive,
   errorSentence,
   LEADER_RETRY_MS,
+  mustRetry,
   notesWithCode,
+  OpenBackup,
   openBackup,
   pickServer,
 } from './backupSource';
+import { sessionDigest } from './report';
 
 /**
  * Written just before a restore, which removes it with all other keys. After a
@@ -52,11 +61,15 @@ export const restoreBackup: ActionHandler<'restore-backup'> = async (
     if (attempts === 0) await markPending(context);
     return opened;
   });
+  const restricted = await compareBeforeRestore(context, backup);
+  // An earlier attempt took effect in the meantime.
+  if (!restricted && attempts > 0) return RESTORED;
   await context.note(
     `Sending the backup to Consul (attempt ${attempts + 1}).`,
     {
       code: 'restore-sent',
       index: lastIndex(context),
+      restricted,
     },
   );
   try {
@@ -102,11 +115,38 @@ async function hasLanded(context: ActionContext, id: string): Promise<boolean> {
   return !(await isPending(context));
 }
 
-/** Whether the runner repeats the step, or another backend replica has taken over. */
-function mustRetry({ signal }: ActionContext, error: unknown): boolean {
-  return (
-    signal.aborted || error instanceof LockLostError || isOutcomeUnknown(error)
-  );
+/**
+ * Records what the restore will change, and what the steps after it must clean
+ * up. A cluster that cannot take a snapshot must still be restorable.
+ *
+ * @returns `undefined` if the snapshot lacks the pending key.
+ */
+async function compareBeforeRestore(
+  context: ActionContext,
+  backup: OpenBackup,
+): Promise<JournalNote['restricted']> {
+  try {
+    const saved = await backup.digest();
+    let isMarked = false;
+    const live = await digestLive(context, undefined, ({ key, value }) => {
+      if (key !== PENDING_KEY) return;
+      isMarked = Buffer.from(value).toString() === context.run.id;
+    });
+    if (!isMarked) return undefined;
+    for (const { records } of [saved, live]) records.keys.delete(PENDING_KEY);
+    const found = findLeftovers(saved, live);
+    const endedSessions = found.endedSessions.map(sessionDigest);
+    const leftovers = { ...found, endedSessions };
+    return { changes: compareState(saved, live), leftovers };
+  } catch (error) {
+    context.signal.throwIfAborted();
+    await context.note(
+      `The cluster could not be compared with the backup: ${errorSentence(
+        error,
+      )}`,
+    );
+    return {};
+  }
 }
 
 async function beforeRestore<T>(

@@ -1,55 +1,124 @@
+import { KeyLimits } from '@stateful-apps/backstage-plugin-common';
 import { KeyWrite } from '@stateful-apps/backstage-plugin-node';
 import { readKeys } from '../../backups/snapshot/contents';
-import { ActionHandler } from '../actions/ActionContext';
-import { retryFor } from '../actions/retryFor';
-import { writeKeys } from '../actions/writeKeys';
+import { ActionContext, ActionHandler } from '../actions/ActionContext';
+import { ActionUndoneError } from '../actions/errors';
+import { inTransactions } from '../actions/writeKeys';
+import { notesOf } from '../journal/restricted';
 import {
   digestLive,
-  LEADER_RETRY_MS,
+  errorSentence,
+  mustRetry,
+  OpenBackup,
   openBackup,
-  pickServer,
+  runInLeader,
 } from './backupSource';
+import { checkKeys, KeyPlan, planKeys } from './checkKeys';
 
-type KeyChanges = Parameters<typeof writeKeys>[2];
-
-/** Bounds the values that are held in memory. `writeKeys` splits a batch into transactions. */
-const BATCH_BYTES = 4 * 1024 * 1024;
+/** A key that a client changes during the restore is read and written again, this often at most. */
+const MAX_ROUNDS = 3;
 
 /**
- * Makes the selected keys match the backup. Keys that already match are not
- * written, so their watchers do not fire and a repeated step does no extra work.
+ * Makes the selected keys match the backup. Each write is a check-and-set, so
+ * a key that a client locks in the meantime is left alone too.
  */
 export const restoreKeys: ActionHandler<'restore-keys'> = async (
   { backup: id, keys, prefix },
   context,
 ) => {
-  const selection = { keys, prefix };
-  const backup = await openBackup(context, id);
-  const wanted = (await backup.digest(selection)).records.keys;
-  const live = (await digestLive(context, selection)).records.keys;
-  const write = (changes: KeyChanges) =>
-    retryFor(context, LEADER_RETRY_MS, () =>
-      writeKeys(context, pickServer(context), changes),
+  const begun = notesOf(context.run).find(it => it.restricted?.keyCounts);
+  const { backup, saved, plan, limits, changes } = await openBackup(context, id)
+    .then(async opened => ({
+      backup: opened,
+      ...(await checkKeys(context, opened, { keys, prefix })),
+    }))
+    .catch(error => {
+      if (context.isRepeated || mustRetry(context, error)) throw error;
+      throw new ActionUndoneError(errorSentence(error));
+    });
+  // An earlier attempt's writes no longer differ, so its plan is the basis of the counts.
+  const planned = begun?.restricted?.keyCounts ?? {
+    writes: plan.writes.size,
+    deletes: plan.deletes.size,
+    held: plan.held.length,
+  };
+  if (!begun) {
+    await context.note(
+      `Keys to write: ${planned.writes}. Keys to delete: ${planned.deletes}.`,
+      { code: 'restore-compared', restricted: { changes, keyCounts: planned } },
     );
-
-  let batch: KeyWrite[] = [];
-  let batchBytes = 0;
-  let written = 0;
-  for await (const { key, value, flags } of readKeys(
-    backup.read(),
-    selection,
-  )) {
-    if (live.get(key)?.digest === wanted.get(key)?.digest) continue;
-    const encoded = Buffer.from(value).toString('base64');
-    batch.push({ key, value: encoded, flags: flags.toString() });
-    batchBytes += key.length + encoded.length;
-    written += 1;
-    if (batchBytes < BATCH_BYTES) continue;
-    await write({ keys: batch, deletes: [] });
-    batch = [];
-    batchBytes = 0;
   }
-  const deletes = [...live.keys()].filter(key => !wanted.has(key));
-  if (batch.length + deletes.length > 0) await write({ keys: batch, deletes });
-  return `Keys written: ${written}. Keys deleted: ${deletes.length}.`;
+
+  // Keys that were locked after the first comparison.
+  const skipped = { writes: 0, deletes: 0 };
+  const reread = async (): Promise<void> => {
+    const now = planKeys(saved, await digestLive(context, { keys, prefix }));
+    const held = new Set(now.held);
+    for (const kind of ['writes', 'deletes'] as const) {
+      for (const key of [...plan[kind].keys()]) {
+        const index = now[kind].get(key);
+        if (index === undefined) plan[kind].delete(key);
+        else plan[kind].set(key, index);
+        if (held.has(key)) skipped[kind] += 1;
+      }
+    }
+  };
+  const counts = () => {
+    const done = (kind: 'writes' | 'deletes') =>
+      Math.max(0, planned[kind] - plan[kind].size - skipped[kind]);
+    return `Keys written: ${done('writes')}. Keys deleted: ${done('deletes')}.`;
+  };
+  const left = () => plan.writes.size + plan.deletes.size;
+
+  try {
+    for (let round = 0; round < MAX_ROUNDS && left() > 0; round++) {
+      await apply(context, backup, plan, limits);
+      if (left() > 0) await reread();
+    }
+  } catch (error) {
+    if (mustRetry(context, error)) throw error;
+    throw new Error(
+      `${errorSentence(error)} ${counts()} Keys not restored: ${left()}.`,
+    );
+  }
+  const held = planned.held + skipped.writes + skipped.deletes;
+  return [
+    counts(),
+    held > 0 && `Locked keys left alone: ${held}.`,
+    left() > 0 && `Keys that a client kept changing: ${left()}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 };
+
+/** Sends the plan's changes, and removes from it each that Consul has applied. */
+async function apply(
+  context: ActionContext,
+  backup: OpenBackup,
+  { writes, deletes }: KeyPlan,
+  limits: KeyLimits,
+): Promise<void> {
+  async function* values(): AsyncGenerator<KeyWrite> {
+    if (writes.size === 0) return;
+    const selection = { keys: [...writes.keys()] };
+    for await (const it of readKeys(backup.read(), selection)) {
+      const value = Buffer.from(it.value).toString('base64');
+      yield { key: it.key, value, flags: it.flags.toString() };
+    }
+  }
+  const changes = { keys: values(), deletes: [...deletes.keys()] };
+  for await (const batch of inTransactions(changes, limits)) {
+    const names = [...batch.keys.map(({ key }) => key), ...batch.deletes];
+    const indexes = names.map(key => writes.get(key) ?? deletes.get(key)!);
+    const printed = await runInLeader(context, {
+      command: 'write-keys',
+      ...batch,
+      indexes,
+    });
+    const stale: number[] = JSON.parse(printed || '[]');
+    for (const key of names.filter((_, at) => !stale.includes(at))) {
+      writes.delete(key);
+      deletes.delete(key);
+    }
+  }
+}

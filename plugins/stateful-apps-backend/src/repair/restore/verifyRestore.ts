@@ -2,7 +2,6 @@ import { InputError } from '@backstage/errors';
 import {
   ANNOTATION_ACCEPTED_LOSS,
   compareRestored,
-  diffKeys,
   KeySelection,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
@@ -18,6 +17,8 @@ import {
   openBackup,
   pickServer,
 } from './backupSource';
+import { planKeys } from './checkKeys';
+import { noteWithNames } from './report';
 
 /** Compares a new snapshot of the cluster with the backup. */
 export const verifyRestore: ActionHandler<'verify-restore'> = async (
@@ -32,7 +33,7 @@ export const verifyRestore: ActionHandler<'verify-restore'> = async (
   const expected = await backup.digest().catch(error => {
     if (!(error instanceof InputError)) throw error;
     throw new UnfinishedError(
-      `The backup was restored but not verified. ${error.message} Check the keys and tokens that your clients need.`,
+      `The cluster could not be compared with the backup. ${error.message} Check the keys and tokens that your clients need.`,
     );
   });
   const sent = notesWithCode(context, 'restore-sent');
@@ -40,22 +41,25 @@ export const verifyRestore: ActionHandler<'verify-restore'> = async (
     expected.index,
     ...sent.map(({ index = 0 }) => index),
   );
-  const { isMatch, problems, notes } = compareRestored(
-    expected,
-    await digestLive(context),
-    { restoredAtIndex },
-  );
-  if (!isMatch) {
-    throw new Error(
-      ['The cluster does not match the backup.', ...problems].join(' '),
-    );
-  }
-  await checkRepairToken(context);
+  const live = await digestLive(context);
   const { counts } = expected;
-  return [
-    `The cluster matches the backup. Keys: ${counts.keys}, tokens: ${counts.tokens}, policies: ${counts.policies}, config entries: ${counts.configEntries}.`,
-    ...notes,
-  ].join(' ');
+  const describe = (namesOnlyKeys: boolean) => {
+    const options = { restoredAtIndex, namesOnlyKeys };
+    const result = compareRestored(expected, live, options);
+    const sentences = result.isMatch
+      ? [
+          `The cluster matches the backup. Keys: ${counts.keys}, tokens: ${counts.tokens}, policies: ${counts.policies}, config entries: ${counts.configEntries}.`,
+          ...result.notes,
+        ]
+      : ['The cluster does not match the backup.', ...result.problems];
+    return { isMatch: result.isMatch, text: sentences.join(' ') };
+  };
+  const { isMatch, text } = describe(true);
+  const named = describe(false).text;
+  if (isMatch) await checkRepairToken(context);
+  if (named !== text) await context.note(text, { restricted: { text: named } });
+  if (!isMatch) throw new Error(text);
+  return text;
 };
 
 /** The restore replaced all tokens, so a token that is newer than the backup is gone. */
@@ -90,17 +94,29 @@ async function verifyKeys(
   backup: OpenBackup,
   selection: KeySelection,
 ): Promise<string> {
-  const { totals, items } = diffKeys(
-    await backup.digest(selection),
+  const saved = await backup.digest(selection);
+  const { writes, deletes, held } = planKeys(
+    saved,
     await digestLive(context, selection),
-    1,
   );
-  if (items.length === 0) {
-    return `The selected keys match the backup: ${totals.unchanged}.`;
+  if (held.length > 0) {
+    await noteWithNames(
+      context,
+      count =>
+        `Locked keys that were left alone: ${count(
+          held,
+        )}. To restore them, stop their holders and restore again.`,
+      'keys-held',
+    );
   }
-  const count = totals.added + totals.changed + totals.removed;
+  const differing = [...writes.keys(), ...deletes.keys()];
+  if (differing.length === 0) {
+    const { keys } = saved.records;
+    const matching = keys.size - held.filter(key => keys.has(key)).length;
+    return `Selected keys that match the backup: ${matching}.`;
+  }
   throw new UnfinishedError(
-    `Not verified: ${count} of the selected keys differ from the backup again, such as "${items[0].key}". Check whether a client writes them.`,
+    `Selected keys that differ from the backup again: ${differing.length}, such as "${differing[0]}". Check whether a client writes them.`,
   );
 }
 

@@ -685,7 +685,7 @@ export interface components {
             sentence: string;
             explanation: string;
         };
-        RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "DataKept" | "OthersHaveData" | "QuorumKept" | "DisruptionAllowed" | "CanStart" | "BackupCompatible";
+        RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "DataKept" | "OthersHaveData" | "QuorumKept" | "DisruptionAllowed" | "CanStart" | "BackupCompatible" | "FederationKept";
         RepairRequest: {
             repair: "quorum" | "free-rollout" | "restart" | "roll-back";
         } | {
@@ -898,6 +898,31 @@ export interface components {
                 backup: components["schemas"]["SnapshotCounts"];
                 live: components["schemas"]["SnapshotCounts"];
             };
+            changes?: components["schemas"]["RestoreChanges"];
+        };
+        ChangeTotals: {
+            added: components["schemas"]["Count"];
+            changed: components["schemas"]["Count"];
+            removed: components["schemas"]["Count"];
+        };
+        RestoreChanges: {
+            warnings: {
+                code: "vault" | "access-returns" | "access-ends" | "services-vanish" | "locks-change" | "auth-methods" | "held-keys" | "prefix-siblings";
+                message: string;
+                count: components["schemas"]["Count"];
+                names?: string[];
+            }[];
+            keys: components["schemas"]["ChangeTotals"];
+            records: {
+                type: string;
+                title: string;
+                totals: components["schemas"]["ChangeTotals"];
+                items?: {
+                    name: string;
+                    change: "added" | "changed" | "removed";
+                }[];
+            }[];
+            areNamesHidden?: true;
         };
         RepairBackupsView: {
             backups: {
@@ -936,6 +961,7 @@ export interface components {
             safetyBackup?: string;
             isSafetyBackupFailed?: true;
             isBackupRefused?: true;
+            changes?: components["schemas"]["RestoreChanges"];
         };
         Bytes: string;
         RepairsView: {
@@ -1875,6 +1901,7 @@ export interface operations {
         parameters: {
             query?: {
                 prefix?: string;
+                key?: string[];
                 values?: "true" | "false";
             };
             path: {

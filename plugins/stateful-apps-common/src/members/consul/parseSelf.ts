@@ -205,6 +205,7 @@ export function parseSelf(
       | 'build'
       | 'datacenter'
       | 'isFederated'
+      | 'primaryDatacenter'
       | 'isClient'
       | 'leader'
       | 'raft'
@@ -219,6 +220,7 @@ export function parseSelf(
   const address = asIdentifier(asRecord(self.Member)?.Addr);
   const build = parseBuild(config?.Version);
   const datacenter = asIdentifier(config?.Datacenter);
+  const primary = asIdentifier(config?.PrimaryDatacenter);
   const stats = asRecord(self.Stats);
   const raft = parseRaft(stats?.raft);
   const running = parseServerConfig(self);
@@ -229,6 +231,7 @@ export function parseSelf(
     ...(build && { build }),
     ...(datacenter && { datacenter }),
     ...(isFederated(config, stats) && { isFederated: true as const }),
+    ...(primary && primary !== datacenter && { primaryDatacenter: primary }),
     ...(config?.Server === false && { isClient: true as const }),
     ...parseLeader(asRecord(stats?.consul)?.leader_addr),
     ...(raft && { raft }),

@@ -118,6 +118,7 @@ const EFFECTS: { [T in RepairAction['type']]: EffectsOf<T> } = {
   'verify-restore': none,
   'safety-backup': none,
   'restore-backup': none,
+  'release-locks': none,
   'reconcile-nodes': none,
   'accept-loss': none,
   verify: none,

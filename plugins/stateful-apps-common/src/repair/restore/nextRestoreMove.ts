@@ -1,6 +1,13 @@
 import { assessConsul } from '../../assess/consul/assessConsul';
 import { createContext } from '../../assess/context';
-import { AppInputs, RepairMove, RepairRun, RestoreRequest } from '../../model';
+import { AUTH_METHOD_ADVICE } from '../../backups/restoreWarnings';
+import {
+  AppInputs,
+  RepairMove,
+  RepairRun,
+  RestoreRequest,
+  RestoreWarning,
+} from '../../model';
 import { awaitNext } from '../transitions/awaitNext';
 import {
   hasTimedOut,
@@ -30,13 +37,13 @@ export function nextRestoreMove(
     ({ outcome }) => !outcome || outcome === 'failed',
   );
   if (step < 0) {
-    const why = unfinishedWork(run) || 'The backup was restored and verified.';
     const isVerified = run.plan.steps.some(
       ({ action }, index) =>
         action?.type === 'verify-restore' &&
         run.steps[index].outcome === 'done',
     );
-    return { move: 'end', state: isVerified ? 'done' : 'needs-person', why };
+    const state = isVerified ? 'done' : 'needs-person';
+    return { move: 'end', state, why: describeResult(run) };
   }
   const { startedAt, outcome, notes } = run.steps[step];
   const lastNote = notes.at(-1)?.text ?? '';
@@ -77,6 +84,30 @@ export function nextRestoreMove(
   return Math.min(ageMs, workedMs) <= RETRY_MS
     ? { move: 'do', step }
     : fail(`The outcome of step ${step + 1} is unknown. ${lastNote}`.trim());
+}
+
+/** What only an operator can do after a restore, by the warning that announced it. */
+const FOLLOW_UPS: Partial<Record<RestoreWarning['code'], string>> = {
+  vault: 'Start Vault and unseal it. If Vault kept running, restart it.',
+  'auth-methods': AUTH_METHOD_ADVICE,
+};
+
+/** Says "verified" only if no step left work to an operator. */
+function describeResult(run: RepairRun): string {
+  const left = unfinishedWork(run);
+  const held = run.steps
+    .flatMap(({ notes }) => notes)
+    .findLast(({ code }) => code === 'keys-held');
+  const result = held
+    ? 'The selected keys that are not locked were restored and verified.'
+    : 'The backup was restored and verified.';
+  return [
+    left ? `The data was restored, but work is left to do. ${left}` : result,
+    held?.text,
+    ...(run.changes?.warnings ?? []).map(({ code }) => FOLLOW_UPS[code]),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function findBlocker(

@@ -1,5 +1,6 @@
 import { isLive, unknownReason } from '../../assess/contextQueries';
 import { describeBackupTime } from '../../backups/backupTime';
+import { AUTH_METHOD_ADVICE } from '../../backups/restoreWarnings';
 import { createForecastCase, ForecastCase } from '../../forecast/ForecastCase';
 import {
   AppInputs,
@@ -14,6 +15,7 @@ import {
 import { showPodsCommand } from '../commands';
 import { planWithoutSteps } from '../planWithoutSteps';
 import { checkCompatibility } from './checkCompatibility';
+import { checkFederation, describeFederation } from './checkFederation';
 import { describeSelection, isPartial, restoreSteps } from './restoreSteps';
 
 type Backup = NonNullable<RepairPlan['backup']>;
@@ -65,10 +67,16 @@ export function planRestore(
     name: slot.name,
     build: probe.build,
   }));
+  const probes = views.map(({ probe }) => probe);
   const guards = [
     checkTarget(subject),
     // Single keys are written through the KV API, which every version accepts.
-    ...(isPartial(request) ? [] : [checkCompatibility(backup, servers)]),
+    ...(isPartial(request)
+      ? []
+      : [
+          checkCompatibility(backup, servers),
+          ...checkFederation(backup, probes),
+        ]),
   ].map(guard => ({ ...guard, command: showPodsCommand(inputs.statefulSet) }));
   const plan = { ...planWithoutSteps(inputs, guards), backup };
   if (plan.refusedBy) return plan;
@@ -77,7 +85,7 @@ export function planRestore(
     why: `The backup was taken at ${describeBackupTime(
       backup,
     )}, at Raft index ${consul.index}.`,
-    loss: describeLoss(request, backup, views[0]?.probe),
+    loss: describeLoss(request, backup, probes),
     steps: restoreSteps(subject.context, request),
     untouched: [
       'the pods and their PVCs',
@@ -132,7 +140,7 @@ function checkTarget({ context, view, consul }: ForecastCase): GuardResult {
 function describeLoss(
   request: RestoreRequest,
   backup: Backup,
-  server: ConsulProbe | undefined,
+  servers: ConsulProbe[],
 ): LossStatement {
   const sentences = [
     `The restore replaces ${describeSelection(
@@ -140,12 +148,17 @@ function describeLoss(
     )} with the state of ${describeBackupTime(backup)}.`,
     ...(isPartial(request)
       ? [
+          describeSiblings(request),
           'A selected key that the backup lacks is deleted.',
+          'Keys that are held as locks are left alone.',
           'Keys are written in batches, so clients can see a partial result.',
         ]
       : [
           'Keys, ACL tokens, policies and config entries that were written since then are deleted or reverted.',
-          ...describeDifferences(backup, server),
+          'Revoked tokens work again, newer services leave the catalog, and newer locks are lost.',
+          ...describeDifferences(backup, servers[0]),
+          describeFederation(backup, servers),
+          Boolean(backup.counts?.authMethods) && AUTH_METHOD_ADVICE,
         ]),
     backup.trigger === 'quorum-lost' &&
       'The backup was taken without a leader and can lack the last writes.',
@@ -164,6 +177,12 @@ function describeLoss(
     atLeast: 0,
     ...(backup.isForeign && { isForeignBackup: true }),
   };
+}
+
+function describeSiblings({ prefix }: RestoreRequest): string | undefined {
+  return prefix === undefined || prefix.endsWith('/')
+    ? undefined
+    : `The prefix does not end with "/", so it matches not only "${prefix}/" but also names such as "${prefix}2/".`;
 }
 
 function describeDifferences(

@@ -37,6 +37,7 @@ describe('planRestore', () => {
       'restore-backup',
       'verify-restore',
       'accept-loss',
+      'release-locks',
       'reconcile-nodes',
     ]);
     expect(plan.steps.findIndex(it => it.isPointOfNoReturn)).toBe(3);
@@ -82,6 +83,50 @@ describe('planRestore', () => {
     expect(plan.refusedBy).toBeUndefined();
     expect(plan.guards[1].sentence).toContain('only into the same version');
     expect(plan.loss!.sentence).toContain('datacenter west');
+  });
+
+  it('says that a prefix without a slash matches more than a folder', () => {
+    const lossOf = (prefix: string) =>
+      planRestore(healthy, { ...request, prefix }, backup())!.loss!.sentence;
+    expect(lossOf('app')).toMatch(/keys that start with "app".*"app2\/"/);
+    expect(lossOf('app/')).toContain('the keys under "app/"');
+    expect(lossOf('app/')).not.toContain('app2');
+  });
+
+  it('says what to restart only if the backup has auth methods', () => {
+    const lossOf = (counts: object) =>
+      planRestore(healthy, request, backup({}, { counts }))!.loss!.sentence;
+    expect(lossOf({ authMethods: 1 })).toMatch(/injector.*server-acl-init/);
+    expect(lossOf({ tokens: 1 })).not.toContain('server-acl-init');
+  });
+
+  describe('in a federation', () => {
+    const federated = (more = {}) =>
+      withProbe(healthy, 0, it => ({ ...it, isFederated: true, ...more }));
+
+    it.each([
+      [federated(), {}, 'Every secondary datacenter replicates'],
+      [federated({ primaryDatacenter: 'hq' }), {}, 'primary datacenter hq'],
+      [healthy, { counts: { federationStates: 2 } }, 'Every secondary'],
+    ])('names the effect on other datacenters (%#)', (inputs, more, effect) => {
+      const plan = planRestore(inputs, request, backup({}, more))!;
+      expect(plan.guards.at(-1)).toMatchObject({
+        guard: 'FederationKept',
+        outcome: 'pass',
+      });
+      expect(plan.loss!.sentence).toContain(effect);
+    });
+
+    it("refuses another datacenter's backup, but not its keys", () => {
+      const west = backup({ datacenter: 'west' });
+      expect(planRestore(federated(), request, west)!.refusedBy).toBe(
+        'FederationKept',
+      );
+      const partial = { ...request, prefix: 'a/' };
+      expect(
+        planRestore(federated(), partial, west)!.refusedBy,
+      ).toBeUndefined();
+    });
   });
 
   it('refuses while a survivor of a lost quorum has the data', () => {
@@ -214,6 +259,38 @@ describe('nextMove of a restore', () => {
     expect(nextMove(run, healthy)).toMatchObject({ state: 'done' });
     run.steps[RESTORE + 1].outcome = 'unfinished';
     expect(nextMove(run, healthy)).toMatchObject({ state: 'needs-person' });
+  });
+
+  it('does not say "verified" while work is left', () => {
+    const run = runAt(Infinity);
+    run.steps[RESTORE + 3] = {
+      outcome: 'unfinished',
+      notes: [{ at: healthy.now, text: 'Destroy 2 sessions.' }],
+    };
+    expect(nextMove(run, healthy)).toMatchObject({
+      why: 'The data was restored, but work is left to do. Destroy 2 sessions.',
+    });
+  });
+
+  it('reports the changes, and what Vault needs afterwards', () => {
+    const changes = {
+      warnings: [{ code: 'vault', message: 'Stop Vault.', count: 1 }],
+      keys: { added: 2, changed: 0, removed: 0 },
+      records: [
+        {
+          title: 'ACL tokens',
+          totals: { added: 0, changed: 0, removed: 3 },
+          items: [{ name: '<b>', change: 'removed' }],
+        },
+      ],
+    };
+    const run = runAt(Infinity, {}, { changes });
+    expect(nextMove(run, healthy)).toMatchObject({
+      why: expect.stringContaining('Start Vault and unseal it.'),
+    });
+    expect(describeRun(run)).toContain(
+      '- **Warning:** Stop Vault. Affected: 1.\n- Keys added: 2.\n- ACL tokens removed: 3 (&lt;b> and 2 more).',
+    );
   });
 
   it('reports an unknown outcome after half an hour of retries', () => {

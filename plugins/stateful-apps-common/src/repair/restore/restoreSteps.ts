@@ -13,12 +13,17 @@ export function isPartial({ keys, prefix }: Selection): boolean {
 
 /** What a restore replaces, as the object of a sentence. @internal */
 export function describeSelection({ keys, prefix }: Selection): string {
-  if (prefix !== undefined) return `the keys under "${prefix}"`;
+  if (prefix?.endsWith('/')) return `the keys under "${prefix}"`;
+  if (prefix !== undefined) return `all keys that start with "${prefix}"`;
   if (keys === undefined) return 'all data';
   return keys.length === 1 ? `the key "${keys[0]}"` : `${keys.length} keys`;
 }
 
 const IN_POD = '/tmp/consul.snap';
+
+/** These steps depend on the state at the time of the restore, which a plan cannot print. */
+const BY_HAND =
+  'To do this yourself, see "Restore without Backstage" in docs/backup-restore.md.';
 
 /**
  * The steps of a restore. Their actions name no pod: any server forwards to the
@@ -56,7 +61,9 @@ export function restoreSteps(
       action: { type: 'await', until: 'leader' },
     },
     {
-      sentence: 'Verify the backup, and check that Consul can accept it.',
+      sentence: isPartial(request)
+        ? 'Verify the backup, and check that every selected key can be written.'
+        : 'Verify the backup, and check that Consul can accept it.',
       commands: [`tar -tzf ${file}`],
       expects:
         'meta.json, state.bin and SHA256SUMS. To run the commands yourself, download the backup first.',
@@ -92,7 +99,8 @@ export function restoreSteps(
           request,
         )} to match the backup.`,
         commands: [],
-        expects: 'Only keys that differ from the backup are written.',
+        expects:
+          'Only keys that differ from the backup are written. Keys that are held as locks are left alone.',
         isPointOfNoReturn: true,
         action: { type: 'restore-keys', backup, ...selection },
       },
@@ -125,10 +133,16 @@ export function restoreSteps(
     acceptLoss,
     {
       sentence:
-        'Deregister the former servers from the catalog, and reconnect the client agents.',
+        'Destroy the restored sessions that had ended, to free their locks.',
+      commands: [],
+      expects: `Only running clients hold locks. ${BY_HAND}`,
+      action: { type: 'release-locks', backup },
+    },
+    {
+      sentence:
+        'Deregister dead nodes and service instances from the catalog, and reconnect the client agents.',
       commands: [run(`${consul} catalog nodes`), run(`${consul} members`)],
-      expects:
-        'Every client agent is listed as alive. Restart any agent that is missing.',
+      expects: `Every node with an agent is an alive member at the same address. ${BY_HAND}`,
       action: { type: 'reconcile-nodes', backup },
     },
   ];

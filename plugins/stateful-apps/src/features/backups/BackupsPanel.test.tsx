@@ -213,7 +213,7 @@ describe('BackupsPanel', () => {
     await press('Compare', 'new');
     const dialog = await screen.findByRole('dialog');
     await screen.findByText(/1 added, 1 changed, 1 removed, 9 unchanged/);
-    expect(dialog).toHaveTextContent('tokens (3 now, 2 in the backup)');
+    expect(dialog).toHaveTextContent('shop on node-1');
     await user.click(screen.getByLabelText('Select other'));
     await user.click(screen.getByLabelText('Key prefix'));
     await user.paste(' /app/ ');

@@ -44,7 +44,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsCompareDialog' },
 );
 
-/** Compares a backup with the live keys, and restores all of it, a prefix or selected keys. */
+/** Compares a backup with the live cluster, and restores all of it, a prefix or selected keys. */
 export function CompareDialog(props: {
   view: AppView;
   backup: BackupView;
@@ -127,7 +127,6 @@ export function CompareDialog(props: {
             <KeyChanges
               diff={diff}
               firstRows={100}
-              isWholeBackup={!prefix}
               onRefresh={answer.retry}
               selection={canRestore ? { keys, onChange: setKeys } : undefined}
             />

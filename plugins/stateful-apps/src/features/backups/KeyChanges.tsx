@@ -9,6 +9,7 @@ import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { decodeValue } from './model';
+import { RecordTable, RestoreWarnings } from './StateChanges';
 import { useBackupStyles } from './useBackupStyles';
 
 const MORE_ROWS = 100;
@@ -25,12 +26,10 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsKeyChanges' },
 );
 
-/** The keys that a restore would add, change and remove. */
+/** What a restore would change: its warnings, the other records and the keys. */
 export function KeyChanges(props: {
   diff: BackupDiff;
   firstRows: number;
-  /** Whether the restore also replaces tokens, policies and all other records. */
-  isWholeBackup: boolean;
   onRefresh: () => void;
   /** Makes the keys selectable. */
   selection?: { keys: string[]; onChange: (keys: string[]) => void };
@@ -74,6 +73,8 @@ export function KeyChanges(props: {
   ];
   return (
     <>
+      {diff.changes && <RestoreWarnings warnings={diff.changes.warnings} />}
+      {diff.changes && <RecordTable changes={diff.changes} />}
       <div className={shared.row}>
         <p role="status" className={shared.text}>
           {t('backups.diff.totals', {
@@ -90,10 +91,9 @@ export function KeyChanges(props: {
           {t('backups.diff.refresh')}
         </TextButton>
       </div>
-      {props.isWholeBackup && <OtherRecords counts={diff.counts} />}
       {items.length > 0 && (
         <SmallTable
-          label={t('backups.diff.heading')}
+          label={t('backups.diff.keys')}
           columns={[
             t('backups.diff.key'),
             t('backups.diff.change'),
@@ -121,30 +121,6 @@ export function KeyChanges(props: {
         </p>
       )}
     </>
-  );
-}
-
-function OtherRecords({
-  counts: { live, backup },
-}: Pick<BackupDiff, 'counts'>) {
-  const shared = useBackupStyles();
-  const t = useText();
-  const records = Object.keys({ ...live, ...backup })
-    .filter(
-      type => type !== 'keys' && (live[type] ?? 0) !== (backup[type] ?? 0),
-    )
-    .map(type =>
-      t('backups.diff.record', {
-        type,
-        live: String(live[type] ?? 0),
-        backup: String(backup[type] ?? 0),
-      }),
-    );
-  if (records.length === 0) return null;
-  return (
-    <p className={shared.note}>
-      {t('backups.diff.otherRecords', { records: records.join(', ') })}
-    </p>
   );
 }
 

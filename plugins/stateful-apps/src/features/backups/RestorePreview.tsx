@@ -29,7 +29,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsRestorePreview' },
 );
 
-/** In the plan of a restore: which backup it uses, and which keys it changes. */
+/** In the plan of a restore: which backup it uses, and what it changes. */
 export function RestorePreview(props: {
   view: AppView;
   request: RestoreRequest;
@@ -43,6 +43,7 @@ export function RestorePreview(props: {
   const id = useId();
   const answer = useBackupDiff(view, request.backup, {
     prefix: keys ? commonPrefix(keys) : prefix,
+    keys,
   });
   return (
     <section aria-labelledby={id} className={classes.root}>
@@ -80,7 +81,6 @@ export function RestorePreview(props: {
             <KeyChanges
               diff={diff}
               firstRows={FIRST_ROWS}
-              isWholeBackup={!keys && !prefix}
               onRefresh={answer.retry}
             />
           ) : (

@@ -92,6 +92,7 @@ describe('a restore', () => {
     await expectPlan('?repair=restore&backup=new&key=app%2Fa%2Cb&key=other');
     await screen.findByText(/1 added, 0 changed, 1 removed, 0 unchanged/);
     expect(screen.queryByText('app/c')).toBeNull();
+    expect(backups.requests).toContain('/new/diff?key=app%2Fa%2Cb&key=other');
     await consent();
     await user.click(screen.getByRole('button', { name: 'Restore 2 keys' }));
     await waitFor(() => expect(backend.approvals).toHaveLength(1));
@@ -101,6 +102,27 @@ describe('a restore', () => {
       keys: ['app/a,b', 'other'],
     });
     expect(backend.approvals[0]).not.toHaveProperty('acceptsForeignBackup');
+  });
+
+  it('leads with its warnings, and names the records', async () => {
+    show('/?repair=restore&backup=old');
+    const warning = await screen.findByText('Access that returns: 5');
+    await click('Show more (2 left)');
+    expect(warning.closest('[role=note]')).toHaveTextContent(
+      'token ctoken <d>and 1 more',
+    );
+    expect(screen.getByText('shop on node-1')).toBeVisible();
+  });
+
+  it('says why it shows only counts', async () => {
+    const [records] = backups.stateChanges.records;
+    delete records.items;
+    backups.stateChanges.areNamesHidden = true;
+    show('/?repair=restore&backup=old');
+    await screen.findByText(/^Names require the permission/);
+    expect(screen.getByText(records.title).closest('tr')).toHaveTextContent(
+      'Service instances001',
+    );
   });
 
   it('of a foreign backup needs its own confirmation, and no comparison', async () => {
@@ -153,7 +175,7 @@ describe('a restore', () => {
     expect(screen.getAllByText(/^(Undo|Restore) .*…$/)).toEqual([offer]);
     await user.click(offer);
     await expectPlan(`?repair=restore&${query}`);
-    await screen.findByText('Key changes');
+    await screen.findByText('What the restore changes');
     expect(screen.queryByText(/^No safety backup will/) !== null).toBe(
       query.endsWith('skip'),
     );

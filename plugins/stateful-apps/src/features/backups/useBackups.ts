@@ -55,21 +55,23 @@ export function useBackups(
 }
 
 /**
- * The effect of a restore on the live keys. It is not polled, because each
+ * The effect of a restore on the live cluster. It is not polled, because each
  * comparison makes Consul write a snapshot.
  */
 export function useBackupDiff(
   { ref, quorum }: AppView,
   id: string,
-  { prefix = '', values = false }: { prefix?: string; values?: boolean },
+  options: { prefix?: string; keys?: string[]; values?: boolean },
 ): QueryResult<BackupDiff> {
-  const query = JSON.stringify([id, prefix, values]);
+  const { prefix = '', keys, values = false } = options;
+  // As text, because `keys` can be a new array on each render.
+  const query = JSON.stringify({ id, prefix, keys, values });
   const compare = useCallback(
-    async (api: StatefulAppsApi, app: AppRef) => ({
-      query,
-      diff: await api.backups?.diff(app, id, { prefix, values }),
-    }),
-    [query, id, prefix, values],
+    async (api: StatefulAppsApi, app: AppRef) => {
+      const { id: backup, ...selection } = JSON.parse(query);
+      return { query, diff: await api.backups?.diff(app, backup, selection) };
+    },
+    [query],
   );
   // A comparison fails without a leader, so repeat it once there is a leader.
   const mark = String(quorum?.leader !== undefined);

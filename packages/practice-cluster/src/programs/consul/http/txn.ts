@@ -10,7 +10,8 @@ interface NodeOperation {
 }
 
 interface KeyOperation {
-  Verb: 'set' | 'delete';
+  Verb: 'set' | 'cas' | 'delete' | 'delete-cas';
+  Index?: number;
   Key: string;
   Value?: string | null;
   Flags?: number;
@@ -22,7 +23,7 @@ const MAX_BYTES = 512 * 1024;
 /**
  * `PUT /v1/txn` with operations on nodes: `get`, `delete` and `delete-cas`, all
  * of them or none. What is deleted is meant by its name, whoever has it; only
- * `get` looks at the id. On keys it supports `set` and `delete`.
+ * `get` looks at the id. On keys it supports `set`, `cas`, `delete` and `delete-cas`.
  *
  * @public
  */
@@ -73,7 +74,8 @@ export function txn(exchange: Exchange): void {
 }
 
 function isKeyOperation(operation: any): operation is { KV: KeyOperation } {
-  return ['set', 'delete'].includes(operation?.KV?.Verb) && !!operation.KV.Key;
+  const verbs = ['set', 'cas', 'delete', 'delete-cas'];
+  return verbs.includes(operation?.KV?.Verb) && !!operation.KV.Key;
 }
 
 function changeKeys(exchange: Exchange, operations: KeyOperation[]): void {
@@ -89,14 +91,33 @@ function changeKeys(exchange: Exchange, operations: KeyOperation[]): void {
   }
   const commands = operations.map(
     ({ Verb, Key: key, Value, Flags: flags = 0 }): StateCommand =>
-      Verb === 'set'
+      Verb === 'set' || Verb === 'cas'
         ? { kind: 'kv-set', key, value: Value ?? '', flags }
         : { kind: 'kv-delete', key, recurse: false },
   );
   exchange.withLeader(({ raft }) => {
     if (!exchange.mayOrRefuse('key:write') || !raft) return;
-    applyAll(exchange, raft, commands, []);
+    const errors = operations.flatMap((operation, OpIndex) =>
+      isStale(raft.data, operation)
+        ? [
+            {
+              OpIndex,
+              What: `failed to change key "${operation.Key}", index is stale`,
+            },
+          ]
+        : [],
+    );
+    if (errors.length > 0)
+      exchange.json({ Results: null, Errors: errors }, 409);
+    else applyAll(exchange, raft, commands, []);
   });
+}
+
+/** Consul accepts a `delete-cas` of a key that does not exist. */
+function isStale({ kv }: StateData, { Verb, Key, Index = 0 }: KeyOperation) {
+  const index = kv.get(Key)?.modifyIndex;
+  if (Verb === 'cas') return (index ?? 0) !== Index;
+  return Verb === 'delete-cas' && index !== undefined && index !== Index;
 }
 
 /** Each command is a log entry of its own here; Consul writes one entry for all. */

@@ -31,9 +31,13 @@ export function repairName(
       if (request.keys) {
         return t('backups.restore.keys', { count: request.keys.length });
       }
-      return request.prefix
-        ? t('backups.restore.prefix', { prefix: visibleText(request.prefix) })
-        : t('backups.restore.all');
+      if (!request.prefix) return t('backups.restore.all');
+      return t(
+        request.prefix.endsWith('/')
+          ? 'backups.restore.prefix'
+          : 'backups.restore.startingWith',
+        { prefix: visibleText(request.prefix) },
+      );
     default:
       return t(`repair.name.${request.repair}`);
   }

@@ -1,0 +1,116 @@
+import {
+  compareState,
+  KeyLimits,
+  KeySelection,
+  recordChanges,
+  RestoreChanges,
+  SnapshotState,
+  whyNotWritable,
+} from '@stateful-apps/backstage-plugin-common';
+import { digestSnapshot } from '../../backups/snapshot/contents';
+import { chunk } from '../../lib/chunk';
+import { ActionContext } from '../actions/ActionContext';
+import {
+  digestLive,
+  OpenBackup,
+  pickServer,
+  runInLeader,
+} from './backupSource';
+
+/** Consul's limit for one request to check permissions. */
+const BATCH = 64;
+
+const MAX_NAMED = 5;
+
+/** The keys that must change to match the backup. */
+export interface KeyPlan {
+  /** Each with the `ModifyIndex` that it was read at, or 0 if it does not exist. */
+  writes: Map<string, number>;
+  deletes: Map<string, number>;
+  /** Keys that differ, but are held as locks. */
+  held: string[];
+}
+
+/** Keys that already match are left out, so that their watchers do not fire. */
+export function planKeys(saved: SnapshotState, live: SnapshotState): KeyPlan {
+  const plan: KeyPlan = { writes: new Map(), deletes: new Map(), held: [] };
+  const current = live.records.keys;
+  for (const [key, change] of recordChanges(saved.records.keys, current)) {
+    const index = current.get(key)?.modifyIndex ?? 0;
+    if (live.locks.has(key)) plan.held.push(key);
+    else plan[change === 'removed' ? 'deletes' : 'writes'].set(key, index);
+  }
+  return plan;
+}
+
+/**
+ * Plans a restore of selected keys, and proves that Consul can take each
+ * change. Changes nothing.
+ *
+ * @throws Error that names the keys that cannot be restored, and why.
+ */
+export async function checkKeys(
+  context: ActionContext,
+  backup: OpenBackup,
+  selection: KeySelection,
+): Promise<{
+  saved: SnapshotState;
+  plan: KeyPlan;
+  limits: KeyLimits;
+  changes: RestoreChanges;
+}> {
+  const limits: KeyLimits = JSON.parse(
+    await runInLeader(context, { command: 'read-key-limits' }),
+  );
+  const causes = new Map<string, string>();
+  const saved = await digestSnapshot(
+    backup.read(),
+    selection,
+    ({ key, value }) => {
+      const cause = whyNotWritable(key, value.length, limits);
+      if (cause) causes.set(key, cause);
+    },
+  );
+  const live = await digestLive(context, selection);
+  const plan = planKeys(saved, live);
+  const keys = [...plan.writes.keys(), ...plan.deletes.keys()];
+  for (const key of [...saved.unaddressableKeys, ...live.unaddressableKeys]) {
+    causes.set(
+      key,
+      'its name is not UTF-8, or it is in an Enterprise namespace',
+    );
+  }
+  for (const key of await deniedKeys(context, keys)) {
+    causes.set(key, 'the snapshotToken lacks key:write for it');
+  }
+  const refused = keys.filter(key => causes.has(key));
+  if (refused.length > 0) {
+    const named = refused
+      .slice(0, MAX_NAMED)
+      .map(key => `${JSON.stringify(key.slice(0, 200))}: ${causes.get(key)}.`);
+    throw new Error(
+      `Selected keys that cannot be restored: ${refused.length}. ${named.join(
+        ' ',
+      )} Select other keys, or restore the whole backup.`,
+    );
+  }
+  const changes = compareState(saved, live, selection);
+  return { saved, plan, limits, changes };
+}
+
+/** A token with `acl = "write"` can take snapshots without being allowed to write every key. */
+async function deniedKeys(
+  context: ActionContext,
+  all: string[],
+): Promise<string[]> {
+  const probe = context.inputs()?.probes.get(pickServer(context).podUid);
+  if (probe?.kind === 'consul' && probe.config?.acl === false) return [];
+  const denied: string[] = [];
+  for (const keys of chunk(all, BATCH)) {
+    const positions: number[] = JSON.parse(
+      await runInLeader(context, { command: 'check-keys', keys }),
+    );
+    denied.push(...positions.map(at => keys[at]));
+  }
+  return denied;
+}

@@ -1,0 +1,100 @@
+import { RecordChanges, RestoreChanges } from '../model';
+import { changes, diffKeys, KeySelection } from './diff';
+import { restoreWarnings } from './restoreWarnings';
+import { SnapshotState } from './SnapshotState';
+
+/** In the order of display. Any other type follows under its own name. */
+const TITLES = new Map([
+  ['tokens', 'ACL tokens'],
+  ['policies', 'ACL policies'],
+  ['roles', 'ACL roles'],
+  ['authMethods', 'Auth methods'],
+  ['bindingRules', 'Binding rules'],
+  ['services', 'Service instances'],
+  ['nodes', 'Nodes'],
+  ['checks', 'Health checks'],
+  ['sessions', 'Sessions'],
+  ['configEntries', 'Config entries'],
+  ['intentions', 'Legacy intentions'],
+  ['preparedQueries', 'Prepared queries'],
+  ['peerings', 'Cluster peerings'],
+  ['peeringTrustBundles', 'Peering trust bundles'],
+  ['peeringSecrets', 'Peering secrets'],
+  ['caRoots', 'Service mesh CA roots'],
+  ['caConfig', 'Service mesh CA configuration'],
+  ['caProviderStates', 'Service mesh CA keys'],
+  ['autopilot', 'Autopilot configuration'],
+]);
+
+/** Per type and kind of change, so that many additions do not hide a removal. */
+const MAX_NAMES = 100;
+
+/**
+ * What a restore of `backup` changes in `live`.
+ *
+ * @param selection - The keys of a partial restore, with which both snapshots were read.
+ * @internal
+ */
+export function compareState(
+  backup: SnapshotState,
+  live: SnapshotState,
+  selection?: KeySelection,
+): RestoreChanges {
+  const types = selection
+    ? []
+    : [...TITLES.keys(), ...backup.others.keys(), ...live.others.keys()];
+  const records = [...new Set(types)]
+    .map(type => compareType(type, backup, live))
+    .filter(({ totals }) => totals.added + totals.changed + totals.removed > 0);
+  const { added, changed, removed } = diffKeys(backup, live, 0).totals;
+  return {
+    warnings: restoreWarnings({ backup, live, selection, records }),
+    keys: { added, changed, removed },
+    records,
+  };
+}
+
+function compareType(
+  type: string,
+  backup: SnapshotState,
+  live: SnapshotState,
+): RecordChanges {
+  const saved = backup.others.get(type) ?? new Map();
+  const current = live.others.get(type) ?? new Map();
+  const totals = { added: 0, changed: 0, removed: 0 };
+  const named = { ...totals };
+  const items: NonNullable<RecordChanges['items']> = [];
+  for (const [id, change] of changes(saved, current)) {
+    totals[change] += 1;
+    const { name } = saved.get(id) ?? current.get(id);
+    if (name && named[change]++ < MAX_NAMES) items.push({ name, change });
+  }
+  return {
+    type,
+    title: TITLES.get(type) ?? `Other records (${type})`,
+    totals,
+    items: items.sort((a, b) => (a.name < b.name ? -1 : 1)),
+  };
+}
+
+/** For a caller who may neither restore nor download the backup. @internal */
+export function withoutNames({
+  warnings,
+  keys,
+  records,
+}: RestoreChanges): RestoreChanges {
+  return {
+    warnings: warnings.map(({ code, message, count }) => ({
+      code,
+      message,
+      count,
+    })),
+    keys,
+    records: records.map(({ type, title, totals }) => ({
+      type,
+      title,
+      totals,
+    })),
+    areNamesHidden: true,
+  };
+}

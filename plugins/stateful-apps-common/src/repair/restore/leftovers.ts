@@ -1,0 +1,64 @@
+import { holderOf } from '../../backups/restoreWarnings';
+import { CatalogEntry, SnapshotState } from '../../backups/SnapshotState';
+
+/** What a whole restore brings back although the live cluster knows that it is over. @internal */
+export interface Leftovers {
+  /** IDs of the backup's sessions that have ended. */
+  endedSessions: string[];
+  /** The locks that those sessions hold in the backup. */
+  freedLocks: string[];
+  /** Locks that return to a running session, which has released them and does not expect them back. */
+  revivedLocks: string[];
+  /** Instances that their agent has deregistered, moved or found failing. */
+  staleServices: Array<{ node: string; serviceId: string }>;
+  /** Failing instances that return as passing, and that no agent would register again. */
+  failingServices: string[];
+}
+
+/** @param live - The cluster just before the restore. @internal */
+export function findLeftovers(
+  backup: SnapshotState,
+  live: SnapshotState,
+): Leftovers {
+  const running = live.others.get('sessions');
+  const leftovers: Leftovers = {
+    endedSessions: [...(backup.others.get('sessions')?.keys() ?? [])].filter(
+      id => !running?.has(id),
+    ),
+    freedLocks: [...backup.locks]
+      .filter(([, id]) => !running?.has(id))
+      .map(([key]) => key),
+    revivedLocks: [...backup.locks]
+      .filter(([key, id]) => running?.has(id) && live.locks.get(key) !== id)
+      .map(([key]) => `${key} (${holderOf(backup, key)})`),
+    staleServices: [],
+    failingServices: [],
+  };
+  for (const [node, saved] of backup.catalog) {
+    const current = live.catalog.get(node);
+    // A node that is gone or replaced is deregistered as a whole.
+    if (current?.id !== saved.id) continue;
+    for (const [serviceId, { name, endpoint }] of saved.services) {
+      if (!isServed(saved, serviceId, endpoint)) continue;
+      if (isServed(current, serviceId, endpoint)) continue;
+      if (current.isSynced) {
+        leftovers.staleServices.push({ node, serviceId });
+      } else if (current.services.get(serviceId)?.endpoint === endpoint) {
+        leftovers.failingServices.push(name);
+      }
+    }
+  }
+  return leftovers;
+}
+
+/** Whether the catalog serves this instance as passing, at this address. @internal */
+export function isServed(
+  node: CatalogEntry | undefined,
+  serviceId: string,
+  endpoint: string,
+): boolean {
+  const service = node?.services.get(serviceId);
+  return (
+    service?.endpoint === endpoint && !service.isFailing && !node?.isFailing
+  );
+}
