@@ -285,6 +285,8 @@ export {
   type WebAnswer,
   type WebAnswerFacts,
 } from './members/web';
+/** @internal */
+export { aboutText } from './assess/volumes/wording';
 export * from './model';
 export {
   type NextNotice,

@@ -1,3 +1,4 @@
+import { hasRoom } from './assess/volumes/usage';
 import { AppView, HealthState, isWorse } from './model';
 
 /** A notification for the owners of an app. @public */
@@ -50,9 +51,11 @@ const LATER_DELAYS = 5;
  */
 const HEALING_DELAYS = 3;
 
+const FILLING = 'healthy VolumeFilling';
+
 /**
- * Decides whether to notify the owners that an app has degraded or recovered.
- * There is no notification for:
+ * Decides whether to notify the owners that an app has degraded or recovered, or
+ * that a volume is filling up. There is no notification for:
  *
  * - automatic recovery, unless writes fail for longer than expected;
  * - a short-lived status;
@@ -67,7 +70,8 @@ export function nextNotice(item: NoticeCase): NextNotice {
   const value = `${state} ${reason}`;
   if (value === told) return {};
   if (state === 'healing' && reason !== 'QuorumAway') return {};
-  if (state === 'healthy' && !told) return {};
+  if (state === 'healthy' && !told && reason !== 'VolumeFilling') return {};
+  if (state === 'healthy' && told === FILLING && !hasSpace(view)) return {};
   if (state === 'unknown' && (!item.wasKnown || isBlind(view))) return {};
   if (told && state !== 'healthy' && isWorse(stateOf(told), state)) return {};
 
@@ -78,7 +82,7 @@ export function nextNotice(item: NoticeCase): NextNotice {
 /** When a verdict has lasted long enough, in milliseconds since the epoch. */
 function dueAt(item: NoticeCase): number {
   const { view, told, delayMs } = item;
-  const { state, next } = view.verdict;
+  const { state, reason, next } = view.verdict;
   const since = Date.parse(item.since);
   const reasonSince = Date.parse(item.reasonSince);
   if (state === 'healing') {
@@ -89,9 +93,18 @@ function dueAt(item: NoticeCase): number {
     return Math.min(Math.max(soon, expected), late);
   }
   // After a notification, a new reason or a new state restarts the delay.
-  const isNews = told && state !== 'healthy';
+  const isNews = (told && state !== 'healthy') || reason === 'VolumeFilling';
   const start = isNews ? Math.max(since, reasonSince) : since;
   return start + (state === 'unknown' ? LATER_DELAYS : 1) * delayMs;
+}
+
+/** A forecast also ends when growth pauses or samples are lost, which is no recovery. */
+function hasSpace({ identities }: AppView): boolean {
+  const claims = identities.flatMap(it =>
+    it.volumes.filter(({ claim }) => claim),
+  );
+  const measured = claims.filter(it => it.usedPercent !== undefined);
+  return measured.length > 0 && measured.every(hasRoom);
 }
 
 function isBlind({ notLive }: AppView): boolean {
@@ -114,9 +127,15 @@ const PRESENTATION: Record<
 
 function noticeOf({ ref, verdict }: AppView, value: string): Notice {
   const { state, sentence, next } = verdict;
-  const { title, severity } = PRESENTATION[state];
+  const isWarning = value === FILLING;
+  const { title, severity } = isWarning
+    ? ({
+        title: 'has a volume that is filling up',
+        severity: 'normal',
+      } as const)
+    : PRESENTATION[state];
   return {
-    ...(state !== 'healthy' && { told: value }),
+    ...((state !== 'healthy' || isWarning) && { told: value }),
     title: `${ref.namespace}/${ref.name} on ${ref.cluster} ${title}`,
     description: next ? `${sentence} ${next.sentence}` : sentence,
     severity,

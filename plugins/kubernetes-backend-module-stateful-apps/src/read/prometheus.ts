@@ -29,7 +29,7 @@ interface Answer {
  * `cluster` is kept, so that the backend can detect a Prometheus that holds
  * several clusters.
  */
-export function volumeStatsQuery(labels: ReadonlyMap<string, string>): string {
+function volumeStatsQuery(labels: ReadonlyMap<string, string>): string {
   const matchers = [...labels]
     .map(([name, value]) => `${name}=${JSON.stringify(value)}`)
     .join(',');
@@ -44,10 +44,13 @@ export function volumeStatsQuery(labels: ReadonlyMap<string, string>): string {
     ['ageSeconds', 'min', `time() - timestamp(${used})`],
   ].map(([stat, merge, series]) => [stat, `${merge} by (${BY}) (${series})`]);
   // A pod that moves starts a new series, so merge them before fitting.
-  const history = (series: string) => `max by (${BY}) (${series})[6h:5m]`;
+  const history = (series: string, hours = 6) =>
+    `max by (${BY}) (${series})[${hours}h:5m]`;
+  const slope = (hours: number) => `deriv(${history(used, hours)})`;
   return [
     ...figures,
-    ['bytesPerSecond', `deriv(${history(used)})`],
+    // The lower slope, so that a one-time copy does not count as growth for long.
+    ['bytesPerSecond', `${slope(3)} < ${slope(6)} or ${slope(6)}`],
     [
       'observedSeconds',
       `time() - min_over_time(${history(`timestamp(${used})`)})`,

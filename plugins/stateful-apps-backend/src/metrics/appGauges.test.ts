@@ -25,3 +25,17 @@ describe('the failure tolerance', () => {
     expect(toleranceOf('needs-person')).toBe(0);
   });
 });
+
+describe('the volume usage', () => {
+  it('is that of the fullest PVC, and has no series without one', () => {
+    const records = [[40, 97], [undefined]].map(percents => {
+      const volumes = percents.map(usedPercent => ({ usedPercent }));
+      const identities = [{ ordinal: 0, state: 'healthy', volumes }];
+      return { view: { ...makeView({ kind: 'web' }), identities } };
+    });
+    const gauge = appGauges({ store: { records: () => records } } as any).find(
+      it => it.name === 'stateful_apps.volume.used_ratio',
+    );
+    expect(gauge?.read().map(([value]) => value)).toEqual([0.97]);
+  });
+});

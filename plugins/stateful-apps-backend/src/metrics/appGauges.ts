@@ -2,6 +2,7 @@ import {
   AppView,
   HEALTH_STATES,
   HealthState,
+  summarizeApp,
 } from '@stateful-apps/backstage-plugin-common';
 import { BackupStatuses } from '../backups/runs/BackupStatuses';
 import { Clock } from '../lib/clock';
@@ -20,13 +21,13 @@ export interface AppSources {
   clock: Clock;
 }
 
-/** The gauges about apps. Only Consul apps get their own series, because a cluster can have 10,000 StatefulSets. */
+/** The gauges about apps. Only Consul apps and apps with measured PVCs get their own series, because a cluster can have 10,000 StatefulSets. */
 export function appGauges(sources: AppSources): Gauge[] {
   const { store, backups, clock } = sources;
-  const perConsulApp = (value: (record: AppRecord) => number | undefined) =>
+  const perApp = (value: (record: AppRecord) => number | undefined) =>
     [...store.records()].flatMap((record): Sample[] => {
-      const { kind, ref } = record.view;
-      const measured = kind === 'consul' ? value(record) : undefined;
+      const { ref } = record.view;
+      const measured = value(record);
       if (measured === undefined) return [];
       const attributes = {
         ...clusterAttributes(ref.cluster),
@@ -35,6 +36,10 @@ export function appGauges(sources: AppSources): Gauge[] {
       };
       return [[measured, attributes]];
     });
+  const perConsulApp = (value: (record: AppRecord) => number | undefined) =>
+    perApp(record =>
+      record.view.kind === 'consul' ? value(record) : undefined,
+    );
   return [
     {
       name: 'stateful_apps.apps',
@@ -58,6 +63,17 @@ export function appGauges(sources: AppSources): Gauge[] {
           return state === 'healthy' || leader !== undefined ? canLose : 0;
         });
       },
+    },
+    {
+      name: 'stateful_apps.volume.used_ratio',
+      description:
+        "The used share of the app's fullest PVC, from 0 to 1. -1 if unknown.",
+      read: () =>
+        perApp(({ view }) => {
+          const { usedPercent } = summarizeApp(view);
+          if (usedPercent !== undefined) return usedPercent / 100;
+          return view.kind === 'consul' ? NO_VALUE : undefined;
+        }),
     },
     {
       name: 'stateful_apps.backup.age_seconds',

@@ -1,5 +1,8 @@
+import { toError } from '@backstage/errors';
 import {
+  AppInputs,
   AppRef,
+  ClaimFacts,
   stringifyAppRef,
   VolumeUsageFacts,
 } from '@stateful-apps/backstage-plugin-common';
@@ -10,41 +13,87 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../lib/clock';
 import { parseNodeStats } from './parseNodeStats';
+import { parseVolumeStats } from './parseVolumeStats';
+import { UsageSample, UsageSamples } from './UsageSamples';
 import { ViewerTracker } from './ViewerTracker';
 
+/** The kubelet refreshes its figures about this often. */
 const INTERVAL_MS = 60_000;
-/**
- * Nodes become due at different times. With one tick a minute, a node would
- * often wait two minutes.
- */
-const TICK_MS = 10_000;
-/** Retry interval after an RBAC denial. */
+/** The age from which an app's first viewer causes a new request. */
+const VIEWER_INTERVAL_MS = 10_000;
+/** Retry interval after an RBAC denial of `nodes/proxy`. */
 const FORBIDDEN_INTERVAL_MS = 600_000;
+/** Sources become due at different times, and a new app should not wait a minute. */
+const TICK_MS = 5_000;
+const CONCURRENT_NODES = 8;
 
-interface NodeUsage {
+/** The objects that say which volumes an app has. */
+export type AppVolumes = Pick<AppInputs, 'pods' | 'claims'>;
+
+interface PodVolume {
+  /** `namespace/name` of its PVC, whose samples outlive the pod, or else `podUid/volume`. */
+  key: string;
+  podUid: string;
+  volume: string;
+  node?: string;
+  claim?: ClaimFacts;
+}
+
+interface TrackedApp {
+  ref: AppRef;
+  volumes: PodVolume[];
+  samples: Map<string, UsageSamples>;
+}
+
+/** Prometheus, or the kubelet of one node. */
+interface Source {
   /** When the last request started. */
   askedAt: number;
-  running: boolean;
-  /** Whether the last request succeeded. */
-  answered: boolean;
-  volumes: Map<string, VolumeUsageFacts[]>;
-  problem?: { message: string; forbidden: boolean };
+  intervalMs: number;
+  isRunning?: boolean;
+  /** Absent if the last request succeeded. */
+  problem?: string;
+}
+
+const NOT_READ = 'Volume usage has not been read yet.';
+
+function newSource(): Source {
+  return {
+    askedAt: Number.MIN_SAFE_INTEGER,
+    intervalMs: INTERVAL_MS,
+    problem: NOT_READ,
+  };
+}
+
+function volumesOf(ref: AppRef, { pods, claims }: AppVolumes): PodVolume[] {
+  const byName = new Map(claims.map(claim => [claim.name, claim]));
+  return pods.flatMap(({ uid, nodeName, volumes }) =>
+    volumes.map(({ name, claimName }) => ({
+      key: claimName ? `${ref.namespace}/${claimName}` : `${uid}/${name}`,
+      podUid: uid,
+      volume: name,
+      node: nodeName,
+      claim: byName.get(claimName ?? ''),
+    })),
+  );
 }
 
 /**
- * Reads volume usage from kubelets: one request per node and minute, and only
- * for apps that someone is viewing.
+ * Samples the volume usage of one cluster's apps, viewed or not: each minute
+ * one request to Prometheus or, without it, one per node.
  */
 export class UsageReader {
   readonly #gateway: Gateway;
   readonly #cluster: GatewayCluster;
   readonly #clock: Clock;
-  readonly #viewers: ViewerTracker;
   readonly #onUsage: (ref: AppRef) => void;
-  readonly #nodes = new Map<string, NodeUsage>();
-  readonly #apps = new Map<string, { ref: AppRef; nodes: Set<string> }>();
+  readonly #apps = new Map<string, TrackedApp>();
+  readonly #prometheus?: Source;
+  readonly #nodes = new Map<string, Source>();
   readonly #stop = new AbortController();
   readonly #unsubscribe: () => void;
+  #ambiguous: ReadonlySet<string> = new Set();
+  #runningNodes = 0;
   #cancel?: () => void;
 
   constructor(options: {
@@ -58,49 +107,56 @@ export class UsageReader {
     this.#gateway = options.gateway;
     this.#cluster = options.cluster;
     this.#clock = options.clock;
-    this.#viewers = options.viewers;
     this.#onUsage = options.onUsage;
-    this.#unsubscribe = options.viewers.subscribe(ref => {
-      if (this.#apps.has(stringifyAppRef(ref))) this.#turn();
-    });
+    if (options.cluster.volumeStats) this.#prometheus = newSource();
+    this.#unsubscribe = options.viewers.subscribe(ref => this.#onViewer(ref));
     this.#plan();
   }
 
-  /** Sets the nodes that run the app's pods. */
-  setNodes(ref: AppRef, nodes: Iterable<string>): void {
-    this.#apps.set(stringifyAppRef(ref), { ref, nodes: new Set(nodes) });
+  /** Sets the volumes to sample for an app. */
+  track(ref: AppRef, objects: AppVolumes): void {
+    if (!this.#prometheus && !this.#cluster.nodeStats) return;
+    const id = stringifyAppRef(ref);
+    const volumes = volumesOf(ref, objects);
+    const samples = this.#apps.get(id)?.samples ?? new Map();
+    const keys = new Set([
+      ...volumes.map(({ key }) => key),
+      ...objects.claims.map(({ name }) => `${ref.namespace}/${name}`),
+    ]);
+    for (const key of samples.keys()) if (!keys.has(key)) samples.delete(key);
+    this.#apps.set(id, { ref, volumes, samples });
   }
 
   forget(ref: AppRef): void {
     this.#apps.delete(stringifyAppRef(ref));
   }
 
-  usageOf(podUids: ReadonlySet<string>): VolumeUsageFacts[] {
-    const usage: VolumeUsageFacts[] = [];
-    for (const { volumes } of this.#nodes.values()) {
-      for (const podUid of podUids) usage.push(...(volumes.get(podUid) ?? []));
-    }
-    return usage;
+  /** The newest sample of each volume, however old it is. */
+  usageOf(ref: AppRef, objects: AppVolumes): VolumeUsageFacts[] {
+    const samples = this.#apps.get(stringifyAppRef(ref))?.samples;
+    if (!samples?.size) return [];
+    return volumesOf(ref, objects).flatMap(({ key, podUid, volume, claim }) => {
+      const sample = samples.get(key)?.latest(claim);
+      return sample ? { ...sample, podUid, volume } : [];
+    });
   }
 
-  /**
-   * Why an app's volume usage is unknown, if one of its nodes has not reported
-   * it.
-   */
+  /** Why an app's volume usage is unknown, if a source has not reported it. */
   unknown(ref: AppRef): string | undefined {
-    if (!this.#cluster.nodeStats) {
-      return 'Volume usage requires usage.kubeletStats and the RBAC permission to get nodes/proxy.';
+    if (!this.#prometheus && !this.#cluster.nodeStats) {
+      return 'Volume usage requires usage.prometheus or usage.kubeletStats in statefulApps.clusters.';
     }
-    for (const node of this.#apps.get(stringifyAppRef(ref))?.nodes ?? []) {
-      const known = this.#nodes.get(node);
-      if (!known?.answered) {
-        return (
-          known?.problem?.message ??
-          'Volume usage is only read while someone is viewing the app.'
-        );
-      }
+    const app = this.#apps.get(stringifyAppRef(ref));
+    if (this.#usesNodes()) {
+      const problem = nodesOf(app)
+        .map(node => (this.#nodes.get(node) ?? newSource()).problem)
+        .find(Boolean);
+      return problem && (this.#prometheus?.problem ?? problem);
     }
-    return undefined;
+    const twin = app?.volumes.find(({ key }) => this.#ambiguous.has(key));
+    return twin
+      ? `Prometheus has PVC ${twin.key} in several clusters. Select this cluster with usage.prometheus.labels.`
+      : this.#prometheus?.problem;
   }
 
   stop(): void {
@@ -109,77 +165,128 @@ export class UsageReader {
     this.#unsubscribe();
   }
 
+  /** With both sources enabled, the kubelets stand in while Prometheus fails. */
+  #usesNodes(): boolean {
+    if (!this.#cluster.nodeStats) return false;
+    if (!this.#prometheus) return true;
+    const { problem } = this.#prometheus;
+    return problem !== undefined && problem !== NOT_READ;
+  }
+
   #plan(): void {
     this.#cancel = this.#clock.after(TICK_MS, () => {
-      this.#turn();
+      const used = new Set([...this.#apps.values()].flatMap(nodesOf));
+      for (const node of this.#nodes.keys()) {
+        if (!used.has(node)) this.#nodes.delete(node);
+      }
+      for (const node of used) {
+        if (!this.#nodes.has(node)) this.#nodes.set(node, newSource());
+      }
+      this.#readDue();
       this.#plan();
     });
   }
 
-  #turn(): void {
-    if (!this.#cluster.nodeStats) return;
-    const used = new Set<string>();
-    const wanted = new Set<string>();
-    for (const { ref, nodes } of this.#apps.values()) {
-      const watched = this.#viewers.has(ref);
-      for (const node of nodes) {
-        used.add(node);
-        if (watched) wanted.add(node);
-      }
+  #onViewer(ref: AppRef): void {
+    const app = this.#apps.get(stringifyAppRef(ref));
+    if (!app) return;
+    const nodes = nodesOf(app).map(node => this.#nodes.get(node));
+    for (const source of [this.#prometheus, ...nodes]) {
+      if (source && !source.problem) source.intervalMs = VIEWER_INTERVAL_MS;
     }
-    for (const node of this.#nodes.keys()) {
-      if (!used.has(node)) this.#nodes.delete(node);
-    }
-    for (const node of wanted) void this.#read(node);
+    this.#readDue();
   }
 
-  /** Never rejects: a failure is stored as the node's `problem`. */
-  async #read(name: string): Promise<void> {
-    const now = this.#clock.now();
-    const node: NodeUsage = this.#nodes.get(name) ?? {
-      askedAt: -Infinity,
-      running: false,
-      answered: false,
-      volumes: new Map(),
-    };
-    const interval = node.problem?.forbidden
-      ? FORBIDDEN_INTERVAL_MS
-      : INTERVAL_MS;
-    if (node.running || node.askedAt + interval > now) return;
-    this.#nodes.set(name, node);
-    node.running = true;
-    node.askedAt = now;
+  #readDue(): void {
+    if (this.#stop.signal.aborted || this.#apps.size === 0) return;
+    const isDue = ({ isRunning, askedAt, intervalMs }: Source) =>
+      !isRunning && askedAt + intervalMs <= this.#clock.now();
+    if (this.#prometheus && isDue(this.#prometheus)) {
+      void this.#readPrometheus(this.#prometheus);
+    }
+    if (!this.#usesNodes()) return;
+    // Oldest first, so that slow nodes cannot starve the others.
+    const due = [...this.#nodes]
+      .filter(([, source]) => isDue(source))
+      .sort(([, a], [, b]) => a.askedAt - b.askedAt)
+      .slice(0, CONCURRENT_NODES - this.#runningNodes);
+    for (const [node, source] of due) void this.#readNode(node, source);
+  }
+
+  async #readPrometheus(source: Source): Promise<void> {
+    const stats = await this.#request(source, async signal =>
+      parseVolumeStats(
+        await this.#gateway.volumeStats?.(this.#cluster.name, { signal }),
+        this.#clock.now(),
+      ),
+    ).catch(error => {
+      source.problem = `Cannot read volume usage: ${toError(error).message}`;
+    });
+    this.#ambiguous = stats?.ambiguous ?? new Set();
+    if (stats?.samples.size === 0 && stats.ambiguous.size === 0) {
+      source.problem =
+        'Prometheus has no kubelet_volume_stats_* series for this cluster. Check that it scrapes the kubelets, and usage.prometheus.labels.';
+    }
+    for (const app of this.#apps.values()) {
+      this.#record(app, ({ key }) => stats?.samples.get(key));
+    }
+  }
+
+  async #readNode(name: string, source: Source): Promise<void> {
+    this.#runningNodes += 1;
+    const stats = await this.#request(source, async signal =>
+      parseNodeStats(
+        await this.#gateway.nodeStats(this.#cluster.name, name, { signal }),
+      ),
+    ).catch(error => {
+      const isDenied =
+        error instanceof GatewayError && error.reason === 'forbidden';
+      if (isDenied) source.intervalMs = FORBIDDEN_INTERVAL_MS;
+      source.problem = isDenied
+        ? "Permission denied: cannot get nodes/proxy to read volume usage. Grant it to the cluster's credential, or replace usage.kubeletStats with usage.prometheus."
+        : `Cannot read volume usage on node ${name}: ${toError(error).message}`;
+    });
+    this.#runningNodes -= 1;
+    for (const app of this.#apps.values()) {
+      if (!app.volumes.some(({ node }) => node === name)) continue;
+      this.#record(app, ({ podUid, volume }) =>
+        stats?.get(podUid)?.find(it => it.volume === volume),
+      );
+    }
+    this.#readDue();
+  }
+
+  async #request<T>(
+    source: Source,
+    send: (signal: AbortSignal) => Promise<T>,
+  ): Promise<T> {
+    source.isRunning = true;
+    source.askedAt = this.#clock.now();
+    source.intervalMs = INTERVAL_MS;
     try {
-      const raw = await this.#gateway.nodeStats(this.#cluster.name, name, {
-        signal: this.#stop.signal,
-      });
-      node.volumes = parseNodeStats(raw);
-      node.answered = true;
-      node.problem = undefined;
-    } catch (error) {
-      node.answered = false;
-      node.problem = problemOf(name, error);
+      const result = await send(this.#stop.signal);
+      source.problem = undefined;
+      return result;
     } finally {
-      node.running = false;
+      source.isRunning = false;
     }
+  }
+
+  #record(
+    { ref, volumes, samples }: TrackedApp,
+    sampleOf: (volume: PodVolume) => UsageSample | undefined,
+  ): void {
     if (this.#stop.signal.aborted) return;
-    for (const { ref, nodes } of this.#apps.values()) {
-      if (nodes.has(name)) this.#onUsage(ref);
+    for (const volume of volumes) {
+      const sample = sampleOf(volume);
+      if (!sample) continue;
+      if (!samples.has(volume.key)) samples.set(volume.key, new UsageSamples());
+      samples.get(volume.key)!.add(sample, volume.claim, this.#clock.now());
     }
+    this.#onUsage(ref);
   }
 }
 
-function problemOf(node: string, error: unknown): NodeUsage['problem'] {
-  if (error instanceof GatewayError && error.reason === 'forbidden') {
-    return {
-      forbidden: true,
-      message:
-        "Permission denied: cannot get nodes/proxy to read volume usage. Grant it to the cluster's credential, or disable usage.kubeletStats for the cluster.",
-    };
-  }
-  const why = error instanceof Error ? error.message : String(error);
-  return {
-    forbidden: false,
-    message: `Cannot read volume usage on node ${node}: ${why}`,
-  };
+function nodesOf(app: TrackedApp | undefined): string[] {
+  return [...new Set(app?.volumes.flatMap(({ node }) => node ?? []))];
 }

@@ -11,6 +11,7 @@ const volumeSchema = z.object({
   time: z.iso.datetime({ offset: true }),
   usedBytes: bytes,
   capacityBytes: bytes,
+  availableBytes: bytes.optional(),
   inodesUsed: bytes.optional(),
   inodes: bytes.optional(),
 });

@@ -68,6 +68,7 @@ paths:
                 replicas,
                 canLose,
                 storage,
+                usage,
                 backup,
                 changed,
               ]
@@ -1219,6 +1220,9 @@ components:
           type: string
         canLose: { $ref: '#/components/schemas/Count' }
         storage: { $ref: '#/components/schemas/Survival' }
+        usedPercent:
+          description: Of the fullest PVC. Omitted if no PVC is measured.
+          allOf: [{ $ref: '#/components/schemas/Count' }]
         identities:
           description: >-
             One letter for each replica's state: h healthy, e healing, u
@@ -1323,6 +1327,16 @@ components:
           description: Omitted if it equals actualBytes.
           allOf: [{ $ref: '#/components/schemas/Count' }]
         actualBytes: { $ref: '#/components/schemas/Count' }
+        resize:
+          description: Omitted unless requestedBytes exceeds actualBytes.
+          type: object
+          required: [state, sentence]
+          properties:
+            state: { enum: [in-progress, needs-restart, failed] }
+            sentence: { type: string }
+        templateBytes:
+          description: The size in volumeClaimTemplates, if the PVC differs.
+          allOf: [{ $ref: '#/components/schemas/Count' }]
         storageClass: { type: string }
         accessModes: { type: array, items: { type: string } }
         reclaimPolicy: { type: string }
@@ -1348,6 +1362,12 @@ components:
         capacityBytes: { $ref: '#/components/schemas/Count' }
         inodesUsed: { $ref: '#/components/schemas/Count' }
         inodes: { $ref: '#/components/schemas/Count' }
+        usedPercent: { $ref: '#/components/schemas/Count' }
+        sharedDisk:
+          description: The figures are those of a disk much larger than the PVC.
+          type: boolean
+        fill: { enum: [full, filling] }
+        fullInSeconds: { $ref: '#/components/schemas/Count' }
         holdsData: { type: boolean }
 
     MemberView:
@@ -1622,6 +1642,7 @@ components:
         - RetentionDeletesData
         - MinQuorumZero
         - NoBackup
+        - VolumeSizeDrift
         - ServiceNotHeadless
         - NoIndexPage
         - SamePage

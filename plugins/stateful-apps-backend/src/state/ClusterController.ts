@@ -302,7 +302,7 @@ export class ClusterController {
       apiServerSpeed: this.#prober.apiServerSpeed,
       causes: this.#causes?.of(ref),
       clientsAmong: pods => this.#prober.clientsAmong(pods),
-      usageOf: podUids => this.#usage.usageOf(podUids),
+      usageOf: objects => this.#usage.usageOf(ref, objects),
       usageUnknown: this.#usage.unknown(ref),
       memory: {
         ...this.#history.of(uid),
@@ -322,6 +322,7 @@ export class ClusterController {
       { set, pods: inputs.pods, claims: inputs.claims },
     );
     this.#observe(app, set, inputs.pods);
+    this.#usage.track(app.ref, inputs);
     const view = assessApp(
       { ...inputs, ...this.#history.observe({ ...inputs, freshness }) },
       this.#apps.revision,
@@ -360,10 +361,7 @@ export class ClusterController {
     );
   }
 
-  /**
-   * Passes the current pods to the prober and usage reader, and speeds up
-   * probes after a change.
-   */
+  /** Passes the current pods to the prober, and speeds up probes after a change. */
   #observe(
     app: AssessmentScheduler,
     set: StatefulSetFacts,
@@ -372,7 +370,6 @@ export class ClusterController {
     const { ref, uid } = app;
     const nodes = new Set(pods.flatMap(pod => pod.nodeName ?? []));
     this.#prober.setTargets(ref, probeTargets(ref, set, pods));
-    this.#usage.setNodes(ref, nodes);
     // An app without an endpoint is never probed, so it needs no fingerprint.
     if (!(set.app.candidate ?? set.app).endpoint) return;
     const fingerprint = [

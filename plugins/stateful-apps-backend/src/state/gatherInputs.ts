@@ -31,8 +31,8 @@ export interface AppSources {
   causes?: AppInputs['causes'];
   /** The UIDs of those pods that Consul servers list as client agents. */
   clientsAmong?: (pods: PodFacts[]) => string[];
-  /** Volume usage of these pods. */
-  usageOf: (podUids: ReadonlySet<string>) => VolumeUsageFacts[];
+  /** Volume usage of these pods and their PVCs. */
+  usageOf: (objects: Pick<AppInputs, 'pods' | 'claims'>) => VolumeUsageFacts[];
   usageUnknown?: string;
   /**
    * The stored history of the app's replicas, Raft log, repairs and backups.
@@ -98,7 +98,7 @@ export function gatherInputs(
     ...(sources.apiServerSpeed && { apiServerSpeed: sources.apiServerSpeed }),
     ...(sources.probingOff && { probingOff: sources.probingOff }),
     ...(sources.causes && { causes: sources.causes }),
-    usage: sources.usageOf(new Set(pods.map(pod => pod.uid))),
+    usage: sources.usageOf({ pods, claims }),
     ...(sources.usageUnknown && { usageUnknown: sources.usageUnknown }),
     ...sources.memory,
     ...(sources.previous && { previous: sources.previous }),

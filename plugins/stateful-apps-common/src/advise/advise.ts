@@ -24,6 +24,7 @@ import { retentionDeletesData, sharedVolume } from './checks/claimTraps';
 import { managedBySource } from './checks/managedBySource';
 import { noPersistence } from './checks/noPersistence';
 import { serviceNotHeadless } from './checks/serviceNotHeadless';
+import { volumeSizeDrift } from './checks/volumeSizeDrift';
 import { noIndexPage, samePage } from './checks/web';
 import { certificateExpires } from './consul/certificateExpires';
 import {
@@ -105,6 +106,7 @@ export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   retentionDeletesData,
   minQuorumZero,
   noBackup,
+  volumeSizeDrift,
   serviceNotHeadless,
   noIndexPage,
   samePage,

@@ -75,6 +75,15 @@ const MODES: Record<FixtureName, FailureMode> = {
   'web-two-identities': 'Healthy',
 };
 
+/** Not visible without PVCs or usage. `volumeSpace.test.ts` has their recordings. */
+const VOLUME_MODES: FailureMode[] = [
+  'VolumeFull',
+  'VolumeResizeFailed',
+  'VolumeResizePending',
+  'VolumeResizing',
+  'VolumeFilling',
+];
+
 /** Unhealthy fixtures whose problem is visible even with partial data. */
 const TROUBLED = FIXTURE_NAMES.filter(
   name => !['Healthy', 'ScaledToZero', 'StillLoading'].includes(MODES[name]),
@@ -104,7 +113,8 @@ describe('failure modes', () => {
   it('each have a recorded or derived fixture', () => {
     // AssessmentFailed is a bug in the plugin, so it has no fixture.
     const [, ...listed] = Object.keys(FAILURE_MODES);
-    expect([...new Set(Object.values(MODES))].sort()).toEqual(listed.sort());
+    const covered = [...Object.values(MODES), ...VOLUME_MODES];
+    expect([...new Set(covered)].sort()).toEqual(listed.sort());
   });
 });
 

@@ -5,6 +5,7 @@ import {
   stringifyAppRef,
 } from '../model';
 import { dataSurvival } from './dataSurvival';
+import { fullestPercent } from './volumes/usage';
 
 /** Whether the status message adds anything to the row's other fields. */
 function needsSentence({ verdict, set, quorum }: AppView): boolean {
@@ -23,6 +24,7 @@ function needsSentence({ verdict, set, quorum }: AppView): boolean {
  */
 export function summarizeApp(view: AppView): AppSummary {
   const { ref, kind, verdict, quorum, identities, entityRefs } = view;
+  const usedPercent = fullestPercent(view);
   return {
     id: stringifyAppRef(ref),
     kind,
@@ -30,6 +32,7 @@ export function summarizeApp(view: AppView): AppSummary {
     ...(needsSentence(view) && { sentence: verdict.sentence }),
     ...(quorum?.canLose !== undefined && { canLose: quorum.canLose }),
     storage: dataSurvival(identities),
+    ...(usedPercent !== undefined && { usedPercent }),
     identities: encodeIdentityStates(identities),
     ...(entityRefs.length > 0 && { entityRefs }),
     ...(view.backup && { backup: view.backup }),

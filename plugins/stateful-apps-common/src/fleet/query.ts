@@ -16,6 +16,7 @@ export const APP_SORT_KEYS = [
   'replicas',
   'canLose',
   'storage',
+  'usage',
   'backup',
   'changed',
 ] as const;
@@ -62,7 +63,8 @@ export function hasNoRecentBackup(row: AppSummary, nowMs: number): boolean {
 /**
  * The value that a column sorts by. Ascending order puts first what needs
  * attention: the worst state, the lowest or unknown failure tolerance, the least
- * durable storage, a missing or the oldest backup, and the latest change.
+ * durable storage, the fullest volume, a missing or the oldest backup, and the
+ * latest change.
  *
  * @public
  */
@@ -81,6 +83,8 @@ export function appSortValue(
       return row.canLose ?? -1;
     case 'storage':
       return LEAST_DURABLE_FIRST.indexOf(row.storage);
+    case 'usage':
+      return -(row.usedPercent ?? -1);
     case 'backup':
       return row.backup?.lastAt ? Date.parse(row.backup.lastAt) : 0;
     case 'changed':

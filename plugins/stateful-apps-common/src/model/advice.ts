@@ -37,6 +37,7 @@ export const ADVICE_REASONS = [
   'RetentionDeletesData',
   'MinQuorumZero',
   'NoBackup',
+  'VolumeSizeDrift',
   'ServiceNotHeadless',
   'NoIndexPage',
   'SamePage',

@@ -231,6 +231,8 @@ export interface ClaimFacts extends ObjectFacts {
 export interface ClaimResizeFacts {
   /** `allocatedResourceStatuses.storage`, such as `NodeResizePending`. */
   status?: string;
+  /** `allocatedResources.storage`: the request that `status` refers to. */
+  allocatedBytes?: number;
   /**
    * Those of `Resizing`, `FileSystemResizePending`, `ControllerResizeError` and
    * `NodeResizeError` that are true.

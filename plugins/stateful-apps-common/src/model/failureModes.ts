@@ -54,6 +54,10 @@ export const FAILURE_MODES = {
   PageFails: 'A web server responds with an error.',
   SamePage:
     'Replicas with separate volumes serve the same page, which is probably a mistake.',
+  VolumeFull: 'A volume has run out of space or inodes.',
+  VolumeResizeFailed: 'A PVC requests more space, and the resize fails.',
+  VolumeResizePending:
+    'The resize of a PVC finishes only when its pod is replaced.',
 
   NodeLost: 'A node is unreachable, and its pod may still be running.',
   Changing:
@@ -75,7 +79,9 @@ export const FAILURE_MODES = {
     'A replica failed. The others keep running, and it recovers automatically.',
   Scaling: 'Replicas are being removed by a scale-down.',
   RollingUpdate: 'Pods are being updated to a new revision.',
+  VolumeResizing: 'A PVC is being expanded.',
 
+  VolumeFilling: 'The app is healthy, but a PVC will be full within four days.',
   Healthy: 'All desired replicas are healthy.',
 } as const;
 

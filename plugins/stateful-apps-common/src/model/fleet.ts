@@ -29,6 +29,8 @@ export interface AppSummary {
   canLose?: number;
   /** The durability of the least durable volume that holds data. */
   storage: Survival;
+  /** The `usedPercent` of the fullest PVC. Absent if no PVC is measured. */
+  usedPercent?: number;
   /** One letter for the state of each replica; see `decodeIdentityStates`. */
   identities: string;
   /** As in {@link AppView}. Absent if there are none. */

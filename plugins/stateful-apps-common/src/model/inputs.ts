@@ -20,7 +20,7 @@ import { AppRef } from './ref';
 import { ResourceFreshness } from './resources';
 import { AppView, IdentityView } from './view';
 
-/** Disk use of one volume of one pod, from the kubelet. @public */
+/** Disk use of one volume of one pod, from the kubelet or Prometheus. @public */
 export interface VolumeUsageFacts {
   podUid: string;
   /** Name of the pod's volume. */
@@ -30,6 +30,10 @@ export interface VolumeUsageFacts {
   capacityBytes: number;
   inodesUsed?: number;
   inodes?: number;
+  /** Absent if the source does not report it. */
+  availableBytes?: number;
+  /** A linear fit of `usedBytes` over up to six hours since the last resize. */
+  growth?: { bytesPerSecond: number; observedSeconds: number };
 }
 
 /** A known cause of failures that was seen in a log or a probe error. @public */

@@ -62,6 +62,13 @@ export type Survival =
   | 'not-data'
   | 'unknown';
 
+/** An unfinished resize of a PVC. @public */
+export interface ClaimResizeView {
+  /** `needs-restart`: the file system grows when the pod is replaced. */
+  state: 'in-progress' | 'needs-restart' | 'failed';
+  sentence: string;
+}
+
 /** @public */
 export interface ClaimView {
   name: string;
@@ -76,6 +83,10 @@ export interface ClaimView {
   /** Absent if it equals `actualBytes`. */
   requestedBytes?: number;
   actualBytes?: number;
+  /** Absent unless `requestedBytes` exceeds `actualBytes`. */
+  resize?: ClaimResizeView;
+  /** The size in `volumeClaimTemplates`. Absent if the PVC has or requests it. */
+  templateBytes?: number;
   storageClass?: string;
   accessModes?: string[];
   reclaimPolicy?: string;
@@ -100,6 +111,14 @@ export interface VolumeView {
   capacityBytes?: number;
   inodesUsed?: number;
   inodes?: number;
+  /** The percentage of the capacity that is not available. Only for writable PVCs. */
+  usedPercent?: number;
+  /** Set if the figures are those of a disk that is much larger than the PVC. */
+  sharedDisk?: boolean;
+  /** Absent if the volume has enough space, or if its usage is unknown. */
+  fill?: 'full' | 'filling';
+  /** The time left at the current growth. Only while it is `filling`. */
+  fullInSeconds?: number;
   /**
    * Whether it holds the app's data directory. Absent if it does not, or if the
    * directory is unknown.

@@ -99,10 +99,13 @@ function follow(
 }
 
 function podsByOrdinal(inputs: AppInputs): Map<number, PodFacts> {
+  const { name, uid } = inputs.statefulSet;
   const pods = new Map<number, PodFacts>();
   for (const pod of inputs.pods) {
     if (pod.ordinal === undefined) continue;
-    if (pod.owner?.uid !== inputs.statefulSet.uid) continue;
+    // While a StatefulSet is recreated, its running pods have no owner.
+    const isOrphan = !pod.owner && pod.name === `${name}-${pod.ordinal}`;
+    if (!isOrphan && pod.owner?.uid !== uid) continue;
     pods.set(pod.ordinal, pod);
   }
   return pods;

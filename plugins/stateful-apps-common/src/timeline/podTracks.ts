@@ -51,13 +51,16 @@ function ending(name: string, pod: PodFacts): EntryDraft {
 /** The pod of each replica. @internal */
 export const podTrack: Track = {
   name: 'pod',
-  read({ inputs, view, pods }) {
+  read({ inputs, view, pods }, before) {
     if (!isKnown(inputs, 'pods')) return undefined;
+    // A pod that still names the previous StatefulSet is not gone.
+    const foreign = new Set(inputs.namesakes?.map(({ uid }) => uid));
     return new Map(
-      view.identities.map(({ ordinal }) => [
-        String(ordinal),
-        valueOf(pods.get(ordinal)),
-      ]),
+      view.identities.map(({ ordinal }) => {
+        const subject = String(ordinal);
+        const isSamePod = foreign.has(before(subject) ?? '');
+        return [subject, isSamePod ? undefined : valueOf(pods.get(ordinal))];
+      }),
     );
   },
   describe({ subject, from, to }, { view, pods }) {

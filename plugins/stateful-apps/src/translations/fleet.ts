@@ -20,6 +20,7 @@ export const fleetMessages = {
     canLose: 'Failure tolerance',
     storage: 'Storage',
     entity: 'Entity',
+    usage: 'Fullest PVC',
     changed: 'Changed',
     backup: 'Backup',
   },

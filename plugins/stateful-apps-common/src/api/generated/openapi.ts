@@ -386,6 +386,7 @@ export interface components {
             sentence?: string;
             canLose?: components["schemas"]["Count"];
             storage: components["schemas"]["Survival"];
+            usedPercent?: components["schemas"]["Count"];
             identities: string;
             entityRefs?: string[];
             backup?: components["schemas"]["BackupStatus"];
@@ -438,6 +439,11 @@ export interface components {
             comesWithPod?: boolean;
             requestedBytes?: components["schemas"]["Count"];
             actualBytes?: components["schemas"]["Count"];
+            resize?: {
+                state: "in-progress" | "needs-restart" | "failed";
+                sentence: string;
+            };
+            templateBytes?: components["schemas"]["Count"];
             storageClass?: string;
             accessModes?: string[];
             reclaimPolicy?: string;
@@ -456,6 +462,10 @@ export interface components {
             capacityBytes?: components["schemas"]["Count"];
             inodesUsed?: components["schemas"]["Count"];
             inodes?: components["schemas"]["Count"];
+            usedPercent?: components["schemas"]["Count"];
+            sharedDisk?: boolean;
+            fill?: "full" | "filling";
+            fullInSeconds?: components["schemas"]["Count"];
             holdsData?: boolean;
         };
         MemberView: {
@@ -579,7 +589,7 @@ export interface components {
                 low: components["schemas"]["Count"];
             };
         };
-        AdviceReason: "ManagedBySource" | "CertificateExpires" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
+        AdviceReason: "ManagedBySource" | "CertificateExpires" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
         AdviceItem: {
             reason: components["schemas"]["AdviceReason"];
             severity: "high" | "medium" | "low";
@@ -1328,7 +1338,7 @@ export interface operations {
                 entityRef?: string;
                 dataAtRisk?: boolean;
                 noRecentBackup?: boolean;
-                sort?: "state" | "name" | "cluster" | "namespace" | "kind" | "replicas" | "canLose" | "storage" | "backup" | "changed";
+                sort?: "state" | "name" | "cluster" | "namespace" | "kind" | "replicas" | "canLose" | "storage" | "usage" | "backup" | "changed";
                 order?: "asc" | "desc";
                 limit?: number;
                 cursor?: string;

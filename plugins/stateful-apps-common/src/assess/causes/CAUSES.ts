@@ -28,7 +28,9 @@ const TABLE = {
   DiskFull: {
     pattern: /no space left on device|disk quota exceeded/i,
     cause: 'The disk is full.',
-    remedy: 'Expand the volume, or free space on it.',
+    remedy:
+      'Free space on the volume, or grow its PVC with the operation expand-volumes.',
+    mode: 'VolumeFull',
     namesVolume: true,
   },
   RaftDatabaseCorrupt: {
@@ -46,6 +48,62 @@ const TABLE = {
     cause: 'A write failed because the file system is read-only.',
     remedy:
       "Check readOnly in the volume mounts, readOnlyRootFilesystem, and the node's kernel log for disk errors.",
+    isExitOnly: true,
+  },
+  GitRefNotFound: {
+    pattern:
+      /^fatal: (?:couldn't find remote ref|Remote branch .* not found|remote error: upload-pack: not our ref)/,
+    cause: 'The Git repository has no such branch, tag or commit, or is empty.',
+    remedy: 'Correct the ref. A commit requires its full hash.',
+    isExitOnly: true,
+  },
+  GitRepositoryNotFound: {
+    // Hosts ask for credentials for a missing repository too.
+    pattern:
+      /^fatal: (?:repository .* not found|could not read Username|Authentication failed|.* does not appear to be a git repository|.* not valid: is this a git repository|unable to access .* returned error: 40[134])/,
+    cause: 'The Git repository does not exist, or requires credentials.',
+    remedy: "Correct the repository's URL, or use a public repository.",
+    isExitOnly: true,
+  },
+  GitCertificateUntrusted: {
+    pattern: /^fatal: unable to access .*certificate/,
+    cause: "The Git host's certificate is not trusted.",
+    remedy: "Use an image with git that trusts the host's CA.",
+    isExitOnly: true,
+  },
+  GitHostUnreachable: {
+    pattern: /^fatal: unable to access /,
+    cause: 'The pod cannot reach the Git host.',
+    remedy:
+      "Check the repository's URL, and the cluster's DNS, proxy and NetworkPolicies.",
+    isExitOnly: true,
+  },
+  GitDestinationNotEmpty: {
+    pattern: /^fatal: destination path .* already exists and is not an empty/,
+    cause:
+      'git clone requires an empty directory, but the volume has files from an earlier pod or a lost+found.',
+    remedy:
+      'Clone into a temporary directory, and copy the files to the volume.',
+    isExitOnly: true,
+  },
+  GitFolderMissing: {
+    pattern: / has no folder \d+ for \S+ at /,
+    cause: "The Git repository has no folder for this replica's ordinal.",
+    remedy:
+      'Add the folder to the repository, or scale down. To serve the whole repository, remove its ordinal folders and create the app again.',
+    isExitOnly: true,
+  },
+  PagesDenied: {
+    pattern: /\/html\/.{0,200}permission denied/i,
+    cause: 'The pages cannot be copied, because the volume is not writable.',
+    remedy: "Use a volume that supports fsGroup, or correct the files' owner.",
+    kinds: ['web'],
+    isExitOnly: true,
+  },
+  PagesNotCopied: {
+    pattern: /^The pages of \S+ could not be copied/,
+    cause: 'The pages could not be copied to the volume.',
+    remedy: 'Fix the error at the end of the log. The copy is then repeated.',
     isExitOnly: true,
   },
   DataDirectoryDenied: {

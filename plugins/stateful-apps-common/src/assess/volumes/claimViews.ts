@@ -1,6 +1,7 @@
 import { ClaimFacts, ClaimView } from '../../model';
 import { AssessContext } from '../context';
 import { explainClaim } from './explainClaim';
+import { explainResize } from './explainResize';
 import { pinnedNodes } from './nodeAffinity';
 
 /** @internal */
@@ -19,6 +20,8 @@ export function claimView(
     view.requestedBytes = requestedBytes;
   }
   if (actualBytes !== undefined) view.actualBytes = actualBytes;
+  const resize = explainResize(context, claim);
+  if (resize) view.resize = { state: resize.state, sentence: resize.sentence };
   if (claim.storageClassName) view.storageClass = claim.storageClassName;
   if (claim.accessModes.length > 0) view.accessModes = claim.accessModes;
   if (claim.volumeName) {

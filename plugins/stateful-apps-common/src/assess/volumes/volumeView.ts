@@ -7,7 +7,9 @@ import {
 import { AssessContext, IdentitySlot } from '../context';
 import { hasData, unknownReason } from '../contextQueries';
 import { claimView } from './claimViews';
+import { differsFromTemplate } from './sizeDrift';
 import { claimSurvival, sourceSurvival } from './survival';
+import { usageView } from './usage';
 
 function absentClaim(
   context: AssessContext,
@@ -39,6 +41,12 @@ function addClaim(
   const claim = context.claims.get(claimName);
   if (claim) {
     view.claim = claimView(context, claim);
+    const template = context.set.claimTemplates.find(
+      it => it.name === view.name,
+    );
+    if (template && differsFromTemplate(claim, template)) {
+      view.claim.templateBytes = template.requestedBytes;
+    }
     if (view.source === 'ephemeral') return;
     Object.assign(view, claimSurvival(context, claim));
     return;
@@ -48,23 +56,6 @@ function addClaim(
   if (view.source === 'ephemeral') return;
   view.survival = 'unknown';
   view.sentence = absent.why;
-}
-
-function addUsage(
-  context: AssessContext,
-  slot: IdentitySlot,
-  view: VolumeView,
-) {
-  const { pod } = slot;
-  if (!pod) return;
-  const usage = context.inputs.usage.find(
-    item => item.podUid === pod.uid && item.volume === view.name,
-  );
-  if (!usage) return;
-  view.usedBytes = usage.usedBytes;
-  view.capacityBytes = usage.capacityBytes;
-  if (usage.inodesUsed !== undefined) view.inodesUsed = usage.inodesUsed;
-  if (usage.inodes !== undefined) view.inodes = usage.inodes;
 }
 
 /** @internal */
@@ -83,6 +74,5 @@ export function volumeView(
       : sourceSurvival(volume)),
   };
   if (volume.claimName) addClaim(context, slot, volume.claimName, view);
-  addUsage(context, slot, view);
-  return view;
+  return Object.assign(view, usageView(context, slot, view));
 }

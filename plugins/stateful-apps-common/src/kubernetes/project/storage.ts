@@ -36,7 +36,11 @@ const RESIZE_CONDITIONS = [
 ];
 
 function projectResize(raw: unknown): ClaimResizeFacts | undefined {
-  const { conditions: list, allocatedResourceStatuses } = asRecord(raw) ?? {};
+  const {
+    conditions: list,
+    allocatedResourceStatuses,
+    allocatedResources,
+  } = asRecord(raw) ?? {};
   const all = asList(list, 16).map(asRecord);
   const conditions = RESIZE_CONDITIONS.flatMap(type => {
     const found = all.find(it => it?.type === type && it.status === 'True');
@@ -46,7 +50,9 @@ function projectResize(raw: unknown): ClaimResizeFacts | undefined {
     return { type, ...(message && { message }), ...(since && { since }) };
   });
   const status = asName(asRecord(allocatedResourceStatuses)?.storage, 63);
-  if (status) return { status, conditions };
+  const allocatedBytes = projectBytes(allocatedResources);
+  if (status)
+    return { status, ...(allocatedBytes && { allocatedBytes }), conditions };
   return conditions.length > 0 ? { conditions } : undefined;
 }
 

@@ -207,9 +207,31 @@ describe('boardModel', () => {
   it('does not show the disk under a PVC as its capacity', () => {
     const view = appView(1);
     view.identities[0].volumes[0].capacityBytes = 40 * 1024 ** 3;
+    view.identities[0].volumes[0].sharedDisk = true;
     const { cells } = boardModel(view, t).identities[0];
     expect(cells.volumes!.find(({ gauge }) => gauge)?.text).toBe(
-      '310 MiB used, on a disk of 40 GiB',
+      '310 MiB used, on a shared disk of 40 GiB',
+    );
+  });
+
+  it('shows the time left, a failed resize and the size of the template', () => {
+    const view = appView(1);
+    const [volume] = view.identities[0].volumes;
+    Object.assign(volume, {
+      fill: 'filling',
+      usedPercent: 90,
+      fullInSeconds: 260_000,
+    });
+    volume.claim!.resize = { state: 'failed', sentence: 'Too large.' };
+    volume.claim!.templateBytes = 2 * 1024 ** 3;
+    expect(boardModel(view, t).identities[0].cells.volumes).toEqual(
+      expect.arrayContaining(
+        [
+          { text: 'full in about 3 days', tone: 'warn' },
+          { text: 'resize failed', tone: 'bad', detail: 'Too large.' },
+          { text: 'the template has 2 GiB', tone: 'warn' },
+        ].map(fact => expect.objectContaining(fact)),
+      ),
     );
   });
 
@@ -244,8 +266,8 @@ describe('boardModel', () => {
       detail: 'The kubelet is not asked.',
     });
     delete view.usageUnknown;
-    expect(unknown()?.detail).toBe(
-      'The kubelet has not reported statistics for this volume.',
+    expect(unknown()?.detail).toMatch(
+      /^The kubelet has reported no recent statistics for this volume/,
     );
     const { pod } = identity;
     delete identity.pod;

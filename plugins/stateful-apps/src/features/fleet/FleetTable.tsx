@@ -24,6 +24,7 @@ const COLUMNS: ReadonlyArray<{
     | 'identities'
     | 'canLose'
     | 'storage'
+    | 'usage'
     | 'backup'
     | 'entity'
     | 'changed';
@@ -35,6 +36,7 @@ const COLUMNS: ReadonlyArray<{
   { id: 'identities', key: 'replicas', width: 76 },
   { id: 'canLose', key: 'canLose', width: 80 },
   { id: 'storage', key: 'storage', width: 116 },
+  { id: 'usage', key: 'usage', width: 68 },
   { id: 'backup', key: 'backup', width: 112 },
   { id: 'cluster', key: 'cluster', width: 80 },
   { id: 'namespace', key: 'namespace', width: 100 },

@@ -85,6 +85,14 @@ export function FleetTableRow(props: { row: FleetRow }) {
         </div>
       </td>
       <td>
+        <div className={classNames(classes.storage, tones[row.usageTone])}>
+          {row.usageTone === 'warn' && (
+            <ToneIcon tone="warn" className={classes.small} />
+          )}
+          {row.usage}
+        </div>
+      </td>
+      <td>
         {row.backup ? (
           <BackupAge status={row.backup} />
         ) : (

@@ -9,6 +9,7 @@ import { stateAppearance, survivalText } from '../../model/appearance';
 import { Tone } from '../../model/Fact';
 import { summarySentence, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
+import { NEARLY_FULL } from '../board/model/usage';
 
 /** One row of the fleet page, ready to be shown. */
 export interface FleetRow {
@@ -25,6 +26,9 @@ export interface FleetRow {
   canLose: string;
   storage: string;
   storageTone: Tone;
+  /** How full the fullest PVC is. */
+  usage: string;
+  usageTone: Tone;
   entityRefs: string[];
   /** The path of the app's board below the fleet page. */
   boardPath: string;
@@ -41,7 +45,7 @@ export interface FleetRow {
 
 /** The row of an app. */
 export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
-  const { id, kind, state, canLose, entityRefs = [] } = summary;
+  const { id, kind, state, canLose, usedPercent, entityRefs = [] } = summary;
   const ref = parseAppId(id);
   const look = stateAppearance(state, t);
   let loss: string = t('fleet.canLoseNone');
@@ -59,6 +63,9 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
     canLose: loss,
     storage: survivalText(summary.storage, t),
     storageTone: isDataAtRisk(summary) ? 'warn' : 'plain',
+    usage:
+      usedPercent === undefined ? t('fleet.notChanged') : `${usedPercent}%`,
+    usageTone: (usedPercent ?? 0) >= 100 * NEARLY_FULL ? 'warn' : 'plain',
     entityRefs,
     boardPath: [ref.cluster, ref.namespace, ref.name]
       .map(encodeURIComponent)

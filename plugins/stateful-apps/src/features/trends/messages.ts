@@ -24,8 +24,7 @@ export const trendsMessages = {
   },
   volumes: {
     title: 'Volume trends',
-    description:
-      'Usage is sampled only while someone has the app open. Shaded periods have no data.',
+    description: 'Usage is sampled every minute. Shaded periods have no data.',
     usage: 'Volume usage',
     usageUnit: 'Space used',
     empty: 'No samples in this range.',

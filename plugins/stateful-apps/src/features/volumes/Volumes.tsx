@@ -87,6 +87,11 @@ export function Volumes({ view }: { view: AppView }) {
         ) : (
           <VolumeTable rows={rows} asOf={view.asOf} />
         )}
+        {view.usageUnknown && rows.length > 0 && (
+          <Typography variant="body2" color="textSecondary">
+            {view.usageUnknown}
+          </Typography>
+        )}
         {retention.length > 0 && (
           <Retention facts={retention} asOf={view.asOf} />
         )}

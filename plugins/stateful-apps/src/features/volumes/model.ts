@@ -75,11 +75,17 @@ function volumeRow(
             ? { ...fact, tone: 'plain' }
             : fact,
       ),
+      ...pick('resize').map(fact => ({
+        ...fact,
+        text: fact.detail ?? fact.text,
+        detail: undefined,
+      })),
+      ...pick('template'),
       { ...path, tone: 'quiet' },
     ],
     replicas: visibleText(identity.name),
     size: ofClaim(claim && claimSize(claim, t), unknown),
-    usage: pick('used', 'inodes'),
+    usage: pick('used', 'fill', 'inodes'),
     storageClass: ofClaim(
       claim?.storageClass,
       claim?.phase === 'Unknown' ? unknown : t('board.volumes.noClass'),

@@ -23,6 +23,7 @@ import { checkQuorumKnown } from '../../consul/checks/quorumConfirmation';
 import { checkRecreated } from '../../consul/checks/recreated';
 import { seenSince } from '../../contextQueries';
 import { checkApiServer, checkSlowWatch, withSlowApiServer } from './apiServer';
+import { checkBlockedRollout } from '../failedUpdate';
 import { AppCase, AppCheck } from './AppCheck';
 import {
   checkDeleting,
@@ -67,6 +68,7 @@ export const APP_CHECKS: readonly AppCheck[] = [
   ),
   checkStalePeers,
   checkIdentities('EmptyVolume', 'MissingIndex', 'PageFails', 'SamePage'),
+  checkIdentities('VolumeFull', 'VolumeResizeFailed', 'VolumeResizePending'),
 
   checkApiServer,
   checkIdentities('NodeLost'),
@@ -84,9 +86,11 @@ export const APP_CHECKS: readonly AppCheck[] = [
   checkLeaves,
   checkIdentities('Healing', 'Scaling'),
   checkDeadVoters,
+  checkBlockedRollout,
   checkIdentities('RollingUpdate'),
   checkRollout,
   checkFormerAddress,
+  checkIdentities('VolumeResizing', 'VolumeFilling'),
 ];
 
 function findVerdict(item: AppCase): AppVerdict {

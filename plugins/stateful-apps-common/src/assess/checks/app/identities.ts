@@ -1,5 +1,6 @@
 import { AppVerdict, FailureMode, NextStep, QuorumView } from '../../../model';
 import { configurationFact } from '../../consul/evidence';
+import { findSizeDrift } from '../../volumes/sizeDrift';
 import { evidence } from '../check';
 import { AppCase, AppCheck } from './AppCheck';
 
@@ -97,6 +98,12 @@ function scopeSentence({ context: { set } }: AppCase): string {
     : scope;
 }
 
+/** A template that was raised suggests space that the PVCs do not have. */
+function driftSentence({ context }: AppCase): string {
+  const drift = findSizeDrift(context).find(it => it.isSmaller);
+  return drift ? ` ${drift.sentence}` : '';
+}
+
 /** The verdict if no check finds a problem. @internal */
 export function checkHealthy(item: AppCase): AppVerdict {
   const { context, consul, rollout } = item;
@@ -105,7 +112,7 @@ export function checkHealthy(item: AppCase): AppVerdict {
   return {
     state: 'healthy',
     reason: 'Healthy',
-    sentence: `Healthy. ${details}${scopeSentence(item)}${
+    sentence: `Healthy. ${details}${scopeSentence(item)}${driftSentence(item)}${
       rollout.sentence ? ` ${rollout.sentence}` : ''
     }`,
     evidence: [

@@ -6,6 +6,7 @@ import { checkMember } from '../../consul/checks/member';
 import { withRejoinAge } from '../../consul/checks/rejoinAge';
 import { isLive, seenSince, unknownReason } from '../../contextQueries';
 import { evidence, firstVerdict } from '../check';
+import { checkBlockedCreation } from '../failedUpdate';
 import { operatorStep } from '../nextStep';
 import { checkPage } from './checkPage';
 import { checkContainers } from './containers';
@@ -23,6 +24,7 @@ import { checkScheduled } from './scheduling';
 import { checkSharedVolume } from './sharedVolume';
 import { checkStart } from './start';
 import { checkClaims, checkMounts } from './storage';
+import { checkVolumeSpace, withFullVolume } from './volumeSpace';
 
 /** Nothing is known about a replica without a live watch on pods. @internal */
 const checkReadable: IdentityCheck = ({ context, slot }) => {
@@ -127,6 +129,7 @@ const IDENTITY_CHECKS: readonly IdentityCheck[] = [
   checkCondemned,
   checkClaims,
   checkLeftData,
+  checkBlockedCreation,
   checkMissing,
   checkTerminating,
   checkSharedVolume,
@@ -139,6 +142,7 @@ const IDENTITY_CHECKS: readonly IdentityCheck[] = [
   checkPodReady,
   checkPage,
   checkMember,
+  checkVolumeSpace,
 ];
 
 /** The replica's verdict. @internal */
@@ -146,7 +150,9 @@ export function assessIdentity(item: IdentityCase): IdentityVerdict {
   const first = firstVerdict(IDENTITY_CHECKS, item);
   if (!first) return checkHealthy(item);
   const found = withRejoinAge(item, first);
+  if (found.state === 'healthy') return found;
   const { context, slot } = item;
   const since = seenSince(context, [found.reason], slot.ordinal);
-  return withRollout(item, withCause(item, { since, ...found }));
+  const explained = withCause(item, { since, ...found });
+  return withRollout(item, withFullVolume(item, explained, found.sentence));
 }

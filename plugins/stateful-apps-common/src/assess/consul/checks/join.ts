@@ -2,7 +2,9 @@ import { execCommand, quote } from '../../../lib/shell';
 import { StatefulSetFacts } from '../../../model';
 import { evidence } from '../../checks/check';
 import { IdentityCheck } from '../../checks/identity/IdentityCheck';
-import { operatorStep } from '../../checks/nextStep';
+import { nextStep, operatorStep } from '../../checks/nextStep';
+import { timeSince } from '../../contextQueries';
+import { THRESHOLDS } from '../../thresholds';
 import { advertisedHost } from '../addresses';
 import {
   diagnoseIsolation,
@@ -19,9 +21,36 @@ import { ServerView } from '../serverView';
  *
  * @internal
  */
-export const checkName: IdentityCheck = ({ slot }) => {
+export const checkName: IdentityCheck = ({ context, slot }) => {
   const pod = slot.foreignPod;
   if (!pod || slot.pod) return undefined;
+  const { name, creationTimestamp } = context.set;
+  const facts = [
+    evidence(
+      `Pod/${pod.name}`,
+      'metadata.ownerReferences',
+      pod.owner?.uid ?? 'none',
+    ),
+  ];
+  // The watch on pods can lag behind the one that reports a recreated StatefulSet.
+  const isHandedOver =
+    pod.owner?.kind === 'StatefulSet' &&
+    pod.owner.name === name &&
+    (timeSince(context, creationTimestamp) ?? Infinity) < THRESHOLDS.pending;
+  if (isHandedOver) {
+    return {
+      state: 'healing',
+      mode: 'Healing',
+      reason: 'PreviousOwner',
+      sentence:
+        'The pod still belongs to the previous StatefulSet of this name.',
+      next: nextStep(
+        'The new StatefulSet adopts or replaces the pod.',
+        creationTimestamp,
+      ),
+      evidence: facts,
+    };
+  }
   const owner = pod.owner
     ? `owned by ${pod.owner.kind} ${pod.owner.name}`
     : 'without an owner';
@@ -31,13 +60,7 @@ export const checkName: IdentityCheck = ({ slot }) => {
     reason: 'NameTaken',
     sentence: `A pod ${owner} is already named ${slot.name}, so the StatefulSet cannot create its own.`,
     next: operatorStep(`Delete pod ${pod.name} if it is not needed.`),
-    evidence: [
-      evidence(
-        `Pod/${pod.name}`,
-        'metadata.ownerReferences',
-        pod.owner?.uid ?? 'none',
-      ),
-    ],
+    evidence: facts,
   };
 };
 

@@ -1,5 +1,6 @@
 import {
   AppView,
+  ClaimResizeView,
   ClaimView,
   IdentityView,
   Survival,
@@ -9,9 +10,7 @@ import { survivalText } from '../../../model/appearance';
 import { createFact, Fact, Tone } from '../../../model/Fact';
 import { claimSize, formatBytes } from '../../../model/format';
 import { Translate } from '../../../translations/Translate';
-
-/** The used fraction at which a volume gets a warning. */
-const NEARLY_FULL = 0.85;
+import { unknownUsageFacts, usageFacts } from './usage';
 
 export const SURVIVAL_TONES: Record<Survival, Tone> = {
   'survives-pod': 'good',
@@ -20,6 +19,12 @@ export const SURVIVAL_TONES: Record<Survival, Tone> = {
   'dies-with-container': 'warn',
   'not-data': 'quiet',
   unknown: 'unknown',
+};
+
+const RESIZE_TONES: Record<ClaimResizeView['state'], Tone> = {
+  'in-progress': 'busy',
+  'needs-restart': 'warn',
+  failed: 'bad',
 };
 
 /** A replica's volumes, each with its durability. */
@@ -122,6 +127,32 @@ function claimFacts(volume: string, claim: ClaimView, t: Translate): Fact[] {
       ),
     );
   }
+  if (claim.resize) {
+    const { state, sentence } = claim.resize;
+    facts.push(
+      createFact(
+        `${volume}/resize`,
+        t(`board.volumes.resize.${state}`),
+        { object, field: 'status.conditions' },
+        { tone: RESIZE_TONES[state], detail: sentence },
+      ),
+    );
+  }
+  if (claim.templateBytes !== undefined) {
+    facts.push(
+      createFact(
+        `${volume}/template`,
+        t('board.volumes.templateSize', {
+          size: formatBytes(claim.templateBytes),
+        }),
+        { object, field: 'spec.resources.requests.storage' },
+        {
+          tone:
+            claim.templateBytes > (claim.actualBytes ?? 0) ? 'warn' : 'quiet',
+        },
+      ),
+    );
+  }
   if (claim.pinnedTo?.length) {
     facts.push(
       createFact(
@@ -160,79 +191,4 @@ function claimDetail(claim: ClaimView): string | undefined {
     claim.volume && `PersistentVolume/${claim.volume}`,
   ].filter(Boolean);
   return parts.length ? parts.join(' · ') : undefined;
-}
-
-/**
- * Reports that a PVC's usage is unknown, and why. For other volumes this would
- * only add noise.
- */
-function unknownUsageFacts(
-  { name, claim, usedBytes }: VolumeView,
-  object: string,
-  why: string | undefined,
-  t: Translate,
-): Fact[] {
-  if (!claim || usedBytes !== undefined) return [];
-  return [
-    createFact(
-      `${name}/used`,
-      t('board.volumes.usageUnknown'),
-      { object, field: `kubelet stats, volume ${name}` },
-      { tone: 'unknown', detail: why ?? t('board.volumes.usageNotTold') },
-    ),
-  ];
-}
-
-/**
- * For a PVC backed by a directory on a node, the kubelet reports the size of
- * the node's disk.
- */
-function isOnLargerDisk({ claim, capacityBytes = 0 }: VolumeView): boolean {
-  return capacityBytes > (claim?.actualBytes ?? Infinity);
-}
-
-function usageFacts(volume: VolumeView, object: string, t: Translate): Fact[] {
-  const { name, usedBytes, capacityBytes, inodesUsed, inodes } = volume;
-  const facts: Fact[] = [];
-  const inodesKnown = inodesUsed !== undefined && inodes !== undefined;
-  if (usedBytes !== undefined && capacityBytes) {
-    facts.push(
-      createFact(
-        `${name}/used`,
-        t(
-          isOnLargerDisk(volume)
-            ? 'board.volumes.usedOfDisk'
-            : 'board.volumes.used',
-          {
-            used: formatBytes(usedBytes),
-            capacity: formatBytes(capacityBytes),
-          },
-        ),
-        { object, field: `kubelet stats, volume ${name}` },
-        {
-          tone: usedBytes / capacityBytes >= NEARLY_FULL ? 'warn' : 'quiet',
-          gauge: { used: usedBytes, whole: capacityBytes },
-          detail: inodesKnown
-            ? t('board.volumes.inodesUsed', {
-                used: String(inodesUsed),
-                whole: String(inodes),
-              })
-            : undefined,
-          restless: true,
-        },
-      ),
-    );
-  }
-  if (inodesKnown && inodes && inodesUsed / inodes >= NEARLY_FULL) {
-    const percent = String(Math.round((100 * inodesUsed) / inodes));
-    facts.push(
-      createFact(
-        `${name}/inodes`,
-        t('board.volumes.inodes', { percent }),
-        { object, field: `kubelet stats, volume ${name}` },
-        { tone: 'warn', restless: true },
-      ),
-    );
-  }
-  return facts;
 }

@@ -1,0 +1,65 @@
+import { evidence } from '../../assess/checks/check';
+import { findSizeDrift } from '../../assess/volumes/sizeDrift';
+import { sizeText } from '../../assess/volumes/wording';
+import { AdviceCheck } from '../AdviceCheck';
+import { patchFields } from '../patch';
+
+/** PVCs whose size differs from `volumeClaimTemplates`, in either direction. @internal */
+export const volumeSizeDrift: AdviceCheck = {
+  reason: 'VolumeSizeDrift',
+  check(subject) {
+    const { context, set, name, source } = subject;
+    const drifts = findSizeDrift(context);
+    const drift = drifts.find(it => it.isSmaller) ?? drifts[0];
+    if (!drift) return undefined;
+    const { template, templateBytes, claims } = drift;
+    const wanted = sizeText(templateBytes);
+    const finding = {
+      sentence: drifts.map(it => it.sentence).join(' '),
+      evidence: [
+        evidence(name, `spec.volumeClaimTemplates[${template}]`, wanted),
+      ],
+    };
+    if (drift.isSmaller) {
+      const fixed = context.inputs.storageClasses.find(
+        it =>
+          !it.allowVolumeExpansion &&
+          claims.some(claim => claim.storageClassName === it.name),
+      );
+      return {
+        ...finding,
+        severity: 'medium',
+        risk: 'The template applies only to new PVCs, so these replicas have less space than the manifest suggests.',
+        remedy: fixed
+          ? `StorageClass ${fixed.name} does not allow volume expansion. Enable allowVolumeExpansion if its driver supports that, or move the data to new PVCs.`
+          : `Grow the PVCs to ${wanted} with the operation expand-volumes.`,
+      };
+    }
+    const largest = Math.max(...claims.map(it => it.actualBytes ?? 0));
+    const at = `/spec/volumeClaimTemplates/${set.claimTemplates.findIndex(
+      it => it.name === template,
+    )}`;
+    return {
+      ...finding,
+      severity: 'low',
+      risk: `A new replica or a recreated PVC gets only ${wanted}, which may not hold the data.`,
+      remedy: `The template is immutable, so recreate the StatefulSet with --cascade=orphan and the new size. No pod restarts.${
+        source
+          ? ' Changing only the source fails the sync, and forcing the sync can delete the pods.'
+          : ''
+      }`,
+      patch: patchFields(
+        subject,
+        [
+          { op: 'test', path: `${at}/metadata/name`, value: template },
+          {
+            op: 'replace',
+            path: `${at}/spec/resources/requests/storage`,
+            value: sizeText(largest),
+          },
+        ],
+        true,
+      ),
+    };
+  },
+};

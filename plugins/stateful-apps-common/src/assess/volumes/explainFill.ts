@@ -1,0 +1,78 @@
+import { wholeSeconds } from '../../lib/format';
+import { Evidence, NextStep, VolumeView } from '../../model';
+import { evidence } from '../checks/check';
+import { operatorStep } from '../checks/nextStep';
+import { AssessContext, IdentitySlot } from '../context';
+import { explainResize } from './explainResize';
+import { availableBytesOf, isOutdated, isOutOfInodes, usageOf } from './usage';
+import { aboutText, amountText } from './wording';
+
+/** A PVC that is full or filling up. @internal */
+export interface FillFinding {
+  sentence: string;
+  next: NextStep;
+  evidence: Evidence[];
+}
+
+/** How to get more space on a PVC, as far as its storage allows. @internal */
+export function moreSpaceStep(
+  { inputs }: AssessContext,
+  { claim, sharedDisk, mountPath }: VolumeView,
+): NextStep {
+  if (sharedDisk) {
+    return operatorStep(
+      'Free space on that disk, or enlarge it. Expanding the PVC does not help, because its size is not enforced.',
+    );
+  }
+  const free = `Delete data that is no longer needed${
+    mountPath ? ` from ${mountPath}` : ''
+  }`;
+  const storageClass = inputs.storageClasses.find(
+    ({ name }) => name === claim?.storageClass,
+  );
+  return operatorStep(
+    storageClass?.allowVolumeExpansion === false
+      ? `${free}. StorageClass ${storageClass.name} does not allow volume expansion.`
+      : `${free}, or grow the PVC with the operation expand-volumes.`,
+  );
+}
+
+/** Explains a volume whose `fill` is set; `undefined` for any other. @internal */
+export function explainFill(
+  context: AssessContext,
+  slot: IdentitySlot,
+  volume: VolumeView,
+): FillFinding | undefined {
+  const { fill, claim, sharedDisk, fullInSeconds = 0 } = volume;
+  const usage = fill && usageOf(context, slot, volume.name);
+  if (!usage || !claim) return undefined;
+  const subject = `${sharedDisk ? 'The shared disk of ' : ''}PVC ${claim.name}`;
+  const isInodes = isOutOfInodes(usage);
+  const figure = isInodes
+    ? `${usage.inodesUsed} of ${usage.inodes} inodes are used`
+    : `${amountText(availableBytesOf(usage))} of ${amountText(
+        usage.capacityBytes,
+      )} is available`;
+  let state = `will be full in ${aboutText(fullInSeconds)}`;
+  if (fill === 'full') {
+    state = isOutdated(context, usage)
+      ? `was full when it was last measured, at ${wholeSeconds(usage.at)}`
+      : 'is full';
+  }
+  const facts = context.claims.get(claim.name);
+  const resize = facts && explainResize(context, facts);
+  return {
+    sentence: `${subject} ${state}: ${figure}.${
+      resize ? ` ${resize.sentence}` : ''
+    }`,
+    next: resize?.next ?? moreSpaceStep(context, volume),
+    evidence: [
+      evidence(
+        `PersistentVolumeClaim/${claim.name}`,
+        `kubelet_volume_stats_${isInodes ? 'inodes_used' : 'available_bytes'}`,
+        isInodes ? usage.inodesUsed : availableBytesOf(usage),
+        usage.at,
+      ),
+    ],
+  };
+}

@@ -1,0 +1,211 @@
+import { asSentence } from '../../lib/json';
+import { shellCommand } from '../../lib/shell';
+import { ClaimFacts, ClaimResizeView, Evidence, NextStep } from '../../model';
+import { evidence } from '../checks/check';
+import { nextStep, operatorStep } from '../checks/nextStep';
+import { AssessContext, IdentitySlot } from '../context';
+import { seenSince, timeSince } from '../contextQueries';
+import { THRESHOLDS } from '../thresholds';
+import { sizeText } from './wording';
+
+/** An unfinished resize of a PVC. @internal */
+export interface ResizeFinding extends ClaimResizeView {
+  next: NextStep;
+  /** When the current phase began. */
+  since: string;
+  evidence: Evidence[];
+}
+
+interface ResizeCase {
+  context: AssessContext;
+  claim: ClaimFacts;
+  /** The replica whose pod mounts the PVC. */
+  slot?: IdentitySlot;
+  /** For example "The resize of PVC data-0 from 1Gi to 2Gi". */
+  subject: string;
+  since: string;
+}
+
+type Outcome = Pick<ResizeFinding, 'state' | 'sentence' | 'next'>;
+
+/** Before Kubernetes 1.31, these end in `Failed`. */
+const CONTROLLER_GAVE_UP = /^ControllerResize(Infeasible|Failed)$/;
+const NODE_GAVE_UP = /^NodeResize(Infeasible|Failed)$/;
+
+function conditionOf({ resize }: ClaimFacts, type: string) {
+  return resize?.conditions.find(it => it.type === type);
+}
+
+/** The driver's own words, without the layers of gRPC around them. */
+function quoted(message: string | undefined): string {
+  const text = message?.replace(/^.*\bdesc = /, '').trim();
+  return text ? ` The storage driver reports: ${asSentence(text)}` : '';
+}
+
+function describeCommand({ namespace, name }: ClaimFacts): string {
+  return shellCommand`kubectl -n ${namespace} describe pvc ${name}`;
+}
+
+function smallerSizeStep(claim: ClaimFacts): NextStep {
+  const { namespace, name, actualBytes = 0, requestedBytes = 0 } = claim;
+  const sentence = `Request a smaller size that is still above ${sizeText(
+    actualBytes,
+  )}. Lowering a request requires Kubernetes 1.32.`;
+  if (2 * actualBytes >= requestedBytes) return operatorStep(sentence);
+  const patch = JSON.stringify({
+    spec: { resources: { requests: { storage: sizeText(2 * actualBytes) } } },
+  });
+  return operatorStep(
+    sentence,
+    shellCommand`kubectl -n ${namespace} patch pvc ${name} --type=merge -p ${patch}`,
+  );
+}
+
+/** The storage provider grows the volume first. */
+function controllerPhase(item: ResizeCase): Outcome {
+  const { context, claim, subject, since } = item;
+  // Before Kubernetes 1.31, only an event has the error.
+  const error =
+    conditionOf(claim, 'ControllerResizeError') ??
+    [...context.inputs.events]
+      .reverse()
+      .find(
+        ({ involved, reason, lastTimestamp = '' }) =>
+          involved.uid === claim.uid &&
+          reason === 'VolumeResizeFailed' &&
+          lastTimestamp >= since &&
+          claim.resize?.status !== 'ControllerResizeInProgress',
+      );
+  const { status = '', allocatedBytes = claim.requestedBytes } =
+    claim.resize ?? {};
+  if (CONTROLLER_GAVE_UP.test(status)) {
+    if (allocatedBytes !== claim.requestedBytes) {
+      return {
+        state: 'in-progress',
+        sentence: `${subject} has not started. The previous request was infeasible.`,
+        next: nextStep('The storage provider picks up the new request.'),
+      };
+    }
+    return {
+      state: 'failed',
+      sentence: `${subject} is infeasible.${quoted(error?.message)}`,
+      next: smallerSizeStep(claim),
+    };
+  }
+  if (error) {
+    return {
+      state: 'failed',
+      sentence: `${subject} fails.${quoted(error.message)}`,
+      next: operatorStep(
+        'Fix the reported error. Kubernetes retries automatically.',
+        describeCommand(claim),
+      ),
+    };
+  }
+  if ((timeSince(context, since) ?? 0) > THRESHOLDS.notReady) {
+    return {
+      state: 'failed',
+      sentence: `${subject} makes no progress.`,
+      next: operatorStep(
+        "Check the PVC's events, and that its storage driver runs a resizer. Some drivers expand a volume only while no pod uses it.",
+        describeCommand(claim),
+      ),
+    };
+  }
+  return {
+    state: 'in-progress',
+    sentence: `${subject} is in progress.`,
+    next: nextStep('The storage provider expands the volume.', since),
+  };
+}
+
+/**
+ * The kubelet then grows the file system. Online and offline expansion look the
+ * same at first, so only an error or time shows that a restart is required.
+ */
+function nodePhase(item: ResizeCase): Outcome {
+  const { context, claim, slot, subject, since } = item;
+  const error = conditionOf(claim, 'NodeResizeError');
+  const failed: Outcome = {
+    state: 'failed',
+    sentence: `${subject} fails on the node.${quoted(error?.message)}`,
+    next: operatorStep(
+      "Check the PVC's events and the storage driver's log on the node.",
+      describeCommand(claim),
+    ),
+  };
+  if (NODE_GAVE_UP.test(claim.resize?.status ?? '')) return failed;
+  if (!slot?.pod) {
+    return {
+      state: 'in-progress',
+      sentence: `${subject} finishes when a pod mounts it.`,
+      next: nextStep('The next pod grows the file system.'),
+    };
+  }
+  const createdAt = slot.pod.creationTimestamp ?? '';
+  const isNewPod = createdAt > since;
+  const start = isNewPod ? createdAt : since;
+  const isOverdue = (timeSince(context, start) ?? 0) > THRESHOLDS.pending;
+  if (isNewPod && isOverdue) return failed;
+  if (isNewPod || !(error || isOverdue)) {
+    return {
+      state: 'in-progress',
+      sentence: `${subject} is in progress.`,
+      next: nextStep(
+        'The kubelet grows the file system. Most drivers require no restart.',
+        start,
+        THRESHOLDS.pending,
+      ),
+    };
+  }
+  return {
+    state: 'needs-restart',
+    sentence: `${subject} finishes when the pod is replaced.${quoted(
+      error?.message,
+    )}`,
+    next: operatorStep(
+      `Replace pod ${slot.name} with the operation restart-pod, which first checks that this is safe. Restarting the container is not enough.`,
+    ),
+  };
+}
+
+/** Why a PVC is smaller than it requests; `undefined` if it is not. @internal */
+export function explainResize(
+  context: AssessContext,
+  claim: ClaimFacts,
+): ResizeFinding | undefined {
+  const { name, phase, requestedBytes = 0, actualBytes = Infinity } = claim;
+  if (phase !== 'Bound' || requestedBytes <= actualBytes) return undefined;
+  const slot = context.slots.find(({ pod }) =>
+    pod?.volumes.some(it => it.claimName === name),
+  );
+  const { status = '', conditions = [] } = claim.resize ?? {};
+  const onNode = conditionOf(claim, 'FileSystemResizePending');
+  const since =
+    (onNode ?? conditionOf(claim, 'Resizing') ?? conditions[0])?.since ??
+    seenSince(context, ['VolumeResizing', 'VolumeResizeFailed'], slot?.ordinal);
+  const [from, to] = [actualBytes, requestedBytes].map(sizeText);
+  const subject = `The resize of PVC ${name} from ${from} to ${to}`;
+  const item = { context, claim, slot, subject, since };
+  const isOnNode = status ? status.startsWith('Node') : onNode !== undefined;
+  const object = `PersistentVolumeClaim/${name}`;
+  return {
+    ...(isOnNode ? nodePhase(item) : controllerPhase(item)),
+    since,
+    evidence: [
+      status
+        ? evidence(object, 'status.allocatedResourceStatuses.storage', status)
+        : evidence(object, 'status.capacity.storage', from),
+      ...conditions
+        .slice(-1)
+        .map(it =>
+          evidence(
+            object,
+            `status.conditions[${it.type}]`,
+            it.message ?? 'True',
+            it.since,
+          ),
+        ),
+    ],
+  };
+}

@@ -1,0 +1,99 @@
+import { aboutText, VolumeView } from '@stateful-apps/backstage-plugin-common';
+import { createFact, Fact, Tone } from '../../../model/Fact';
+import { formatBytes } from '../../../model/format';
+import { Translate } from '../../../translations/Translate';
+
+/** The used fraction at which a volume gets a warning. */
+export const NEARLY_FULL = 0.85;
+
+function usageTone(volume: VolumeView): Tone {
+  const { fill, usedPercent, usedBytes = 0, capacityBytes = 1 } = volume;
+  if (fill === 'full') return 'bad';
+  const used =
+    usedPercent === undefined ? usedBytes / capacityBytes : usedPercent / 100;
+  return used >= NEARLY_FULL ? 'warn' : 'quiet';
+}
+
+/**
+ * Reports that a PVC's usage is unknown, and why. For other volumes this would
+ * only add noise.
+ */
+export function unknownUsageFacts(
+  { name, claim, usedBytes }: VolumeView,
+  object: string,
+  why: string | undefined,
+  t: Translate,
+): Fact[] {
+  if (!claim || usedBytes !== undefined) return [];
+  return [
+    createFact(
+      `${name}/used`,
+      t('board.volumes.usageUnknown'),
+      { object, field: `kubelet stats, volume ${name}` },
+      { tone: 'unknown', detail: why ?? t('board.volumes.usageNotTold') },
+    ),
+  ];
+}
+
+/** How full a volume is, and when it will be full. */
+export function usageFacts(
+  volume: VolumeView,
+  object: string,
+  t: Translate,
+): Fact[] {
+  const { name, usedBytes, capacityBytes, inodesUsed, inodes } = volume;
+  const facts: Fact[] = [];
+  const inodesKnown = inodesUsed !== undefined && inodes !== undefined;
+  if (usedBytes !== undefined && capacityBytes) {
+    facts.push(
+      createFact(
+        `${name}/used`,
+        t(
+          volume.sharedDisk ? 'board.volumes.usedOfDisk' : 'board.volumes.used',
+          {
+            used: formatBytes(usedBytes),
+            capacity: formatBytes(capacityBytes),
+          },
+        ),
+        { object, field: `kubelet stats, volume ${name}` },
+        {
+          tone: usageTone(volume),
+          gauge: { used: usedBytes, whole: capacityBytes },
+          detail: inodesKnown
+            ? t('board.volumes.inodesUsed', {
+                used: String(inodesUsed),
+                whole: String(inodes),
+              })
+            : undefined,
+          restless: true,
+        },
+      ),
+    );
+  }
+  if (volume.fill) {
+    facts.push(
+      createFact(
+        `${name}/fill`,
+        volume.fill === 'full'
+          ? t('board.volumes.full')
+          : t('board.volumes.fullIn', {
+              time: aboutText(volume.fullInSeconds ?? 0),
+            }),
+        { object, field: `kubelet stats, volume ${name}` },
+        { tone: usageTone(volume) },
+      ),
+    );
+  }
+  if (inodesKnown && inodes && inodesUsed / inodes >= NEARLY_FULL) {
+    const percent = String(Math.round((100 * inodesUsed) / inodes));
+    facts.push(
+      createFact(
+        `${name}/inodes`,
+        t('board.volumes.inodes', { percent }),
+        { object, field: `kubelet stats, volume ${name}` },
+        { tone: 'warn', restless: true },
+      ),
+    );
+  }
+  return facts;
+}
