@@ -76,7 +76,7 @@ export type HtmlOptions =
   | { source: 'generated' }
   /** Pages by ordinal, in decimal: `{ "0": "<h1>..." }`. */
   | { source: 'inline'; pages: Record<string, string> }
-  /** A repository with a folder for each ordinal, cloned by an init container. */
+  /** A repository that an init container clones. Each replica gets the folder of its ordinal, or everything if there are no such folders. */
   | { source: 'git'; repository: string; ref?: string; image: string };
 
 /** The options of an nginx web app, with all defaults applied. @public */

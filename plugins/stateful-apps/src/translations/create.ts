@@ -81,7 +81,7 @@ export const createMessages = {
       'HTML without scripts. A replica without a page gets a generated page.',
     git: 'From a Git repository',
     gitMeaning:
-      'A repository that can be cloned without credentials, with one folder per replica: 0, 1 and so on.',
+      'A repository that can be cloned without credentials. With folders 0, 1 and so on, each replica serves its own folder; otherwise each serves the whole repository.',
     page: 'Page of replica {{ordinal}}',
     pageHelp: '<h1>Who am I?</h1>',
     repository: 'Repository',

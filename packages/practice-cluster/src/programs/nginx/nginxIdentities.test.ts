@@ -26,12 +26,18 @@ const CLONE = `${BEGIN}rm -rf /tmp/repository
 git init -q /tmp/repository
 cd /tmp/repository
 git fetch -q --depth=1 -- "$REPOSITORY" "$REF"
-if ! git checkout -q FETCH_HEAD -- "$ordinal/"; then
+git checkout -q FETCH_HEAD -- .
+if [ -d "$ordinal" ]; then
+  cd "$ordinal"
+elif [ -d 0 ] || [ -d 1 ]; then
   echo "$REPOSITORY has no folder $ordinal for $HOSTNAME at $REF." >&2
   exit 1
 fi
-${CLEAR}ls -A "$ordinal" > /html/.pages
-cp -R "$ordinal/." /html/
+rm -rf .git .pages .source
+${CLEAR}if ! { ls -A > /html/.pages && cp -R ./. /html/; }; then
+  echo "The pages of $HOSTNAME could not be copied to its volume." >&2
+  exit 1
+fi
 echo "$SOURCE" > /html/.source
 `;
 
@@ -184,14 +190,16 @@ describe('nginx with identities', () => {
       'statefulsets',
       webSet('sites', cloning(url, 'HEAD'), { claim: true, replicas: 3 }),
     );
+    const whole = cloning('https://github.com/octocat/Spoon-Knife', 'HEAD');
+    cluster.apply('statefulsets', webSet('spoon', whole, { claim: true }));
     cluster.advance(60);
+    expect(await page(cluster, 'spoon-1')).toContain('Spoon-Knife');
     expect(await page(cluster, 'sites-0')).toContain('First site');
     expect(await page(cluster, 'sites-1')).toContain('Second site');
     const logs = cluster.core.runtime.logs('course', 'sites-2', {
       container: 'html',
     });
-    expect(logs.map(({ text }) => text).slice(0, 2)).toEqual([
-      "error: pathspec '2/' did not match any file(s) known to git",
+    expect(logs.map(({ text }) => text).slice(0, 1)).toEqual([
       `${url} has no folder 2 for sites-2 at HEAD.`,
     ]);
     cluster.deletePod('sites-0');

@@ -1,3 +1,4 @@
+import { ANNOTATION_SAME_PAGE } from '../../annotations';
 import { evidence } from '../../assess/checks/check';
 import { coveringMount } from '../../assess/volumes/dataLocation';
 import { assessPages, expectsIndex } from '../../assess/web';
@@ -67,6 +68,8 @@ export const samePage: AdviceCheck = {
   check(subject) {
     const { context, kind, set } = subject;
     if (kind !== 'web' || !hasOwnVolumes(subject)) return undefined;
+    const annotation = set.annotations[ANNOTATION_SAME_PAGE];
+    if (annotation?.trim().toLowerCase() === 'intended') return undefined;
     const pages = assessPages(context);
     const same = context.slots.flatMap(({ ordinal, name }) => {
       const page = pages.get(ordinal);

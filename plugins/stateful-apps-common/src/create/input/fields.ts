@@ -173,7 +173,7 @@ export const fields = {
     .trim()
     .superRefine(toRefinement(checkGitRepository))
     .describe(
-      'HTTPS URL, without credentials, of a repository with one folder per ordinal, for example `https://github.com/course/two-sites`.',
+      'HTTPS URL, without credentials, of a repository. Each replica gets the folder of its ordinal, or everything if there are no such folders. Example: `https://github.com/course/two-sites`.',
     ),
   ref: z
     .string()

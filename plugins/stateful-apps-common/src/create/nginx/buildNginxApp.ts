@@ -1,5 +1,6 @@
 import type { StatefulSet } from 'kubernetes-types/apps/v1';
 import type { Container, PodSpec } from 'kubernetes-types/core/v1';
+import { ANNOTATION_SAME_PAGE } from '../../annotations';
 import { CreateAppRequest, NginxOptions } from '../../model';
 import { BuildContext, buildContext } from '../buildContext';
 import { buildServices, buildVolume } from '../buildObjects';
@@ -75,13 +76,18 @@ function buildSet(
       volumeClaimTemplates: html.claimTemplates,
     }),
   };
+  const metadata = { ...context.meta(context.name), ...context.setMarks };
+  // A repository without ordinal folders gives every replica the same pages.
+  if (options.html.source === 'git') {
+    metadata.annotations = {
+      ...metadata.annotations,
+      [ANNOTATION_SAME_PAGE]: 'intended',
+    };
+  }
   return {
     apiVersion: 'apps/v1',
     kind: 'StatefulSet',
-    metadata: {
-      ...context.meta(context.name),
-      ...context.setMarks,
-    },
+    metadata,
     spec,
   };
 }

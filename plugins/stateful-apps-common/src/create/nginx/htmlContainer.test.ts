@@ -164,6 +164,33 @@ describe('a replica’s volume', () => {
       expect(served('own page.html')).toBe('own');
     });
 
+    it('gets all of a repository without ordinal folders, but not .git', () => {
+      run('mv', '0', '2024');
+      run('mv', '1', 'docs');
+      writeFileSync(join(repository, 'index.html'), 'whole');
+      writeFileSync(join(repository, '.pages'), 'own.html');
+      run('add', '.');
+      run('commit', '-q', '-m', 'One site');
+      writeFileSync(join(root, 'html/own.html'), 'own');
+      expect(start(git, 'web-1', env)).toMatchObject({ status: 0, stderr: '' });
+      expect(served()).toBe('whole');
+      expect(served('2024/index.html')).toBe('null');
+      expect(() => served('.git/config')).toThrow('ENOENT');
+
+      expect(start(inline, 'web-1').status).toBe(0);
+      expect(() => served('2024/index.html')).toThrow('ENOENT');
+      expect(served('own.html')).toBe('own');
+    });
+
+    it('logs why if the copy fails, and copies again at the next start', () => {
+      writeFileSync(join(root, 'html/deep'), 'a file in the way');
+      const { status, stderr } = start(git, 'web-1', env);
+      expect(status).toBe(1);
+      expect(stderr).toMatch(/pages of web-1 could not be copied/);
+      expect(start(git, 'web-1', env).status).toBe(0);
+      expect(served('deep/page.html')).toBe('deep');
+    });
+
     it('logs why if the ordinal has no folder', () => {
       const { status, stderr } = start(git, 'web-2', env);
       expect(status).toBe(1);

@@ -54,10 +54,14 @@ echo "The volume of $HOSTNAME has its page."
 `;
 
 /**
- * Fetches one commit and copies one folder. `REF` may be a branch, a tag or, if
- * the server allows it, a commit.
+ * Fetches one commit, and copies the replica's folder or, if the repository has
+ * no ordinal folders, all of it. Only `0`, `1` and the replica's own ordinal
+ * count as such, because a site may have folders like `2024` or `404`. `REF` may
+ * be a branch, a tag or, if the server allows it, a commit.
+ *
+ * The repository's own `.pages` and `.source` would overwrite the markers.
  */
-const CLONE_FOLDER = `set -eu
+const CLONE_PAGES = `set -eu
 ordinal=\${HOSTNAME##*-}
 if [ "$(cat /html/.source 2>/dev/null)" = "$SOURCE" ]; then
   echo "The volume of $HOSTNAME already has its pages."
@@ -67,13 +71,19 @@ rm -rf /tmp/repository
 git init -q /tmp/repository
 cd /tmp/repository
 git fetch -q --depth=1 -- "$REPOSITORY" "$REF"
-if ! git checkout -q FETCH_HEAD -- "$ordinal/"; then
+git checkout -q FETCH_HEAD -- .
+if [ -d "$ordinal" ]; then
+  cd "$ordinal"
+elif [ -d 0 ] || [ -d 1 ]; then
   echo "$REPOSITORY has no folder $ordinal for $HOSTNAME at $REF." >&2
   exit 1
 fi
+rm -rf .git .pages .source
 ${CLEAR}
-ls -A "$ordinal" > /html/.pages
-cp -R "$ordinal/." /html/
+if ! { ls -A > /html/.pages && cp -R ./. /html/; }; then
+  echo "The pages of $HOSTNAME could not be copied to its volume." >&2
+  exit 1
+fi
 echo "$SOURCE" > /html/.source
 echo "The volume of $HOSTNAME has its pages."
 `;
@@ -116,7 +126,7 @@ export function htmlContainer(
     return {
       name: 'html',
       image: html.image,
-      command: ['sh', '-c', CLONE_FOLDER],
+      command: ['sh', '-c', CLONE_PAGES],
       env: [
         { name: 'REPOSITORY', value: repository },
         { name: 'REF', value: ref },

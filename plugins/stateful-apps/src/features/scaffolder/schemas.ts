@@ -32,7 +32,9 @@ export const pagesSchema = makeFieldSchema({
       repository: z
         .string()
         .optional()
-        .describe('For git: a repository with one folder per ordinal'),
+        .describe(
+          'For git: a repository, optionally with one folder per ordinal',
+        ),
       ref: z.string().optional().describe('For git: a branch, tag or commit'),
     }),
   uiOptions: z =>
