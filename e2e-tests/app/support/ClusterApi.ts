@@ -64,6 +64,15 @@ export class ClusterApi {
     );
   }
 
+  /** Fills a PVC's volume to a percentage of its size. */
+  async fillVolume(namespace: string, claim: string, percent: number) {
+    await this.request(
+      'PATCH',
+      `/api/v1/namespaces/${namespace}/persistentvolumeclaims/${claim}`,
+      { metadata: { annotations: { 'practice-cluster/fill': `${percent}` } } },
+    );
+  }
+
   /** What a pod serves at its root. */
   async getPage(namespace: string, pod: string): Promise<string> {
     const response = await fetch(

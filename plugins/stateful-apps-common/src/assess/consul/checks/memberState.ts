@@ -31,6 +31,11 @@ const ANSWERED: ReadonlySet<string> = new Set([
   'MemberFailed',
   'MemberUnknown',
   'PageUnknown',
+  'VolumeFilling',
+  'VolumeFull',
+  'VolumeResizeFailed',
+  'VolumeResizePending',
+  'VolumeResizing',
 ]);
 
 /**
