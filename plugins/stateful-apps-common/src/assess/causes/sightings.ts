@@ -27,6 +27,9 @@ const UNRELATED: ReadonlySet<FailureMode> = new Set<FailureMode>([
   'AccessPrevented',
   'StillLoading',
   'Scaling',
+  'VolumeResizeFailed',
+  'VolumeResizePending',
+  'VolumeResizing',
 ]);
 
 /** Replicas of a large StatefulSet fail alike, so a few logs are enough. */
