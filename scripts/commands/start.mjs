@@ -1,5 +1,10 @@
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
+import {
+  kubeconfigFiles,
+  loadCurrentContext,
+} from '../kubeconfig-proxy/currentContext.mjs';
+import { loadContexts } from '../kubeconfig-proxy/loadContexts.mjs';
 import { stopAll } from '../lib/children.mjs';
 import { openBrowser } from '../lib/openBrowser.mjs';
 import { cache } from '../lib/paths.mjs';
@@ -46,6 +51,7 @@ export default async function start(args) {
     port: { type: 'string', default: '3000' },
     'backend-port': { type: 'string', default: '7007' },
     kubeconfig: { type: 'string' },
+    'current-context': { type: 'boolean', default: false },
     'no-open': { type: 'boolean', default: false },
   });
   const appPort = readPort(options.port, '--port');
@@ -57,10 +63,14 @@ export default async function start(args) {
 
   // One folder per backend port, so that several runs can share a checkout.
   const folder = join(cache, 'run', String(backendPort));
-  const { clusters, programs } = options.kubeconfig
-    ? await kubeconfigClusters(
-        resolve(process.env.INIT_CWD ?? '.', options.kubeconfig),
-      )
+  const file =
+    options.kubeconfig &&
+    resolve(process.env.INIT_CWD ?? '.', options.kubeconfig);
+  const contexts = options['current-context']
+    ? [loadCurrentContext(file ? [file] : kubeconfigFiles())]
+    : file && loadContexts(file, say);
+  const { clusters, programs } = contexts
+    ? await kubeconfigClusters(contexts)
     : await practiceClusters({
         folder,
         port: 0,

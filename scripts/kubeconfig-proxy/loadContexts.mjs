@@ -8,7 +8,7 @@ import { clusterNames } from './clusterNames.mjs';
 import { credentialPlugin } from './credentialPlugin.mjs';
 import { impersonationHeaders } from './impersonationHeaders.mjs';
 
-function readText(file) {
+export function readKubeconfigText(file) {
   try {
     return readFileSync(file, 'utf8');
   } catch (cause) {
@@ -51,7 +51,8 @@ function readKubeConfig(source, folder) {
   return kubeConfig;
 }
 
-function readContext(file, source, context) {
+/** One context's connection settings; `undefined` if its cluster is not defined. */
+export function readContext(file, source, context) {
   const folder = dirname(file);
   const kubeConfig = readKubeConfig(source, folder);
   kubeConfig.setCurrentContext(context);
@@ -84,7 +85,7 @@ function readContext(file, source, context) {
  * one context must remain.
  */
 export function loadContexts(file, onLeftOut) {
-  const text = readText(file);
+  const text = readKubeconfigText(file);
   try {
     const source = parse(text);
     const contexts = (source?.contexts ?? []).map(({ name }) => String(name));

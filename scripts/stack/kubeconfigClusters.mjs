@@ -1,17 +1,16 @@
 import { randomBytes } from 'node:crypto';
-import { loadContexts } from '../kubeconfig-proxy/loadContexts.mjs';
 import { startProxy } from '../kubeconfig-proxy/startProxy.mjs';
 import { say } from '../lib/say.mjs';
 
 const newToken = () => randomBytes(32).toString('hex');
 
 /**
- * Starts a read-only proxy for each context of a kubeconfig, and returns the
+ * Starts a read-only proxy for each kubeconfig context, and returns the
  * clusters for `writeConfig`.
  */
-export async function kubeconfigClusters(file) {
+export async function kubeconfigClusters(contexts) {
   const clusters = [];
-  for (const context of loadContexts(file, say)) {
+  for (const context of contexts) {
     const tokens = { read: newToken(), probe: newToken() };
     const { url } = await startProxy(context, tokens);
     say(
