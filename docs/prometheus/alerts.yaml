@@ -20,6 +20,23 @@ groups:
             Statuses, notifications and backups may have stopped.
             Check the backend's log and the Stateful apps page for the cause.
 
+      # A token file may be renewed every hour, so it counts only once it has expired.
+      - alert: StatefulAppsTokenExpiring
+        expr: |
+          min by (k8s_cluster_name, credential) (
+            (stateful_apps_token_expiry_seconds{source="config"} >= 0) < 14 * 86400
+              or stateful_apps_token_expiry_seconds == 0
+          )
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The {{ $labels.credential }} token of cluster {{ $labels.k8s_cluster_name }}
+            expires soon or has expired.
+          description: >-
+            Its feature stops working with it. Open /stateful-apps/setup for the fix.
+
       # max ignores a replica that reports -1 (unknown).
       - alert: StatefulAppNoFailureTolerance
         expr: |

@@ -1,6 +1,6 @@
 import { createBackend } from '@backstage/backend-defaults';
 import { catalogModuleStatefulAppsAnnotations } from '@stateful-apps/backstage-plugin-catalog-backend-module';
-import { permissionPolicy } from './permissionPolicy';
+import { createStatefulAppsPolicyModule } from '@stateful-apps/backstage-plugin-node';
 
 const backend = createBackend();
 
@@ -16,7 +16,13 @@ backend.add(
 );
 
 backend.add(import('@backstage/plugin-permission-backend'));
-backend.add(permissionPolicy);
+backend.add(
+  createStatefulAppsPolicyModule({
+    // Everyone signs in to this demo as a guest. Never trust guests in production.
+    adminGroups: ['group:default/platform-team', 'group:default/guests'],
+    sandboxNamespaces: ['lab'],
+  }),
+);
 
 backend.add(import('@backstage/plugin-scaffolder-backend'));
 backend.add(import('@backstage/plugin-techdocs-backend'));

@@ -143,6 +143,37 @@ describe('Consul clusters that were created here', () => {
       .filter(({ url }) => url.includes('/secrets'))
       .map(({ url, headers }) => `${headers.authorization} ${url}`);
 
+  it("have their Secret's token listed and tested, without revealing it", async () => {
+    const tokens = async test => {
+      const path = '/clusters/one/namespaces/shop/pods/kv-0/consul-tokens';
+      return (await stack.get(`${path}?${query()}&test=${test}`)).json();
+    };
+    expect((await tokens(false)).tokens).toEqual([
+      { setting: 'repairToken' },
+      { setting: 'snapshotToken' },
+    ]);
+    expect(consul.seen).toEqual([]);
+
+    const { answer } = consul;
+    const answers = [
+      [403, `ACL not found: ${TOKEN}`],
+      [200, '[{"Allow":false}]'],
+    ];
+    consul.answer = (_request, response) => {
+      const [status, body] = answers.shift()!;
+      response.writeHead(status).end(body);
+    };
+    const tested = await tokens(true);
+    consul.answer = answer;
+    expect(tested).toEqual({
+      tokens: [
+        { setting: 'repairToken', refusal: 'ACL not found: <hidden>' },
+        { setting: 'snapshotToken', missing: ['acl:write'] },
+      ],
+      isUnverified: false,
+    });
+  });
+
   it('are queried with the token of their Secret, which the create credential reads once', async () => {
     expect(await ask()).toMatchObject({ status: 200 });
     await ask();

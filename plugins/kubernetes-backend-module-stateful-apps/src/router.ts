@@ -41,6 +41,7 @@ import {
 } from './read/resources';
 import { repairRoutes } from './repair/routes';
 import { serveAccessReviews, serveIdentity } from './setup/routes';
+import { serveConsulTokens } from './setup/serveConsulTokens';
 
 /**
  * Admits only the stateful apps backend: no user, other plugin or external
@@ -94,7 +95,7 @@ export interface GatewayRouterOptions {
 export function createGatewayRouter(options: GatewayRouterOptions): Router {
   const { httpAuth, auth, logger, lifecycle, auditor, config } = options;
   const shutdown = new AbortController();
-  const credentials = new CredentialSource(options.authStrategyMap);
+  const credentials = new CredentialSource(options.authStrategyMap, logger);
   const client = new ApiServerClient(credentials);
   const tunnels = new MemberTunnels(client);
   lifecycle.addShutdownHook(() => {
@@ -179,6 +180,7 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
   const setup = '/clusters/:cluster/setup/:use';
   route('get', `${setup}/identity`, serveIdentity);
   route('post', `${setup}/access-reviews`, serveAccessReviews);
+  route('get', `${pod}/consul-tokens`, serveConsulTokens);
   for (const { method, path, serve } of createRoutes) {
     route(method, `/clusters/:cluster/create${path}`, serve);
   }

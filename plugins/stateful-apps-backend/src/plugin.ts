@@ -189,10 +189,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           restoreSource: backups.forRestore,
           onRepairEnd: metrics.countRepair,
           inputs: clusters,
-          leases: withSnapshotToken(
-            new NodeLeases({ gateway, clock }),
-            gateway,
-          ),
+          leases: withSnapshotToken(new NodeLeases({ gateway, clock }), deps),
           knex,
           settings,
           viewers,

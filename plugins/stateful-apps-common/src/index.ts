@@ -238,6 +238,8 @@ export {
   describeConfigProblems,
   findConfigProblems,
 } from './input/configProblems';
+/** @internal */
+export { isCredentialContent, parseCredential } from './input/credentialText';
 export {
   matchesNamespace,
   namespaceEntryType,
@@ -351,16 +353,22 @@ export { isForwardOnly } from './repair/transitions/progress';
 export { assessSetup } from './setup/assessSetup';
 /** @internal */
 export type {
+  SetupAppFacts,
   SetupClusterFacts,
+  SetupConsulToken,
+  SetupConsulTokens,
   SetupCredentialFacts,
   SetupFacts,
   SetupFailure,
   SetupPodRequest,
+  SetupTrial,
 } from './setup/facts';
 /** @internal */
 export type { SetupCredential } from './setup/grants';
 /** @internal */
 export { planSetupAccess, type SetupScope } from './setup/planAccess';
+/** @internal */
+export { describeExpiry } from './setup/tokenExpiry';
 export {
   type Action,
   describeAction,

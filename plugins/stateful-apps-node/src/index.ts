@@ -12,6 +12,7 @@ export type {
   ContainerRequest,
   ContainerResult,
   CreateGateway,
+  ExpiringToken,
   Gateway,
   GatewayCluster,
   GatewayListOptions,
@@ -77,6 +78,11 @@ export {
   statefulAppsConditions,
   statefulAppsPermissionRules,
 } from './permissions';
+export {
+  createStatefulAppsPolicy,
+  createStatefulAppsPolicyModule,
+  type StatefulAppsPolicyOptions,
+} from './policy';
 export { statefulAppsServiceRef } from './service/StatefulAppsHttpClient';
 export type {
   BackupsService,

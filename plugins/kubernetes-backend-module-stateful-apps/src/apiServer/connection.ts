@@ -4,6 +4,7 @@ import {
   ClusterDetails,
   KubernetesCredential,
 } from '@backstage/plugin-kubernetes-node';
+import { parseCredential } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { access, readFile } from 'node:fs/promises';
 import { authProviderOf } from '../config/clusterSettings';
@@ -52,7 +53,7 @@ export async function connectionTo(
   const { caFile, caData } = cluster;
   const ca =
     (caFile && (await readCa(caFile))) ||
-    (caData && Buffer.from(caData, 'base64').toString('utf8')) ||
+    (caData && decodeCaData(caData)) ||
     undefined;
   return {
     url: cluster.url,
@@ -66,6 +67,14 @@ export async function connectionTo(
       }),
     },
   };
+}
+
+/** Unusable data must not become `undefined`, which would trust the public CAs. */
+function decodeCaData(caData: string): string {
+  return (
+    parseCredential('ca', caData).text ??
+    Buffer.from(caData, 'base64').toString('utf8')
+  );
 }
 
 async function isReadable(file: string): Promise<boolean> {

@@ -15,6 +15,7 @@ import {
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
 import { authProviderOf, ClusterSettings } from './clusterSettings';
+import { TokenLifetimes } from './TokenLifetimes';
 
 /** Whether two entries have the same address and the same TLS verification. */
 function isSameCluster(a: ClusterDetails, b: ClusterDetails): boolean {
@@ -78,6 +79,7 @@ export class ClusterDirectory {
   #cached?: { until: number; clusters: Promise<Clusters> };
   #problems: ConfigProblem[] = [];
   readonly #reported = new Set<string>();
+  readonly #lifetimes: TokenLifetimes;
 
   constructor(
     private readonly options: {
@@ -90,40 +92,50 @@ export class ClusterDirectory {
       config?: Config;
     },
   ) {
+    this.#lifetimes = new TokenLifetimes(options.logger);
     this.#checkConfig();
   }
 
   async list(): Promise<GatewayCluster[]> {
     const clusters = await this.#clusters();
-    return [...clusters.values()].map(named => {
-      const [cluster] = named;
-      const settings = this.settingsOf(cluster.name);
-      const message = this.#whyNotReadable(named);
-      const configProblems = this.#problems
-        .filter(it => (it.cluster ?? cluster.name) === cluster.name)
-        .map(it => it.message);
-      const { prometheus } = settings;
-      if (prometheus && 'problem' in prometheus) {
-        configProblems.push(prometheus.problem);
-      }
-      return {
-        name: cluster.name,
-        title: cluster.title,
-        readable: message === undefined,
-        message,
-        probe: settings.probe ? 'own-credential' : 'reading-credential',
-        nodeStats: settings.kubeletStats,
-        ...(prometheus && { volumeStats: true }),
-        ...(prometheus &&
-          'service' in prometheus && {
-            prometheusService: {
-              namespace: prometheus.service.namespace,
-              name: prometheus.service.name,
-            },
+    const listed = [...clusters.values()].map(
+      async (named): Promise<GatewayCluster> => {
+        const [cluster] = named;
+        const settings = this.settingsOf(cluster.name);
+        const message = this.#whyNotReadable(named);
+        const configProblems = this.#problems
+          .filter(it => !it.isWarning)
+          .filter(it => (it.cluster ?? cluster.name) === cluster.name)
+          .map(it => it.message);
+        const expiringTokens = await this.#lifetimes.of(cluster, settings);
+        const { prometheus } = settings;
+        if (prometheus && 'problem' in prometheus) {
+          configProblems.push(prometheus.problem);
+        }
+        return {
+          name: cluster.name,
+          title: cluster.title,
+          readable: message === undefined,
+          message,
+          probe: settings.probe ? 'own-credential' : 'reading-credential',
+          nodeStats: settings.kubeletStats,
+          ...(prometheus && { volumeStats: true }),
+          ...(prometheus &&
+            'service' in prometheus && {
+              prometheusService: {
+                namespace: prometheus.service.namespace,
+                name: prometheus.service.name,
+              },
+            }),
+          ...(settings.create?.useAppSecrets && {
+            appSecretNamespaces: [...settings.create.namespaces],
           }),
-        ...(configProblems.length > 0 && { configProblems }),
-      };
-    });
+          ...(expiringTokens.length > 0 && { expiringTokens }),
+          ...(configProblems.length > 0 && { configProblems }),
+        };
+      },
+    );
+    return Promise.all(listed);
   }
 
   /**

@@ -1,3 +1,4 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
 import {
   AuthenticationStrategy,
@@ -8,6 +9,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { READ_TOKEN_ADVICE } from './ClusterDirectory';
 import { authProviderOf, ClusterSettings } from './clusterSettings';
 import { resolveTextSetting, TextSetting } from './secretSetting';
+import { tokenClaims } from './tokenClaims';
 import { WRITE_USES, WriteUse } from './writeSettings';
 
 /**
@@ -25,9 +27,12 @@ export class CredentialSource {
     string,
     { until: number; credential: Promise<KubernetesCredential> }
   >();
+  /** The keys of the write tokens whose ServiceAccount the Kubernetes plugin uses too. */
+  readonly #shared = new Set<string>();
 
   constructor(
     private readonly strategies: { [provider: string]: AuthenticationStrategy },
+    private readonly logger?: LoggerService,
   ) {}
 
   /**
@@ -51,6 +56,11 @@ export class CredentialSource {
   /** Drops a rejected credential, so that the next `get` reloads it. */
   forget(cluster: ClusterDetails, use: CredentialUse): void {
     this.#cached.delete(`${use} ${cluster.name}`);
+  }
+
+  /** Whether the last token of this use had the subject of the Kubernetes plugin's token. */
+  isShared(cluster: ClusterDetails, use: CredentialUse): boolean {
+    return this.#shared.has(`${use} ${cluster.name}`);
   }
 
   async #fetchCredential(
@@ -96,12 +106,20 @@ export class CredentialSource {
         `This cluster's auth provider '${provider}' returns no credential without a signed-in user. ${READ_TOKEN_ADVICE}`,
       );
     }
-    return credential;
+    if (credential.type !== 'bearer token' || !credential.token)
+      return credential;
+    const token = await resolveTextSetting({
+      at: `the Kubernetes plugin's cluster '${cluster.name}'`,
+      key: 'serviceAccountToken',
+      text: credential.token,
+    });
+    return { ...credential, token };
   }
 
   /**
    * Refuses a write token that the Kubernetes plugin also uses: every user of
-   * that plugin's proxy acts with its credential.
+   * that plugin's proxy acts with its credential. Another token of the same
+   * ServiceAccount only causes a warning, so that backups do not stop.
    */
   async #requireUnshared(
     cluster: ClusterDetails,
@@ -115,7 +133,19 @@ export class CredentialSource {
       : this.get(cluster, settings, 'read')
     ).catch(() => undefined);
     if (shared?.type !== 'bearer token') return;
-    if (shared.token.trim() !== token) return;
+    if (shared.token !== token) {
+      const { sub } = tokenClaims(token);
+      const key = `${use} ${cluster.name}`;
+      if (sub === undefined || sub !== tokenClaims(shared.token).sub) {
+        this.#shared.delete(key);
+      } else if (!this.#shared.has(key)) {
+        this.#shared.add(key);
+        this.logger?.warn(
+          `The token to ${WRITE_USES[use].verb} apps in cluster '${cluster.name}' belongs to ${sub}, as the Kubernetes plugin's token does, so users of its proxy have the same access. Set the token of a dedicated ServiceAccount in ${WRITE_USES[use].path}.clusters.`,
+        );
+      }
+      return;
+    }
     throw new GatewayError(
       'unreadable',
       `The token to ${WRITE_USES[use].verb} apps is also the Kubernetes plugin's token for this cluster, so users of its proxy would get the same access. Set the token of a dedicated ServiceAccount in ${WRITE_USES[use].path}.clusters.`,

@@ -1,5 +1,9 @@
 import { Config } from '@backstage/config';
 import { toError } from '@backstage/errors';
+import {
+  isCredentialContent,
+  parseCredential,
+} from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { readFile } from 'node:fs/promises';
 
@@ -7,6 +11,8 @@ import { readFile } from 'node:fs/promises';
 export interface TextSetting {
   /** The config path, for error messages. */
   at: string;
+  /** The config key, which selects how the text is parsed. Absent for text that nobody typed. */
+  key?: string;
   text?: string;
   file?: string;
 }
@@ -22,7 +28,7 @@ export function readTextSetting(
   if (text && file) {
     throw new Error(`${at} has both ${key} and ${key}File; keep one`);
   }
-  return text || file ? { at, text, file } : undefined;
+  return text || file ? { at, key, text, file } : undefined;
 }
 
 /** A blank value counts as absent; `findConfigProblems` reports it. */
@@ -39,25 +45,45 @@ export function readTokenSetting(
   return readTextSetting(config, 'serviceAccountToken', at);
 }
 
-/** The text itself; a file is read each time. Throws `unreadable`. */
-export async function resolveTextSetting({
+/** The text as it was meant; a file is read each time. Throws `unreadable`, without the value. */
+export async function resolveTextSetting(
+  setting: TextSetting,
+): Promise<string> {
+  const { at, key } = setting;
+  const typed = setting.text?.trim() || (await readSettingFile(setting));
+  if (!key) return typed;
+  const { text, mistake } = parseCredential(key, typed);
+  if (text) return text;
+  const subject = setting.text ? key : `The content of ${key}File`;
+  throw new GatewayError('unreadable', `${subject} of ${at} ${mistake}`);
+}
+
+async function readSettingFile({
   at,
-  text,
+  key,
   file = '',
 }: TextSetting): Promise<string> {
-  if (text) return text.trim();
-  let content: string;
+  let content: Buffer;
   try {
-    content = await readFile(file, 'utf8');
+    content = await readFile(file);
   } catch (error) {
+    // The system's message would quote the secret.
+    if (isCredentialContent(file)) {
+      throw new GatewayError(
+        'unreadable',
+        `${key}File of ${at} must be a path, but has a file's content. To give the content, set ${key} instead.`,
+      );
+    }
     throw new GatewayError(
       'unreadable',
       `Cannot read a file configured in ${at}: ${toError(error).message}.`,
       { cause: error },
     );
   }
-  const read = content.trim();
-  if (read) return read;
+  // A binary certificate (DER) starts with a sequence whose length takes two bytes.
+  const isBinary = content[0] === 0x30 && content[1] === 0x82;
+  const text = content.toString(isBinary ? 'base64' : 'utf8').trim();
+  if (text) return text;
   throw new GatewayError(
     'unreadable',
     `The file ${file} configured in ${at} is empty.`,

@@ -21,6 +21,8 @@ const LEADER = 'consul-status-leader';
 const FORWARD =
   '/api/v1/namespaces/course/pods/consul-0/portforward?ports=8501';
 
+const PASTED = '5f2b3c44-0000-4000-8000-0123456789ab';
+
 describe('members that require a token or certificate', () => {
   const { ca, server, client } = makeCertificates();
   const other = makeCertificates();
@@ -66,6 +68,9 @@ describe('members that require a token or certificate', () => {
                 }),
                 access('renamed', { serverName: 'server.eu.consul' }),
                 access('spoilt', { ca: 'no certificate' }),
+                access('encoded', { ca: btoa(ca) }),
+                access('folded', { ca: ca.replaceAll('\n', ' ') }),
+                access('misplaced', { token: undefined, tokenFile: PASTED }),
                 access('mutual', {
                   token: undefined,
                   clientCertificate: client,
@@ -191,10 +196,6 @@ describe('members that require a token or certificate', () => {
       'renamed',
       /is valid for .*server\.dc1\.consul.* not for server\.eu\.consul\. Set serverName/,
     ],
-    [
-      'spoilt',
-      /ca or clientCertificate of .* is invalid|not signed by a trusted CA/,
-    ],
   ])(
     'get no request if their certificate cannot be verified (%s)',
     async (app, message) => {
@@ -203,6 +204,23 @@ describe('members that require a token or certificate', () => {
         message: expect.stringMatching(message),
       });
       expect(consul.seen).toEqual([]);
+    },
+  );
+
+  it.each([
+    ['spoilt', /^ca of .*spoilt'\] has no complete certificate/],
+    ['misplaced', /^tokenFile of .* must be a path/],
+  ])('get no request if a setting is unusable (%s)', async (app, pattern) => {
+    const { message } = await failure(app);
+    expect(message).toMatch(pattern);
+    expect(message).not.toContain(PASTED);
+    expect(consul.seen).toEqual([]);
+  });
+
+  it.each(['encoded', 'folded'])(
+    'are verified with a CA that is %s',
+    async app => {
+      expect((await ask(app)).status).toBe(200);
     },
   );
 

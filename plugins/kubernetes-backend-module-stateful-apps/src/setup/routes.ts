@@ -85,7 +85,8 @@ export async function serveIdentity(
     const anything = { verb: 'list', group: '', resource: 'pods' };
     await reviewAccess(client, target, anything);
   }
-  response.json({ username });
+  const isShared = credentials.isShared(target.cluster, where.use);
+  response.json({ username, ...(isShared && { isShared }) });
 }
 
 /** Checks several RBAC permissions of a credential, in one namespace or cluster-wide. */

@@ -3,7 +3,12 @@ import {
   createServiceFactory,
   createServiceRef,
 } from '@backstage/backend-plugin-api';
-import { SetupCredential } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppEndpoint,
+  AppRef,
+  SetupConsulTokens,
+  SetupCredential,
+} from '@stateful-apps/backstage-plugin-common';
 import { AccessAttributes } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
 import { malformedResponseError } from './errors';
@@ -23,7 +28,7 @@ export interface SetupGateway {
   identify(
     ref: CredentialRef,
     signal: AbortSignal,
-  ): Promise<{ username?: string }>;
+  ): Promise<{ username?: string; isShared?: boolean }>;
 
   /** Whether each permission is granted. Without a namespace, cluster-wide. */
   reviewAccess(
@@ -31,17 +36,26 @@ export interface SetupGateway {
     review: { namespace?: string; permissions: AccessAttributes[] },
     signal: AbortSignal,
   ): Promise<boolean[]>;
+
+  /** The Consul tokens that the gateway has for a server. With `test`, also what Consul says about them. */
+  consulTokens(
+    server: { ref: AppRef; pod: string; podUid: string; endpoint: AppEndpoint },
+    options: { test: boolean; signal: AbortSignal },
+  ): Promise<SetupConsulTokens>;
 }
 
 class SetupGatewayClient implements SetupGateway {
   constructor(private readonly connection: GatewayConnection) {}
 
   async identify(ref: CredentialRef, signal: AbortSignal) {
-    const { username } = await this.connection.requestObject(
+    const { username, isShared } = await this.connection.requestObject(
       { path: pathOf(ref, 'identity'), signal },
       MAX_BYTES,
     );
-    return typeof username === 'string' ? { username } : {};
+    return {
+      username: typeof username === 'string' ? username : undefined,
+      isShared: isShared === true,
+    };
   }
 
   async reviewAccess(
@@ -62,6 +76,27 @@ class SetupGatewayClient implements SetupGateway {
     const parsed = schema.safeParse(allowed);
     if (parsed.success) return parsed.data;
     throw malformedResponseError('did not review every permission');
+  }
+
+  async consulTokens(
+    ...[server, { test, signal }]: Parameters<SetupGateway['consulTokens']>
+  ): Promise<SetupConsulTokens> {
+    const { ref, pod, podUid: uid } = server;
+    const { scheme, port, tlsPort, serverName } = server.endpoint;
+    const answer = await this.connection.requestObject(
+      {
+        path: [
+          ...['clusters', ref.cluster, 'namespaces', ref.namespace],
+          ...['pods', pod, 'consul-tokens'],
+        ],
+        query: { app: ref.name, uid, scheme, port, tlsPort, serverName, test },
+        signal,
+      },
+      MAX_BYTES,
+    );
+    const { tokens } = answer;
+    if (Array.isArray(tokens)) return { ...answer, tokens };
+    throw malformedResponseError('did not list the Consul tokens');
   }
 }
 

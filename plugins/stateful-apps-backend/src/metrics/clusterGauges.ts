@@ -3,6 +3,7 @@ import {
   knownAsOf,
   RESOURCE_NAMES,
 } from '@stateful-apps/backstage-plugin-common';
+import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
 import { Clock, isoTime } from '../lib/clock';
 import { ClusterWatcher, FleetWatcher } from '../watch/types';
 import { clusterAttributes, Gauge, NO_VALUE, Sample } from './gauges';
@@ -83,6 +84,16 @@ export function clusterGauges(options: {
       read: perCluster(watcher => watchAge(watcher, clock)),
     },
     {
+      name: 'stateful_apps.token.expiry_seconds',
+      description:
+        'Time until a configured token expires. 0 once it has expired, -1 if no expiry is known.',
+      unit: 's',
+      read: () =>
+        [...fleet.clusters().values()].flatMap(({ cluster }) =>
+          tokenSamples(cluster, clock.now()),
+        ),
+    },
+    {
       name: 'stateful_apps.watches',
       description: 'Watched Kubernetes resources by the state of their watch.',
       unit: '{watch}',
@@ -109,4 +120,24 @@ function countWatches(
     counts[state] += 1;
   }
   return counts;
+}
+
+/** Every cluster has a `read` series, so that the metric exists before a token expires. */
+function tokenSamples(
+  { name, expiringTokens = [] }: GatewayCluster,
+  now: number,
+): Sample[] {
+  const labels = (credential: string, isFile?: boolean) => ({
+    ...clusterAttributes(name),
+    credential,
+    source: isFile ? 'file' : 'config',
+  });
+  const samples = expiringTokens.map(
+    ({ credential, expiresAt, isFile }): Sample => [
+      Math.max(0, Date.parse(expiresAt) - now) / 1000,
+      labels(credential, isFile),
+    ],
+  );
+  const hasRead = expiringTokens.some(it => it.credential === 'read');
+  return hasRead ? samples : [[NO_VALUE, labels('read')], ...samples];
 }

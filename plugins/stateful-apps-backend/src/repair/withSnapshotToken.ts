@@ -1,25 +1,56 @@
+import {
+  AppInputs,
+  matchesNamespace,
+} from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import { SetupGateway } from '../gateway/SetupGatewayClient';
+import { probeTargets } from '../probe/probeTargets';
 import { NodeLeases } from './NodeLeases';
 
-/** Adds `hasSnapshotToken` to the inputs of quorum repairs, which may rebuild the cluster. Only the gateway reads that setting. */
+const TIMEOUT_MS = 15_000;
+
+interface Gateways {
+  gateway: Pick<Gateway, 'listClusters'>;
+  setupGateway: Pick<SetupGateway, 'consulTokens'>;
+}
+
+/** Adds `hasSnapshotToken` to the inputs of quorum repairs, which may rebuild the cluster. Only the gateway reads that token. */
 export function withSnapshotToken(
   source: Pick<NodeLeases, 'addTo'>,
-  gateway: Pick<Gateway, 'listClusters'>,
+  gateways: Gateways,
 ): Pick<NodeLeases, 'addTo'> {
   return {
     async addTo(known, request) {
       const inputs = await source.addTo(known, request);
       if (request.repair !== 'quorum') return inputs;
-      const { cluster, namespace, name } = inputs.ref;
       // If the gateway does not answer, the fact stays unknown and the plan waits.
-      const clusters = await gateway.listClusters().catch(() => undefined);
-      const found = clusters?.find(it => it.name === cluster);
-      if (!found) return inputs;
-      const { snapshotTokenApps = [] } = found;
-      const hasSnapshotToken = snapshotTokenApps.includes(
-        `${namespace}/${name}`,
+      const hasSnapshotToken = await findToken(gateways, inputs).catch(
+        () => undefined,
       );
-      return { ...inputs, hasSnapshotToken };
+      return hasSnapshotToken === undefined
+        ? inputs
+        : { ...inputs, hasSnapshotToken };
     },
   };
+}
+
+async function findToken(
+  { gateway, setupGateway }: Gateways,
+  inputs: AppInputs,
+): Promise<boolean | undefined> {
+  const { ref, statefulSet, pods } = inputs;
+  const clusters = await gateway.listClusters();
+  const found = clusters.find(it => it.name === ref.cluster);
+  if (!found) return undefined;
+  const { snapshotTokenApps = [], appSecretNamespaces = [] } = found;
+  if (snapshotTokenApps.includes(`${ref.namespace}/${ref.name}`)) return true;
+  if (!matchesNamespace(appSecretNamespaces, ref.namespace)) return false;
+  // The gateway gives the token in the app's Secret only to a pod that mounts it.
+  const [server] = probeTargets(ref, statefulSet, pods);
+  if (!server) return undefined;
+  const { tokens } = await setupGateway.consulTokens(server, {
+    test: false,
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  });
+  return tokens.some(({ setting }) => setting === 'snapshotToken');
 }

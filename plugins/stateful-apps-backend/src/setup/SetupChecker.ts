@@ -86,20 +86,23 @@ export class SetupChecker {
   async #checkClusters(
     budget: TimeBudget,
   ): Promise<
-    Pick<SetupFacts, 'clusters' | 'gatewayFailure' | 'configProblems'>
+    Pick<
+      SetupFacts,
+      'clusters' | 'gatewayFailure' | 'configProblems' | 'configWarnings'
+    >
   > {
     const { gateway, config } = this.#options;
     const { value: listed, failure } = await budget.attempt(signal =>
       gateway.listClusters({ signal }),
     );
     const names = listed?.map(({ name }) => name);
+    const problems = findConfigProblems(config.getOptional(), names);
     return {
       gatewayFailure: failure,
+      configWarnings: problems.filter(it => it.isWarning).map(it => it.message),
       // The gateway can run in another backend, with a config of its own.
       configProblems: [
-        ...findConfigProblems(config.getOptional(), names).map(
-          ({ message }) => message,
-        ),
+        ...problems.filter(it => !it.isWarning).map(it => it.message),
         ...(listed ?? []).flatMap(({ configProblems = [] }) => configProblems),
       ],
       clusters: await mapLimited(listed ?? [], CONCURRENT_CLUSTERS, cluster =>

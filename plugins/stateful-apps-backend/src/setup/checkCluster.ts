@@ -12,10 +12,10 @@ import {
   GatewayCluster,
   MemberOutcome,
 } from '@stateful-apps/backstage-plugin-node';
-import { SetupGateway } from '../gateway/SetupGatewayClient';
 import { ProbeTarget, probeTargets } from '../probe/probeTargets';
 import { AppRecord, AppStore } from '../state/AppStore';
 import { ClusterDirectory, InputsSource } from '../state/sources';
+import { checkConsulApps, ConsulCheckOptions } from './checkConsulApps';
 import { mapLimited, TimeBudget } from './limits';
 
 /** Several pods are tried, so that one on a dead node does not fail the path. */
@@ -24,9 +24,8 @@ const CONCURRENT_NAMESPACES = 4;
 const POD_TIMEOUT_MS = 5_000;
 const MAX_BYTES = 1024 * 1024;
 
-export interface ClusterCheckOptions {
+export interface ClusterCheckOptions extends ConsulCheckOptions {
   gateway: Gateway;
-  setupGateway: SetupGateway;
   store: Pick<AppStore, 'records'>;
   clusters: Pick<ClusterDirectory, 'status'> & InputsSource;
 }
@@ -40,6 +39,7 @@ export async function checkCluster(
     nodeStats,
     prometheusService,
     snapshotTokenApps = [],
+    expiringTokens = [],
   }: GatewayCluster,
   configured: Pick<
     SetupScope,
@@ -69,7 +69,9 @@ export async function checkCluster(
   const writes = (['create', 'repair', 'backup'] as const).filter(
     credential => configured.writes[credential],
   );
-  const [credentials, paths] = await Promise.all([
+  const lifetimeOf = (credential: string) =>
+    expiringTokens.find(it => it.credential === credential);
+  const [credentials, paths, consulApps] = await Promise.all([
     Promise.all(
       (['read', 'probe', ...writes] as const).map(credential =>
         checkCredential(options, { cluster: name, credential }, scope, budget),
@@ -85,13 +87,24 @@ export async function checkCluster(
         ),
       }),
     ),
+    checkConsulApps(
+      options,
+      [...apps.values()].flat(),
+      configured.writes,
+      budget,
+    ),
   ]);
   return {
     name,
     type: 'checked',
     hasProbeToken: probe === 'own-credential',
-    credentials,
+    credentials: credentials.map(facts => ({
+      ...facts,
+      lifetime: lifetimeOf(facts.credential),
+    })),
+    prometheusToken: lifetimeOf('prometheus'),
     paths,
+    ...consulApps,
     watch: options.clusters.status(name),
   };
 }
@@ -109,7 +122,7 @@ async function checkCredential(
     setupGateway.identify(ref, signal),
   );
   if (identity.failure) return { ...facts, failure: identity.failure };
-  facts.username = identity.value.username;
+  Object.assign(facts, identity.value);
   for (const review of plan.reviews) {
     const { value, failure } = await budget.attempt(
       signal => setupGateway.reviewAccess(ref, review, signal),

@@ -182,6 +182,10 @@ describe('the setup check, from the route to the API server', () => {
         ]),
         'watch',
         'path/course',
+        ...['consul', 'consul-persistent'].flatMap(app => [
+          `exec/course/${app}`,
+          `snapshot/course/${app}`,
+        ]),
       ]);
       const files = await readdir(join(folder, 'backups'));
       expect(files.filter(name => name !== '.directory-id')).toEqual([]);
@@ -241,9 +245,13 @@ describe('the setup check, from the route to the API server', () => {
     expect(result.good).toMatchObject({
       'repair-credential': {
         status: 'failed',
-        commands: [expect.stringContaining('token stateful-apps-repair')],
+        commands: expect.arrayContaining([
+          expect.stringContaining('get secret stateful-apps-repair-token'),
+        ]),
       },
       'repair-rbac': { status: 'not-tested' },
+      'exec/course/consul': { status: 'failed' },
+      'snapshot/course/consul': { status: 'passed' },
       'create-credential': { status: 'passed' },
     });
     expect(result.backend['backup-store']).toMatchObject({

@@ -1,9 +1,13 @@
 import { CONFIG_KEYS, ConfigKeys } from './configKeys';
+import {
+  isCredentialContent,
+  isCredentialKey,
+  parseCredential,
+} from './credentialText';
 import { namespaceEntryType, parseNamespaceList } from './namespaces';
 import { didYouMean, nearest, quoteValue } from './text';
 
 const ROOT = 'statefulApps';
-const SECRET_KEY = /(?:^t|T)oken(?:File)?$/;
 const UNSET_HINT =
   'If it comes from an environment variable, set the variable.';
 
@@ -18,6 +22,8 @@ export interface ConfigProblem {
   cluster?: string;
   /** Names the key and the fix. Never contains a secret. */
   message: string;
+  /** Set if the setting is used all the same. */
+  isWarning?: true;
 }
 
 /** Where a value is: `path` as written, `setting` and `cluster` as meant. */
@@ -28,7 +34,7 @@ interface Location extends Omit<ConfigProblem, 'message'> {
 type Entries = Record<string, unknown>;
 
 /**
- * Finds unknown keys, unknown clusters, invalid namespaces and empty tokens.
+ * Finds unknown keys, unknown clusters, invalid namespaces, and mistyped tokens and certificates.
  *
  * @param config - The whole app config, because `statefulApps` itself may be misspelt.
  * @param clusters - The names that the Kubernetes plugin has. If absent, names are not checked.
@@ -44,6 +50,7 @@ export function findConfigProblems(
     ...checkRoot(config),
     ...checkValue(config[ROOT], CONFIG_KEYS, root, clusters),
     ...checkWatched(config[ROOT]),
+    ...checkKubernetesPlugin(config.kubernetes),
   ];
 }
 
@@ -61,6 +68,7 @@ export function describeConfigProblems(
   return problems
     .filter(
       it =>
+        !it.isWarning &&
         (`${setting}.`.startsWith(`${it.setting}.`) ||
           it.setting.startsWith(`${setting}.`)) &&
         (cluster === undefined || (it.cluster ?? cluster) === cluster),
@@ -158,8 +166,11 @@ function* checkValue(
       yield* checkValue(child, childKeys, childAt, clusters);
     } else if (key === 'namespaces') {
       yield* checkNamespaces(child, childAt);
-    } else if (SECRET_KEY.test(key) && typeof child === 'string') {
-      yield* checkToken(child.trim(), childAt);
+    } else if (
+      isCredentialKey(key.replace(/File$/, '')) &&
+      typeof child === 'string'
+    ) {
+      yield* checkCredential(key, child.trim(), childAt);
     }
   }
 }
@@ -223,7 +234,11 @@ function* checkNamespaces(
   }
 }
 
-function* checkToken(text: string, at: Location): Iterable<ConfigProblem> {
+function* checkCredential(
+  key: string,
+  text: string,
+  at: Location,
+): Iterable<ConfigProblem> {
   if (text === '') {
     yield problem(at, `${at.path} is empty. ${UNSET_HINT}`);
   } else if (/^\$[{(]?\w+[})]?$/.test(text)) {
@@ -231,6 +246,54 @@ function* checkToken(text: string, at: Location): Iterable<ConfigProblem> {
       at,
       `${at.path} is the name of a variable, not its value. Write it as \${NAME} in app-config.yaml.`,
     );
+  } else if (!key.endsWith('File')) {
+    const { text: usable, mistake } = parseCredential(key, text);
+    if (!mistake) return;
+    const found = problem(at, `${at.path} ${mistake}`);
+    yield usable ? { ...found, isWarning: true } : found;
+  } else if (isCredentialContent(text)) {
+    const inline = key.slice(0, -'File'.length);
+    yield problem(
+      at,
+      `${at.path} must be a path, but has a file's content. To give the content, set ${inline} instead.`,
+    );
+  }
+}
+
+/** The gateway reads these clusters' token and CA too. The Kubernetes plugin corrects neither. */
+function* checkKubernetesPlugin(settings: unknown): Iterable<ConfigProblem> {
+  const entriesOf = (
+    parent: unknown,
+    key: string,
+  ): Array<[number, unknown]> => {
+    const list = isObject(parent) ? parent[key] : undefined;
+    return Array.isArray(list) ? [...list.entries()] : [];
+  };
+  for (const [i, method] of entriesOf(settings, 'clusterLocatorMethods')) {
+    for (const [j, entry] of entriesOf(method, 'clusters')) {
+      if (!isObject(entry)) continue;
+      const { name, serviceAccountToken: token, caData } = entry;
+      const locate = (key: string): Location => ({
+        path: `kubernetes.clusterLocatorMethods[${i}].clusters[${j}].${key}`,
+        setting: `kubernetes.clusterLocatorMethods.clusters.${key}`,
+        cluster: String(name),
+      });
+      if (typeof token === 'string') {
+        const at = locate('serviceAccountToken');
+        const { text, mistake } = parseCredential('serviceAccountToken', token);
+        if (mistake && text === token.trim()) {
+          yield problem(at, `${at.path} is not a token. Set the token itself.`);
+        } else if (mistake) {
+          const found = problem(at, `${at.path} ${mistake}`);
+          yield text ? { ...found, isWarning: true } : found;
+        }
+      }
+      if (typeof caData === 'string' && caData.includes('-----BEGIN')) {
+        const at = locate('caData');
+        const message = `${at.path} is PEM. This plugin accepts that, but the Kubernetes plugin requires its base64 encoding.`;
+        yield { ...problem(at, message), isWarning: true };
+      }
+    }
   }
 }
 

@@ -1,64 +1,8 @@
 import { shellCommand } from '../lib/shell';
 import { SetupCredentialFacts } from './facts';
 import { Finding, listSome, OUT_OF_TIME, sentence } from './findings';
-import { GRANTS, SetupCredential, SetupPermission } from './grants';
+import { GRANTS, SetupPermission } from './grants';
 import { MAX_NAMESPACES, SetupReview } from './planAccess';
-
-const TOKEN_SETTINGS: Record<SetupCredential, string> = {
-  read: "the cluster's serviceAccountToken in the Kubernetes plugin, or as statefulApps.clusters[].read.serviceAccountToken if that is set",
-  probe: 'statefulApps.clusters[].probe.serviceAccountToken',
-  create: 'statefulApps.create.clusters[].serviceAccountToken',
-  repair: 'statefulApps.repair.clusters[].serviceAccountToken',
-  backup: 'statefulApps.backups.clusters[].serviceAccountToken',
-};
-
-/** Failures that only an operator can fix. Their messages say how. */
-const PERMANENT = ['unauthorized', 'unreadable', 'untrusted', 'forbidden'];
-
-function tokenCommand(credential: SetupCredential): string {
-  return shellCommand`kubectl -n backstage create token ${`stateful-apps-${credential}`} --duration=8760h`;
-}
-
-/** Whether the API server accepts a credential. */
-export function assessCredential(facts: SetupCredentialFacts): Finding {
-  const { credential, failure, username } = facts;
-  if (!failure) {
-    const as = username ? ` as ${username}` : '';
-    return {
-      status: 'passed',
-      message: sentence(`The API server accepts the credential${as}`),
-    };
-  }
-  if (failure.reason === 'out-of-time') return OUT_OF_TIME;
-  const message = sentence(failure.message);
-  if (failure.reason === 'unauthorized') {
-    return {
-      status: 'failed',
-      message,
-      fix: `Create a new token, and set it as ${TOKEN_SETTINGS[credential]}. Restart the backend, unless the token is in a file. The command assumes the ServiceAccount of docs/rbac/${credential}.yaml.`,
-      commands: [tokenCommand(credential)],
-    };
-  }
-  return {
-    status: 'failed',
-    message,
-    ...(!PERMANENT.includes(failure.reason ?? '') && {
-      fix: "Check the cluster's url and caData in kubernetes.clusterLocatorMethods, and that this backend can reach the API server.",
-    }),
-  };
-}
-
-/** Probes fall back to the read credential, which must not get their roles. */
-export const NO_PROBE_TOKEN: Finding = {
-  status: 'warning',
-  message:
-    "No probe token is set, so probes use the read credential. If that is the Kubernetes plugin's credential, users of its proxy share every RBAC permission that you grant for probes.",
-  fix: `Create a dedicated ServiceAccount, set its token as ${TOKEN_SETTINGS.probe}, and restart the backend.`,
-  commands: [
-    'kubectl -n backstage create serviceaccount stateful-apps-probe',
-    tokenCommand('probe'),
-  ],
-};
 
 type Denial = SetupReview & { denied: SetupPermission[] };
 

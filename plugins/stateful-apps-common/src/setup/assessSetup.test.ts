@@ -247,6 +247,135 @@ describe('assessSetup', () => {
     clusters => expect(assess({ clusters }).gateway.status).toBe('failed'),
   );
 
+  it('only warns about a setting that is used all the same', () => {
+    expect(assess({ configWarnings: ['Odd.'] }).config.status).toBe('warning');
+  });
+
+  describe('tokens', () => {
+    const issuedAt = '2026-11-22T09:05:00.000Z';
+
+    it.each([
+      [{ expiresAt: '2027-11-22T10:00:00.000Z' }, 'passed'],
+      [{ expiresAt: '2026-11-23T10:00:00.000Z', issuedAt }, 'warning'],
+      [
+        { expiresAt: '2026-11-22T11:00:00.000Z', issuedAt, isFile: true },
+        'passed',
+      ],
+      [
+        { expiresAt: '2026-11-22T10:05:00.000Z', issuedAt, isFile: true },
+        'warning',
+      ],
+    ])('shows the expiry of %j', (lifetime, status) => {
+      const check = assess({ credential: { lifetime } })['repair-credential'];
+      expect(check.status).toBe(status);
+      expect(check.message).toContain(
+        `expires on ${lifetime.expiresAt.slice(0, 10)}`,
+      );
+    });
+
+    it("prints how to get a lasting token of the token's own account", () => {
+      const username = 'system:serviceaccount:tools:fixer';
+      const credential = {
+        username,
+        lifetime: { expiresAt: '2026-11-23T10:00:00.000Z' },
+      };
+      const { commands } = assess({ credential })['repair-credential'];
+      expect(commands[0]).toMatch(
+        /service-account-token.*"fixer".* -n tools apply/,
+      );
+    });
+
+    it('warns about a ServiceAccount that the Kubernetes plugin shares', () => {
+      const result = assess({ credential: { isShared: true } });
+      expect(result['repair-credential'].status).toBe('warning');
+    });
+  });
+
+  describe('a Consul app', () => {
+    const pod = 'consul-0';
+    const tokens = (...list) => ({
+      usesAcls: true,
+      tokens: { pod, value: { tokens: list } },
+    });
+    const read = { setting: 'token' };
+    const repair = { setting: 'repairToken' };
+    const failure = { message: 'Denied' };
+
+    it.each([
+      ['tokens', tokens(read, repair), 'passed', /repairToken has its/],
+      ['tokens', tokens(), 'failed', /no token is set/],
+      ['tokens', tokens(read), 'warning', /No repairToken/],
+      [
+        'tokens',
+        tokens({ ...read, missing: ['node:read'] }, repair),
+        'warning',
+        /all names/,
+      ],
+      [
+        'tokens',
+        tokens(read, { ...repair, missing: ['node:write'] }),
+        'failed',
+        /lacks node:write/,
+      ],
+      [
+        'tokens',
+        tokens(read, { ...repair, refusal: 'ACL not found' }),
+        'failed',
+        /refused repairToken/,
+      ],
+      [
+        'tokens',
+        tokens(read, { ...repair, expiresAt: '2026-11-23T00:00:00Z' }),
+        'warning',
+        /expires on/,
+      ],
+      [
+        'tokens',
+        { usesAcls: true, tokens: { pod, failure: timeout } },
+        'not-tested',
+        /No response/,
+      ],
+      [
+        'exec',
+        { repair: { exec: { pod, failure } } },
+        'failed',
+        /Cannot run a command/,
+      ],
+      [
+        'exec',
+        { repair: { exec: { pod }, restore: { pod, failure } } },
+        'warning',
+        /Cannot restore/,
+      ],
+      ['exec', { repair: { exec: {} } }, 'not-tested', /No server is running/],
+      ['snapshot', { snapshot: { pod, failure } }, 'failed', /Denied/],
+      [
+        'snapshot',
+        { snapshot: { pod, failure: timeout } },
+        'not-tested',
+        /No response/,
+      ],
+    ])('rates %s (%#)', (id, changes, status, message) => {
+      const app = {
+        app: 'shop/consul',
+        tokens: { pod },
+        repair: { exec: { pod } },
+        ...changes,
+      };
+      expect(
+        assess({ cluster: { apps: [app] } })[`${id}/shop/consul`],
+      ).toMatchObject({
+        status,
+        message: expect.stringMatching(message),
+      });
+    });
+
+    it('does not pass the apps beyond the limit', () => {
+      const { view } = assess({ cluster: { omittedApps: ['shop/more'] } });
+      expect(view.status).toBe('not-tested');
+    });
+  });
+
   it('hides tokens and passwords that an error quotes', () => {
     const token = `eyJ${'a'.repeat(30)}.${'b'.repeat(2000)}`;
     const message = `Cannot use pg://me:hunter2@db or open '${token}'`;

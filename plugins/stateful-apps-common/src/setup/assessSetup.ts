@@ -1,8 +1,11 @@
 import { ClusterSetupView, SetupCheck, SetupStatus, SetupView } from '../model';
-import { assessAccess, assessCredential, NO_PROBE_TOKEN } from './assessAccess';
+import { assessAccess } from './assessAccess';
+import { assessConsulApp } from './assessConsulApp';
+import { assessCredential, NO_PROBE_TOKEN } from './assessCredential';
 import { assessPath } from './assessPath';
 import { SetupClusterFacts, SetupFacts, SetupFeatureFacts } from './facts';
 import { Finding, listSome, OUT_OF_TIME, sentence } from './findings';
+import { describeExpiry } from './tokenExpiry';
 
 /** Unknown ranks above a warning, so that it never hides behind a working setup. */
 const WORST_FIRST: SetupStatus[] = [
@@ -18,7 +21,7 @@ export function assessSetup(facts: SetupFacts): SetupView {
   const { create, repair, backup } = facts.features;
   const checks = [
     check('gateway', 'Gateway', assessGateway(facts)),
-    check('config', 'Configuration', assessConfig(facts.configProblems)),
+    check('config', 'Configuration', assessConfig(facts)),
     check('database', 'Database', assessDatabase(facts)),
     check('create', 'Creation', assessFeature(create)),
     check('repair', 'Repairs', assessFeature(repair)),
@@ -27,7 +30,7 @@ export function assessSetup(facts: SetupFacts): SetupView {
   ];
   const clusters = facts.clusters.map(cluster => ({
     name: cluster.name,
-    checks: assessCluster(cluster),
+    checks: assessCluster(cluster, facts.now),
   }));
   const rank = (cluster: ClusterSetupView) =>
     WORST_FIRST.indexOf(worstOf(cluster.checks));
@@ -77,7 +80,11 @@ function assessGateway({ gatewayFailure, clusters }: SetupFacts): Finding {
   };
 }
 
-function assessConfig(problems: string[]): Finding {
+function assessConfig({
+  configProblems,
+  configWarnings = [],
+}: SetupFacts): Finding {
+  const problems = [...configProblems, ...configWarnings];
   if (problems.length === 0) {
     return {
       status: 'passed',
@@ -85,7 +92,7 @@ function assessConfig(problems: string[]): Finding {
     };
   }
   return {
-    status: 'failed',
+    status: configProblems.length > 0 ? 'failed' : 'warning',
     message: [...new Set(problems)].map(sentence).join(' '),
     fix: 'Correct the configuration, and restart the backend.',
   };
@@ -151,7 +158,7 @@ function assessStore(store: SetupFacts['store']): Finding {
   };
 }
 
-function assessCluster(cluster: SetupClusterFacts): SetupCheck[] {
+function assessCluster(cluster: SetupClusterFacts, now: string): SetupCheck[] {
   const only = (finding: Finding) => [check('cluster', 'Cluster', finding)];
   if (cluster.type === 'out-of-time') return only(OUT_OF_TIME);
   if (cluster.type === 'unreadable') {
@@ -171,15 +178,17 @@ function assessCluster(cluster: SetupClusterFacts): SetupCheck[] {
       check(
         `${id}-credential`,
         `${name} credential`,
-        isBorrowed ? NO_PROBE_TOKEN : assessCredential(facts),
+        isBorrowed ? NO_PROBE_TOKEN : assessCredential(facts, now),
       ),
       check(`${id}-rbac`, `${name} RBAC`, assessAccess(facts, isBorrowed)),
     ];
   });
   return [
     ...credentials,
+    ...assessPrometheusToken(cluster, now),
     check('watch', 'Watches', assessWatch(cluster.watch)),
     ...assessPaths(cluster),
+    ...assessApps(cluster, now),
   ];
 }
 
@@ -226,5 +235,42 @@ function assessPaths({ paths, credentials }: Checked): SetupCheck[] {
     ...(omitted.length > 0
       ? [untested(`No request was sent to pods in ${listSome(omitted)}.`)]
       : []),
+  ];
+}
+
+function assessPrometheusToken(
+  { prometheusToken }: Checked,
+  now: string,
+): SetupCheck[] {
+  if (!prometheusToken) return [];
+  const { state, text } = describeExpiry(prometheusToken, Date.parse(now));
+  const statuses = {
+    valid: 'passed',
+    expiring: 'warning',
+    expired: 'failed',
+  } as const;
+  return [
+    check('prometheus-token', 'Prometheus token', {
+      status: statuses[state],
+      message: `The token ${text}.`,
+      ...(state !== 'valid' && {
+        fix: 'Renew statefulApps.clusters[].usage.prometheus.token.',
+      }),
+    }),
+  ];
+}
+
+function assessApps(
+  { apps = [], omittedApps = [] }: Checked,
+  now: string,
+): SetupCheck[] {
+  const checks = apps.flatMap(app => assessConsulApp(app, now));
+  if (omittedApps.length === 0) return checks;
+  const message = `Only the first ${
+    apps.length
+  } Consul apps were tested, not ${listSome(omittedApps)}.`;
+  return [
+    ...checks,
+    check('apps', 'Other Consul apps', { status: 'not-tested', message }),
   ];
 }

@@ -1,6 +1,7 @@
 import { ClusterStatusView } from '../model';
 import { SetupCredential } from './grants';
 import { SetupAccessPlan } from './planAccess';
+import { TokenLifetime } from './tokenExpiry';
 
 /** Why a request of the setup check failed. @internal */
 export interface SetupFailure {
@@ -16,6 +17,10 @@ export interface SetupCredentialFacts {
   failure?: SetupFailure;
   /** Absent before Kubernetes 1.28. */
   username?: string;
+  /** Absent if the token does not expire, or does not say when. */
+  lifetime?: TokenLifetime;
+  /** Whether the Kubernetes plugin has another token of the same ServiceAccount. */
+  isShared?: boolean;
   plan: SetupAccessPlan;
   /** For each finished review of the plan, whether each permission is granted. */
   answers: boolean[][];
@@ -33,6 +38,45 @@ export interface SetupPodRequest {
   tokenFailure?: SetupFailure;
 }
 
+/** A request to the server of an app that served it best. @internal */
+export interface SetupTrial<T = unknown> {
+  /** Absent if no server is running. */
+  pod?: string;
+  value?: T;
+  failure?: SetupFailure;
+}
+
+/** One Consul token, and what Consul says about it. @internal */
+export interface SetupConsulToken {
+  setting: 'token' | 'repairToken' | 'snapshotToken';
+  /** The ACL permissions that it lacks. */
+  missing?: string[];
+  /** Consul's answer, if it does not accept the token. */
+  refusal?: string;
+  expiresAt?: string;
+}
+
+/** The Consul tokens that the gateway has for one server. @internal */
+export interface SetupConsulTokens {
+  tokens: SetupConsulToken[];
+  /** Why the app's Secret cannot be read. */
+  problem?: string;
+  /** Whether the token from the app's Secret goes to a server without TLS. */
+  isUnverified?: boolean;
+}
+
+/** What was tried on one Consul app. @internal */
+export interface SetupAppFacts {
+  /** `namespace/name`. */
+  app: string;
+  usesAcls: boolean;
+  tokens: SetupTrial<SetupConsulTokens>;
+  /** Absent if repairs are disabled for the app. */
+  repair?: { exec: SetupTrial; restore?: SetupTrial };
+  /** Absent if backups are disabled for the app. */
+  snapshot?: SetupTrial;
+}
+
 /** What was found out about one cluster. @internal */
 export type SetupClusterFacts = { name: string } & (
   | { type: 'unwatched' }
@@ -43,6 +87,10 @@ export type SetupClusterFacts = { name: string } & (
       hasProbeToken: boolean;
       credentials: SetupCredentialFacts[];
       paths: Array<{ namespace: string; requests: SetupPodRequest[] }>;
+      apps?: SetupAppFacts[];
+      /** The Consul apps beyond the limit. */
+      omittedApps?: string[];
+      prometheusToken?: TokenLifetime;
       watch?: Pick<ClusterStatusView, 'state' | 'message'>;
     }
 );
@@ -59,6 +107,8 @@ export interface SetupFeatureFacts {
 export interface SetupFacts {
   now: string;
   configProblems: string[];
+  /** Mistakes in settings that are used all the same. */
+  configWarnings?: string[];
   features: Record<'create' | 'repair' | 'backup', SetupFeatureFacts>;
   /** Why the gateway did not list the clusters. */
   gatewayFailure?: SetupFailure;

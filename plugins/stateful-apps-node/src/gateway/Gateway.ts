@@ -25,8 +25,24 @@ export interface GatewayCluster {
   prometheusService?: { namespace: string; name: string };
   /** The StatefulSets that have a `snapshotToken`, as `namespace/name`. Absent if none has. */
   snapshotTokenApps?: string[];
+  /** The names and patterns of the namespaces in which `useAppSecrets` applies. Absent if there are none. */
+  appSecretNamespaces?: string[];
+  /** The configured tokens that have an expiry date. Absent if none has. */
+  expiringTokens?: ExpiringToken[];
   /** Mistakes in `statefulApps` that may affect this cluster. Absent if there are none. */
   configProblems?: string[];
+}
+
+/** When a configured token expires, from its own claims. @public */
+export interface ExpiringToken {
+  /** `read`, `probe`, `create`, `repair`, `backup` or `prometheus`. */
+  credential: string;
+  /** ISO 8601. */
+  expiresAt: string;
+  /** ISO 8601. */
+  issuedAt?: string;
+  /** Whether the token is read from a file, which something may renew. */
+  isFile?: boolean;
 }
 
 /**

@@ -8,13 +8,16 @@ import {
   statefulAppsAppCreatePermission,
   statefulAppsAppDeletePermission,
   statefulAppsAppReadPermission,
+  statefulAppsBackupCreatePermission,
+  statefulAppsBackupRehearsePermission,
+  statefulAppsBackupRestorePermission,
   statefulAppsDiagnosticsReadPermission,
   statefulAppsPermissions,
   statefulAppsRepairExecutePermission,
   statefulAppsSetupCheckPermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
-import { StatefulAppsPermissionPolicy } from './StatefulAppsPermissionPolicy';
+import { createStatefulAppsPolicy } from './policy';
 
 function userOf(...ownershipEntityRefs: string[]): PolicyQueryUser {
   const userEntityRef = ownershipEntityRefs[0];
@@ -26,12 +29,15 @@ function userOf(...ownershipEntityRefs: string[]): PolicyQueryUser {
   } as PolicyQueryUser;
 }
 
-describe('StatefulAppsPermissionPolicy', () => {
-  const policy = new StatefulAppsPermissionPolicy();
+describe('createStatefulAppsPolicy', () => {
+  const policy = createStatefulAppsPolicy({
+    adminGroups: [' Platform-Team', 'group:default/guests'],
+    sandboxNamespaces: ['lab'],
+  });
   const reading = { permission: statefulAppsAppReadPermission };
 
   it.each(statefulAppsPermissions)(
-    'grants the platform team and guests $name for every app',
+    'grants administrators $name for every app',
     async permission => {
       for (const group of [
         'group:default/platform-team',
@@ -61,6 +67,9 @@ describe('StatefulAppsPermissionPolicy', () => {
     ['delete', statefulAppsAppDeletePermission],
     ['read the logs of', statefulAppsDiagnosticsReadPermission],
     ['repair', statefulAppsRepairExecutePermission],
+    ['back up', statefulAppsBackupCreatePermission],
+    ['restore', statefulAppsBackupRestorePermission],
+    ['rehearse', statefulAppsBackupRehearsePermission],
   ])(
     'lets other users %s the apps whose entity they own',
     async (_, permission) => {
@@ -109,13 +118,53 @@ describe('StatefulAppsPermissionPolicy', () => {
     });
   });
 
-  it('allows the permissions of other plugins', async () => {
-    const proxy = createPermission({
-      name: 'kubernetes.proxy',
-      attributes: {},
+  it('trusts no guest and has no sandbox by default', async () => {
+    const plain = createStatefulAppsPolicy({ adminGroups: ['platform'] });
+    const guest = userOf('user:development/guest', 'group:default/guests');
+    const permission = statefulAppsAppCreatePermission;
+    expect((await plain.handle({ permission }, guest)).result).toBe('DENY');
+    expect((await plain.handle(reading, guest)).result).toBe('CONDITIONAL');
+  });
+
+  it('refuses a list of groups in one string', () => {
+    expect(() => createStatefulAppsPolicy({ adminGroups: ['a, b'] })).toThrow(
+      /adminGroups: "a, b" is not a group/,
+    );
+  });
+
+  const always = result => ({ handle: async () => ({ result }) });
+
+  it.each([
+    ['catalog.entity.read', 'shop', {}, 'ALLOW'],
+    ['catalog.entity.read', 'platform', { fallback: always('DENY') }, 'DENY'],
+    ['kubernetes.clusters.read', 'shop', {}, 'ALLOW'],
+    ['kubernetes.proxy', 'shop', {}, 'DENY'],
+    [
+      'kubernetes.resources.read',
+      'shop',
+      { fallback: always('ALLOW') },
+      'DENY',
+    ],
+    [
+      'kubernetes.resources.read',
+      'shop',
+      { allowKubernetesTab: true },
+      'ALLOW',
+    ],
+    ['kubernetes.proxy', 'platform', {}, 'ALLOW'],
+    [
+      'stateful-apps.setup.check',
+      'shop',
+      { fallback: always('ALLOW') },
+      'DENY',
+    ],
+  ])('decides %s for the group %s (%#)', async (name, group, more, result) => {
+    const custom = createStatefulAppsPolicy({
+      adminGroups: ['platform'],
+      ...more,
     });
-    expect(await policy.handle({ permission: proxy }, undefined)).toEqual({
-      result: AuthorizeResult.ALLOW,
-    });
+    const permission = createPermission({ name, attributes: {} });
+    const user = userOf('user:default/anna', `group:default/${group}`);
+    expect(await custom.handle({ permission }, user)).toEqual({ result });
   });
 });

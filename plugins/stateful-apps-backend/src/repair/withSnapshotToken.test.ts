@@ -1,0 +1,39 @@
+import { withSnapshotToken } from './withSnapshotToken';
+
+const running = { name: 'consul', state: 'running' };
+
+const inputs: any = {
+  ref: { cluster: 'prod', namespace: 'team-a', name: 'kv' },
+  statefulSet: {
+    app: {
+      kind: 'consul',
+      endpoint: { container: 'consul' },
+    },
+  },
+  pods: [{ name: 'kv-0', owner: {}, podIP: '10.0.0.1', containers: [running] }],
+};
+
+const secret = async () => ({ tokens: [{ setting: 'snapshotToken' }] });
+const readOnly = async () => ({ tokens: [{ setting: 'token' }] });
+const silent = () => Promise.reject(new Error('No response.'));
+
+it.each<[object, any, boolean | undefined]>([
+  [{ snapshotTokenApps: ['team-a/kv'] }, silent, true],
+  [{ appSecretNamespaces: ['team-*'] }, secret, true],
+  [{ appSecretNamespaces: ['team-*'] }, readOnly, false],
+  [{ appSecretNamespaces: ['team-*'] }, silent, undefined],
+  [{ appSecretNamespaces: ['shop'] }, secret, false],
+])(
+  'finds the snapshot token with %j (%#)',
+  async (cluster, consulTokens, expected) => {
+    const listClusters = async (): Promise<any> => [
+      { name: 'prod', ...cluster },
+    ];
+    const source = withSnapshotToken(
+      { addTo: async known => known },
+      { gateway: { listClusters }, setupGateway: { consulTokens } },
+    );
+    const result = await source.addTo(inputs, { repair: 'quorum' });
+    expect(result.hasSnapshotToken).toBe(expected);
+  },
+);

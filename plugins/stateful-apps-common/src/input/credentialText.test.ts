@@ -1,0 +1,124 @@
+import { findConfigProblems } from './configProblems';
+import { parseCredential } from './credentialText';
+
+const JWT = `eyJhbGciOiJSUzI1NiJ9.${'canary'.repeat(20)}.c2lnbmF0dXJl`;
+const UUID = '5f2b3c44-0000-4000-8000-0123456789ab';
+const BODY = btoa(`0\x82\x01\x00${'canary'.repeat(43).slice(0, 256)}`);
+const pem = (label = 'CERTIFICATE', body = BODY) =>
+  [
+    `-----BEGIN ${label}-----`,
+    ...body.match(/.{1,64}/g)!,
+    `-----END ${label}-----`,
+  ].join('\n');
+const wrap = (text: string) => text.replace(/.{76}/g, '$&\n');
+
+const problemsOf = (entry: object) =>
+  findConfigProblems({
+    statefulApps: { clusters: [{ name: 'prod', ...entry }] },
+  });
+
+describe('tokens', () => {
+  it.each([
+    [`Bearer ${JWT}`, /starts with "Bearer"/],
+    [`Authorization: bearer ${JWT}`, /starts with "Bearer"/],
+    [wrap(JWT), /line break/],
+    [wrap(JWT).replaceAll('\n', ' '), /line break or space/],
+    [`"${JWT}"`, /in quotes/],
+    [btoa(JWT), /base64/],
+    [wrap(btoa(`${JWT}\n`)), /base64/],
+  ])('corrects and reports a copied token (%#)', (typed, mistake) => {
+    expect(parseCredential('serviceAccountToken', typed).text).toBe(JWT);
+    const [problem] = problemsOf({ probe: { serviceAccountToken: typed } });
+    expect(problem.isWarning).toBe(true);
+    expect(problem.message).toMatch(mistake);
+    expect(problem.message).toContain('clusters[0].probe.serviceAccountToken');
+    expect(problem.message).not.toMatch(/canary|ZXlK/);
+  });
+
+  it.each([JWT, UUID, 'any text', '/3q2+7w=', 'sha256~abc'])(
+    'leaves %s alone',
+    token =>
+      expect(parseCredential('token', ` ${token}\n`)).toEqual({ text: token }),
+  );
+
+  it.each([
+    [btoa(UUID), /sent as it is/],
+    ['/var/run/secrets/token', /set tokenFile instead/],
+  ])(
+    'reports %s, which Consul may accept, without changing it',
+    (typed, mistake) => {
+      expect(parseCredential('token', typed)).toEqual({
+        text: typed,
+        mistake: expect.stringMatching(mistake),
+      });
+    },
+  );
+
+  it('does not guess which of two lines is the token', () => {
+    const [problem] = problemsOf({ consul: [{ token: 'canary\nother' }] });
+    expect(problem.isWarning).toBeUndefined();
+    expect(problem.message).toMatch(/consul\[0\]\.token contains a line break/);
+    expect(problem.message).not.toContain('canary');
+  });
+
+  it("reports the Kubernetes plugin's token and CA too", () => {
+    const clusters = [
+      { name: 'prod', serviceAccountToken: btoa(JWT), caData: pem() },
+    ];
+    const kubernetes = {
+      clusterLocatorMethods: [{ type: 'config', clusters }],
+    };
+    expect(findConfigProblems({ kubernetes })).toMatchObject([
+      {
+        cluster: 'prod',
+        message: expect.stringMatching(/\.serviceAccountToken is base64/),
+      },
+      { cluster: 'prod', message: expect.stringMatching(/\.caData is PEM/) },
+    ]);
+  });
+});
+
+describe('certificates and keys', () => {
+  it.each([
+    pem(),
+    pem().replaceAll('\n', '\r\n'),
+    pem().replaceAll('\n', ' '),
+    pem().replaceAll('\n', ''),
+    pem().replaceAll('\n', '\\n'),
+    pem().replace(/^/gm, '    '),
+    `subject=CN = Consul-CA\n${pem()}`,
+    btoa(pem()),
+    wrap(btoa(pem())),
+    BODY,
+  ])('reads a CA in any usual form (%#)', typed => {
+    expect(parseCredential('ca', typed)).toEqual({ text: pem() });
+    expect(problemsOf({ consul: [{ ca: typed }] })).toEqual([]);
+  });
+
+  it('keeps a bundle, and takes a key from a combined file', () => {
+    const key = pem('EC PRIVATE KEY');
+    const combined = [pem(), key, pem()].join(' ');
+    expect(parseCredential('ca', combined).text).toBe(`${pem()}\n${pem()}`);
+    expect(parseCredential('key', combined).text).toBe(key);
+  });
+
+  it.each([
+    [{ ca: '/etc/consul/ca.crt' }, /\.ca looks like a path.*set caFile/],
+    [{ ca: 'ca.pem' }, /set caFile/],
+    [{ ca: pem('CERTIFICATE', BODY.slice(0, 128)) }, /no complete certificate/],
+    [{ ca: pem('PRIVATE KEY') }, /no complete certificate/],
+    [
+      { clientCertificate: { key: pem() } },
+      /\.key has no complete private key/,
+    ],
+    [{ caFile: pem() }, /caFile must be a path.*set ca instead/],
+    [{ tokenFile: UUID }, /tokenFile must be a path.*set token instead/],
+    [{ ca: 'A'.repeat(2 ** 21) }, /longer than 1 MiB/],
+  ])('names the setting of an unusable value (%#)', (entry, message) => {
+    const problems = problemsOf({ consul: [entry] });
+    expect(problems).toMatchObject([
+      { message: expect.stringMatching(message) },
+    ]);
+    expect(JSON.stringify(problems)).not.toMatch(/MII|5f2b|etc/);
+  });
+});
