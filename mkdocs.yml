@@ -4,6 +4,7 @@ nav:
   - Concepts: index.md
   - Set up:
       - Install: install.md
+      - Production: production.md
       - Kubernetes RBAC: rbac.md
       - Permissions: permissions.md
       - Consul ACLs, TLS and Helm: consul-access.md
@@ -64,5 +65,6 @@ nav:
       - adr/0031-select-watched-objects-on-the-server.md
       - adr/0032-a-running-replacement-does-not-shorten-fencing.md
       - adr/0033-probes-skip-duplicates-but-reuse-no-facts.md
+      - adr/0041-connect-generates-rbac-and-config.md
 plugins:
   - techdocs-core

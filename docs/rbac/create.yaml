@@ -5,7 +5,8 @@
 #
 #     kubectl create namespace backstage     # if it does not exist yet
 #     kubectl apply -f create.yaml
-#     kubectl -n backstage create token stateful-apps-create --duration=8760h
+#
+# Then create a token that lasts; see "Tokens" in docs/rbac.md.
 #
 # This file binds nothing. Bind the role in each namespace where apps may be
 # created, and list the same namespaces in the configuration:

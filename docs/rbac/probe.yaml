@@ -7,7 +7,8 @@
 #     kubectl create namespace backstage     # if it does not exist yet
 #     kubectl -n backstage create serviceaccount stateful-apps-probe
 #     kubectl -n <namespace of the app> apply -f probe.yaml
-#     kubectl -n backstage create token stateful-apps-probe --duration=8760h
+#
+# Then create a token that lasts; see "Tokens" in docs/rbac.md.
 #
 # Apply this file in each namespace to probe. The ServiceAccount and its token
 # stay the same. Give the token to the backend:

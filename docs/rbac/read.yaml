@@ -4,7 +4,8 @@
 #
 #     kubectl create namespace backstage     # if it does not exist yet
 #     kubectl apply -f read.yaml
-#     kubectl -n backstage create token stateful-apps-read --duration=8760h
+#
+# Then create a token that lasts; see "Tokens" in docs/rbac.md.
 #
 # Give the token to the Kubernetes plugin as the cluster's `serviceAccountToken`
 # (authProvider: serviceAccount). If the Kubernetes plugin already has a

@@ -7,7 +7,8 @@
 #
 #     kubectl create namespace backstage     # if it does not exist yet
 #     kubectl apply -f repair.yaml
-#     kubectl -n backstage create token stateful-apps-repair --duration=8760h
+#
+# Then create a token that lasts; see "Tokens" in docs/rbac.md.
 #
 # This file binds nothing. Bind the role in each namespace where apps may be
 # repaired, and list the same namespaces in the configuration:

@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { stringify } from 'yaml';
 import { NONE } from '../checks/counts.mjs';
+import { ALLOW_ALL } from '../connect/backstage.mjs';
+import { REGISTER_POLICY } from '../install/nextSteps.mjs';
 import { root } from '../lib/paths.mjs';
 import { freePort } from '../lib/ports.mjs';
 import { Backstage } from './Backstage.mjs';
@@ -47,20 +50,67 @@ function findDuplicates(before, after) {
     .map(([name, versions]) => `${name} ${versions.join(', ')}`);
 }
 
-async function startWithoutConfig(backstage, folder) {
+/** Starts the backend, and asserts the status of each of the guest's requests. */
+async function expectAsGuest(
+  backstage,
+  folder,
+  { configFiles = [], statuses },
+) {
   const port = await freePort();
   const url = `http://localhost:${port}`;
   const file = join(folder, 'port.yaml');
   const backend = { baseUrl: url, listen: { host: '127.0.0.1', port } };
   writeFileSync(file, stringify({ backend }));
-  await backstage.whileRunning({ url, configFiles: [file] }, async () => {
+  const options = { url, configFiles: [...configFiles, file] };
+  await backstage.whileRunning(options, async () => {
     const session = await fetch(`${url}/api/auth/guest/refresh`);
     const { token } = (await session.json()).backstageIdentity;
-    const response = await fetch(`${url}/api/stateful-apps/apps`, {
-      headers: { authorization: `Bearer ${token}` },
-    });
-    assert.equal(response.status, 200, await response.text());
+    for (const [request, status] of Object.entries(statuses)) {
+      const [method, path] = request.split(' ');
+      const response = await fetch(`${url}/api/stateful-apps${path}`, {
+        method,
+        headers: { authorization: `Bearer ${token}` },
+      });
+      assert.equal(response.status, status, await response.text());
+    }
   });
+}
+
+/** Follows the installer's next steps: registers the policy, and uses the config that `connect` prints. */
+async function startConnected(backstage, folder) {
+  const kubeconfig = join(folder, 'empty.kubeconfig');
+  writeFileSync(kubeconfig, '');
+  const printed = execFileSync(
+    process.execPath,
+    [
+      ...['dist-packages/connect.mjs', `--kubeconfig=${kubeconfig}`],
+      ...['--context=prod', '--namespaces=course'],
+    ],
+    { cwd: backstage.folder, encoding: 'utf8', stdio: 'pipe' },
+  );
+  assert.match(printed, /has the allow-all policy/);
+  const config = printed
+    .split('\n---\n')
+    .at(-1)
+    .replace(/\$\{\w+_URL\}/, `http://127.0.0.1:${await freePort()}`)
+    .replace(/\$\{\w+\}/g, 'unused');
+  const file = join(folder, 'connected.yaml');
+  writeFileSync(file, `${config}permission: { enabled: true }\n`);
+
+  const index = 'packages/backend/src/index.ts';
+  const original = backstage.read(index);
+  const [importLine, addLine] = REGISTER_POLICY.match(/(?<=^ {2}).+/gm);
+  const allowAll = new RegExp(`backend\\.add\\([^;]*${ALLOW_ALL}[^;]*;`);
+  backstage.edit(index, text => text.replace(allowAll, addLine));
+  backstage.edit(index, text => `${importLine}\n${text}`);
+  try {
+    await expectAsGuest(backstage, folder, {
+      configFiles: [file],
+      statuses: { 'GET /apps': 200, 'POST /setup/check': 403 },
+    });
+  } finally {
+    backstage.edit(index, () => original);
+  }
 }
 
 /** Upgrades to packed files that have changed under the same version number. */
@@ -150,7 +200,10 @@ export function installSteps(folder) {
       );
       assert.deepEqual(fromRegistry, []);
     }),
-    check('no-config', 'from-git', () => startWithoutConfig(backstage, folder)),
+    check('no-config', 'from-git', () =>
+      expectAsGuest(backstage, folder, { statuses: { 'GET /apps': 200 } }),
+    ),
+    check('connected', 'from-git', () => startConnected(backstage, folder)),
     inBrowser('new-frontend', 'from-git', 'newFrontend'),
     check('from-pack', 'from-git', () => upgradeFromPack(backstage, folder)),
     inBrowser('old-frontend', 'from-pack', 'oldFrontend'),

@@ -1,12 +1,11 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { installFromCheckout, installFromGit } from './fromSource.mjs';
 import { nextSteps } from './nextSteps.mjs';
 import { planInstall } from './planInstall.mjs';
 import { findYarn, readAppConfig, readRepository } from './repository.mjs';
-import { InstallError, succeeds } from './system.mjs';
+import { confirm, InstallError, succeeds } from './system.mjs';
 
 const USAGE = `Usage: node install.mjs [<git-url>[#<ref>]] [options]
 
@@ -43,19 +42,6 @@ function readArguments(args) {
   } catch (error) {
     throw new InstallError(`${error.message.split('. ')[0]}.\n\n${USAGE}`);
   }
-}
-
-/** Ctrl-C and Ctrl-D count as no. */
-function confirm() {
-  const { stdin: input, stdout: output } = process;
-  const terminal = createInterface({ input, output });
-  return new Promise(resolve => {
-    terminal.on('close', () => resolve(false));
-    terminal.question('\nApply these changes? [y/N] ', answer => {
-      resolve(/^y(es)?$/i.test(answer.trim()));
-      terminal.close();
-    });
-  });
 }
 
 async function apply(plan, { root, workspaces }, yarn) {

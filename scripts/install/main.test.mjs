@@ -33,16 +33,21 @@ test('installs from a subfolder, and a second run changes nothing', t => {
     .map(name => JSON.parse(repo.read(`packages/${name}/package.json`)))
     .flatMap(({ dependencies }) => Object.keys(dependencies))
     .filter(name => name.startsWith(PLUGIN));
-  assert.equal(added.length, 5);
+  assert.equal(added.length, 6);
   for (const name of added) {
     assert.equal(repo.read(resolutions[name].replace('file:', '')), 'tarball');
   }
   assert.equal(repo.read(BACKEND_INDEX).split(PLUGIN).length - 1, 4);
 
-  const manifests = stdout.match(/(?<=apply -f )\S+/g);
-  assert.equal(manifests.length, 2);
-  manifests.forEach(file => assert.match(repo.read(file), /kind: Role/));
-  assert.match(stdout, /^1\. Create the ServiceAccounts/m);
+  assert.match(stdout, /^1\. Register the permission policy/m);
+  const [script] = /(?<=node )\S+(?= --context)/.exec(stdout);
+  const connect = [script, '--context=prod', '--namespaces=shop'];
+  const env = { PATH: '' };
+  const options = { cwd: repo.path, env, stdio: 'pipe' };
+  assert.match(
+    execFileSync(process.execPath, connect, options).toString(),
+    /^kind: RoleBinding$/m,
+  );
   assert.match(stdout.trim().split('\n').at(-1), /\/stateful-apps\/setup/);
 
   const installed = repo.snapshot();
@@ -200,7 +205,7 @@ test('upgrades a manual installation', t => {
   assert.equal(repo.read(BACKEND_INDEX).split(`${PLUGIN}-backend`).length, 2);
   assert.equal(repo.read(CONSUL), 'copied by hand');
   assert.match(stdout, /consul-cluster was not upgraded[^]*upgrade notes/);
-  assert.doesNotMatch(stdout, /Create the ServiceAccounts/);
+  assert.doesNotMatch(stdout, /Connect each cluster/);
 });
 
 test('adds the Kubernetes plugin to a backend that lacks it', t => {

@@ -16,37 +16,18 @@ export const OLD_FRONTEND = `Your app uses the old frontend system, so add the p
 
 For the sidebar, the card and the form fields that the templates require, see "Old frontend system" in docs/install.md.`;
 
-const RBAC = `Create the ServiceAccounts for reading, in each cluster:
+export const REGISTER_POLICY = `Register the permission policy in packages/backend/src/index.ts, with your administrators' group. Remove the line that adds the allow-all policy. If you have a policy of your own, see "Register the policy" in docs/install.md.
 
-  kubectl create namespace backstage # if it does not exist yet
-  kubectl apply -f dist-packages/rbac/read.yaml
-  kubectl -n backstage create serviceaccount stateful-apps-probe
-  kubectl -n <namespace> apply -f dist-packages/rbac/probe.yaml # in each app namespace
-  export PROD_READ_TOKEN=$(kubectl -n backstage create token stateful-apps-read --duration=8760h)
-  export PROD_PROBE_TOKEN=$(kubectl -n backstage create token stateful-apps-probe --duration=8760h)
-  export PROD_CA_DATA=$(kubectl config view --minify --flatten -o jsonpath='{.clusters[0].cluster.certificate-authority-data}')`;
+  import { createStatefulAppsPolicyModule } from '@stateful-apps/backstage-plugin-node';
+  backend.add(createStatefulAppsPolicyModule({ adminGroups: ['group:default/platform'] }));
 
-const CONFIG = `Add the cluster to app-config.yaml. If the Kubernetes plugin already has it, keep your "kubernetes" section and see "Use an existing ServiceAccount" in docs/rbac.md.
+The policy also reserves the Kubernetes tab for administrators, because it shows other teams' pods. To keep the tab open, set allowKubernetesTab.`;
 
-  kubernetes:
-    serviceLocatorMethod: { type: multiTenant }
-    clusterLocatorMethods:
-      - type: config
-        clusters:
-          - name: prod
-            url: https://prod.example.com:6443
-            caData: \${PROD_CA_DATA}
-            authProvider: serviceAccount
-            serviceAccountToken: \${PROD_READ_TOKEN}
-  statefulApps:
-    clusters:
-      - name: prod
-        probe:
-          serviceAccountToken: \${PROD_PROBE_TOKEN}
+const CONNECT = `Connect each cluster. Without --apply, the command only prints. Omit --features to only view apps.
 
-If you have a permission policy, allow stateful-apps.app.read.`;
+  node dist-packages/connect.mjs --context <context> --namespaces <namespace>,<namespace> --features repair,backups --apply`;
 
-const OPTIONAL = `Optional: repairs, creation and backups are disabled. Each has its own manifest in dist-packages/rbac; docs/install.md shows how to enable them. To use the templates, set their spec.owner and add this entry to catalog.locations (in a production image, the target starts with ./templates):
+const TEMPLATES = `Optional: to use the templates, set their spec.owner and add this entry to catalog.locations (in a production image, the target starts with ./templates):
 
   - type: file
     target: ../../templates/*/template.yaml
@@ -54,7 +35,7 @@ const OPTIONAL = `Optional: repairs, creation and backups are disabled. Each has
       - allow: [Template]`;
 
 const UPGRADE =
-  'Read the upgrade notes in docs/upgrade.md. Then apply the manifests in dist-packages/rbac that you use again; probe.yaml requires -n <namespace>. Warning: read.yaml grants reading in all namespaces. If you limit reading to some, delete its two ClusterRoleBindings again.';
+  'Read the upgrade notes in docs/upgrade.md. Then update the roles of each cluster: "node dist-packages/connect.mjs --context <context> --apply". If you set up RBAC by hand, apply the manifests in dist-packages/rbac that you use again instead; probe.yaml requires -n <namespace>. Warning: read.yaml grants reading in all namespaces. If you limit reading to some, delete its two ClusterRoleBindings again.';
 
 /** What remains to do after the installer, as numbered steps. */
 export function nextSteps({ root, manualSteps }, { appConfig, isInstalled }) {
@@ -62,7 +43,7 @@ export function nextSteps({ root, manualSteps }, { appConfig, isInstalled }) {
   const steps = [
     ...(isInstalled ? [] : ['Run "yarn install".']),
     ...manualSteps,
-    ...(isConfigured ? [UPGRADE] : [RBAC, CONFIG, OPTIONAL]),
+    ...(isConfigured ? [UPGRADE] : [REGISTER_POLICY, CONNECT, TEMPLATES]),
     'Commit the changes, including dist-packages and yarn.lock.',
     'Start Backstage and open /stateful-apps/setup. That page checks the setup and shows the fix for each failure.',
   ];

@@ -22,6 +22,8 @@ const BACKEND = [
   `${FRONTEND}-catalog-backend-module`,
   `${FRONTEND}-scaffolder-backend-module`,
 ];
+/** Exports the permission policy, which the user registers. */
+const NODE_LIBRARY = `${FRONTEND}-node`;
 const KUBERNETES = '@backstage/plugin-kubernetes-backend';
 
 /** `dependencies` entries. `resolutions` maps each to its tarball. */
@@ -104,7 +106,7 @@ const addCommand = versions =>
     .join(' ')}`;
 
 function planBackend(plan, repository, release) {
-  const versions = versionsOf(release, BACKEND);
+  const versions = versionsOf(release, [...BACKEND, NODE_LIBRARY]);
   if (!repository.backend) {
     plan.manualSteps.push(
       `No single backend package was found. In the one that runs the Kubernetes plugin, add the packages and load them:\n\n${addCommand(

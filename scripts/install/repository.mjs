@@ -44,7 +44,8 @@ function expand(root, pattern) {
     .reduce((found, part) => found.flatMap(f => children(f, part)), ['.']);
 }
 
-function readWorkspaces(root) {
+/** Each workspace with its folder, its package.json and its Backstage role. */
+export function readWorkspaces(root) {
   const { workspaces = [] } = readJson(join(root, 'package.json'));
   const patterns = workspaces.packages ?? workspaces;
   return [...new Set(patterns.flatMap(pattern => expand(root, pattern)))]

@@ -64,3 +64,16 @@ export async function succeeds([command, ...args], options) {
     SIGNALS.forEach(signal => process.off(signal, forward));
   }
 }
+
+/** Asks in the terminal. Ctrl-C and Ctrl-D count as no. */
+export function confirm() {
+  const { stdin: input, stdout: output } = process;
+  const terminal = createInterface({ input, output });
+  return new Promise(resolve => {
+    terminal.on('close', () => resolve(false));
+    terminal.question('\nApply these changes? [y/N] ', answer => {
+      resolve(/^y(es)?$/i.test(answer.trim()));
+      terminal.close();
+    });
+  });
+}

@@ -1,18 +1,21 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { loadGrants } from '../connect/grants.mjs';
 import { listFiles, readJson } from '../install/system.mjs';
 import { root } from '../lib/paths.mjs';
 
 const COPIES = {
   'install.mjs': 'scripts/install.mjs',
   install: 'scripts/install',
+  'connect.mjs': 'scripts/connect.mjs',
+  connect: 'scripts/connect',
   rbac: 'docs/rbac',
   templates: 'templates',
 };
 
 /**
- * Adds the installer to a folder of tarballs, with everything that it copies
- * and `release.json`, which describes the folder.
+ * Adds the installer and `connect` to a folder of tarballs, with everything that
+ * they use and `release.json`, which describes the folder.
  */
 export function addInstaller(target, packages) {
   for (const [to, from] of Object.entries(COPIES)) {
@@ -21,6 +24,10 @@ export function addInstaller(target, packages) {
       filter: file => !/\.test\.mjs$|__testUtils__$/.test(file),
     });
   }
+  writeFileSync(
+    join(target, 'connect', 'grants.json'),
+    `${JSON.stringify(loadGrants(), null, 2)}\n`,
+  );
   const { devDependencies } = readJson(join(root, 'package.json'));
   const release = {
     packages: packages.map(({ manifest, file }) => ({

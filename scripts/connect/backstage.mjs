@@ -1,0 +1,90 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { mentions, withoutComments } from '../install/edits.mjs';
+import { readSources, readWorkspaces } from '../install/repository.mjs';
+import { readText } from '../install/system.mjs';
+import { fingerprint } from './secrets.mjs';
+
+export const CONFIG_FILE = 'app-config.stateful-apps.yaml';
+
+export const ALLOW_ALL =
+  '@backstage/plugin-permission-backend-module-allow-all-policy';
+
+/** The Backstage repository around a folder, else the folder itself. */
+export function findRoot(start) {
+  for (
+    let folder = start;
+    folder !== dirname(folder);
+    folder = dirname(folder)
+  ) {
+    if (existsSync(join(folder, 'backstage.json'))) return folder;
+  }
+  return start;
+}
+
+/** Ignores what Git's line endings and a formatter may change. */
+export const configChecksum = text => fingerprint(text.replace(/[\s'"]/g, ''));
+
+/** The text of a top-level YAML key, without comments. */
+function sectionOf(text, key) {
+  const section = new RegExp(`^["']?${key}["']?\\s*:.*(\\n([ \\t].*)?$)*`, 'm');
+  const plain = text.replaceAll('\r', '').replace(/(^|[ \t])#.*/gm, '');
+  return section.exec(plain)?.[0] ?? '';
+}
+
+/** Whether a section sets one of these keys to more than an empty list, or includes a file that may. */
+const sets = (section, keys) =>
+  new RegExp(`(\\b(${keys})|\\$include)["']?\\s*:(?!\\s*\\[\\s*\\])`).test(
+    section,
+  );
+
+/** What the config files that `connect` did not write already contain. */
+function readHandwritten(root, checksum) {
+  const files = readdirSync(root)
+    .filter(name => /^app-config.*\.ya?ml$/.test(name))
+    .map(name => ({ name, text: readText(join(root, name)) ?? '' }))
+    .filter(
+      it => it.name !== CONFIG_FILE || configChecksum(it.text) !== checksum,
+    );
+  const filesWith = (section, keys) =>
+    files
+      .filter(({ text }) => sets(sectionOf(text, section), keys))
+      .map(({ name }) => name);
+  const has = (section, keys) => filesWith(section, keys).length > 0;
+  return {
+    isConfigEdited: files.some(({ name }) => name === CONFIG_FILE),
+    // Backstage replaces a list instead of merging it.
+    lists: {
+      kubernetes: filesWith('kubernetes', 'clusterLocatorMethods'),
+      statefulApps: filesWith('statefulApps', 'clusters|keys|backupKey'),
+    },
+    keys: {
+      repair: has('statefulApps', 'backupKey'),
+      backups: has('statefulApps', 'keys'),
+    },
+    hasSchedule: has('statefulApps', 'schedule'),
+    hasStore: has('statefulApps', 'store'),
+    hasProvider: has('catalog', 'statefulApps'),
+    hasRequestTimeout: has('backend', 'requestTimeout'),
+  };
+}
+
+/** `allow-all`, `exported` for the policy of `-node`, or `unknown`. */
+function readPolicy(root) {
+  if (!existsSync(join(root, 'package.json'))) return 'unknown';
+  const backends = readWorkspaces(root).filter(
+    ({ role, folder }) =>
+      role.startsWith('backend') || folder === 'packages/backend',
+  );
+  const code = withoutComments(readSources(root, backends));
+  const isDiscovered =
+    /\bdiscoveryFeatureLoader\b/.test(code) &&
+    backends.some(({ manifest }) => manifest.dependencies?.[ALLOW_ALL]);
+  if (isDiscovered || mentions(code, ALLOW_ALL)) return 'allow-all';
+  return /\bcreateStatefulAppsPolicy/.test(code) ? 'exported' : 'unknown';
+}
+
+/** What `connect` must respect in a Backstage repository. */
+export function readBackstage(root, checksum) {
+  return { ...readHandwritten(root, checksum), policy: readPolicy(root) };
+}

@@ -1,0 +1,137 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { InstallError, readJson } from '../install/system.mjs';
+import {
+  parseFeatures,
+  parseNamespaces,
+  requireNamespace,
+} from './options.mjs';
+
+export const FOLDER = 'stateful-apps-setup';
+export const CHOICES_FILE = `${FOLDER}/choices.json`;
+
+/** A cluster's name as part of a file name or, in capitals, of a variable. */
+export const slugOf = ({ name }) =>
+  name
+    .toLowerCase()
+    .match(/[a-z0-9]+/g)
+    ?.join('-') ?? '';
+
+/** The saved choices of all clusters. The file may have been edited. */
+export function readSaved(root) {
+  const file = join(root, CHOICES_FILE);
+  const saved = existsSync(file) ? readJson(file) : { clusters: [] };
+  const isValid = cluster =>
+    typeof cluster?.name === 'string' &&
+    typeof cluster.url === 'string' &&
+    typeof cluster.serviceAccountNamespace === 'string' &&
+    Array.isArray(cluster.namespaces) &&
+    Array.isArray(cluster.features);
+  if (!Array.isArray(saved.clusters) || !saved.clusters.every(isValid)) {
+    throw new InstallError(
+      `${CHOICES_FILE} is damaged: each entry of "clusters" requires name, url, serviceAccountNamespace, namespaces and features. Restore the file from Git.`,
+    );
+  }
+  const clusters = saved.clusters.map(cluster => ({
+    ...cluster,
+    serviceAccountNamespace: requireNamespace(
+      cluster.serviceAccountNamespace,
+      CHOICES_FILE,
+    ),
+    namespaces: parseNamespaces(cluster.namespaces, CHOICES_FILE),
+    features: parseFeatures(cluster.features, CHOICES_FILE),
+  }));
+  return { ...saved, clusters };
+}
+
+/** Context names differ between users, so the API server identifies a saved cluster. */
+function findSaved(clusters, { context, url }, name) {
+  const sameServer = clusters.find(it => url && it.url === url);
+  const sameName = clusters.find(it => it.name === (name ?? context));
+  if (sameServer && name && name !== sameServer.name) {
+    throw new InstallError(
+      `${url} is already saved as "${sameServer.name}". Omit --name, or rename the cluster in ${CHOICES_FILE}. Its history and backups stay under the old name.`,
+    );
+  }
+  if (!sameServer && sameName && url && !name) {
+    throw new InstallError(
+      `"${context}" is saved with the API server ${sameName.url}, but this context has ${url}. For another cluster, choose a --name. If the cluster has moved, confirm that with --name ${context}.`,
+    );
+  }
+  return sameServer ?? sameName;
+}
+
+function validate(cluster, others) {
+  const { name, namespaces, features, serviceAccountNamespace } = cluster;
+  const refuse = message => {
+    throw new InstallError(message);
+  };
+  if (namespaces.length === 0) {
+    const known = others.map(it => `${it.name} at ${it.url}`).join(', ');
+    refuse(
+      `No namespaces are given or saved for "${name}". List the namespaces of your apps, as in --namespaces consul,course.${
+        known && ` Saved clusters: ${known}.`
+      }`,
+    );
+  }
+  const twin = others.find(it => slugOf(it) === slugOf(cluster));
+  if (twin || !slugOf(cluster) || name.includes('$')) {
+    refuse(
+      `The name "${name}" ${
+        twin
+          ? `would share its variables with "${twin.name}"`
+          : 'cannot be used in variables'
+      }. Choose another with --name.`,
+    );
+  }
+  if (features.includes('volumes') && !features.includes('repair')) {
+    refuse('The feature volumes extends repair. Add repair to --features.');
+  }
+  if (cluster.appSecrets && !features.includes('create')) {
+    refuse(
+      '--app-secrets reads Secrets with the ServiceAccount that creates apps. Add create to --features, or use --no-app-secrets.',
+    );
+  }
+  if (!features.includes('create') && !features.includes('repair')) return;
+  if (namespaces.includes(serviceAccountNamespace)) {
+    refuse(
+      `Creation and repairs are refused in ${serviceAccountNamespace}, the ServiceAccounts' own namespace: either could use the other accounts. Remove it from --namespaces, or choose another --service-account-namespace.`,
+    );
+  }
+  if (namespaces.includes('kube-system')) {
+    refuse(
+      'Creation and repairs are refused in kube-system: its ServiceAccounts control the whole cluster. Remove it from --namespaces.',
+    );
+  }
+}
+
+/**
+ * Merges the command line into the saved choices.
+ *
+ * @returns the chosen cluster, how it was saved before, and the choices of all clusters.
+ */
+export function chooseCluster(saved, options, { context, ...connection }) {
+  const { choices, backupStore = saved.backupStore } = options;
+  const previous = findSaved(
+    saved.clusters,
+    { context, url: connection.url },
+    choices.name,
+  );
+  const cluster = {
+    name: context,
+    namespaces: [],
+    features: [],
+    serviceAccountNamespace: 'backstage',
+    ...previous,
+    ...choices,
+    ...connection,
+  };
+  validate(
+    cluster,
+    saved.clusters.filter(it => it !== previous),
+  );
+  const clusters = previous
+    ? saved.clusters.map(it => (it === previous ? cluster : it))
+    : [...saved.clusters, cluster];
+  return { cluster, previous, all: { ...saved, backupStore, clusters } };
+}

@@ -1,0 +1,125 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { readJson } from '../install/system.mjs';
+
+const PACKED = fileURLToPath(new URL('grants.json', import.meta.url));
+const SOURCE = new URL(
+  '../../plugins/stateful-apps-common/src/setup/grants.ts',
+  import.meta.url,
+);
+
+let grants;
+
+/** `GRANTS` of `-common`: packed as JSON, or read from the checkout, which may have no dependencies yet. */
+export function loadGrants() {
+  if (existsSync(PACKED)) return readJson(PACKED);
+  grants ??= JSON.parse(
+    execFileSync(process.execPath, [
+      ...['--experimental-strip-types', '--no-warnings', '--eval'],
+      'import(process.argv[1]).then(it => console.log(JSON.stringify(it.GRANTS)))',
+      SOURCE.href,
+    ]),
+  );
+  return grants;
+}
+
+/** Stands for a ClusterRoleBinding in a list of namespaces. */
+const CLUSTER_WIDE = undefined;
+
+const always = ({ namespaces }) => namespaces;
+const never = () => [];
+const withFeature = feature => cluster =>
+  cluster.features.includes(feature) ? cluster.namespaces : [];
+
+/**
+ * The namespaces in which each role of docs/rbac is bound. A role's first word
+ * names its ServiceAccount.
+ */
+const ROLES = {
+  read: always,
+  'read-cluster': () => [CLUSTER_WIDE],
+  'read-leases': () => ['kube-node-lease'],
+  'read-inspect': always,
+  probe: always,
+  'probe-connect': cluster => (usesPortForward(cluster) ? always(cluster) : []),
+  'probe-prometheus': ({ prometheus }) =>
+    prometheus?.service ? [prometheus.service.namespace] : [],
+  create: withFeature('create'),
+  'create-preflight': withFeature('create'),
+  repair: withFeature('repair'),
+  'repair-volumes': ({ features }) =>
+    features.includes('volumes') ? [CLUSTER_WIDE] : [],
+  backup: withFeature('backups'),
+  // Both allow commands in every pod, so they are granted only by hand.
+  'probe-usage': never,
+  'create-namespaces': never,
+};
+
+/** A token from an app's Secret travels through a port-forward. */
+const usesPortForward = ({ portForward, appSecrets }) =>
+  portForward || appSecrets;
+
+/** One rule per API group, from verbs and resources as `GRANTS` writes them. */
+function policyRules([verbs, resources], resourceNames) {
+  const byGroup = new Map();
+  for (const path of resources.split(' ')) {
+    const [qualified, subresource] = path.split('/');
+    const [name, ...group] = qualified.split('.');
+    const apiGroup = group.join('.');
+    const resource = subresource ? `${name}/${subresource}` : name;
+    byGroup.set(apiGroup, [...(byGroup.get(apiGroup) ?? []), resource]);
+  }
+  return [...byGroup].map(([apiGroup, names]) => ({
+    apiGroups: [apiGroup],
+    resources: names,
+    ...(resourceNames && { resourceNames }),
+    verbs: verbs.split(' '),
+  }));
+}
+
+/** The roles that a cluster's choices need, each with its account, rules and namespaces. */
+export function selectRoles(allGrants, cluster) {
+  const roles = new Map();
+  for (const [grant, { role, rules }] of Object.entries(allGrants)) {
+    // read.yaml has one role for both scopes, which are bound separately here.
+    const name =
+      grant === 'read-cluster' ? grant : role.replace('stateful-apps-', '');
+    if (!ROLES[name]) throw new Error(`ROLES does not list ${role}`);
+    const namespaces = ROLES[name](cluster);
+    if (namespaces.length === 0) continue;
+    const service = name === 'probe-prometheus' && cluster.prometheus.service;
+    const resourceNames = service && [
+      `${service.scheme ?? 'http'}:${service.name}:${service.port}`,
+    ];
+    roles.set(name, {
+      name,
+      account: name.split('-')[0],
+      namespaces,
+      rules: [
+        ...(roles.get(name)?.rules ?? []),
+        ...rules.flatMap(rule => policyRules(rule, resourceNames)),
+      ],
+    });
+  }
+  return [...roles.values()];
+}
+
+/** The accounts that hold these roles. */
+export const accountsOf = roles => [...new Set(roles.map(it => it.account))];
+
+/** Each verb of RBAC rules with each resource and name. */
+export function permissionsOf(rules) {
+  return (rules ?? []).flatMap(rule =>
+    (rule.apiGroups ?? []).flatMap(group =>
+      (rule.resources ?? []).flatMap(resource =>
+        (rule.resourceNames ?? [undefined]).flatMap(name =>
+          rule.verbs.map(verb => ({ verb, group, resource, name })),
+        ),
+      ),
+    ),
+  );
+}
+
+export const describePermission = ({ verb, resource, name }) =>
+  [verb, resource, name].filter(Boolean).join(' ');

@@ -1,0 +1,174 @@
+import { confirm, InstallError } from '../install/system.mjs';
+import { applyChanges, planChanges, readTokens } from './applyObjects.mjs';
+import { CONFIG_FILE, findRoot, readBackstage } from './backstage.mjs';
+import { checkAccess } from './checkAccess.mjs';
+import { chooseCluster, readSaved } from './choices.mjs';
+import { buildConfig, splitConfig } from './config.mjs';
+import { accountsOf, loadGrants, selectRoles } from './grants.mjs';
+import { Kubectl, NoClusterError } from './Kubectl.mjs';
+import { buildManifests } from './manifests.mjs';
+import { notesFor } from './notes.mjs';
+import { readOptions, USAGE } from './options.mjs';
+import { requireUntracked, saveFiles } from './saveFiles.mjs';
+import {
+  planKeys,
+  readSecrets,
+  SECRETS_FILE,
+  tokenVariable,
+} from './secrets.mjs';
+import { toComment, toYaml } from './toYaml.mjs';
+
+const START = `Start Backstage with the new config, and open /stateful-apps/setup:
+
+  (set -a; . ./${SECRETS_FILE}; BACKSTAGE_ENV=stateful-apps yarn start)
+
+For a deployment, see docs/production.md.`;
+
+function print(text) {
+  process.stdout.write(`${text}\n`);
+}
+
+/** The context's API server. Printing also works without kubectl or a kubeconfig. */
+async function readConnection(kubectl, options) {
+  try {
+    const { context, cluster } = await kubectl.useContext(options.context);
+    const connection = {
+      context,
+      url: cluster.server.replace(/(?<=:\/\/)[^/]*@|\/+$/g, ''),
+      caData: cluster['certificate-authority-data'],
+      skipTLSVerify: cluster['insecure-skip-tls-verify'],
+    };
+    return { connection, kubeconfig: cluster };
+  } catch (error) {
+    const context = options.context ?? options.choices.name;
+    const isPrinting = !options.write && !options.apply && !options.check;
+    if (!(error instanceof NoClusterError && isPrinting && context))
+      throw error;
+    process.stderr.write(`${error.message} The API server is unknown.\n`);
+    return { connection: { context } };
+  }
+}
+
+/** Decides everything from the options and the repository. Changes nothing. */
+async function prepare(kubectl, options) {
+  const root = findRoot(process.cwd());
+  const saved = readSaved(root);
+  const { connection, kubeconfig } = await readConnection(kubectl, options);
+  const { cluster, previous, all } = chooseCluster(saved, options, connection);
+  const backstage = readBackstage(root, saved.configChecksum);
+  const known = { ...process.env, ...readSecrets(root) };
+  const keys = planKeys(
+    known,
+    saved.keys,
+    all.clusters
+      .flatMap(({ features }) => features)
+      .filter(feature => !backstage.keys[feature]),
+  );
+  all.keys = keys.keys;
+  const roles = selectRoles(loadGrants(), cluster);
+  const objects = buildManifests(cluster, roles);
+  const header = `RBAC for the cluster ${cluster.name}, written by connect.mjs.
+Requires the namespace ${cluster.serviceAccountNamespace}.`;
+  return {
+    ...{ root, cluster, all, backstage, known, keys, roles, objects },
+    manifests: toComment(header) + objects.map(toYaml).join('---\n'),
+    config: buildConfig(all, backstage),
+    notes: notesFor({ cluster, previous, all, backstage, kubeconfig }),
+  };
+}
+
+function printYaml({ manifests, config, notes }) {
+  const closing =
+    'Nothing was changed. Add --write to save the files, or --apply to also apply them.';
+  process.stdout.write(
+    [
+      `${manifests}---`,
+      toComment(CONFIG_FILE) + toYaml(config),
+      toComment([...notes, closing].join('\n\n')),
+    ].join('\n'),
+  );
+}
+
+/** Brings the cluster up to date, and returns the tokens by variable. */
+async function apply(kubectl, { cluster, roles, objects, notes }, { yes }) {
+  print(`Cluster ${cluster.name}, API server ${cluster.url}\n`);
+  const changes = await planChanges(kubectl, cluster, objects);
+  print(changes.lines.join('\n') || 'The cluster is up to date.');
+  if (changes.lines.length > 0) {
+    if (!yes && !process.stdin.isTTY) {
+      throw new InstallError(
+        'Nothing was changed: there is no terminal to confirm on. Add --yes to apply the changes.',
+      );
+    }
+    if (!yes) notes.forEach(note => print(`\n${note}`));
+    if (!yes && !(await confirm())) {
+      throw new InstallError('Cancelled. Nothing was changed.');
+    }
+    await applyChanges(kubectl, changes);
+  }
+  const accounts = accountsOf(roles);
+  const tokens = await readTokens(kubectl, cluster, accounts);
+  return Object.fromEntries(
+    accounts.map((it, index) => [tokenVariable(cluster, it), tokens[index]]),
+  );
+}
+
+/** Saves the files, and returns what remains to do. */
+function write(plan, tokens) {
+  const { root, backstage, keys, notes } = plan;
+  const { generated, manual } = splitConfig(plan.config, backstage);
+  const written = saveFiles(root, {
+    ...plan,
+    config: backstage.isConfigEdited ? undefined : generated,
+    secrets: { ...keys.generated, ...tokens },
+  });
+  const lines = written.map(path => `write    ${path}`);
+  print(`\n${lines.join('\n') || 'The files are up to date.'}`);
+  const newKeys = Object.keys(keys.generated).join(' and ');
+  return [
+    newKeys &&
+      `Warning: copy ${newKeys} from ${SECRETS_FILE} to your secret store now. A backup cannot be restored without its key.`,
+    Object.keys(manual).length > 0 &&
+      `Config to merge by hand:\n\n${toYaml(manual).trimEnd()}`,
+    ...notes,
+    tokens
+      ? START
+      : 'The cluster was not changed. Run connect with --apply to apply the manifests and save the tokens. If your GitOps tool has applied them, that only saves the tokens.',
+  ].filter(Boolean);
+}
+
+async function connect(args) {
+  const options = readOptions(args);
+  if (options.help) return print(USAGE);
+  const kubectl = new Kubectl(options.kubeconfig);
+  const plan = await prepare(kubectl, options);
+  const isWriting = options.write || options.apply;
+  if (!isWriting && !options.check) return printYaml(plan);
+  if (isWriting && plan.keys.error) throw plan.keys.error;
+  if (isWriting) requireUntracked(plan.root);
+
+  const tokens = options.apply
+    ? await apply(kubectl, plan, options)
+    : undefined;
+  // Printed before the check, so that its failure cannot hide a new key.
+  if (isWriting) write(plan, tokens).forEach(step => print(`\n${step}`));
+  if (!options.apply && !options.check) return 0;
+  const { cluster, roles, known } = plan;
+  print(`\nAccess in cluster ${cluster.name}, API server ${cluster.url}:\n`);
+  const secrets = { ...known, ...tokens };
+  const result = await checkAccess(kubectl, cluster, roles, secrets);
+  print(result.report);
+  return result.isPassed ? 0 : 1;
+}
+
+/** Runs the command, and returns the exit code. */
+export async function main(args) {
+  try {
+    return (await connect(args)) ?? 0;
+  } catch (error) {
+    // A system error, such as EACCES, names its cause and its file.
+    const isExpected = error instanceof InstallError || error.syscall;
+    process.stderr.write(`\n${isExpected ? error.message : error.stack}\n`);
+    return 1;
+  }
+}

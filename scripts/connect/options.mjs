@@ -1,0 +1,217 @@
+import { resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { InstallError } from '../install/system.mjs';
+
+export const USAGE = `Usage: node connect.mjs --namespaces <list> [options]
+
+Prints the RBAC objects and the Backstage config for one cluster, as YAML.
+Options that you omit keep their saved values.
+
+  --context <name>        kubectl context; default: the current one
+  --kubeconfig <file>     default: the one that kubectl uses
+  --name <name>           the cluster's name in Backstage; default: the context
+  --namespaces <list>     the namespaces of your apps
+  --features <list>       create, repair, backups, volumes, or none (default)
+  --prometheus <source>   a URL, <namespace>/<service>[:<port>], or none
+  --backup-store <store>  a directory, s3://<bucket>[/<path>], or none
+  --[no-]port-forward     lets probes reach Consul with ACLs or mTLS
+  --[no-]app-secrets      uses the ACL token and CA of created Consul clusters
+  --service-account-namespace <name>   default: backstage
+
+  --write     saves the manifests, the config and your choices
+  --apply     also shows a diff, asks, applies it, saves the tokens and checks
+  --check     tests each ServiceAccount's access; exits with 1 on failure
+  --yes, -y   does not ask for confirmation
+  --help, -h  shows this text`;
+
+const FEATURES = ['create', 'repair', 'backups', 'volumes'];
+const SYNONYMS = new Map([
+  ['creation', 'create'],
+  ['repairs', 'repair'],
+  ['backup', 'backups'],
+  ['volume', 'volumes'],
+]);
+
+const LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
+
+const text = { type: 'string' };
+const list = { type: 'string', multiple: true };
+const flag = { type: 'boolean' };
+
+const OPTIONS = {
+  context: text,
+  kubeconfig: text,
+  name: text,
+  namespaces: list,
+  features: list,
+  prometheus: text,
+  'backup-store': text,
+  'service-account-namespace': text,
+  'port-forward': flag,
+  'app-secrets': flag,
+  write: flag,
+  apply: flag,
+  check: flag,
+  yes: { ...flag, short: 'y' },
+  help: { ...flag, short: 'h' },
+};
+
+function parse(args) {
+  try {
+    const { values, tokens } = parseArgs({
+      args,
+      options: OPTIONS,
+      allowNegative: true,
+      allowPositionals: true,
+      tokens: true,
+    });
+    // The shell splits `--namespaces a, b` into two arguments.
+    let last;
+    for (const token of tokens) {
+      if (token.kind === 'option') last = token.name;
+      if (token.kind !== 'positional') continue;
+      if (!OPTIONS[last]?.multiple) throw new Error('Unexpected argument');
+      values[last].push(token.value);
+    }
+    return values;
+  } catch (error) {
+    const [cause] = error.message.split(/\.(\s|$)/);
+    throw new InstallError(`${cause}.\n\n${USAGE}`);
+  }
+}
+
+const words = values =>
+  values
+    .join(',')
+    .toLowerCase()
+    .split(/[\s,;]+/)
+    .filter(Boolean);
+
+const quote = value => JSON.stringify(value.slice(0, 80));
+
+export function requireNamespace(name, source) {
+  if (LABEL.test(name)) return name;
+  throw new InstallError(
+    `${source}: ${quote(
+      name,
+    )} is not a namespace name. Roles are bound per namespace, so list exact names.`,
+  );
+}
+
+export function parseNamespaces(values, source = '--namespaces') {
+  const names = words(values).map(name => requireNamespace(name, source));
+  return [...new Set(names)].sort();
+}
+
+export function parseFeatures(values, source = '--features') {
+  const names = words(values).map(name => SYNONYMS.get(name) ?? name);
+  if (names.join() === 'none') return [];
+  const unknown = names.find(name => !FEATURES.includes(name));
+  if (!unknown) return FEATURES.filter(name => names.includes(name));
+  throw new InstallError(
+    `${source}: ${quote(unknown)} is not a feature. Use ${FEATURES.join(
+      ', ',
+    )}, or only none. Reading and probing are always included.`,
+  );
+}
+
+/** `<namespace>/<service>`, also as kubectl writes it, or the Service's DNS name. */
+const SERVICE = [
+  /^(?<namespace>[^/]+)\/(?:(?:svc|services?)\/)?(?:(?<scheme>https?):)?(?<name>[^/:]+)(?::(?<port>[^/:]+))?$/,
+  /^(?<name>[^.]+)\.(?<namespace>[^.]+)\.svc(?:\.[^/:]+)?(?::(?<port>[^/:]+))?$/,
+];
+
+/** The value of `usage.prometheus`. Errors omit the text, which may hold a password. */
+function parsePrometheus(value) {
+  if (/^https?:\/\//i.test(value) && URL.canParse(value)) {
+    const { origin, pathname, username, password, search } = new URL(value);
+    if (!username && !password && !search && !pathname.includes('$')) {
+      return { url: origin + pathname.replace(/\/+$/, '') };
+    }
+    throw new InstallError(
+      '--prometheus: the URL must have no credentials, query or variable. For a token, see "Add your own settings" in docs/install.md.',
+    );
+  }
+  const match = SERVICE.map(it => it.exec(value.toLowerCase())).find(Boolean);
+  const {
+    namespace = '',
+    name = '',
+    scheme,
+    port = '9090',
+  } = { ...match?.groups };
+  const number = /^\d+$/.test(port) ? Number(port) : undefined;
+  if (
+    [namespace, name, port].every(part => LABEL.test(part)) &&
+    !/^(svc|services?)$/.test(namespace) &&
+    (number === undefined || (number > 0 && number < 65_536))
+  ) {
+    return { service: { namespace, name, port: number ?? port, scheme } };
+  }
+  throw new InstallError(
+    '--prometheus must be a URL that starts with https:// or http://, or a Service such as monitoring/prometheus:9090.',
+  );
+}
+
+/** The value of `backups.store`. */
+function parseStore(value) {
+  const [, bucketName, path] =
+    /^s3:\/\/([a-z0-9][\w.-]*)(?:\/([^$]*))?$/i.exec(value) ?? [];
+  if (bucketName) {
+    const bucketRootPath = path?.replace(/^\/+|\/+$/g, '') || undefined;
+    return { type: 'awsS3', bucketName, bucketRootPath };
+  }
+  // The backend has another working directory, often on another host.
+  if (/^\/[^$]*$/.test(value)) return { type: 'local', directory: value };
+  throw new InstallError(
+    "--backup-store must be an absolute directory on the backend's host, or s3://<bucket>[/<path>].",
+  );
+}
+
+function parseName(value) {
+  // Backstage would expand `${…}` in the config.
+  if (/^[^$\p{Cc}]{1,200}$/u.test(value) && /[a-z0-9]/i.test(value)) {
+    return value;
+  }
+  throw new InstallError(
+    '--name must have a letter or digit, at most 200 characters and no "$".',
+  );
+}
+
+/**
+ * Parses the command line. In `choices`, an omitted option is absent and
+ * `none` is `null`, so that only the latter replaces a saved value.
+ */
+export function readOptions(args) {
+  const values = parse(args);
+  const given = (name, read) => {
+    const value = values[name];
+    if (value === undefined) return undefined;
+    return read(typeof value === 'string' ? value.trim() : value);
+  };
+  const orNone = read => value => /^none$/i.test(value) ? null : read(value);
+  const choices = {
+    name: given('name', parseName),
+    namespaces: given('namespaces', parseNamespaces),
+    features: given('features', parseFeatures),
+    prometheus: given('prometheus', orNone(parsePrometheus)),
+    portForward: values['port-forward'],
+    appSecrets: values['app-secrets'],
+    serviceAccountNamespace: given('service-account-namespace', name =>
+      requireNamespace(name.toLowerCase(), '--service-account-namespace'),
+    ),
+  };
+  const { write, apply, check, yes, help } = values;
+  return {
+    ...{ write, apply, check, yes, help },
+    context: given('context', name => {
+      // An unset shell variable must not select the current context.
+      if (name) return name;
+      throw new InstallError('--context is empty. Name a context, or omit it.');
+    }),
+    kubeconfig: given('kubeconfig', resolve),
+    backupStore: given('backup-store', orNone(parseStore)),
+    choices: Object.fromEntries(
+      Object.entries(choices).filter(([, value]) => value !== undefined),
+    ),
+  };
+}
