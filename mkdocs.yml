@@ -18,6 +18,7 @@ nav:
       - Recover from quorum loss: repair.md
       - Maintenance operations: operations.md
       - Volumes: volumes.md
+      - Volume operations: volume-operations.md
       - Backup and restore: backup-restore.md
       - Templates: templates.md
       - Troubleshooting: troubleshooting.md
@@ -65,6 +66,7 @@ nav:
       - adr/0031-select-watched-objects-on-the-server.md
       - adr/0032-a-running-replacement-does-not-shorten-fencing.md
       - adr/0033-probes-skip-duplicates-but-reuse-no-facts.md
+      - adr/0039-a-recreated-statefulset-continues-its-app.md
       - adr/0041-connect-generates-rbac-and-config.md
 plugins:
   - techdocs-core

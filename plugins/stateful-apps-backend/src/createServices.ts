@@ -43,6 +43,7 @@ import { RepairService } from './repair/RepairService';
 import { RepairSettings } from './repair/settings';
 import { AppLookup } from './state/AppLookup';
 import { AppStore } from './state/AppStore';
+import { Recreations } from './state/Recreations';
 import { ClusterDirectory, InputsSource } from './state/sources';
 import { TimelineRecorder } from './timeline/TimelineRecorder';
 import { TimelineStore } from './timeline/TimelineStore';
@@ -79,7 +80,13 @@ export function createAppAccess(options: {
   const links = new EntityLinks({ ...options, entities, graceMs });
   const owners = new AppOwners({ ...options, entities, links });
   const matches = registerApps({ ...options, owners });
-  const authorizer = new AppAuthorizer({ ...options, owners, matches });
+  const recreations = new Recreations(options.knex);
+  const authorizer = new AppAuthorizer({
+    ...options,
+    owners,
+    matches,
+    recreations,
+  });
   return { owners, matches, authorizer };
 }
 

@@ -29,6 +29,8 @@ import {
 import { setupGatewayServiceRef } from './gateway/SetupGatewayClient';
 import { DatabaseHistoryStore } from './history/DatabaseHistoryStore';
 import { scheduleRetention } from './history/retention';
+import { LeftoversService } from './leftovers/LeftoversService';
+import { createLeftoversRouter } from './leftovers/router';
 import { clockServiceRef } from './lib/clock';
 import { disableOnMysql } from './lib/database/disableOnMysql';
 import { isInMemory, openDatabase } from './lib/database/openDatabase';
@@ -45,12 +47,14 @@ import { NodeLeases } from './repair/NodeLeases';
 import { RepairTraces } from './repair/RepairTraces';
 import { createRepairRouter } from './repair/router';
 import { readRepairSettings } from './repair/settings';
+import { withVolumeFacts } from './repair/volumes/withVolumeFacts';
 import { withSnapshotToken } from './repair/withSnapshotToken';
 import { createSetupRouter } from './setup/router';
 import { SetupChecker } from './setup/SetupChecker';
 import { AppLookup } from './state/AppLookup';
 import { AppStore } from './state/AppStore';
 import { FleetController } from './state/FleetController';
+import { Recreations } from './state/Recreations';
 import { DatabaseTimelineStore } from './timeline/DatabaseTimelineStore';
 import { TimelineRecorder } from './timeline/TimelineRecorder';
 import { createTrendsRouter } from './trends/router';
@@ -156,6 +160,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           timeline,
           viewers,
           repairs: ref => traces.of(ref),
+          recreations: new Recreations(knex),
           backups: backupStatuses,
           onProbe: metrics.countProbe,
           clock,
@@ -189,7 +194,13 @@ export const statefulAppsPlugin = createBackendPlugin({
           restoreSource: backups.forRestore,
           onRepairEnd: metrics.countRepair,
           inputs: clusters,
-          leases: withSnapshotToken(new NodeLeases({ gateway, clock }), deps),
+          leases: withSnapshotToken(
+            withVolumeFacts(new NodeLeases({ gateway, clock }), {
+              gateway,
+              fleet,
+            }),
+            deps,
+          ),
           knex,
           settings,
           viewers,
@@ -276,6 +287,8 @@ export const statefulAppsPlugin = createBackendPlugin({
           createRouter({ httpAuth, service, shutdown: shutdown.signal }),
         );
         httpRouter.use(createTrendsRouter({ httpAuth, trends }));
+        const leftovers = new LeftoversService({ ...deps, ...access, fleet });
+        httpRouter.use(createLeftoversRouter({ httpAuth, leftovers }));
         httpRouter.use(createSetupRouter({ ...deps, ...access, checker }));
         httpRouter.use(createCreationRouter({ httpAuth, creator }));
         httpRouter.use(createRepairRouter({ httpAuth, repairer }));

@@ -109,6 +109,15 @@ export const ANNOTATION_PORT = 'stateful-apps.io/port';
 /** On a StatefulSet, as an annotation: the path to request from a web server. @public */
 export const ANNOTATION_WEB_PATH = 'stateful-apps.io/web-path';
 
+/** On a StatefulSet that `add-storage` created: a random ID, by which the backend recognizes it once. @internal */
+export const ANNOTATION_RECREATION = 'stateful-apps.io/recreation';
+
+/** On a StatefulSet during `add-storage`: the `updateStrategy` to restore, as JSON. @internal */
+export const ANNOTATION_UPDATE_STRATEGY = 'stateful-apps.io/update-strategy';
+
+/** On a PVC that `add-storage` created: the UID of the StatefulSet that did not mount it yet. @internal */
+export const ANNOTATION_PREPARED_FOR = 'stateful-apps.io/prepared-for';
+
 /**
  * Added to a Service's selector while a repair blocks client traffic; no pod
  * has this label. Removing the selector would not work, because Kubernetes then

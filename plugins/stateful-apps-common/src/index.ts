@@ -31,6 +31,12 @@ export {
   LABEL_HELD,
 } from './annotations';
 /** @internal */
+export {
+  ANNOTATION_PREPARED_FOR,
+  ANNOTATION_RECREATION,
+  ANNOTATION_UPDATE_STRATEGY,
+} from './annotations';
+/** @internal */
 export { ApiClient, repairPlanQuery } from './api/ApiClient';
 /** @internal */
 export {
@@ -346,6 +352,7 @@ export { lossOfRun } from './repair/dataLoss';
 export { describeRun, nameRepair } from './repair/describeRun';
 export { nextMove } from './repair/nextMove';
 export { offerRepairs } from './repair/offerRepairs';
+export { offerVolumeOperations } from './repair/volumes/offerVolumeOperations';
 export { planRepair } from './repair/planRepair';
 export { planRestore } from './repair/restore/planRestore';
 export { isForwardOnly } from './repair/transitions/progress';
@@ -376,3 +383,14 @@ export {
 } from './timeline/describeAction';
 export { type NextTimeline, nextTimeline } from './timeline/nextTimeline';
 export type { TimelineChange, TimelineMarks } from './timeline/Track';
+/** @internal */
+export {
+  describeDeletedSet,
+  setNameOfClaim,
+} from './assess/volumes/deletedSets';
+/** @internal */
+export { appUidOf } from './lib/appUid';
+/** @internal */
+export { preparedClaim, recreatedManifest } from './repair/volumes/manifests';
+/** @internal */
+export type { SetManifest } from './repair/volumes/manifests';

@@ -61,19 +61,20 @@ export function checkObject(
 
 /**
  * DeleteOptions that delete the object only if it has this UID, and its
- * dependents in the background.
+ * dependents in the background unless they are orphaned.
  */
 export function deleteOptions(options: {
   uid: string;
   gracePeriodSeconds?: number;
   dryRun?: boolean;
+  orphan?: boolean;
 }): string {
-  const { uid, gracePeriodSeconds, dryRun } = options;
+  const { uid, gracePeriodSeconds, dryRun, orphan } = options;
   return JSON.stringify({
     apiVersion: 'v1',
     kind: 'DeleteOptions',
     preconditions: { uid },
-    propagationPolicy: 'Background',
+    propagationPolicy: orphan ? 'Orphan' : 'Background',
     gracePeriodSeconds,
     dryRun: dryRun ? ['All'] : undefined,
   });

@@ -63,7 +63,10 @@ export function serveAccessReview(use: WriteUse) {
       await reviewAccess(
         context.client,
         { ...target, headTimeoutMs: TIMEOUT_MS, signal },
-        permission,
+        // With a namespace, a RoleBinding would seem to grant a cluster-wide resource.
+        permission.resource === 'persistentvolumes'
+          ? { ...permission, namespace: undefined }
+          : permission,
       ),
     );
   };

@@ -1,5 +1,6 @@
 import { InputError } from '@backstage/errors';
 import {
+  RepairResource,
   RepairResourceDefinition,
   RepairResourceVerb,
 } from '@stateful-apps/backstage-plugin-node';
@@ -49,6 +50,42 @@ function checkRescuePod(pod: unknown): void {
   );
 }
 
+/** Without a volume name, a selector or a data source, a PVC gets no existing data of its choice. */
+const emptyClaim = z.looseObject({
+  spec: z.strictObject({
+    accessModes: z.array(z.string()),
+    storageClassName: z.string().optional(),
+    resources: z.looseObject({}),
+  }),
+});
+
+const PATCHES: Partial<Record<RepairResource, z.ZodType>> = {
+  persistentvolumeclaims: z.strictObject({
+    metadata: z.strictObject({ uid: z.string() }),
+    spec: z.strictObject({ resources: z.looseObject({}) }),
+  }),
+  // The name and namespace of `claimRef` stay, so the volume cannot change hands.
+  persistentvolumes: z.strictObject({
+    metadata: z.strictObject({ resourceVersion: z.string() }),
+    spec: z.strictObject({
+      persistentVolumeReclaimPolicy: z.enum(['Retain', 'Delete', 'Recycle']),
+      claimRef: z
+        .strictObject({ uid: z.null(), resourceVersion: z.null() })
+        .optional(),
+    }),
+  }),
+};
+
+function requireOnly(allowed: z.ZodType, body: unknown, kind: string): void {
+  const [issue] = allowed.safeParse(body).error?.issues ?? [];
+  if (!issue) return;
+  throw new InputError(
+    `The gateway does not allow this ${kind}: ${
+      issue.path.join('.') || 'body'
+    }: ${issue.message}.`,
+  );
+}
+
 const query = { fieldManager: 'stateful-apps' };
 
 /**
@@ -63,6 +100,7 @@ export async function objectWrite(
     name: string;
     uid?: string;
     gracePeriodSeconds?: number;
+    dryRun?: 'true';
   },
   request: Request,
   response: Response,
@@ -73,23 +111,32 @@ export async function objectWrite(
     return {
       method: 'DELETE' as const,
       type: 'application/json',
-      body: deleteOptions({ uid, gracePeriodSeconds }),
+      body: deleteOptions({
+        uid,
+        gracePeriodSeconds,
+        orphan: ref.resource.name === 'statefulsets',
+      }),
     };
   }
   const body = await readJsonBody(request, response);
   if (verb === 'create') {
     checkObject(body, ref);
     if (ref.resource.name === 'pods') checkRescuePod(body);
+    if (ref.resource.name === 'persistentvolumeclaims') {
+      requireOnly(emptyClaim, body, 'PVC');
+    }
     return {
       method: 'POST' as const,
       type: 'application/json',
-      query,
+      query: { ...query, ...(ref.dryRun && { dryRun: 'All' }) },
       body: JSON.stringify(body),
     };
   }
   if (!z.looseObject({}).safeParse(body).success) {
     throw new InputError('The patch must be an object.');
   }
+  const allowed = PATCHES[ref.resource.name];
+  if (allowed) requireOnly(allowed, body, `patch of a ${ref.resource.kind}`);
   return {
     method: 'PATCH' as const,
     type: 'application/merge-patch+json',

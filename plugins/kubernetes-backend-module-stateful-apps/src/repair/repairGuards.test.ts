@@ -131,7 +131,7 @@ describe('the repair routes refuse', () => {
     for (const [method, path] of [
       ['GET', 'secrets/a'],
       ['GET', 'constructor/a'],
-      ['DELETE', 'statefulsets/a?uid=1'],
+      ['DELETE', 'persistentvolumes/a?uid=1'],
       ['DELETE', 'pods/a'],
       ['PATCH', 'pods/a'],
       ['PUT', 'services/a'],

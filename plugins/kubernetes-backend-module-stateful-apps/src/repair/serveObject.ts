@@ -1,11 +1,13 @@
 import { InputError } from '@backstage/errors';
 import {
+  GatewayError,
   REPAIR_RESOURCES,
   RepairResourceVerb,
 } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { z } from 'zod';
 import { getObject } from '../apiServer/objects';
+import { resourcePath } from '../apiServer/paths';
 import { sendWrite } from '../apiServer/writes';
 import { GatewayContext, requestSignal, withAudit } from '../http/context';
 import { OBJECT_TIMEOUT_MS, objectRequest } from '../http/objectRequest';
@@ -28,6 +30,8 @@ const namedObject = z.object({
   /** Used only by delete. */
   uid: uid.optional(),
   gracePeriodSeconds: whole(0, 3600).optional(),
+  /** Used only by create. */
+  dryRun: z.literal('true').optional(),
 });
 
 /**
@@ -39,7 +43,27 @@ function parseObjectRef(request: Request, verb: RepairResourceVerb) {
   if (!ref.resource.verbs.includes(verb)) {
     throw new InputError(`The gateway cannot ${verb} ${ref.resource.name}.`);
   }
+  if (ref.dryRun && verb !== 'create') {
+    throw new InputError(`The gateway cannot ${verb} in a dry run.`);
+  }
   return ref;
+}
+
+const claimedVolume = z.object({
+  spec: z.object({ claimRef: z.object({ namespace: z.string() }) }),
+});
+
+/** PersistentVolumes are cluster-wide, but only the namespace in the path was authorized. */
+function requireVolumeOf(
+  ref: { namespace: string; name: string },
+  volume: unknown,
+): void {
+  const { data } = claimedVolume.safeParse(volume);
+  if (data?.spec.claimRef.namespace === ref.namespace) return;
+  throw new GatewayError(
+    'not-found',
+    `Namespace ${ref.namespace} has no PersistentVolume ${ref.name}.`,
+  );
 }
 
 /** Reads or writes one object in a way that its resource allows. */
@@ -73,6 +97,12 @@ export function serveObject(verb: RepairResourceVerb) {
         },
         signal,
       );
+      if (resource.name === 'persistentvolumes') {
+        upstream.segments = [...resourcePath(resource, undefined), ref.name];
+        const volume = await getObject(client, upstream);
+        requireVolumeOf(ref, volume);
+        if (!write) return volume;
+      }
       if (!write) return getObject(client, upstream);
       const headers = { ...upstream.headers, 'content-type': write.type };
       return sendWrite(client, { ...upstream, ...write, headers });

@@ -9,6 +9,7 @@ import { createConsulHealthAction } from './consulHealth';
 import { createConsulAction } from './createConsul';
 import { createNginxAction } from './createNginx';
 import { createDeleteAction } from './deleteApp';
+import { createOperationAction } from './operation';
 import { createRejoinAction } from './rejoin';
 import { createRemovePeerAction } from './removePeer';
 import { createRepairConsulAction } from './repairConsul';
@@ -33,6 +34,7 @@ export function createActions(
     withPlainErrors(createRejoinAction(dependencies)),
     withPlainErrors(createRemovePeerAction(dependencies)),
     withPlainErrors(createRestartPodAction(dependencies)),
+    withPlainErrors(createOperationAction(dependencies)),
     withPlainErrors(createBackupAction(dependencies)),
     withPlainErrors(createRestoreAction(dependencies)),
     withPlainErrors(createRehearseAction(dependencies)),

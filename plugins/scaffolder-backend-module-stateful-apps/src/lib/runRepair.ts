@@ -54,6 +54,9 @@ export async function runRepair(
         `${appId} was not changed: a template cannot accept data loss. Review and approve the plan: ${page}`,
       );
     }
+    if (plan.missingAccess) {
+      throw new Error(`${appId} was not changed. ${plan.missingAccess}`);
+    }
     if (ctx.isDryRun) return {};
     const { id } = await callApps(`${appId} was not changed`, () =>
       apps.approveRepair(

@@ -241,6 +241,7 @@ function keyOf({ resource, namespace, name }: RepairObjectRef): string {
 /** A JSON merge patch. */
 function merge(target: any, patch: any): any {
   if (typeof patch !== 'object' || patch === null) return patch;
+  if (Array.isArray(patch)) return patch;
   const merged = { ...target };
   for (const [key, value] of Object.entries(patch)) {
     if (value === null) delete merged[key];

@@ -12,6 +12,7 @@ import { DatabaseRepairBackups } from '../repair/backup/DatabaseRepairBackups';
 import { RepairExecutor } from '../repair/execute/RepairExecutor';
 import { RepairDependencies } from '../repair/execute/RepairRunner';
 import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';
+import { Recreations } from '../state/Recreations';
 import { KillableProcess } from './KillableProcess';
 import { inOrder } from './repairPlans';
 
@@ -41,6 +42,7 @@ export function startExecutor(options: {
     journal: life.use(new DatabaseRepairJournal(knex)),
     gateway: life.use(options.gateway),
     backups: life.use(backups),
+    recreations: life.use(new Recreations(knex)),
     inputs: { inputsOf: () => (isSeen() ? inputs : undefined) },
     leases: { addTo: async known => known },
     viewers: new ViewerTracker(clock),

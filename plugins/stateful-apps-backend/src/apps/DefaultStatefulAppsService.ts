@@ -5,6 +5,7 @@ import {
   AppListView,
   AppRef,
   AppStreamMessage,
+  appUidOf,
   AppView,
   compareServerViews,
   DescribedEntitiesView,
@@ -177,7 +178,10 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
 
   async getHistory(ref: AppRef): Promise<HistoryView> {
     const { statefulSet } = this.#apps.record(ref);
-    const changes = await this.#history.list(ref.cluster, statefulSet.uid);
+    const changes = await this.#history.list(
+      ref.cluster,
+      appUidOf(statefulSet),
+    );
     return {
       items: changes.map(change => ({
         ordinal: change.ordinal,

@@ -12,6 +12,7 @@ import {
 import { createConditionAuthorizer } from '@backstage/plugin-permission-node';
 import {
   AppRef,
+  appUidOf,
   RESOURCE_TYPE_STATEFUL_APP,
   statefulAppsAppReadPermission,
   statefulAppsPermissions,
@@ -24,7 +25,8 @@ import {
   statefulAppsPermissionRules,
 } from '@stateful-apps/backstage-plugin-node';
 import { AppStore } from '../state/AppStore';
-import { AppOwners } from './owners';
+import { Recreations } from '../state/Recreations';
+import { AppOwners, OwnedApp } from './owners';
 
 /** Applies a decision to one app. */
 export type AppMatcher = (
@@ -76,13 +78,16 @@ export class AppAuthorizer {
   readonly #matches: AppMatcher;
   readonly #owners: AppOwners;
   readonly #store: AppStore;
+  readonly #recreations?: Pick<Recreations, 'absentApp'>;
 
   constructor(options: {
     permissions: PermissionsService;
     matches: AppMatcher;
     owners: AppOwners;
     store: AppStore;
+    recreations?: Pick<Recreations, 'absentApp'>;
   }) {
+    this.#recreations = options.recreations;
     this.#permissions = options.permissions;
     this.#matches = options.matches;
     this.#owners = options.owners;
@@ -113,12 +118,13 @@ export class AppAuthorizer {
     setUid?: string,
   ): Promise<string | undefined> {
     const decision = await this.decide(permission, credentials);
-    const record = this.#store.get(ref);
-    if (decision.result === AuthorizeResult.CONDITIONAL) {
-      await this.#owners.load([record]);
-    }
+    const isConditional = decision.result === AuthorizeResult.CONDITIONAL;
+    const record = isConditional
+      ? await this.#appOf(ref)
+      : this.#store.get(ref);
+    if (isConditional) await this.#owners.load([record]);
     const isEarlier =
-      record && setUid !== undefined && record.statefulSet.uid !== setUid;
+      record && setUid !== undefined && appUidOf(record.statefulSet) !== setUid;
     // A missing app is treated as unowned, so the response does not reveal
     // whether it exists.
     const owners = isEarlier ? [] : this.#owners.of(record);
@@ -145,7 +151,7 @@ export class AppAuthorizer {
     );
     return {
       readsEarlier: matches({ ref, owners: [] }),
-      present: this.#store.get(ref)?.statefulSet,
+      present: (await this.#appOf(ref))?.statefulSet,
     };
   }
 
@@ -170,5 +176,10 @@ export class AppAuthorizer {
       { credentials },
     );
     return decision;
+  }
+
+  /** An app keeps its owners while an operation recreates its StatefulSet. */
+  async #appOf(ref: AppRef): Promise<OwnedApp | undefined> {
+    return this.#store.get(ref) ?? this.#recreations?.absentApp(ref);
   }
 }

@@ -2,6 +2,7 @@ import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import {
   ANNOTATION_EXPECTED_OWNER,
   AppRef,
+  appUidOf,
   describedEntity,
   matchesNamespace,
   Ownership,
@@ -186,7 +187,7 @@ export class AppOwners {
   #linksOf(record: OwnedApp, expected?: string[]): Link[] {
     const described = this.#describedBy(record)?.entityRef;
     const { ref, entityRefs } = record.view;
-    const setUid = record.statefulSet.uid;
+    const setUid = appUidOf(record.statefulSet);
     return entityRefs
       .filter(entityRef => entityRef !== described)
       .map(entityRef => ({ ref, setUid, entityRef, expected }));

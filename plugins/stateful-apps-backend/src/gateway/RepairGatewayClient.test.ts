@@ -103,7 +103,7 @@ describe('RepairGatewayClient', () => {
     };
     expect(await may('delete', 'pods')).toBe(true);
     expect(await may('patch', 'statefulsets', 'consul')).toBe(true);
-    expect(await may('delete', 'statefulsets', 'consul')).toBe(false);
+    expect(await may('delete', 'services', 'consul')).toBe(false);
   });
 
   it('writes a key through one server and reads it with all, which have the same records', async () => {

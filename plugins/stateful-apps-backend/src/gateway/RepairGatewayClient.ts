@@ -121,9 +121,10 @@ export class RepairGatewayClient implements RepairGateway {
   async createObject(
     ref: RepairObjectRef,
     object: object,
-    options?: Options,
+    options?: Options & { dryRun?: boolean },
   ): Promise<unknown> {
-    return this.#object(ref, { method: 'PUT', body: object }, options);
+    const query = options?.dryRun ? { dryRun: 'true' } : undefined;
+    return this.#object(ref, { method: 'PUT', body: object, query }, options);
   }
 
   async patchObject(

@@ -20,6 +20,8 @@ const RAFT_INTERVAL_MS = 60_000;
 
 interface TrackedHistory {
   ref: AppRef;
+  /** The key of the stored history. */
+  appUid: string;
   /** Absent until loaded. */
   known?: AppHistory;
   loading: boolean;
@@ -50,17 +52,23 @@ export class HistoryRecorder {
   /**
    * Starts tracking a StatefulSet. Calls `onLoaded` when its history is loaded.
    */
-  open(ref: AppRef, setUid: string, onLoaded: () => void): void {
+  open(
+    ref: AppRef,
+    setUid: string,
+    onLoaded: () => void,
+    appUid = setUid,
+  ): void {
     // The first observation is saved in full, to update `seen_at`.
     const app: TrackedHistory = {
       ref,
+      appUid,
       loading: false,
       onLoaded,
       saveAll: true,
       saving: Promise.resolve(),
     };
     this.#apps.set(setUid, app);
-    this.#load(app, setUid);
+    this.#load(app);
   }
 
   close(setUid: string): void {
@@ -77,7 +85,7 @@ export class HistoryRecorder {
     const setUid = inputs.statefulSet.uid;
     const app = this.#apps.get(setUid);
     if (!app?.known) {
-      if (app) this.#load(app, setUid);
+      if (app) this.#load(app);
       return priorStateOf(undefined);
     }
     const next = nextHistory(app.known.incarnations, inputs);
@@ -91,25 +99,20 @@ export class HistoryRecorder {
     const isRaftDue = isWorthSaving(app, known, inputs.now);
     app.known = known;
     if (app.saveAll || isRaftDue) app.raftSavedAt = inputs.now;
-    if (app.saveAll) this.#save(app, setUid, known, inputs.now);
+    if (app.saveAll) this.#save(app, known, inputs.now);
     else if (hasChanged || isRaftDue) {
       const { incarnations } = known;
       const delta = { incarnations, changes: next.changes };
-      this.#save(
-        app,
-        setUid,
-        isRaftDue ? { ...delta, raft } : delta,
-        inputs.now,
-      );
+      this.#save(app, isRaftDue ? { ...delta, raft } : delta, inputs.now);
     }
     return priorStateOf(known);
   }
 
-  #load(app: TrackedHistory, setUid: string): void {
+  #load(app: TrackedHistory): void {
     if (app.loading) return;
     app.loading = true;
     this.#store
-      .load(app.ref.cluster, setUid)
+      .load(app.ref.cluster, app.appUid)
       .then(({ raft, ...known }) => {
         app.known = {
           ...known,
@@ -124,15 +127,10 @@ export class HistoryRecorder {
       });
   }
 
-  #save(
-    app: TrackedHistory,
-    setUid: string,
-    history: AppHistory,
-    seenAt: string,
-  ): void {
+  #save(app: TrackedHistory, history: AppHistory, seenAt: string): void {
     app.saveAll = false;
     app.saving = app.saving
-      .then(() => this.#store.save(app.ref, setUid, history, seenAt))
+      .then(() => this.#store.save(app.ref, app.appUid, history, seenAt))
       .then(() => this.#outage.succeeded())
       .catch(error => {
         app.saveAll = true;

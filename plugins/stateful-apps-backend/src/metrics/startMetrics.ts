@@ -38,6 +38,10 @@ const REPAIRS = Object.keys({
   restart: 0,
   'roll-back': 0,
   scale: 0,
+  'expand-volumes': 0,
+  'add-storage': 0,
+  'rescue-claim': 0,
+  'delete-claim': 0,
   restore: 0,
 } satisfies Record<RepairKind, 0>);
 

@@ -1,5 +1,6 @@
 import {
   AppRef,
+  appUidOf,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Prunable } from '../history/retention';
@@ -70,7 +71,7 @@ export class NoticeRetention implements Prunable {
     const open = await this.#store.load();
     for (const { view, statefulSet } of this.#apps.records()) {
       const { ref } = view;
-      const { uid } = statefulSet;
+      const uid = appUidOf(statefulSet);
       if (open.get(stringifyAppRef(ref))?.uid === uid) {
         await this.#store.see({ ref, uid }, isoTime(this.#clock));
       }

@@ -7,6 +7,7 @@ import { NotificationService } from '@backstage/plugin-notifications-node';
 import { durationToMilliseconds } from '@backstage/types';
 import {
   AppRef,
+  appUidOf,
   AppView,
   nextNotice,
   Notice,
@@ -84,7 +85,8 @@ export class OwnerNotifier {
     this.#watched.clear();
   }
 
-  #observe({ view, statefulSet: { uid } }: AppRecord): void {
+  #observe({ view, statefulSet }: AppRecord): void {
+    const uid = appUidOf(statefulSet);
     const key = stringifyAppRef(view.ref);
     if (this.#watched.get(key)?.uid !== uid) this.#forget(view.ref);
     const before = this.#watched.get(key);
@@ -176,7 +178,7 @@ export class OwnerNotifier {
   ): Promise<void> {
     try {
       const statefulSet = this.#apps.get(view.ref)?.statefulSet;
-      if (statefulSet?.uid !== uid) return;
+      if (!statefulSet || appUidOf(statefulSet) !== uid) return;
       const to = { notifications: this.#notifications, owners: this.#owners };
       await notifyOwners(to, { view, statefulSet }, notice);
     } catch (error) {

@@ -2,6 +2,7 @@ import { AuthService } from '@backstage/backend-plugin-api';
 import { NotAllowedError } from '@backstage/errors';
 import {
   AppRef,
+  appUidOf,
   RepairApproval,
   RepairBackupsView,
   RepairPlanView,
@@ -81,7 +82,10 @@ export class AuthorizedRepairService implements RepairService {
     const decisions = new Map<string, Promise<boolean>>();
     const repairs = await Promise.all(
       all.repairs
-        .filter(({ setUid }) => readsEarlier || setUid === present?.uid)
+        .filter(
+          ({ setUid }) =>
+            readsEarlier || (present && setUid === appUidOf(present)),
+        )
         .map(run => this.#present(run, call, decisions)),
     );
     const view = { ...all, repairs };

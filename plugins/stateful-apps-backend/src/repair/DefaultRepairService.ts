@@ -6,6 +6,7 @@ import {
 } from '@backstage/errors';
 import {
   AppRef,
+  appUidOf,
   BackupView,
   describeRepair,
   planRepair,
@@ -36,11 +37,13 @@ import {
   requireSameApproval,
 } from './admission';
 import { RepairBackups } from './backup/RepairBackups';
-import { assertClusterAccess } from './clusterAccess';
+import { assertClusterAccess, findForbidden } from './clusterAccess';
 import { RepairExecutor } from './execute/RepairExecutor';
 import { RepairJournal } from './journal/RepairJournal';
 import { NodeLeases } from './NodeLeases';
 import { RepairCall, RepairService } from './RepairService';
+
+const NEED_NEWER_ROLE = ['expand-volumes', 'add-storage', 'rescue-claim'];
 
 /** The precheck that blocks a plan, as a sentence to append. */
 function refusalOf({ refusedBy, guards }: RepairPlan): string {
@@ -102,8 +105,10 @@ export class DefaultRepairService implements RepairService {
     call: RepairCall,
   ): Promise<RepairPlanView> {
     const plan = await this.#planNow(ref, request, call);
+    const missingAccess = await this.#missingAccess(ref, request, plan);
     return {
       ...plan,
+      ...(missingAccess && { missingAccess }),
       id: planIdOf(plan),
       asOf: this.#clusters.asOf(ref.cluster, ref.namespace),
     };
@@ -125,7 +130,7 @@ export class DefaultRepairService implements RepairService {
     const run: RepairRun = {
       id,
       ref,
-      setUid: this.#apps.record(ref).statefulSet.uid,
+      setUid: appUidOf(this.#apps.record(ref).statefulSet),
       request,
       plan,
       state: 'running',
@@ -182,6 +187,21 @@ export class DefaultRepairService implements RepairService {
             .join(', ')}.`
         : `Repair ${id} has no saved files. It saved none, or they expired after a week.`,
     );
+  }
+
+  /** An installed role may predate these operations, so their plans report that before anyone approves them. */
+  async #missingAccess(
+    ref: AppRef,
+    { repair }: RepairRequest,
+    plan: RepairPlan,
+  ): Promise<string | undefined> {
+    if (plan.refusedBy || !NEED_NEWER_ROLE.includes(repair)) return undefined;
+    const inputs = this.#apps.inputsOf(ref);
+    // With repairs disabled, the review fails, and the plan is for its commands.
+    const missing = await findForbidden(this.#gateway, ref, inputs, plan).catch(
+      () => undefined,
+    );
+    return missing && `${missing}.`;
   }
 
   /** The current plan, if it matches the approved one and can run. */

@@ -17,21 +17,28 @@ const TYPES = [
   'transfer-leader',
   'delete-claim',
   'change-set',
+  'expand-claims',
+  'create-claims',
+  'recreate-set',
+  'set-strategy',
+  'reserve-volume',
+  'restore-reclaim',
   'await',
   'verify',
 ] as const;
 
-it('requires only permissions that the repair role grants', async () => {
-  const rules = await rulesOf('repair.yaml', 'stateful-apps-repair', []);
+it('requires exactly the permissions that the repair roles grant', async () => {
+  const rules = [
+    ...(await rulesOf('repair.yaml', 'stateful-apps-repair', [])),
+    ...(await rulesOf('volumes.yaml', 'stateful-apps-repair-volumes', [])),
+  ];
   const given = rules.flatMap(({ verbs, resources }) =>
     verbs.flatMap(verb =>
       (resources ?? []).map(resource => `${verb} ${resource}`),
     ),
   );
   const steps = TYPES.map(type => ({ action: { type } }));
-  expect(given).toEqual(
-    expect.arrayContaining(requiredClusterAccess({ steps })),
-  );
+  expect(requiredClusterAccess({ steps }).sort()).toEqual(given.sort());
 });
 
 it('requires only what a plan needs', () => {

@@ -25,6 +25,9 @@ import { checkRebuildPath } from './actions/verifyCopy';
  */
 const EXEC = ['get pods/exec', 'create pods/exec'];
 
+/** Cluster-wide, and granted only by `docs/rbac/volumes.yaml`. */
+const VOLUMES = ['get persistentvolumes', 'patch persistentvolumes'];
+
 const ALWAYS_REQUIRED = [
   'get pods',
   'get leases',
@@ -61,13 +64,29 @@ const RIGHTS: Record<RepairAction['type'], readonly string[]> = {
   'reconcile-nodes': [...EXEC, 'get pods/proxy', 'update pods/proxy'],
   'verify-restore': EXEC,
   'accept-loss': ['patch statefulsets'],
+  'expand-claims': ['patch persistentvolumeclaims'],
+  'take-backup': [],
+  'create-claims': [
+    'get persistentvolumeclaims',
+    'create persistentvolumeclaims',
+    'delete persistentvolumeclaims',
+  ],
+  'recreate-set': [
+    'get statefulsets',
+    'create statefulsets',
+    'patch statefulsets',
+    'delete statefulsets',
+  ],
+  'set-strategy': ['patch statefulsets'],
+  'reserve-volume': VOLUMES,
+  'restore-reclaim': [...VOLUMES, 'get persistentvolumeclaims'],
   await: [],
   verify: [...EXEC, 'get pods/proxy'],
 };
 
 /**
  * The RBAC permissions that a plan needs, each as a verb and a resource.
- * `docs/rbac/repair.yaml` grants all of them.
+ * `docs/rbac/repair.yaml` and `volumes.yaml` grant all of them.
  */
 export function requiredClusterAccess({
   steps,
@@ -111,7 +130,8 @@ export async function assertClusterAccess(
   }
 }
 
-async function findForbidden(
+/** Names the RBAC permissions that the plan needs and the repair ServiceAccount lacks, if any. */
+export async function findForbidden(
   gateway: AccessReviewGateway,
   ref: AppRef,
   inputs: AppInputs,
@@ -135,13 +155,25 @@ async function findForbidden(
   );
   const missing = answers.flat();
   if (missing.length === 0) return undefined;
-  const rights = missing.map(({ right }) => right).join(', ');
+  const all = missing.map(({ right }) => right);
+  const inCluster = all.filter(right => VOLUMES.includes(right));
+  const inNamespace = all.filter(right => !VOLUMES.includes(right));
   const reason = missing.find(it => it.reason)?.reason;
-  return `Permission denied: the repair ServiceAccount cannot ${rights} in namespace ${
-    ref.namespace
-  }${
-    reason ? ` (${cleanText(reason, MAX_MESSAGE_LENGTH)})` : ''
-  }. Bind the role in docs/rbac/repair.yaml to it in that namespace`;
+  const detail = reason ? ` (${cleanText(reason, MAX_MESSAGE_LENGTH)})` : '';
+  const denied = (rights: string[]) =>
+    `Permission denied: the repair ServiceAccount cannot ${rights.join(', ')}`;
+  return [
+    inNamespace.length > 0 &&
+      `${denied(inNamespace)} in namespace ${
+        ref.namespace
+      }${detail}. Apply the current docs/rbac/repair.yaml, and bind its role in that namespace`,
+    inCluster.length > 0 &&
+      `${denied(
+        inCluster,
+      )}. Apply docs/rbac/volumes.yaml, or have a cluster administrator run the plan's commands`,
+  ]
+    .filter(Boolean)
+    .join('. ');
 }
 
 /** The `resourceNames` of a role that is limited to this app's pods. */

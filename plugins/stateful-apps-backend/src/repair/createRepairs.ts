@@ -1,13 +1,17 @@
 import { nextMove } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
 import { Prunable } from '../history/retention';
+import { Recreations } from '../state/Recreations';
 import { DatabaseRepairBackups } from './backup/DatabaseRepairBackups';
 import { RepairExecutor } from './execute/RepairExecutor';
 import { RepairDependencies } from './execute/RepairRunner';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 import { RepairSettings } from './settings';
 
-type Options = Omit<RepairDependencies, 'journal' | 'backups' | 'decide'> & {
+type Options = Omit<
+  RepairDependencies,
+  'journal' | 'backups' | 'recreations' | 'decide'
+> & {
   knex: Knex;
   settings: RepairSettings;
   decide?: RepairDependencies['decide'];
@@ -26,7 +30,8 @@ export function createRepairs(options: Options) {
     maxTotalBytes: settings.maxTotalBackupBytes,
     resolvedRepairs: settings.resolvedRepairs,
   });
-  const tools = { ...options, journal, backups, decide };
+  const recreations = new Recreations(knex);
+  const tools = { ...options, journal, backups, recreations, decide };
   const executor = new RepairExecutor(tools);
   const memories: Prunable[] = [journal, { prune: () => backups.prune() }];
   const { restoreSource } = options;

@@ -1,4 +1,8 @@
-import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import {
+  checkQuantity,
+  normalizeQuantity,
+  RepairRequest,
+} from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod';
 
 /** The same limit as for a forecast, which simulates each pod. */
@@ -20,6 +24,25 @@ const member = z
     /^[A-Za-z0-9_][\w.-]*$/,
     'must be a member name, as listed by "consul members"',
   );
+
+/** Read as the create actions read it, so `1 GiB` is `1Gi`. */
+const size = z
+  .string('must be a size, such as 2Gi')
+  .max(64)
+  .transform(normalizeQuantity)
+  .superRefine((text, context) => {
+    const message = checkQuantity(text, 'bytes');
+    if (message) context.addIssue({ code: 'custom', message });
+  });
+
+function objectName(what: string) {
+  const message = `must be the name of a ${what}`;
+  return z
+    .string(message)
+    .trim()
+    .toLowerCase()
+    .regex(/^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/, message);
+}
 
 /** The keys of a restore travel in the URL of its plan. */
 const MAX_KEYS = 100;
@@ -82,6 +105,26 @@ function requestSchema(count: z.ZodType<number>): z.ZodType<RepairRequest> {
       .object({ repair: z.enum(['free-rollout', 'restart', 'roll-back']) })
       .strict(),
     z.object({ repair: z.literal('scale'), replicas }).strict(),
+    z
+      .object({
+        repair: z.literal('expand-volumes'),
+        size,
+        template: objectName('PVC template').optional(),
+      })
+      .strict(),
+    z
+      .object({
+        repair: z.literal('add-storage'),
+        size,
+        storageClass: objectName('StorageClass').optional(),
+      })
+      .strict(),
+    z
+      .object({
+        repair: z.enum(['rescue-claim', 'delete-claim']),
+        claim: objectName('PVC'),
+      })
+      .strict(),
     restore,
   ]);
 }

@@ -347,6 +347,10 @@ paths:
               - restart
               - scale
               - roll-back
+              - expand-volumes
+              - add-storage
+              - rescue-claim
+              - delete-claim
               - restore
         - name: backup
           in: query
@@ -388,6 +392,26 @@ paths:
           allowReserved: true
           description: For scale, the target number of replicas.
           schema: { type: integer, minimum: 0, maximum: 100 }
+        - name: size
+          in: query
+          allowReserved: true
+          description: For expand-volumes and add-storage, the size of each PVC, such as 2Gi.
+          schema: { type: string, maxLength: 64 }
+        - name: template
+          in: query
+          allowReserved: true
+          description: For expand-volumes, the PVC template. Required if there are several.
+          schema: { type: string, maxLength: 253 }
+        - name: storageClass
+          in: query
+          allowReserved: true
+          description: For add-storage. The default is the cluster's default StorageClass.
+          schema: { type: string, maxLength: 253 }
+        - name: claim
+          in: query
+          allowReserved: true
+          description: For rescue-claim and delete-claim, the name of the PVC.
+          schema: { type: string, maxLength: 253 }
       responses:
         '200':
           description: The prechecks and, if all pass, the steps
@@ -912,6 +936,35 @@ paths:
         '409': { $ref: '#/components/responses/Error' }
         '503': { $ref: '#/components/responses/Error' }
 
+  /leftover-claims:
+    get:
+      operationId: ListLeftoverClaims
+      summary: The PVCs of deleted StatefulSets that no pod mounts
+      description: >-
+        Lists only apps that the caller could read. The name of a StatefulSet is
+        inferred from the names and labels of its PVCs.
+      parameters:
+        - name: cluster
+          in: query
+          allowReserved: true
+          schema: { type: string, maxLength: 253 }
+        - name: namespace
+          in: query
+          allowReserved: true
+          schema: { type: string, maxLength: 253 }
+        - name: name
+          in: query
+          allowReserved: true
+          schema: { type: string, maxLength: 253 }
+      responses:
+        '200':
+          description: The PVCs, by StatefulSet
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/LeftoverClaimsView' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+
   /setup/check:
     post:
       operationId: CheckSetup
@@ -1343,6 +1396,9 @@ components:
         volume: { type: string }
         pinnedTo: { type: array, items: { type: string } }
         deletionAt: { $ref: '#/components/schemas/Instant' }
+        createdAt:
+          description: For a leftover PVC, when it was created.
+          allOf: [{ $ref: '#/components/schemas/Instant' }]
 
     VolumeView:
       description: >-
@@ -1938,6 +1994,39 @@ components:
         explanation:
           { type: string, description: 'What it means, and when it is usual.' }
 
+    LeftoverClaimsView:
+      type: object
+      additionalProperties: false
+      required: [items, problems]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [ref, claims, warning, command]
+            properties:
+              ref: { $ref: '#/components/schemas/AppRef' }
+              claims:
+                type: array
+                items:
+                  allOf:
+                    - { $ref: '#/components/schemas/ClaimView' }
+                    - type: object
+                      required: [name]
+                      properties:
+                        name: { type: string }
+              warning:
+                description: What deleting the PVCs destroys.
+                type: string
+              command:
+                description: Deletes the PVCs.
+                type: string
+        problems:
+          description: Why the list may be incomplete.
+          type: array
+          items: { type: string }
+
     RepairGuard:
       enum:
         - QuorumLost
@@ -2002,6 +2091,31 @@ components:
           properties:
             repair: { const: scale }
             replicas: { type: integer, minimum: 0, maximum: 100 }
+        - type: object
+          description: Grows the PVCs of all replicas.
+          additionalProperties: false
+          required: [repair, size]
+          properties:
+            repair: { const: expand-volumes }
+            size: { type: string, maxLength: 64 }
+            template: { type: string, maxLength: 253 }
+        - type: object
+          description: Moves a running Consul onto PVCs.
+          additionalProperties: false
+          required: [repair, size]
+          properties:
+            repair: { const: add-storage }
+            size: { type: string, maxLength: 64 }
+            storageClass: { type: string, maxLength: 253 }
+        - type: object
+          description: >-
+            `rescue-claim` keeps the data of a PVC that was deleted under its
+            pod. `delete-claim` deletes a leftover PVC.
+          additionalProperties: false
+          required: [repair, claim]
+          properties:
+            repair: { enum: [rescue-claim, delete-claim] }
+            claim: { type: string, maxLength: 253 }
         - type: object
           description: >-
             Restores a whole backup, or only `keys`, or only the keys under
@@ -2161,6 +2275,9 @@ components:
               description: Stays the same while the plan's facts are unchanged.
               type: string
             asOf: { $ref: '#/components/schemas/Instant' }
+            missingAccess:
+              description: For volume operations, the RBAC permissions that the repair ServiceAccount lacks. An approval is refused.
+              type: string
 
     RepairApproval:
       type: object

@@ -7,6 +7,8 @@ import {
 import { AppRecord, AppStore } from './AppStore';
 import { ClusterDirectory, InputsSource } from './sources';
 
+const MAX_CLAIMS = 20;
+
 /**
  * Finds apps by name, or throws an error that explains why an app is missing.
  */
@@ -77,8 +79,15 @@ export class AppLookup {
         `${name} is still loading. Try again in a moment.`,
       );
     }
+    const claims = this.#clusters.claimsLeftBy?.(ref) ?? [];
+    const left =
+      claims.length > 0
+        ? ` Its PVCs remain, and may be the last copy of its data: ${claims
+            .slice(0, MAX_CLAIMS)
+            .join(', ')}${claims.length > MAX_CLAIMS ? ' and more' : ''}.`
+        : '';
     throw new NotFoundError(
-      `There is no StatefulSet ${ref.name} in namespace ${ref.namespace} of cluster ${ref.cluster}. Check the name with kubectl get statefulsets -n ${ref.namespace}.`,
+      `There is no StatefulSet ${ref.name} in namespace ${ref.namespace} of cluster ${ref.cluster}. Check the name with kubectl get statefulsets -n ${ref.namespace}.${left}`,
     );
   }
 }

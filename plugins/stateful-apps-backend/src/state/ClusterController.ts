@@ -2,6 +2,7 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   AppInputs,
   AppRef,
+  appUidOf,
   AppView,
   assessApp,
   completedSet,
@@ -27,6 +28,9 @@ import { hasEssentials } from './clusterStatus';
 import { entityRefsOf } from './entityRefsOf';
 import { freshnessFor } from './freshnessFor';
 import { gatherInputs } from './gatherInputs';
+import { goneReason } from './goneReason';
+import { Recreations } from './Recreations';
+import { SetOrigins } from './SetOrigins';
 import { BackupLookup, RepairLookup } from './sources';
 import { unassessedView } from './unassessedView';
 
@@ -59,6 +63,7 @@ export class ClusterController {
   readonly #usage: UsageReader;
   readonly #causes?: CauseReader;
   readonly #repairs: RepairLookup;
+  readonly #origins: SetOrigins;
   readonly #backups?: BackupLookup;
   readonly #clock: Clock;
   readonly #queue: SlicedQueue;
@@ -80,6 +85,7 @@ export class ClusterController {
     usage: (onUsage: (ref: AppRef) => void) => UsageReader;
     causes?: (onCause: (ref: AppRef) => void) => CauseReader;
     repairs: RepairLookup;
+    recreations?: Recreations;
     backups?: BackupLookup;
     clock: Clock;
     queue: SlicedQueue;
@@ -96,6 +102,10 @@ export class ClusterController {
     );
     this.#causes = options.causes?.(ref => this.requeue(ref));
     this.#repairs = options.repairs;
+    this.#origins = new SetOrigins({
+      ...options,
+      onLoaded: uid => this.touch([uid]),
+    });
     this.#backups = options.backups;
     this.#clock = options.clock;
     this.#queue = options.queue;
@@ -112,7 +122,7 @@ export class ClusterController {
     for (const uid of uids) {
       const set = this.#watcher.store.get('statefulsets', uid);
       if (set) this.#track(set);
-      else this.#untrack(uid, this.#goneReason(uid));
+      else this.#untrack(uid);
     }
   }
 
@@ -129,11 +139,11 @@ export class ClusterController {
     this.#trackedByName.get(stringifyAppRef(ref))?.schedule();
   }
 
-  /** Whether the app is tracked but not yet assessed. */
+  /** Whether the app exists but is not yet assessed. */
   isPending(ref: AppRef): boolean {
-    return (
-      this.#trackedByName.has(stringifyAppRef(ref)) && !this.#apps.get(ref)
-    );
+    const { store } = this.#watcher;
+    const set = store.find('statefulsets', ref.name, ref.namespace);
+    return set !== undefined && !this.#apps.get(ref);
   }
 
   /** Whether every StatefulSet that was read has been assessed. */
@@ -156,7 +166,7 @@ export class ClusterController {
   inputsOf(ref: AppRef): AppInputs | undefined {
     const { store } = this.#watcher;
     const app = this.#trackedByName.get(stringifyAppRef(ref));
-    const set = app && store.get('statefulsets', app.uid);
+    const set = app && this.#setOf(app.uid);
     if (!set) return undefined;
     const services = [...store.all('services')].filter(
       ({ namespace, name }) =>
@@ -179,6 +189,7 @@ export class ClusterController {
   stop(): void {
     for (const app of this.#tracked.values()) app.end();
     this.#prober.stop();
+    this.#origins.stop();
     this.#usage.stop();
     this.#causes?.stop();
   }
@@ -199,6 +210,7 @@ export class ClusterController {
       namespace: set.namespace ?? '',
       name: set.name,
     };
+    if (!this.#origins.isKnown(ref, set)) return;
     const app = new AssessmentScheduler({
       ref,
       uid: set.uid,
@@ -208,15 +220,26 @@ export class ClusterController {
     });
     this.#tracked.set(set.uid, app);
     this.#trackedByName.set(stringifyAppRef(ref), app);
-    this.#history.open(ref, set.uid, () => app.schedule());
+    this.#history.open(
+      ref,
+      set.uid,
+      () => app.schedule(),
+      appUidOf(this.#origins.complete(set)),
+    );
     schedule(app);
+  }
+
+  #setOf(uid: string): StatefulSetFacts | undefined {
+    const set = this.#watcher.store.get('statefulsets', uid);
+    return set && this.#origins.complete(set);
   }
 
   #hasEssentials(namespace: string | undefined): boolean {
     return hasEssentials(this.#watcher.freshness({ namespace }));
   }
 
-  #untrack(uid: string, reason: string): void {
+  #untrack(uid: string, reason?: string): void {
+    this.#origins.forget(uid);
     const app = this.#tracked.get(uid);
     if (!app) return;
     app.end();
@@ -233,33 +256,14 @@ export class ClusterController {
     this.#usage.forget(ref);
     this.#causes?.forget(ref);
     this.#timeline.close(ref);
-    this.#apps.remove(ref, reason);
-  }
-
-  #goneReason(uid: string): string {
-    const ref = this.#tracked.get(uid)?.ref;
-    const sets = this.#watcher
-      .freshness({ namespace: ref?.namespace })
-      .find(({ resource }) => resource === 'statefulsets');
-    const isListed = ref && this.#watcher.namespaces().includes(ref.namespace);
-    if (sets?.state === 'forbidden' && !isListed) {
-      return `The StatefulSet is no longer watched. ${sets.message}`;
-    }
-    const unreadable = sets?.unreadable?.find(
-      ({ namespace, name }) =>
-        namespace === ref?.namespace && name === ref?.name,
-    );
-    return unreadable
-      ? `The StatefulSet can no longer be read: ${unreadable.why}.`
-      : 'The StatefulSet was deleted.';
+    this.#apps.remove(ref, reason ?? goneReason(this.#watcher, ref));
   }
 
   #assess(app: AssessmentScheduler): void {
     const { ref, uid } = app;
-    const { store } = this.#watcher;
-    const set = store.get('statefulsets', uid);
+    const set = this.#setOf(uid);
     if (!set) {
-      this.#untrack(uid, this.#goneReason(uid));
+      this.#untrack(uid);
       return;
     }
     let record: AppRecord;

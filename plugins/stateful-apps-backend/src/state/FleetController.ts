@@ -23,12 +23,14 @@ import { ClusterChange, FleetWatcher, WatchedCluster } from '../watch/types';
 import { AppStore } from './AppStore';
 import { ClusterController } from './ClusterController';
 import { clusterStatus } from './clusterStatus';
+import { Recreations } from './Recreations';
 import {
   BackupLookup,
   ClusterDirectory,
   InputsSource,
   RepairLookup,
 } from './sources';
+import { findUnclaimed } from './unclaimed';
 
 /**
  * Keeps the apps of all watched clusters in the store, and reports each
@@ -42,6 +44,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
   readonly #timeline: TimelineRecorder;
   readonly #viewers: ViewerTracker;
   readonly #repairs: RepairLookup;
+  readonly #recreations?: Recreations;
   readonly #backups?: BackupLookup;
   readonly #onProbe?: (cluster: string, probe: MemberProbe) => void;
   readonly #clock: Clock;
@@ -59,6 +62,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     timeline: TimelineRecorder;
     viewers: ViewerTracker;
     repairs: RepairLookup;
+    recreations?: Recreations;
     backups?: BackupLookup;
     /** Called with every probe that was not cancelled. */
     onProbe?: (cluster: string, probe: MemberProbe) => void;
@@ -72,6 +76,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     this.#timeline = options.timeline;
     this.#viewers = options.viewers;
     this.#repairs = options.repairs;
+    this.#recreations = options.recreations;
     this.#backups = options.backups;
     this.#onProbe = options.onProbe;
     this.#clock = options.clock;
@@ -101,6 +106,12 @@ export class FleetController implements ClusterDirectory, InputsSource {
   status(cluster: string, namespace?: string): ClusterStatusView | undefined {
     const watched = this.#fleet.clusters().get(cluster);
     return watched && clusterStatus(watched, namespace);
+  }
+
+  claimsLeftBy(ref: AppRef): string[] {
+    const store = this.#fleet.clusters().get(ref.cluster)?.watcher?.store;
+    const [group] = store ? findUnclaimed(store, ref) : [];
+    return group?.claims.map(({ name }) => name).sort() ?? [];
   }
 
   isPending(ref: AppRef): boolean {
@@ -245,6 +256,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
         new UsageReader({ gateway, cluster, clock, viewers, onUsage }),
       causes: onCause => new CauseReader({ gateway, clock, logger, onCause }),
       repairs: this.#repairs,
+      recreations: this.#recreations,
       backups: this.#backups,
       clock,
       queue: this.#queue,

@@ -38,6 +38,9 @@ export interface ClusterDirectory {
   /** The status of one cluster, or of one of its namespaces. */
   status(cluster: string, namespace?: string): ClusterStatusView | undefined;
 
+  /** The names of the PVCs that a deleted StatefulSet seems to have left. */
+  claimsLeftBy?(ref: AppRef): string[];
+
   /** Whether the app exists but is not yet assessed. */
   isPending(ref: AppRef): boolean;
 

@@ -1,6 +1,7 @@
 import { AuditorService, AuthService } from '@backstage/backend-plugin-api';
 import {
   AppRef,
+  appUidOf,
   statefulAppsAppReadPermission,
   TrendRange,
   TrendsView,
@@ -54,7 +55,8 @@ export class TrendsService {
   ): Promise<TrendsView> {
     const { recorder, timelines, backupRuns, apps, authorizer } = this.options;
     await authorizer.require(statefulAppsAppReadPermission, ref, credentials);
-    const { uid, creationTimestamp = '' } = apps.record(ref).statefulSet;
+    const { statefulSet } = apps.record(ref);
+    const { creationTimestamp = '' } = statefulSet;
     const { readsEarlier } = await authorizer.readableSets(ref, credentials);
     const now = this.options.clock.now();
     const from = rangeStart(range, now);
@@ -62,7 +64,7 @@ export class TrendsService {
       recorder.read(ref, from),
       timelines.list(ref, { limit: MAX_ENTRIES }),
       backupRuns.finishedSince(
-        { cluster: ref.cluster, setUid: uid },
+        { cluster: ref.cluster, setUid: appUidOf(statefulSet) },
         new Date(from).toISOString(),
       ),
     ]);

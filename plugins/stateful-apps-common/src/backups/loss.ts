@@ -1,5 +1,6 @@
 import { raftAnswersOf } from '../assess/consul/history/raftAnswers';
 import { isAhead, isLossAccepted } from '../assess/consul/history/raftMarks';
+import { appUidOf } from '../lib/appUid';
 import {
   AppInputs,
   AppVerdict,
@@ -52,7 +53,7 @@ export function lossBeforeBackup(facts: {
   // All servers can be replaced one by one, but not across two StatefulSets.
   const servers = isStranger ? [nodeId] : known;
   const isOtherCluster =
-    previous.setUid !== inputs.statefulSet.uid &&
+    previous.setUid !== appUidOf(inputs.statefulSet) &&
     Boolean(previous.consul.nodeIds?.length && servers.length) &&
     !sharesServer(previous, servers);
   if (isOtherCluster) return now;
@@ -154,7 +155,7 @@ export function recoveryOffer(
   const sentences = [
     `The backup was taken ${age} before the loss was detected. Writes after the backup are lost.`,
   ];
-  if (backup.setUid !== statefulSet.uid) {
+  if (backup.setUid !== appUidOf(statefulSet)) {
     sentences.push('It is a backup of an earlier StatefulSet with this name.');
   } else if (highest > index) {
     sentences.push(

@@ -1,4 +1,5 @@
 import { isLossAccepted } from '../assess/consul/history/raftMarks';
+import { appUidOf } from '../lib/appUid';
 import { wholeSeconds } from '../lib/format';
 import { AppInputs, BackupManifest, BackupStatus } from '../model';
 import { isCounted, isSharpDrop, keysOf } from './keyDrops';
@@ -21,7 +22,7 @@ export function findMissingData(
   facts: Facts,
   backups: readonly BackupManifest[],
 ): BackupStatus['missingData'] {
-  const { uid } = facts.statefulSet;
+  const uid = appUidOf(facts.statefulSet);
   const own = backups.filter(it => it.setUid === uid && isCounted(it));
   const former = backups.filter(
     it => it.setUid !== uid && it.trigger !== 'upload',

@@ -6,9 +6,9 @@ function nameOf(template: unknown): string | undefined {
 }
 
 /**
- * Copies the metadata of the existing StatefulSet's PVC templates to the new
+ * Copies the metadata and sizes of the existing StatefulSet's PVC templates to the new
  * one. The templates are immutable, and an app may be linked to its entity
- * after they were created. Other objects are unchanged.
+ * after they were created, or have its PVCs expanded. Other objects are unchanged.
  *
  * @param found - the existing object, from the API server.
  *
@@ -25,15 +25,21 @@ export function keepClaimTemplates(
   const existing = new Map(
     asList(spec?.volumeClaimTemplates, 32).map(template => [
       nameOf(template),
-      asRecord(asRecord(template)?.metadata) ?? {},
+      asRecord(template) ?? {},
     ]),
   );
   const volumeClaimTemplates = object.spec.volumeClaimTemplates.map(
     template => {
-      const metadata = existing.get(template.metadata?.name);
-      if (!metadata) return template;
-      const { creationTimestamp, ...kept } = metadata;
-      return { ...template, metadata: kept };
+      const before = existing.get(template.metadata?.name);
+      if (!before) return template;
+      const { creationTimestamp, ...metadata } =
+        asRecord(before.metadata) ?? {};
+      const resources = asRecord(asRecord(before.spec)?.resources);
+      return {
+        ...template,
+        metadata,
+        ...(resources && { spec: { ...template.spec, resources } }),
+      };
     },
   );
   return { ...object, spec: { ...object.spec, volumeClaimTemplates } };

@@ -78,6 +78,14 @@ export interface SeparationFacts {
 
 /** @public */
 export interface StatefulSetFacts extends ObjectFacts {
+  /**
+   * Set if `add-storage` recreated the StatefulSet: the UID under which the app's
+   * records are stored. `creationTimestamp` is then that of the first StatefulSet.
+   * It comes from the backend's database, so that no manifest can claim it.
+   */
+  firstUid?: string;
+  /** With `firstUid`: when the present StatefulSet was created. */
+  recreatedAt?: string;
   generation: number;
   labels: Readonly<Record<string, string>>;
   /**
@@ -193,6 +201,10 @@ export interface PodFacts extends ObjectFacts {
    * never evicted.
    */
   toleratesUnreachableSeconds?: number;
+  /** `.spec.securityContext.fsGroup`. */
+  fsGroup?: number;
+  /** Set if a security context keeps the pod, or a container, from starting as root. */
+  isNonRoot?: true;
   /** Tolerations without a time limit. Absent if there are none. */
   tolerations?: TolerationFacts[];
   conditions: Array<{

@@ -10,6 +10,7 @@ export * from './health';
 export * from './identityStates';
 export * from './inputs';
 export * from './labels';
+export * from './leftovers';
 export * from './logs';
 export * from './podStart';
 export * from './probe';

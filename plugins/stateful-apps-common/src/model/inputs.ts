@@ -194,6 +194,13 @@ export interface AppInputs {
   hasSnapshotToken?: boolean;
   /** What a new pod would find. Set only for plans that start pods, and absent if unknown. */
   podStart?: PodStartFacts;
+  /**
+   * The pods of any workload that mount the PVCs of a request, or why they are
+   * unknown. Set only to plan `delete-claim` and `rescue-claim`.
+   */
+  claimUsers?: Array<{ pod: string; claim: string }> | { unknown: string };
+  /** All PVCs of the namespace, and the unbound PersistentVolumes. Set only to plan `add-storage`. */
+  storage?: { claims: ClaimFacts[]; available: PersistentVolumeFacts[] };
   storageClasses: StorageClassFacts[];
   volumeAttachments: VolumeAttachmentFacts[];
   controllerRevisions: ControllerRevisionFacts[];

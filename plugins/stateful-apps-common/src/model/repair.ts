@@ -195,4 +195,9 @@ export interface RepairPlanView extends RepairPlan {
   id: string;
   /** When the data was current, ISO 8601. */
   asOf: string;
+  /**
+   * Volume operations: the RBAC permissions that the repair ServiceAccount lacks,
+   * and how to grant them. An approval is refused; the commands still apply.
+   */
+  missingAccess?: string;
 }

@@ -36,6 +36,28 @@ export interface ClientAgent {
   address: string;
 }
 
+/** The PVC template that `add-storage` adds, and its changes to the pod template. @public */
+export interface AddedStorage {
+  /** Name of the PVC template. It replaces a pod volume of this name. */
+  volume: string;
+  /** A Kubernetes quantity. */
+  size: string;
+  /** Absent: the default StorageClass applies. */
+  storageClass?: string;
+  labels?: Record<string, string>;
+  annotations?: Record<string, string>;
+  /** Absent if the volume is already mounted. */
+  mount?: { container: string; path: string };
+  /** Set if Consul could otherwise not write to a new volume. */
+  fsGroup?: number;
+}
+
+/** `spec.updateStrategy` of a StatefulSet. @public */
+export interface UpdateStrategy {
+  type: 'RollingUpdate' | 'OnDelete';
+  rollingUpdate?: { partition?: number; maxUnavailable?: number | string };
+}
+
 /**
  * What the plugin does in one step of a repair. Each action identifies all of
  * its targets, so repeating it changes nothing more.
@@ -71,6 +93,16 @@ export interface ClientAgent {
  *   are known to be dead, and reconnects its client agents.
  * - `verify-restore`: compares the cluster with the backup.
  * - `accept-loss`: clears the status of a data loss that the restore has fixed.
+ * - `expand-claims`: raises the storage request of these PVCs.
+ * - `take-backup`: stores a backup, as the schedule would.
+ * - `create-claims`: creates empty PVCs and waits until they are bound. If one is
+ *   not, it deletes them again.
+ * - `recreate-set`: saves the StatefulSet's manifest before and after the change,
+ *   deletes the StatefulSet without its pods, and creates the changed one with
+ *   `updateStrategy: OnDelete`. `set-strategy` restores the strategy.
+ * - `reserve-volume`: sets a PersistentVolume to `Retain`, and reserves it for the
+ *   next PVC with this name. `restore-reclaim` sets the policy back once that PVC
+ *   is bound to it.
  * - `await`: waits for a condition, and changes nothing.
  * - `verify`: writes a key through the leader, reads it on every server, and
  *   compares their records. Fails if they differ, and is `unfinished` if they
@@ -120,6 +152,36 @@ export type RepairAction =
       backup: string;
     }
   | { type: 'accept-loss'; setUid: string }
+  | {
+      type: 'expand-claims';
+      claims: Array<{ claim: string; claimUid: string }>;
+      size: string;
+    }
+  | { type: 'take-backup' }
+  | {
+      type: 'create-claims';
+      /** `node`: where to provision a volume that would wait for its first pod. */
+      claims: Array<{ claim: string; node?: string }>;
+      storage: AddedStorage;
+      /** Set if the volumes exist already, and are bound only when a pod needs them. */
+      isBoundLater?: true;
+    }
+  | {
+      type: 'recreate-set';
+      setUid: string;
+      /** `metadata.generation` of the approved StatefulSet. */
+      generation: number;
+      storage: AddedStorage;
+    }
+  | { type: 'set-strategy'; strategy: UpdateStrategy }
+  | {
+      type: 'reserve-volume';
+      volume: string;
+      claim: string;
+      /** The UID of the terminating PVC. */
+      claimUid: string;
+    }
+  | { type: 'restore-reclaim'; volume: string; claim: string; policy: string }
   | { type: 'await'; until: RepairCondition }
   | { type: 'verify' };
 
@@ -129,7 +191,14 @@ export type RepairAction =
  * - `leader`: a leader that has a quorum.
  * - `voters`: every replica is an up-to-date voter.
  * - `ready`: every pod is ready and has the newest revision.
+ * - `expanded`: every PVC of `expand-claims` has the requested size.
+ * - `rebound`: every volume of `reserve-volume` is bound to a new PVC.
  *
  * @public
  */
-export type RepairCondition = 'leader' | 'voters' | 'ready';
+export type RepairCondition =
+  | 'leader'
+  | 'voters'
+  | 'ready'
+  | 'expanded'
+  | 'rebound';

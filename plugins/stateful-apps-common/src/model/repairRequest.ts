@@ -11,6 +11,11 @@
  * - `recreate-claim`: recreates a missing or lost PVC.
  * - `free-rollout`: deletes broken pods that block a rollout.
  * - `restart`, `scale`, `roll-back`: as in kubectl, checked by the forecast.
+ * - `expand-volumes`: grows the PVCs of all replicas. `template` names the PVC
+ *   template if there are several. It requires no leader.
+ * - `add-storage`: moves a running Consul onto PVCs, one server at a time.
+ * - `rescue-claim`: keeps the data of a PVC that was deleted under its pod.
+ * - `delete-claim`: deletes one leftover PVC.
  * - `restore`: restores a backup. It waits for a leader.
  *
  * @public
@@ -29,6 +34,9 @@ export type RepairRequest =
     }
   | { repair: 'free-rollout' | 'restart' | 'roll-back' }
   | { repair: 'scale'; replicas: number }
+  | { repair: 'expand-volumes'; size: string; template?: string }
+  | { repair: 'add-storage'; size: string; storageClass?: string }
+  | { repair: 'rescue-claim' | 'delete-claim'; claim: string }
   | RestoreRequest;
 
 /** Restores a whole backup, or only `keys` or the keys under `prefix`. @public */

@@ -94,6 +94,8 @@ export interface ClaimView {
   /** Nodes or zones that the bound volume can be used from. */
   pinnedTo?: string[];
   deletionAt?: string;
+  /** For a leftover PVC: when it was created, ISO 8601. */
+  createdAt?: string;
 }
 
 /** @public */

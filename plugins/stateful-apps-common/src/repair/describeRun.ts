@@ -39,6 +39,16 @@ export function nameRepair(
       }`;
     case 'roll-back':
       return 'roll back to the previous revision';
+    case 'expand-volumes':
+      return `expand the volumes${
+        request.template ? ` ${request.template}` : ''
+      } to ${request.size}`;
+    case 'add-storage':
+      return `move the servers onto PVCs of ${request.size}`;
+    case 'rescue-claim':
+      return `rescue the data of PVC ${request.claim}`;
+    case 'delete-claim':
+      return `delete the leftover PVC ${request.claim} and its data`;
     case 'restore':
       return `restore ${describeSelection(request)} from backup ${
         request.backup

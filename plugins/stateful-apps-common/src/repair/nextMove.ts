@@ -18,6 +18,7 @@ import {
   unfinishedWork,
 } from './transitions/progress';
 import { whoReturned } from './transitions/whoReturned';
+import { isBeforeRecreation, recreationMove } from './volumes/recreationMove';
 
 /** The time limit of an action. After it, the outcome counts as unknown. */
 const ACTION_MS = 10 * 60_000;
@@ -66,6 +67,8 @@ export function nextMove(
   const isMaintenance = run.request.repair !== 'quorum';
   const isHalfDone = isMaintenance && startedChanges(run).length > 0;
 
+  const recreation = recreationMove(run, step, inputs);
+  if (recreation) return recreation;
   if (isAborting(run, step))
     return abortEarly(run, run.why ?? 'The repair was stopped.');
   if (run.isCancelled && !forwardOnly) {
@@ -100,6 +103,7 @@ export function nextMove(
     if (isUndone) {
       return undoAndAbort(run, step, why, triedMs > 2 * ACTION_MS);
     }
+    if (isHalfDone && isBeforeRecreation(run)) return abortHalfway(run, why);
     return forwardOnly || isHalfDone
       ? requireOperator(run, step, why, inputs)
       : abortEarly(run, why);

@@ -187,9 +187,13 @@ export type ServerCommand =
 export type ServerContent = 'data' | 'snapshot' | 'stale-snapshot' | 'license';
 
 /**
- * The resources whose objects a repair can access. Only PVCs and pods are
- * deleted, and only Leases and pods are created. A created pod has only its
- * image and emptyDir volumes: no Secret, PVC or token.
+ * The resources whose objects a repair can access.
+ *
+ * - A created pod has only its image and emptyDir volumes: no Secret, PVC or token.
+ * - A created PVC is empty: it names no volume and no data source.
+ * - A StatefulSet is deleted without its pods and PVCs.
+ * - A PersistentVolume must belong to a PVC of the namespace. A patch can only
+ *   set its reclaim policy, and reserve it for that PVC's name.
  *
  * @public
  */
@@ -199,7 +203,8 @@ export type RepairResource =
   | 'leases'
   | 'statefulsets'
   | 'controllerrevisions'
-  | 'persistentvolumeclaims';
+  | 'persistentvolumeclaims'
+  | 'persistentvolumes';
 
 /** @public */
 export interface RepairObjectRef {
@@ -266,11 +271,11 @@ export interface RepairGateway {
     options?: { signal?: AbortSignal },
   ): Promise<unknown | undefined>;
 
-  /** An existing object gives `conflict`. */
+  /** An existing object gives `conflict`. A dry run gives that only if the object is otherwise accepted. */
   createObject(
     ref: RepairObjectRef,
     object: object,
-    options?: { signal?: AbortSignal },
+    options?: { signal?: AbortSignal; dryRun?: boolean },
   ): Promise<unknown>;
 
   /**

@@ -13,7 +13,7 @@ export interface RepairResourceDefinition {
   verbs: readonly RepairResourceVerb[];
 }
 
-/** The resources of `RepairGateway`. `docs/rbac/repair.yaml` grants the same verbs. @internal */
+/** The resources of `RepairGateway`. `docs/rbac/repair.yaml` and `volumes.yaml` grant the same verbs. @internal */
 export const REPAIR_RESOURCES: Readonly<
   Record<RepairResource, RepairResourceDefinition>
 > = {
@@ -43,7 +43,7 @@ export const REPAIR_RESOURCES: Readonly<
     kind: 'StatefulSet',
     group: 'apps',
     version: 'v1',
-    verbs: ['get', 'patch'],
+    verbs: ['get', 'create', 'patch', 'delete'],
   },
   controllerrevisions: {
     name: 'controllerrevisions',
@@ -57,6 +57,13 @@ export const REPAIR_RESOURCES: Readonly<
     kind: 'PersistentVolumeClaim',
     group: '',
     version: 'v1',
-    verbs: ['delete'],
+    verbs: ['get', 'create', 'patch', 'delete'],
+  },
+  persistentvolumes: {
+    name: 'persistentvolumes',
+    kind: 'PersistentVolume',
+    group: '',
+    version: 'v1',
+    verbs: ['get', 'patch'],
   },
 };

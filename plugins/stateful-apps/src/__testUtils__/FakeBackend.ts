@@ -7,6 +7,7 @@ import {
   FleetStreamMessage,
   ForecastQuestion,
   ForecastView,
+  LeftoverClaimsView,
   LogStreamMessage,
   LogsView,
   RepairApproval,
@@ -51,6 +52,7 @@ export class FakeBackend {
   timeline: TimelineEntry[] = [];
   /** Returned instead of the timeline while it is set. */
   timelineFailure?: FakeBackend['failure'];
+  leftovers: LeftoverClaimsView = { items: [], problems: [] };
   /** Replaces fields of the empty trends. */
   trends: Partial<TrendsView> = {};
   /** Returned instead of the trends while it is set. */
@@ -146,6 +148,9 @@ export class FakeBackend {
       const trends = { ...emptyTrends(range), ...this.trends };
       return this.#answer(trends, this.trendsFailure);
     }),
+    http.get(`${BASE}/leftover-claims`, () =>
+      HttpResponse.json(this.leftovers),
+    ),
     http.get(`${BASE}/apps/:cluster/:namespace/:name/advice`, () => {
       this.adviceAsked += 1;
       return this.#answer(this.advice, this.adviceFailure);

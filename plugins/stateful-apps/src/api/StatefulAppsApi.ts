@@ -18,6 +18,7 @@ import {
   ForecastQuestion,
   ForecastView,
   HealthState,
+  LeftoverClaimsView,
   LogStreamMessage,
   LogsView,
   PreflightReport,
@@ -131,6 +132,12 @@ export interface StatefulAppsApi {
     range: TrendRange,
     options?: RequestOptions,
   ): Promise<TrendsView>;
+
+  /** The PVCs of deleted StatefulSets. If an implementation omits this, the pages do not list them. */
+  listLeftoverClaims?(
+    filter: Partial<AppRef>,
+    options?: RequestOptions,
+  ): Promise<LeftoverClaimsView>;
 
   /** Tests the installation now. If an implementation omits this, the fleet page does not link to the setup check. */
   checkSetup?(options?: RequestOptions): Promise<SetupView>;

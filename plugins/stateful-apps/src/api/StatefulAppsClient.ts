@@ -16,6 +16,7 @@ import {
   FleetStreamMessage,
   ForecastQuestion,
   ForecastView,
+  LeftoverClaimsView,
   LogStreamMessage,
   LogsView,
   PreflightReport,
@@ -138,6 +139,14 @@ export class StatefulAppsClient implements StatefulAppsApi {
   ): Promise<TrendsView> {
     const query = { range };
     return this.#json(`GET ${APP_PATH}/trends`, { path: ref, query }, options);
+  }
+
+  /** {@inheritDoc StatefulAppsApi.listLeftoverClaims} */
+  async listLeftoverClaims(
+    query: Partial<AppRef>,
+    options?: RequestOptions,
+  ): Promise<LeftoverClaimsView> {
+    return this.#json('GET /leftover-claims', { query }, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getAdvice} */

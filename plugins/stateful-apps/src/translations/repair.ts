@@ -12,12 +12,25 @@ export const repairMessages = {
     restart: 'Replace all pods in a rolling restart',
     scale: 'Scale the StatefulSet',
     'roll-back': 'Roll back all pods to the previous revision',
+    'expand-volumes': 'Expand volumes',
+    expandTemplate: 'Expand volumes {{template}}',
+    'add-storage': 'Move Consul onto PVCs',
+    'rescue-claim': 'Rescue the data of PVC {{claim}}',
+    'delete-claim': 'Delete PVC {{claim}} and its data',
   },
   /** The label of a button or menu item that opens a plan. */
   opens: '{{what}}…',
   change: 'Actions for {{name}}',
   replicas: 'Replicas',
   replicasHelp: '0 to {{most}}',
+  size: {
+    'expand-volumes': 'New size',
+    'add-storage': 'Size',
+    help: 'Of each PVC, such as 2Gi',
+    storageClass: 'StorageClass',
+    storageClassHelp: 'Default: the cluster’s default',
+    review: 'Review plan',
+  },
   button: {
     'save-and-rebuild':
       'Repair: back up {{server}}, delete all pods and restore…',

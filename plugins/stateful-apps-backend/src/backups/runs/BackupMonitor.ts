@@ -1,5 +1,6 @@
 import {
   AppRef,
+  appUidOf,
   BackupManifest,
   BackupStatus,
   backupStatusOf,
@@ -54,7 +55,7 @@ export class BackupMonitor {
   async observe(record: AppRecord, state: BackupState): Promise<void> {
     const { repository, statuses, notifier, clock } = this.options;
     const { ref } = record.view;
-    const { uid } = record.statefulSet;
+    const uid = appUidOf(record.statefulSet);
     const watched = this.#watched.get(uid) ?? { ref };
     this.#watched.set(uid, watched);
     const now = clock.elapsed();
@@ -74,7 +75,7 @@ export class BackupMonitor {
 
   /** Forgets every app but these. */
   retain(records: readonly AppRecord[]): void {
-    const uids = new Set(records.map(it => it.statefulSet.uid));
+    const uids = new Set(records.map(it => appUidOf(it.statefulSet)));
     const names = new Set(records.map(it => stringifyAppRef(it.view.ref)));
     for (const [uid, { ref }] of this.#watched) {
       if (uids.has(uid)) continue;
@@ -111,7 +112,8 @@ function ownBackups(
   backups: readonly BackupManifest[],
 ): BackupManifest[] {
   return backups.filter(
-    ({ setUid, trigger }) => setUid === statefulSet.uid && trigger !== 'upload',
+    ({ setUid, trigger }) =>
+      setUid === appUidOf(statefulSet) && trigger !== 'upload',
   );
 }
 

@@ -2,6 +2,7 @@ import { AuditorService, LoggerService } from '@backstage/backend-plugin-api';
 import { NotAllowedError, toError } from '@backstage/errors';
 import {
   AppRef,
+  appUidOf,
   BackupManifest,
   BackupRun,
   lossBeforeBackup,
@@ -98,7 +99,7 @@ export class BackupRunner implements BackupTaker {
     const run = await runs.claim({
       ...claim,
       ref,
-      setUid: record.statefulSet.uid,
+      setUid: appUidOf(record.statefulSet),
       trigger,
       createdBy,
       startedAt: isoTime(clock),
@@ -152,7 +153,7 @@ export class BackupRunner implements BackupTaker {
 
   async #retry(run: StoredRun): Promise<void> {
     const { ref, setUid, occasion } = run;
-    if (this.options.apps.record(ref).statefulSet.uid !== setUid) return;
+    if (appUidOf(this.options.apps.record(ref).statefulSet) !== setUid) return;
     const repairs = await this.options.repairs.running();
     if (repairs.some(repair => repair.setUid === setUid)) return;
     await this.attempt(ref, run, { occasion, attempt: 2 });
@@ -253,7 +254,7 @@ export class BackupRunner implements BackupTaker {
   ): Promise<Pick<NewBackup, 'consul' | 'afterLossAt' | 'restoredAt'>> {
     const { apps, repairs, repository } = this.options;
     const inputs = apps.inputsOf(ref);
-    if (inputs.statefulSet.uid !== setUid) {
+    if (appUidOf(inputs.statefulSet) !== setUid) {
       throw new Error('The StatefulSet was recreated during the backup.');
     }
     const { request, endedAt } = (await repairs.lastRestore(ref)) ?? {};

@@ -1,3 +1,4 @@
+import { appUidOf } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
 import { Clock, isoTime } from '../../lib/clock';
 import { AppRecord } from '../../state/AppStore';
@@ -11,7 +12,7 @@ export interface SetKey {
 }
 
 export function setKeyOf({ view, statefulSet }: AppRecord): SetKey {
-  return { cluster: view.ref.cluster, setUid: statefulSet.uid };
+  return { cluster: view.ref.cluster, setUid: appUidOf(statefulSet) };
 }
 
 /** What all backend replicas share about the backups of one StatefulSet. */

@@ -1,6 +1,7 @@
 import {
   AppInputs,
   AppRef,
+  appUidOf,
   StatefulSetFacts,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
@@ -22,7 +23,7 @@ export class BackupStatuses implements BackupLookup {
     if (whyDisabled(this.settings, ref, set)) return undefined;
     const entry = this.#known.get(stringifyAppRef(ref));
     return {
-      ...(entry?.setUid === set.uid && entry.known),
+      ...(entry?.setUid === appUidOf(set) && entry.known),
       isScheduled: isActive(scheduleOf(this.settings, set)),
     };
   }

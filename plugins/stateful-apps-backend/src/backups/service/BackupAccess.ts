@@ -5,6 +5,7 @@ import {
 import { NotAllowedError, NotFoundError } from '@backstage/errors';
 import {
   AppRef,
+  appUidOf,
   BackupManifest,
   BackupView,
   isForeignBackup,
@@ -81,7 +82,7 @@ export class BackupAccess {
   ): Promise<BackupView[]> {
     const { store, authorizer, auth } = this.options;
     const record = store.get(ref);
-    const setUid = record?.statefulSet.uid;
+    const setUid = record && appUidOf(record.statefulSet);
     const needsOwners = backups.some(backup => backup.setUid !== setUid);
     const owners = needsOwners ? await this.ownersOf(record) : [];
     const views = backups.map<BackupView>(backup =>

@@ -8,6 +8,7 @@ import {
 } from '@backstage/errors';
 import {
   AppRef,
+  appUidOf,
   BackupDiff,
   BackupRun,
   BackupsView,
@@ -160,7 +161,7 @@ export class DefaultBackupService implements BackupService {
     const backup = await storage.repository.save(
       {
         app: ref,
-        setUid: record.statefulSet.uid,
+        setUid: appUidOf(record.statefulSet),
         owners: await access.ownersOf(record),
         trigger: 'upload',
         createdBy: this.#userOf(call),

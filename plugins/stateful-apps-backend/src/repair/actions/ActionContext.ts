@@ -6,6 +6,7 @@ import {
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { RestoreSource } from '../../backups/types';
 import { Clock } from '../../lib/clock';
+import { Recreations } from '../../state/Recreations';
 import { RepairBackups } from '../backup/RepairBackups';
 import { RepairHold } from '../journal/RepairJournal';
 import { JournalNote } from '../journal/restricted';
@@ -26,6 +27,7 @@ export interface ActionContext {
   hold: RepairHold;
   gateway: ActingGateway;
   backups: RepairBackups;
+  recreations: Pick<Recreations, 'announce' | 'claim'>;
   /** The stored backups that a restore reads. Absent if backups are disabled. */
   restoreSource?: RestoreSource;
   /** The app's current state. */

@@ -5,6 +5,10 @@ import { releaseLocks } from '../restore/releaseLocks';
 import { restoreBackup } from '../restore/restoreBackup';
 import { restoreKeys } from '../restore/restoreKeys';
 import { acceptLoss, verifyRestore } from '../restore/verifyRestore';
+import { createClaims, expandClaims } from '../volumes/claims';
+import { recreateSet, setStrategy } from '../volumes/recreateSet';
+import { reserveVolume, restoreReclaim } from '../volumes/rescue';
+import { takeBackup } from '../volumes/takeBackup';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { changeSet } from './changeSet';
 import { cleanCatalog } from './cleanCatalog';
@@ -44,6 +48,13 @@ const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   'accept-loss': acceptLoss,
   'release-locks': releaseLocks,
   'reconcile-nodes': reconcileNodes,
+  'expand-claims': expandClaims,
+  'take-backup': takeBackup,
+  'create-claims': createClaims,
+  'recreate-set': recreateSet,
+  'set-strategy': setStrategy,
+  'reserve-volume': reserveVolume,
+  'restore-reclaim': restoreReclaim,
   await: async () => 'No action was needed.',
   verify,
 };

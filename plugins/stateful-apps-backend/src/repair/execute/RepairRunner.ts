@@ -39,6 +39,7 @@ export interface RepairDependencies {
   journal: RepairJournal;
   gateway: RepairGateway;
   backups: RepairBackups;
+  recreations: ActionContext['recreations'];
   restoreSource?: ActionContext['restoreSource'];
   inputs: InputsSource;
   leases: Pick<NodeLeases, 'addTo'>;
@@ -291,6 +292,7 @@ export class RepairRunner {
         this.#inJournal(this.#lock.confirm()),
       ),
       backups,
+      recreations: this.#tools.recreations,
       restoreSource,
       inputs: () => inputs.inputsOf(this.#ref),
       clock,

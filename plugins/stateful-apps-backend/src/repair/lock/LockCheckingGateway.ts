@@ -61,7 +61,7 @@ export class LockCheckingGateway implements ActingGateway {
   async createObject(
     ref: RepairObjectRef,
     object: object,
-    options?: CallOptions,
+    options?: CallOptions & { dryRun?: boolean },
   ): Promise<unknown> {
     await this.#confirm();
     return this.#inner.createObject(ref, object, options);

@@ -107,6 +107,11 @@ function describeStorage({ kind, voters }: AdviceCase) {
 function remedyOf(subject: AdviceCase): string {
   const { save, back, then } = describeStorage(subject);
   return [
+    ...(subject.kind === 'consul' && subject.voters >= 3
+      ? [
+          'The operation add-storage moves the servers onto PVCs without downtime. To do that manually:',
+        ]
+      : []),
     `Save ${save} first.`,
     'Give each replica a PVC with a suitable size and StorageClass.',
     'volumeClaimTemplates is immutable, so the StatefulSet is recreated while its pods keep running.',

@@ -291,6 +291,11 @@ export interface paths {
         };
         post: operations["DeleteApp"];
     };
+    "/leftover-claims": {
+        parameters: {
+        };
+        get: operations["ListLeftoverClaims"];
+    };
     "/setup/check": {
         parameters: {
         };
@@ -450,6 +455,7 @@ export interface components {
             volume?: string;
             pinnedTo?: string[];
             deletionAt?: components["schemas"]["Instant"];
+            createdAt?: components["schemas"]["Instant"];
         };
         VolumeView: {
             name: string;
@@ -695,6 +701,17 @@ export interface components {
             sentence: string;
             explanation: string;
         };
+        LeftoverClaimsView: {
+            items: {
+                ref: components["schemas"]["AppRef"];
+                claims: (components["schemas"]["ClaimView"] & {
+                    name: string;
+                })[];
+                warning: string;
+                command: string;
+            }[];
+            problems: string[];
+        };
         RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "DataKept" | "OthersHaveData" | "QuorumKept" | "DisruptionAllowed" | "CanStart" | "BackupCompatible" | "FederationKept";
         RepairRequest: {
             repair: "quorum" | "free-rollout" | "restart" | "roll-back";
@@ -710,6 +727,17 @@ export interface components {
         } | {
             repair: "scale";
             replicas: number;
+        } | {
+            repair: "expand-volumes";
+            size: string;
+            template?: string;
+        } | {
+            repair: "add-storage";
+            size: string;
+            storageClass?: string;
+        } | {
+            repair: "rescue-claim" | "delete-claim";
+            claim: string;
         } | {
             repair: "restore";
             backup: string;
@@ -773,6 +801,7 @@ export interface components {
         RepairPlanView: components["schemas"]["RepairPlan"] & {
             id: string;
             asOf: components["schemas"]["Instant"];
+            missingAccess?: string;
         };
         RepairApproval: {
             id?: string;
@@ -1592,7 +1621,7 @@ export interface operations {
     GetRepairPlan: {
         parameters: {
             query?: {
-                repair?: "quorum" | "remove-peer" | "force-leave" | "restart-pod" | "refresh-volume" | "release-pod" | "recreate-claim" | "free-rollout" | "restart" | "scale" | "roll-back" | "restore";
+                repair?: "quorum" | "remove-peer" | "force-leave" | "restart-pod" | "refresh-volume" | "release-pod" | "recreate-claim" | "free-rollout" | "restart" | "scale" | "roll-back" | "expand-volumes" | "add-storage" | "rescue-claim" | "delete-claim" | "restore";
                 backup?: string;
                 key?: string[];
                 prefix?: string;
@@ -1601,6 +1630,10 @@ export interface operations {
                 member?: string;
                 ordinal?: components["schemas"]["Count"];
                 replicas?: number;
+                size?: string;
+                template?: string;
+                storageClass?: string;
+                claim?: string;
             };
             path: {
                 cluster: components["parameters"]["cluster"];
@@ -2154,6 +2187,27 @@ export interface operations {
             404: components["responses"]["Error"];
             409: components["responses"]["Error"];
             503: components["responses"]["Error"];
+        };
+    };
+    ListLeftoverClaims: {
+        parameters: {
+            query?: {
+                cluster?: string;
+                namespace?: string;
+                name?: string;
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.LeftoverClaimsView, components["schemas"]["LeftoverClaimsView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
         };
     };
     CheckSetup: {

@@ -65,6 +65,9 @@ export function leftoverClaims(context: AssessContext): ClaimView[] {
     });
   return inputs.claims
     .filter(claim => !used.has(claim.name) && isOfSet(claim.name))
-    .map(claim => claimView(context, claim))
+    .map(claim => ({
+      ...claimView(context, claim),
+      ...(claim.creationTimestamp && { createdAt: claim.creationTimestamp }),
+    }))
     .sort((a, b) => BY_ORDINAL.compare(a.name, b.name));
 }

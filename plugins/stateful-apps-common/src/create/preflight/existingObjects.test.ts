@@ -22,6 +22,20 @@ function find(
 }
 
 describe('a preflight with existing objects', () => {
+  it('keeps the size of the PVC template, and points to the expansion', () => {
+    const sized = (size: string) =>
+      consul({ persistence: { type: 'claim', size } });
+    const facts = preflightFacts(sized('2Gi'), {
+      objects: existingObjects(sized('1Gi')),
+    });
+    expect(assessPreflight(facts).allowed).toBe(true);
+    expect(find(facts, 'names')[1]).toMatchObject({
+      level: 'warning',
+      sentence: expect.stringMatching(/keeps 1Gi instead of 2Gi/),
+      next: expect.stringMatching(/expand-volumes/),
+    });
+  });
+
   it('accepts objects that the plugin created', () => {
     const facts = preflightFacts(consul(), {
       objects: existingObjects(consul()),
@@ -151,8 +165,8 @@ describe('a preflight with existing objects', () => {
       /does not allow changing its volumeClaimTemplates/,
     ],
     [
-      'the size of claims',
-      { persistence: { type: 'claim', size: '2Gi' } },
+      'the StorageClass of claims',
+      { persistence: { type: 'claim', storageClass: 'fast' } },
       {},
       /does not allow changing its volumeClaimTemplates/,
     ],

@@ -3,6 +3,7 @@ import {
   ANNOTATION_ENTITY,
   LABEL_ENTITY,
 } from '../../annotations';
+import { sizeText } from '../../assess/volumes/wording';
 import { pointsBackAt } from '../../entities/entityLink';
 import { projectObject } from '../../kubernetes/projectObject';
 import { shellCommand } from '../../lib/shell';
@@ -28,13 +29,13 @@ const SWITCHES = [
   { volume: 'acl', name: 'ACL enforcement' },
 ] as const;
 
+/** Without the size: `keepClaimTemplates` keeps it, and `findSizeWarnings` reports that. */
 function describeTemplates(templates: ClaimTemplateFacts[]): string {
   return JSON.stringify(
     templates.map(each => [
       each.name,
       each.storageClassName ?? '',
       each.accessModes,
-      each.requestedBytes,
     ]),
   );
 }
@@ -254,4 +255,40 @@ export function findSetProblems(
         ]
       : []),
   ];
+}
+
+/**
+ * Reports a requested PVC size that the existing template does not have. The
+ * rest of the request still applies, so a template can be rerun after an expansion.
+ *
+ * @param found - from the API server.
+ *
+ * @internal
+ */
+export function findSizeWarnings(
+  request: CreateAppRequest,
+  found: unknown,
+): SetProblem[] {
+  const existing = projectObject('statefulsets', found);
+  const wanted = projectDesired(request).claimTemplates;
+  return (existing?.claimTemplates ?? []).flatMap(template => {
+    const { name, requestedBytes: before = 0 } = template;
+    const after = wanted.find(it => it.name === name)?.requestedBytes ?? before;
+    if (after === before) return [];
+    return {
+      sentence: `The PVC template ${name} is immutable, so it keeps ${sizeText(
+        before,
+      )} instead of ${sizeText(
+        after,
+      )}. No existing PVC is resized, and new replicas get ${sizeText(
+        before,
+      )}.`,
+      next:
+        after > before
+          ? `If the PVCs are still smaller than ${sizeText(
+              after,
+            )}, use Expand volumes (expand-volumes) on the app's page.`
+          : 'A volume cannot be shrunk. For smaller PVCs, create a second app and move the data.',
+    };
+  });
 }

@@ -8,7 +8,7 @@ import {
   nameObject,
   statefulSetExists,
 } from './existingObjects';
-import { findSetProblems } from './immutableFields';
+import { findSetProblems, findSizeWarnings } from './immutableFields';
 import { PreflightFacts, StandingObject } from './PreflightFacts';
 
 const check = 'names';
@@ -43,6 +43,7 @@ export function namesFindings({
   const app = request.ref.name;
   const findings: PreflightFinding[] = [];
   let ours = 0;
+  const warnings: PreflightFinding[] = [];
   const others = objects.filter(({ object }) => object.kind !== 'Secret');
   for (const existing of others) {
     const { object } = existing;
@@ -65,8 +66,12 @@ export function namesFindings({
     for (const problem of problemsOf(request, existing)) {
       findings.push({ check, level: 'refusal', ...problem });
     }
+    if (object.kind !== 'StatefulSet') continue;
+    for (const problem of findSizeWarnings(request, existing.found)) {
+      warnings.push({ check, level: 'warning', ...problem });
+    }
   }
-  if (findings.length > 0) return findings;
+  if (findings.length > 0) return [...findings, ...warnings];
   if (ours > 0) {
     return [
       {
@@ -74,6 +79,7 @@ export function namesFindings({
         level: 'pass',
         sentence: `App ${app} was created by this plugin and will be updated to match the request.`,
       },
+      ...warnings,
     ];
   }
   const free = others.length > 0 || namespace.state === 'missing';

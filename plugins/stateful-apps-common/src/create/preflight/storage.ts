@@ -10,8 +10,8 @@ const check = 'storage';
 
 type Claim = Extract<PersistenceOptions, { type: 'claim' }>;
 
-/** If several StorageClasses are the default, Kubernetes uses the newest. */
-function defaultOf(
+/** If several StorageClasses are the default, Kubernetes uses the newest. @internal */
+export function defaultStorageClass(
   classes: StorageClassFacts[],
 ): StorageClassFacts | undefined {
   return classes
@@ -43,7 +43,7 @@ function classFinding(
 ): PreflightFinding {
   const found =
     claim.storageClass === undefined
-      ? defaultOf(classes)
+      ? defaultStorageClass(classes)
       : classes.find(({ name }) => name === claim.storageClass);
   if (found) return { check, level: 'pass', sentence: describe(found) };
   const names = classes.map(({ name }) => name).join(', ');

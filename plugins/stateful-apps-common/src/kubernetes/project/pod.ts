@@ -107,6 +107,17 @@ function addPlacement(facts: PodFacts, spec: Record<string, unknown>) {
   if (grace !== undefined) facts.terminationGracePeriodSeconds = asCount(grace);
 }
 
+function addSecurity(facts: PodFacts, spec: Record<string, unknown>) {
+  const contexts = [spec, ...asList(spec.containers, 64)].map(it =>
+    asRecord(asRecord(it)?.securityContext),
+  );
+  const fsGroup = asInteger(contexts[0]?.fsGroup);
+  if (fsGroup !== undefined) facts.fsGroup = fsGroup;
+  if (contexts.some(it => it?.runAsNonRoot || asInteger(it?.runAsUser))) {
+    facts.isNonRoot = true;
+  }
+}
+
 function addStatus(facts: PodFacts, status: Record<string, unknown>) {
   facts.phase = PHASES.find(phase => phase === status.phase) ?? 'Unknown';
   const reason = asText(status.reason, 128);
@@ -146,6 +157,7 @@ export function projectPod(raw: unknown): PodFacts | undefined {
     facts.deletionGracePeriodSeconds = asCount(grace);
   }
   if (spec) addPlacement(facts, spec);
+  if (spec) addSecurity(facts, spec);
   if (status) addStatus(facts, status);
   return facts;
 }

@@ -31,11 +31,12 @@ function claimNamesOf({ context }: OperationCase, slot: IdentitySlot) {
  */
 export function emptiedReplicas(
   subject: OperationCase,
-  { stopped, deletedClaims, replicas }: Round,
+  { stopped, deletedClaims, keptClaims, replicas }: Round,
 ): IdentitySlot[] {
   const { context } = subject;
   const isLost = (name: string) =>
     isLive(context, 'persistentvolumeclaims') &&
+    !keptClaims.includes(name) &&
     (context.claims.get(name)?.phase ?? 'Lost') === 'Lost';
   return context.slots.filter(slot =>
     claimNamesOf(subject, slot).some(

@@ -99,8 +99,17 @@ const EFFECTS: { [T in RepairAction['type']]: EffectsOf<T> } = {
       isInPlace: true,
     },
   ],
-  // A leader is elected while the stopped pods are still down.
-  await: ({ until }) => (until === 'leader' ? [] : [{ type: 'recovers' }]),
+  'reserve-volume': ({ claim }) => [{ type: 'keeps-volume', claim }],
+  // The other conditions can be met while the stopped pods are still down.
+  await: ({ until }) =>
+    until === 'voters' || until === 'ready' ? [{ type: 'recovers' }] : [],
+  'expand-claims': none,
+  'take-backup': none,
+  'create-claims': none,
+  // The pods are orphaned, and `OnDelete` keeps the controller from replacing them.
+  'recreate-set': none,
+  'set-strategy': none,
+  'restore-reclaim': none,
   'save-data': none,
   'save-snapshot': none,
   'prove-copy': none,

@@ -98,7 +98,7 @@ function withClaimsOf(subject: ForecastCase, round: Round): ForecastCase {
           ...inputs,
           claims: inputs.claims.map(claim =>
             round.keptClaims.includes(claim.name)
-              ? { ...claim, deletionTimestamp: undefined }
+              ? { ...claim, phase: 'Bound', deletionTimestamp: undefined }
               : claim,
           ),
         });

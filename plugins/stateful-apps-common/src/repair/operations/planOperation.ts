@@ -3,6 +3,10 @@ import { AppInputs, GuardResult, RepairPlan, RepairRequest } from '../../model';
 import { showPodsCommand } from '../commands';
 import { judgePlan, SHARED_CHECKS } from '../judge/judgePlan';
 import { planWithoutSteps } from '../planWithoutSteps';
+import { planAddStorage } from '../volumes/addStorage';
+import { planDeleteClaim } from '../volumes/deleteClaim';
+import { planExpandVolumes } from '../volumes/expandVolumes';
+import { planRescueClaim } from '../volumes/rescueClaim';
 import { planForceLeave } from './forceLeave';
 import {
   createOperationCase,
@@ -42,6 +46,10 @@ export const OPERATIONS: Readonly<
   restart: {},
   'roll-back': {},
   scale: {},
+  'expand-volumes': {},
+  'add-storage': { isConsulOnly: true },
+  'rescue-claim': {},
+  'delete-claim': {},
 };
 
 function dispatch(
@@ -84,6 +92,14 @@ function dispatch(
       return planRollBack(subject);
     case 'scale':
       return planScale(subject, request.replicas);
+    case 'expand-volumes':
+      return planExpandVolumes(subject, request);
+    case 'add-storage':
+      return planAddStorage(subject, request);
+    case 'rescue-claim':
+      return planRescueClaim(subject, request.claim);
+    case 'delete-claim':
+      return planDeleteClaim(subject, request.claim);
     default:
       throw new TypeError(`No such repair: ${JSON.stringify(request)}`);
   }

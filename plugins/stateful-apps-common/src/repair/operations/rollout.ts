@@ -77,6 +77,12 @@ export function planRollBack(subject: OperationCase): OperationResult {
   if (!before) {
     return failedGuard('Applies', `${set.name} has no previous revision.`);
   }
+  if ((before.creationTimestamp ?? '') < (set.recreatedAt ?? '')) {
+    return failedGuard(
+      'Applies',
+      `The previous revision of ${set.name} is from before add-storage, and may not mount the PVCs. The servers would restart empty.`,
+    );
+  }
   const leaving = context.slots.flatMap(({ role, pod, ordinal }) =>
     role === 'replica' && pod && pod.revision !== before.name ? [ordinal] : [],
   );

@@ -1,6 +1,7 @@
 import { assessConsul } from '../../assess/consul/assessConsul';
 import { createContext } from '../../assess/context';
 import { AUTH_METHOD_ADVICE } from '../../backups/restoreWarnings';
+import { appUidOf } from '../../lib/appUid';
 import {
   AppInputs,
   RepairMove,
@@ -62,7 +63,7 @@ export function nextRestoreMove(
           'The app has not been visible for ten minutes: its StatefulSet was deleted, or its cluster is unreachable.',
         );
   }
-  if (inputs.statefulSet.uid !== run.setUid) {
+  if (appUidOf(inputs.statefulSet) !== run.setUid) {
     return fail('The StatefulSet was deleted and recreated.');
   }
   if (run.plan.steps[step].action?.type === 'await') {

@@ -1,4 +1,5 @@
 import { AppInputs, RepairCondition, RepairMove, RepairRun } from '../../model';
+import { expandedCondition, reboundCondition } from '../volumes/conditions';
 import {
   Condition,
   leaderCondition,
@@ -17,6 +18,8 @@ const CONDITIONS: Record<RepairCondition, Condition> = {
   leader: leaderCondition,
   voters: votersCondition,
   ready: readyCondition,
+  expanded: expandedCondition,
+  rebound: reboundCondition,
 };
 
 /** A recent change may not be visible yet. */

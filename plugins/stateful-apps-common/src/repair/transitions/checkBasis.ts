@@ -1,3 +1,4 @@
+import { appUidOf } from '../../lib/appUid';
 import {
   AppInputs,
   RepairAction,
@@ -101,8 +102,8 @@ export function checkPlanDrift(
   if (!hasBegun && Date.parse(inputs.now) > Date.parse(plan.expiresAt)) {
     return { stop: 'The plan has expired. Create a new plan.' };
   }
-  const { uid, status } = inputs.statefulSet;
-  if (uid !== setUid) {
+  const { status } = inputs.statefulSet;
+  if (appUidOf(inputs.statefulSet) !== setUid) {
     return { stop: 'The StatefulSet was deleted and recreated.' };
   }
   if (hasBegun && request.repair !== 'quorum') {

@@ -65,8 +65,10 @@ export const readyCondition: Condition = {
       ),
     );
     // An operation on one pod does not wait for the other pods.
-    const targets = context.slots.filter(
-      ({ ordinal }) => !('ordinal' in request) || ordinal === request.ordinal,
+    const targets = context.slots.filter(({ ordinal, name }) =>
+      'claim' in request
+        ? request.claim.endsWith(`-${name}`)
+        : !('ordinal' in request) || ordinal === request.ordinal,
     );
     const keepsRevision = (ordinal: number) =>
       set.updateStrategy === 'OnDelete' ||

@@ -37,6 +37,10 @@ export function pendingChange(
       return isSetChanged(inputs, action)
         ? undefined
         : 'The change to the StatefulSet is not visible yet.';
+    case 'recreate-set':
+      return inputs.statefulSet.uid === action.setUid
+        ? 'The new StatefulSet is not visible yet.'
+        : undefined;
     case 'transfer-leader':
       return consulProbes(inputs).some(
         ({ nodeId, raft }) =>

@@ -5,6 +5,7 @@ const CHANGES_NOTHING = new Set<RepairAction['type'] | undefined>([
   'save-snapshot',
   'check-restore',
   'safety-backup',
+  'take-backup',
   'await',
 ]);
 

@@ -8,6 +8,8 @@ import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { GuideLinks } from '../manual/GuideLinks';
+import { isRemedyFor } from '../repair/model/remedies';
+import { OfferButtons } from '../repair/OfferButtons';
 import { AdviceEntryModel } from './model';
 
 const useStyles = makeStyles(
@@ -72,6 +74,7 @@ export function AdviceEntry(props: { entry: AdviceEntryModel }) {
         <dt>{t('advice.where')}</dt>
         <dd>{where}</dd>
       </dl>
+      <OfferButtons matches={it => isRemedyFor(props.entry.key, it)} />
       <div>
         <Collapsible
           show={t('board.whyShow', { count: evidence.length })}

@@ -7,6 +7,7 @@ import {
   AppRef,
   AppView,
   offerRepairs,
+  offerVolumeOperations,
 } from '@stateful-apps/backstage-plugin-common';
 import { ReactNode, useMemo } from 'react';
 import { BoardSkeleton } from '../../components/BoardSkeleton';
@@ -19,11 +20,14 @@ import { useText } from '../../hooks/useText';
 import { headlineModel } from '../../model/headlineModel';
 import { visibleText } from '../../model/text';
 import { RecoveryOffer } from '../backups/RestoreOffers';
+import { answersStatus } from '../repair/model/remedies';
+import { OfferButtons } from '../repair/OfferButtons';
 import { OpenRepair } from '../repair/OpenRepair';
 import { RepairButton } from '../repair/RepairButton';
 import { RepairMenu, RepairOffers } from '../repair/RepairMenu';
 import { useOpenRepair } from '../repair/useOpenRepair';
 import { runningRepair, useRepairs } from '../repair/useRepairs';
+import { DeletedSets } from '../volumes/DeletedSets';
 import { Headline } from './Headline';
 import { noticesModel } from './model';
 import { Notices } from './Notices';
@@ -110,7 +114,12 @@ export function AppBoard(
   const state = useStatefulApp(app);
   const view = 'data' in state ? state.data : undefined;
   const offers = useMemo(
-    () => ({ app: view?.ref, requests: view ? offerRepairs(view) : [] }),
+    () => ({
+      app: view?.ref,
+      requests: view
+        ? [...offerRepairs(view), ...offerVolumeOperations(view)]
+        : [],
+    }),
     [view],
   );
   if (state.status === 'connecting') return <BoardSkeleton />;
@@ -136,6 +145,7 @@ export function AppBoard(
             isLastSeenBelow={view !== undefined}
           />
         )}
+        {state.status === 'gone' && <DeletedSets filter={app} />}
         {view && (
           <ServerClock.Provider value={state.ahead ?? 0}>
             <AppBoardBody view={view} {...placement} />
@@ -171,6 +181,9 @@ function AppBoardBody(props: Placement & { view: AppView }) {
           <RecoveryOffer view={view}>{repairButton}</RecoveryOffer>
         ) : (
           repairButton
+        )}
+        {!running && (
+          <OfferButtons isUrgent matches={it => answersStatus(view, it)} />
         )}
       </Headline>
       <OpenRepair view={view} repairs={repairs} />

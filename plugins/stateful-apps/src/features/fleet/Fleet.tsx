@@ -11,6 +11,7 @@ import { ServerClock } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
 import { SetupLink } from '../setup/SetupLink';
+import { DeletedSets } from '../volumes/DeletedSets';
 import { ClusterProblems } from './ClusterProblems';
 import { FleetFilterBar } from './FleetFilterBar';
 import { FleetData } from './fleetData';
@@ -168,6 +169,9 @@ export function Fleet() {
             }
             onSortAgain={sortAgain}
             onMore={showMore}
+          />
+          <DeletedSets
+            filter={{ cluster: filters.cluster, namespace: filters.namespace }}
           />
         </ServerClock.Provider>
       )}

@@ -26,6 +26,7 @@ import { MAX_REPLICAS } from '../forecast/model';
 import { Consent, PlanActions } from './Consent';
 import { repairName } from './model/repairName';
 import { PlanDetails } from './PlanDetails';
+import { SizeForm } from './SizeForm';
 import { useApproval } from './useApproval';
 import { useOpenRepair } from './useOpenRepair';
 import { useDisplayedPlan, useRepairPlan } from './usePlan';
@@ -132,8 +133,9 @@ export function PlanDialog(props: {
   const t = useText();
   const id = useId();
   const { value: backups } = useBackups(view, request.repair === 'restore');
-  const off = props.off ?? backups?.denied.restore;
   const answer = useRepairPlan(view, request);
+  const off =
+    props.off ?? backups?.denied.restore ?? answer.value?.missingAccess;
   const displayed = useDisplayedPlan(request, answer.value);
   const approval = useApproval(view, request, displayed, props.onApproved);
   const { linkTo } = useOpenRepair(ref);
@@ -171,6 +173,9 @@ export function PlanDialog(props: {
               if (replicas !== undefined) onAsk({ repair: 'scale', replicas });
             }}
           />
+        )}
+        {'size' in request && (
+          <SizeForm request={request} onEdit={setInputValid} onAsk={onAsk} />
         )}
         {request.repair === 'restore' && (
           <RestorePreview view={view} request={request} backup={plan?.backup} />

@@ -38,6 +38,8 @@ export function RepairMenu(props: { name: string; ordinal?: number }) {
   const { app, requests } = useContext(RepairOffers);
   const offered = requests.filter(
     request =>
+      // There can be many leftover PVCs, so the Volumes sub-tab offers their deletion.
+      request.repair !== 'delete-claim' &&
       ('ordinal' in request ? request.ordinal : undefined) === props.ordinal,
   );
   if (!app || offered.length === 0) return null;

@@ -14,7 +14,7 @@ type OpenRepair = { request: RepairRequest } | { id: string };
 /** The parameter that each kind of repair requires. */
 const PARAMETER_OF: Record<
   Exclude<RepairKind, 'restore'>,
-  'ordinal' | 'replicas' | 'nodeId' | 'member' | undefined
+  'ordinal' | 'replicas' | 'nodeId' | 'member' | 'size' | 'claim' | undefined
 > = {
   quorum: undefined,
   'remove-peer': 'nodeId',
@@ -27,6 +27,10 @@ const PARAMETER_OF: Record<
   restart: undefined,
   scale: 'replicas',
   'roll-back': undefined,
+  'expand-volumes': 'size',
+  'add-storage': 'size',
+  'rescue-claim': 'claim',
+  'delete-claim': 'claim',
 };
 const KINDS = new Map(Object.entries(PARAMETER_OF));
 const REPAIR_PARAMETERS = [
@@ -37,6 +41,10 @@ const REPAIR_PARAMETERS = [
   'nodeId',
   'member',
   'backup',
+  'size',
+  'template',
+  'storageClass',
+  'claim',
   'key',
   'prefix',
   'safetyBackup',
@@ -59,10 +67,13 @@ export function readOpenRepair(
   if (!parameter) return { request: { repair } as RepairRequest };
   const value = parameters.get(parameter) ?? '';
   const isCount = parameter === 'ordinal' || parameter === 'replicas';
+  const option = repair === 'add-storage' ? 'storageClass' : 'template';
+  const chosen = parameter === 'size' && parameters.get(option);
   return {
     request: {
       repair,
       [parameter]: isCount ? parseInt(value, 10) : value,
+      ...(chosen && { [option]: chosen }),
     } as RepairRequest,
   };
 }

@@ -3,12 +3,13 @@ import Typography from '@material-ui/core/Typography';
 import { AppView, ClaimView } from '@stateful-apps/backstage-plugin-common';
 import { FactList } from '../../components/FactLine';
 import { Section } from '../../components/Section';
-import { SmallTable } from '../../components/SmallTable';
 import { useFactNavigation } from '../../components/useFactNavigation';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { Fact } from '../../model/Fact';
-import { claimRows, retentionFacts, VolumeRow, volumeRows } from './model';
+import { OfferButtons } from '../repair/OfferButtons';
+import { ClaimTable } from './ClaimTable';
+import { retentionFacts, VolumeRow, volumeRows } from './model';
 
 /** PVCs of ordinals that no longer exist. */
 function LeftoverClaims(props: { claims: ClaimView[] }) {
@@ -19,16 +20,15 @@ function LeftoverClaims(props: { claims: ClaimView[] }) {
       title={t('board.leftovers.title')}
       description={t('board.leftovers.description')}
     >
-      <SmallTable
+      <ClaimTable
         label={t('board.leftovers.title')}
-        columns={[
-          t('board.leftovers.claim'),
-          t('board.leftovers.phase'),
-          t('board.leftovers.size'),
-          t('board.leftovers.storageClass'),
-          t('board.leftovers.pinned'),
-        ]}
-        rows={claimRows(props.claims, t)}
+        claims={props.claims}
+        action={({ name }) => (
+          <OfferButtons
+            label={t('volumes.delete')}
+            matches={it => it.repair === 'delete-claim' && it.claim === name}
+          />
+        )}
       />
     </Section>
   );
@@ -82,6 +82,9 @@ export function Volumes({ view }: { view: AppView }) {
         title={t('volumes.title')}
         description={t('volumes.description')}
       >
+        <OfferButtons
+          matches={it => 'size' in it || it.repair === 'rescue-claim'}
+        />
         {rows.length === 0 ? (
           <Typography variant="body2">{t('volumes.none')}</Typography>
         ) : (

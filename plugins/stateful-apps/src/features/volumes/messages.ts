@@ -14,6 +14,15 @@ export const volumesMessages = {
   noClaim: 'No PVC ({{source}})',
   container: 'container filesystem',
   unknown: 'unknown',
+  age: 'Age',
+  delete: 'Delete',
+  deleted: {
+    title: 'PVCs of deleted StatefulSets',
+    description: 'They keep their data and their storage. No pod mounts them.',
+    show: 'Show how to delete them',
+    hide: 'Hide how to delete them',
+    command: 'Delete the PVCs and their data',
+  },
   retention: 'PVC retention policy',
   whenScaled: {
     Retain: 'Scaling down keeps the PVCs',

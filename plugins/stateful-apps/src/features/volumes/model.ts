@@ -117,7 +117,7 @@ export function retentionFacts(view: AppView, t: Translate): Fact[] {
   });
 }
 
-/** PVCs as rows of text: name, phase, size, StorageClass and pinned nodes. */
+/** PVCs as rows of text: name, phase, size, StorageClass, pinned nodes and reclaim policy. */
 export function claimRows(
   claims: ClaimView[],
   t: Translate,
@@ -130,6 +130,7 @@ export function claimRows(
       claimSize(claim, t) ?? '–',
       visibleText(claim.storageClass ?? t('board.volumes.noClass')),
       visibleText(claim.pinnedTo?.join(', ') || '–'),
+      visibleText(claim.reclaimPolicy ?? t('volumes.unknown')),
     ],
   }));
 }

@@ -27,6 +27,17 @@ export function repairName(
       return t(`repair.name.${request.repair}`, {
         pod: `${name}-${request.ordinal}`,
       });
+    case 'expand-volumes':
+      return request.template
+        ? t('repair.name.expandTemplate', {
+            template: visibleText(request.template),
+          })
+        : t('repair.name.expand-volumes');
+    case 'rescue-claim':
+    case 'delete-claim':
+      return t(`repair.name.${request.repair}`, {
+        claim: visibleText(request.claim),
+      });
     case 'restore':
       if (request.keys) {
         return t('backups.restore.keys', { count: request.keys.length });

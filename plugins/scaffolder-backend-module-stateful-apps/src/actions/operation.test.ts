@@ -1,0 +1,85 @@
+import { JsonObject } from '@backstage/types';
+import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { readFileSync } from 'fs';
+import { resolve } from 'path';
+import { parse } from 'yaml';
+import { ActionHarness } from '../__testUtils__/ActionHarness';
+import { fixtureView } from '../__testUtils__/fixtureView';
+import { renderTemplateValues } from '../__testUtils__/renderTemplateValues';
+import { operationExamples } from './operation';
+
+const ACTION = 'stateful-apps:operation';
+const app = { cluster: 'practice', namespace: 'course', name: 'web' };
+const reason = 'The volumes are full';
+
+function harness() {
+  const rig = new ActionHarness();
+  const inputs = loadFixture('web-two-identities');
+  for (const each of inputs.storageClasses) each.allowVolumeExpansion = true;
+  rig.apps.views = [fixtureView('web-two-identities')];
+  rig.apps.repairs.inputs = [inputs];
+  return { rig, inputs };
+}
+
+describe('stateful-apps:operation', () => {
+  it('runs the template "Expand volumes"', async () => {
+    const { rig } = harness();
+    const file = resolve(
+      __dirname,
+      '../../../../templates/expand-volumes/template.yaml',
+    );
+    const [{ action, input }] = parse(readFileSync(file, 'utf8')).spec.steps;
+    const parameters = { app, size: '2 GiB', template: '', reason };
+    const filled = renderTemplateValues(input, path =>
+      path.split('.').reduce<any>((value, key) => value[key], { parameters }),
+    );
+    await rig.run(action, filled as JsonObject);
+    expect(rig.apps.repairs.approvals.map(it => it.request)).toEqual([
+      { repair: 'expand-volumes', size: '2Gi' },
+    ]);
+    expect(rig.outputs.report).toContain('expand the volumes to 2Gi');
+  });
+
+  it.each(operationExamples)(
+    'runs the example "$description"',
+    async ({ example }) => {
+      const { rig } = harness();
+      const [{ action, input }] = parse(example).steps;
+      await rig.run(action, input);
+      expect(rig.apps.repairs.runs).toMatchObject([{ state: 'done' }]);
+    },
+  );
+
+  it('leaves a plan that deletes data to an operator', async () => {
+    const { rig, inputs } = harness();
+    inputs.statefulSet.replicas = 1;
+    inputs.pods.pop();
+    await expect(
+      rig.run(ACTION, {
+        ...app,
+        reason,
+        operation: 'delete-claim',
+        claim: 'www-web-1',
+      }),
+    ).rejects.toThrow(
+      /cannot accept data loss.*repair=delete-claim&claim=www-web-1/,
+    );
+    expect(rig.apps.repairs.runs).toEqual([]);
+  });
+
+  it.each<[JsonObject, RegExp]>([
+    [{ operation: 'expand-volume' }, /Did you mean "expand-volumes"/],
+    [{ operation: 'quorum' }, /operation: must be one of/],
+    [{ operation: 'restart-pod' }, /ordinal: is required for restart-pod/],
+    [
+      { operation: 'restart', ordinal: 0 },
+      /ordinal: does not apply to restart/,
+    ],
+  ])('refuses %j', async (input, message) => {
+    const { rig } = harness();
+    await expect(rig.run(ACTION, { ...app, reason, ...input })).rejects.toThrow(
+      message,
+    );
+    expect(rig.apps.calls).toEqual([]);
+  });
+});

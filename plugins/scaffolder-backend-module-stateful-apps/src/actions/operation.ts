@@ -1,0 +1,175 @@
+import { InputError } from '@backstage/errors';
+import {
+  createTemplateAction,
+  TemplateExample,
+} from '@backstage/plugin-scaffolder-node';
+import {
+  describeRun,
+  didYouMean,
+  normalizeQuantity,
+  RepairKind,
+  RepairRequest,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { z } from 'zod/v3';
+import { callApps } from '../lib/errors';
+import { appRefShape, parseInput, reasonShape } from '../lib/input';
+import { runRepair } from '../lib/runRepair';
+import { Clock } from '../lib/wait';
+import { ActionDependencies } from './ActionDependencies';
+import { createExample } from './createExample';
+
+const APP = { cluster: 'practice', namespace: 'course' };
+
+export const operationExamples: TemplateExample[] = [
+  createExample('Expand the volumes of all replicas', {
+    action: 'stateful-apps:operation',
+    id: 'expand',
+    name: 'Expand the volumes',
+    input: {
+      ...APP,
+      name: 'web',
+      operation: 'expand-volumes',
+      size: '2Gi',
+      reason: 'The volumes are almost full',
+    },
+  }),
+  createExample('Add a replica', {
+    action: 'stateful-apps:operation',
+    id: 'scale',
+    name: 'Scale to three replicas',
+    input: {
+      ...APP,
+      name: 'web',
+      operation: 'scale',
+      replicas: 3,
+      reason: 'Traffic has grown',
+    },
+  }),
+];
+
+const count = z.number().int().min(0).max(2_147_483_647);
+const text = z.string().trim().max(253);
+
+const parameters = z
+  .object({
+    ordinal: count.describe("The pod's ordinal, such as 1 for consul-1"),
+    replicas: count.describe('For scale: the new number of replicas'),
+    nodeId: text.describe('For remove-peer: the node ID of the stale peer'),
+    member: text.describe('For force-leave: the name of the failed member'),
+    size: text
+      .transform(normalizeQuantity)
+      .describe(
+        'For expand-volumes and add-storage: the size of each PVC, such as 2Gi',
+      ),
+    template: text.describe(
+      'For expand-volumes: the PVC template, if there are several',
+    ),
+    storageClass: text.describe(
+      "For add-storage. Default: the cluster's default StorageClass",
+    ),
+    claim: text.describe(
+      'For rescue-claim and delete-claim: the name of the PVC',
+    ),
+  })
+  .partial();
+
+type Parameter = keyof z.infer<typeof parameters>;
+type Operation = Exclude<RepairKind, 'quorum' | 'restore'>;
+
+/** The parameters of each operation. Only the first is required. */
+const PARAMETERS: Record<Operation, Parameter[]> = {
+  'restart-pod': ['ordinal'],
+  restart: [],
+  'free-rollout': [],
+  scale: ['replicas'],
+  'roll-back': [],
+  'release-pod': ['ordinal'],
+  'recreate-claim': ['ordinal'],
+  'refresh-volume': ['ordinal'],
+  'remove-peer': ['nodeId'],
+  'force-leave': ['member'],
+  'expand-volumes': ['size', 'template'],
+  'add-storage': ['size', 'storageClass'],
+  'rescue-claim': ['claim'],
+  'delete-claim': ['claim'],
+};
+const OPERATIONS = Object.keys(PARAMETERS);
+
+const inputSchema = z
+  .object({
+    ...appRefShape,
+    // Not an enum: the scaffolder would apply it before the value is normalized.
+    operation: text.toLowerCase().describe(`One of ${OPERATIONS.join(', ')}`),
+    ...parameters.shape,
+    ...reasonShape,
+  })
+  .strict();
+
+const outputSchema = z.object({
+  appId: z.string().describe('cluster/namespace/name'),
+  repairId: z
+    .string()
+    .optional()
+    .describe("ID of the operation on the app's tab; absent in a dry run"),
+  report: z.string().describe('What was done, in Markdown'),
+});
+
+/** @throws InputError that names an unknown operation, or a missing or surplus parameter. */
+function requestOf(
+  repair: string,
+  values: z.infer<typeof parameters>,
+): RepairRequest {
+  const invalid = (why: string) =>
+    new InputError(`The input is not valid. ${why}`);
+  if (!OPERATIONS.includes(repair)) {
+    const hint = didYouMean(repair, OPERATIONS);
+    throw invalid(`operation: must be one of ${OPERATIONS.join(', ')}.${hint}`);
+  }
+  const allowed: string[] = PARAMETERS[repair as Operation];
+  // A form sends an empty string for a field that was left blank.
+  const given = Object.entries(values).filter(([, it]) => (it ?? '') !== '');
+  const names = given.map(([name]) => name);
+  if (allowed.length > 0 && !names.includes(allowed[0])) {
+    throw invalid(`${allowed[0]}: is required for ${repair}`);
+  }
+  const surplus = names.find(name => !allowed.includes(name));
+  if (surplus) throw invalid(`${surplus}: does not apply to ${repair}`);
+  return { repair, ...Object.fromEntries(given) } as RepairRequest;
+}
+
+/** `stateful-apps:operation`: runs any maintenance operation that loses no data. */
+export function createOperationAction({
+  apps,
+  clock,
+}: ActionDependencies & { clock: Clock }) {
+  return createTemplateAction({
+    id: 'stateful-apps:operation',
+    description:
+      "Runs a maintenance operation on a stateful app and waits until it is done. Refused if a precheck fails. A plan that deletes data must be approved on the app's tab instead",
+    examples: operationExamples,
+    supportsDryRun: true,
+    schema: { input: () => inputSchema, output: () => outputSchema },
+    async handler(ctx) {
+      const input = parseInput(inputSchema, ctx.input);
+      const { cluster, namespace, name, operation, reason, ...values } = input;
+      const ref = { cluster, namespace, name };
+      const request = requestOf(operation, values);
+      const { logger, signal } = ctx;
+      const credentials = await ctx.getInitiatorCredentials();
+      const appId = stringifyAppRef(ref);
+      const view = await callApps(`${appId} was not changed`, () =>
+        apps.getApp(ref, { credentials, signal }),
+      );
+      const context = { apps, clock, credentials, ctx, logger, signal };
+      const run = await runRepair(view, request, reason, context);
+      if (run?.why) logger.info(run.why);
+      ctx.output('appId', appId);
+      ctx.output('repairId', run?.id);
+      ctx.output(
+        'report',
+        run ? describeRun(run) : 'This was a dry run. Nothing was changed.',
+      );
+    },
+  });
+}

@@ -1,0 +1,143 @@
+import { AuditorService, AuthService } from '@backstage/backend-plugin-api';
+import {
+  AppRef,
+  cleanText,
+  commonOwnership,
+  describeDeletedSet,
+  LeftoverClaimsView,
+  statefulAppsAppReadPermission,
+} from '@stateful-apps/backstage-plugin-common';
+import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import { CallOptions } from '../apps/StatefulAppsService';
+import { CallAuditor } from '../auth/CallAuditor';
+import { AppAccess } from '../createServices';
+import { Clock } from '../lib/clock';
+import { findUnclaimed, UnclaimedGroup } from '../state/unclaimed';
+import { listClaimUsers } from '../watch/listClaimUsers';
+import { ClusterWatcher, FleetWatcher } from '../watch/types';
+
+/** Each namespace costs a list of all its pods. */
+const MAX_NAMESPACES = 20;
+const CACHE_MS = 15_000;
+const MAX_MESSAGE_LENGTH = 300;
+
+type Filter = Partial<AppRef>;
+type Matcher = Awaited<ReturnType<AppAccess['authorizer']['matcher']>>;
+
+/** Lists the PVCs of deleted StatefulSets to callers who could read those apps. */
+export class LeftoversService {
+  readonly #audit: CallAuditor;
+  readonly #mounted = new Map<
+    string,
+    { at: number; claims: Promise<Set<string>> }
+  >();
+
+  constructor(
+    private readonly options: Pick<AppAccess, 'authorizer' | 'owners'> & {
+      fleet: Pick<FleetWatcher, 'clusters'>;
+      gateway: Gateway;
+      auditor: AuditorService;
+      auth: AuthService;
+      clock: Clock;
+    },
+  ) {
+    this.#audit = new CallAuditor(options);
+  }
+
+  list(filter: Filter, caller: CallOptions): Promise<LeftoverClaimsView> {
+    return this.#audit.audit(
+      { eventId: 'app-read', severityLevel: 'low' },
+      { queryType: 'leftover-claims', ...filter },
+      caller,
+      () => this.#read(filter, caller),
+    );
+  }
+
+  async #read(
+    filter: Filter,
+    { credentials }: CallOptions,
+  ): Promise<LeftoverClaimsView> {
+    const { fleet, authorizer } = this.options;
+    const mayRead = await authorizer.matcher(
+      statefulAppsAppReadPermission,
+      credentials,
+    );
+    const view: LeftoverClaimsView = { items: [], problems: [] };
+    const problems = new Set<string>();
+    const namespaces = new Set<string>();
+    for (const [cluster, { watcher }] of fleet.clusters()) {
+      if (!watcher || cluster !== (filter.cluster ?? cluster)) continue;
+      for (const group of findUnclaimed(watcher.store, filter)) {
+        const { namespace, name } = group;
+        const ref = { cluster, namespace, name };
+        if (!(await this.#isReadable(ref, group, mayRead))) continue;
+        if (namespaces.add(`${cluster}/${namespace}`).size > MAX_NAMESPACES) {
+          problems.add(
+            `Only ${MAX_NAMESPACES} namespaces were checked. Filter by namespace to see the others.`,
+          );
+          break;
+        }
+        try {
+          requireLive(watcher, namespace);
+          const mounted = await this.#mountedIn(ref);
+          const claims = group.claims.filter(it => !mounted.has(it.name));
+          if (claims.length === 0) continue;
+          view.items.push(
+            describeDeletedSet(ref, claims, volume =>
+              watcher.store.find('persistentvolumes', volume),
+            ),
+          );
+        } catch (error) {
+          const why = cleanText((error as Error).message, MAX_MESSAGE_LENGTH);
+          problems.add(`${cluster}/${namespace} was not checked: ${why}`);
+        }
+      }
+    }
+    return { ...view, problems: [...problems] };
+  }
+
+  async #isReadable(
+    ref: AppRef,
+    { claims }: UnclaimedGroup,
+    mayRead: Matcher,
+  ): Promise<boolean> {
+    if (mayRead({ ref, owners: [] })) return true;
+    const ownership = commonOwnership(claims.map(metadata => ({ metadata })));
+    const [oldest] = claims.map(it => it.creationTimestamp).sort();
+    const owners = await this.options.owners.ofLeftovers(
+      ref,
+      ownership,
+      oldest,
+    );
+    return mayRead({ ref, owners });
+  }
+
+  #mountedIn(ref: AppRef): Promise<Set<string>> {
+    const { gateway, clock } = this.options;
+    const now = clock.elapsed();
+    for (const [key, { at }] of this.#mounted) {
+      if (now - at >= CACHE_MS) this.#mounted.delete(key);
+    }
+    const key = `${ref.cluster}/${ref.namespace}`;
+    const entry = this.#mounted.get(key) ?? {
+      at: now,
+      claims: listClaimUsers(gateway, ref).then(
+        users => new Set(users.map(({ claim }) => claim)),
+      ),
+    };
+    this.#mounted.set(key, entry);
+    return entry.claims;
+  }
+}
+
+/** A StatefulSet that merely cannot be read must not count as deleted. */
+function requireLive(watcher: ClusterWatcher, namespace: string): void {
+  const unread = watcher
+    .freshness({ namespace })
+    .find(
+      ({ resource, state }) =>
+        ['statefulsets', 'persistentvolumeclaims'].includes(resource) &&
+        state !== 'live',
+    );
+  if (unread) throw new Error(`its ${unread.resource} are not current.`);
+}

@@ -1,0 +1,41 @@
+import { AppInputs } from '@stateful-apps/backstage-plugin-common';
+import { RepairResource } from '@stateful-apps/backstage-plugin-node';
+import { ActionContext } from '../actions/ActionContext';
+import { objectRef } from '../actions/pods';
+import { UnconfirmedError } from '../journal/RepairJournal';
+
+/** The metadata that volume operations read. */
+export interface ObjectMeta {
+  uid: string;
+  resourceVersion: string;
+  generation?: number;
+  annotations?: Record<string, string>;
+  deletionTimestamp?: string;
+  managedFields?: object[];
+}
+
+/** Reads an object from the API server, which can be ahead of the watch. */
+export async function readObject<T>(
+  context: ActionContext,
+  resource: RepairResource,
+  name: string,
+): Promise<(T & { metadata: ObjectMeta }) | undefined> {
+  const { gateway, signal } = context;
+  const ref = objectRef(context, resource, name);
+  const object = await gateway.getObject(ref, { signal });
+  return object as (T & { metadata: ObjectMeta }) | undefined;
+}
+
+export function readClaim(context: ActionContext, name: string) {
+  return readObject<{
+    spec: { volumeName?: string };
+    status?: { phase?: string };
+  }>(context, 'persistentvolumeclaims', name);
+}
+
+/** @throws UnconfirmedError, so that the step is tried again, while the app is not visible. */
+export function requireInputs(context: ActionContext): AppInputs {
+  const inputs = context.inputs();
+  if (inputs) return inputs;
+  throw new UnconfirmedError('The app is not visible at the moment.');
+}

@@ -1,0 +1,257 @@
+import {
+  ANNOTATION_RECREATION,
+  ANNOTATION_UPDATE_STRATEGY,
+  RepairAction,
+  recreatedManifest,
+  SetManifest,
+} from '@stateful-apps/backstage-plugin-common';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import { sleep } from '../../lib/clock';
+import { ActionContext, ActionHandler } from '../actions/ActionContext';
+import { ActionUndoneError, isOutcomeUnknown } from '../actions/errors';
+import { deleteIfExists, objectRef } from '../actions/pods';
+import { LockLostError, UnconfirmedError } from '../journal/RepairJournal';
+import { ObjectMeta, readObject, requireInputs } from './objects';
+
+type Action = Extract<RepairAction, { type: 'recreate-set' }>;
+type FoundSet = SetManifest & { metadata: ObjectMeta };
+
+const BEFORE = 'statefulset-before.json';
+const AFTER = 'statefulset-after.json';
+
+const ORPHAN_MS = 60_000;
+const POLL_MS = 500;
+
+/**
+ * Replaces the StatefulSet around its running pods. Each attempt continues from
+ * what the API server has: the old StatefulSet, none, or the new one.
+ */
+export const recreateSet: ActionHandler<'recreate-set'> = async (
+  action,
+  context,
+) => {
+  const { run, recreations } = context;
+  const { name } = run.ref;
+  let found = await readSet(context);
+  if (found?.metadata.uid === action.setUid) {
+    if (!found.metadata.deletionTimestamp) await orphan(found, action, context);
+    found = await awaitGone(action, context);
+  }
+  const before = await load(context, BEFORE);
+  const after = await load(context, AFTER);
+  found ??= await create(context, after, before);
+
+  const id = recreationOf(after);
+  if (!id || recreationOf(found) !== id) {
+    throw new Error(
+      `Something else created StatefulSet ${name}, such as a GitOps sync. The pods were not changed. Pause it, and start this operation again.`,
+    );
+  }
+  await inDatabase(recreations.claim(run.ref, id, found.metadata.uid));
+  await restoreFieldOwners(context, found, before);
+  if (templatesOf(found) < templatesOf(after)) {
+    throw new ActionUndoneError(
+      `Kubernetes refused the changed StatefulSet, so ${name} was created as it was before. The pods were not changed.`,
+    );
+  }
+  return `StatefulSet ${name} was recreated with the PVC template. Its pods kept running.`;
+};
+
+/** Deletes the StatefulSet, once everything that its return requires is stored and accepted. */
+async function orphan(
+  found: FoundSet,
+  { setUid, generation, storage }: Action,
+  context: ActionContext,
+): Promise<void> {
+  const { run, gateway, recreations, signal, note } = context;
+  const { name } = run.ref;
+  try {
+    if (found.metadata.generation !== generation) {
+      throw new Error(`StatefulSet ${name} was changed after the approval.`);
+    }
+    const id = await inDatabase(
+      recreations.announce(run.id, requireInputs(context)),
+    );
+    const after = recreatedManifest(found, id, storage);
+    const before = recreatedManifest(found, id);
+    await gateway
+      .createObject(objectRef(context, 'statefulsets', name), after, {
+        signal,
+        dryRun: true,
+      })
+      .catch(error => {
+        if (!isConflict(error)) throw error;
+      });
+    const { managedFields } = found.metadata;
+    const metadata = { ...before.metadata, managedFields };
+    await save(context, BEFORE, { ...before, metadata });
+    await save(context, AFTER, after);
+    await note(
+      `Saved ${BEFORE} and ${AFTER}. While ${name} is absent, “kubectl create -f” with either file brings it back.`,
+    );
+    const ref = { resource: 'statefulsets', name } as const;
+    await deleteIfExists(context, ref, { uid: setUid });
+  } catch (error) {
+    if (mustRetry(error, context)) throw error;
+    throw new ActionUndoneError(
+      `${(error as Error).message} StatefulSet ${name} was not deleted.`,
+    );
+  }
+}
+
+/** The garbage collector releases the pods first. Resolves to a StatefulSet that took the name meanwhile. */
+async function awaitGone(
+  { setUid }: Action,
+  context: ActionContext,
+): Promise<FoundSet | undefined> {
+  const { clock, signal } = context;
+  const since = clock.elapsed();
+  while (clock.elapsed() - since < ORPHAN_MS) {
+    const found = await readSet(context);
+    if (found?.metadata.uid !== setUid) return found;
+    await sleep(clock, POLL_MS, signal);
+    signal.throwIfAborted();
+  }
+  throw new UnconfirmedError(
+    'The StatefulSet is still being deleted. Check its metadata.finalizers.',
+  );
+}
+
+/** Falls back to the old manifest, because no lost pod is replaced without a StatefulSet. */
+async function create(
+  context: ActionContext,
+  after: SetManifest,
+  before: SetManifest,
+): Promise<FoundSet> {
+  const { gateway, run, signal, note } = context;
+  const ref = objectRef(context, 'statefulsets', run.ref.name);
+  const attempt = async (manifest: SetManifest) => {
+    try {
+      return (await gateway.createObject(ref, manifest, {
+        signal,
+      })) as FoundSet;
+    } catch (error) {
+      if (!isConflict(error)) throw error;
+      throw new UnconfirmedError('The StatefulSet exists already.');
+    }
+  };
+  try {
+    return await attempt(after);
+  } catch (error) {
+    if (mustRetry(error, context)) throw error;
+    await note((error as Error).message);
+    return attempt(before);
+  }
+}
+
+/**
+ * Creating an object makes its creator the manager of every field. The next
+ * server-side apply of a template, Helm or a GitOps tool would then conflict.
+ */
+async function restoreFieldOwners(
+  context: ActionContext,
+  { metadata: { name, uid } }: FoundSet,
+  before: FoundSet,
+): Promise<void> {
+  const { gateway, signal, note } = context;
+  const { managedFields } = before.metadata;
+  if (!managedFields?.length) return;
+  try {
+    await gateway.patchObject(
+      objectRef(context, 'statefulsets', name),
+      { metadata: { uid, managedFields } },
+      { signal },
+    );
+  } catch (error) {
+    if (mustRetry(error, context)) throw error;
+    await note(
+      `The field managers were not restored, so a server-side apply may report conflicts: ${
+        (error as Error).message
+      }`,
+    );
+  }
+}
+
+/** Ends `add-storage`. All pods have the newest revision by now, so none restarts. */
+export const setStrategy: ActionHandler<'set-strategy'> = async (
+  { strategy },
+  context,
+) => {
+  const { gateway, signal } = context;
+  const { name, uid } = requireInputs(context).statefulSet;
+  await gateway.patchObject(
+    objectRef(context, 'statefulsets', name),
+    {
+      metadata: { uid, annotations: { [ANNOTATION_UPDATE_STRATEGY]: null } },
+      spec: { updateStrategy: strategy },
+    },
+    { signal },
+  );
+  return `StatefulSet ${name} has the update strategy ${strategy.type} again. Every server is on its PVC.`;
+};
+
+function readSet(context: ActionContext): Promise<FoundSet | undefined> {
+  return readObject<SetManifest>(context, 'statefulsets', context.run.ref.name);
+}
+
+/** Manifests can hold secrets in `env`, so they are stored like data: encrypted. */
+async function save(
+  { backups, hold }: ActionContext,
+  file: string,
+  manifest: object,
+): Promise<void> {
+  const json = JSON.stringify(manifest, undefined, 2);
+  await backups.save(
+    hold,
+    file,
+    Readable.from([Buffer.from(json)]),
+    async stored => {
+      if ((await text(stored)) === json) return;
+      throw new Error(`${file} could not be read back.`);
+    },
+  );
+}
+
+async function load(
+  { backups, run }: ActionContext,
+  file: string,
+): Promise<FoundSet> {
+  const json = await inDatabase(
+    backups.read(run.id, file).then(bytes => bytes && text(bytes)),
+  );
+  if (json) return JSON.parse(json);
+  throw new ActionUndoneError(
+    `Something else deleted StatefulSet ${run.ref.name} before this step changed it.`,
+  );
+}
+
+/** A database outage must not end the operation while the StatefulSet is absent. */
+async function inDatabase<T>(query: Promise<T>): Promise<T> {
+  try {
+    return await query;
+  } catch (error) {
+    throw new UnconfirmedError(
+      `Backstage's database failed: ${(error as Error).message}`,
+    );
+  }
+}
+
+function mustRetry(error: unknown, { signal }: ActionContext): boolean {
+  return (
+    signal.aborted || error instanceof LockLostError || isOutcomeUnknown(error)
+  );
+}
+
+function isConflict(error: unknown): boolean {
+  return error instanceof GatewayError && error.reason === 'conflict';
+}
+
+function recreationOf({ metadata }: SetManifest): string | undefined {
+  return metadata.annotations?.[ANNOTATION_RECREATION];
+}
+
+function templatesOf({ spec }: SetManifest): number {
+  return spec.volumeClaimTemplates?.length ?? 0;
+}

@@ -1,0 +1,22 @@
+import { ActionHandler } from '../actions/ActionContext';
+import { LockLostError } from '../journal/RepairJournal';
+import { errorSentence, requireSource } from '../restore/backupSource';
+
+/** Stores a safety backup next to the scheduled ones. */
+export const takeBackup: ActionHandler<'take-backup'> = async (_, context) => {
+  const { run, signal } = context;
+  try {
+    const { id } = await requireSource(context).taker.take(run.ref, {
+      trigger: 'safety',
+      createdBy: run.approvedBy,
+      signal,
+    });
+    return `Backup ${id} was stored and verified.`;
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof LockLostError) throw error;
+    throw new Error(
+      `The backup failed: ${errorSentence(error)} Nothing was changed.`,
+    );
+  }
+};

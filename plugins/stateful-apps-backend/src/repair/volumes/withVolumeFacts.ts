@@ -1,0 +1,44 @@
+import { cleanText } from '@stateful-apps/backstage-plugin-common';
+import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import { listClaimUsers } from '../../watch/listClaimUsers';
+import { FleetWatcher } from '../../watch/types';
+import { NodeLeases } from '../NodeLeases';
+
+const MAX_MESSAGE_LENGTH = 300;
+
+/** Adds what volume operations must know about objects outside the app. */
+export function withVolumeFacts(
+  source: Pick<NodeLeases, 'addTo'>,
+  {
+    gateway,
+    fleet,
+  }: { gateway: Gateway; fleet: Pick<FleetWatcher, 'clusters'> },
+): Pick<NodeLeases, 'addTo'> {
+  return {
+    async addTo(known, request) {
+      const inputs = await source.addTo(known, request);
+      const { ref } = inputs;
+      if (request.repair === 'add-storage') {
+        const store = fleet.clusters().get(ref.cluster)?.watcher?.store;
+        if (!store) return inputs;
+        const claims = [...store.all('persistentvolumeclaims')].filter(
+          ({ namespace }) => namespace === ref.namespace,
+        );
+        const available = [...store.all('persistentvolumes')].filter(
+          ({ phase, claim }) => phase === 'Available' && !claim,
+        );
+        return { ...inputs, storage: { claims, available } };
+      }
+      if (!('claim' in request)) return inputs;
+      // A running operation asks every second. No precheck needs the pods once its PVC is on the way out, or back.
+      const claim = inputs.claims.find(({ name }) => name === request.claim);
+      const isRescue = request.repair === 'rescue-claim';
+      if (!claim || isRescue !== Boolean(claim.deletionTimestamp))
+        return inputs;
+      const claimUsers = await listClaimUsers(gateway, ref).catch(error => ({
+        unknown: cleanText(error.message, MAX_MESSAGE_LENGTH),
+      }));
+      return { ...inputs, claimUsers };
+    },
+  };
+}

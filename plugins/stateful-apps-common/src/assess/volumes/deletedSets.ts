@@ -1,0 +1,62 @@
+import { shellCommand } from '../../lib/shell';
+import {
+  AppRef,
+  ClaimFacts,
+  DeletedSetView,
+  PersistentVolumeFacts,
+} from '../../model';
+
+/** `<template>-<StatefulSet>-<ordinal>`. */
+const CLAIM_NAME = /^[^-]+-(.+)-(?:0|[1-9]\d{0,9})$/;
+const BY_ORDINAL = new Intl.Collator('en', { numeric: true });
+
+/**
+ * The name of the StatefulSet that a PVC seems to come from. Both names can
+ * contain dashes, so the labels decide: the controller copies them from the
+ * selector, which usually holds the name.
+ *
+ * @param expected - The name to prefer if the labels suggest no longer one.
+ * @returns `undefined` if no StatefulSet could have created the PVC.
+ *
+ * @internal
+ */
+export function setNameOfClaim(
+  { name, labels, owner }: ClaimFacts,
+  expected?: string,
+): string | undefined {
+  const [, longest] = CLAIM_NAME.exec(name) ?? [];
+  const values = Object.values(labels);
+  const isOthers = owner !== undefined && owner.kind !== 'StatefulSet';
+  if (!longest || values.length === 0 || isOthers) return undefined;
+  const parts = longest.split('-');
+  const names = parts.map((_, index) => parts.slice(index).join('-'));
+  // Helm names a StatefulSet `<release>-<chart>`, and puts each in a label.
+  const isLabelled = (it: string) =>
+    values.some(value => it === value || it.startsWith(`${value}-`));
+  return names.find(it => it === expected || isLabelled(it)) ?? longest;
+}
+
+/** Describes the PVCs of one deleted StatefulSet, which no pod mounts. @internal */
+export function describeDeletedSet(
+  ref: AppRef,
+  claims: readonly ClaimFacts[],
+  volumeOf: (name: string) => PersistentVolumeFacts | undefined,
+): DeletedSetView {
+  const sorted = [...claims].sort((a, b) => BY_ORDINAL.compare(a.name, b.name));
+  return {
+    ref,
+    claims: sorted.map(claim => ({
+      name: claim.name,
+      phase: claim.phase,
+      actualBytes: claim.actualBytes,
+      storageClass: claim.storageClassName,
+      volume: claim.volumeName,
+      reclaimPolicy: volumeOf(claim.volumeName ?? '')?.reclaimPolicy,
+      createdAt: claim.creationTimestamp,
+    })),
+    warning: `These PVCs may be the last copy of the data of ${ref.name}. Deleting them destroys it, unless their reclaim policy is Retain. A new StatefulSet with the same name would reuse them.`,
+    command: shellCommand`kubectl -n ${ref.namespace} delete pvc ${sorted.map(
+      it => it.name,
+    )}`,
+  };
+}

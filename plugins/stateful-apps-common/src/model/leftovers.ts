@@ -1,0 +1,20 @@
+import { AppRef } from './ref';
+import { ClaimView } from './view';
+
+/** The PVCs that outlived a StatefulSet. @public */
+export interface DeletedSetView {
+  /** The name is inferred from the names and labels of the PVCs. */
+  ref: AppRef;
+  claims: ClaimView[];
+  /** What deleting the PVCs destroys. Show it before the command. */
+  warning: string;
+  /** Deletes the PVCs. */
+  command: string;
+}
+
+/** Response of `GET /leftover-claims`. @public */
+export interface LeftoverClaimsView {
+  items: DeletedSetView[];
+  /** Why the list may be incomplete, one sentence each. */
+  problems: string[];
+}

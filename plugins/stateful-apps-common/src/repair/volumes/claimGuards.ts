@@ -1,0 +1,81 @@
+import { isLive, unknownReason } from '../../assess/contextQueries';
+import { listNames } from '../../lib/format';
+import { shellCommand } from '../../lib/shell';
+import { didYouMean } from '../../input/text';
+import { ClaimFacts, GuardResult } from '../../model';
+import { failedGuard, OperationCase } from '../operations/OperationCase';
+
+const RESOURCES = {
+  persistentvolumeclaims: 'PVCs',
+  persistentvolumes: 'PersistentVolumes',
+  storageclasses: 'StorageClasses',
+};
+
+/** An unknown precheck, unless this resource is watched and current. */
+export function unreadGuard(
+  { context }: OperationCase,
+  resource: keyof typeof RESOURCES,
+): GuardResult | undefined {
+  if (isLive(context, resource)) return undefined;
+  const why = unknownReason(context, resource);
+  return failedGuard(
+    'Applies',
+    `The state of the ${RESOURCES[resource]} is unknown: ${why}.`,
+    { outcome: 'unknown' },
+  );
+}
+
+/** A precheck on storage. Its command lists the PVCs unless there is a better one. */
+export function storageGuard(
+  { context: { set } }: OperationCase,
+  outcome: GuardResult['outcome'],
+  sentence: string,
+  command = shellCommand`kubectl -n ${set.namespace} get pvc`,
+): GuardResult {
+  return { guard: 'Applies', outcome, sentence, evidence: [], command };
+}
+
+/** @returns the app's PVC of this name, or a precheck that did not pass. */
+export function claimOf(
+  subject: OperationCase,
+  name: string,
+): ClaimFacts | GuardResult {
+  const { claims, set } = subject.context;
+  const hint = didYouMean(name, claims.keys());
+  return (
+    unreadGuard(subject, 'persistentvolumeclaims') ??
+    claims.get(name) ??
+    storageGuard(subject, 'fail', `${set.name} has no PVC ${name}.${hint}`)
+  );
+}
+
+/**
+ * A precheck that does not pass if a pod mounts one of these PVCs, or may.
+ *
+ * @param except - A pod that is expected to.
+ */
+export function mountedGuard(
+  subject: OperationCase,
+  claims: readonly string[],
+  except?: string,
+): GuardResult | undefined {
+  const { pods, claimUsers = [], ref } = subject.context.inputs;
+  const describe = shellCommand`kubectl -n ${ref.namespace} describe pvc ${claims}`;
+  const names = listNames(claims);
+  if ('unknown' in claimUsers) {
+    const sentence = `It is unknown which pods mount PVC ${names}: ${claimUsers.unknown}`;
+    return storageGuard(subject, 'unknown', sentence, describe);
+  }
+  const users = new Set([
+    ...pods.flatMap(({ name, volumes }) =>
+      volumes.some(it => claims.includes(it.claimName ?? '')) ? name : [],
+    ),
+    ...claimUsers.flatMap(it => (claims.includes(it.claim) ? it.pod : [])),
+  ]);
+  if (except) users.delete(except);
+  if (users.size === 0) return undefined;
+  const sentence = `PVC ${names} is in use by pod ${listNames(
+    [...users].sort(),
+  )}.`;
+  return storageGuard(subject, 'fail', sentence, describe);
+}

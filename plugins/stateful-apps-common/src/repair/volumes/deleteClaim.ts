@@ -1,0 +1,59 @@
+import { leftoverClaims } from '../../assess/volumes/claimViews';
+import { OperationCase, OperationResult } from '../operations/OperationCase';
+import { deleteClaimStep } from '../operations/steps';
+import { claimOf, mountedGuard, storageGuard } from './claimGuards';
+
+/** Deletes one PVC that a scale-down left. */
+export function planDeleteClaim(
+  subject: OperationCase,
+  name: string,
+): OperationResult {
+  const claim = claimOf(subject, name);
+  if ('guard' in claim) return claim;
+  const { context, view } = subject;
+  const { set } = context;
+  const refuse = (why: string) => storageGuard(subject, 'fail', why);
+  const mounted = mountedGuard(subject, [name]);
+  if (mounted) return mounted;
+  if (claim.deletionTimestamp) {
+    return refuse(`PVC ${name} is already being deleted.`);
+  }
+  const leftover = leftoverClaims(context).find(it => it.name === name);
+  if (!leftover) {
+    return refuse(
+      `PVC ${name} is not a leftover: a replica of ${set.name} mounts it when its pod starts.`,
+    );
+  }
+  // `data-a-b-0` fits both template `data` of `a-b` and template `data-a` of `b`.
+  const other = Object.entries(set.matchLabels).find(
+    ([key, value]) => (claim.labels[key] ?? value) !== value,
+  );
+  if (other) {
+    return refuse(
+      `PVC ${name} may belong to another StatefulSet: its label ${other[0]} is not ${other[1]}.`,
+    );
+  }
+
+  const { volume, reclaimPolicy } = leftover;
+  const fate =
+    reclaimPolicy === 'Retain'
+      ? `The data of PVC ${name} stays on PersistentVolume ${volume}, which only a cluster administrator can bind again or delete.`
+      : `The data on PVC ${name} is deleted permanently.`;
+  return {
+    guards: [
+      storageGuard(
+        subject,
+        'pass',
+        `No pod mounts PVC ${name}, and its ordinal is outside the range of replicas.`,
+      ),
+    ],
+    why: `A later scale-up gives this replica a new, empty PVC.`,
+    loss: {
+      sentence: view.quorum?.leader ? fate : `${fate} It may be the last copy.`,
+      atLeast: 0,
+      replicas: [`${set.name}${name.slice(name.lastIndexOf('-'))}`],
+    },
+    untouched: ['the StatefulSet and its pods', 'all other PVCs'],
+    steps: () => [deleteClaimStep(claim, `Delete PVC ${name} and its data.`)],
+  };
+}

@@ -1,0 +1,15 @@
+import { FixtureName, loadFixture } from '../../__fixtures__';
+import { assessApp } from '../../assess/assessApp';
+import { offerVolumeOperations } from './offerVolumeOperations';
+
+it.each<[FixtureName, string[]]>([
+  ['web-two-identities', ['expand-volumes']],
+  ['consul-persistent-healthy', ['expand-volumes']],
+  ['consul-no-volume', ['add-storage']],
+  ['consul-healthy', ['add-storage']],
+  ['consul-quorum-lost-survivor-has-data', []],
+  ['scaled-to-zero', ['delete-claim', 'delete-claim']],
+])('offers for %s: %j', (name, offered) => {
+  const requests = offerVolumeOperations(assessApp(loadFixture(name), 1));
+  expect(requests.map(({ repair }) => repair)).toEqual(offered);
+});

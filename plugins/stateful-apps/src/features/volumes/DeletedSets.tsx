@@ -1,0 +1,84 @@
+import { useApi } from '@backstage/core-plugin-api';
+import { makeStyles } from '@material-ui/core/styles';
+import Typography from '@material-ui/core/Typography';
+import Alert from '@material-ui/lab/Alert';
+import {
+  AppRef,
+  DeletedSetView,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import useAsync from 'react-use/esm/useAsync';
+import { statefulAppsApiRef } from '../../api';
+import { Collapsible } from '../../components/Collapsible';
+import { CopyBlock } from '../../components/Copy';
+import { Section } from '../../components/Section';
+import { useNow } from '../../hooks/useNow';
+import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
+import { ClaimTable } from './ClaimTable';
+
+/** The pods of a deleted StatefulSet hold their PVCs for a while, so the first answer can be empty. */
+const REFRESH_MS = 30_000;
+
+const useStyles = makeStyles(
+  theme => ({
+    name: { marginTop: theme.spacing(1.5), overflowWrap: 'anywhere' },
+    warning: { margin: theme.spacing(1, 0) },
+  }),
+  { name: 'StatefulAppsDeletedSets' },
+);
+
+/** The PVCs of deleted StatefulSets. Renders nothing if there are none. */
+export function DeletedSets({ filter }: { filter: Partial<AppRef> }) {
+  const { cluster, namespace, name } = filter;
+  const t = useText();
+  const api = useApi(statefulAppsApiRef);
+  const turn = useNow(now => Math.floor(now / REFRESH_MS));
+  const { value } = useAsync(
+    async () => api.listLeftoverClaims?.({ cluster, namespace, name }),
+    [api, cluster, namespace, name, turn],
+  );
+  if (!value || value.items.length + value.problems.length === 0) return null;
+  return (
+    <Section
+      title={t('volumes.deleted.title')}
+      description={t('volumes.deleted.description')}
+    >
+      {value.items.map(item => (
+        <DeletedSet key={stringifyAppRef(item.ref)} item={item} />
+      ))}
+      {value.problems.map(problem => (
+        <Typography key={problem} variant="body2">
+          {visibleText(problem)}
+        </Typography>
+      ))}
+    </Section>
+  );
+}
+
+function DeletedSet({ item }: { item: DeletedSetView }) {
+  const classes = useStyles();
+  const t = useText();
+  const app = visibleText(stringifyAppRef(item.ref));
+  return (
+    <>
+      <Typography component="h4" variant="subtitle2" className={classes.name}>
+        {app}
+      </Typography>
+      <ClaimTable label={app} claims={item.claims} />
+      <Collapsible
+        show={t('volumes.deleted.show')}
+        hide={t('volumes.deleted.hide')}
+      >
+        <Alert severity="warning" className={classes.warning}>
+          {visibleText(item.warning)}
+        </Alert>
+        <CopyBlock
+          title={t('volumes.deleted.command')}
+          text={item.command}
+          copyLabel={t('diagnosis.copyCommand')}
+        />
+      </Collapsible>
+    </>
+  );
+}

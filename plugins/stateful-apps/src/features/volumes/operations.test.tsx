@@ -1,0 +1,76 @@
+import { registerMswTestHooks } from '@backstage/frontend-test-utils';
+import { assessApp, planRepair } from '@stateful-apps/backstage-plugin-common';
+import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { screen, waitFor } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { setupServer } from 'msw/node';
+import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
+import { AppBoard } from '../app/AppBoard';
+import { DeletedSets } from './DeletedSets';
+
+describe('volume operations', () => {
+  const server = setupServer();
+  registerMswTestHooks(server);
+  const user = userEvent.setup();
+
+  function show(
+    path: string,
+    change?: (inputs: ReturnType<typeof loadFixture>) => void,
+  ) {
+    const inputs = loadFixture('web-two-identities');
+    for (const each of inputs.storageClasses) each.allowVolumeExpansion = true;
+    change?.(inputs);
+    const backend = new FakeBackend([assessApp(inputs, 1)]);
+    const plan = planRepair(inputs, { repair: 'expand-volumes', size: '2Gi' })!;
+    backend.repairPlan = { ...plan, id: 'plan', asOf: inputs.now };
+    server.use(...backend.handlers);
+    renderWithBackend(<AppBoard app={inputs.ref} />, { path });
+    return backend;
+  }
+
+  it('offers no approval until the plan for the typed size is reviewed', async () => {
+    const backend = show('/?tab=volumes');
+    await user.click(await screen.findByText('Expand volumes…'));
+    await screen.findByLabelText(/^Reason/);
+    await user.clear(screen.getByLabelText('New size'));
+    await user.type(screen.getByLabelText('New size'), '5 GiB');
+    expect(screen.queryByLabelText(/^Reason/)).toBeNull();
+    await user.click(screen.getByText('Review plan'));
+    await waitFor(() =>
+      expect(backend.plansAsked).toContain('?repair=expand-volumes&size=5Gi'),
+    );
+    expect(await screen.findByLabelText(/^Reason/)).toBeVisible();
+  });
+
+  it('shows the commands if an RBAC permission is missing', async () => {
+    const backend = show('/?repair=expand-volumes&size=2Gi');
+    backend.repairPlan!.missingAccess = 'Cannot patch persistentvolumeclaims.';
+    await screen.findByText(/Cannot patch persistentvolumeclaims/);
+    expect(screen.getByRole('dialog')).toHaveTextContent('patch pvc www-web-0');
+    expect(screen.queryByLabelText(/^Reason/)).toBeNull();
+  });
+
+  it('offers the rescue of a Terminating PVC next to the status', async () => {
+    show('/', ({ claims, now }) => (claims[1].deletionTimestamp = now));
+    expect(
+      await screen.findByText('Rescue the data of PVC www-web-1…'),
+    ).toBeVisible();
+  });
+
+  it('warns before the command that deletes the PVCs of a deleted StatefulSet', async () => {
+    const backend = new FakeBackend([]);
+    backend.leftovers.items.push({
+      ref: { cluster: 'one', namespace: 'shop', name: 'store' },
+      claims: [{ name: 'data-store-0', phase: 'Bound' }],
+      warning: 'The last copy.',
+      command: 'kubectl delete pvc data-store-0',
+    });
+    server.use(...backend.handlers);
+    renderWithBackend(<DeletedSets filter={{}} />, {});
+    await user.click(await screen.findByText('Show how to delete them'));
+    expect(document.body).toHaveTextContent(
+      /The last copy.*kubectl delete pvc/,
+    );
+  });
+});
