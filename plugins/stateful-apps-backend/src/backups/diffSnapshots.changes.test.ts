@@ -145,6 +145,7 @@ describe('the changes besides keys', () => {
     it('names those that a restore of a prefix leaves alone', async () => {
       const changes = await compare(backup, live, { prefix: 'jobs/' });
       expect(changes.records).toEqual([]);
+      expect(changes.keys).toEqual({ added: 0, changed: 0, removed: 0 });
       expect(namesByCode(changes)).toEqual({
         'held-keys': [
           'jobs/leader (B on consul-0)',

@@ -1,5 +1,5 @@
 import { RecordChanges, RestoreChanges } from '../model';
-import { changes, diffKeys, KeySelection } from './diff';
+import { changes, KeySelection } from './diff';
 import { restoreWarnings } from './restoreWarnings';
 import { SnapshotState } from './SnapshotState';
 
@@ -46,10 +46,13 @@ export function compareState(
   const records = [...new Set(types)]
     .map(type => compareType(type, backup, live))
     .filter(({ totals }) => totals.added + totals.changed + totals.removed > 0);
-  const { added, changed, removed } = diffKeys(backup, live, 0).totals;
+  const keys = { added: 0, changed: 0, removed: 0 };
+  for (const [key, change] of changes(backup.records.keys, live.records.keys)) {
+    if (!selection || !live.locks.has(key)) keys[change] += 1;
+  }
   return {
     warnings: restoreWarnings({ backup, live, selection, records }),
-    keys: { added, changed, removed },
+    keys,
     records,
   };
 }

@@ -48,6 +48,7 @@ export interface RecordChanges {
 export interface RestoreChanges {
   /** The most dangerous first. */
   warnings: RestoreWarning[];
+  /** Without the locked keys that a restore of selected keys leaves alone. */
   keys: { added: number; changed: number; removed: number };
   /** The types besides keys that differ. Empty for a restore of selected keys. */
   records: RecordChanges[];

@@ -131,6 +131,7 @@ function changesOf({ changes, state }: RepairRun): string[] {
   ];
   return [
     '## Changes',
+    'As compared just before the first write. The steps say what was done.',
     lines.length > 0 ? list(lines) : 'The cluster already matched the backup.',
   ];
 }

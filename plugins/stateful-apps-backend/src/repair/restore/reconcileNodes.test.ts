@@ -95,6 +95,22 @@ describe('the catalog after a restore', () => {
     ]);
   });
 
+  it("loses the instances that the Helm chart's controller has removed", async () => {
+    const NodeMeta = { 'synthetic-node': 'true' };
+    const virtual = (Node, ...services) =>
+      nodeRecords({ ...db, Node, NodeMeta }, { services, isExternal: true });
+    const rig = await restored(
+      [...servers, ...virtual('a', 'old', 'web'), ...virtual('b', 'last')],
+      [...servers, ...virtual('a', 'web')],
+      [member(server)],
+    );
+    await rig.perform(RECONCILE);
+    expect(rig.sent('deregister-services')[0].services).toEqual([
+      { node: 'a', serviceId: 'old' },
+      { node: 'b', serviceId: 'last' },
+    ]);
+  });
+
   it('keeps external instances, and names one that was failing', async () => {
     const external = (...services) => [
       ...servers,

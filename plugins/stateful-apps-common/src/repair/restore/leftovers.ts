@@ -9,7 +9,7 @@ export interface Leftovers {
   freedLocks: string[];
   /** Locks that return to a running session, which has released them and does not expect them back. */
   revivedLocks: string[];
-  /** Instances that their agent has deregistered, moved or found failing. */
+  /** Instances that their agent or controller has deregistered, moved or found failing. */
   staleServices: Array<{ node: string; serviceId: string }>;
   /** Failing instances that return as passing, and that no agent would register again. */
   failingServices: string[];
@@ -34,14 +34,18 @@ export function findLeftovers(
     staleServices: [],
     failingServices: [],
   };
+  const isOfController = (it: CatalogEntry) => it.isSynced && !it.hasAgent;
+  const hasController = [...live.catalog.values()].some(isOfController);
   for (const [node, saved] of backup.catalog) {
     const current = live.catalog.get(node);
-    // A node that is gone or replaced is deregistered as a whole.
-    if (current?.id !== saved.id) continue;
+    // The endpoints controller removes a node with its last pod.
+    const isEmptied = !current && hasController && isOfController(saved);
+    // An agent's node that is gone or replaced is deregistered as a whole.
+    if (current?.id !== saved.id && !isEmptied) continue;
     for (const [serviceId, { name, endpoint }] of saved.services) {
       if (!isServed(saved, serviceId, endpoint)) continue;
       if (isServed(current, serviceId, endpoint)) continue;
-      if (current.isSynced) {
+      if (!current || current.isSynced) {
         leftovers.staleServices.push({ node, serviceId });
       } else if (current.services.get(serviceId)?.endpoint === endpoint) {
         leftovers.failingServices.push(name);
