@@ -5,10 +5,12 @@ import {
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
 import { eventsServiceRef } from '@backstage/plugin-events-node';
 import { notificationService } from '@backstage/plugin-notifications-node';
+import { projectObject } from '@stateful-apps/backstage-plugin-common';
 import {
   BackupStore,
   backupStoreExtensionPoint,
 } from '@stateful-apps/backstage-plugin-node';
+import { memberHealthExtensionPoint } from '@stateful-apps/backstage-plugin-node/alpha';
 import { actionsRegistryServiceRef } from './actions/actionsRegistry';
 import { registerActions } from './actions/registerActions';
 import { createRouter } from './apps/router';
@@ -41,6 +43,7 @@ import { DatabaseNoticeStore } from './notifications/DatabaseNoticeStore';
 import { publishVerdicts } from './notifications/events';
 import { NoticeRetention } from './notifications/NoticeStore';
 import { startOwnerNotifications } from './notifications/OwnerNotifier';
+import { MemberHealthProviders } from './probe/MemberHealthProviders';
 import { ViewerTracker } from './probe/ViewerTracker';
 import { createRepairs } from './repair/createRepairs';
 import { NodeLeases } from './repair/NodeLeases';
@@ -84,6 +87,9 @@ export const statefulAppsPlugin = createBackendPlugin({
         backupStore = store;
       },
     });
+
+    const memberHealth = new MemberHealthProviders();
+    env.registerExtensionPoint(memberHealthExtensionPoint, memberHealth);
 
     env.registerInit({
       deps: {
@@ -137,11 +143,13 @@ export const statefulAppsPlugin = createBackendPlugin({
         });
 
         const viewers = new ViewerTracker(clock);
+        const providers = memberHealth.list(logger);
         const fleet = DefaultFleetWatcher.create({
           gateway,
           clock,
           logger,
           config: deps.config,
+          project: (resource, raw) => projectObject(resource, raw, providers),
         });
         const traces = new RepairTraces({ knex, clock, logger });
         const backupSettings = readBackupSettings(deps.config);
@@ -162,6 +170,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           repairs: ref => traces.of(ref),
           recreations: new Recreations(knex),
           backups: backupStatuses,
+          providers,
           onProbe: metrics.countProbe,
           clock,
           logger,

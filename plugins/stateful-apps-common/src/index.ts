@@ -254,6 +254,7 @@ export {
 export { didYouMean, normalizeQuantity, splitList } from './input/text';
 export { consulDetector } from './kubernetes/detect/consul/detector';
 export { APP_DETECTORS, detectApp } from './kubernetes/detect/detectApp';
+export type { MemberDetector } from './kubernetes/detect/providers';
 export type {
   AppDetector,
   ProbeQuestion,
@@ -287,6 +288,9 @@ export {
   type ConsulAnswerFacts,
   parseConsulAnswer,
 } from './members/consul/parseConsulAnswer';
+export type { MemberParser } from './members/provider';
+/** @internal */
+export { parseMemberAnswers } from './members/provider';
 export {
   isWebPath,
   parseWebPage,

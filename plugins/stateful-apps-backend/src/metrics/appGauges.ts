@@ -21,7 +21,7 @@ export interface AppSources {
   clock: Clock;
 }
 
-/** The gauges about apps. Only Consul apps and apps with measured PVCs get their own series, because a cluster can have 10,000 StatefulSets. */
+/** The gauges about apps. Only apps with a quorum or measured PVCs get their own series, because a cluster can have 10,000 StatefulSets. */
 export function appGauges(sources: AppSources): Gauge[] {
   const { store, backups, clock } = sources;
   const perApp = (value: (record: AppRecord) => number | undefined) =>
@@ -51,11 +51,12 @@ export function appGauges(sources: AppSources): Gauge[] {
     {
       name: 'stateful_apps.failure_tolerance',
       description:
-        'Consul servers that can fail before writes stop. -1 if unknown.',
+        'Servers that can fail before writes stop. -1 if unknown.',
       unit: '{server}',
       read() {
         const stateOf = currentStates(sources);
-        return perConsulApp(({ view }) => {
+        return perApp(({ view }) => {
+          if (view.kind !== 'consul' && !view.provider) return undefined;
           const { canLose, leader } = view.quorum ?? {};
           const state = stateOf(view);
           if (state === 'unknown' || canLose === undefined) return NO_VALUE;

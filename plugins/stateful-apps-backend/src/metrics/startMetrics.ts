@@ -52,7 +52,7 @@ const OUTCOMES = Object.keys({
 } satisfies Record<Exclude<RepairState, 'running'>, 0>);
 
 export interface Metrics {
-  countProbe(cluster: string, probe: MemberProbe): void;
+  countProbe(cluster: string, probe: Pick<MemberProbe, 'errors'>): void;
   /** Counts a repair that has ended. */
   countRepair(run: RepairRun): void;
   stop(): void;
@@ -64,7 +64,7 @@ export function startMetrics(
 ): Metrics {
   const { metrics, fleet } = options;
   const probes = metrics.createCounter('stateful_apps.probes', {
-    description: 'Probes of Consul and web servers.',
+    description: 'Probes of the members of apps.',
     unit: '{probe}',
   });
   const probeErrors = metrics.createCounter('stateful_apps.probe.errors', {

@@ -1,7 +1,6 @@
 import {
   ApiServerSpeed,
   AppRef,
-  MemberProbe,
   PodFacts,
   stringifyAppRef,
   THRESHOLDS,
@@ -10,7 +9,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Clock } from '../lib/clock';
 import { ApiServerLatency } from './ApiServerLatency';
 import { ProbeLimiter } from './ProbeLimiter';
-import { ProbeTarget } from './probeTargets';
+import { Probe, ProbeTarget } from './probeTargets';
 import { nextProbeTime, ServerProber } from './ServerProber';
 import { ViewerTracker } from './ViewerTracker';
 
@@ -36,8 +35,8 @@ const TIMER_SLACK_MS = 10;
 type Ask = (
   target: ProbeTarget,
   signal: AbortSignal,
-  previous: MemberProbe | undefined,
-) => Promise<MemberProbe>;
+  previous: Probe | undefined,
+) => Promise<Probe>;
 
 interface ProbedApp {
   ref: AppRef;
@@ -48,7 +47,7 @@ interface ProbedApp {
   since: number;
   targets: Map<string, ProbeTarget>;
   servers: Map<string, ServerProber>;
-  probes: Map<string, MemberProbe>;
+  probes: Map<string, Probe>;
   healthy: boolean;
   hurryUntil: number;
   /** Why probing is disabled, if it is. */
@@ -92,7 +91,7 @@ export class MemberProber {
     });
   }
 
-  probes(ref: AppRef): ReadonlyMap<string, MemberProbe> {
+  probes(ref: AppRef): ReadonlyMap<string, Probe> {
     return this.#apps.get(stringifyAppRef(ref))?.probes ?? new Map();
   }
 
@@ -236,7 +235,7 @@ export class MemberProber {
    * Kubernetes event, such as losing the leader, is then seen at the next
    * server's turn.
    */
-  #dueAfter(app: ProbedApp, { podUid }: ProbeTarget, last: number): number {
+  #dueAfter(app: ProbedApp, { podUid, provider }: ProbeTarget, last: number): number {
     const backoff =
       LATENCIES_PER_PROBE * Math.round((this.#latency?.ms ?? 0) / 1000) * 1000;
     const interval = Math.max(
@@ -249,7 +248,8 @@ export class MemberProber {
       // All fast probes start on the full second, and so share a gateway request.
       return Math.floor((soonest + TIMER_SLACK_MS) / interval) * interval;
     }
-    const turn = [...app.targets.keys()].indexOf(podUid) / app.targets.size;
+    // A provider's members are probed together, because their indexes are compared.
+    const turn = provider ? 0 : [...app.targets.keys()].indexOf(podUid) / app.targets.size;
     return nextProbeTime(app.since + turn * interval, interval, soonest);
   }
 
@@ -268,7 +268,7 @@ function planAll(app: ProbedApp): void {
 
 /** The first RBAC or credential error, if every probe has one. */
 function probingDisabledReason(
-  probes: Iterable<MemberProbe>,
+  probes: Iterable<Probe>,
 ): string | undefined {
   let why: string | undefined;
   for (const { errors } of probes) {

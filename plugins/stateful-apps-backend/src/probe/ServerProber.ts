@@ -1,6 +1,6 @@
-import { MemberProbe } from '@stateful-apps/backstage-plugin-common';
 import { Clock } from '../lib/clock';
 import { Lane, ProbeLimiter, Ticket } from './ProbeLimiter';
+import { Probe } from './probeTargets';
 
 /**
  * The earliest time at or after `soonest` in the series `first + n * interval`.
@@ -21,9 +21,9 @@ export class ServerProber {
   readonly #clock: Clock;
   readonly #limiter: ProbeLimiter;
   readonly #isViewed: () => boolean;
-  readonly #probe: (signal: AbortSignal) => Promise<MemberProbe>;
+  readonly #probe: (signal: AbortSignal) => Promise<Probe>;
   readonly #dueAfter: (last: number) => number;
-  readonly #onProbe: (probe: MemberProbe) => void;
+  readonly #onProbe: (probe: Probe) => void;
   readonly #onSilence: () => void;
   readonly #onError: (error: Error) => void;
   readonly #stop = new AbortController();
@@ -40,13 +40,13 @@ export class ServerProber {
     clock: Clock;
     limiter: ProbeLimiter;
     isViewed: () => boolean;
-    ask: (signal: AbortSignal) => Promise<MemberProbe>;
+    ask: (signal: AbortSignal) => Promise<Probe>;
     /**
      * The next probe time, given the last one (`-Infinity` if none). Both are
      * `Clock.elapsed` values.
      */
     dueAfter: (last: number) => number;
-    onProbe: (probe: MemberProbe) => void;
+    onProbe: (probe: Probe) => void;
     /** Called when a probe has been pending for a second. */
     onSilence: () => void;
     /**

@@ -2,14 +2,21 @@ import {
   AppEndpoint,
   AppKindName,
   AppRef,
+  MemberProbe,
   PodFacts,
+  ProviderProbe,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
+
+/** The result of probing a target of any kind. */
+export type Probe = MemberProbe | ProviderProbe;
 
 /** A pod whose server can be probed. */
 export interface ProbeTarget {
   ref: AppRef;
-  kind: Exclude<AppKindName, 'other'>;
+  kind: AppKindName;
+  /** Kind `other`: the ID of the member health provider. */
+  provider?: string;
   pod: string;
   podUid: string;
   endpoint: AppEndpoint;
@@ -21,11 +28,18 @@ export function probeTargets(
   { app }: StatefulSetFacts,
   pods: PodFacts[],
 ): ProbeTarget[] {
-  const { kind, endpoint } = app.candidate ?? app;
-  if (kind === 'other' || !endpoint) return [];
+  const { kind, endpoint, provider } = app.candidate ?? app;
+  const isQueried = provider ? !provider.accessProblem : kind !== 'other';
+  if (!isQueried || !endpoint) return [];
+  const common = {
+    ref,
+    kind,
+    endpoint,
+    ...(provider && { provider: provider.id }),
+  };
   return pods
     .filter(pod => pod.owner && pod.podIP && runs(pod, endpoint.container))
-    .map(pod => ({ ref, kind, pod: pod.name, podUid: pod.uid, endpoint }));
+    .map(pod => ({ ...common, pod: pod.name, podUid: pod.uid }));
 }
 
 function runs(pod: PodFacts, container: string): boolean {

@@ -1267,6 +1267,9 @@ components:
           type: string
           pattern: '^.+/[^/]+/[^/]+$'
         kind: { $ref: '#/components/schemas/AppKindName' }
+        provider:
+          description: The ID of the member health provider of an app of kind `other`, such as etcd.
+          type: string
         state: { $ref: '#/components/schemas/HealthState' }
         sentence:
           description: Omitted if the app is healthy, its replicas are ready, and canLose says the rest.
@@ -1467,6 +1470,32 @@ components:
         error: { type: string }
         probedAt: { $ref: '#/components/schemas/Instant' }
 
+    MemberHealthView:
+      description: The health of a replica's member, in an app that has a member health provider.
+      type: object
+      additionalProperties: false
+      required: [role]
+      properties:
+        id: { type: string }
+        role: { enum: [leader, follower, learner, unknown] }
+        hasLeader: { type: boolean }
+        serving: { type: boolean }
+        applied: { $ref: '#/components/schemas/Count' }
+        lag: { $ref: '#/components/schemas/Count' }
+        isBehind: { type: boolean }
+        problems:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [severity, message]
+            properties:
+              severity: { enum: [warning, critical] }
+              message: { type: string }
+              fix: { type: string }
+        error: { type: string }
+        probedAt: { $ref: '#/components/schemas/Instant' }
+
     ReplacementView:
       type: object
       required: [at, fromUid, claim, nodeId]
@@ -1513,6 +1542,7 @@ components:
           items: { $ref: '#/components/schemas/VolumeView' }
         member: { $ref: '#/components/schemas/MemberView' }
         page: { $ref: '#/components/schemas/PageView' }
+        health: { $ref: '#/components/schemas/MemberHealthView' }
         replaced: { $ref: '#/components/schemas/ReplacementView' }
 
     SetView:
@@ -1612,6 +1642,9 @@ components:
       properties:
         ref: { $ref: '#/components/schemas/AppRef' }
         kind: { $ref: '#/components/schemas/AppKindName' }
+        provider:
+          description: The ID of the member health provider of an app of kind `other`, such as etcd.
+          type: string
         revision: { type: integer, minimum: 1 }
         asOf: { $ref: '#/components/schemas/Instant' }
         sentAt: { $ref: '#/components/schemas/Instant' }

@@ -4,7 +4,7 @@ import {
   AppRef,
   ClusterStatusView,
   knownAsOf,
-  MemberProbe,
+  MemberParser,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { HistoryRecorder } from '../history/HistoryRecorder';
@@ -16,6 +16,8 @@ import { ApiServerLatency } from '../probe/ApiServerLatency';
 import { MemberProber } from '../probe/MemberProber';
 import { PacedGateway } from '../probe/PacedGateway';
 import { probeMember } from '../probe/probeMember';
+import { probeProvider } from '../probe/probeProvider';
+import { Probe, ProbeTarget } from '../probe/probeTargets';
 import { UsageReader } from '../probe/UsageReader';
 import { ViewerTracker } from '../probe/ViewerTracker';
 import { TimelineRecorder, TimelineUpdate } from '../timeline/TimelineRecorder';
@@ -46,7 +48,8 @@ export class FleetController implements ClusterDirectory, InputsSource {
   readonly #repairs: RepairLookup;
   readonly #recreations?: Recreations;
   readonly #backups?: BackupLookup;
-  readonly #onProbe?: (cluster: string, probe: MemberProbe) => void;
+  readonly #providers: readonly MemberParser[];
+  readonly #onProbe?: (cluster: string, probe: Probe) => void;
   readonly #clock: Clock;
   readonly #logger: LoggerService;
   readonly #queue: SlicedQueue;
@@ -64,8 +67,9 @@ export class FleetController implements ClusterDirectory, InputsSource {
     repairs: RepairLookup;
     recreations?: Recreations;
     backups?: BackupLookup;
+    providers?: readonly MemberParser[];
     /** Called with every probe that was not cancelled. */
-    onProbe?: (cluster: string, probe: MemberProbe) => void;
+    onProbe?: (cluster: string, probe: Probe) => void;
     clock: Clock;
     logger: LoggerService;
   }) {
@@ -78,6 +82,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     this.#repairs = options.repairs;
     this.#recreations = options.recreations;
     this.#backups = options.backups;
+    this.#providers = options.providers ?? [];
     this.#onProbe = options.onProbe;
     this.#clock = options.clock;
     this.#logger = options.logger;
@@ -239,13 +244,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
           viewers,
           latency,
           ask: async (target, signal, previous) => {
-            const probe = await probeMember(
-              paced,
-              clock,
-              target,
-              signal,
-              previous,
-            );
+            const probe = await this.#probe(paced, target, signal, previous);
             if (!signal.aborted) this.#onProbe?.(cluster.name, probe);
             return probe;
           },
@@ -262,6 +261,22 @@ export class FleetController implements ClusterDirectory, InputsSource {
       queue: this.#queue,
       logger,
     });
+  }
+
+  #probe(
+    gateway: PacedGateway,
+    target: ProbeTarget,
+    signal: AbortSignal,
+    previous: Probe | undefined,
+  ): Promise<Probe> {
+    const request = [gateway, this.#clock, target, signal] as const;
+    const parser = this.#providers.find(({ id }) => id === target.provider);
+    return parser
+      ? probeProvider(...request, {
+          parser,
+          previous: previous?.kind === 'provider' ? previous : undefined,
+        })
+      : probeMember(...request, previous?.kind === 'provider' ? undefined : previous);
   }
 
   #emit(): void {

@@ -10,11 +10,13 @@ import {
   NodeFacts,
   PersistentVolumeFacts,
   PodFacts,
+  ProviderProbe,
   resolveNodeAffinity,
   StatefulSetFacts,
   VolumeUsageFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock, isoTime } from '../lib/clock';
+import { Probe } from '../probe/probeTargets';
 import { ClusterStore, WatchedFreshness } from '../watch/types';
 import { freshnessFor } from './freshnessFor';
 
@@ -25,7 +27,7 @@ export interface AppSources {
   freshness: WatchedFreshness[];
   clock: Pick<Clock, 'now'>;
   /** The newest probe of each pod, by pod uid. */
-  probes: ReadonlyMap<string, MemberProbe>;
+  probes: ReadonlyMap<string, Probe>;
   probingOff?: string;
   apiServerSpeed?: ApiServerSpeed;
   causes?: AppInputs['causes'];
@@ -93,7 +95,7 @@ export function gatherInputs(
       pods,
       claims,
     }),
-    probes: sources.probes,
+    ...splitProbes(statefulSet, sources.probes),
     ...(clientPods.length > 0 && { clientPods }),
     ...(sources.apiServerSpeed && { apiServerSpeed: sources.apiServerSpeed }),
     ...(sources.probingOff && { probingOff: sources.probingOff }),
@@ -104,6 +106,27 @@ export function gatherInputs(
     ...(sources.previous && { previous: sources.previous }),
     entityRefs: sources.entityRefs,
   };
+}
+
+function hasOnlyBuiltIn(
+  probes: ReadonlyMap<string, Probe>,
+): probes is ReadonlyMap<string, MemberProbe> {
+  return [...probes.values()].every(({ kind }) => kind !== 'provider');
+}
+
+/** A provider's probes have a field of their own, so that `MemberProbe` keeps its kinds. */
+function splitProbes(
+  { app }: StatefulSetFacts,
+  all: ReadonlyMap<string, Probe>,
+): Pick<AppInputs, 'probes' | 'reports'> {
+  if (!app.provider && hasOnlyBuiltIn(all)) return { probes: all };
+  const probes = new Map<string, MemberProbe>();
+  const reports = new Map<string, ProviderProbe>();
+  for (const [uid, probe] of all) {
+    if (probe.kind === 'provider') reports.set(uid, probe);
+    else probes.set(uid, probe);
+  }
+  return { probes, ...(app.provider && { reports }) };
 }
 
 /** Searches the gossip of other apps only for agents whose role is open and who have not answered. */

@@ -21,6 +21,7 @@ export function unassessedView(
   return {
     ref,
     kind: set.app.kind,
+    ...(set.app.provider && { provider: set.app.provider.id }),
     revision,
     asOf: isoTime(sources.clock),
     verdict: {

@@ -15,6 +15,7 @@ import {
   podView,
 } from './identityViews';
 import { knownAsOf } from './knownAsOf';
+import { assessMembers } from './members/assessMembers';
 import { apartView } from './placement';
 import { planRollout, Rollout } from './rollout';
 import { leftoverClaims } from './volumes/claimViews';
@@ -79,8 +80,9 @@ export function assessApp(inputs: AppInputs, revision: number): AppView {
   const rollout = planRollout(context);
   const consul = kind === 'consul' ? assessConsul(context) : undefined;
   const pages = kind === 'web' ? assessPages(context) : undefined;
+  const members = assessMembers(context);
 
-  const identities: AppCase['identities'] = context.slots.map(slot => {
+  const identities: AppCase['identities'] = context.slots.map((slot, index) => {
     const { ordinal, name, role, pod } = slot;
     const view: IdentityCase['view'] = {
       ordinal,
@@ -101,8 +103,16 @@ export function assessApp(inputs: AppInputs, revision: number): AppView {
     if (turn) view.turn = turn;
     if (member) view.member = member;
     if (page) view.page = page;
+    if (members) view.health = members.states[index].view;
     if (replaced) view.replaced = replaced;
-    const verdict = assessIdentity({ context, slot, view, rollout, consul });
+    const verdict = assessIdentity({
+      context,
+      slot,
+      view,
+      rollout,
+      consul,
+      members,
+    });
     const { state, reason, sentence, since, next } = verdict;
     const complete: IdentityView = Object.assign(view, {
       state,
@@ -119,7 +129,7 @@ export function assessApp(inputs: AppInputs, revision: number): AppView {
     kind,
     revision,
     asOf: knownAsOf(inputs.freshness, inputs.now),
-    verdict: assessVerdict({ context, identities, rollout, consul }),
+    verdict: assessVerdict({ context, identities, rollout, consul, members }),
     set: setView(context, rollout),
     identities: identities.map(item => item.view),
     otherMembers: consul?.others ?? [],
@@ -131,6 +141,10 @@ export function assessApp(inputs: AppInputs, revision: number): AppView {
   if (consul) view.quorum = consul.quorum;
   const certificate = consul && knownCertificate(context);
   if (certificate) view.certificateExpiresAt = certificate.expiresAt;
+  if (members) {
+    view.provider = members.provider.id;
+    view.quorum = members.quorum;
+  }
   if (inputs.probingOff) view.probingOff = inputs.probingOff;
   if (inputs.usageUnknown) view.usageUnknown = inputs.usageUnknown;
   return view;

@@ -8,11 +8,12 @@ import { dataSurvival } from './dataSurvival';
 import { fullestPercent } from './volumes/usage';
 
 /** Whether the status message adds anything to the row's other fields. */
-function needsSentence({ verdict, set, quorum }: AppView): boolean {
+function needsSentence({ verdict, set, quorum, identities }: AppView): boolean {
   return (
     verdict.reason !== 'Healthy' ||
     set.rollout !== undefined ||
-    quorum?.aliveVoters !== quorum?.voters
+    quorum?.aliveVoters !== quorum?.voters ||
+    identities.some(({ health }) => health?.problems)
   );
 }
 
@@ -28,6 +29,7 @@ export function summarizeApp(view: AppView): AppSummary {
   return {
     id: stringifyAppRef(ref),
     kind,
+    ...(view.provider && { provider: view.provider }),
     state: verdict.state,
     ...(needsSentence(view) && { sentence: verdict.sentence }),
     ...(quorum?.canLose !== undefined && { canLose: quorum.canLose }),

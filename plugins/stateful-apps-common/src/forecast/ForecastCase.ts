@@ -2,6 +2,7 @@ import { assessApp } from '../assess/assessApp';
 import { assessConsul, ConsulFinding } from '../assess/consul/assessConsul';
 import { OutsideServer, outsideServers } from '../assess/consul/outsideServers';
 import { AssessContext, createContext } from '../assess/context';
+import { assessMembers, MembersFinding } from '../assess/members/assessMembers';
 import { AppInputs, AppView, IdentityView } from '../model';
 
 /** What a forecast starts from: the app as it is now. @internal */
@@ -12,6 +13,8 @@ export interface ForecastCase {
   identities: ReadonlyMap<number, IdentityView>;
   /** The assessment of Consul. Absent for other apps. */
   consul?: ConsulFinding;
+  /** The assessment of the members, if the app has a member health provider. */
+  members?: MembersFinding;
   /** Voters of the same Consul cluster that this StatefulSet does not run. */
   outside: readonly OutsideServer[];
 }
@@ -26,6 +29,7 @@ export function createForecastCase(inputs: AppInputs): ForecastCase {
     view,
     identities: new Map(view.identities.map(each => [each.ordinal, each])),
     ...(consul && { consul }),
+    members: assessMembers(context),
     outside: consul ? outsideServers(context, consul) : [],
   };
 }

@@ -1,6 +1,7 @@
 import { LEAVE_SECONDS } from '../assess/consul/leave';
 import { ForecastOutcome, ForecastQuestion } from '../model';
 import { hasQuorum, quorumOf } from './consul/raftState';
+import { memberSentences } from './describeMembers';
 import { ForecastCase } from './ForecastCase';
 import { keepsData } from './replicaFacts';
 import { reportNoReturn, Simulation } from './simulation/Simulation';
@@ -140,7 +141,8 @@ export function describeOutcome(
 ): string {
   const { isConsul, steps, subject } = simulation;
   const blocker = steps.flatMap(step => step.blockers).at(0);
-  const sentences = (isConsul ? consulSentences : otherSentences)(
+  const ownSentences = subject.members ? memberSentences : otherSentences;
+  const sentences = (isConsul ? consulSentences : ownSentences)(
     simulation,
     outcome,
   );
@@ -151,7 +153,7 @@ export function describeOutcome(
   }
   if (outcome === 'unknown') {
     const why =
-      subject.view.kind === 'other'
+      subject.view.kind === 'other' && !subject.members
         ? 'The effect on this app is unknown: forecasts cover only Consul and web servers.'
         : 'The outcome is unknown.';
     return [why, ...sentences].join(' ');

@@ -30,7 +30,9 @@ function stepOf(subject: ForecastCase, node: string): DrainStep {
     node,
     ...(zone && { zone }),
     identities: there.map(({ name }) => name),
-    leads: there.some(({ member }) => member?.raft === 'leader'),
+    leads: there.some(
+      ({ member, health }) => (member?.raft ?? health?.role) === 'leader',
+    ),
     forecast: answerQuestion(subject, { type: 'drain-node', node }),
   };
 }
@@ -61,7 +63,9 @@ function describeOutcome({ view }: ForecastCase, nodes: DrainStep[]): string {
   const whole =
     view.kind === 'consul'
       ? `all ${view.set.replicas} servers are voters`
-      : 'all pods are ready';
+      : `all pods are ready${
+          view.provider ? ' and all members have caught up' : ''
+        }`;
   return `Drain one node at a time. Before the next drain, uncordon the node (kubectl uncordon) and wait until ${whole}.`;
 }
 

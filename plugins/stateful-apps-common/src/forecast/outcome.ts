@@ -5,13 +5,16 @@ import { Simulation } from './simulation/Simulation';
 /** Whether the app ends up with fewer pods or a lower failure tolerance. */
 function endsWithLess({
   raft,
+  members,
   waiting,
   replicas,
   subject,
 }: Simulation): boolean {
   const { quorum, set } = subject.view;
   const toleranceBefore = quorum?.canLose ?? 0;
-  const toleranceAfter = raft && (quorumOf(raft).view.canLose ?? 0);
+  const toleranceAfter = raft
+    ? quorumOf(raft).view.canLose ?? 0
+    : members?.quorum.canLose;
   return (
     waiting.size > 0 ||
     replicas < set.replicas ||
@@ -21,7 +24,7 @@ function endsWithLess({
 
 /** The worst outcome that applies. @internal */
 export function classifyOutcome(simulation: Simulation): ForecastOutcome {
-  const { marks, raft, replicas, steps, subject } = simulation;
+  const { marks, members, raft, replicas, steps, subject } = simulation;
   if (steps.length === 0) return 'unaffected';
   if (marks.has('emptied')) return 'data-lost';
   if (simulation.isConsul && replicas + subject.outside.length > 0) {
@@ -30,7 +33,9 @@ export function classifyOutcome(simulation: Simulation): ForecastOutcome {
     if (!hasQuorum(raft)) return 'unknown';
   }
   // For other apps, only pods and volumes are known.
-  if (subject.view.kind === 'other') return 'unknown';
+  if (subject.view.kind === 'other' && (!members || marks.has('grown')))
+    return 'unknown';
+  if (members && !members.hasQuorum && replicas > 0) return 'quorum-lost';
   if (marks.has('held')) return 'blocked';
   if (marks.has('narrow') || marks.has('hurried')) return 'at-risk';
   if (endsWithLess(simulation)) return 'reduced';
@@ -53,9 +58,14 @@ const WAITING: Partial<Record<ForecastBlocker['reason'], FailureMode>> = {
  * @internal
  */
 export function predictVerdict(
-  { isConsul, replicas, waiting, pods, set }: Simulation,
+  { isConsul, members, replicas, waiting, pods, set }: Simulation,
   outcome: ForecastOutcome,
 ): FailureMode | undefined {
+  if (members && replicas > 0) {
+    if (outcome === 'quorum-lost') return 'QuorumAway';
+    const { aliveVoters, voters } = members.quorum;
+    if (aliveVoters !== voters && waiting.size === 0) return undefined;
+  }
   switch (outcome) {
     case 'continues':
     case 'interrupted':

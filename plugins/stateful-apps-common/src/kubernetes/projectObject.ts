@@ -1,4 +1,5 @@
 import { FactsByResource, ResourceName } from '../model';
+import { MemberDetector } from './detect/providers';
 import {
   projectDisruptionBudget,
   projectEvent,
@@ -20,6 +21,7 @@ import {
 type Projectors = {
   readonly [R in ResourceName]: (
     raw: unknown,
+    providers?: readonly MemberDetector[],
   ) => FactsByResource[R] | undefined;
 };
 
@@ -48,6 +50,7 @@ const PROJECTORS: Projectors = {
  *
  * @param resource - the resource that was listed or watched.
  * @param raw - the object as parsed from JSON.
+ * @param providers - the member health providers, for StatefulSets.
  * @returns `undefined` if the object lacks a name, UID, namespace or essential
  * field (a StatefulSet's selector, an Event's object).
  *
@@ -56,6 +59,7 @@ const PROJECTORS: Projectors = {
 export function projectObject<R extends ResourceName>(
   resource: R,
   raw: unknown,
+  providers?: readonly MemberDetector[],
 ): FactsByResource[R] | undefined {
-  return PROJECTORS[resource](raw);
+  return PROJECTORS[resource](raw, providers);
 }

@@ -61,6 +61,36 @@ export interface DataDirectory {
   imageVolume?: { path: string; isCertain: boolean };
 }
 
+/** Where and how a member health provider's app is queried. @public */
+export interface MemberTarget {
+  /** Only `container`, `scheme` and `port` are used. */
+  endpoint: AppEndpoint;
+  /** Only `container` and `path` are used. Without it, restarts are refused. */
+  data?: DataDirectory;
+  /** Why the members cannot be queried, in full sentences. No request is sent then. */
+  accessProblem?: string;
+  /** How to make the members reachable, in full sentences. Shown if they are not. */
+  accessHint?: string;
+  /** Whether a member removes itself from the cluster when its pod is deleted. */
+  leavesOnStop?: boolean;
+  /** The command that adds a member. It is shown, and never run. */
+  addCommand?: string;
+  /** The command that removes the member `<id>`. It is shown, and never run. */
+  removeCommand?: string;
+}
+
+/** The member health provider that recognized an app, and what it found. @public */
+export interface DetectedProvider
+  extends Omit<MemberTarget, 'endpoint' | 'data'> {
+  id: string;
+  /** Log entries that a member may be behind and still count as caught up. */
+  lagLimit: number;
+  /** Whether the member's container has a readiness probe, which paces a rollout. */
+  hasReadinessProbe?: boolean;
+  /** How the provider's detection failed. The app has no endpoint then. */
+  error?: string;
+}
+
 /**
  * What the pod template of a StatefulSet runs.
  *
@@ -78,6 +108,8 @@ export interface DetectedApp {
   consul?: ConsulTraits;
   /** Kind `other`: a container that looks like Consul. It is queried, and becomes the app if it reports to be a server. */
   candidate?: DetectedApp;
+  /** Kind `other`: the provider of its member health, if one recognizes it. */
+  provider?: DetectedProvider;
   /** One sentence for each annotation with an invalid value. */
   annotationErrors?: string[];
 }

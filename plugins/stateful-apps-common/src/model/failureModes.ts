@@ -46,7 +46,7 @@ export const FAILURE_MODES = {
     'A pod is stuck in Terminating and blocks its replacement, usually on an unreachable node.',
   NotReady: 'A pod does not start, or does not become ready.',
   MemberFailed:
-    'A server is running, but the others cannot reach it or do not admit it.',
+    'A server is running, but the others cannot reach it or do not admit it, or it reports a critical problem.',
   GhostPeer:
     'A server that no longer exists is still a Raft voter, and is not removed automatically.',
   EmptyVolume: 'A web server has an empty volume and nothing to serve.',

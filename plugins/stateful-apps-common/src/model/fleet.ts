@@ -16,6 +16,8 @@ export interface AppSummary {
   /** `cluster/namespace/name`, read by `parseAppId`. */
   id: string;
   kind: AppKindName;
+  /** As in {@link AppView}. */
+  provider?: string;
   state: HealthState;
   /**
    * The status message. Absent if the app is healthy, all replicas are ready,

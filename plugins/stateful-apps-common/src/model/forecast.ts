@@ -76,7 +76,7 @@ export interface ForecastStep {
    * unknown.
    */
   seconds?: [from: number, to: number];
-  /** Consul: the quorum after the step. Absent if unknown. */
+  /** The quorum after the step. Absent if unknown, and for apps without one. */
   quorum?: QuorumView;
   /**
    * Whether writes continue during the step. Absent for apps without a quorum.
@@ -113,7 +113,7 @@ export interface DrainStep {
   zone?: string;
   /** Names of the replicas on the node. */
   identities: string[];
-  /** Whether Consul's leader is among them. */
+  /** Whether the leader is among them. */
   leads: boolean;
   forecast: Forecast;
 }

@@ -12,6 +12,7 @@ export * from './inputs';
 export * from './labels';
 export * from './leftovers';
 export * from './logs';
+export * from './memberHealth';
 export * from './podStart';
 export * from './probe';
 export * from './raftRecord';

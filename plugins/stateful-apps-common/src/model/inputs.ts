@@ -14,6 +14,7 @@ import {
   VolumeAttachmentFacts,
 } from './facts';
 import { PodStartFacts } from './podStart';
+import { ProviderProbe } from './memberHealth';
 import { ConsulConfigFacts, MemberProbe } from './probe';
 import { RaftRecord } from './raftRecord';
 import { AppRef } from './ref';
@@ -218,6 +219,8 @@ export interface AppInputs {
   freshness: ResourceFreshness[];
   /** The newest probe of each pod, by pod UID. */
   probes: ReadonlyMap<string, MemberProbe>;
+  /** Apps with a member health provider: the newest probe of each pod, by pod UID. */
+  reports?: ReadonlyMap<string, ProviderProbe>;
   /** UIDs of pods that the servers of another app list as client agents. */
   clientPods?: readonly string[];
   /** Why members are not probed, if probing is disabled. */

@@ -2,6 +2,7 @@ import { AdviceCounts } from './advice';
 import { BackupStatus } from './backup';
 import { AppKindName, DetectedSetting } from './detected';
 import { AppVerdict, HealthState, NextStep } from './health';
+import { MemberHealthView } from './memberHealth';
 import { AppRef } from './ref';
 import { ResourceFreshness } from './resources';
 
@@ -219,6 +220,8 @@ export interface IdentityView {
   volumes: VolumeView[];
   member?: MemberView;
   page?: PageView;
+  /** Set if the app has a member health provider. */
+  health?: MemberHealthView;
   /** The latest replacement. */
   replaced?: ReplacementView;
 }
@@ -269,7 +272,7 @@ export interface SetView {
   apart?: ApartView;
 }
 
-/** The Raft quorum of a Consul cluster. @public */
+/** The quorum of a Consul cluster, or of an app with a member health provider. @public */
 export interface QuorumView {
   /** Name of the leader as the servers agree on it. Absent if there is none. */
   leader?: string;
@@ -295,6 +298,8 @@ export interface QuorumView {
 export interface AppView {
   ref: AppRef;
   kind: AppKindName;
+  /** Kind `other`: the ID of its member health provider, such as `etcd`. */
+  provider?: string;
   /** Increases with each change of this app. Never `0`. */
   revision: number;
   /** When the data was current, ISO 8601. */

@@ -118,6 +118,20 @@ export const boardMessages = {
     nodeId: 'node ID {{id}}',
     build: 'Consul {{build}}',
   },
+  health: {
+    role: {
+      leader: 'leader',
+      follower: 'follower',
+      learner: 'learner (non-voter)',
+      unknown: 'role unknown',
+    },
+    noLeader: 'has no leader',
+    notServing: 'health check fails',
+    caughtUp: 'caught up',
+    lag_one: '{{count}} entry behind',
+    lag_other: '{{count}} entries behind',
+    id: 'member ID {{id}}',
+  },
   page: {
     none: 'not queried',
     status: 'HTTP {{status}}',

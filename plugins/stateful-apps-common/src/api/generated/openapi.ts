@@ -387,6 +387,7 @@ export interface components {
         AppSummary: {
             id: string;
             kind: components["schemas"]["AppKindName"];
+            provider?: string;
             state: components["schemas"]["HealthState"];
             sentence?: string;
             canLose?: components["schemas"]["Count"];
@@ -501,6 +502,22 @@ export interface components {
             error?: string;
             probedAt?: components["schemas"]["Instant"];
         };
+        MemberHealthView: {
+            id?: string;
+            role: "leader" | "follower" | "learner" | "unknown";
+            hasLeader?: boolean;
+            serving?: boolean;
+            applied?: components["schemas"]["Count"];
+            lag?: components["schemas"]["Count"];
+            isBehind?: boolean;
+            problems?: {
+                severity: "warning" | "critical";
+                message: string;
+                fix?: string;
+            }[];
+            error?: string;
+            probedAt?: components["schemas"]["Instant"];
+        };
         ReplacementView: {
             at: components["schemas"]["Instant"];
             fromUid: string;
@@ -528,6 +545,7 @@ export interface components {
             volumes: components["schemas"]["VolumeView"][];
             member?: components["schemas"]["MemberView"];
             page?: components["schemas"]["PageView"];
+            health?: components["schemas"]["MemberHealthView"];
             replaced?: components["schemas"]["ReplacementView"];
         };
         SetView: {
@@ -571,6 +589,7 @@ export interface components {
         AppView: {
             ref: components["schemas"]["AppRef"];
             kind: components["schemas"]["AppKindName"];
+            provider?: string;
             revision: number;
             asOf: components["schemas"]["Instant"];
             sentAt: components["schemas"]["Instant"];

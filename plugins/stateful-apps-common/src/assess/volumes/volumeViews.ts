@@ -72,7 +72,8 @@ export function volumeViews(
   const { volumes, mounts } = identityVolumes(context, slot);
   const location = locateData(context, slot);
   const covering = location.isCertain ? location.mount : undefined;
-  const storesData = location.data || context.set.app.kind === 'consul';
+  const { kind, provider } = context.set.app;
+  const storesData = location.data || kind === 'consul' || provider;
   const views = storesData && !covering ? [offVolume(location)] : [];
   for (const volume of volumes) {
     const holdsData = covering?.volume === volume.name;

@@ -48,7 +48,7 @@ function lostWithNode(
     const why = `Unknown whether the data of ${view.name} survives the loss of its node.`;
     return !simulation.assume(keepsData(set, view, 'node'), why);
   });
-  if (emptied.length === 0) return [];
+  if (emptied.length === 0 || simulation.members?.loseData(emptied)) return [];
   simulation.marks.add('emptied');
   return isConsul
     ? ['All Consul data: keys, services, sessions and tokens.']

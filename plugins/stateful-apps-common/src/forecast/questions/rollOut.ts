@@ -50,7 +50,9 @@ function notReady({ set }: Simulation, ordinal: number): ForecastBlocker {
   return {
     reason: 'NotReady',
     object: `Pod/${name}`,
-    sentence: `${name} is ready only when there is a leader (its readiness probe: ${set.app.consul?.readyBy}).`,
+    sentence: set.app.consul
+      ? `${name} is ready only when there is a leader (its readiness probe: ${set.app.consul.readyBy}).`
+      : `${name} may not become ready without a quorum.`,
   };
 }
 
@@ -109,7 +111,11 @@ export function simulateRollout(simulation: Simulation): void {
   }
   const lowest = set.startOrdinal + set.partition;
   const moving = all.filter(ordinal => ordinal >= lowest);
-  if (simulation.isConsul) replaceServers(simulation, moving);
+  const { members } = simulation;
+  const isPaced =
+    set.app.provider?.hasReadinessProbe || set.minReadySeconds > 0;
+  if (members && !isPaced && moving.length > 1) simulation.marks.add('narrow');
+  if (simulation.isConsul || members) replaceServers(simulation, moving);
   else if (moving.length > 0) {
     const names = joinNames(moving.map(ordinal => simulation.nameOf(ordinal)));
     const atOnce = updatesAtOnce(set);

@@ -25,9 +25,9 @@ function reportDataLoss(
   replicas: number,
 ): void {
   const { set, isConsul } = simulation;
-  const hasOtherCopy =
-    isConsul &&
-    (replicas > 0 || simulation.subject.outside.some(it => it.isAlive));
+  const hasOtherCopy = isConsul
+    ? replicas > 0 || simulation.subject.outside.some(it => it.isAlive)
+    : simulation.members?.hasQuorum;
   const claims = claimsDeletedByScaling(set, [...ordinals].reverse());
   if (claims.length > 0) {
     const pvcs = `${pluralizeVerb(claims, 'PVC', 'PVCs')} ${claims.join(', ')}`;

@@ -13,14 +13,16 @@ import {
 } from '../consul/raftState';
 import { ForecastCase } from '../ForecastCase';
 import { describeLostEdits, Tristate } from '../replicaFacts';
+import { SimulatedMembers } from '../SimulatedMembers';
 import { TYPICAL_DURATIONS } from '../typicalDurations';
 import { joinNames, pluralizeVerb } from '../wording';
 
 /**
  * - `stopped`: writes, or a replica's service, stopped temporarily.
- * - `narrow`: a server left just as another became a voter.
+ * - `narrow`: a server may leave just as another becomes a voter.
  * - `hurried`: quorum depends on a server that barely has time to leave.
  * - `emptied`: the only copy of some data is lost.
+ * - `grown`: pods were added to an app whose membership does not follow them.
  * - `held`: the change is blocked until an operator acts.
  *
  * @internal
@@ -30,6 +32,7 @@ export type SimulationFlag =
   | 'narrow'
   | 'hurried'
   | 'emptied'
+  | 'grown'
   | 'held';
 
 /** The simulated state of the app, and the steps that led to it. @internal */
@@ -48,6 +51,8 @@ export class Simulation {
   replicas: number;
   /** Absent if unknown, and for apps without a quorum. */
   raft?: RaftState;
+  /** Absent if the quorum is unknown, and for apps without a member health provider. */
+  readonly members?: SimulatedMembers;
   /** A setting that would make the scenario safer. */
   remedy?: string;
   /** The leader's ordinal. Absent once the leader is lost. */
@@ -61,8 +66,9 @@ export class Simulation {
     }
     this.replicas = subject.view.set.replicas;
     this.raft = currentRaftState(subject);
+    this.members = SimulatedMembers.of(subject.members);
     const leads = [...subject.identities.values()].find(
-      ({ member }) => member?.raft === 'leader',
+      ({ member, health }) => (member?.raft ?? health?.role) === 'leader',
     );
     this.leader = leads?.ordinal;
   }
@@ -112,11 +118,18 @@ export class Simulation {
       identities: ordinals.map(ordinal => this.nameOf(ordinal)),
       ...(quorum && { quorum: quorum.view }),
       ...(this.isConsul && { writes: isCounted ? canWrite : 'unknown' }),
+      ...this.#memberQuorum(),
       lost: [],
       blockers: [],
       ...step,
     });
     if (this.steps.at(-1)?.writes === 'no') this.marks.add('stopped');
+  }
+
+  #memberQuorum(): Pick<ForecastStep, 'quorum' | 'writes'> {
+    const { members, subject } = this;
+    if (!members) return subject.members ? { writes: 'unknown' } : {};
+    return { quorum: members.quorum, writes: members.hasQuorum ? 'yes' : 'no' };
   }
 }
 

@@ -135,7 +135,14 @@ export function terminatePods(
         ...(how === 'deleted' && { seconds: [...TYPICAL_DURATIONS.end] }),
       };
   for (const ordinal of ordinals) simulation.pods.delete(ordinal);
-  if (!simulation.isConsul) simulation.marks.add('stopped');
+  const { isConsul, leader, members } = simulation;
+  if (!isConsul && !members) simulation.marks.add('stopped');
+  members?.stop(ordinals);
+  if (members && leader !== undefined && ordinals.includes(leader)) {
+    simulation.leader = undefined;
+    simulation.marks.add('stopped');
+    if (members.hasQuorum) report.sentence += ' A new leader is elected.';
+  }
   simulation.addStep(report, ordinals);
   if (simulation.raft && report.seconds) {
     // Worst case: the next disruption comes as early, and recovery as late, as

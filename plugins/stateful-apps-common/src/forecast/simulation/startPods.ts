@@ -159,6 +159,41 @@ function becomeReady({ raft, set }: Simulation): boolean {
   return !needsLeader || !raft || hasQuorum(advance(raft, Infinity));
 }
 
+/**
+ * Returns started members to the quorum of an app that has a provider. Unless a
+ * member has its data and is still listed, it is unknown whether it rejoins.
+ */
+function rejoinMembers(
+  simulation: Simulation,
+  ordinals: readonly number[],
+  keep: boolean,
+): void {
+  const { members, set } = simulation;
+  if (!members) return;
+  const isAdded = ordinals.some(ordinal => !simulation.identity(ordinal));
+  if (isAdded) simulation.marks.add('grown');
+  const doubt =
+    (!keep && 'Unknown whether a member rejoins if it has lost its data.') ||
+    (set.app.provider?.leavesOnStop &&
+      'Unknown whether a member rejoins: it leaves the cluster when its pod stops.');
+  if (doubt && ordinals.some(ordinal => members.wasHealthy(ordinal))) {
+    members.isInDoubt = true;
+    // Only a leader can resync an empty member.
+    const canJoin = keep || members.hasQuorum;
+    if (!simulation.assume('unknown', doubt) || !canJoin) return;
+  }
+  members.rejoin(ordinals);
+}
+
+/** Whether a member's readiness probe may wait for a quorum that needs the later pods. */
+function mayBlockOrder({ members, set }: Simulation): boolean {
+  return (
+    set.podManagementPolicy === 'OrderedReady' &&
+    set.app.provider?.hasReadinessProbe === true &&
+    members?.hasQuorum === false
+  );
+}
+
 /** Reports the pods that cannot be scheduled or wait for a lower ordinal. */
 function reportWaiting(simulation: Simulation, ordinals: number[]): void {
   if (ordinals.length === 0) return;
@@ -181,7 +216,8 @@ export function startPods(
   const isOrdered = simulation.set.podManagementPolicy === 'OrderedReady';
   // No pod is created after one that does not become ready.
   const turns =
-    isOrdered && simulation.set.app.consul?.readyBy
+    (isOrdered && simulation.set.app.consul?.readyBy) ||
+    mayBlockOrder(simulation)
       ? sorted.map(ordinal => [ordinal])
       : [sorted];
   for (const turn of turns) startTogether(simulation, turn);
@@ -200,7 +236,13 @@ function startTogether(
     );
     if (simulation.raft)
       simulation.raft = startServers(simulation.raft, voting, keep);
-    if (!keep && !simulation.isConsul) simulation.marks.add('emptied');
+    const hasCopy = keep || simulation.members?.loseData(started);
+    if (!hasCopy && !simulation.isConsul) simulation.marks.add('emptied');
+    rejoinMembers(simulation, started, keep);
+    const why = 'Unknown whether a member becomes ready without a quorum.';
+    if (mayBlockOrder(simulation) && !simulation.assume('unknown', why)) {
+      for (const ordinal of started) simulation.pods.delete(ordinal);
+    }
     simulation.addStep(
       {
         sentence: describeStart(simulation, started, keep),

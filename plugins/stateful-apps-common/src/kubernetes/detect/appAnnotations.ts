@@ -57,7 +57,7 @@ export class AppAnnotations {
     containers: readonly TemplateContainer[],
   ): DetectedApp {
     const value = this.#read(ANNOTATION_PORT)?.toLowerCase();
-    if (value === undefined) return app;
+    if (value === undefined || app.provider?.error) return app;
     if (!app.endpoint) {
       this.#reject(ANNOTATION_PORT, `set ${ANNOTATION_KIND} to consul or web`);
       return app;
@@ -87,6 +87,11 @@ export class AppAnnotations {
     const replaced = ['scheme', `${scheme}-port`];
     return {
       ...app,
+      // The provider's objection is to its own choice of port.
+      ...(app.provider &&
+        port !== endpoint.port && {
+          provider: { ...app.provider, accessProblem: undefined },
+        }),
       endpoint: {
         ...endpoint,
         scheme,

@@ -5,6 +5,7 @@ import {
   findConsulContainer,
   readConsulApp,
 } from './consul/detector';
+import { detectByProviders, MemberDetector } from './providers';
 import { readTemplateContainers } from './readTemplateContainers';
 import { AppDetector, TemplateContainer } from './templateContainer';
 import { readWebApp, runsNginx, webDetector } from './web';
@@ -23,6 +24,7 @@ function detect(
   containers: readonly TemplateContainer[],
   kind: AppKindName | undefined,
   chosen: TemplateContainer | undefined,
+  providers: readonly MemberDetector[],
 ): DetectedApp {
   const other: DetectedApp = { kind: 'other', settings: [] };
   const eligible = chosen ? [chosen] : containers;
@@ -37,7 +39,7 @@ function detect(
     // Consul's traits include what the other containers do.
     return app.consul && chosen ? readConsulApp(chosen, containers) : app;
   }
-  if (!agent) return other;
+  if (!agent) return detectByProviders(providers, eligible) ?? other;
   return { ...other, candidate: readConsulApp(agent, containers) };
 }
 
@@ -47,17 +49,19 @@ function detect(
  *
  * @param template - `.spec.template` of a StatefulSet, as parsed from JSON.
  * @param annotations - its `.metadata.annotations`, which override detection.
+ * @param providers - tried if no built-in detector recognizes the template.
  * @public
  */
 export function detectApp(
   template: unknown,
   annotations?: unknown,
+  providers: readonly MemberDetector[] = [],
 ): DetectedApp {
   const containers = readTemplateContainers(template);
   const given = new AppAnnotations(annotations);
   const kind = given.kind();
   const container = given.container(containers);
-  const detected = detect(containers, kind, container);
+  const detected = detect(containers, kind, container, providers);
   const app = detected.candidate
     ? { ...detected, candidate: given.applyTo(detected.candidate, containers) }
     : given.applyTo(detected, containers);

@@ -21,6 +21,7 @@ import {
   StatefulSetFacts,
 } from '../../model';
 import { detectApp } from '../detect/detectApp';
+import { MemberDetector } from '../detect/providers';
 import {
   projectLabels,
   projectMeta,
@@ -198,7 +199,10 @@ function projectInitVolumes(
 }
 
 /** Projects a StatefulSet; one without a spec or a selector is unusable. @internal */
-export function projectStatefulSet(raw: unknown): StatefulSetFacts | undefined {
+export function projectStatefulSet(
+  raw: unknown,
+  providers?: readonly MemberDetector[],
+): StatefulSetFacts | undefined {
   const meta = projectMeta(raw, true);
   const spec = asRecord(meta?.object.spec);
   const selector = projectSelector(spec?.selector);
@@ -244,7 +248,7 @@ export function projectStatefulSet(raw: unknown): StatefulSetFacts | undefined {
       labels: templateLabels,
     }),
     ...(initVolumes.length > 0 && { initVolumes }),
-    app: detectApp(template, meta.metadata.annotations),
+    app: detectApp(template, meta.metadata.annotations, providers),
     status: projectStatus(meta.object.status),
   };
 }

@@ -5,20 +5,21 @@ import { Forecast, ForecastQuestion, GuardResult } from '../../model';
 import { listServersCommand } from '../operations/guards';
 import { OperationCase } from '../operations/OperationCase';
 import { emptiedReplicas } from './copies';
+import { refuseByMembers, stopsMembers } from './members';
 import { Finding, isUp, Round } from './Round';
 
 /** Whether the app recovers automatically and loses no data. */
 function isTolerated(
-  { view }: ForecastCase,
+  { view, members }: ForecastCase,
   { outcome, steps, notKnown }: Forecast,
   isScaleDown: boolean,
 ): boolean {
   if (steps.some(({ blockers }) => blockers.length > 0)) return false;
   if (outcome === 'reduced') return isScaleDown;
-  // For kind `other`, the app's own behavior is always unknown, so known pods
-  // and volumes are enough.
+  // For kind `other` without a provider, the app's own behavior is always
+  // unknown, so known pods and volumes are enough.
   if (outcome === 'unknown') {
-    return view.kind === 'other' && notKnown.length === 0;
+    return view.kind === 'other' && !members && notKnown.length === 0;
   }
   return outcome === 'continues' || outcome === 'interrupted';
 }
@@ -60,6 +61,8 @@ function forecastGuard(
   subject: ForecastCase,
   question: ForecastQuestion,
 ): GuardResult {
+  const refused = refuseByMembers(subject);
+  if (refused) return refused;
   const isScaleDown =
     question.type === 'scale' && question.replicas < subject.view.set.replicas;
   const atWorst = runQuestion(subject, question, false);
@@ -112,7 +115,10 @@ function checkRound(
   round: Round,
 ): GuardResult | undefined {
   const { stopped, replicas, isForced, isRolling, revision } = round;
-  const app = withClaimsOf(subject, round);
+  const current = withClaimsOf(subject, round);
+  const app = stopsMembers(current, round)
+    ? current
+    : { ...current, members: undefined };
   if (replicas !== undefined) {
     return forecastGuard(app, { type: 'scale', replicas });
   }

@@ -1,3 +1,5 @@
+import { MembersFinding } from '../../assess/members/assessMembers';
+import { MemberState } from '../../assess/members/memberStates';
 import { shellCommand } from '../../lib/shell';
 import { RepairStep } from '../../model';
 import { hasLeaderGuard, noOtherActorGuard } from './guards';
@@ -82,6 +84,29 @@ function restartServers(subject: OperationCase): OperationResult {
   };
 }
 
+/** Members that are not healthy go first, and the leader last, so there is only one election. */
+function restartMembers(
+  subject: OperationCase,
+  { states, quorum }: MembersFinding,
+): OperationResult {
+  const rank = ({ isAvailable, report }: MemberState) =>
+    Number(isAvailable) + Number(report?.role === 'leader');
+  const pods = [...states]
+    .reverse()
+    .sort((a, b) => rank(a) - rank(b))
+    .flatMap(({ slot }) => (slot.role === 'replica' && slot.pod) || []);
+  return {
+    guards: [noOtherActorGuard(subject)],
+    why:
+      quorum.voters === 1
+        ? 'The app has one voter, so it is down while that pod restarts.'
+        : 'Each member is replaced, and has caught up before the next pod is deleted. The leader is last, and writes may pause when it stops.',
+    untouched: ['the StatefulSet and its PVCs'],
+    steps: () =>
+      pods.flatMap(pod => [deletePodsStep([pod]), awaitHealthyStep(subject)]),
+  };
+}
+
 /** Replaces all pods, one at a time. @internal */
 export function planRestart(subject: OperationCase): OperationResult {
   const { context, view } = subject;
@@ -90,6 +115,7 @@ export function planRestart(subject: OperationCase): OperationResult {
     return failedGuard('Applies', `${name} has no pods to replace.`);
   }
   if (view.kind === 'consul') return restartServers(subject);
+  if (subject.members) return restartMembers(subject, subject.members);
   return {
     guards: [
       // GitOps tools ignore the restart annotation; an operator may remove it.

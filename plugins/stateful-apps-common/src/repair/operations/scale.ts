@@ -1,4 +1,5 @@
 import { sharedDataVolume } from '../../assess/volumes/sharedVolumes';
+import { describeMembership } from '../../forecast/describeMembers';
 import { claimsDeletedByScaling } from '../../forecast/questions/scale';
 import { shellCommand } from '../../lib/shell';
 import { noOtherActorGuard } from './guards';
@@ -16,7 +17,7 @@ export function planScale(
   if (replicas === before) {
     return failedGuard('Applies', `${name} is already scaled to ${before}.`);
   }
-  if (view.kind === 'consul' && replicas === 0) {
+  if (view.quorum && replicas === 0) {
     return failedGuard(
       'QuorumKept',
       subject.outside.length > 0
@@ -41,12 +42,15 @@ export function planScale(
   );
   const deleted = claimsDeletedByScaling(context.set, leaving);
   const deletesClaims = deleted.length > 0;
+  const membership = describeMembership(subject, replicas);
   return {
     guards: [noOtherActorGuard(subject, 'set')],
     why: warnOfElection(
       subject,
       leaving,
-      `${name} is scaled from ${before} to ${replicas}.`,
+      [`${name} is scaled from ${before} to ${replicas}.`, ...membership].join(
+        ' ',
+      ),
     ),
     untouched: [
       (deletesClaims && 'the remaining pods and their PVCs') ||

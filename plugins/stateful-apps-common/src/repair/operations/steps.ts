@@ -30,6 +30,15 @@ export function awaitHealthyStep(
       : `${kubectl} rollout status statefulset/${quote(
           set.name,
         )} --timeout=10m`;
+  if (view.provider) {
+    return {
+      sentence:
+        'Wait until the pods are ready and their members have caught up.',
+      commands: [watch],
+      expects: `${replicas} of ${replicas} pods are ready. Before you continue, check with the app's own tools that every member has caught up.`,
+      action: { type: 'await', until: 'ready' },
+    };
+  }
   const peers = execCommand(set, pod, 'consul operator raft list-peers');
   return {
     sentence: isConsul

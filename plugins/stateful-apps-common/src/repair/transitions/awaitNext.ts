@@ -41,10 +41,13 @@ export function awaitNext(
   const until = action?.type === 'await' ? action.until : 'voters';
   const { check, limitMs } = CONDITIONS[until];
   const since = dueSince(run, step);
-  const probes = new Map(
-    [...inputs.probes].filter(([, { at }]) => Date.parse(at) > since),
-  );
-  const now = { ...inputs, probes };
+  const recent = <T extends { at: string }>(all?: ReadonlyMap<string, T>) =>
+    new Map([...(all ?? [])].filter(([, { at }]) => Date.parse(at) > since));
+  const now = {
+    ...inputs,
+    probes: recent(inputs.probes),
+    reports: recent(inputs.reports),
+  };
   // A quorum repair needs no check for pending effects: its conditions did not
   // hold before it.
   const isMaintenance = run.request.repair !== 'quorum';

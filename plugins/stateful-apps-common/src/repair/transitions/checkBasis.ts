@@ -8,6 +8,7 @@ import {
 } from '../../model';
 import { planRepair } from '../planRepair';
 import { pendingChange } from './effects';
+import { staleReports } from './members';
 import { findChangedPin } from './pins';
 import { isForwardOnly } from './progress';
 
@@ -106,6 +107,8 @@ export function checkPlanDrift(
   if (appUidOf(inputs.statefulSet) !== setUid) {
     return { stop: 'The StatefulSet was deleted and recreated.' };
   }
+  const stale = staleReports(inputs);
+  if (stale) return { wait: stale };
   if (hasBegun && request.repair !== 'quorum') {
     return checkRemainingSteps(run, step, inputs);
   }

@@ -15,6 +15,7 @@ import { AssessContext, createContext } from '../../assess/context';
 import { isAvailable } from '../../assess/identityState';
 import { AppInputs, ConsulProbe, RepairRun } from '../../model';
 import { leadsWithoutData } from './leadsWithoutData';
+import { pendingMembers } from './members';
 
 /** What a step waits for. */
 export interface Condition {
@@ -86,6 +87,8 @@ export const readyCondition: Condition = {
       const names = waiting.map(({ name }) => name).join(' and ');
       return { isMet: false, sentence: `Waiting for pods: ${names}.` };
     }
+    const pending = pendingMembers(context, targets);
+    if (pending) return { isMet: false, sentence: pending };
     return (status.observedGeneration ?? 0) >= generation
       ? { isMet: true, sentence: 'All pods are ready.' }
       : {

@@ -68,20 +68,22 @@ export const leaderTrack: Track = {
     ]);
   },
   describe({ from, to }, { view }) {
+    const field = view.provider ? 'member report' : '/v1/status/leader';
     if (to === NONE) {
       return {
         lane: 'member',
         reason: 'LeaderLost',
         sentence: 'There is no leader. Writes fail until one is elected.',
-        evidence: [
-          evidence(`StatefulSet/${view.ref.name}`, '/v1/status/leader', '""'),
-        ],
+        evidence: [evidence(`StatefulSet/${view.ref.name}`, field, '""')],
       };
     }
     const leader = view.quorum?.leader;
     if (!leader || !to || from === `${leader} ${UNKNOWN_TERM}`)
       return undefined;
-    const ordinal = servers(view)?.get(leader)?.ordinal;
+    const ordinal = view.provider
+      ? view.identities.find(({ name }) => name === leader)?.ordinal
+      : servers(view)?.get(leader)?.ordinal;
+    const object = `${view.provider ? 'Pod' : 'Consul'}/${leader}`;
     const term = to.slice(leader.length + 1);
     const again = from?.startsWith(`${leader} `) ? ' again' : '';
     const when = term === UNKNOWN_TERM ? '' : `, for term ${term}`;
@@ -90,7 +92,7 @@ export const leaderTrack: Track = {
       ...(ordinal !== undefined && { ordinal }),
       reason: 'LeaderElected',
       sentence: `${leader} was elected leader${again}${when}.`,
-      evidence: [evidence(`Consul/${leader}`, '/v1/status/leader', leader)],
+      evidence: [evidence(object, field, leader)],
     };
   },
 };

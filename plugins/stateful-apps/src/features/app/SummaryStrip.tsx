@@ -64,7 +64,7 @@ export function SummaryStrip({ view, tabs }: { view: AppView; tabs: SubTabs }) {
       aria-label={t('app.strip.label', { app: view.ref.name })}
     >
       {entries.map(({ tab, label, text, tone }) => (
-        <li key={tab}>
+        <li key={label}>
           <Link
             to={tabs.linkTo(tab)}
             className={`${classes.link} ${tones[tone]}`}

@@ -54,6 +54,10 @@ export function stripModel(
             tone: readyReplicas < replicas ? 'warn' : 'plain',
           },
         ];
+  if (view.provider) {
+    const label = t('app.strip.quorum');
+    first.unshift({ tab: 'overview', label, ...quorum(view, t) });
+  }
   return [
     ...first,
     {

@@ -45,18 +45,18 @@ export interface FleetRow {
 
 /** The row of an app. */
 export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
-  const { id, kind, state, canLose, usedPercent, entityRefs = [] } = summary;
+  const { id, kind, provider, state, canLose, usedPercent, entityRefs = [] } = summary;
   const ref = parseAppId(id);
   const look = stateAppearance(state, t);
   let loss: string = t('fleet.canLoseNone');
   if (canLose !== undefined) loss = String(canLose);
-  else if (kind === 'consul') loss = t('fleet.canLoseUnknown');
+  else if (kind === 'consul' || provider) loss = t('fleet.canLoseUnknown');
   return {
     key: id,
     name: visibleText(ref.name),
     cluster: visibleText(ref.cluster),
     namespace: visibleText(ref.namespace),
-    kind: t(`kind.${kind}`),
+    kind: provider ? visibleText(provider) : t(`kind.${kind}`),
     ...look,
     sentence: summarySentence(summary, t),
     identities: summary.identities,

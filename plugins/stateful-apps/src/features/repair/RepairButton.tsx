@@ -31,7 +31,7 @@ const useStyles = makeStyles(
  */
 export function RepairButton(props: { view: AppView; repairs?: RepairsView }) {
   const { view, repairs } = props;
-  if (runningRepair(repairs)) return null;
+  if (view.kind !== 'consul' || runningRepair(repairs)) return null;
   if (!REPAIRABLE_REASONS.includes(view.verdict.reason)) return null;
   return <NamedButton view={view} />;
 }

@@ -1,6 +1,7 @@
 import { AppVerdict, FailureMode, IdentityView } from '../../../model';
 import { ConsulFinding } from '../../consul/assessConsul';
 import { AssessContext } from '../../context';
+import { MembersFinding } from '../../members/assessMembers';
 import { Rollout } from '../../rollout';
 import { Check } from '../check';
 import { IdentityVerdict } from '../identity/IdentityCheck';
@@ -12,6 +13,7 @@ export interface AppCase {
   identities: ReadonlyArray<{ view: IdentityView; verdict: IdentityVerdict }>;
   rollout: Rollout;
   consul?: ConsulFinding;
+  members?: MembersFinding;
 }
 
 /** Detects some failure modes of an app. @internal */

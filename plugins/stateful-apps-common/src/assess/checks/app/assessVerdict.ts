@@ -22,6 +22,7 @@ import {
 import { checkQuorumKnown } from '../../consul/checks/quorumConfirmation';
 import { checkRecreated } from '../../consul/checks/recreated';
 import { seenSince } from '../../contextQueries';
+import { checkMemberQuorum, checkMemberQuorumKnown, checkOutsideMembers } from '../../members/appChecks';
 import { checkApiServer, checkSlowWatch, withSlowApiServer } from './apiServer';
 import { checkBlockedRollout } from '../failedUpdate';
 import { AppCase, AppCheck } from './AppCheck';
@@ -51,6 +52,7 @@ export const APP_CHECKS: readonly AppCheck[] = [
   checkRecreated,
   checkExcluded,
   checkNoLeader,
+  checkMemberQuorum,
   checkFormed,
   checkBootstrapExpect,
   checkIdentities(
@@ -67,6 +69,7 @@ export const APP_CHECKS: readonly AppCheck[] = [
     'MemberFailed',
   ),
   checkStalePeers,
+  checkOutsideMembers,
   checkIdentities('EmptyVolume', 'MissingIndex', 'PageFails', 'SamePage'),
   checkIdentities('VolumeFull', 'VolumeResizeFailed', 'VolumeResizePending'),
 
@@ -77,6 +80,7 @@ export const APP_CHECKS: readonly AppCheck[] = [
   checkIdentities('Changing', 'ViewsDisagree'),
   checkQuorumKnown,
   checkIdentities('AccessPrevented', 'MemberUnknown', 'StillLoading'),
+  checkMemberQuorumKnown,
   checkLoaded,
 
   checkForming,

@@ -1,5 +1,7 @@
 import { AppVerdict, FailureMode, NextStep, QuorumView } from '../../../model';
 import { configurationFact } from '../../consul/evidence';
+import { describeWarnings } from '../../members/appChecks';
+import { reportFacts } from '../../members/evidence';
 import { findSizeDrift } from '../../volumes/sizeDrift';
 import { evidence } from '../check';
 import { AppCase, AppCheck } from './AppCheck';
@@ -34,7 +36,7 @@ function othersSentence(names: readonly string[], total: number): string {
 function verdictOf(
   mode: FailureMode,
   found: AppCase['identities'],
-  { identities, consul }: AppCase,
+  { identities, consul, members }: AppCase,
 ): AppVerdict {
   const [first, ...others] = found;
   const sentences = [`${first.view.name}: ${first.verdict.sentence}`];
@@ -42,9 +44,8 @@ function verdictOf(
     const names = others.map(item => item.view.name);
     sentences.push(othersSentence(names, identities.length));
   }
-  if (consul?.quorum.canLose !== undefined) {
-    sentences.push(consul.quorum.sentence);
-  }
+  const quorum = (consul ?? members)?.quorum;
+  if (quorum?.canLose !== undefined) sentences.push(quorum.sentence);
   const next = latestStep(found.map(({ verdict }) => verdict.next));
   return {
     state: first.verdict.state,
@@ -58,7 +59,7 @@ function verdictOf(
 /**
  * Builds a check that lifts replica verdicts with one of these modes to the
  * app. The message has the first replica's sentence, the names of the others
- * and, for Consul, the remaining failure tolerance.
+ * and, if it has a quorum, the remaining failure tolerance.
  *
  * @internal
  */
@@ -89,9 +90,9 @@ function readySentence({ identities, context }: AppCase): string {
 }
 
 /** For kind `other`, nothing shows whether the app itself works. */
-function scopeSentence({ context: { set } }: AppCase): string {
+function scopeSentence({ context: { set }, members }: AppCase): string {
   const { kind, candidate } = set.app;
-  if (kind !== 'other') return '';
+  if (kind !== 'other' || members) return '';
   const scope = ' Only pods and volumes were checked.';
   return candidate?.endpoint
     ? `${scope} Container ${candidate.endpoint.container} looks like Consul, but did not answer as a server on port ${candidate.endpoint.port}.`
@@ -106,9 +107,12 @@ function driftSentence({ context }: AppCase): string {
 
 /** The verdict if no check finds a problem. @internal */
 export function checkHealthy(item: AppCase): AppVerdict {
-  const { context, consul, rollout } = item;
+  const { context, consul, members, rollout } = item;
   const { name, status } = context.set;
-  const details = consul ? consul.quorum.sentence : readySentence(item);
+  const details = [
+    (consul ?? members)?.quorum.sentence ?? readySentence(item),
+    ...(members ? describeWarnings(members) : []),
+  ].join(' ');
   return {
     state: 'healthy',
     reason: 'Healthy',
@@ -119,6 +123,7 @@ export function checkHealthy(item: AppCase): AppVerdict {
       ...(consul
         ? [configurationFact(context, consul, countOf(consul.quorum))]
         : []),
+      ...(members ? reportFacts(members.states) : []),
       evidence(
         `StatefulSet/${name}`,
         'status.readyReplicas',

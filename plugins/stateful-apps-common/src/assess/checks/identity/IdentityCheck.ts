@@ -2,6 +2,7 @@ import { FailureMode, IdentityView, Verdict } from '../../../model';
 import { FoundCause } from '../../causes/findCause';
 import { ConsulFinding } from '../../consul/assessConsul';
 import { AssessContext, IdentitySlot } from '../../context';
+import { MembersFinding } from '../../members/assessMembers';
 import { Rollout } from '../../rollout';
 import { Check } from '../check';
 
@@ -13,6 +14,7 @@ export interface IdentityCase {
   view: Omit<IdentityView, 'state' | 'reason' | 'sentence'>;
   rollout: Rollout;
   consul?: ConsulFinding;
+  members?: MembersFinding;
 }
 
 /** A replica's verdict and its effect on the app. @internal */

@@ -5,6 +5,10 @@ import { checkJoin, checkLeftData, checkName } from '../../consul/checks/join';
 import { checkMember } from '../../consul/checks/member';
 import { withRejoinAge } from '../../consul/checks/rejoinAge';
 import { isLive, seenSince, unknownReason } from '../../contextQueries';
+import {
+  checkMemberProblems,
+  checkMemberReport,
+} from '../../members/identityChecks';
 import { evidence, firstVerdict } from '../check';
 import { checkBlockedCreation } from '../failedUpdate';
 import { operatorStep } from '../nextStep';
@@ -48,9 +52,10 @@ function describeMembers(member: MemberView): string {
 
 /** The verdict if no check finds a problem. @internal */
 function checkHealthy({ view }: IdentityCase): IdentityVerdict {
-  const { member, page } = view;
+  const { member, page, health } = view;
   let sentence = 'Ready.';
   if (member) sentence = `Ready; ${describeMembers(member)}.`;
+  if (health) sentence = `Ready; ${health.role}.`;
   if (page?.status === 403 || page?.status === 404) {
     sentence = `Ready; ${page.path ?? '/'} returns ${
       page.status
@@ -139,9 +144,11 @@ const IDENTITY_CHECKS: readonly IdentityCheck[] = [
   checkMounts,
   checkStart,
   checkJoin,
+  checkMemberProblems,
   checkPodReady,
   checkPage,
   checkMember,
+  checkMemberReport,
   checkVolumeSpace,
 ];
 

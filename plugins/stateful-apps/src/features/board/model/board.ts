@@ -9,6 +9,7 @@ import { Fact, Tone } from '../../../model/Fact';
 import { StepModel, stepModel } from '../../../model/step';
 import { visibleSentence } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
+import { healthFacts } from './health';
 import { memberFacts, seenAliveFacts } from './members';
 import { pageFacts } from './page';
 import { nameFacts, placeFacts } from './placement';
@@ -65,7 +66,8 @@ export function boardModel(view: AppView, t: Translate): BoardModel {
     place: identity => placeFacts(identity, t),
     name: identity => nameFacts(identity, view, t),
     volumes: identity => volumeFacts(identity, view, t),
-    member: identity => memberFacts(identity, t),
+    member: identity =>
+      (view.provider ? healthFacts : memberFacts)(identity, t),
     page: identity => pageFacts(identity, names, t),
     seenAlive: identity => seenAliveFacts(identity, responders, t),
   };
@@ -109,7 +111,7 @@ function aspectsOf(view: AppView): BoardAspect[] {
   const common: BoardAspect[] = ['pod', 'place', 'name', 'volumes'];
   if (view.kind === 'consul') return [...common, 'member', 'seenAlive'];
   if (view.kind === 'web') return [...common, 'page'];
-  return common;
+  return view.provider ? [...common, 'member'] : common;
 }
 
 /**

@@ -1,0 +1,173 @@
+import { createBackendModule } from '@backstage/backend-plugin-api';
+import { AppView } from '@stateful-apps/backstage-plugin-common';
+import {
+  memberHealthExtensionPoint,
+  MemberHealthProvider,
+} from '@stateful-apps/backstage-plugin-node/alpha';
+import { readFileSync } from 'fs';
+import { resolve } from 'path';
+import { FakeGateway } from '../__testUtils__/FakeGateway';
+import { ManualClock } from '../__testUtils__/ManualClock';
+import { expectDescribed } from '../__testUtils__/openApi';
+import { rawNode, rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
+import { startPlugin } from '../__testUtils__/startPlugin';
+import ledgerModule from './ledgerExample';
+import { MemberHealthProviders } from './MemberHealthProviders';
+
+function provider(id: string, methods: object = {}): MemberHealthProvider {
+  return {
+    ...{ id, lagLimit: 1, paths: ['/status'] },
+    detect: ([{ imageName }]) =>
+      imageName === id
+        ? { endpoint: { container: 'main', scheme: 'http', port: 1 } }
+        : undefined,
+    parse: () => ({ role: 'unknown', problems: [] }),
+    ...methods,
+  };
+}
+
+function explode(): never {
+  throw new Error('A bug');
+}
+
+const BROKEN = [
+  provider('detect-throws', { detect: explode }),
+  provider('detect-async', { detect: async () => explode() }),
+  provider('bad-target', {
+    detect: ([container]: any) => {
+      const isOwn = container.imageName === 'bad-target';
+      container.imageName = 'changed';
+      return isOwn && { endpoint: { container: 'main', port: '1/../2' } };
+    },
+  }),
+  provider('parse-throws', { parse: explode }),
+  provider('bad-report', { parse: () => ({ role: 'king', problems: [] }) }),
+];
+
+const brokenModule = createBackendModule({
+  pluginId: 'stateful-apps',
+  moduleId: 'broken',
+  register(env) {
+    env.registerInit({
+      deps: { memberHealth: memberHealthExtensionPoint },
+      async init({ memberHealth }) {
+        BROKEN.forEach(each => memberHealth.addProvider(each));
+      },
+    });
+  },
+});
+
+/** The views of one StatefulSet for each image, after its members were queried. */
+async function viewsWith(features: Array<typeof ledgerModule>) {
+  const gateway = new FakeGateway();
+  const clock = new ManualClock();
+  const images = ['ledger', 'busybox', ...BROKEN.map(({ id }) => id)];
+  gateway.put('nodes', rawNode('node-1'));
+  for (const name of [...images, 'opted-out']) {
+    const options =
+      name === 'opted-out'
+        ? { image: 'ledger', annotations: { 'stateful-apps.io/kind': 'other' } }
+        : { image: name };
+    gateway.put(
+      'statefulsets',
+      rawStatefulSet(name, { ...options, replicas: 3 }),
+    );
+    [0, 1, 2].forEach(ordinal => gateway.put('pods', rawPod(name, ordinal)));
+  }
+  gateway.members = async ({ pod }) => ({
+    status: 200,
+    body: Buffer.from(
+      JSON.stringify({
+        ...{ id: pod, leader: 'ledger-1', readOnly: false },
+        members: ['ledger-0', 'ledger-1', 'ledger-2'],
+        ...{ commitIndex: 9, appliedIndex: pod === 'ledger-2' ? 7 : 9 },
+      }),
+    ),
+  });
+  const plugin = await startPlugin({ gateway, clock, features });
+  await plugin.ready('/apps/one/course/opted-out');
+  await clock.advance(20_000);
+  const views: Record<string, AppView> = {};
+  for (const name of [...images, 'opted-out']) {
+    const response = await fetch(`${plugin.url}/apps/one/course/${name}`);
+    views[name] = await response.json();
+    expectDescribed('/apps/{cluster}/{namespace}/{name}', 200, views[name]);
+  }
+  await plugin.stop();
+  return { views, asked: gateway.asked };
+}
+
+describe('member health providers', () => {
+  let plain: Awaited<ReturnType<typeof viewsWith>>;
+  let extended: typeof plain;
+  const withoutTimes = (view: AppView) => ({
+    ...view,
+    ...{ revision: 0, asOf: '', sentAt: '', timeline: 0 },
+  });
+
+  beforeAll(async () => {
+    plain = await viewsWith([]);
+    extended = await viewsWith([brokenModule, ledgerModule]);
+  });
+
+  it("run the manual's example", () => {
+    const read = (path: string) =>
+      readFileSync(resolve(__dirname, path), 'utf8');
+    expect(read('../../../../docs/add-member-health.md')).toContain(
+      read('ledgerExample.ts'),
+    );
+    expect(extended.views.ledger).toMatchObject({
+      kind: 'other',
+      provider: 'ledger',
+      verdict: { reason: 'Healthy' },
+      quorum: { leader: 'ledger-1', voters: 3, canLose: 1 },
+      identities: [
+        { health: { role: 'follower', lag: 0 } },
+        { health: { role: 'leader' } },
+        { health: { role: 'follower', lag: 2 } },
+      ],
+    });
+    expect(extended.asked.find(({ app }) => app === 'ledger')).toMatchObject({
+      operations: ['web-page'],
+      path: '/status',
+      port: 8080,
+    });
+  });
+
+  it.each(BROKEN.map(({ id }) => id))('make the app of %s unknown', id => {
+    expect(extended.views[id].verdict).toMatchObject({
+      state: 'unknown',
+      sentence: expect.stringContaining(`member health provider ${id}`),
+    });
+  });
+
+  it.each(['busybox', 'opted-out'])('do not affect %s', name => {
+    expect(withoutTimes(extended.views[name])).toEqual(
+      withoutTimes(plain.views[name]),
+    );
+  });
+
+  it('add no field and no request unless a module is installed', () => {
+    expect(plain.asked).toEqual([]);
+    expect(JSON.stringify(plain.views)).not.toMatch(
+      /"(provider|quorum|health)":/,
+    );
+    expect(plain.views.ledger.verdict.sentence).toContain(
+      'Only pods and volumes were checked.',
+    );
+  });
+
+  it.each([
+    [{ id: 'taken' }, /another provider has this id/],
+    [{ id: 'My App' }, /id must be/],
+    [{ paths: [] }, /paths must list/],
+    [{ paths: ['/a?b'] }, /paths must list/],
+    [{ lagLimit: -1 }, /lagLimit must be/],
+  ])('are refused with %j', (fields, message) => {
+    const providers = new MemberHealthProviders();
+    providers.addProvider(provider('taken'));
+    expect(() => providers.addProvider(provider('new', fields))).toThrow(
+      message,
+    );
+  });
+});

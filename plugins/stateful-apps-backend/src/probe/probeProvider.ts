@@ -1,0 +1,48 @@
+import {
+  MemberParser,
+  parseMemberAnswers,
+  ProviderProbe,
+} from '@stateful-apps/backstage-plugin-common';
+import { Gateway } from '@stateful-apps/backstage-plugin-node';
+import { Clock, isoTime } from '../lib/clock';
+import { ProbeTarget } from './probeTargets';
+import { requestOperations, toProbeError } from './requestOperations';
+
+/**
+ * Requests a provider's paths from one member, all at once, so that a path that
+ * hangs does not cost the others. Never rejects.
+ */
+export async function probeProvider(
+  gateway: Pick<Gateway, 'askMember'>,
+  clock: Pick<Clock, 'now'>,
+  target: ProbeTarget,
+  signal: AbortSignal,
+  options: { parser: MemberParser; previous?: ProviderProbe },
+): Promise<ProviderProbe> {
+  const { parser, previous } = options;
+  const at = isoTime(clock);
+  const answers = await Promise.all(
+    parser.paths.map(async path => {
+      const [{ outcome }] = await requestOperations(
+        gateway,
+        { ...target, endpoint: { ...target.endpoint, path } },
+        ['web-page'],
+        signal,
+      );
+      const answer =
+        outcome instanceof Error
+          ? toProbeError(outcome, target, `GET ${path}`)
+          : outcome;
+      return [path, answer] as const;
+    }),
+  );
+  const committed = previous?.report?.committed;
+  return {
+    kind: 'provider',
+    podUid: target.podUid,
+    at,
+    ...(previous &&
+      committed !== undefined && { earlier: { at: previous.at, committed } }),
+    ...parseMemberAnswers(parser, new Map(answers)),
+  };
+}

@@ -1,0 +1,202 @@
+import { listNames } from '../../lib/format';
+import { DetectedProvider, ListedMember, QuorumView } from '../../model';
+import { countQuorum, QuorumCount } from '../consul/quorum';
+import { AssessContext } from '../context';
+import { MemberState, memberStates } from './memberStates';
+
+/** Who belongs to the cluster. @internal */
+export interface Membership {
+  /** The number of voters. A member that does not respond counts as one. */
+  voters: number;
+  /** The voters that have reported their role. */
+  responding: MemberState[];
+  /** Replicas that have reported a role, but are not in the member list. */
+  strangers: MemberState[];
+  /** Listed voters that have not responded. */
+  silent: ListedMember[];
+  /** How many of `silent` cannot be replicas of this StatefulSet. */
+  outside: number;
+  /** Whether no member lists the membership, so each replica counts as one member. */
+  isAssumed: boolean;
+}
+
+/** The assessment of an app that has a member health provider. @internal */
+export interface MembersFinding {
+  provider: DetectedProvider;
+  states: MemberState[];
+  /** The members that report to be the leader. */
+  leaders: MemberState[];
+  /** Absent if unknown. */
+  membership?: Membership;
+  quorum: QuorumView;
+  /** Whether it is proven that too few voters are up for writes. */
+  isLost: boolean;
+}
+
+function hasVote({ report }: MemberState): boolean {
+  return report?.role === 'leader' || report?.role === 'follower';
+}
+
+/** The leader's list is current. Without a leader, the longest log has the newest list. */
+function bestList(states: readonly MemberState[]): ListedMember[] | undefined {
+  return states
+    .flatMap(({ report }) => (report?.membersComplete ? [report] : []))
+    .sort(
+      (a, b) =>
+        Number(b.role === 'leader') - Number(a.role === 'leader') ||
+        (b.committed ?? 0) - (a.committed ?? 0),
+    )[0]?.members;
+}
+
+/** The membership, or why it is unknown. */
+function membershipOf(states: readonly MemberState[]): Membership | string {
+  const reporting = states.filter(({ report }) => report);
+  const ids = reporting.flatMap(({ report }) => report?.id ?? []);
+  if (new Set(ids).size < ids.length) {
+    return 'several replicas report the same member ID';
+  }
+  const unheard = states.length - reporting.length;
+  const list = bestList(states);
+  if (list) {
+    const entryOf = ({ report }: MemberState) =>
+      list.find(({ id }) => id === report?.id);
+    const responding = reporting.filter(
+      it => hasVote(it) && entryOf(it) && entryOf(it)?.voter !== false,
+    );
+    const silent = list.filter(
+      ({ id, voter }) => voter !== false && !ids.includes(id),
+    );
+    return {
+      voters: responding.length + silent.length,
+      responding,
+      strangers: reporting.filter(it => it.report?.id && !entryOf(it)),
+      silent,
+      outside: Math.max(silent.length - unheard, 0),
+      isAssumed: false,
+    };
+  }
+  const peers = new Set(
+    reporting.flatMap(({ report }) => report?.members?.map(it => it.id) ?? []),
+  );
+  const others = [...peers].filter(id => !ids.includes(id));
+  if (others.length > unheard) {
+    return 'the members know more peers than there are replicas, and do not report which of them were removed';
+  }
+  const responding = reporting.filter(hasVote);
+  return {
+    voters: responding.length + unheard,
+    responding,
+    strangers: [],
+    silent: [],
+    outside: 0,
+    isAssumed: true,
+  };
+}
+
+type Count = Pick<MembersFinding, 'quorum' | 'isLost'>;
+
+function unknown(why: string, leader?: MemberState): Count {
+  return {
+    quorum: {
+      ...(leader && { leader: leader.slot.name }),
+      sentence: `Quorum unknown: ${why}.`,
+    },
+    isLost: false,
+  };
+}
+
+/**
+ * @param open - voters of which it is unknown whether they are up.
+ *
+ * @internal
+ */
+export function countVoters(
+  voters: number,
+  up: number,
+  open: number,
+  hasLeader: boolean,
+): QuorumCount {
+  return countQuorum(
+    Array.from({ length: voters }, (_, index) => {
+      if (index < up) return true;
+      return index < up + open ? undefined : false;
+    }),
+    hasLeader,
+  );
+}
+
+function countMembers(
+  states: readonly MemberState[],
+  leader: MemberState | undefined,
+  { voters, responding, silent, outside }: Membership,
+): Count {
+  const connected = silent.filter(it => it.connected).length;
+  const open =
+    states.filter(({ report, isDown }) => !report && !isDown).length +
+    Math.min(connected, outside);
+  if (leader) {
+    const up = responding.filter(it => it.isAvailable).length;
+    const { view } = countVoters(voters, up, open, true);
+    // A leader needs a majority, so some voter is up that does not show it.
+    return up < view.needed
+      ? unknown(
+          `only ${up} of ${voters} voters are known to be healthy`,
+          leader,
+        )
+      : { quorum: { ...view, leader: leader.slot.name }, isLost: false };
+  }
+  const reports = states.flatMap(({ report }) => report ?? []);
+  if (reports.some(({ hasLeader }) => hasLeader !== false)) {
+    return unknown('the leader does not respond');
+  }
+  if (reports.length === 0 && open > 0) return unknown('no member responds');
+  const { view, lost } = countVoters(voters, responding.length, open, false);
+  return { quorum: view, isLost: lost };
+}
+
+function quorumOf(
+  { inputs }: AssessContext,
+  { provider, states, leaders }: Omit<MembersFinding, keyof Count>,
+  membership: Membership | string,
+): Count {
+  if (states.length === 0) return unknown('there are no members');
+  const isBlocked =
+    provider.error ?? provider.accessProblem ?? inputs.probingOff;
+  if (isBlocked) return unknown('the members cannot be queried');
+  if (leaders.length > 1) {
+    const names = listNames(leaders.map(({ slot }) => slot.name));
+    return unknown(`${names} each report to be the leader`);
+  }
+  if (typeof membership === 'string') return unknown(membership, leaders[0]);
+  const { quorum, isLost } = countMembers(states, leaders[0], membership);
+  const isGuess = membership.isAssumed && quorum.voters !== undefined;
+  const assumption = isGuess ? ' This assumes one member per replica.' : '';
+  return {
+    quorum: { ...quorum, sentence: quorum.sentence + assumption },
+    isLost,
+  };
+}
+
+/**
+ * Derives the roles and the quorum from the members' reports.
+ *
+ * @returns `undefined` if the app has no member health provider.
+ *
+ * @internal
+ */
+export function assessMembers(
+  context: AssessContext,
+): MembersFinding | undefined {
+  const { provider } = context.set.app;
+  if (!provider) return undefined;
+  const states = memberStates(context, provider);
+  const leaders = states.filter(({ report }) => report?.role === 'leader');
+  const membership = membershipOf(states);
+  const found = {
+    provider,
+    states,
+    leaders,
+    ...(typeof membership !== 'string' && { membership }),
+  };
+  return { ...found, ...quorumOf(context, found, membership) };
+}

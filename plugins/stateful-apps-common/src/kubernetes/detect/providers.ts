@@ -1,0 +1,104 @@
+import { asFlag, asName, asRecord, asText } from '../../lib/json';
+import { DetectedApp, MemberTarget } from '../../model';
+import { TemplateContainer } from './templateContainer';
+
+/** The part of a member health provider that recognizes its app. @public */
+export interface MemberDetector {
+  /** The app's name in lower case, such as `etcd`. The UI shows it. */
+  id: string;
+  /** Log entries that a member may be behind and still count as caught up. */
+  lagLimit: number;
+  /**
+   * Recognizes the app in a pod template. Must be pure and synchronous.
+   *
+   * @returns `undefined` if the template runs something else.
+   */
+  detect(containers: readonly TemplateContainer[]): MemberTarget | undefined;
+}
+
+const TEXT_LENGTH = 400;
+
+function failed({ id, lagLimit }: MemberDetector, how: string): DetectedApp {
+  const error = `The member health provider ${id} ${how}. Fix or remove its backend module.`;
+  return { kind: 'other', settings: [], provider: { id, lagLimit, error } };
+}
+
+/** Copies the known fields, because the provider is not this plugin's code. */
+function readTarget(
+  detector: MemberDetector,
+  value: unknown,
+  containers: readonly TemplateContainer[],
+): DetectedApp {
+  const target = asRecord(value) ?? {};
+  const nameOf = (name: unknown) =>
+    containers.find(it => it.name === name)?.name;
+  const { scheme, port, ...endpoint } = asRecord(target.endpoint) ?? {};
+  const container = nameOf(endpoint.container);
+  const isPort =
+    typeof port === 'number' &&
+    Number.isInteger(port) &&
+    port >= 1 &&
+    port <= 65535;
+  if (!container || !isPort || (scheme !== 'http' && scheme !== 'https')) {
+    return failed(detector, 'returned an invalid endpoint');
+  }
+  const directory = asRecord(target.data);
+  const path = asName(directory?.path, 256);
+  const holder = nameOf(directory?.container);
+  const data = holder && path?.startsWith('/') && { container: holder, path };
+  if (target.data !== undefined && !data) {
+    return failed(detector, 'returned an invalid data directory');
+  }
+  const text = (key: keyof MemberTarget) => asText(target[key], TEXT_LENGTH);
+  return {
+    kind: 'other',
+    settings: [],
+    endpoint: { container, scheme, port },
+    ...(data && { data }),
+    provider: {
+      id: detector.id,
+      lagLimit: detector.lagLimit,
+      hasReadinessProbe: containers.some(
+        it => it.name === container && it.readinessProbe,
+      ),
+      accessProblem: text('accessProblem'),
+      accessHint: text('accessHint'),
+      leavesOnStop: asFlag(target.leavesOnStop),
+      addCommand: text('addCommand'),
+      removeCommand: text('removeCommand'),
+    },
+  };
+}
+
+function detectOne(
+  detector: MemberDetector,
+  containers: readonly TemplateContainer[],
+): DetectedApp | undefined {
+  try {
+    // A copy, so that a provider cannot change what the next provider sees.
+    const target: unknown = detector.detect(structuredClone(containers));
+    return target ? readTarget(detector, target, containers) : undefined;
+  } catch {
+    // A provider may throw on every template, so only the name shows which apps are its own.
+    const isOwn = containers.some(({ name, imageName }) =>
+      [name, imageName].includes(detector.id),
+    );
+    return isOwn
+      ? failed(detector, 'failed to read the pod template')
+      : undefined;
+  }
+}
+
+/**
+ * The app of the first provider that recognizes the containers. A provider that
+ * fails takes no app from one that works.
+ *
+ * @internal
+ */
+export function detectByProviders(
+  detectors: readonly MemberDetector[],
+  containers: readonly TemplateContainer[],
+): DetectedApp | undefined {
+  const apps = detectors.flatMap(it => detectOne(it, containers) ?? []);
+  return apps.find(({ provider }) => !provider?.error) ?? apps[0];
+}

@@ -1,0 +1,126 @@
+import { z } from 'zod/v3';
+import { asIdentifier, asSentence } from '../lib/json';
+import { cleanText, detachString } from '../lib/text';
+import {
+  MemberHttpResponse,
+  MemberReport,
+  ProbeError,
+  ProviderProbe,
+} from '../model';
+import { bodyText, readProxyFailure } from './proxyFailure';
+
+/** The part of a member health provider that reads a member's responses. @public */
+export interface MemberParser {
+  /** The app's name in lower case, such as `etcd`. The UI shows it. */
+  id: string;
+  /** The paths to request from each member with GET: one to four, without a query. */
+  paths: readonly string[];
+  /**
+   * Reads one member's responses. Must be pure and synchronous.
+   *
+   * @param responses - keyed by path. Unanswered requests are absent, and at
+   * least one was answered.
+   */
+  parse(responses: ReadonlyMap<string, MemberHttpResponse>): MemberReport;
+}
+
+const MAX_MEMBERS = 256;
+const MAX_PROBLEMS = 8;
+const TEXT_LENGTH = 400;
+
+function reportSchema(): z.ZodType<MemberReport> {
+  // Strings are detached, or a slice would keep the whole response in memory.
+  const id = z.string().refine(asIdentifier).transform(detachString);
+  const sentence = z
+    .string()
+    .min(1)
+    .transform(text => asSentence(detachString(cleanText(text, TEXT_LENGTH))));
+  const flag = z.boolean().optional();
+  const count = z.number().int().nonnegative().finite().optional();
+  return z
+    .object({
+      id: id.optional(),
+      role: z.enum(['leader', 'follower', 'learner', 'unknown']),
+      hasLeader: flag,
+      serving: flag,
+      committed: count,
+      applied: count,
+      members: z
+        .array(z.object({ id, voter: flag, lag: count, connected: flag }))
+        .max(MAX_MEMBERS)
+        .refine(all => new Set(all.map(it => it.id)).size === all.length)
+        .optional(),
+      membersComplete: flag,
+      problems: z
+        .array(
+          z.object({
+            severity: z.enum(['warning', 'critical']),
+            message: sentence,
+            fix: sentence.optional(),
+          }),
+        )
+        .max(MAX_PROBLEMS),
+    })
+    .refine(
+      report =>
+        !report.membersComplete ||
+        report.members?.some(member => member.id === report.id),
+      { path: ['membersComplete'] },
+    );
+}
+
+let schema: z.ZodType<MemberReport> | undefined;
+
+/** The provider's report, or how the provider failed. */
+function runParser(
+  parser: MemberParser,
+  responses: ReadonlyMap<string, MemberHttpResponse>,
+): MemberReport | string {
+  schema ??= reportSchema();
+  try {
+    const { data, error } = schema.safeParse(parser.parse(responses));
+    const field = error?.issues[0].path.join('.');
+    return data ?? `returned an invalid ${field ? `"${field}"` : 'report'}`;
+  } catch {
+    // The exception may quote the response, so only the backend log has it.
+    return 'failed to parse the responses; see the backend log';
+  }
+}
+
+/**
+ * Passes a member's own responses to its provider, and validates the report.
+ * Does not throw, and does not keep the bodies.
+ *
+ * @param answers - by path: the response, or why there is none.
+ *
+ * @internal
+ */
+export function parseMemberAnswers(
+  parser: MemberParser,
+  answers: ReadonlyMap<
+    string,
+    { status: number; body: Uint8Array | string } | ProbeError
+  >,
+): Pick<ProviderProbe, 'report' | 'errors'> {
+  const errors: ProbeError[] = [];
+  const responses = new Map<string, MemberHttpResponse>();
+  for (const [path, answer] of answers) {
+    if ('kind' in answer) {
+      errors.push(answer);
+      continue;
+    }
+    const body = bodyText(answer.body);
+    const error = readProxyFailure(`GET ${path}`, answer.status, body);
+    if (error) errors.push(error);
+    else responses.set(path, { status: answer.status, body });
+  }
+  if (responses.size === 0) return { errors };
+  const report = runParser(parser, responses);
+  if (typeof report !== 'string') return { report, errors };
+  const failure: ProbeError = {
+    kind: 'malformed',
+    endpoint: `GET ${parser.paths.join(', ')}`,
+    message: `The member health provider ${parser.id} ${report}.`,
+  };
+  return { errors: [failure, ...errors] };
+}

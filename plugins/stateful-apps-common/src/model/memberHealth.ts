@@ -1,0 +1,82 @@
+import { ProbeError } from './probe';
+
+/** A member's HTTP response to one of a provider's paths. @public */
+export interface MemberHttpResponse {
+  status: number;
+  body: string;
+}
+
+/** Something that a member reports about itself or its cluster. @public */
+export interface MemberProblem {
+  /** `critical` makes the status "Action required". A `warning` is only shown. */
+  severity: 'warning' | 'critical';
+  /** What is wrong and what it causes, in full sentences. */
+  message: string;
+  /** What the operator must do, in full sentences. */
+  fix?: string;
+}
+
+/** One member of the cluster, as another member lists it. @public */
+export interface ListedMember {
+  id: string;
+  /** Default: what the member's own report says, or else `true`. */
+  voter?: boolean;
+  /** Log entries that it is behind, if the reporting member knows that. */
+  lag?: number;
+  /** Whether the reporting member has a connection to it. */
+  connected?: boolean;
+}
+
+/**
+ * What one member's responses say. An absent field means unknown.
+ *
+ * @public
+ */
+export interface MemberReport {
+  /** The member's ID, as `members` lists it: letters, digits and `._:[]-`. */
+  id?: string;
+  role: 'leader' | 'follower' | 'learner' | 'unknown';
+  /** Whether the member knows a leader. It is healthy only if this is `true`. */
+  hasLeader?: boolean;
+  /** Whether its own health check passes. It is healthy only if this is `true`. */
+  serving?: boolean;
+  /** The index of the last log entry that it knows to be committed. */
+  committed?: number;
+  /** The index of the last log entry that it has applied. */
+  applied?: number;
+  /** The members that it knows. */
+  members?: ListedMember[];
+  /** Whether `members` is exactly the current membership, including the member itself. */
+  membersComplete?: boolean;
+  problems: MemberProblem[];
+}
+
+/** The result of querying one member for a member health provider. @public */
+export interface ProviderProbe {
+  kind: 'provider';
+  podUid: string;
+  /** When the requests were sent, ISO 8601. */
+  at: string;
+  /** Absent if no request was answered, or if the provider failed. */
+  report?: MemberReport;
+  /** The commit index in the previous probe, for comparison with members that were queried before this probe. */
+  earlier?: { at: string; committed: number };
+  errors: ProbeError[];
+}
+
+/** The health of a replica's member, in an app that has a provider. @public */
+export interface MemberHealthView
+  extends Pick<MemberReport, 'id' | 'role' | 'hasLeader' | 'serving'> {
+  /** The index of the last log entry that it has applied. */
+  applied?: number;
+  /** Log entries that it is behind the leader, approximately. */
+  lag?: number;
+  /** Set if `lag` exceeds the provider's limit. */
+  isBehind?: boolean;
+  /** Absent if there are none. */
+  problems?: MemberProblem[];
+  /** Why some of its fields are unknown. */
+  error?: string;
+  /** When it was last queried, in whole seconds. */
+  probedAt?: string;
+}

@@ -1,0 +1,46 @@
+import { AssessContext, IdentitySlot } from '../../assess/context';
+import { assessMembers } from '../../assess/members/assessMembers';
+import { listNames } from '../../lib/format';
+import { AppInputs } from '../../model';
+
+/**
+ * What a step still waits for in an app that has a member health provider. A
+ * ready pod need not have rejoined.
+ *
+ * @returns `undefined` once these replicas' members have caught up, or if they
+ * cannot be queried. The prechecks then allow no change that depends on them.
+ */
+export function pendingMembers(
+  context: AssessContext,
+  slots: readonly IdentitySlot[],
+): string | undefined {
+  const members = assessMembers(context);
+  if (!members || members.provider.error) return undefined;
+  const strangers = members.membership?.strangers ?? [];
+  const waiting = members.states.filter(state => {
+    const { slot, report, isAvailable, isBlocked } = state;
+    const hasJoined =
+      isAvailable && report?.serving && !strangers.includes(state);
+    return slots.includes(slot) && !isBlocked && !hasJoined;
+  });
+  if (waiting.length > 0) {
+    const names = listNames(waiting.map(({ slot }) => slot.name));
+    return `Waiting for members to catch up: ${names}.`;
+  }
+  const isBlocked = members.states.some(it => it.isBlocked);
+  // Lag is measured against the leader's report.
+  return isBlocked || members.quorum.leader
+    ? undefined
+    : 'There is no single leader.';
+}
+
+/** While a repair runs, members are queried every 10 s or faster. */
+const FRESH_MS = 30_000;
+
+/** Why no change may start yet: a plan may rest on reports from a minute ago. */
+export function staleReports({ reports, now }: AppInputs): string | undefined {
+  const isStale = [...(reports?.values() ?? [])].some(
+    ({ at, report }) => report && Date.parse(now) - Date.parse(at) > FRESH_MS,
+  );
+  return isStale ? 'Waiting for current reports of the members.' : undefined;
+}

@@ -1,0 +1,5 @@
+export {
+  type MemberHealthExtensionPoint,
+  memberHealthExtensionPoint,
+  type MemberHealthProvider,
+} from './memberHealth';
