@@ -9,6 +9,7 @@ const PACKAGES = {
   gateway: 'plugins/kubernetes-backend-module-stateful-apps',
   catalog: 'plugins/catalog-backend-module-stateful-apps',
   scaffolder: 'plugins/scaffolder-backend-module-stateful-apps',
+  etcd: 'plugins/stateful-apps-backend-module-etcd',
   frontend: 'plugins/stateful-apps',
   practice: 'packages/practice-cluster',
   app: 'packages/app',
@@ -23,10 +24,19 @@ const ALLOWED_IMPORTS = {
   gateway: ['common', 'node'],
   catalog: ['common', 'node'],
   scaffolder: ['common', 'node'],
+  etcd: ['common', 'node'],
   frontend: ['common'],
   practice: [],
   app: ['frontend', 'common'],
-  backendApp: ['backend', 'gateway', 'catalog', 'scaffolder', 'common', 'node'],
+  backendApp: [
+    'backend',
+    'gateway',
+    'catalog',
+    'scaffolder',
+    'etcd',
+    'common',
+    'node',
+  ],
 };
 
 /** The layers in each package's src/, lowest first. A layer may not import a higher one. */

@@ -19,6 +19,7 @@ nav:
       - Maintenance operations: operations.md
       - Volumes: volumes.md
       - Volume operations: volume-operations.md
+      - Member health for etcd: member-health.md
       - Backup and restore: backup-restore.md
       - Templates: templates.md
       - Troubleshooting: troubleshooting.md
@@ -29,6 +30,7 @@ nav:
       - Backup reference: backup-reference.md
       - Scaffolder actions: actions.md
       - HTTP API: api.md
+      - Add member health for your app: add-member-health.md
       - Architecture: architecture.md
       - Benchmarks: benchmarks.md
   - Decisions:
@@ -67,6 +69,7 @@ nav:
       - adr/0032-a-running-replacement-does-not-shorten-fencing.md
       - adr/0033-probes-skip-duplicates-but-reuse-no-facts.md
       - adr/0039-a-recreated-statefulset-continues-its-app.md
+      - adr/0040-providers-parse-member-health.md
       - adr/0041-connect-generates-rbac-and-config.md
 plugins:
   - techdocs-core

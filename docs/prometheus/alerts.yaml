@@ -48,7 +48,7 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            Consul {{ $labels.k8s_cluster_name }}/{{ $labels.k8s_namespace_name }}/{{ $labels.k8s_statefulset_name }}
+            {{ $labels.k8s_cluster_name }}/{{ $labels.k8s_namespace_name }}/{{ $labels.k8s_statefulset_name }}
             cannot tolerate a server failure.
           description: >-
             The next server failure stops writes, or writes have already stopped.

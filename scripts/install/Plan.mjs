@@ -15,6 +15,8 @@ const readBytes = file => (existsSync(file) ? readFileSync(file) : undefined);
 export class Plan {
   /** What the user has to do, because it cannot be done safely for them. */
   manualSteps = [];
+  /** Optional parts that are not installed, and how to add them. */
+  offers = [];
   #changes = [];
   #reverts = [];
 

@@ -13,6 +13,7 @@ Installs or upgrades the stateful apps plugins in the Backstage repository of
 the current directory. Shows the changes first, and asks for confirmation.
 
   <git-url>       build the packages from this repository, in a temporary clone
+  --etcd          also add the module for etcd's member health
   --yes, -y       do not ask for confirmation
   --dry-run       show the changes and exit
   --skip-install  change the files, but do not run "yarn install"
@@ -31,6 +32,7 @@ function readArguments(args) {
       args,
       allowPositionals: true,
       options: {
+        etcd: { type: 'boolean' },
         yes: { type: 'boolean', short: 'y' },
         'dry-run': { type: 'boolean' },
         'skip-install': { type: 'boolean' },
@@ -85,7 +87,7 @@ async function install(args, folder) {
       : installFromGit(url, flags);
   }
 
-  const plan = planInstall(repository, folder);
+  const plan = planInstall(repository, folder, options);
   const changes = plan.describe();
   print(`\nChanges in ${repository.root}:\n`);
   print(changes.join('\n') || 'All files are up to date.');

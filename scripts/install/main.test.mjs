@@ -56,6 +56,22 @@ test('installs from a subfolder, and a second run changes nothing', t => {
   assert.deepEqual(repo.snapshot(), installed);
 });
 
+test('offers the etcd module, adds it with --etcd, and keeps it in an upgrade', t => {
+  const { repo, install } = setUp(t);
+  const etcd = `${PLUGIN}-backend-module-etcd`;
+  assert.match(install().stdout, /run this installer again with --etcd/);
+  assert.ok(!repo.read(BACKEND_INDEX).includes(etcd));
+
+  assert.equal(install(['--yes', '--etcd']).status, 0);
+  assert.ok(repo.read(BACKEND_INDEX).includes(`import('${etcd}')`));
+  const backend = JSON.parse(repo.read('packages/backend/package.json'));
+  assert.ok(etcd in backend.dependencies);
+
+  const { stdout } = install();
+  assert.match(stdout, /All files are up to date/);
+  assert.doesNotMatch(stdout, /--etcd/);
+});
+
 for (const [args, status, reason] of [
   [['--dry-run'], 0, /Dry run: nothing was changed/],
   [['--dry-run', '--yes'], 0, /Dry run: nothing was changed/],

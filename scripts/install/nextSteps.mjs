@@ -16,6 +16,9 @@ export const OLD_FRONTEND = `Your app uses the old frontend system, so add the p
 
 For the sidebar, the card and the form fields that the templates require, see "Old frontend system" in docs/install.md.`;
 
+export const ETCD_OFFER =
+  'Optional: if you run etcd, run this installer again with --etcd. That module shows its members and alarms, and refuses operations that lose its quorum; see docs/member-health.md.';
+
 export const REGISTER_POLICY = `Register the permission policy in packages/backend/src/index.ts, with your administrators' group. Remove the line that adds the allow-all policy. If you have a policy of your own, see "Register the policy" in docs/install.md.
 
   import { createStatefulAppsPolicyModule } from '@stateful-apps/backstage-plugin-node';
@@ -38,12 +41,16 @@ const UPGRADE =
   'Read the upgrade notes in docs/upgrade.md. Then update the roles of each cluster: "node dist-packages/connect.mjs --context <context> --apply". If you set up RBAC by hand, apply the manifests in dist-packages/rbac that you use again instead; probe.yaml requires -n <namespace>. Warning: read.yaml grants reading in all namespaces. If you limit reading to some, delete its two ClusterRoleBindings again.';
 
 /** What remains to do after the installer, as numbered steps. */
-export function nextSteps({ root, manualSteps }, { appConfig, isInstalled }) {
+export function nextSteps(
+  { root, manualSteps, offers },
+  { appConfig, isInstalled },
+) {
   const isConfigured = /^statefulApps:/m.test(appConfig);
   const steps = [
     ...(isInstalled ? [] : ['Run "yarn install".']),
     ...manualSteps,
     ...(isConfigured ? [UPGRADE] : [REGISTER_POLICY, CONNECT, TEMPLATES]),
+    ...offers,
     'Commit the changes, including dist-packages and yarn.lock.',
     'Start Backstage and open /stateful-apps/setup. That page checks the setup and shows the fix for each failure.',
   ];

@@ -8,7 +8,7 @@ import {
   withoutComments,
 } from './edits.mjs';
 import { reuseLockedVersions } from './lockfile.mjs';
-import { NEW_FRONTEND, OLD_FRONTEND } from './nextSteps.mjs';
+import { ETCD_OFFER, NEW_FRONTEND, OLD_FRONTEND } from './nextSteps.mjs';
 import { Plan } from './Plan.mjs';
 import { readAppConfig, readSources } from './repository.mjs';
 import { InstallError, readJson } from './system.mjs';
@@ -22,6 +22,7 @@ const BACKEND = [
   `${FRONTEND}-catalog-backend-module`,
   `${FRONTEND}-scaffolder-backend-module`,
 ];
+const ETCD = `${FRONTEND}-backend-module-etcd`;
 /** Exports the permission policy, which the user registers. */
 const NODE_LIBRARY = `${FRONTEND}-node`;
 const KUBERNETES = '@backstage/plugin-kubernetes-backend';
@@ -62,7 +63,7 @@ function planPackages(plan, source, release) {
 }
 
 /** The packages that the backend does not load yet and can load safely. */
-function findUnloaded(plan, { root, backend, workspaces }) {
+function findUnloaded(plan, { root, backend, workspaces }, packages) {
   const source = readSources(root, [backend]);
   const code = withoutComments(source);
   const modules = workspaces.filter(({ role }) => role.startsWith('backend'));
@@ -72,12 +73,12 @@ function findUnloaded(plan, { root, backend, workspaces }) {
     plan.manualSteps.push(
       `Your backend uses feature discovery, so no backend.add lines were added. Unless backend.packages is "all", include these packages there: ${[
         KUBERNETES,
-        ...BACKEND,
+        ...packages,
       ].join(', ')}.`,
     );
     return [];
   }
-  return [KUBERNETES, ...BACKEND].filter(name => {
+  return [KUBERNETES, ...packages].filter(name => {
     if (mentions(code, name)) return false;
     if (name === GATEWAY && /kubernetesRouterExtensionPoint/.test(moduleCode)) {
       if (!/createGatewayRouter/.test(moduleCode)) {
@@ -105,13 +106,18 @@ const addCommand = versions =>
     .map(entry => entry.join('@'))
     .join(' ')}`;
 
-function planBackend(plan, repository, release) {
-  const versions = versionsOf(release, [...BACKEND, NODE_LIBRARY]);
+function planBackend(plan, repository, release, options) {
+  // The etcd module makes prechecks stricter, so it is opt-in. An upgrade keeps it.
+  const hasEtcd =
+    options.etcd || repository.backend?.manifest.dependencies?.[ETCD];
+  if (!hasEtcd) plan.offers.push(ETCD_OFFER);
+  const packages = hasEtcd ? [...BACKEND, ETCD] : BACKEND;
+  const versions = versionsOf(release, [...packages, NODE_LIBRARY]);
   if (!repository.backend) {
     plan.manualSteps.push(
       `No single backend package was found. In the one that runs the Kubernetes plugin, add the packages and load them:\n\n${addCommand(
         versions,
-      )}\n\n${addLines(BACKEND)}`,
+      )}\n\n${addLines(packages)}`,
     );
     return;
   }
@@ -125,7 +131,7 @@ function planBackend(plan, repository, release) {
       ...versions,
     }),
   );
-  const unloaded = findUnloaded(plan, repository);
+  const unloaded = findUnloaded(plan, repository, packages);
   const isLoaded =
     unloaded.length === 0 ||
     plan.edit(`${folder}/src/index.ts`, text => addToBackend(text, unloaded));
@@ -175,11 +181,11 @@ const DISCOVERS_ALL =
   /^app:.*\r?\n(?:(?:[ #].*)?\r?\n)*? +packages: +['"]?all\b/m;
 
 /** Plans to install the output of `npm run pack`, which is in `source`. */
-export function planInstall(repository, source) {
+export function planInstall(repository, source, options = {}) {
   const release = readJson(join(source, 'release.json'));
   const plan = new Plan(repository.root);
   planPackages(plan, source, release);
-  planBackend(plan, repository, release);
+  planBackend(plan, repository, release, options);
   planFrontend(plan, repository, release);
   planDockerfiles(plan, repository);
   planTemplates(plan, source);

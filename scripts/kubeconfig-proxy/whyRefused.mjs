@@ -33,11 +33,11 @@ const PROXIED = new RegExp(
 );
 
 /**
- * The proxied requests that probes need: kubelet stats, a web server's page and
- * Consul's status, but no keys or values.
+ * The proxied requests that probes need: kubelet stats, a web server's page, and
+ * the status of Consul and etcd, but no keys or values.
  */
 const ASKED = new RegExp(
-  `^${CORE}/nodes/[^/]+/proxy/stats/summary$|^${NAMESPACED}/pods/[^/]+/proxy/(v1/(status/(leader|peers)|agent/(members|self)|operator/(raft/configuration|autopilot/(health|configuration))))?$`,
+  `^${CORE}/nodes/[^/]+/proxy/stats/summary$|^${NAMESPACED}/pods/[^/]+/proxy/(metrics|health|v1/(status/(leader|peers)|agent/(members|self)|operator/(raft/configuration|autopilot/(health|configuration))))?$`,
 );
 
 /**

@@ -235,7 +235,11 @@ export class MemberProber {
    * Kubernetes event, such as losing the leader, is then seen at the next
    * server's turn.
    */
-  #dueAfter(app: ProbedApp, { podUid, provider }: ProbeTarget, last: number): number {
+  #dueAfter(
+    app: ProbedApp,
+    { podUid, provider }: ProbeTarget,
+    last: number,
+  ): number {
     const backoff =
       LATENCIES_PER_PROBE * Math.round((this.#latency?.ms ?? 0) / 1000) * 1000;
     const interval = Math.max(
@@ -249,7 +253,9 @@ export class MemberProber {
       return Math.floor((soonest + TIMER_SLACK_MS) / interval) * interval;
     }
     // A provider's members are probed together, because their indexes are compared.
-    const turn = provider ? 0 : [...app.targets.keys()].indexOf(podUid) / app.targets.size;
+    const turn = provider
+      ? 0
+      : [...app.targets.keys()].indexOf(podUid) / app.targets.size;
     return nextProbeTime(app.since + turn * interval, interval, soonest);
   }
 
@@ -267,9 +273,7 @@ function planAll(app: ProbedApp): void {
 }
 
 /** The first RBAC or credential error, if every probe has one. */
-function probingDisabledReason(
-  probes: Iterable<Probe>,
-): string | undefined {
+function probingDisabledReason(probes: Iterable<Probe>): string | undefined {
   let why: string | undefined;
   for (const { errors } of probes) {
     const refused = errors.find(

@@ -276,7 +276,10 @@ export class FleetController implements ClusterDirectory, InputsSource {
           parser,
           previous: previous?.kind === 'provider' ? previous : undefined,
         })
-      : probeMember(...request, previous?.kind === 'provider' ? undefined : previous);
+      : probeMember(
+          ...request,
+          previous?.kind === 'provider' ? undefined : previous,
+        );
   }
 
   #emit(): void {

@@ -5,7 +5,12 @@ import {
   IdentityCheck,
   IdentityVerdict,
 } from '../checks/identity/IdentityCheck';
-import { accessStep, logsCommand, nextStep, operatorStep } from '../checks/nextStep';
+import {
+  accessStep,
+  logsCommand,
+  nextStep,
+  operatorStep,
+} from '../checks/nextStep';
 import { answerStep, returnMode } from '../consul/checks/memberFailureModes';
 import { isStarting } from '../consul/checks/memberState';
 import { seenSince, timeSince } from '../contextQueries';

@@ -45,7 +45,15 @@ export interface FleetRow {
 
 /** The row of an app. */
 export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
-  const { id, kind, provider, state, canLose, usedPercent, entityRefs = [] } = summary;
+  const {
+    id,
+    kind,
+    provider,
+    state,
+    canLose,
+    usedPercent,
+    entityRefs = [],
+  } = summary;
   const ref = parseAppId(id);
   const look = stateAppearance(state, t);
   let loss: string = t('fleet.canLoseNone');

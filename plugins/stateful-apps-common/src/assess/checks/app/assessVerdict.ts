@@ -22,7 +22,11 @@ import {
 import { checkQuorumKnown } from '../../consul/checks/quorumConfirmation';
 import { checkRecreated } from '../../consul/checks/recreated';
 import { seenSince } from '../../contextQueries';
-import { checkMemberQuorum, checkMemberQuorumKnown, checkOutsideMembers } from '../../members/appChecks';
+import {
+  checkMemberQuorum,
+  checkMemberQuorumKnown,
+  checkOutsideMembers,
+} from '../../members/appChecks';
 import { checkApiServer, checkSlowWatch, withSlowApiServer } from './apiServer';
 import { checkBlockedRollout } from '../failedUpdate';
 import { AppCase, AppCheck } from './AppCheck';

@@ -1,0 +1,6 @@
+/**
+ * Adds member health for etcd to the stateful apps backend.
+ *
+ * @packageDocumentation
+ */
+export { statefulAppsModuleEtcd as default } from './module';
