@@ -24,7 +24,8 @@ export function entityRefsOf(
     statefulSet.labels[LABEL_ENTITY] ?? ''
   ).split('.');
   const named = [
-    `${kind}:${namespace}/${name.join('.')}`,
+    // Parsing an absent label would throw, which is costly in every assessment.
+    ...(kind ? [`${kind}:${namespace}/${name.join('.')}`] : []),
     ...splitEntityRefs(annotation),
   ];
   const refs = new Set<string>();

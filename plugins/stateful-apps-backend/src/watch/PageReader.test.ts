@@ -47,6 +47,13 @@ describe('PageReader', () => {
     expect(small.limits).toEqual([250, 500, 500, 500, 500]);
   });
 
+  it('requests the next page before the caller has processed this one', async () => {
+    const { gateway, limits } = gatewayWith(2000, 100);
+    const reader = new PageReader(gateway, 'one', 'pods', undefined);
+    await reader.pages(new AbortController().signal).next();
+    expect(limits).toEqual([250, 500]);
+  });
+
   it('lowers the limit if a page is too large, down to one object', async () => {
     const { gateway, limits } = gatewayWith(20, 1000, 1500);
     expect(await read(gateway)).toEqual(

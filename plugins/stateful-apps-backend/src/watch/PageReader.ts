@@ -30,12 +30,16 @@ export class PageReader {
   ) {}
 
   async *pages(signal: AbortSignal): AsyncGenerator<Page, void, undefined> {
-    let continueToken: string | undefined;
-    do {
-      const page = await this.#page(continueToken, signal);
+    let next: Promise<Page> | undefined = this.#page(undefined, signal);
+    while (next) {
+      const page: Page = await next;
+      // The API server prepares the next page while this one is processed.
+      const { continueToken } = page;
+      next = continueToken ? this.#page(continueToken, signal) : undefined;
+      // A caller that stops early never awaits it.
+      next?.catch(() => {});
       yield page;
-      continueToken = page.continueToken;
-    } while (continueToken);
+    }
   }
 
   async #page(
