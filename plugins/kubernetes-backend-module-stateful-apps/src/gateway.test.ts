@@ -160,10 +160,10 @@ describe('the gateway in the Kubernetes plugin', () => {
   });
 
   it('passes Retry-After on, and sends that read no sooner', async () => {
-    const nodes = rig.pods.replace('pods', 'nodes');
+    const lease = '/clusters/one/nodes/throttled/lease';
     rig.upstream.answer = (_request, response) =>
       response.writeHead(429, { 'Retry-After': '300' }).end('slow down');
-    const response = await rig.stack.get(nodes);
+    const response = await rig.stack.get(lease);
     expect(response.headers.get('retry-after')).toBe('300');
     expect(await rig.failure(response)).toMatchObject({
       reason: 'throttled',
@@ -171,7 +171,7 @@ describe('the gateway in the Kubernetes plugin', () => {
       retryAfterMs: 300_000,
     });
     const sent = rig.upstream.seen.length;
-    expect((await rig.stack.get(nodes)).status).toBe(429);
+    expect((await rig.stack.get(lease)).status).toBe(429);
     expect(rig.upstream.seen).toHaveLength(sent);
     rig.upstream.answer = (_request, other) => other.end('{}');
     expect((await rig.stack.get(rig.pods)).status).toBe(200);

@@ -66,6 +66,8 @@ export interface UpstreamRequest {
   isSecret?: boolean;
   /** A POST that stores nothing, and so can use a pooled connection. */
   isReview?: boolean;
+  /** A list or watch, for which the backend itself waits for `Retry-After`. */
+  isBackedOff?: boolean;
   /** Timeout for the response headers. */
   headTimeoutMs: number;
   /** Aborts the request and its response at any stage. */
@@ -103,7 +105,7 @@ export class ApiServerClient {
         take(await this.#send(request, connection)),
       );
     const { method = 'GET', cluster, use, segments } = request;
-    return method === 'GET'
+    return method === 'GET' && !request.isBackedOff
       ? this.#throttle.run(JSON.stringify([cluster.name, use, segments]), send)
       : send();
   }

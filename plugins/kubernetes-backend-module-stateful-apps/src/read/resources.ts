@@ -48,6 +48,7 @@ export async function serveList(
       accept: 'application/json',
       'accept-encoding': request.acceptsEncodings('gzip') || 'identity',
     },
+    isBackedOff: true,
     headTimeoutMs: TIMEOUT_MS,
     signal,
   };
@@ -95,6 +96,7 @@ export async function serveWatch(
       timeoutSeconds: query.timeoutSeconds.toString(),
     },
     headers: { accept: 'application/json', 'accept-encoding': 'identity' },
+    isBackedOff: true,
     headTimeoutMs: HEAD_TIMEOUT_MS,
     signal,
   };

@@ -78,8 +78,10 @@ export class ApiServerHealthCheck {
         signal,
       );
       return true;
-    } catch {
+    } catch (error) {
       // The watches report the error.
+      const waitMs = error instanceof GatewayError && error.retryAfterMs;
+      if (waitMs) await sleep(this.#clock, waitMs, signal);
       return false;
     }
   }
