@@ -91,3 +91,5 @@ export type {
 } from './service/StatefulAppsService';
 /** @internal */
 export { KEEP_ALIVE_HEADER } from './gateway/protocol';
+/** @internal */
+export { retryThrottled } from './retryThrottled';

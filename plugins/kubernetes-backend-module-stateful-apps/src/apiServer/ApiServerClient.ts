@@ -1,5 +1,8 @@
 import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
-import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import {
+  GatewayError,
+  retryThrottled,
+} from '@stateful-apps/backstage-plugin-node';
 import { createHash } from 'node:crypto';
 import http, { IncomingMessage } from 'node:http';
 import https from 'node:https';
@@ -16,6 +19,9 @@ import { Throttle } from './Throttle';
  * connections, and shorter than the API server's own 90 s.
  */
 const IDLE_MS = 75_000;
+
+/** Leaves a request half of its time limit. */
+const MAX_THROTTLED_MS = 20_000;
 
 /**
  * One keep-alive agent per cluster and credential use, because each may have
@@ -86,9 +92,23 @@ export class ApiServerClient {
     request: UpstreamRequest,
     take: (response: IncomingMessage) => Promise<T>,
   ): Promise<T> {
-    return this.exchange(request, async response => {
-      if (isSuccess(response)) return take(response);
-      throw await errorFromResponse(response, request);
+    const send = () =>
+      this.exchange(request, async response => {
+        if (isSuccess(response)) return take(response);
+        throw await errorFromResponse(response, request);
+      });
+    const { use, body = '', signal } = request;
+    // A creation or repair must not stop halfway. Watches and probes have their own backoff.
+    const isRetried =
+      (use === 'create' || use === 'repair') && typeof body === 'string';
+    if (!isRetried) return send();
+    return retryThrottled(send, {
+      delayOf: error =>
+        error instanceof GatewayError && error.reason === 'throttled'
+          ? error.retryAfterMs
+          : undefined,
+      maxWaitMs: MAX_THROTTLED_MS,
+      signal,
     });
   }
 

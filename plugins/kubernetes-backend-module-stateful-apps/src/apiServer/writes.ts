@@ -19,7 +19,7 @@ export async function changeOnce<T>(change: () => Promise<T>): Promise<T> {
 
 const MAX_BYTES = 4 * 1024 * 1024;
 
-/** Sends a write with `changeOnce`, and parses the response. */
+/** Sends a write with `changeOnce`, and parses the response. Only a write that was refused with 429 is sent again. */
 export function sendWrite(
   client: ApiServerClient,
   request: UpstreamRequest & { method: 'PATCH' | 'DELETE' | 'POST' },

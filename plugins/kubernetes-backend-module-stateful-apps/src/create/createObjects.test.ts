@@ -50,6 +50,23 @@ describe('the objects of apps', () => {
     expect(headers.authorization).toBe('Bearer creating');
   });
 
+  it.each([
+    ['0', 2, 200, 3],
+    ['0', 99, 429, 6],
+    ['3600', 1, 429, 1],
+  ])(
+    'are sent again after Retry-After: %s, with %i refusals',
+    async (seconds, refusals, status, requests) => {
+      const { answer, seen } = rig.upstream;
+      rig.upstream.answer = (request, response) =>
+        seen.length > refusals
+          ? answer(request, response)
+          : response.writeHead(429, { 'Retry-After': seconds }).end();
+      expect((await apply(web, service)).status).toBe(status);
+      expect(seen).toHaveLength(requests);
+    },
+  );
+
   it('are reported as absent only if the object is missing, not the path', async () => {
     const notFound = (details: object) => {
       rig.upstream.answer = (_request, response) =>

@@ -16,6 +16,8 @@ import { FakeApps } from './FakeApps';
 export class ActionHarness {
   readonly apps = new FakeApps();
   readonly lines: string[] = [];
+  /** As the scaffolder receives them. One message can have several lines. */
+  readonly messages: string[] = [];
   readonly outputs: Record<string, unknown> = {};
   /** Checkpoints that a recovered task keeps from its previous run. */
   readonly checkpoints = new Map<string, JsonValue>();
@@ -76,7 +78,10 @@ export class ActionHarness {
       ...more,
     };
     for (const level of ['info', 'warn', 'error'] as const) {
-      context.logger[level] = message => void this.lines.push(message);
+      context.logger[level] = message => {
+        this.messages.push(message);
+        this.lines.push(...message.split('\n'));
+      };
     }
     await action.handler(context as never);
   }

@@ -28,6 +28,12 @@ describe('the actions that create apps', () => {
     expect(rig.log).toContain('ok      The cluster answers.');
     expect(rig.log).toContain('created   StatefulSet course/registry');
     expect(rig.log).toContain('      +kind: StatefulSet');
+    // The scaffolder keeps the order only within a message.
+    expect(rig.messages).toContainEqual(
+      expect.stringMatching(
+        /Preflight:.*Applied changes:.*\+kind: StatefulSet/s,
+      ),
+    );
     expect(rig.outputs).toMatchObject({
       ...place,
       name: 'registry',

@@ -1,4 +1,6 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
 import { CatalogService } from '@backstage/plugin-catalog-node';
+import { BatchedLogger } from '../lib/BatchedLogger';
 import { withoutStack } from '../lib/errors';
 import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
@@ -41,16 +43,20 @@ export function createActions(
   ];
 }
 
+/** Also keeps the lines of the action's log in order. */
 function withPlainErrors<T extends { handler(ctx: never): Promise<void> }>(
   action: T,
 ): T {
   return {
     ...action,
-    async handler(ctx: never) {
+    async handler(ctx: { logger: LoggerService }) {
+      const logger = new BatchedLogger(ctx.logger);
       try {
-        await action.handler(ctx);
+        await action.handler({ ...ctx, logger } as never);
       } catch (error) {
         throw withoutStack(error);
+      } finally {
+        logger.flush();
       }
     },
   };

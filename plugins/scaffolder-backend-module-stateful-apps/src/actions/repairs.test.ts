@@ -29,6 +29,7 @@ describe('stateful-apps:pod:restart', () => {
       '  ok      No rollout is in progress, and no marker of an operator, Argo CD or Flux was found.',
       '  ok      consul-0 is the leader.',
       '  ok      Writes continue without interruption. Can tolerate 1 more server failure.',
+      '  ok      Nothing was found that keeps a new server from starting or joining.',
       '  1. Delete pod consul-1.',
       '  2. Wait until all servers are voters.',
       'No data is lost.',

@@ -153,9 +153,9 @@ async function renderApp(
     const absolute = resolveSafeChildPath(workspacePath, relative);
     await mkdir(dirname(absolute), { recursive: true });
     await writeFile(absolute, content);
-    logger.info(`  written   ${relative}`);
     paths.push(relative);
   }
+  for (const path of paths) logger.info(`  written   ${path}`);
   logger.info(
     'Nothing was written to a cluster. Publish the files, or apply them with kubectl.',
   );

@@ -41,8 +41,13 @@ function isPlain(error: unknown): error is Error {
 }
 
 /**
- * Whether a retry may succeed: the backend was unreachable or returned a 5xx.
+ * Whether a retry may succeed: the backend was unreachable, or returned a 429
+ * or a 5xx.
  */
 export function isTransient(error: unknown): boolean {
-  return !(error instanceof ResponseError) || error.statusCode >= 500;
+  return (
+    !(error instanceof ResponseError) ||
+    error.statusCode === 429 ||
+    error.statusCode >= 500
+  );
 }

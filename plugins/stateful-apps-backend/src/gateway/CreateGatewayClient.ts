@@ -5,11 +5,17 @@ import {
   ContainerRequest,
   ContainerResult,
   CreateGateway,
+  GatewayError,
   GatewayObjectRef,
+  retryThrottled,
   WritableResource,
 } from '@stateful-apps/backstage-plugin-node';
 import { malformedResponseError } from './errors';
-import { GatewayConnection, withTimeout } from './GatewayConnection';
+import {
+  GatewayCall,
+  GatewayConnection,
+  withTimeout,
+} from './GatewayConnection';
 import { parseContainerResult, reviewAccess } from './sharedRequests';
 
 /** Longer than the gateway's own timeouts. */
@@ -47,7 +53,7 @@ export class CreateGatewayClient implements CreateGateway {
     ref: GatewayObjectRef,
     options?: { signal?: AbortSignal },
   ): Promise<unknown | undefined> {
-    const { object } = await this.#connection.requestObject(
+    const { object } = await this.#request(
       {
         path: objectPath(ref),
         query: { namespace: ref.namespace },
@@ -71,7 +77,7 @@ export class CreateGatewayClient implements CreateGateway {
     const labelSelector = Object.entries(labels)
       .map(([key, value]) => `${key}=${value}`)
       .join(',');
-    const { objects } = await this.#connection.requestObject(
+    const { objects } = await this.#request(
       {
         path: ['clusters', cluster, 'create', 'objects', resource],
         query: { namespace, labelSelector },
@@ -89,7 +95,7 @@ export class CreateGatewayClient implements CreateGateway {
     object: object,
     options: { dryRun: boolean; signal?: AbortSignal },
   ): Promise<unknown> {
-    const answer = await this.#connection.requestObject(
+    const answer = await this.#request(
       {
         method: 'PATCH',
         path: objectPath(ref),
@@ -107,7 +113,7 @@ export class CreateGatewayClient implements CreateGateway {
     options: { uid: string; dryRun: boolean; signal?: AbortSignal },
   ): Promise<void> {
     const { uid, dryRun, signal } = options;
-    await this.#connection.requestObject(
+    await this.#request(
       {
         method: 'DELETE',
         path: objectPath(ref),
@@ -132,7 +138,7 @@ export class CreateGatewayClient implements CreateGateway {
     body: object,
     options?: { signal?: AbortSignal },
   ): Promise<{ object: unknown; warnings: string[] }> {
-    const { object, warnings } = await this.#connection.requestObject(
+    const { object, warnings } = await this.#request(
       {
         method: 'POST',
         path: [
@@ -158,7 +164,7 @@ export class CreateGatewayClient implements CreateGateway {
     options: { tls: boolean; acls: boolean; signal?: AbortSignal },
   ): Promise<{ problem?: string }> {
     const { tls, acls, signal } = options;
-    const { problem } = await this.#connection.requestObject(
+    const { problem } = await this.#request(
       {
         path: [
           ...['clusters', cluster, 'create', 'namespaces', namespace],
@@ -175,7 +181,7 @@ export class CreateGatewayClient implements CreateGateway {
   async runInContainer(request: ContainerRequest): Promise<ContainerResult> {
     const { cluster, namespace, pod, container, operation } = request;
     const { uid, timeoutMs, maxBytes } = request;
-    const answer = await this.#connection.requestObject(
+    const answer = await this.#request(
       {
         method: 'POST',
         path: [
@@ -188,6 +194,26 @@ export class CreateGatewayClient implements CreateGateway {
       maxBytes * CONTAINER_FACTOR + MAX_RESULT_BYTES,
     );
     return parseContainerResult(answer);
+  }
+
+  /** Waits out Backstage's own rate limit. A 429 with a status is the API server's, which the gateway has retried. */
+  #request(
+    call: GatewayCall,
+    maxBytes: number,
+  ): Promise<Record<string, unknown>> {
+    return retryThrottled(
+      () => this.#connection.requestObject(call, maxBytes),
+      {
+        delayOf: error =>
+          error instanceof GatewayError &&
+          error.reason === 'throttled' &&
+          !error.status
+            ? error.retryAfterMs
+            : undefined,
+        maxWaitMs: TIMEOUT_MS,
+        signal: call.signal,
+      },
+    );
   }
 }
 

@@ -15,6 +15,7 @@ jest.setTimeout(60_000);
 
 describe('statefulAppsServiceRef', () => {
   const requests: Array<{ url: string; user: unknown }> = [];
+  let refusals = 0;
   let apps: StatefulAppsService;
   let stop: () => Promise<void>;
 
@@ -35,6 +36,8 @@ describe('statefulAppsServiceRef', () => {
                   requests.push({ url: request.url, user: principal });
                   if (request.url.endsWith('/none')) {
                     next(new NotFoundError('There is no StatefulSet none.'));
+                  } else if (refusals-- > 0) {
+                    response.status(429).set('Retry-After', '0').end();
                   } else {
                     response.json({ items: [], set: {}, identities: [] });
                   }
@@ -122,6 +125,15 @@ describe('statefulAppsServiceRef', () => {
       name: 'ResponseError',
       statusCode: 404,
       cause: { message: 'There is no StatefulSet none.' },
+    });
+  });
+
+  it('waits out a rate limit, a limited number of times', async () => {
+    refusals = 2;
+    expect((await apps.listApps({}, { credentials })).items).toEqual([]);
+    refusals = 6;
+    await expect(apps.listApps({}, { credentials })).rejects.toMatchObject({
+      statusCode: 429,
     });
   });
 });

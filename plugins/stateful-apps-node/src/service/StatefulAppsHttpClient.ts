@@ -6,13 +6,29 @@ import {
   createServiceRef,
   DiscoveryService,
 } from '@backstage/backend-plugin-api';
+import { ResponseError } from '@backstage/errors';
 import {
   ApiClient,
   APP_PATH,
   repairPlanQuery,
   wholeView,
 } from '@stateful-apps/backstage-plugin-common';
+import { retryThrottled } from '../retryThrottled';
 import { StatefulAppsService } from './StatefulAppsService';
+
+/** Two windows of Backstage's default rate limit. */
+const MAX_WAIT_MS = 120_000;
+
+/** `Retry-After` is a number of seconds or a date. */
+function delayOf(error: unknown): number | undefined {
+  const header =
+    error instanceof ResponseError && error.response.headers.get('retry-after');
+  if (!header) return undefined;
+  const ms = /^\d+$/.test(header)
+    ? Number(header) * 1000
+    : Date.parse(header) - Date.now();
+  return Number.isNaN(ms) ? undefined : Math.max(0, ms);
+}
 
 /** Calls the backend plugin over HTTP, on behalf of each call's credentials. */
 function createHttpClient(deps: {
@@ -29,11 +45,17 @@ function createHttpClient(deps: {
         onBehalfOf: options.credentials,
         targetPluginId: 'stateful-apps',
       });
-      return fetch(`${baseUrl}${path}`, {
-        ...init,
-        headers: { ...init.headers, Authorization: `Bearer ${token}` },
-        signal: options.signal,
-      });
+      const { signal } = options;
+      const send = async () => {
+        const response = await fetch(`${baseUrl}${path}`, {
+          ...init,
+          headers: { ...init.headers, Authorization: `Bearer ${token}` },
+          signal,
+        });
+        if (response.status !== 429) return response;
+        throw await ResponseError.fromResponse(response);
+      };
+      return retryThrottled(send, { delayOf, maxWaitMs: MAX_WAIT_MS, signal });
     });
 
   return {
