@@ -138,14 +138,37 @@ export interface Config {
       /**
        * Schedule of apps without the annotation `stateful-apps.io/backup-schedule`:
        * an interval of at least 1 minute (`6h`, `30 min`), a cron expression in
-       * UTC (`0 3 * * *`, `@daily`), or `off`. Default: `off`.
+       * UTC (`0 3 * * *`, `@daily`), or `off`. Backstage's
+       * `{ frequency: { hours: 6 } }` also works. Default: `off`.
        */
-      schedule?: string | false | HumanDuration | { cron: string };
+      schedule?:
+        | string
+        | false
+        | HumanDuration
+        | { cron: string }
+        | {
+            frequency:
+              | string
+              | HumanDuration
+              | { cron: string }
+              | { trigger: 'manual' };
+          };
 
       /** Trial restores of each app's newest backup into a scratch pod. */
       rehearsal?: {
         /** In the format of `schedule`. Requires `unattended`. Default: `off`. */
-        schedule?: string | false | HumanDuration | { cron: string };
+        schedule?:
+          | string
+          | false
+          | HumanDuration
+          | { cron: string }
+          | {
+              frequency:
+                | string
+                | HumanDuration
+                | { cron: string }
+                | { trigger: 'manual' };
+            };
 
         /** Allows scheduled rehearsals to use the repair credential without a user's approval. Default: `false`. */
         unattended?: boolean;
@@ -233,7 +256,7 @@ export interface Config {
       /**
        * How long history is kept, such as `30d` or `{ days: 30 }`. Each app
        * keeps at most its newest 200 replacements and 500 timeline entries.
-       * Default: `30d`.
+       * With less than one day, nothing expires. Default: `30d`.
        */
       retention?: HumanDuration | string;
     };

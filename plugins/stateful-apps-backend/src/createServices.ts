@@ -6,9 +6,7 @@ import {
   PermissionsService,
   RootConfigService,
 } from '@backstage/backend-plugin-api';
-import { readDurationFromConfig } from '@backstage/config';
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import { durationToMilliseconds } from '@backstage/types';
 import {
   CreateGateway,
   RepairGateway,
@@ -33,6 +31,7 @@ import { RecordedAppCreationService } from './create/RecordedAppCreationService'
 import { CreateSettings } from './create/settings';
 import { HistoryStore } from './history/HistoryStore';
 import { Clock } from './lib/clock';
+import { readDuration } from './lib/durationSettings';
 import { AppLogs } from './logs/AppLogs';
 import { ViewerTracker } from './probe/ViewerTracker';
 import { AuditedRepairService } from './repair/AuditedRepairService';
@@ -48,8 +47,6 @@ import { ClusterDirectory, InputsSource } from './state/sources';
 import { TimelineRecorder } from './timeline/TimelineRecorder';
 import { TimelineStore } from './timeline/TimelineStore';
 import { FleetWatcher } from './watch/types';
-
-const GRACE_KEY = 'statefulApps.ownership.gracePeriod';
 
 /** Who owns each app, and what callers may do with it. */
 export interface AppAccess {
@@ -71,11 +68,7 @@ export function createAppAccess(options: {
   permissions: PermissionsService;
   permissionsRegistry: PermissionsRegistryService;
 }): AppAccess {
-  const graceMs = durationToMilliseconds(
-    options.config.has(GRACE_KEY)
-      ? readDurationFromConfig(options.config, { key: GRACE_KEY })
-      : { minutes: 10 },
-  );
+  const graceMs = readDuration(options.config, 'ownership.gracePeriod').ms;
   const entities = new EntityOwners(options);
   const links = new EntityLinks({ ...options, entities, graceMs });
   const owners = new AppOwners({ ...options, entities, links });

@@ -11,6 +11,7 @@ import {
   backupStoreExtensionPoint,
 } from '@stateful-apps/backstage-plugin-node';
 import { memberHealthExtensionPoint } from '@stateful-apps/backstage-plugin-node/alpha';
+import { Handler } from 'express';
 import { actionsRegistryServiceRef } from './actions/actionsRegistry';
 import { registerActions } from './actions/registerActions';
 import { createRouter } from './apps/router';
@@ -35,7 +36,9 @@ import { LeftoversService } from './leftovers/LeftoversService';
 import { createLeftoversRouter } from './leftovers/router';
 import { clockServiceRef } from './lib/clock';
 import { disableOnMysql } from './lib/database/disableOnMysql';
+import { explainOutage } from './lib/database/explainOutage';
 import { isInMemory, openDatabase } from './lib/database/openDatabase';
+import { durationWarnings } from './lib/durationSettings';
 import { AppLogs } from './logs/AppLogs';
 import { metricsServiceRef } from './metrics/metricsService';
 import { startMetrics } from './metrics/startMetrics';
@@ -119,6 +122,8 @@ export const statefulAppsPlugin = createBackendPlugin({
       async init(deps) {
         if (await disableOnMysql(deps)) return;
         const { clock, gateway, lifecycle, logger } = deps;
+        for (const warning of durationWarnings(deps.config))
+          logger.warn(warning);
         const knex = await openDatabase(deps.database);
         const history = new DatabaseHistoryStore(knex);
         const timelines = new DatabaseTimelineStore(knex);
@@ -304,6 +309,8 @@ export const statefulAppsPlugin = createBackendPlugin({
         httpRouter.use(
           createBackupRouter({ httpAuth, service: backups.service }),
         );
+        // Express tells an error handler by its four parameters, whatever its type.
+        httpRouter.use(explainOutage(knex, logger) as unknown as Handler);
       },
     });
   },

@@ -4,6 +4,8 @@
  *
  * @packageDocumentation
  */
+
+/* eslint max-lines: off -- This file only lists exports. */
 export { advise, countAdvice } from './advise/advise';
 export {
   ANNOTATION_ACCEPTED_LOSS,
@@ -92,6 +94,8 @@ export {
 } from './backups/loss';
 /** @internal */
 export { NO_SIDECARS } from './repair/noSidecars';
+/** @internal */
+export { parseDuration } from './input/duration';
 /** @internal */
 export { isAgeUnknown } from './backups/backupTime';
 /** @internal */

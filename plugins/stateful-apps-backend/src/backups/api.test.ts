@@ -236,4 +236,11 @@ describe('the backups API', () => {
     expect((await stage.api('/backups', {}, { app: 'web' })).status).toBe(403);
     expect((await stage.api('/backups', {}, { app: 'gone' })).status).toBe(404);
   });
+
+  it('answers 503 once the database is gone', async () => {
+    await stage.knex.destroy();
+    const { status, body } = await stage.api('/backups');
+    expect(status).toBe(503);
+    expect(body.error.message).toContain("Backstage's database");
+  });
 });

@@ -40,7 +40,7 @@ import { AuthorizedBackupService } from './service/AuthorizedBackupService';
 import { BackupAccess } from './service/BackupAccess';
 import { BackupService } from './service/BackupService';
 import { DefaultBackupService } from './service/DefaultBackupService';
-import { BackupSettings } from './settings';
+import { BackupSettings, scheduleWarnings } from './settings';
 import { RestoreSource } from './types';
 
 interface Options {
@@ -132,11 +132,7 @@ async function startBackups(
   });
   const scheduler = new BackupScheduler({ ...parts, runner, monitor });
 
-  for (const warning of settings.warnings) logger.warn(warning);
-  if (settings.schedule?.parsed.type === 'invalid') {
-    const { error } = settings.schedule.parsed;
-    logger.warn(`statefulApps.backups.schedule is invalid. ${error}`);
-  }
+  for (const warning of scheduleWarnings(settings)) logger.warn(warning);
   await options.scheduler.scheduleTask({
     id: 'maintain-backup-store',
     frequency: { minutes: 1 },

@@ -146,6 +146,27 @@ describe('scheduled backups', () => {
     ]);
   });
 
+  it('run on an ambiguous schedule, but displace no earlier backup', async () => {
+    stage = await BackupDriver.start({
+      backups: { retention: { last: 1, daily: 0, weekly: 0 } },
+    });
+    const { backupId } = await stage.backUp();
+    stage.annotate(ANNOTATION_BACKUP_SCHEDULE, '1M');
+    await succeeded(3);
+    const { items, warnings } = await stage.until(async () => {
+      const view = await stage.list();
+      return view.items.length === 2 && view;
+    });
+    expect(items[1].id).toBe(backupId);
+    expect(warnings).toEqual([expect.stringContaining('"1M" is ambiguous')]);
+    const setup = await stage.during(
+      fetch(`${stage.backends[0].url}/setup/check`, { method: 'POST' }).then(
+        it => it.text(),
+      ),
+    );
+    expect(setup).toContain('M is read as minutes');
+  });
+
   it('show an invalid schedule as overdue, and notify the owner', async () => {
     stage = await BackupDriver.start();
     stage.annotate(ANNOTATION_BACKUP_SCHEDULE, 'sometimes');

@@ -1,10 +1,12 @@
 import { Config } from '@backstage/config';
+import { JsonValue } from '@backstage/types';
 import {
   ANNOTATION_BACKUP_SCHEDULE,
   AppRef,
   BackupSchedule,
   matchesNamespace,
   parseBackupSchedule,
+  parseDuration,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import { CronTime } from 'cron';
@@ -67,6 +69,8 @@ export function readBackupSettings(config: Config): BackupSettings {
     warnings.push(
       `No rehearsals are scheduled. They use the repair credential without a user's approval; set ${PATH}.rehearsal.unattended to true to allow that.`,
     );
+  } else if (warningOf(rehearsal)) {
+    warnings.push(`${PATH}.rehearsal.schedule: ${warningOf(rehearsal)}`);
   }
   return {
     clusters,
@@ -80,19 +84,64 @@ function disabled(reason: string): BackupSettings {
   return { disabled: reason, clusters: new Map(), warnings: [] };
 }
 
-/** Also accepts what Backstage's scheduler does: `{ hours: 6 }` and `{ cron: '…' }`. */
 function readSchedule(config: Config, key: string): Schedule | undefined {
   const value = config.getOptional(key);
   if (value === undefined || value === null) return undefined;
-  const text =
-    typeof value === 'object'
-      ? Object.entries(value)
-          .map(([unit, amount]) =>
-            unit === 'cron' ? amount : `${amount} ${unit}`,
-          )
-          .join(' ')
-      : String(value);
-  return toSchedule(text, 'config');
+  return toSchedule(textOf(value) ?? JSON.stringify(value), 'config');
+}
+
+/** The keys of Backstage's task schedules. Only `frequency` has an effect here. */
+const TASK_KEYS = ['frequency', 'timeout', 'initialDelay', 'scope'];
+
+/**
+ * Also accepts what Backstage's scheduler does: `{ hours: 6 }` and
+ * `{ cron: '…' }`, alone or as `frequency`. `undefined` for any other shape.
+ */
+function textOf(value: JsonValue | undefined): string | undefined {
+  if (value === undefined || value === null || Array.isArray(value))
+    return undefined;
+  if (typeof value !== 'object') return String(value);
+  const entries = Object.entries(value);
+  if ('frequency' in value) {
+    const isTask = entries.every(([name]) => TASK_KEYS.includes(name));
+    return (isTask && textOf(value.frequency)) || undefined;
+  }
+  if (entries.length === 1 && typeof value.cron === 'string') return value.cron;
+  if (entries.length === 1 && value.trigger === 'manual') return 'off';
+  const terms = entries.map(([unit, amount]) => `${amount} ${unit}`);
+  const isDuration = terms.every(term => parseDuration(term) !== undefined);
+  return isDuration ? terms.join(' ') : undefined;
+}
+
+/** Why a schedule probably does not run as it was meant, with the name of its setting. */
+export function describeAmbiguity(
+  schedule: Schedule | undefined,
+): string | undefined {
+  const warning = warningOf(schedule);
+  if (!warning) return undefined;
+  const setting =
+    schedule?.source === 'annotation'
+      ? `The annotation ${ANNOTATION_BACKUP_SCHEDULE}`
+      : `${PATH}.schedule`;
+  return `${setting}: ${warning} Until then, retention keeps all earlier backups.`;
+}
+
+function warningOf(schedule: Schedule | undefined): string | undefined {
+  return schedule && 'warning' in schedule.parsed
+    ? schedule.parsed.warning
+    : undefined;
+}
+
+/** The problems of all schedules in the config, for the log and the setup check. */
+export function scheduleWarnings({
+  schedule,
+  warnings,
+}: BackupSettings): string[] {
+  const problem =
+    schedule?.parsed.type === 'invalid'
+      ? `${PATH}.schedule is invalid. ${schedule.parsed.error}`
+      : describeAmbiguity(schedule);
+  return problem ? [...warnings, problem] : warnings;
 }
 
 function toSchedule(

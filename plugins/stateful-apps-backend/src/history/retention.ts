@@ -3,11 +3,8 @@ import {
   RootConfigService,
   SchedulerService,
 } from '@backstage/backend-plugin-api';
-import { readDurationFromConfig } from '@backstage/config';
-import { durationToMilliseconds } from '@backstage/types';
 import { Clock } from '../lib/clock';
-
-const RETENTION_KEY = 'statefulApps.history.retention';
+import { readDuration } from '../lib/durationSettings';
 
 /** A store that can delete records older than a timestamp. */
 export interface Prunable {
@@ -23,9 +20,7 @@ export async function scheduleRetention(options: {
   logger: LoggerService;
 }): Promise<void> {
   const { config, scheduler, memories, clock, logger } = options;
-  const retention = config.has(RETENTION_KEY)
-    ? readDurationFromConfig(config, { key: RETENTION_KEY })
-    : { days: 30 };
+  const { ms, warning } = readDuration(config, 'history.retention');
   await scheduler.scheduleTask({
     id: 'forget-identity-history',
     frequency: { hours: 24 },
@@ -33,7 +28,8 @@ export async function scheduleRetention(options: {
     initialDelay: { minutes: 10 },
     scope: 'global',
     fn: async () => {
-      const since = clock.now() - durationToMilliseconds(retention);
+      // After a doubtful value, only the stores' own fixed limits apply.
+      const since = warning ? 0 : Math.max(0, clock.now() - ms);
       const before = new Date(since).toISOString();
       for (const memory of memories) await memory.prune(before);
       logger.debug(`Deleted history older than ${before}`);

@@ -16,6 +16,7 @@ interface NoticeRow extends AppRef {
   /** When the notice was sent or, if later, when the app was last seen. */
   at: string;
   told: string;
+  incident: string | null;
 }
 
 const TABLE = 'verdict_notices';
@@ -44,18 +45,28 @@ export class DatabaseNoticeStore implements NoticeStore {
     return row?.told;
   }
 
+  async incidentOf(app: NoticeSubject): Promise<string | undefined> {
+    return (await this.#of(app).first())?.incident ?? undefined;
+  }
+
   async change(
     app: NoticeSubject,
-    { from, to, at }: { from: SentNotice; to: SentNotice; at: string },
+    { from, to, at, incident }: Parameters<NoticeStore['change']>[1],
   ): Promise<boolean> {
     if (from === undefined) {
       if (to === undefined) return true;
       const { ref, uid } = app;
       const inserted = await this.#knex<NoticeRow>(TABLE)
-        .insert({ ...appColumns(ref), uid, at, told: to })
+        .insert({
+          ...appColumns(ref),
+          uid,
+          at,
+          told: to,
+          incident: incident ?? null,
+        })
         .onConflict(['cluster', 'namespace', 'name'])
         // Overwrite the notice of an earlier StatefulSet with the same name.
-        .merge(['uid', 'at', 'told'])
+        .merge(['uid', 'at', 'told', 'incident'])
         .whereNot(`${TABLE}.uid`, uid)
         .returning('told');
       return inserted.length > 0;

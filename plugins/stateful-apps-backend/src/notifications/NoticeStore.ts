@@ -34,6 +34,9 @@ export interface NoticeStore {
 
   find(app: NoticeSubject): Promise<SentNotice>;
 
+  /** The `incident` that the app's open notice was first stored with. */
+  incidentOf(app: NoticeSubject): Promise<string | undefined>;
+
   /**
    * Replaces an app's notice with a compare-and-swap.
    *
@@ -42,7 +45,7 @@ export interface NoticeStore {
    */
   change(
     app: NoticeSubject,
-    change: { from: SentNotice; to: SentNotice; at: string },
+    change: { from: SentNotice; to: SentNotice; at: string; incident?: string },
   ): Promise<boolean>;
 
   /** Records that the app still existed at this time. */

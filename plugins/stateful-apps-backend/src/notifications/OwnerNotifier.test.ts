@@ -94,7 +94,7 @@ describe('OwnerNotifier', () => {
           severity: 'high',
           link: '/catalog/default/component/consul/stateful',
           topic: 'verdict',
-          scope: 'one/course/consul',
+          scope: expect.stringMatching(/^one\/course\/consul:./),
         },
       },
     ]);
@@ -104,6 +104,27 @@ describe('OwnerNotifier', () => {
       'course/consul on one is healthy again',
     ]);
     expect(new Set(sent.map(({ payload }) => payload.scope)).size).toBe(1);
+  });
+
+  it('gives each incident its own scope, also across a restart', async () => {
+    await see('needs-person', 2 * MINUTE);
+    replicas.pop()!.notifier.stop();
+    await start();
+    await see('healthy', 2 * MINUTE);
+    await see('needs-person', 2 * MINUTE);
+    const [first, recovery, second] = sent.map(it => it.payload.scope);
+    expect(sent).toHaveLength(3);
+    expect(recovery).toBe(first);
+    expect(second).not.toBe(first);
+  });
+
+  it('retries soon after a single failure, and gives no advice to install', async () => {
+    send = jest
+      .fn()
+      .mockRejectedValueOnce(new Error('Request failed with status 503'));
+    await see('needs-person', 2.5 * MINUTE);
+    expect(sent).toHaveLength(1);
+    expect(logger.warn.mock.calls[0][0]).not.toContain('Install');
   });
 
   it('ignores a problem that ends within a minute', async () => {
@@ -159,7 +180,7 @@ describe('OwnerNotifier', () => {
   });
 
   it('retries a failed notification and logs one warning', async () => {
-    send = () => Promise.reject(new Error('404'));
+    send = () => Promise.reject(new Error('Request failed with status 404'));
     await see('needs-person', 25 * MINUTE);
     expect(logger.warn).toHaveBeenCalledTimes(1);
     expect(logger.warn.mock.calls[0][0]).toMatch(

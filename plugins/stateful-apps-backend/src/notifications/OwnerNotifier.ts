@@ -2,9 +2,7 @@ import {
   LoggerService,
   RootConfigService,
 } from '@backstage/backend-plugin-api';
-import { readDurationFromConfig } from '@backstage/config';
 import { NotificationService } from '@backstage/plugin-notifications-node';
-import { durationToMilliseconds } from '@backstage/types';
 import {
   AppRef,
   appUidOf,
@@ -14,12 +12,11 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Clock, isoTime } from '../lib/clock';
+import { readDuration } from '../lib/durationSettings';
 import { AppRecord, AppStore } from '../state/AppStore';
+import { adviceAfter, retryDelayMs } from './failures';
 import { NoticeStore, OpenNotice, SentNotice } from './NoticeStore';
 import { notifyOwners, Recipients } from './notifyOwners';
-
-/** Delay before a failed notification is retried. */
-const RETRY_MS = 10 * 60_000;
 
 interface WatchedApp {
   /** UID of its StatefulSet. */
@@ -30,6 +27,8 @@ interface WatchedApp {
   wasKnown: boolean;
   told: SentNotice;
   isBusy: boolean;
+  /** Failed attempts in a row, and when the next one is due, by `Clock.elapsed`. */
+  retry?: { failures: number; at: number };
   /** Cancels the next scheduled check. */
   cancel: () => void;
 }
@@ -138,7 +137,13 @@ export class OwnerNotifier {
       now: isoTime(this.#clock),
       delayMs: this.#delayMs,
     });
+    const waitMs = (app.retry?.at ?? -Infinity) - this.#clock.elapsed();
+    if (notice && waitMs > 0) {
+      this.#scheduleCheck(app, waitMs);
+      return;
+    }
     if (notice) void this.#notify(app, notice);
+    else app.retry = undefined;
     if (againMs !== undefined) this.#scheduleCheck(app, againMs);
   }
 
@@ -152,20 +157,25 @@ export class OwnerNotifier {
     const at = isoTime(this.#clock);
     app.isBusy = true;
     try {
-      const isFirst = await this.#store.change(subject, {
-        from,
-        to: notice.told,
-        at,
-      });
-      if (isFirst) await this.#send({ uid, view }, notice, from, at);
+      const incident =
+        from === undefined ? at : await this.#store.incidentOf(subject);
+      const change = { from, to: notice.told, at, incident };
+      const isFirst = await this.#store.change(subject, change);
+      if (isFirst) await this.#send({ uid, view }, notice, change);
       app.told = isFirst ? notice.told : await this.#store.find(subject);
       this.#isFailing = false;
+      app.retry = undefined;
       app.isBusy = false;
       this.#check(app);
     } catch (error) {
       this.#warn(error as Error);
       app.isBusy = false;
-      this.#scheduleCheck(app, RETRY_MS);
+      const failures = (app.retry?.failures ?? 0) + 1;
+      app.retry = {
+        failures,
+        at: this.#clock.elapsed() + retryDelayMs(failures),
+      };
+      this.#check(app);
     }
   }
 
@@ -173,17 +183,26 @@ export class OwnerNotifier {
   async #send(
     { uid, view }: Pick<WatchedApp, 'uid' | 'view'>,
     notice: Notice,
-    from: SentNotice,
-    at: string,
+    change: Parameters<NoticeStore['change']>[1],
   ): Promise<void> {
     try {
       const statefulSet = this.#apps.get(view.ref)?.statefulSet;
       if (!statefulSet || appUidOf(statefulSet) !== uid) return;
       const to = { notifications: this.#notifications, owners: this.#owners };
-      await notifyOwners(to, { view, statefulSet }, notice);
+      await notifyOwners(
+        to,
+        { view, statefulSet },
+        notice,
+        'verdict',
+        change.incident,
+      );
     } catch (error) {
       const subject = { ref: view.ref, uid };
-      await this.#store.change(subject, { from: notice.told, to: from, at });
+      await this.#store.change(subject, {
+        ...change,
+        from: change.to,
+        to: change.from,
+      });
       throw error;
     }
   }
@@ -192,25 +211,20 @@ export class OwnerNotifier {
     if (this.#isFailing) return;
     this.#isFailing = true;
     this.#logger.warn(
-      'Cannot notify app owners of status changes. Install @backstage/plugin-notifications-backend, or set statefulApps.notifications.enabled to false.',
+      `Cannot notify app owners of status changes. ${adviceAfter(error)}`,
       error,
     );
   }
 }
 
 const ENABLED_KEY = 'statefulApps.notifications.enabled';
-const DELAY_KEY = 'statefulApps.notifications.delay';
 
 /** How long a problem must last before owners are notified, in milliseconds. `undefined` if notifications are disabled. */
 export function readNotificationDelay(
   config: RootConfigService,
 ): number | undefined {
   if (config.getOptionalBoolean(ENABLED_KEY) === false) return undefined;
-  return durationToMilliseconds(
-    config.has(DELAY_KEY)
-      ? readDurationFromConfig(config, { key: DELAY_KEY })
-      : { minutes: 1 },
-  );
+  return readDuration(config, 'notifications.delay').ms;
 }
 
 /**

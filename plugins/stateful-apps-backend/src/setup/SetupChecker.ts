@@ -20,6 +20,7 @@ import { readWatchScope } from '../watch/watchScope';
 import { checkCluster, ClusterCheckOptions } from './checkCluster';
 import { checkStore } from './checkStore';
 import { mapLimited, singleFlight, TimeBudget } from './limits';
+import { settingWarnings } from './settingWarnings';
 
 /** Reverse proxies commonly close a request after 60 s. */
 const RUN_MS = 50_000;
@@ -99,7 +100,10 @@ export class SetupChecker {
     const problems = findConfigProblems(config.getOptional(), names);
     return {
       gatewayFailure: failure,
-      configWarnings: problems.filter(it => it.isWarning).map(it => it.message),
+      configWarnings: [
+        ...problems.filter(it => it.isWarning).map(it => it.message),
+        ...settingWarnings(this.#options),
+      ],
       // The gateway can run in another backend, with a config of its own.
       configProblems: [
         ...problems.filter(it => !it.isWarning).map(it => it.message),

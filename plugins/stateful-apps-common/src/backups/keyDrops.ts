@@ -3,15 +3,10 @@ import { BackupManifest } from '../model';
 /** A deletion can span several backups, so each is compared with all backups of this period. */
 const LOOKBACK_MS = 24 * 3_600_000;
 
-type Counted = Pick<
-  BackupManifest,
-  'id' | 'createdAt' | 'setUid' | 'trigger' | 'counts' | 'afterLossAt'
->;
-
 /** The last backup before a sharp drop in keys, and the first one after it. */
-export interface KeyDrop<T> {
-  before: T;
-  after: T;
+export interface KeyDrop {
+  before: BackupManifest;
+  after: BackupManifest;
 }
 
 /**
@@ -25,14 +20,14 @@ export function isSharpDrop(before: number, after: number): boolean {
 }
 
 /** Whether the backup shows how many keys the cluster had in normal operation. */
-export function isCounted({ trigger, counts }: Counted): boolean {
+export function isCounted({ trigger, counts }: BackupManifest): boolean {
   return (
     counts?.keys !== undefined &&
     !['upload', 'safety', 'quorum-lost'].includes(trigger)
   );
 }
 
-export function keysOf({ counts }: Pick<Counted, 'counts'>): number {
+export function keysOf({ counts }: BackupManifest): number {
   return counts?.keys ?? 0;
 }
 
@@ -41,12 +36,12 @@ export function keysOf({ counts }: Pick<Counted, 'counts'>): number {
  *
  * @param newestFirst - The backups of one app name.
  */
-export function findKeyDrops<T extends Counted>(
-  newestFirst: readonly T[],
-): KeyDrop<T>[] {
-  const drops: KeyDrop<T>[] = [];
+export function findKeyDrops(
+  newestFirst: readonly BackupManifest[],
+): KeyDrop[] {
+  const drops: KeyDrop[] = [];
   /** For each cluster, its backups since its last drop, newest first. */
-  const clusters = new Map<string, T[]>();
+  const clusters = new Map<string, BackupManifest[]>();
   for (const after of newestFirst.filter(isCounted).reverse()) {
     const cluster = `${after.setUid} ${after.afterLossAt}`;
     const since = Date.parse(after.createdAt) - LOOKBACK_MS;
@@ -68,8 +63,8 @@ export function findKeyDrops<T extends Counted>(
  * @internal
  */
 export function backupBeforeDrop(
-  backup: Counted,
-  earlier: readonly Counted[],
+  backup: BackupManifest,
+  earlier: readonly BackupManifest[],
   restoredAt = '',
 ): BackupManifest['beforeDrop'] {
   const since = earlier.filter(({ createdAt }) => createdAt >= restoredAt);

@@ -8,7 +8,6 @@ import { sharesServer } from './loss';
 /** A loss that nobody has undone by then is taken to be intended. */
 const REPORT_MS = 30 * 24 * 3_600_000;
 
-type Facts = Pick<AppInputs, 'statefulSet' | 'raft' | 'now'>;
 type MissingData = NonNullable<BackupStatus['missingData']>;
 
 /**
@@ -19,7 +18,7 @@ type MissingData = NonNullable<BackupStatus['missingData']>;
  * @internal
  */
 export function findMissingData(
-  facts: Facts,
+  facts: Pick<AppInputs, 'statefulSet' | 'raft' | 'now'>,
   backups: readonly BackupManifest[],
 ): BackupStatus['missingData'] {
   const uid = appUidOf(facts.statefulSet);
@@ -55,7 +54,7 @@ function droppedKeys(own: BackupManifest[]): MissingData[] {
 
 /** The backup of an earlier StatefulSet, if this one has started without that data. */
 function leftBehind(
-  { statefulSet, raft }: Facts,
+  { statefulSet, raft }: Pick<AppInputs, 'statefulSet' | 'raft'>,
   newest: BackupManifest | undefined,
   former: BackupManifest[],
 ): MissingData[] {

@@ -19,6 +19,10 @@ describe('parseBackupSchedule', () => {
     ['1.5h', 90],
     ['PT6H', 360],
     ['P1DT1M', 1441],
+    ['1H30M', 90],
+    ['30 MIN', 30],
+    ['Every hour', 60],
+    ['1 hour and 30 minutes', 90],
   ])('reads %j as %d minutes', (text, minutes) => {
     expect(parseBackupSchedule(text)).toEqual({
       type: 'interval',
@@ -29,10 +33,29 @@ describe('parseBackupSchedule', () => {
   it.each([
     ['@daily', '0 0 * * *'],
     ['0,30 8-18/2 * jan-jun mon-fri', '0,30 8-18/2 * jan-jun mon-fri'],
+    ['*/60 */24 * * *', '*/60 */24 * * *'],
     ['Hourly', '0 * * * *'],
     [' 0  3 * * MON\n', '0 3 * * mon'],
   ])('reads %j as cron', (text, expression) => {
     expect(parseBackupSchedule(text)).toEqual({ type: 'cron', expression });
+  });
+
+  it.each([
+    ['6M', { ms: 6 * MINUTE }, /"6M" is ambiguous.*6m for minutes, or 180d/],
+    ['every 1 M', { ms: MINUTE }, /not months/],
+    ['6h 12h', { ms: 1080 * MINUTE }, /added up/],
+    [
+      '*/90 * * * *',
+      { expression: '*/90 * * * *' },
+      /minute field.*only its first/,
+    ],
+    ['0 */36 * * *', { type: 'cron' }, /hour field/],
+    ['* */6 * * *', { type: 'cron' }, /every minute of those hours/],
+  ])('runs %j, with a warning', (text, reading, warning) => {
+    expect(parseBackupSchedule(text)).toMatchObject({
+      ...reading,
+      warning: expect.stringMatching(warning),
+    });
   });
 
   it.each(['off', ' OFF ', 'never', 'false'])('reads %j as off', text => {
@@ -46,6 +69,7 @@ describe('parseBackupSchedule', () => {
     ['6', /"6" is not a schedule/],
     ['-1h', /not a schedule/],
     ['1 month', /not a schedule/],
+    ['6h, 12h', /not a schedule/],
     ['P1M', /not a schedule/],
     ['* * * * * *', /five fields/],
     ['99 3 * * *', /"99" is not a valid minute \(0 to 59\)/],

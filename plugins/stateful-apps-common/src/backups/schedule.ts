@@ -1,11 +1,17 @@
+import { parseDuration } from '../input/duration';
 import { didYouMean } from '../input/text';
 import { BackupStatus } from '../model';
 
-/** A parsed backup schedule. Cron expressions are in UTC. @public */
+/**
+ * A parsed backup schedule. Cron expressions are in UTC. A schedule with a
+ * `warning` runs, but probably not as it was meant.
+ *
+ * @public
+ */
 export type BackupSchedule =
   | { type: 'off' }
-  | { type: 'interval'; ms: number }
-  | { type: 'cron'; expression: string }
+  | { type: 'interval'; ms: number; warning?: string }
+  | { type: 'cron'; expression: string; warning?: string }
   | { type: 'invalid'; error: string };
 
 const MINUTE_MS = 60_000;
@@ -31,14 +37,6 @@ const PRESETS = new Map([
   ['yearly', '0 0 1 1 *'],
   ['annually', '0 0 1 1 *'],
 ]);
-
-const UNITS: ReadonlyArray<[RegExp, number]> = [
-  [/^(s|secs?|seconds?)$/, 1000],
-  [/^(m|mins?|minutes?)$/, MINUTE_MS],
-  [/^(h|hrs?|hours?)$/, HOUR_MS],
-  [/^(d|days?)$/, DAY_MS],
-  [/^(w|weeks?)$/, 7 * DAY_MS],
-];
 
 const CRON_FIELDS = [
   { name: 'minute', min: 0, max: 59 },
@@ -72,25 +70,24 @@ export function parseBackupSchedule(input: string): BackupSchedule {
   if (input.length > MAX_LENGTH) {
     return invalid(`The schedule is longer than ${MAX_LENGTH} characters.`);
   }
-  const text = input
+  const typed = input
     .trim()
     .replace(/^(["'])(.*)\1$/s, '$2')
-    .toLowerCase()
     .replace(/\s+/g, ' ')
     .replace(/ ?, ?/g, ',')
     .replace(/[,;. ]+$/, '')
     .trim();
+  const text = typed.toLowerCase();
   if (OFF.includes(text)) return { type: 'off' };
   const preset = PRESETS.get(text.replace(/^@/, ''));
   if (preset) return { type: 'cron', expression: preset };
-  const ms = parseInterval(
-    text
-      .replace(/^@?every (?=[a-oq-z])/, '1 ')
-      .replace(/^@?every /, '')
-      .replace(/([a-z]) and /g, '$1,'),
-  );
+  const { ms, ambiguity } =
+    parseDuration(
+      typed.replace(/^@?every (?=[a-oq-z])/i, '1 ').replace(/^@?every /i, ''),
+    ) ?? {};
   if (ms === undefined) {
-    return text.split(' ').length === 5
+    // A list or an object in the config is quoted whole.
+    return text.split(' ').length === 5 && !/^[[{]/.test(text)
       ? parseCron(text)
       : invalid(
           `"${input.trim()}" is not a schedule.${didYouMean(
@@ -101,7 +98,11 @@ export function parseBackupSchedule(input: string): BackupSchedule {
   }
   if (ms < MINUTE_MS) return invalid('The shortest interval is 1 minute.');
   if (ms > MAX_INTERVAL_MS) return invalid('The longest interval is 366 days.');
-  return { type: 'interval', ms };
+  return { type: 'interval', ms, ...warningOf(typed, ambiguity) };
+}
+
+function warningOf(text: string, ambiguity?: string): { warning?: string } {
+  return ambiguity ? { warning: `"${text}" is ambiguous: ${ambiguity}` } : {};
 }
 
 function invalid(problem: string): BackupSchedule {
@@ -110,7 +111,12 @@ function invalid(problem: string): BackupSchedule {
 
 /** Checks the fields here, because the create form runs where the cron library does not. */
 function parseCron(expression: string): BackupSchedule {
-  for (const [position, field] of expression.split(' ').entries()) {
+  const fields = expression.split(' ');
+  let ambiguity =
+    fields[0] === '*' && fields[1] !== '*'
+      ? 'it runs in every minute of those hours. Write 0 in the first field to run once, or 0-59 for every minute.'
+      : undefined;
+  for (const [position, field] of fields.entries()) {
     const { name, min, max, aliases = '' } = CRON_FIELDS[position];
     const numeric = field.replace(/[a-z]+/g, word => {
       const index = aliases.split(' ').indexOf(word);
@@ -128,28 +134,12 @@ function parseCron(expression: string): BackupSchedule {
         `"${expression}" is not a valid cron expression: "${field}" is not a valid ${name} (${min} to ${max}).`,
       );
     }
+    const steps = [...field.matchAll(/\/(\d+)/g)];
+    if (steps.some(([, step]) => Number(step) > max - min + 1)) {
+      ambiguity = `a step cannot exceed the range of the ${name} field (${min} to ${max}), so "${field}" matches only its first value. Use an interval such as 90m or 36h.`;
+    }
   }
-  return { type: 'cron', expression };
-}
-
-function parseInterval(text: string): number | undefined {
-  // In ISO 8601, M means minutes only after the T.
-  const iso = /^p((?:\d+[wd])*)(?:t((?:\d+[hms])+))?$/.exec(text);
-  const terms = iso ? `${iso[1]}${iso[2] ?? ''}` : text;
-  if (!/^(\d+(\.\d+)? ?[a-z]+[ ,]?)+$/.test(terms)) return undefined;
-  let total = 0;
-  let smallestMs = Infinity;
-  for (const [, comma, amount, name] of terms.matchAll(
-    /(,?)([\d.]+) ?([a-z]+)/g,
-  )) {
-    const unitMs = UNITS.find(([pattern]) => pattern.test(name))?.[1];
-    if (!unitMs) return undefined;
-    // "1h, 30m" is one interval, but "6h, 12h" is a list and must not be summed.
-    if (comma && unitMs >= smallestMs) return undefined;
-    smallestMs = Math.min(smallestMs, unitMs);
-    total += Number(amount) * unitMs;
-  }
-  return Math.round(total);
+  return { type: 'cron', expression, ...warningOf(expression, ambiguity) };
 }
 
 /**

@@ -15,8 +15,9 @@ import { AppLookup } from '../../state/AppLookup';
 import { AppRecord } from '../../state/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
 import { BackupRepository, BackupTaker, NewBackup } from '../types';
+import { keptDuringAmbiguity } from './ambiguousSchedule';
 import { BackupRuns, StoredRun } from './BackupRuns';
-import { BackupStates } from './BackupStates';
+import { BackupStates, setKeyOf } from './BackupStates';
 import { LiveSnapshots } from './LiveSnapshots';
 import { RepairActivity } from './RepairActivity';
 
@@ -134,12 +135,17 @@ export class BackupRunner implements BackupTaker {
 
   /** Deletes the backups that retention does not keep and nothing is using. Never throws. */
   async prune(ref: AppRef): Promise<void> {
-    const { repository, repairs, rehearsing } = this.options;
+    const { apps, states, repository, repairs, rehearsing } = this.options;
     try {
       const restoring = (await repairs.running()).flatMap(({ request }) =>
         request.repair === 'restore' ? [request.backup] : [],
       );
-      const keep = [...restoring, ...(await rehearsing())];
+      const state = await states.get(setKeyOf(apps.record(ref)));
+      const keep = [
+        ...restoring,
+        ...(await rehearsing()),
+        ...keptDuringAmbiguity(state, await repository.list(ref)),
+      ];
       await repository.prune(ref, { keep });
     } catch (error) {
       this.#warn(ref, 'delete expired backups')(error);

@@ -20,6 +20,7 @@ import {
   whyDisabled,
 } from '../settings';
 import { BackupRepository } from '../types';
+import { noteAmbiguity } from './ambiguousSchedule';
 import { BackupMonitor } from './BackupMonitor';
 import { BackupRunner } from './BackupRunner';
 import { BackupRuns, StoredRun } from './BackupRuns';
@@ -163,6 +164,7 @@ export class BackupScheduler {
     const { settings, states, clock } = this.options;
     const set = setKeyOf(record);
     const schedule = scheduleOf(settings, record.statefulSet);
+    await noteAmbiguity(this.options, record, known, schedule);
     let state = await this.#sync(record, known, 'backup', schedule);
     const { rehearsalSchedule } = settings;
     state = await this.#sync(record, state, 'rehearsal', rehearsalSchedule);
@@ -217,7 +219,9 @@ export class BackupScheduler {
       isActive(schedule) && record.statefulSet.replicas > 0
         ? schedule.parsed
         : undefined;
-    const key = active ? JSON.stringify(active) : null;
+    const key = active
+      ? JSON.stringify({ ...active, warning: undefined })
+      : null;
     const column = `${task}_schedule` as const;
     if (state[column] === key) return state;
     let dueAt = active ? nextDueAt(active, clock.now()) : null;

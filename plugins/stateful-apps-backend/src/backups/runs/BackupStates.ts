@@ -31,6 +31,8 @@ export interface BackupState {
   notified_at: string | null;
   /** The `since` of the latest drop in keys that the owners were notified of. */
   notified_drop: string | null;
+  /** Since when the backup schedule has been ambiguous. */
+  ambiguous_since: string | null;
 }
 
 const EMPTY: BackupState = {
@@ -43,6 +45,7 @@ const EMPTY: BackupState = {
   notified: null,
   notified_at: null,
   notified_drop: null,
+  ambiguous_since: null,
 };
 
 type Row = BackupState & { cluster: string; set_uid: string };

@@ -33,7 +33,12 @@ import { BackupRuns, toRunView } from '../runs/BackupRuns';
 import { BackupState, BackupStates, setKeyOf } from '../runs/BackupStates';
 import { LiveSnapshots } from '../runs/LiveSnapshots';
 import { isOfSet, RepairActivity, replacesData } from '../runs/RepairActivity';
-import { BackupSettings, isActive, scheduleOf } from '../settings';
+import {
+  BackupSettings,
+  describeAmbiguity,
+  isActive,
+  scheduleOf,
+} from '../settings';
 import { BackupAccess } from './BackupAccess';
 import {
   BackupCall,
@@ -97,8 +102,12 @@ export class DefaultBackupService implements BackupService {
     const state = await states.get(setKeyOf(record));
     const inputs = this.options.inputs.inputsOf(ref);
     const own = backups.filter(({ isForeign }) => !isForeign);
+    const ambiguity = describeAmbiguity(
+      scheduleOf(settings, record.statefulSet),
+    );
     return {
       ...listed,
+      warnings: listed.warnings.concat(ambiguity ?? []),
       status: await monitor.statusOf(record, state, backups),
       schedule: this.#scheduleView(record, state),
       recovery: inputs && recoveryOffer(inputs, record.view.verdict, own),

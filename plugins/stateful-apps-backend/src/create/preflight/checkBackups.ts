@@ -27,7 +27,10 @@ export async function checkBackups(
     const { problem } = await gateway.checkBackups(ref, { tls, acls, signal });
     return problem
       ? { state: 'blocked', message: problem }
-      : { state: 'ready' };
+      : {
+          state: 'ready',
+          ...('warning' in schedule && { warning: schedule.warning }),
+        };
   } catch (error) {
     return { state: 'unknown', message: clusterErrorMessage(error) };
   }

@@ -142,7 +142,11 @@ export interface PreflightFacts {
   admission?: AdmissionFacts;
   /** Whether the requested backup schedule could run. Absent if none is requested. */
   backups?:
-    | { state: 'ready' }
+    | {
+        state: 'ready';
+        /** Why the schedule is ambiguous. */
+        warning?: string;
+      }
     | { state: 'blocked' | 'unknown'; message: string };
   nodes: Known<NodeFacts>;
   storageClasses: Known<StorageClassFacts>;

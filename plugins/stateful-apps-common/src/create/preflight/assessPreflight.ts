@@ -18,6 +18,10 @@ const check = 'backups';
 function backupFindings({ backups }: PreflightFacts): PreflightFinding[] {
   switch (backups?.state) {
     case 'ready':
+      if (backups.warning) {
+        const sentence = `The backup schedule ${backups.warning}`;
+        return [{ check, level: 'warning', sentence }];
+      }
       return [
         {
           check,

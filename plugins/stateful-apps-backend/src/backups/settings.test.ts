@@ -1,0 +1,50 @@
+import { ConfigReader } from '@backstage/config';
+import { readBackupSettings, scheduleWarnings } from './settings';
+
+const read = backups =>
+  readBackupSettings(
+    new ConfigReader({
+      permission: { enabled: true },
+      statefulApps: { backups: { enabled: true, clusters: [], ...backups } },
+    }),
+  );
+
+describe('statefulApps.backups.schedule', () => {
+  const sixHours = { type: 'interval', ms: 6 * 3_600_000 };
+
+  it.each([
+    [{ hours: 6 }, sixHours],
+    [{ frequency: { hours: 6 }, timeout: { minutes: 5 } }, sixHours],
+    [{ frequency: 'PT6H' }, sixHours],
+    [{ frequency: { hours: '5', minutes: 60 } }, sixHours],
+    [
+      { frequency: { cron: '0 3 * * *' } },
+      { type: 'cron', expression: '0 3 * * *' },
+    ],
+    [{ frequency: { trigger: 'manual' } }, { type: 'off' }],
+  ])('reads %j', (schedule, parsed) => {
+    expect(read({ schedule }).schedule?.parsed).toEqual(parsed);
+  });
+
+  it.each([
+    [['6h']],
+    [{ every: { hours: 6 } }],
+    [{ frequency: {} }],
+    [{ frequency: '6h', timezone: 'CET' }],
+    [{ cron: '0 3 * * *', timezone: 'CET' }],
+  ])('quotes %j as it is written', schedule => {
+    expect(scheduleWarnings(read({ schedule }))).toEqual([
+      expect.stringContaining(
+        `backups.schedule is invalid. "${JSON.stringify(schedule)}"`,
+      ),
+    ]);
+  });
+
+  it('names each setting that is ambiguous', () => {
+    const rehearsal = { schedule: '1M', unattended: true };
+    expect(scheduleWarnings(read({ schedule: '6h 12h', rehearsal }))).toEqual([
+      expect.stringContaining('backups.rehearsal.schedule: "1M" is ambiguous'),
+      expect.stringContaining('backups.schedule: "6h 12h" is ambiguous'),
+    ]);
+  });
+});
