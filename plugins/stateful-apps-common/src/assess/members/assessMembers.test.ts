@@ -73,6 +73,16 @@ describe('an app with a member health provider', () => {
     expect(verdict).toMatchObject({ state: 'needs-person', reason });
   });
 
+  it('asks to promote a learner whose pod stays unready', () => {
+    const inputs = memberInputs([{ role: 'learner' }]);
+    const pod = inputs.pods.find(({ ordinal }) => ordinal === 0)!;
+    pod.conditions.find(({ type }) => type === 'Ready')!.status = 'False';
+    expect(after(61, inputs).verdict).toMatchObject({
+      reason: 'MemberFailed',
+      next: { sentence: expect.stringContaining('Promote it') },
+    });
+  });
+
   it('is unknown once its reports are old', () => {
     const { verdict, quorum } = after(151, memberInputs());
     expect([verdict.state, quorum?.canLose]).toEqual(['unknown', undefined]);

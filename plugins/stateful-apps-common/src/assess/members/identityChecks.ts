@@ -14,6 +14,7 @@ import {
 import { answerStep, returnMode } from '../consul/checks/memberFailureModes';
 import { isStarting } from '../consul/checks/memberState';
 import { seenSince, timeSince } from '../contextQueries';
+import { isReady } from '../identityState';
 import { THRESHOLDS } from '../thresholds';
 import { reportFacts } from './evidence';
 import { MemberState } from './memberStates';
@@ -112,7 +113,7 @@ function findProblem(
 
 function findCause(
   item: IdentityCase,
-  { view }: MemberState,
+  { view, slot, isAvailable }: MemberState,
 ): Finding | undefined {
   const critical = view.problems?.filter(it => it.severity === 'critical');
   if (critical?.length) {
@@ -124,6 +125,20 @@ function findCause(
       sentence: critical.map(({ message }) => message).join(' '),
       next: fix ? operatorStep(fix) : logsStep(item),
     };
+  }
+  if (view.role === 'learner' && isAvailable && !isReady(slot.pod!)) {
+    const sentence =
+      'The member is a learner that has caught up, but its pod is not ready.';
+    const finding = transient(
+      item,
+      'UnreadyLearner',
+      sentence,
+      THRESHOLDS.memberFailed,
+    );
+    const next = operatorStep(
+      'Promote it to a voter: a readiness probe may fail for learners.',
+    );
+    return finding.state === 'healing' ? finding : { ...finding, next };
   }
   if (view.hasLeader !== false) return undefined;
   // A new cluster has no leader until enough of its pods have started.

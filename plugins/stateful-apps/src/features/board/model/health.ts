@@ -47,6 +47,8 @@ export function healthFacts(identity: IdentityView, t: Translate): Fact[] {
   }
   if (id) add('nodeId', t('board.health.id', { id }), { tone: 'quiet' });
   health.problems?.forEach(({ severity, message, fix }, index) => {
+    // The replica's status message is right above.
+    if (identity.sentence.includes(message)) return;
     const tone = severity === 'critical' ? 'bad' : 'warn';
     add(`problem-${index}`, message, { tone, detail: fix });
   });
