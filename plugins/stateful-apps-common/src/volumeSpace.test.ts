@@ -3,6 +3,7 @@ import { advise } from './advise/advise';
 import { compareApps } from './fleet/query';
 import { AppInputs, AppView, VolumeUsageFacts } from './model';
 import { nextNotice } from './notices';
+import { nextTimeline } from './timeline/nextTimeline';
 import { assessApp } from './assess/assessApp';
 import { summarizeApp } from './assess/summarizeApp';
 
@@ -165,6 +166,13 @@ describe('a volume that is filling up', () => {
     ['was observed too briefly for its forecast', 6, 1, 1_800],
   ])('is not reported if it %s', (_, available, days, observed) => {
     expect(growing(available, days, observed).verdict.reason).toBe('Healthy');
+  });
+
+  it('gets an entry in the timeline', () => {
+    const inputs = readRecording('volume-full');
+    const { marks } = nextTimeline(new Map(), inputs, growing(30, 50));
+    const { changes } = nextTimeline(marks, inputs, growing(6, 3));
+    expect(changes.map(({ entry }) => entry.reason)).toEqual(['VolumeFilling']);
   });
 
   it('notifies once, again when it is full, and recovers only with free space', () => {

@@ -196,6 +196,16 @@ describe('UsageReader', () => {
     expect(first().growth).toEqual({ bytesPerSecond: 0, observedSeconds: 600 });
   });
 
+  it('drops a forecast of Prometheus that the volume has outlived', async () => {
+    const growth = { bytesPerSecond: 5, observedSeconds: 20_000 };
+    figures = () => ({ usedBytes: 8_000, capacityBytes: 9_000, ...growth });
+    create({ volumeStats: true });
+    await clock.advance(9 * MINUTE);
+    expect(first().growth?.bytesPerSecond).toBe(5);
+    await clock.advance(2 * MINUTE);
+    expect(first().growth?.bytesPerSecond).toBe(0);
+  });
+
   it('drops the samples from before a resize, also if the source repeats them', async () => {
     const growth = { bytesPerSecond: 1, observedSeconds: 20_000 };
     figures = () => ({ usedBytes: 9_000, capacityBytes: 9_000, ...growth });

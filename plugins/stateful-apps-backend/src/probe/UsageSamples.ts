@@ -50,7 +50,7 @@ export class UsageSamples {
       covered > (own?.observedSeconds ?? 0) + STEP_MS / 1000 &&
       now - covered * 1000 >= this.#since;
     const growth = isLonger ? sample.growth : own;
-    this.#latest = { ...sample, growth };
+    this.#latest = confirmed({ ...sample, growth }, [...earlier, point]);
   }
 
   /** The newest sample, unless the PVC was resized or replaced after it. */
@@ -89,6 +89,23 @@ function fitGrowth(points: Point[]): UsageSample['growth'] {
   const later = points.slice(Math.floor((points.length - 1) / 2));
   const bytesPerSecond = Math.min(slopeOf(points), slopeOf(later));
   return { bytesPerSecond, observedSeconds };
+}
+
+/**
+ * Limits the growth to that of the recent past, which reaches as far back as
+ * the forecast looks ahead. A volume that has not grown for ten minutes is not
+ * full in three.
+ */
+function confirmed(sample: UsageSample, points: Point[]): UsageSample {
+  const { growth, capacityBytes, usedBytes } = sample;
+  if (!growth || growth.bytesPerSecond <= 0) return sample;
+  const available = sample.availableBytes ?? capacityBytes - usedBytes;
+  const aheadMs = (1000 * available) / growth.bytesPerSecond;
+  const from = points.at(-1)![0] - Math.max(aheadMs, 2 * STEP_MS);
+  const start = points.filter(([time]) => time <= from).length - 1;
+  if (start < 0) return sample;
+  const bytesPerSecond = Math.min(growth.bytesPerSecond, slopeOf(points.slice(start)));
+  return { ...sample, growth: { ...growth, bytesPerSecond } };
 }
 
 /** Least squares, in bytes per second. */

@@ -55,10 +55,11 @@ const UNKNOWN_SINCE = 'unknown-since';
 /**
  * A healing app passes through many reasons, which the pod and member tracks
  * already show. Only `QuorumAway` gets its own entry, because writes fail.
+ * `VolumeFilling` gets one too, although its state is healthy.
  */
 function valueOf({ state, reason }: Verdict): string {
   const tellsReason =
-    state === 'needs-person' || state === 'unknown' || reason === 'QuorumAway';
+    state === 'needs-person' || state === 'unknown' || reason === 'QuorumAway' || reason === 'VolumeFilling';
   return tellsReason ? `${state} ${reason}` : state;
 }
 
