@@ -7,7 +7,8 @@ const isRoot = process.getuid?.() === 0;
  * These wait for their cluster most of the time, which leaves room for the
  * others. With `states` among them both projects end at about the same time.
  */
-const CHANGES = /(backups|repair|sizes|states|whenAllAreLost)\.test\.ts$/;
+const CHANGES =
+  /(backups|repair|sizes|states|volumes|whenAllAreLost)\.test\.ts$/;
 
 const projects = [
   { name: 'pages', testIgnore: CHANGES },

@@ -104,7 +104,10 @@ function confirmed(sample: UsageSample, points: Point[]): UsageSample {
   const from = points.at(-1)![0] - Math.max(aheadMs, 2 * STEP_MS);
   const start = points.filter(([time]) => time <= from).length - 1;
   if (start < 0) return sample;
-  const bytesPerSecond = Math.min(growth.bytesPerSecond, slopeOf(points.slice(start)));
+  const bytesPerSecond = Math.min(
+    growth.bytesPerSecond,
+    slopeOf(points.slice(start)),
+  );
   return { ...sample, growth: { ...growth, bytesPerSecond } };
 }
 

@@ -59,7 +59,10 @@ const UNKNOWN_SINCE = 'unknown-since';
  */
 function valueOf({ state, reason }: Verdict): string {
   const tellsReason =
-    state === 'needs-person' || state === 'unknown' || reason === 'QuorumAway' || reason === 'VolumeFilling';
+    state === 'needs-person' ||
+    state === 'unknown' ||
+    reason === 'QuorumAway' ||
+    reason === 'VolumeFilling';
   return tellsReason ? `${state} ${reason}` : state;
 }
 

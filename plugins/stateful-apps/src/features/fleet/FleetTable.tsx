@@ -81,6 +81,9 @@ const useStyles = makeStyles(
       '@media (max-width: 1399px)': {
         [cellsOf('kind', 'changed')]: { display: 'none' },
       },
+      '@media (max-width: 1099px)': {
+        [cellsOf('usage')]: { display: 'none' },
+      },
       '@media (max-width: 1249px)': {
         [cellsOf('cluster', 'namespace')]: { display: 'none' },
         '& tbody th::after': {

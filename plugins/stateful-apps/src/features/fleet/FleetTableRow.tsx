@@ -25,6 +25,7 @@ const useStyles = makeStyles(
       textOverflow: 'ellipsis',
     },
     storage: { display: 'flex', gap: 4, fontSize: '0.8125rem' },
+    usage: { whiteSpace: 'nowrap' },
     small: { fontSize: '1rem', flex: 'none' },
     sentence: {
       fontSize: '0.8125rem',
@@ -85,7 +86,13 @@ export function FleetTableRow(props: { row: FleetRow }) {
         </div>
       </td>
       <td>
-        <div className={classNames(classes.storage, tones[row.usageTone])}>
+        <div
+          className={classNames(
+            classes.storage,
+            classes.usage,
+            tones[row.usageTone],
+          )}
+        >
           {row.usageTone === 'warn' && (
             <ToneIcon tone="warn" className={classes.small} />
           )}
