@@ -82,6 +82,17 @@ describe('a full volume', () => {
     ]);
   });
 
+  it('does not end in the timeline because the backend restarts', () => {
+    const inputs = readRecording('volume-full');
+    const { marks } = nextTimeline(new Map(), inputs, assessApp(inputs, 1));
+    const entriesWith = (isUsagePending: boolean) => {
+      const fresh = { ...inputs, usage: [], isUsagePending };
+      return nextTimeline(marks, fresh, assessApp(fresh, 1)).changes;
+    };
+    expect(entriesWith(true)).toEqual([]);
+    expect(entriesWith(false)).toHaveLength(1);
+  });
+
   it('is found by its inodes', () => {
     const { verdict } = withUsage({
       availableBytes: 30 * MIB,

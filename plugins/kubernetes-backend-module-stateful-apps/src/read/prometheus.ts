@@ -95,7 +95,7 @@ async function queryUrl(
 ): Promise<Answer> {
   const headers: Record<string, string> = { accept: 'application/json' };
   if (token) {
-    const text = (await resolveTextSetting(token)).replace(/^bearer\s+/i, '');
+    const text = await resolveTextSetting(token);
     // Checked here, because the error of `fetch` would quote the token.
     if (!/^[!-~]+$/.test(text)) {
       throw new GatewayError(

@@ -101,7 +101,7 @@ describe('UsageReader', () => {
   it('reads each node once a minute without a viewer, however many apps it runs', async () => {
     create({ nodeStats: true });
     reader.track({ ...REF, name: 'other' }, objects);
-    expect(reader.unknown(REF)).toMatch(/not been read yet/);
+    expect(reader.isPending(REF)).toBe(true);
     await clock.advance(5_000);
     expect(asked).toEqual(['node-1', 'node-2']);
     expect(told).toContainEqual(REF);

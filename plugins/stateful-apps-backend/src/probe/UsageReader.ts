@@ -147,16 +147,22 @@ export class UsageReader {
       return 'Volume usage requires usage.prometheus or usage.kubeletStats in statefulApps.clusters.';
     }
     const app = this.#apps.get(stringifyAppRef(ref));
+    if (!app) return NOT_READ;
     if (this.#usesNodes()) {
       const problem = nodesOf(app)
         .map(node => (this.#nodes.get(node) ?? newSource()).problem)
         .find(Boolean);
       return problem && (this.#prometheus?.problem ?? problem);
     }
-    const twin = app?.volumes.find(({ key }) => this.#ambiguous.has(key));
+    const twin = app.volumes.find(({ key }) => this.#ambiguous.has(key));
     return twin
       ? `Prometheus has PVC ${twin.key} in several clusters. Select this cluster with usage.prometheus.labels.`
       : this.#prometheus?.problem;
+  }
+
+  /** Whether the first samples of an app are still to come. */
+  isPending(ref: AppRef): boolean {
+    return this.unknown(ref) === NOT_READ;
   }
 
   stop(): void {
@@ -287,6 +293,6 @@ export class UsageReader {
   }
 }
 
-function nodesOf(app: TrackedApp | undefined): string[] {
-  return [...new Set(app?.volumes.flatMap(({ node }) => node ?? []))];
+function nodesOf(app: TrackedApp): string[] {
+  return [...new Set(app.volumes.flatMap(({ node }) => node ?? []))];
 }

@@ -207,7 +207,7 @@ describe('volume usage from Prometheus', () => {
       ],
       [
         { url: closed, token: 'two\nsecret lines' },
-        /token .* invalid characters/,
+        /token .* contains a line break/,
       ],
       [
         { url: closed, labels: { 'a}': 'b' } },

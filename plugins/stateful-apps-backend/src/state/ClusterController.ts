@@ -308,6 +308,7 @@ export class ClusterController {
       clientsAmong: pods => this.#prober.clientsAmong(pods),
       usageOf: objects => this.#usage.usageOf(ref, objects),
       usageUnknown: this.#usage.unknown(ref),
+      isUsagePending: this.#usage.isPending(ref),
       memory: {
         ...this.#history.of(uid),
         ...this.#repairs(ref),

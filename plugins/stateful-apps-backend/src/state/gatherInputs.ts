@@ -36,6 +36,7 @@ export interface AppSources {
   /** Volume usage of these pods and their PVCs. */
   usageOf: (objects: Pick<AppInputs, 'pods' | 'claims'>) => VolumeUsageFacts[];
   usageUnknown?: string;
+  isUsagePending?: boolean;
   /**
    * The stored history of the app's replicas, Raft log, repairs and backups.
    */
@@ -102,6 +103,7 @@ export function gatherInputs(
     ...(sources.causes && { causes: sources.causes }),
     usage: sources.usageOf({ pods, claims }),
     ...(sources.usageUnknown && { usageUnknown: sources.usageUnknown }),
+    ...(sources.isUsagePending && { isUsagePending: true }),
     ...sources.memory,
     ...(sources.previous && { previous: sources.previous }),
     entityRefs: sources.entityRefs,

@@ -232,6 +232,8 @@ export interface AppInputs {
   usage: VolumeUsageFacts[];
   /** Why disk usage is unknown, if it is. */
   usageUnknown?: string;
+  /** Set until a configured source of disk usage has been queried for the first time. */
+  isUsagePending?: boolean;
   history: IdentityChange[];
   /**
    * The last observation of each replica, including this one. Absent if nothing

@@ -72,6 +72,12 @@ export const verdictTrack: Track = {
   tellsFirst: true,
   read({ inputs, view }, before) {
     const value = valueOf(view.verdict);
+    // After a start of the backend, a full volume looks healthy until it is sampled.
+    const isUnconfirmed =
+      inputs.isUsagePending &&
+      view.verdict.state === 'healthy' &&
+      / Volume(Full|Filling)$/.test(before(STATE) ?? '');
+    if (isUnconfirmed) return undefined;
     if (view.verdict.state !== 'unknown') return new Map([[STATE, value]]);
     const since = before(UNKNOWN_SINCE) ?? inputs.now;
     const lasts = Date.parse(inputs.now) - Date.parse(since) >= UNKNOWN_MS;
