@@ -31,13 +31,13 @@ describe('a quorum repair that only needs time', () => {
     expect(plan).toMatchObject({ refusedBy: 'QuorumLost', steps: [] });
     expect(plan.loss).toBeUndefined();
     expect(plan.guards[0].passesAt).toBe(after(30));
-    expect(plan.wait.until).toBe(after(80));
+    expect(plan.wait.until).toBe(after(85));
     expect(plan.wait.sentence).toContain('counts as stopped once');
   });
 
-  it('keeps its deadline, and can be approved exactly then', () => {
+  it('keeps its deadline, and can be approved by then', () => {
     for (const seconds of [5, 31, 58, 79]) {
-      expect(planRepair(at(seconds)).wait.until).toBe(after(80));
+      expect(planRepair(at(seconds)).wait.until).toBe(after(85));
     }
     const { refusedBy, wait } = planRepair(at(80));
     expect({ refusedBy, wait }).toEqual({});

@@ -58,7 +58,7 @@ describe('a node that is ready', () => {
   it('waits for a kubelet that was silent until now to see the deletion', () => {
     expect(fenceIn(withLease({ resumedAt: LATER }))).toMatchObject({
       outcome: 'unknown',
-      passesAt: '2026-11-22T14:38:50.000Z',
+      passesAt: '2026-11-22T14:38:55.000Z',
     });
   });
 
@@ -70,7 +70,7 @@ describe('a node that is ready', () => {
     });
     expect(fenceIn(slow)).toMatchObject({
       outcome: 'unknown',
-      passesAt: '2026-11-22T14:38:50.000Z',
+      passesAt: '2026-11-22T14:38:55.000Z',
     });
   });
 

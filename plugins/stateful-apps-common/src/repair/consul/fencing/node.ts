@@ -77,8 +77,7 @@ function fenceOfReady(
     from.gracePeriodSeconds ?? 0,
   );
   const needed = since + DELETION_SEEN_MS + graceSeconds * 1000;
-  const left = needed - Date.parse(renewedAt);
-  if (left <= 0) {
+  if (Date.parse(renewedAt) >= needed) {
     return { ...found, state: 'fenced', why: `stopped on ${name}` };
   }
   if (timeSince(context, renewedAt)! > SILENT_MS) {
@@ -91,8 +90,9 @@ function fenceOfReady(
   return {
     ...found,
     state: 'waiting',
-    // The proof is the first renewal after the wait.
-    fencedAt: Date.parse(renewedAt) + Math.ceil(left / RENEWAL_MS) * RENEWAL_MS,
+    // The proof is the first renewal after the wait. Renewals drift, so the mean
+    // keeps a countdown from jumping.
+    fencedAt: needed + RENEWAL_MS / 2,
     why: `ran on ${name} until recently, and counts as stopped once the node has renewed its Lease for ${
       DELETION_SEEN_MS / 1000
     } s plus the pod's grace period of ${graceSeconds} s`,
