@@ -95,15 +95,7 @@ async function queryUrl(
 ): Promise<Answer> {
   const headers: Record<string, string> = { accept: 'application/json' };
   if (token) {
-    const text = await resolveTextSetting(token);
-    // Checked here, because the error of `fetch` would quote the token.
-    if (!/^[!-~]+$/.test(text)) {
-      throw new GatewayError(
-        'unreadable',
-        `The token in ${token.at} contains spaces or other invalid characters.`,
-      );
-    }
-    headers.authorization = `Bearer ${text}`;
+    headers.authorization = `Bearer ${await resolveTextSetting(token)}`;
   }
   try {
     const { status, body } = await fetch(

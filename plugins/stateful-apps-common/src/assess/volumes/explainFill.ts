@@ -14,8 +14,8 @@ export interface FillFinding {
   evidence: Evidence[];
 }
 
-/** How to get more space on a PVC, as far as its storage allows. @internal */
-export function moreSpaceStep(
+/** How to get more space on a PVC, as far as its storage allows. */
+function moreSpaceStep(
   { inputs }: AssessContext,
   { claim, sharedDisk, mountPath }: VolumeView,
 ): NextStep {
