@@ -82,9 +82,9 @@ export interface Config {
         snapshotTokenFile?: string;
 
         /**
-         * The CA of the servers' certificates, as PEM. Without ACLs, no token
-         * is needed besides it. Default: the CAs that Node.js trusts, which
-         * requires `serverName`.
+         * The CA of the servers' certificates, as PEM or base64. Without ACLs,
+         * no token is needed besides it. Default: the CAs that Node.js trusts,
+         * which requires `serverName`.
          */
         ca?: string;
 

@@ -71,12 +71,13 @@ function readHandwritten(root, checksum) {
 
 /** `allow-all`, `exported` for the policy of `-node`, or `unknown`. */
 function readPolicy(root) {
-  if (!existsSync(join(root, 'package.json'))) return 'unknown';
-  const backends = readWorkspaces(root).filter(
-    ({ role, folder }) =>
-      role.startsWith('backend') || folder === 'packages/backend',
+  const hasWorkspaces = existsSync(join(root, 'package.json'));
+  const backends = (hasWorkspaces ? readWorkspaces(root) : []).filter(
+    ({ role }) => role.startsWith('backend'),
   );
-  const code = withoutComments(readSources(root, backends));
+  // The usual folder counts even if its package.json names no role.
+  const sources = [...backends, { folder: 'packages/backend' }];
+  const code = withoutComments(readSources(root, sources));
   const isDiscovered =
     /\bdiscoveryFeatureLoader\b/.test(code) &&
     backends.some(({ manifest }) => manifest.dependencies?.[ALLOW_ALL]);

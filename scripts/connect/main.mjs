@@ -73,7 +73,7 @@ Requires the namespace ${cluster.serviceAccountNamespace}.`;
     ...{ root, cluster, all, backstage, known, keys, roles, objects },
     manifests: toComment(header) + objects.map(toYaml).join('---\n'),
     config: buildConfig(all, backstage),
-    notes: notesFor({ cluster, previous, all, backstage, kubeconfig }),
+    notes: notesFor({ cluster, previous, saved, all, backstage, kubeconfig }),
   };
 }
 

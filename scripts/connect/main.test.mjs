@@ -220,7 +220,8 @@ test('regenerates all saved clusters, with their own settings', t => {
   saved.clusters[0].settings = { consul };
   repo.write(file, JSON.stringify(saved));
 
-  connect('--context lab --namespaces course --write');
+  const { stdout } = connect('--context lab --namespaces course --backup-store /data --write');
+  assert.match(stdout, /the backup store changes/);
 
   const { clusters, repair } = config().statefulApps;
   assert.deepEqual(

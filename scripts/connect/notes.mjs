@@ -35,7 +35,7 @@ function mergeNote({ lists, keys, isConfigEdited }) {
 }
 
 /** What the user must know or do, besides applying the manifests. */
-export function notesFor({ cluster, previous, all, backstage, kubeconfig }) {
+export function notesFor({ cluster, previous, saved, all, backstage, kubeconfig }) {
   const has = feature => cluster.features.includes(feature);
   const formerHome = previous?.serviceAccountNamespace;
   return [
@@ -45,6 +45,9 @@ export function notesFor({ cluster, previous, all, backstage, kubeconfig }) {
       !all.backupStore &&
       !backstage.hasStore &&
       "Warning: backups go to the backend's working directory, which a container loses. Set --backup-store to a persistent directory or an S3 bucket.",
+    saved.keys?.backups &&
+      JSON.stringify(saved.backupStore ?? null) !== JSON.stringify(all.backupStore ?? null) &&
+      'Warning: the backup store changes. Existing backups are not listed until you copy their files to the new store.',
     cluster.features.length > 0 &&
       (cluster.skipTLSVerify || cluster.url?.startsWith('http:')) &&
       "Warning: the context does not verify the API server's certificate. Unless the server is on loopback, the gateway then refuses creation, repairs and backups.",

@@ -26,10 +26,13 @@ import { GatewayErrorReason } from './GatewayError';
  * - `GET  {base}/clusters/:cluster/nodes/:node/lease`: `{ object }`, the Lease of
  *   its kubelet, or `{}` if there is none.
  * - `GET  {base}/clusters/:cluster/nodes/:node/stats`: the kubelet's summary.
- * - `GET  {base}/clusters/:cluster/setup/:use/identity`: `{ username? }`, after
- *   reloading the credential.
+ * - `GET  {base}/clusters/:cluster/setup/:use/identity`: `{ username?, isShared? }`,
+ *   after reloading the credential.
  * - `POST {base}/clusters/:cluster/setup/:use/access-reviews` with `namespace`
  *   and `{ permissions }`: `{ allowed }`, one boolean each.
+ * - `GET  {base}/clusters/:cluster/namespaces/:namespace/pods/:pod/consul-tokens`
+ *   with the member's address and `test`: which Consul tokens the gateway has
+ *   and, with `test`, what Consul says about each. Never a token itself.
  *
  * Below `{base}/clusters/:cluster/create` requests use the credential
  * of `statefulApps.create.clusters`, for the resources of
