@@ -31,8 +31,38 @@ function diff(live, wanted) {
   ];
 }
 
+/** The Secret's name and the ServiceAccount's UID that a token was issued for. */
+function originOf(token) {
+  try {
+    const claims = JSON.parse(Buffer.from(token.split('.')[1], 'base64url'));
+    const claim = name => claims[`kubernetes.io/serviceaccount/${name}`];
+    return { secret: claim('secret.name'), uid: claim('service-account.uid') };
+  } catch {
+    return {};
+  }
+}
+
+/**
+ * The ServiceAccounts whose saved token was revoked by deleting its Secret. A
+ * new Secret of the same name would make that token valid again, unless the
+ * ServiceAccount is recreated too.
+ */
+function findRevoked(live, savedTokens) {
+  const secrets = live.filter(({ kind }) => kind === 'Secret');
+  const revoked = savedTokens
+    .map(originOf)
+    .filter(it => it.uid && !secrets.some(s => s.metadata.name === it.secret));
+  return live.filter(
+    ({ kind, metadata }) =>
+      kind === 'ServiceAccount' &&
+      revoked.some(
+        it => it.uid === metadata.uid && it.secret === `${metadata.name}-token`,
+      ),
+  );
+}
+
 /** Compares the objects with the cluster. Changes nothing. */
-export async function planChanges(kubectl, cluster, objects) {
+export async function planChanges(kubectl, cluster, objects, savedTokens) {
   const { serviceAccountNamespace: home } = cluster;
   const needed = [
     ...new Set(objects.flatMap(({ metadata }) => metadata.namespace ?? [])),
@@ -60,7 +90,9 @@ export async function planChanges(kubectl, cluster, objects) {
     kind: 'Namespace',
     metadata: { name: home },
   };
-  const found = new Map(live.map(it => [describeObject(it), it]));
+  const revoked = findRevoked(live, savedTokens);
+  const kept = live.filter(it => !revoked.includes(it));
+  const found = new Map(kept.map(it => [describeObject(it), it]));
   const changes = [...(existing.includes(home) ? [] : [homeObject]), ...objects]
     .map(object => {
       const name = describeObject(object);
@@ -76,15 +108,20 @@ export async function planChanges(kubectl, cluster, objects) {
   return {
     changed: changes.map(({ object }) => object),
     stale,
+    revoked,
     lines: [
+      ...revoked.map(
+        it => `delete   ${describeObject(it)}, which revokes all its tokens`,
+      ),
       ...changes.flatMap(({ lines }) => lines),
       ...stale.map(it => `delete   ${describeObject(it)}`),
     ],
   };
 }
 
-export async function applyChanges(kubectl, { changed, stale }) {
+export async function applyChanges(kubectl, { changed, stale, revoked }) {
   try {
+    if (revoked.length > 0) await kubectl.run(['delete'], revoked);
     if (changed.length > 0) {
       // The diff has shown the edits of others that this reverts.
       const flags = [

@@ -90,9 +90,12 @@ function printYaml({ manifests, config, notes }) {
 }
 
 /** Brings the cluster up to date, and returns the tokens by variable. */
-async function apply(kubectl, { cluster, roles, objects, notes }, { yes }) {
+async function apply(kubectl, plan, { yes }) {
+  const { cluster, roles, objects, notes, known } = plan;
+  const accounts = accountsOf(roles);
+  const saved = accounts.flatMap(it => known[tokenVariable(cluster, it)] ?? []);
   print(`Cluster ${cluster.name}, API server ${cluster.url}\n`);
-  const changes = await planChanges(kubectl, cluster, objects);
+  const changes = await planChanges(kubectl, cluster, objects, saved);
   print(changes.lines.join('\n') || 'The cluster is up to date.');
   if (changes.lines.length > 0) {
     if (!yes && !process.stdin.isTTY) {
@@ -106,7 +109,6 @@ async function apply(kubectl, { cluster, roles, objects, notes }, { yes }) {
     }
     await applyChanges(kubectl, changes);
   }
-  const accounts = accountsOf(roles);
   const tokens = await readTokens(kubectl, cluster, accounts);
   return Object.fromEntries(
     accounts.map((it, index) => [tokenVariable(cluster, it), tokens[index]]),

@@ -90,6 +90,23 @@ test('applies once, keeps secrets out of sight, and removes only its own binding
   assert.deepEqual(readSecrets(repo.path), secrets);
 });
 
+test('replaces only the token whose Secret was deleted', t => {
+  const { repo, cluster, connect } = setUp(t);
+  connect('--namespaces shop --apply -y');
+  const before = readSecrets(repo.path);
+  cluster.edit(objects =>
+    objects.filter(it => it.metadata.name !== 'stateful-apps-probe-token'),
+  );
+
+  assert.match(connect('--apply -y').stdout, /revokes all its tokens/);
+
+  const after = readSecrets(repo.path);
+  assert.deepEqual(
+    Object.keys(before).filter(name => before[name] !== after[name]),
+    ['STATEFUL_APPS_PROD_PROBE_TOKEN'],
+  );
+});
+
 test('changes nothing without a confirmation or with a mistyped namespace', t => {
   const { repo, cluster, connect } = setUp(t);
   const before = repo.snapshot();
@@ -155,10 +172,8 @@ test('--check fails on missing and forbidden access, and on a wrong token', t =>
   );
   assert.equal(secrets.status, 1);
 
-  repo.write(
-    SECRETS_FILE,
-    repo.read(SECRETS_FILE).replace('apps-backup', 'apps-read'),
-  );
+  const readToken = readSecrets(repo.path).STATEFUL_APPS_PROD_READ_TOKEN;
+  repo.append(SECRETS_FILE, `STATEFUL_APPS_PROD_BACKUP_TOKEN=${readToken}\n`);
   const { status, stdout } = check([
     ...applied.filter(
       it => it.metadata.name !== 'stateful-apps-repair.backstage',
@@ -220,7 +235,9 @@ test('regenerates all saved clusters, with their own settings', t => {
   saved.clusters[0].settings = { consul };
   repo.write(file, JSON.stringify(saved));
 
-  const { stdout } = connect('--context lab --namespaces course --backup-store /data --write');
+  const { stdout } = connect(
+    '--context lab --namespaces course --backup-store /data --write',
+  );
   assert.match(stdout, /the backup store changes/);
 
   const { clusters, repair } = config().statefulApps;

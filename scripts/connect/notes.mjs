@@ -35,7 +35,14 @@ function mergeNote({ lists, keys, isConfigEdited }) {
 }
 
 /** What the user must know or do, besides applying the manifests. */
-export function notesFor({ cluster, previous, saved, all, backstage, kubeconfig }) {
+export function notesFor({
+  cluster,
+  previous,
+  saved,
+  all,
+  backstage,
+  kubeconfig,
+}) {
   const has = feature => cluster.features.includes(feature);
   const formerHome = previous?.serviceAccountNamespace;
   return [
@@ -46,7 +53,8 @@ export function notesFor({ cluster, previous, saved, all, backstage, kubeconfig 
       !backstage.hasStore &&
       "Warning: backups go to the backend's working directory, which a container loses. Set --backup-store to a persistent directory or an S3 bucket.",
     saved.keys?.backups &&
-      JSON.stringify(saved.backupStore ?? null) !== JSON.stringify(all.backupStore ?? null) &&
+      JSON.stringify(saved.backupStore ?? null) !==
+        JSON.stringify(all.backupStore ?? null) &&
       'Warning: the backup store changes. Existing backups are not listed until you copy their files to the new store.',
     cluster.features.length > 0 &&
       (cluster.skipTLSVerify || cluster.url?.startsWith('http:')) &&

@@ -1,5 +1,6 @@
 // Stands in for kubectl. The cluster is the list of objects in `CLUSTER_FILE`,
 // and every call that changes it is appended to `CLUSTER_FILE.log`.
+import { randomUUID } from 'node:crypto';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 
 const file = process.env.CLUSTER_FILE;
@@ -8,7 +9,7 @@ const [verb, kinds, ...names] = args.filter(arg => !arg.startsWith('-'));
 const option = name =>
   args.find(arg => arg.startsWith(`--${name}=`))?.slice(name.length + 3);
 const input = option('filename') ? JSON.parse(readFileSync(0)).items : [];
-const objects = JSON.parse(readFileSync(file));
+let objects = JSON.parse(readFileSync(file));
 const keyOf = ({ kind, metadata }) =>
   `${kind} ${metadata.namespace} ${metadata.name}`;
 const isGiven = object => input.some(it => keyOf(it) === keyOf(object));
@@ -36,11 +37,25 @@ function allows({ user, resourceAttributes: wanted }) {
   );
 }
 
-function withToken(object) {
-  if (object.kind !== 'Secret') return object;
-  const { namespace, annotations } = object.metadata;
+/** Like Kubernetes, derives a token only from the Secret's name and the ServiceAccount. */
+function store(object) {
+  const { name, namespace, annotations } = object.metadata;
+  const stored = {
+    ...object,
+    metadata: { ...object.metadata, uid: randomUUID() },
+  };
+  objects = [...objects.filter(it => keyOf(it) !== keyOf(object)), stored];
+  if (object.kind !== 'Secret') return;
   const account = annotations['kubernetes.io/service-account.name'];
-  return { ...object, data: { token: btoa(`canary:${namespace}:${account}`) } };
+  const { uid } = objects.find(
+    it => it.kind === 'ServiceAccount' && it.metadata.name === account,
+  ).metadata;
+  const claims = JSON.stringify({
+    sub: `system:serviceaccount:${namespace}:${account}`,
+    'kubernetes.io/serviceaccount/secret.name': name,
+    'kubernetes.io/serviceaccount/service-account.uid': uid,
+  });
+  stored.data = { token: btoa(`canary.${btoa(claims)}.signature`) };
 }
 
 function matches({ kind, metadata }) {
@@ -66,14 +81,13 @@ if (verb === 'config') {
   );
 } else if (verb === 'create') {
   for (const { spec } of input) {
-    const username = spec.token?.replace('canary', 'system:serviceaccount');
+    const username =
+      spec.token && JSON.parse(atob(spec.token.split('.')[1])).sub;
     console.log(username ?? allows(spec));
   }
 } else {
   appendFileSync(`${file}.log`, `${verb}\n`);
-  const added = verb === 'apply' ? input.map(withToken) : [];
-  writeFileSync(
-    file,
-    JSON.stringify([...objects.filter(it => !isGiven(it)), ...added]),
-  );
+  if (verb === 'apply') input.forEach(store);
+  else objects = objects.filter(it => !isGiven(it));
+  writeFileSync(file, JSON.stringify(objects));
 }
