@@ -27,7 +27,9 @@ export function assessAccess(
     .filter(({ denied }) => denied.length > 0);
   const missing = denials.filter(({ need }) => need !== 'optional');
   const isFailed = missing.some(({ need }) => need === 'required');
-  const username = isBorrowed ? undefined : facts.username;
+  // No command may bind a role to an account that the Kubernetes plugin uses.
+  const isShared = isBorrowed || facts.isShared;
+  const username = isShared ? undefined : facts.username;
   const gap = findGap(facts, username);
   if (missing.length === 0) return gap ?? granted(facts, denials);
   const commands = missing.flatMap(it => commandsFor(it, facts, username));
@@ -37,8 +39,10 @@ export function assessAccess(
       ' ',
     ),
     fix: [
-      isBorrowed
-        ? 'Set a probe token first, as described above. Then grant the permissions to its ServiceAccount.'
+      isShared
+        ? `Set a ${
+            isBorrowed ? 'probe' : 'dedicated'
+          } token first, as described above. Then grant the permissions to its ServiceAccount.`
         : 'Grant the permissions. If a command reports a missing namespace, create the namespace first.',
       !username &&
         !isBorrowed &&

@@ -286,7 +286,10 @@ describe('assessSetup', () => {
     });
 
     it('warns about a ServiceAccount that the Kubernetes plugin shares', () => {
-      const result = assess({ credential: { isShared: true } });
+      const username = 'system:serviceaccount:backstage:reader';
+      const credential = { isShared: true, username };
+      const result = assess({ credential, denied: ['repair'] });
+      expect(result['repair-rbac'].commands.join()).not.toContain('reader');
       expect(result['repair-credential'].status).toBe('warning');
     });
   });
