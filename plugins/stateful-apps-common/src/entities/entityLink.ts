@@ -21,6 +21,7 @@ function normalize(entityRef: string): string | undefined {
  * word has a `:` or `/`; other text with spaces, such as a title, is dropped,
  * because its words could give permissions to unrelated entities.
  *
+ * @deprecated Internal to the plugins, and may be removed in a later release.
  * @public
  */
 export function splitEntityRefs(annotation: string): string[] {

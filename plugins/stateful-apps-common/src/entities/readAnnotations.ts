@@ -87,6 +87,8 @@ export function readAnnotations(
  * Syntax errors and misspelt keys in an entity's annotations, one message each.
  *
  * @param clusters - Known cluster names, as for `parseStatefulSetAnnotation`.
+ *
+ * @deprecated Internal to the plugins, and may be removed in a later release.
  * @public
  */
 export function findAnnotationErrors(

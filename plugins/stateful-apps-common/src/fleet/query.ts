@@ -66,6 +66,7 @@ export function hasNoRecentBackup(row: AppSummary, nowMs: number): boolean {
  * durable storage, the fullest volume, a missing or the oldest backup, and the
  * latest change.
  *
+ * @deprecated Internal to the plugins, and may be removed in a later release.
  * @public
  */
 export function appSortValue(
@@ -98,6 +99,7 @@ export function appSortValue(
  * The order of `GET /apps`. Ties are sorted by name, namespace and cluster,
  * always ascending.
  *
+ * @deprecated Internal to the plugins, and may be removed in a later release.
  * @public
  */
 export function compareApps(

@@ -38,6 +38,8 @@ type Entries = Record<string, unknown>;
  *
  * @param config - The whole app config, because `statefulApps` itself may be misspelt.
  * @param clusters - The names that the Kubernetes plugin has. If absent, names are not checked.
+ *
+ * @deprecated Internal to the plugins, and may be removed in a later release.
  * @public
  */
 export function findConfigProblems(
@@ -58,6 +60,7 @@ export function findConfigProblems(
  * The messages of the problems that can affect a setting, joined. A problem
  * affects the setting that it is about, its parents and its children.
  *
+ * @deprecated Internal to the plugins, and may be removed in a later release.
  * @public
  */
 export function describeConfigProblems(

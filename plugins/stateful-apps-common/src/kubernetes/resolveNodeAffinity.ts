@@ -6,6 +6,8 @@ import { NodeFacts, PersistentVolumeFacts } from '../model';
  * drivers pin local volumes by keys of their own, such as `openebs.io/nodeid`.
  *
  * @returns the volume with `pinnedToNodes`, or unchanged if no node matches.
+ *
+ * @deprecated Internal to the plugins, and may be removed in a later release.
  * @public
  */
 export function resolveNodeAffinity(

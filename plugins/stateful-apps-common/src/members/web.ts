@@ -9,6 +9,7 @@ const PATH = /^\/[\w.~/-]{0,255}$/;
  * Whether a path may be requested from a web server. The path is appended to
  * the pod's proxy URL, so it must not be able to leave that URL.
  *
+ * @deprecated Internal to the plugins, and may be removed in a later release.
  * @public
  */
 export function isWebPath(path: string): boolean {

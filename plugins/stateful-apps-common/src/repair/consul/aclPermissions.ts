@@ -59,7 +59,12 @@ export function canGoWithoutToken({
   );
 }
 
-/** Whether the servers enforce, report or last reported ACLs, or else the manifest enables them. @public */
+/**
+ * Whether the servers enforce, report or last reported ACLs, or else the manifest enables them.
+ *
+ * @deprecated Internal to the plugins, and may be removed in a later release.
+ * @public
+ */
 export function usesAcls(inputs: AppInputs): boolean {
   return (
     completedSet(inputs).app.consul?.acl === true ||
