@@ -116,6 +116,23 @@ async function browserTests(tier) {
   };
 }
 
+/** Browser tests need only the app, because they run the backend from source. */
+const buildApp = () => yarn(['workspace', 'app', 'build']);
+
+/** The rest of `build:all`, which would build the app again. */
+async function buildPackages() {
+  const commands = [
+    ...(existsSync(join(root, 'dist-types')) ? [] : [['tsc']]),
+    ['backstage-cli', 'repo', 'build'],
+    ['workspace', 'backend', 'build', '--skip-build-dependencies'],
+  ];
+  for (const command of commands) {
+    const result = await yarn(command);
+    if (!result.ok) return result;
+  }
+  return { ok: true };
+}
+
 /**
  * A check prints its output when it ends, so that parallel steps do not
  * interleave.
@@ -156,14 +173,14 @@ export const steps = {
     check(runWhenIdle, 'openapi', ['openapi:lint']),
     tests('scripts', () => scriptTests('standard')),
     tests('unit', () => unitTests('standard')),
-    tests('build', () => yarn(['build:all']), 'types'),
+    tests('build', buildApp),
     tests('browser', () => browserTests('standard'), 'build'),
   ],
   slow: [
     tests('scripts', () => scriptTests('slow')),
     tests('unit', () => unitTests('slow')),
-    // Browser tests run the backend from source, and the app builds without `types`.
-    tests('build', () => yarn(['workspace', 'app', 'build'])),
+    tests('build', buildApp),
     tests('browser', () => browserTests('slow'), 'build'),
+    tests('packages', buildPackages, 'build'),
   ],
 };

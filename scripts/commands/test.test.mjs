@@ -18,6 +18,7 @@ test('--skip leaves all other steps', () => {
     'scripts',
     'unit',
     'browser',
+    'packages',
   ]);
 });
 
