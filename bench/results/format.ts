@@ -19,9 +19,9 @@ export function toCsv(results: Result[]): string {
     .join('\n');
 }
 
-/** The results as a Markdown table. */
+/** The results as a Markdown table for the manual, without IDs and goals. */
 export function toMarkdown(results: Result[]): string {
-  const line = (row: string[]) => `| ${row.join(' | ')} |`;
+  const line = (row: string[]) => `| ${row.slice(1, -2).join(' | ')} |`;
   return [
     line(HEADER),
     line(HEADER.map((_, i) => (i >= 4 && i <= 6 ? '---:' : '---'))),

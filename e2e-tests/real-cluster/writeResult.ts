@@ -2,13 +2,7 @@ import { appendFile, mkdir, writeFile } from 'node:fs/promises';
 import { cpus, release, tmpdir, type } from 'node:os';
 import { dirname, join } from 'node:path';
 import { toMarkdown } from '../../bench/results/format';
-import {
-  CheckResult,
-  LEADERLESS_SECONDS,
-  RepairTimes,
-  Report,
-  VerdictTimes,
-} from './Report';
+import { CheckResult, RepairTimes, Report, VerdictTimes } from './Report';
 
 /** A log of the run. Its figures are copied to `docs/benchmarks.md`. */
 const FILE = join('.cache', 'cluster-results.md');
@@ -127,7 +121,6 @@ function leaderlessTable(verdicts: readonly VerdictTimes[]): string {
       size: `${seconds.length} scenarios that lose the leader`,
       unit: 's',
       plugin: Math.max(0, ...seconds),
-      goal: { atMost: LEADERLESS_SECONDS },
     },
   ]);
 }
