@@ -31,6 +31,7 @@ import {
 } from './gateway/serviceRefs';
 import { setupGatewayServiceRef } from './gateway/SetupGatewayClient';
 import { DatabaseHistoryStore } from './history/DatabaseHistoryStore';
+import { Lineages } from './history/Lineages';
 import { scheduleRetention } from './history/retention';
 import { LeftoversService } from './leftovers/LeftoversService';
 import { createLeftoversRouter } from './leftovers/router';
@@ -42,6 +43,7 @@ import { durationWarnings } from './lib/durationSettings';
 import { AppLogs } from './logs/AppLogs';
 import { metricsServiceRef } from './metrics/metricsService';
 import { startMetrics } from './metrics/startMetrics';
+import { startCertificateNotifications } from './notifications/certificateNotifications';
 import { DatabaseNoticeStore } from './notifications/DatabaseNoticeStore';
 import { publishVerdicts } from './notifications/events';
 import { NoticeRetention } from './notifications/NoticeStore';
@@ -126,6 +128,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           logger.warn(warning);
         const knex = await openDatabase(deps.database);
         const history = new DatabaseHistoryStore(knex);
+        const lineages = await Lineages.load({ knex, logger });
         const timelines = new DatabaseTimelineStore(knex);
         const notices = new DatabaseNoticeStore(knex);
         const store = new AppStore(clock);
@@ -170,6 +173,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           gateway,
           apps: store,
           history,
+          lineages,
           timeline,
           viewers,
           repairs: ref => traces.of(ref),
@@ -223,6 +227,7 @@ export const statefulAppsPlugin = createBackendPlugin({
         if (settings.off === undefined) repairs.executor.start();
         const memories = [
           history,
+          lineages,
           timelines,
           trendTable,
           noticeRetention,
@@ -241,6 +246,12 @@ export const statefulAppsPlugin = createBackendPlugin({
           publishVerdicts(notifierOptions),
           await startOwnerNotifications({
             ...notifierOptions,
+            owners: access.owners,
+          }),
+          startCertificateNotifications({
+            ...deps,
+            apps: store,
+            knex,
             owners: access.owners,
           }),
           access.owners.watch(clock),

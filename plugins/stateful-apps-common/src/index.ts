@@ -229,7 +229,13 @@ export {
   suspectLogs,
 } from './assess/causes/sightings';
 /** @internal */
+export { assessWithClock } from './assess/assessApp';
+/** @internal */
+export { nextLineage } from './assess/consul/history/nextLineage';
+/** @internal */
 export { RENEWAL_MS } from './assess/consul/certificates';
+/** @internal */
+export { certificateNotice } from './notices';
 /** @internal */
 export { needsNormalEvents } from './assess/needsNormalEvents';
 export { explainApp, type ExplainedApp } from './explainApp';

@@ -1,4 +1,5 @@
 import { hasRoom } from './assess/volumes/usage';
+import { RENEWAL_MS } from './assess/consul/certificates';
 import { AppView, HealthState, isWorse } from './model';
 
 /** A notification for the owners of an app. @public */
@@ -139,5 +140,28 @@ function noticeOf({ ref, verdict }: AppView, value: string): Notice {
     title: `${ref.namespace}/${ref.name} on ${ref.cluster} ${title}`,
     description: next ? `${sentence} ${next.sentence}` : sentence,
     severity,
+  };
+}
+
+/**
+ * The notification about a server certificate in its last 30 days. `told` is
+ * the expiry, so each certificate is announced once.
+ *
+ * @internal
+ */
+export function certificateNotice(
+  { ref, certificateExpiresAt: expiresAt }: AppView,
+  now: string,
+): Required<Notice> | undefined {
+  const leftMs = Date.parse(expiresAt ?? '') - Date.parse(now);
+  // After expiry, the app's status notifies the owners.
+  if (!expiresAt || leftMs > RENEWAL_MS || leftMs <= 0) return undefined;
+  return {
+    told: expiresAt,
+    title: `The certificate of ${ref.namespace}/${ref.name} on ${
+      ref.cluster
+    } expires on ${expiresAt.slice(0, 10)}`,
+    description: `A Consul server's TLS certificate expires at ${expiresAt}. After that, a restarted server cannot rejoin. Renew the certificate, then reload the servers.`,
+    severity: 'normal',
   };
 }

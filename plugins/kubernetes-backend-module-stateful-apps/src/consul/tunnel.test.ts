@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import http from 'node:http';
 import https from 'node:https';
 import { TLSSocket } from 'node:tls';
@@ -131,6 +132,14 @@ describe('members that require a token or certificate', () => {
   const failure = async (...args: Parameters<typeof ask>) =>
     (await ask(...args)).failure;
   const urls = () => api.seen.map(({ url }) => url);
+
+  it('show when their certificate expires, without a CA and without a request', async () => {
+    const { text } = await ask('nobody', 'tls-certificate');
+    expect(JSON.parse(text!)).toEqual({
+      notAfter: new X509Certificate(server.cert).validTo,
+    });
+    expect(consul.seen).toEqual([]);
+  });
 
   it('get the token over end-to-end TLS, and only for requests that need it', async () => {
     expect(await ask('consul')).toMatchObject({

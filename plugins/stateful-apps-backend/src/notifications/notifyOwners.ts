@@ -27,7 +27,7 @@ export async function notifyOwners(
   to: { notifications: NotificationService; owners: Recipients },
   app: OwnedApp,
   notice: Notice,
-  topic: 'verdict' | 'backup' = 'verdict',
+  topic: 'verdict' | 'backup' | 'certificate' = 'verdict',
   incident?: string,
 ): Promise<void> {
   const entityRef = await to.owners.recipientsOf(app);
@@ -45,7 +45,7 @@ export async function notifyOwners(
 function toPayload(
   { ref, entityRefs }: Pick<AppView, 'ref' | 'entityRefs'>,
   { title, description, severity }: Notice,
-  topic: 'verdict' | 'backup',
+  topic: 'verdict' | 'backup' | 'certificate',
   incident: string | undefined,
 ): NotificationSendOptions['payload'] {
   const app = stringifyAppRef(ref);

@@ -25,7 +25,7 @@ const FORGET_MS = 30_000;
 
 const TAIL_LINES = 200;
 const MAX_BYTES = 256 * 1024;
-const TIMEOUT_MS = 5_000;
+const TIMEOUT_MS = 15_000;
 /** The number of apps whose logs are read at once, one log each. */
 const MAX_READERS = 4;
 

@@ -12,7 +12,7 @@ type Certificate = ConsulProbe['certificate'];
 /** Each read opens a port-forward, and a server that requires mTLS logs an error for it. */
 const INTERVAL_MS = 60 * 60_000;
 const DUE_INTERVAL_MS = 5 * 60_000;
-const RETRY_MS = 2 * 60_000;
+const RETRY_MS = 60_000;
 /** After expiry, an operator is waiting for the renewal to show. */
 const EXPIRED_INTERVAL_MS = 20_000;
 

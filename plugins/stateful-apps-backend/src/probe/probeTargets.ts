@@ -47,11 +47,3 @@ function runs(pod: PodFacts, container: string): boolean {
     ({ name, state }) => name === container && state === 'running',
   );
 }
-
-/** The pod fields that can change a probe's result. */
-export function podFingerprint(pod: PodFacts): string {
-  const containers = pod.containers.map(
-    ({ containerId, ready }) => `${containerId} ${ready}`,
-  );
-  return [pod.uid, pod.phase, pod.deletionTimestamp, ...containers].join(' ');
-}

@@ -4,21 +4,23 @@ import {
   AppRef,
   appUidOf,
   AppView,
-  assessApp,
+  assessWithClock,
   completedSet,
   countAdvice,
   FailureMode,
+  OutageClock,
   PodFacts,
   StatefulSetFacts,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
 import { HistoryRecorder } from '../history/HistoryRecorder';
+import { Lineages } from '../history/Lineages';
 import { Clock } from '../lib/clock';
 import { SlicedQueue } from '../lib/SlicedQueue';
 import { CauseReader } from '../probe/CauseReader';
 import { MemberProber } from '../probe/MemberProber';
-import { podFingerprint, probeTargets } from '../probe/probeTargets';
+import { probeTargets } from '../probe/probeTargets';
 import { UsageReader } from '../probe/UsageReader';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import { ClusterWatcher } from '../watch/types';
@@ -26,6 +28,7 @@ import { AppRecord, AppStore } from './AppStore';
 import { AssessmentScheduler } from './AssessmentScheduler';
 import { hasEssentials } from './clusterStatus';
 import { entityRefsOf } from './entityRefsOf';
+import { fingerprintOf } from './fingerprintOf';
 import { freshnessFor } from './freshnessFor';
 import { gatherInputs } from './gatherInputs';
 import { goneReason } from './goneReason';
@@ -58,6 +61,7 @@ export class ClusterController {
   readonly #watcher: ClusterWatcher;
   readonly #apps: AppStore;
   readonly #history: HistoryRecorder;
+  readonly #lineages?: Lineages;
   readonly #timeline: TimelineRecorder;
   readonly #prober: MemberProber;
   readonly #usage: UsageReader;
@@ -72,6 +76,7 @@ export class ClusterController {
   readonly #trackedByName = new Map<string, AssessmentScheduler>();
   /** A fingerprint of each app's pods and nodes at its last assessment. */
   readonly #fingerprints = new Map<string, string>();
+  readonly #outageClocks = new Map<string, OutageClock>();
   /** Apps whose last assessment failed, so that each failure is logged once. */
   readonly #failing = new Set<string>();
 
@@ -80,6 +85,7 @@ export class ClusterController {
     watcher: ClusterWatcher;
     apps: AppStore;
     history: HistoryRecorder;
+    lineages?: Lineages;
     timeline: TimelineRecorder;
     prober: (onProbe: (ref: AppRef) => void) => MemberProber;
     usage: (onUsage: (ref: AppRef) => void) => UsageReader;
@@ -95,6 +101,7 @@ export class ClusterController {
     this.#watcher = options.watcher;
     this.#apps = options.apps;
     this.#history = options.history;
+    this.#lineages = options.lineages;
     this.#timeline = options.timeline;
     this.#prober = options.prober(ref => this.requeue(ref));
     this.#usage = options.usage(ref =>
@@ -245,6 +252,7 @@ export class ClusterController {
     app.end();
     this.#tracked.delete(uid);
     this.#fingerprints.delete(uid);
+    this.#outageClocks.delete(uid);
     this.#failing.delete(uid);
     this.#history.close(uid);
     // A recreated StatefulSet of the same name may have replaced this one.
@@ -274,7 +282,8 @@ export class ClusterController {
         view.kind === set.app.kind ? set : completedSet(this.#gather(app, set));
       record = this.#apps.put(view, observed);
       if (this.#failing.delete(uid)) {
-        this.#logger.info(`${nameOf(ref)} can be assessed again.`);
+        const name = stringifyAppRef(ref);
+        this.#logger.info(`StatefulSet ${name} can be assessed again.`);
       }
     } catch (error) {
       record = this.#apps.put(this.#failed(app, set, error as Error), set);
@@ -311,6 +320,8 @@ export class ClusterController {
       isUsagePending: this.#usage.isPending(ref),
       memory: {
         ...this.#history.of(uid),
+        lineage: this.#lineages?.of(ref),
+        outageClock: this.#outageClocks.get(uid),
         ...this.#repairs(ref),
         ...(backups && { backups }),
       },
@@ -328,10 +339,14 @@ export class ClusterController {
     );
     this.#observe(app, set, inputs.pods);
     this.#usage.track(app.ref, inputs);
-    const view = assessApp(
-      { ...inputs, ...this.#history.observe({ ...inputs, freshness }) },
-      this.#apps.revision,
-    );
+    const observed = {
+      ...inputs,
+      ...this.#history.observe({ ...inputs, freshness }),
+    };
+    observed.lineage = this.#lineages?.observe(observed);
+    const { revision } = this.#apps;
+    const { view, outageClock } = assessWithClock(observed, revision);
+    if (outageClock) this.#outageClocks.set(app.uid, outageClock);
     this.#causes?.observe(inputs, view);
     this.#timeline.observe(inputs, view);
     return {
@@ -351,7 +366,8 @@ export class ClusterController {
     const { ref, uid } = app;
     if (!this.#failing.has(uid)) {
       this.#failing.add(uid);
-      this.#logger.error(`${nameOf(ref)} could not be assessed.`, error);
+      const name = stringifyAppRef(ref);
+      this.#logger.error(`StatefulSet ${name} could not be assessed.`, error);
     }
     app.schedule(FAILED_MS);
     return unassessedView(
@@ -373,23 +389,12 @@ export class ClusterController {
     pods: PodFacts[],
   ): void {
     const { ref, uid } = app;
-    const nodes = new Set(pods.flatMap(pod => pod.nodeName ?? []));
     this.#prober.setTargets(ref, probeTargets(ref, set, pods));
     // An app without an endpoint is never probed, so it needs no fingerprint.
     if (!(set.app.candidate ?? set.app).endpoint) return;
-    const fingerprint = [
-      ...pods.map(podFingerprint),
-      ...[...nodes].map(node => {
-        const facts = this.#watcher.store.find('nodes', node);
-        return `${node} ${facts?.ready} ${facts?.taints.length}`;
-      }),
-    ].join('\n');
+    const fingerprint = fingerprintOf(pods, this.#watcher.store);
     const last = this.#fingerprints.get(uid);
     this.#fingerprints.set(uid, fingerprint);
     if (last !== undefined && last !== fingerprint) this.#prober.speedUp(ref);
   }
-}
-
-function nameOf({ cluster, namespace, name }: AppRef): string {
-  return `StatefulSet ${cluster}/${namespace}/${name}`;
 }

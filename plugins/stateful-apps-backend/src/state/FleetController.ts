@@ -9,6 +9,7 @@ import {
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { HistoryRecorder } from '../history/HistoryRecorder';
 import { HistoryStore } from '../history/HistoryStore';
+import { Lineages } from '../history/Lineages';
 import { Clock, isoTime, systemClock } from '../lib/clock';
 import { SlicedQueue } from '../lib/SlicedQueue';
 import { CauseReader } from '../probe/CauseReader';
@@ -43,6 +44,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
   readonly #gateway: Gateway;
   readonly #apps: AppStore;
   readonly #history: HistoryStore;
+  readonly #lineages?: Lineages;
   readonly #timeline: TimelineRecorder;
   readonly #viewers: ViewerTracker;
   readonly #repairs: RepairLookup;
@@ -62,6 +64,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     gateway: Gateway;
     apps: AppStore;
     history: HistoryStore;
+    lineages?: Lineages;
     timeline: TimelineRecorder;
     viewers: ViewerTracker;
     repairs: RepairLookup;
@@ -77,6 +80,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     this.#gateway = options.gateway;
     this.#apps = options.apps;
     this.#history = options.history;
+    this.#lineages = options.lineages;
     this.#timeline = options.timeline;
     this.#viewers = options.viewers;
     this.#repairs = options.repairs;
@@ -237,6 +241,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
       watcher,
       apps: this.#apps,
       history: new HistoryRecorder({ store: this.#history, logger }),
+      lineages: this.#lineages,
       timeline: this.#timeline,
       prober: onProbe =>
         new MemberProber({

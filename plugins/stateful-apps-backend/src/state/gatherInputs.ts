@@ -42,7 +42,14 @@ export interface AppSources {
    */
   memory: Pick<
     AppInputs,
-    'history' | 'incarnations' | 'raft' | 'savedAt' | 'leftOut' | 'backups'
+    | 'history'
+    | 'incarnations'
+    | 'raft'
+    | 'lineage'
+    | 'outageClock'
+    | 'savedAt'
+    | 'leftOut'
+    | 'backups'
   >;
   previous?: AppView;
   /** Entities that the StatefulSet links to. */

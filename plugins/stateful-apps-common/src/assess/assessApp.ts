@@ -1,11 +1,18 @@
 import { matchesLabels } from '../lib/labels';
-import { AppInputs, AppView, IdentityView, SetView } from '../model';
+import {
+  AppInputs,
+  AppView,
+  IdentityView,
+  OutageClock,
+  SetView,
+} from '../model';
 import { AppCase } from './checks/app/AppCheck';
 import { assessVerdict } from './checks/app/assessVerdict';
 import { assessIdentity } from './checks/identity/assessIdentity';
 import { IdentityCase } from './checks/identity/IdentityCheck';
 import { assessConsul } from './consul/assessConsul';
 import { knownCertificate } from './consul/certificates';
+import { nextOutageClock } from './consul/outageClock';
 import { AssessContext, createContext } from './context';
 import { hasData } from './contextQueries';
 import {
@@ -75,10 +82,25 @@ function setView(context: AssessContext, rollout: Rollout): SetView {
  * @public
  */
 export function assessApp(inputs: AppInputs, revision: number): AppView {
+  return assessWithClock(inputs, revision).view;
+}
+
+/**
+ * Like `assessApp`, and also returns the outage clock for the inputs of the
+ * next assessment.
+ *
+ * @internal
+ */
+export function assessWithClock(
+  inputs: AppInputs,
+  revision: number,
+): { view: AppView; outageClock?: OutageClock } {
   const context = createContext(inputs);
   const { kind } = context.set.app;
   const rollout = planRollout(context);
   const consul = kind === 'consul' ? assessConsul(context) : undefined;
+  const outageClock = consul && nextOutageClock(context, consul);
+  const outage = outageClock?.outage;
   const pages = kind === 'web' ? assessPages(context) : undefined;
   const members = assessMembers(context);
 
@@ -129,7 +151,14 @@ export function assessApp(inputs: AppInputs, revision: number): AppView {
     kind,
     revision,
     asOf: knownAsOf(inputs.freshness, inputs.now),
-    verdict: assessVerdict({ context, identities, rollout, consul, members }),
+    verdict: assessVerdict({
+      context,
+      identities,
+      rollout,
+      consul,
+      members,
+      outage,
+    }),
     set: setView(context, rollout),
     identities: identities.map(item => item.view),
     otherMembers: consul?.others ?? [],
@@ -147,5 +176,5 @@ export function assessApp(inputs: AppInputs, revision: number): AppView {
   }
   if (inputs.probingOff) view.probingOff = inputs.probingOff;
   if (inputs.usageUnknown) view.usageUnknown = inputs.usageUnknown;
-  return view;
+  return { view, outageClock };
 }

@@ -84,6 +84,14 @@ const VOLUME_MODES: FailureMode[] = [
   'VolumeFilling',
 ];
 
+/** Not visible without a memory, a certificate or PVCs. `outages.test.ts` has their recordings. */
+const OUTAGE_MODES: FailureMode[] = [
+  'CertificateExpired',
+  'ClustersMerged',
+  'VolumeTerminating',
+  'WritesFailing',
+];
+
 /** Unhealthy fixtures whose problem is visible even with partial data. */
 const TROUBLED = FIXTURE_NAMES.filter(
   name => !['Healthy', 'ScaledToZero', 'StillLoading'].includes(MODES[name]),
@@ -113,7 +121,7 @@ describe('failure modes', () => {
   it('each have a recorded or derived fixture', () => {
     // AssessmentFailed is a bug in the plugin, so it has no fixture.
     const [, ...listed] = Object.keys(FAILURE_MODES);
-    const covered = [...Object.values(MODES), ...VOLUME_MODES];
+    const covered = [...Object.values(MODES), ...VOLUME_MODES, ...OUTAGE_MODES];
     expect([...new Set(covered)].sort()).toEqual(listed.sort());
   });
 });

@@ -14,6 +14,8 @@ export const FAILURE_MODES = {
   Deleting: 'The StatefulSet is being deleted.',
   ScaledToZero: '`spec.replicas` is 0 and no pods remain.',
 
+  ClustersMerged:
+    'Two separate Consul clusters have joined into one, whose servers can hold different data.',
   TwoLeaders:
     'Two servers claim to be the leader, so their Raft logs may be diverging.',
   AllLost: 'No server with data remains, and none can return.',
@@ -27,10 +29,15 @@ export const FAILURE_MODES = {
     'A server that had left Raft is the leader with its old data. Later writes are missing.',
   ExcludedReturned:
     'A server that a repair excluded has returned, so Raft logs may be diverging.',
+  WritesFailing:
+    'Enough servers are running, but no leader lasts or commits writes.',
   NoLeader: 'Enough servers are running, but they do not elect a leader.',
   BootstrapExpectUnmet:
     'Empty servers are waiting for more servers than the StatefulSet has.',
+  CertificateExpired: "A server's TLS certificate has expired.",
 
+  VolumeTerminating:
+    'A PVC was deleted, and is removed as soon as its pod stops.',
   RolloutStuck:
     'A rollout is stuck: a pod does not become ready, or the controller does not process the change.',
   PendingByAntiAffinity:

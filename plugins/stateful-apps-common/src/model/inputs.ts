@@ -15,6 +15,8 @@ import {
 } from './facts';
 import { PodStartFacts } from './podStart';
 import { ProviderProbe } from './memberHealth';
+import { Lineage } from './lineage';
+import { OutageClock } from './outage';
 import { ConsulConfigFacts, MemberProbe } from './probe';
 import { RaftRecord } from './raftRecord';
 import { AppRef } from './ref';
@@ -245,6 +247,10 @@ export interface AppInputs {
    * Raft was never observed.
    */
   raft?: RaftRecord;
+  /** Consul: the cluster's origin. Absent until a leader was observed. */
+  lineage?: Lineage;
+  /** Consul: the clock after the previous assessment. */
+  outageClock?: OutageClock;
   /**
    * When the newest retained repair backup was saved, ISO 8601. Absent if
    * unknown.

@@ -18,10 +18,16 @@ export interface HeadlineModel {
 }
 
 /**
- * Reasons that mean data loss. Showing the failure tolerance would make the app
- * sound healthy.
+ * Reasons that a count of voters does not reflect. Showing the failure tolerance
+ * would make the app sound healthy.
  */
-const WITHOUT_QUORUM = ['RecreatedEmpty', 'OutdatedDataLead'];
+const WITHOUT_QUORUM = [
+  'RecreatedEmpty',
+  'OutdatedDataLead',
+  'ClustersMerged',
+  'WritesFailing',
+  'CertificateExpired',
+];
 
 /**
  * An app's status and its evidence.

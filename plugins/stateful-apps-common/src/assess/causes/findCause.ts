@@ -4,6 +4,7 @@ import { evidence } from '../checks/check';
 import { logsCommand, operatorStep } from '../checks/nextStep';
 import { AssessContext, IdentitySlot } from '../context';
 import { serverContainer, timeSince } from '../contextQueries';
+import { EXPECTED_DURATIONS } from '../thresholds';
 import { identityVolumes, locateData } from '../volumes/dataLocation';
 import { CAUSE_CODES, CauseCode, CAUSES, matchCause } from './CAUSES';
 import { causesInProbes } from './sightings';
@@ -20,8 +21,24 @@ export interface FoundCause {
 /** A lasting fault is reported again, and its log read again, within this time. */
 const CURRENT_MS = 75_000;
 
+/** Only a leader logs some faults, so a cause counts for the whole outage. */
 function isCurrent(context: AssessContext, at: string | undefined): boolean {
-  return (timeSince(context, at) ?? Infinity) <= CURRENT_MS;
+  const outageMs = timeSince(
+    context,
+    context.inputs.outageClock?.outage?.since,
+  );
+  return (timeSince(context, at) ?? Infinity) <= CURRENT_MS + (outageMs ?? 0);
+}
+
+/** Until the other servers have had time to join, a faultless one is alone too. */
+function haveAllSettled(context: AssessContext, at: string): boolean {
+  return context.slots.every(slot => {
+    const { startedAt = '' } = serverContainer(context, slot) ?? {};
+    return !(
+      Date.parse(at) - Date.parse(startedAt) <
+      EXPECTED_DURATIONS.forming
+    );
+  });
 }
 
 /** Whether a sighting describes the replica's running containers. */
@@ -43,6 +60,7 @@ function appliesNow(
   return (
     (isOwn || peerUid === uid) &&
     probe?.kind === 'consul' &&
+    haveAllSettled(context, probe.at) &&
     isAtFault(probe, context.set.replicas)
   );
 }

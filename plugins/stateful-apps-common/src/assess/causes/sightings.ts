@@ -24,6 +24,7 @@ const UNRELATED: ReadonlySet<FailureMode> = new Set<FailureMode>([
   'AssessmentFailed',
   'Unreadable',
   'Deleting',
+  'ApiServerSlow',
   'AccessPrevented',
   'StillLoading',
   'Scaling',

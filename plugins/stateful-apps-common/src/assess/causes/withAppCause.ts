@@ -1,6 +1,7 @@
 import { listFirst } from '../../lib/format';
 import { AppVerdict, FailureMode } from '../../model';
 import { AppCase } from '../checks/app/AppCheck';
+import { knownCertificate, renewalStep } from '../consul/certificates';
 import { seenSince } from '../contextQueries';
 import { CAUSES } from './CAUSES';
 import { describeCause, findCause, FoundCause } from './findCause';
@@ -20,10 +21,10 @@ const LOSSES: readonly FailureMode[] = [
 ];
 
 /** Enough servers run, so even a server that looks healthy can be the cause. */
-const LEADERLESS: readonly FailureMode[] = ['NoLeader'];
+const LEADERLESS: readonly FailureMode[] = ['WritesFailing', 'NoLeader'];
 
-/** The causes that the running Consul servers reveal. @internal */
-export function serverCauses({ context, consul }: AppCase): FoundCause[] {
+/** The causes that the running Consul servers reveal. */
+function serverCauses({ context, consul }: AppCase): FoundCause[] {
   return consul
     ? context.slots.flatMap(slot => findCause(context, slot) ?? [])
     : [];
@@ -40,6 +41,15 @@ function explain(
   if (replica) {
     const { sentence, next } = replica.verdict;
     return { names: [replica.view.name], sentence, next, evidence: [] };
+  }
+  const certificate = knownCertificate(context);
+  if (certificate?.isExpired) {
+    return {
+      names: certificate.servers,
+      sentence: `The TLS certificate expired at ${certificate.expiresAt}.`,
+      next: renewalStep(context, certificate),
+      evidence: certificate.evidence,
+    };
   }
   const all = [
     ...(LEADERLESS.includes(reason) ? serverCauses(item) : []),

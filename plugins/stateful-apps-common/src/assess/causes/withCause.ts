@@ -40,11 +40,10 @@ function explained(
     state: 'needs-person',
     mode: CAUSES[cause.code].mode ?? (wasStuck ? verdict.mode : stuckMode),
     // The message of a transient state promises a recovery that will not come.
-    sentence: `${
+    sentence:
       verdict.state === 'healing'
-        ? 'The replica does not become healthy.'
-        : verdict.sentence
-    } ${sentence}`,
+        ? sentence
+        : `${verdict.sentence} ${sentence}`,
     next,
     evidence: [cause.evidence, ...verdict.evidence],
     cause,

@@ -2,6 +2,7 @@ import { MemberView, QuorumView } from '../../model';
 import { AssessContext } from '../context';
 import { isLive, unknownReason } from '../contextQueries';
 import { findLeader, keptLeadershipWithout, LeaderFinding } from './leader';
+import { placeLeftoverVoters } from './leftoverVoters';
 import { memberView } from './memberView';
 import { QuorumFinding, quorumView } from './quorum';
 import {
@@ -141,6 +142,7 @@ export function assessConsul(context: AssessContext): ConsulFinding {
   const configuration =
     raftConfiguration(views) ?? recordedConfiguration(context, views);
   const roster = buildRoster(context, views, configuration);
+  placeLeftoverVoters(context, views, roster);
   const serverStatuses = new Map<RosterEntry, ServerStatus>();
   const alive = new Map<RosterEntry, boolean | undefined>();
   for (const entry of roster) {
@@ -186,6 +188,10 @@ export function assessConsul(context: AssessContext): ConsulFinding {
     if (entry.gossip.knownAt) elsewhere.add(entry.slot.ordinal);
     const why = reasons.get(entry.slot.ordinal);
     members.set(entry.slot.ordinal, why ? { ...member, error: why } : member);
+  }
+  for (const { slot } of views) {
+    if (members.has(slot.ordinal)) continue;
+    reasons.set(slot.ordinal, 'It responds, but matches no known member.');
   }
   for (const [ordinal, why] of reasons) {
     const name = `${context.set.name}-${ordinal}`;

@@ -37,8 +37,9 @@ export function lastSeenWith(
  */
 export function formerIdentity(
   context: AssessContext,
-  { name, nodeId }: RosterEntry,
+  { name, nodeId, leftover }: RosterEntry,
 ): IdentitySlot | undefined {
+  if (leftover) return identityAt(context, leftover.ordinal);
   const { slots, inputs } = context;
   const byName = slots.find(slot => matchesNodeName(name, slot.name));
   if (byName || !nodeId) return byName;

@@ -78,7 +78,7 @@ export interface QuorumFinding {
 
 /**
  * Replaces "Can tolerate…" while live voters are terminating. They can vote
- * until their grace period ends, so the count is right but no reassurance.
+ * only until their grace period ends.
  */
 function terminatingSentence(
   terminating: number,
@@ -142,6 +142,9 @@ export function quorumView(
   );
   const sentence =
     terminatingSentence(terminating.length, view) ?? view.sentence;
+  // A terminating voter still votes, but is no spare.
+  if (view.canLose)
+    view.canLose = Math.max(view.canLose - terminating.length, 0);
   return {
     view: { ...view, ...(leads && { leader: leads, sentence }) },
     voters: new Map(voters.map(entry => [entry, alive.get(entry)])),

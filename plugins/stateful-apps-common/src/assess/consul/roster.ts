@@ -1,6 +1,6 @@
 import { ConsulMemberFacts, RaftServerFacts } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
-import { hostOf, matchesNodeName } from './addresses';
+import { advertisedHost, hostOf, matchesNodeName } from './addresses';
 import { wasSeenIn } from './formerServers';
 import { AgreedGossip, agreedGossip } from './gossip';
 import { keepsRaftData } from './keepsData';
@@ -33,6 +33,8 @@ export interface RosterEntry {
   raft?: RaftServerFacts;
   /** The replica whose current pod runs it. */
   slot?: IdentitySlot;
+  /** The ordinal whose PVC has its data, if this StatefulSet never ran it. */
+  leftover?: { ordinal: number; isCertain: boolean };
 }
 
 /** Placeholder until all views are merged. */
@@ -58,8 +60,16 @@ function addMember(
   ordinal: number,
   at: number,
   member: ConsulMemberFacts,
+  duplicates: readonly ServerView[],
 ) {
-  const key = member.nodeId ?? `${member.name} ${member.address}`;
+  const duplicate = duplicates.find(
+    it =>
+      it.probe.nodeId === member.nodeId &&
+      advertisedHost(it) === member.address,
+  );
+  const key = member.nodeId
+    ? keyOf(member.nodeId, duplicate)
+    : `${member.name} ${member.address}`;
   let entry = roster.get(key);
   if (!entry) {
     entry = newEntry(member.name, member.role, member.nodeId);
@@ -70,17 +80,47 @@ function addMember(
   if (member.build) entry.build = member.build;
 }
 
-function addSelf(roster: Map<string, RosterEntry>, view: ServerView) {
+/**
+ * Of several pods with one node ID, the member is the pod that Raft lists, or
+ * else the first.
+ */
+function isDuplicate(
+  view: ServerView,
+  views: readonly ServerView[],
+  configuration: RaftConfiguration | undefined,
+): boolean {
+  const { nodeId } = view.probe;
+  const twins = views.filter(({ probe }) => nodeId && probe.nodeId === nodeId);
+  if (twins.length < 2) return false;
+  const listed = configuration?.servers.find(it => it.nodeId === nodeId);
+  const host = listed && hostOf(listed.address);
+  return view !== (twins.find(it => advertisedHost(it) === host) ?? twins[0]);
+}
+
+/** A pod that repeats another pod's node ID is a node of its own, outside Raft. */
+function keyOf(nodeId: string, duplicate: ServerView | undefined): string {
+  return duplicate ? `${nodeId} ${duplicate.slot.name}` : nodeId;
+}
+
+function addSelf(
+  roster: Map<string, RosterEntry>,
+  view: ServerView,
+  duplicates: readonly ServerView[],
+) {
   const { nodeId, nodeName, build, isClient } = view.probe;
   if (!nodeId) return;
-  let entry = roster.get(nodeId);
+  const key = keyOf(
+    nodeId,
+    duplicates.find(it => it === view),
+  );
+  let entry = roster.get(key);
   if (!entry) {
     entry = newEntry(
       nodeName ?? view.slot.name,
       isClient ? 'client' : 'server',
       nodeId,
     );
-    roster.set(nodeId, entry);
+    roster.set(key, entry);
   }
   if (build) entry.build = build;
   entry.slot = view.slot;
@@ -133,6 +173,9 @@ function hasAddressOf(
   return (
     address !== undefined &&
     address === slot.pod?.podIP &&
+    // Pods on the host's network share their IP with each other and with agents.
+    (matchesNodeName(name, slot.name) ||
+      slots.every(other => other === slot || other.pod?.podIP !== address)) &&
     // IPs are reused: a match under another replica's name is that replica's
     // previous pod.
     slots.every(other => other === slot || !matchesNodeName(name, other.name))
@@ -183,13 +226,14 @@ export function buildRoster(
   configuration: RaftConfiguration | undefined,
 ): RosterEntry[] {
   const roster = new Map<string, RosterEntry>();
+  const duplicates = views.filter(it => isDuplicate(it, views, configuration));
   for (const { slot, probe } of views) {
     const at = Date.parse(probe.at);
     for (const member of probe.members ?? []) {
-      addMember(roster, slot.ordinal, at, member);
+      addMember(roster, slot.ordinal, at, member, duplicates);
     }
   }
-  for (const view of views) addSelf(roster, view);
+  for (const view of views) addSelf(roster, view, duplicates);
   for (const entry of roster.values()) {
     const address = addressInGossip(entry);
     if (address) entry.address = address;

@@ -27,7 +27,7 @@ describe('voters whose pods are terminating', () => {
     expect(verdict.sentence).toContain(sentence);
   });
 
-  it('still count as alive, because they still vote', () => {
-    expect(assess(3).quorum).toMatchObject({ aliveVoters: 3, canLose: 1 });
+  it('still count as alive, but add no failure tolerance', () => {
+    expect(assess(1).quorum).toMatchObject({ aliveVoters: 3, canLose: 0 });
   });
 });

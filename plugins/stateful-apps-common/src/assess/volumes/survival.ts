@@ -31,6 +31,15 @@ export function claimSurvival(
     };
   }
   const volume = context.persistentVolumes.get(claim.volumeName);
+  if (claim.deletionTimestamp) {
+    return {
+      survival: 'dies-with-pod',
+      sentence:
+        volume?.reclaimPolicy === 'Retain'
+          ? 'The PVC is Terminating: the next pod does not get this volume.'
+          : 'The PVC is Terminating: lost with the pod.',
+    };
+  }
   if (!volume) {
     const why = hasData(context, 'persistentvolumes')
       ? `PersistentVolume ${claim.volumeName} was not found`

@@ -1,4 +1,4 @@
-import { AppVerdict, FailureMode, IdentityView } from '../../../model';
+import { AppVerdict, FailureMode, IdentityView, Outage } from '../../../model';
 import { ConsulFinding } from '../../consul/assessConsul';
 import { AssessContext } from '../../context';
 import { MembersFinding } from '../../members/assessMembers';
@@ -14,6 +14,8 @@ export interface AppCase {
   rollout: Rollout;
   consul?: ConsulFinding;
   members?: MembersFinding;
+  /** Consul: the current outage, including this observation. */
+  outage?: Outage;
 }
 
 /** Detects some failure modes of an app. @internal */

@@ -1,5 +1,6 @@
 import { AppVerdict } from '../../../model';
 import { withAppCause } from '../../causes/withAppCause';
+import { checkCertificate } from '../../consul/checks/certificate';
 import { checkQuorum } from '../../consul/checks/checkQuorum';
 import {
   checkBootstrapExpect,
@@ -12,7 +13,9 @@ import {
   checkNoLeader,
   checkTwoLeaders,
   checkViews,
+  checkWritesFailing,
 } from '../../consul/checks/leadership';
+import { checkMerged } from '../../consul/checks/merged';
 import {
   checkDeadVoters,
   checkExcluded,
@@ -51,15 +54,19 @@ export const APP_CHECKS: readonly AppCheck[] = [
   checkDeleting,
   checkScaledToZero,
 
+  checkMerged,
   checkTwoLeaders,
   checkQuorum,
   checkRecreated,
   checkExcluded,
+  checkWritesFailing,
   checkNoLeader,
   checkMemberQuorum,
   checkFormed,
   checkBootstrapExpect,
+  checkCertificate,
   checkIdentities(
+    'VolumeTerminating',
     'RolloutStuck',
     'PendingByAntiAffinity',
     'Unschedulable',

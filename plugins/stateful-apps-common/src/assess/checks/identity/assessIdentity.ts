@@ -27,7 +27,7 @@ import { checkPodReady } from './readiness';
 import { checkScheduled } from './scheduling';
 import { checkSharedVolume } from './sharedVolume';
 import { checkStart } from './start';
-import { checkClaims, checkMounts } from './storage';
+import { checkClaims, checkClaimTerminating, checkMounts } from './storage';
 import { checkVolumeSpace, withFullVolume } from './volumeSpace';
 
 /** Nothing is known about a replica without a live watch on pods. @internal */
@@ -137,6 +137,7 @@ const IDENTITY_CHECKS: readonly IdentityCheck[] = [
   checkBlockedCreation,
   checkMissing,
   checkTerminating,
+  checkClaimTerminating,
   checkSharedVolume,
   checkProbeKills,
   checkContainers,

@@ -1,6 +1,6 @@
 import { shellCommand } from '../../../lib/shell';
 import { stalledProgress } from '../../consul/checks/memberState';
-import { isLive } from '../../contextQueries';
+import { isLive, timeSince } from '../../contextQueries';
 import { THRESHOLDS } from '../../thresholds';
 import { explainClaim } from '../../volumes/explainClaim';
 import { namedClaims } from '../../volumes/sharedVolumes';
@@ -49,6 +49,48 @@ export const checkClaims: IdentityCheck = ({ context, view }) => {
     };
   }
   return undefined;
+};
+
+/** Tools that replace a volume delete the pod right after its PVC. */
+const MOMENT_MS = 5_000;
+
+/**
+ * A deleted PVC that only its pod still protects. A deletion cannot be undone,
+ * and the replica works until its pod stops.
+ *
+ * @internal
+ */
+export const checkClaimTerminating: IdentityCheck = ({ context, slot }) => {
+  if (!slot.pod?.nodeName) return undefined;
+  const claim = slot.pod.volumes
+    .map(({ claimName }) => context.claims.get(claimName ?? ''))
+    .find(it => it?.deletionTimestamp);
+  if (!claim) return undefined;
+  const { name, volumeName = '', deletionTimestamp } = claim;
+  const isRetained =
+    context.persistentVolumes.get(volumeName)?.reclaimPolicy === 'Retain';
+  const isRecent = (timeSince(context, deletionTimestamp) ?? 0) < MOMENT_MS;
+  return {
+    state: isRecent ? 'unknown' : 'needs-person',
+    mode: isRecent ? 'Changing' : 'VolumeTerminating',
+    reason: 'ClaimTerminating',
+    since: deletionTimestamp,
+    sentence: `PVC ${name} was deleted and is Terminating. When the pod stops, ${
+      isRetained
+        ? `the replica loses its data, which remains on PersistentVolume ${volumeName}`
+        : 'the PVC and its data are deleted'
+    }.`,
+    next: operatorStep(
+      'Do not delete or evict the pod. To keep the data, run the operation Rescue PVC (rescue-claim), or copy the data out of the pod.',
+    ),
+    evidence: [
+      evidence(
+        `PersistentVolumeClaim/${name}`,
+        'metadata.deletionTimestamp',
+        deletionTimestamp,
+      ),
+    ],
+  };
 };
 
 const FAILURES = new Set(['FailedAttachVolume', 'FailedMount']);

@@ -1,30 +1,20 @@
 import { listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
-import {
-  AppVerdict,
-  Evidence,
-  FailureMode,
-  isWorse,
-  NextStep,
-  worstOf,
-} from '../../../model';
+import { AppVerdict, Evidence } from '../../../model';
 import { AppCase, AppCheck } from '../../checks/app/AppCheck';
-import { latestStep } from '../../checks/app/identities';
 import { evidence } from '../../checks/check';
 import { operatorStep } from '../../checks/nextStep';
 import { AssessContext } from '../../context';
 import { advertisedHost } from '../addresses';
 import { ConsulFinding } from '../assessConsul';
 import { leaderFacts, voterFacts } from '../evidence';
-import { formerIdentity } from '../formerServers';
 import {
   findFormerServer,
   hasDivergedLog,
   mostUpToDate,
 } from '../history/raftMarks';
-import { RosterEntry } from '../roster';
 import { ServerView } from '../serverView';
 import { describeBackups } from './describeBackups';
+import { isFragile, quorumAway } from './quorumAway';
 import { isVoterSetConfirmed, unreachableServers } from './quorumConfirmation';
 
 /**
@@ -38,15 +28,6 @@ function factsOf({ context }: AppCase, consul: ConsulFinding): Evidence[] {
       consul.views.filter(({ probe }) => probe.leader !== undefined),
     ),
   ];
-}
-
-function votersWith(
-  { voters, serverStatuses }: ConsulFinding,
-  status: string,
-): RosterEntry[] {
-  return [...voters.keys()]
-    .filter(entry => serverStatuses.get(entry) === status)
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 /** The last entry of a server's log; 0 if it has none. */
@@ -137,18 +118,6 @@ function allLost(item: AppCase, consul: ConsulFinding): AppVerdict {
   };
 }
 
-/** Whether a replica's data is lost with its pod. */
-function isFragile({ identities }: AppCase, name: string): boolean {
-  const identity = identities.find(({ view }) => view.name === name);
-  return (
-    identity?.view.volumes.some(
-      ({ holdsData, survival }) =>
-        holdsData &&
-        (survival === 'dies-with-container' || survival === 'dies-with-pod'),
-    ) ?? false
-  );
-}
-
 /**
  * Where the last copy of the data is, how to protect it, and the minimum loss.
  */
@@ -198,125 +167,6 @@ function quorumLost(
   };
 }
 
-/** Transient unknown states of a starting server, which need no operator. */
-const TRANSIENT: ReadonlySet<FailureMode> = new Set<FailureMode>([
-  'Changing',
-  'StillLoading',
-]);
-
-/**
- * The step for servers that the StatefulSet will not recreate: they were scaled
- * away, or never belonged to it.
- */
-function bringBack(
-  { set, inputs }: AssessContext,
-  names: readonly string[],
-): NextStep {
-  const ordinals = Object.keys(inputs.incarnations ?? {})
-    .map(Number)
-    .filter(ordinal => names.includes(`${set.name}-${ordinal}`));
-  if (ordinals.length < names.length) {
-    return operatorStep(`Bring ${listNames(names)} back.`);
-  }
-  const replicas = Math.max(...ordinals) - set.startOrdinal + 1;
-  return operatorStep(
-    `Scale back up to ${replicas} replicas, so that ${listNames(
-      names,
-    )} can leave the cluster gracefully.`,
-    shellCommand`kubectl -n ${set.namespace} scale statefulset ${set.name} --replicas=${replicas}`,
-  );
-}
-
-function describeReturn(away: number, missing: number): string {
-  if (away === 1) return 'it returns';
-  if (missing >= away) return 'they return';
-  return missing === 1 ? 'one of them returns' : `${missing} of them return`;
-}
-
-/** Writes resume as soon as enough servers are back, not all of them. */
-function enoughBack(
-  steps: ReadonlyArray<NextStep | undefined>,
-  missing: number,
-): NextStep {
-  const endOf = (step?: NextStep) => Date.parse(step?.by ?? '9999-12-31');
-  const inOrder = [...steps].sort((a, b) => endOf(a) - endOf(b));
-  return {
-    ...latestStep(inOrder.slice(0, missing)),
-    sentence: `Writes resume once ${describeReturn(steps.length, missing)}.`,
-  };
-}
-
-/**
- * The next step for the missing servers. If one of them requires an operator,
- * so does the app.
- *
- * @param missing - how many more voters a quorum needs.
- */
-function recoveryStep(
-  { identities, context }: AppCase,
-  names: readonly string[],
-  missing: number,
-): Pick<AppVerdict, 'state' | 'next'> & { why?: string } {
-  const waiting = identities.filter(({ view }) => names.includes(view.name));
-  const others = names.filter(
-    name => !waiting.some(({ view }) => view.name === name),
-  );
-  if (others.length > 0) {
-    return { state: 'needs-person', next: bringBack(context, others) };
-  }
-  const stuck = waiting.find(
-    ({ verdict }) =>
-      !TRANSIENT.has(verdict.mode) && isWorse(verdict.state, 'healing'),
-  );
-  if (stuck) {
-    const { view, verdict } = stuck;
-    return {
-      state: 'needs-person',
-      why: `${view.name}: ${verdict.sentence}`,
-      next: verdict.next ?? operatorStep(`Bring ${view.name} back.`),
-    };
-  }
-  return {
-    state: worstOf(['healing', ...waiting.map(({ verdict }) => verdict.state)]),
-    next: enoughBack(
-      waiting.map(({ verdict }) => verdict.next),
-      missing,
-    ),
-  };
-}
-
-function quorumAway(item: AppCase, consul: ConsulFinding): AppVerdict {
-  const away = votersWith(consul, 'away');
-  // Raft has no name for a server that gossip has forgotten.
-  const names = away.map(({ name, address }) =>
-    name === '(unknown)' && address ? address : name,
-  );
-  const identities = away.map(
-    entry =>
-      (entry.slot ?? formerIdentity(item.context, entry))?.name ?? entry.name,
-  );
-  const { needed = 0, aliveVoters = 0 } = consul.quorum;
-  const { state, next, why } = recoveryStep(
-    item,
-    identities,
-    needed - aliveVoters,
-  );
-  const their = away.length === 1 ? 'its' : 'their';
-  const have = away.length === 1 ? 'has' : 'have';
-  const data = identities.some(name => isFragile(item, name))
-    ? `may still have ${their} data, if ${their} containers are still running`
-    : `still ${have} ${their} data and can return`;
-  return {
-    state,
-    reason: 'QuorumAway',
-    sentence: `${consul.quorum.sentence} ${listNames(names)} ${data}.${
-      why ? ` ${why}` : ''
-    }`,
-    next,
-    evidence: factsOf(item, consul),
-  };
-}
-
 /**
  * Whether new servers have started their own log and are waiting for their
  * first leader.
@@ -341,7 +191,8 @@ export const checkQuorum: AppCheck = {
     if (!consul) return undefined;
     if (haveRebootstrapped(item, consul)) return allLost(item, consul);
     if (!consul.quorumLost || !isVoterSetConfirmed(item)) return undefined;
-    if (consul.canReturn) return quorumAway(item, consul);
+    if (consul.canReturn)
+      return { ...quorumAway(item, consul), evidence: factsOf(item, consul) };
     const areAllGone = [...consul.voters.keys()].every(
       entry => consul.serverStatuses.get(entry) === 'gone',
     );

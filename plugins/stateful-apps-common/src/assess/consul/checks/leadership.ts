@@ -1,10 +1,12 @@
+import { wholeSeconds } from '../../../lib/format';
 import { AppCase, AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
-import { nextStep, operatorStep } from '../../checks/nextStep';
-import { seenSince, serverContainer, timeSince } from '../../contextQueries';
+import { logsCommand, nextStep, operatorStep } from '../../checks/nextStep';
+import { seenSince, timeSince } from '../../contextQueries';
 import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
 import { ConsulFinding } from '../assessConsul';
 import { leaderFacts } from '../evidence';
+import { quorumFor } from '../outageClock';
 
 /**
  * Split brain: two servers report being the leader, so their logs may diverge.
@@ -46,44 +48,26 @@ export const checkTwoLeaders: AppCheck = {
 /** Enough voters are alive, but there is no leader yet. @internal */
 export const checkElecting: AppCheck = {
   modes: ['Electing'],
-  check({ context, consul }) {
+  check({ context, consul, outage }) {
     if (!consul || consul.leader.entry) return undefined;
     if (consul.quorum.canLose === undefined) return undefined;
+    // A short-lived leader does not postpone the deadline.
+    const since = outage?.hasLeaderFailed
+      ? outage.since
+      : seenSince(context, ['Electing', 'Changing']);
     return {
       state: 'healing',
       reason: 'Electing',
       sentence: `A leader is being elected. ${consul.quorum.sentence}`,
       next: nextStep(
         'Writes resume once there is a leader.',
-        seenSince(context, ['Electing', 'Changing']),
+        since,
         EXPECTED_DURATIONS.election,
       ),
       evidence: leaderFacts(consul.views),
     };
   },
 };
-
-/**
- * How long enough voters to elect a leader have been running on responsive
- * nodes.
- */
-function quorumFor(
-  { context }: AppCase,
-  { voters, quorum }: ConsulFinding,
-): number {
-  const ages = [...voters]
-    .filter(([, isAlive]) => isAlive)
-    .map(([{ slot }]) => {
-      const node = slot && context.nodes.get(slot.pod?.nodeName ?? '');
-      return Math.min(
-        timeSince(context, node?.readySince) ?? Infinity,
-        timeSince(context, slot && serverContainer(context, slot)?.startedAt) ??
-          Infinity,
-      );
-    })
-    .sort((a, b) => b - a);
-  return ages[(quorum.needed ?? 1) - 1] ?? 0;
-}
 
 /**
  * How long a possible election has produced no leader, by the servers' last
@@ -97,11 +81,49 @@ function leaderlessFor(
   const contacts = consul.views.flatMap(
     view => view.probe.raft?.lastContactMs ?? [],
   );
+  const longest = Math.max(
+    contacts.length > 0 ? Math.min(...contacts) : 0,
+    item.outage?.failedMs ?? 0,
+  );
   return Math.max(
-    contacts.length > 0 ? Math.min(...contacts, quorumFor(item, consul)) : 0,
+    Math.min(longest, quorumFor(item.context, consul)),
     timeSince(item.context, since) ?? 0,
   );
 }
+
+/**
+ * Leaders come and go, or cannot commit. The status stays through each
+ * short-lived leader, until the outage clock is reset.
+ *
+ * @internal
+ */
+export const checkWritesFailing: AppCheck = {
+  modes: ['WritesFailing'],
+  check({ context, consul, outage }) {
+    if (!consul || !outage?.isOverdue) return undefined;
+    const { name } = context.set;
+    const [first] = context.slots.filter(({ pod }) => pod);
+    return {
+      state: 'needs-person',
+      reason: 'WritesFailing',
+      since: wholeSeconds(outage.since),
+      sentence:
+        'Writes are failing: enough servers are running, but no leader commits writes reliably.',
+      next: operatorStep(
+        "Check the servers' logs for full or slow disks, and the network between the servers.",
+        first && logsCommand(context, first.name),
+      ),
+      evidence: [
+        evidence(
+          `StatefulSet/${name}`,
+          'last observed failure to commit',
+          wholeSeconds(outage.lastFailedAt),
+        ),
+        ...leaderFacts(consul.views),
+      ],
+    };
+  },
+};
 
 /** Enough voters are alive, but the election does not finish. @internal */
 export const checkNoLeader: AppCheck = {

@@ -9,6 +9,7 @@ import {
 import { logsCommand, nextStep, operatorStep } from '../../checks/nextStep';
 import { seenSince, serverContainer, timeSince } from '../../contextQueries';
 import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
+import { leaderFacts } from '../evidence';
 import {
   answerStep,
   returnMode,
@@ -154,6 +155,33 @@ function notFound(item: IdentityCase): IdentityVerdict {
   };
 }
 
+/** A member is healthy only in a cluster that is known to have a leader. */
+const checkHasCluster: IdentityCheck = item => {
+  const { context, slot, consul } = item;
+  const own = consul?.views.filter(view => view.slot === slot) ?? [];
+  if (consul?.leader.entry || own.some(({ probe }) => probe.leader)) {
+    return undefined;
+  }
+  const found = {
+    sentence: 'The agent is running, but no leader of its cluster is known.',
+    evidence: leaderFacts(own),
+  };
+  if (isStarting(item)) {
+    const mode = returnMode(item);
+    const next = answerStep(item);
+    return { ...found, state: 'healing', mode, reason: 'Starting', next };
+  }
+  const since = seenSince(context, [REASON], slot.ordinal);
+  const mode = silenceMode(item, since);
+  return {
+    ...found,
+    state: 'unknown',
+    mode,
+    reason: REASON,
+    next: silenceStep(item, mode, since),
+  };
+};
+
 /**
  * Checks a replica's Consul server: in gossip first, then in Raft.
  *
@@ -170,7 +198,7 @@ export const checkMember: IdentityCheck = item => {
   }
   // A client agent among the servers has no part in Raft.
   if (member.role === 'client')
-    return isGone ? notAlive(item, member) : undefined;
+    return isGone ? notAlive(item, member) : checkHasCluster(item);
   const raft = checkRaftMember(item);
   if (raft?.state === 'needs-person') return raft;
   if (isGone) return notAlive(item, member);
@@ -178,5 +206,5 @@ export const checkMember: IdentityCheck = item => {
   if (consul.elsewhere.has(slot.ordinal)) return notFound(item);
   return member.gossip === 'unknown' || member.raft === 'unknown'
     ? checkSilentMember(item)
-    : checkLeaderSeen(item) ?? checkLogBehind(item);
+    : checkLeaderSeen(item) ?? checkLogBehind(item) ?? checkHasCluster(item);
 };

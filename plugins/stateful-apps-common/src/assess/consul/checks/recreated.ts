@@ -1,11 +1,24 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '../../../annotations';
 import { wholeSeconds } from '../../../lib/format';
 import { shellCommand } from '../../../lib/shell';
-import { AppVerdict, RaftMark } from '../../../model';
+import { AppVerdict, RaftMark, StatefulSetFacts } from '../../../model';
 import { AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
 import { operatorStep } from '../../checks/nextStep';
 import { describeBackups } from './describeBackups';
+
+/**
+ * Each backend replica saw the loss at a different time, but all before the
+ * operator runs this command.
+ *
+ * @internal
+ */
+export function acceptLossCommand({
+  namespace,
+  name,
+}: StatefulSetFacts): string {
+  return shellCommand`kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`;
+}
 
 /**
  * New servers that find no server with data form an empty cluster within
@@ -21,7 +34,7 @@ export const checkRecreated: AppCheck = {
     const { raft } = context.inputs;
     if (!consul || !raft?.lost) return undefined;
     const { at, highest, outdated } = raft.lost;
-    const { namespace, name } = context.set;
+    const { name } = context.set;
     const markOf = (mark: RaftMark) =>
       evidence(
         `Consul/${name}-${mark.ordinal}`,
@@ -29,9 +42,7 @@ export const checkRecreated: AppCheck = {
         `node ${mark.nodeId}, term ${mark.lastTerm}, index ${mark.lastIndex}`,
         mark.at,
       );
-    // Each backend replica saw the loss at a different time, but all before the
-    // operator runs this command.
-    const command = shellCommand`kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`;
+    const command = acceptLossCommand(context.set);
     const shared: Pick<AppVerdict, 'state' | 'since' | 'evidence'> = {
       state: 'needs-person',
       since: wholeSeconds(at),

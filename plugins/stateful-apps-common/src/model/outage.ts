@@ -1,0 +1,31 @@
+/** A period in which a Consul cluster has not committed writes reliably. @public */
+export interface Outage {
+  /** ISO 8601, like all timestamps here. */
+  since: string;
+  lastFailedAt: string;
+  /** How long it has lasted while enough voters were running. */
+  failedMs: number;
+  /** Whether a leader was lost again, or could not commit. */
+  hasLeaderFailed?: true;
+  /** Whether it requires an operator. This stays set until the outage ends. */
+  isOverdue?: true;
+}
+
+/**
+ * What one assessment of a Consul cluster passes to the next, so that an outage
+ * is timed as a whole while its symptoms change.
+ *
+ * @public
+ */
+export interface OutageClock {
+  outage?: Outage;
+  /** The last observed leader. */
+  leader?: {
+    name: string;
+    /** Absent until it has reported its term. */
+    term?: number;
+    since: string;
+    /** A log entry that it had not committed yet, and when that was observed. */
+    pending?: { index: number; at: string };
+  };
+}
