@@ -6,7 +6,7 @@ import { PolicyRule } from './machinery/access/PolicyRule';
 import { Clock, ObjectStore, PodRuntime } from './types';
 
 /**
- * What stands behind the API: objects, time, and kubelets that run pods.
+ * The simulation behind the API: objects, clock and kubelets.
  *
  * @public
  */
@@ -14,9 +14,9 @@ export interface PracticeWorld {
   clock: Clock & { advance(ms: number): void };
   store: ObjectStore;
   runtime: PodRuntime;
-  /** The first world's nodes, to stop and start. */
+  /** Stops and starts the default world's nodes. */
   machines?: Machines;
-  /** Adds or takes away the first world's storage provider. */
+  /** Enables or disables the default world's storage provisioner. */
   setStorage?(on: boolean): void;
 }
 
@@ -31,23 +31,32 @@ export type StandardUser =
 
 /** @public */
 export interface PracticeClusterOptions {
-  /** The world to serve; left out: the first world, made from `seed` and `storage`. */
+  /**
+   * The world to serve. Default: the default world, built from `seed` and
+   * `storage`.
+   */
   world?: PracticeWorld;
-  /** Decides all chance in the first world. Default 1. */
+  /** Seeds all randomness in the default world. Default 1. */
   seed?: number;
-  /** Whether claims get volumes in the first world. Default true. */
+  /** Whether PVCs get volumes in the default world. Default true. */
   storage?: boolean;
-  /** The instant at which the first world is served, milliseconds since the epoch. Default: now. */
+  /**
+   * The default world's time when serving starts, in milliseconds since the
+   * epoch. Default: now.
+   */
   now?: number;
-  /** Whether the first world has come up when it is served. Default true. */
+  /**
+   * Whether the default world's apps are already running when serving starts.
+   * Default true.
+   */
   settled?: boolean;
   /** Port on 127.0.0.1. Default 0: a free one. */
   port?: number;
   /** How many times as fast as real time. Default 1. */
   speed?: number;
-  /** Time stands still but for `advance`. */
+  /** Time moves only when `advance` is called. */
   manualClock?: boolean;
-  /** Other rules, or tokens of one's own choice, for the standard users. */
+  /** Overrides the RBAC rules or tokens of the standard users. */
   users?: Partial<
     Record<StandardUser, { token?: string; rules?: PolicyRule[] }>
   >;
@@ -55,9 +64,11 @@ export interface PracticeClusterOptions {
   moreTokens?: AccessToken[];
   /** Real milliseconds between the bookmarks of a watch. Default 60 000. */
   bookmarkIntervalMs?: number;
-  /** Changes of each resource that watches can begin behind. Default 1000. */
+  /**
+   * How many past changes per resource a watch can resume from. Default 1000.
+   */
   watchWindow?: number;
-  /** Told of failures that are the server's own. Default: standard error. */
+  /** Called on internal server errors. Default: prints to standard error. */
   onError?: (error: unknown) => void;
 }
 

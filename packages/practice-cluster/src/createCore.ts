@@ -29,7 +29,7 @@ export interface CoreOptions {
 }
 
 /**
- * Everything of a cluster but its API: controllers, scheduler, nodes and the
+ * A cluster without its API server: controllers, scheduler, nodes and the
  * programs on them.
  *
  * @public
@@ -37,9 +37,9 @@ export interface CoreOptions {
 export interface Core {
   runtime: PodRuntime;
   machines: Machines;
-  /** Begins to work; from here on the clock drives everything. */
+  /** Starts the components; from then on the clock drives everything. */
   start(): void;
-  /** Adds or takes away the storage provider and its class. */
+  /** Enables or disables the storage provisioner and its StorageClass. */
   setStorage(on: boolean): void;
 }
 
@@ -50,7 +50,12 @@ const MACHINES: readonly MachineSpec[] = ['a', 'b', 'c'].map((zone, index) => ({
   podPrefix: `10.244.${index + 1}`,
 }));
 
-/** A core of three nodes in three zones. It does what the clock, the seed and the objects decide, and nothing else. @public */
+/**
+ * Creates a core of three nodes in three zones. Its behaviour depends only on
+ * the clock, the seed and the objects.
+ *
+ * @public
+ */
 export function createCore(options: CoreOptions): Core {
   const { clock, random, storage } = options;
   const as = (name: string) => asComponent(options.store, clock, name);

@@ -6,23 +6,23 @@ import { PracticeWorld } from './PracticeCluster';
 import { createFirstWorld } from './world/createFirstWorld';
 import { Switchboard } from './world/Switchboard';
 
-/** The age of a world that has come up; longer than it takes to. */
+/** The age of a settled world, which is longer than its startup takes. */
 const AGE_MS = 15 * 60_000;
 
 /** @public */
 export interface WorldOptions {
-  /** Decides all chance. */
+  /** Seeds all randomness. */
   seed: number;
-  /** Whether claims get volumes. */
+  /** Whether PVCs get volumes. */
   storage: boolean;
-  /** The instant at which the world is handed over; milliseconds since the epoch. */
+  /** The world's time when it is returned, in milliseconds since the epoch. */
   now: number;
-  /** Handed over when all has come up, or at the moment when nothing has. */
+  /** If true, all apps are already running; otherwise none has started. */
   settled: boolean;
 }
 
 /**
- * The first world: three nodes, the course's two apps and Consul with claims.
+ * The default world: three nodes, the course's two apps and Consul with PVCs.
  *
  * @public
  */

@@ -25,8 +25,8 @@ const WATCH_WINDOW = 1000;
 const BOOKMARK_INTERVAL_MS = 60_000;
 
 /**
- * Starts a practice cluster in this process and listens on loopback. Rejects
- * where the port is taken.
+ * Starts a practice cluster in this process and listens on loopback. Rejects if
+ * the port is taken.
  *
  * @public
  */

@@ -38,11 +38,14 @@ export interface ObjectMeta {
 /** Time as the whole core knows it; milliseconds since the epoch. */
 export interface Clock {
   now(): number;
-  /** Calls `task` once, `delayMs` from now; the answer takes it back. Tasks of one instant run in the order in which they were set. */
+  /**
+   * Calls `task` once, `delayMs` from now, and returns a function that cancels
+   * it. Tasks due at the same time run in the order they were scheduled.
+   */
   after(delayMs: number, task: () => void): () => void;
 }
 
-/** The one source of chance. */
+/** The only source of randomness. */
 export interface Random {
   /** In [0, 1). */
   next(): number;
@@ -86,7 +89,7 @@ export interface ObjectStore {
   list(resource: string, namespace?: string): KubeObject[];
   /**
    * Sets uid, resourceVersion, creationTimestamp, generation; throws
-   * `AlreadyExists`. A dry run answers the object, too, without a
+   * `AlreadyExists`. A dry run also returns the object, without a
    * resourceVersion, and keeps nothing.
    */
   create(
@@ -120,11 +123,13 @@ export interface ObjectStore {
       gracePeriodSeconds?: number;
       preconditions?: { uid?: string; resourceVersion?: string };
       propagationPolicy?: 'Orphan' | 'Background' | 'Foreground';
-      /** Checks all, answers the object as it would be, and changes nothing. */
+      /**
+       * Runs all checks and returns the resulting object, but changes nothing.
+       */
       dryRun?: boolean;
     },
   ): KubeObject;
-  /** Takes the object away for good (the kubelet's final delete). */
+  /** Removes the object permanently (the kubelet's final delete). */
   remove(
     resource: string,
     namespace: string | undefined,
@@ -146,7 +151,10 @@ export interface LogLine {
   text: string;
 }
 
-/** How a command in a container ended, and what it wrote: bytes, as they may be no text. */
+/**
+ * A command's exit code and output. The output is bytes, because it may be
+ * binary.
+ */
 export interface ExecResult {
   stdout: Uint8Array;
   stderr: Uint8Array;

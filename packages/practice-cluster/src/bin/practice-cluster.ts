@@ -8,7 +8,7 @@ async function main(): Promise<void> {
     process.stdout.write(`${USAGE}\n`);
     return;
   }
-  // Nothing of the cluster outlives the process, so it may end at once.
+  // The cluster stores nothing on disk, so the process can exit at once.
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {
     process.once(signal, () => process.exit(0));
   }

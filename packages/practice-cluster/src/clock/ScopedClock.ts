@@ -1,9 +1,8 @@
 import { Clock } from '../types';
 
 /**
- * A clock for something that can end: with `dispose` all that it still had to
- * do is taken back, so that nothing acts after its end. While it is halted,
- * nothing happens; what falls due then is done as soon as it goes on.
+ * A clock with a lifetime: `dispose` cancels all pending tasks. While it is
+ * halted no task runs; tasks that fall due run as soon as it resumes.
  *
  * @public
  */

@@ -1,8 +1,8 @@
 import { Random } from '../types';
 
 /**
- * Chance that one seed decides: the generator is sfc32, which is small, fast
- * and passes the usual statistical tests; it is not for secrets.
+ * Seeded randomness from sfc32, which is small, fast and passes the usual
+ * statistical tests. Do not use it for secrets.
  *
  * @public
  */

@@ -8,9 +8,8 @@ interface Task {
 }
 
 /**
- * Time that moves only when it is told to. Tasks run in the order of their
- * instants, those of one instant in the order in which they were set, so that
- * a run depends on nothing but what was asked of it.
+ * A clock that moves only when advanced. Tasks run in order of due time, then
+ * in the order they were scheduled, so runs are deterministic.
  *
  * @public
  */
@@ -45,7 +44,7 @@ export class VirtualClock implements Clock {
     this.advanceTo(this.instant + ms);
   }
 
-  /** Moves time on to `instant`; an instant in the past changes nothing. */
+  /** Advances to `instant`; a time in the past changes nothing. */
   advanceTo(instant: number): void {
     if (this.advancing) {
       throw new Error('A task may not move the clock that runs it');
@@ -65,8 +64,8 @@ export class VirtualClock implements Clock {
   }
 
   /**
-   * Moves time on in steps until `reached` says so; false when `limitMs` pass
-   * before.
+   * Advances in steps until `reached` returns true. Returns false if `limitMs`
+   * passes first.
    */
   advanceUntil(reached: () => boolean, limitMs: number, stepMs = 100): boolean {
     const end = this.instant + limitMs;
@@ -77,7 +76,7 @@ export class VirtualClock implements Clock {
     return true;
   }
 
-  /** The instant of the next task. */
+  /** When the next task is due. */
   nextAt(): number | undefined {
     while (this.tasks.length > 0 && this.tasks[0].cancelled) this.pop();
     return this.tasks[0]?.at;

@@ -1,5 +1,5 @@
 /**
- * Instants as the programs of a cluster write them.
+ * Timestamp formats that the cluster's components write.
  *
  * @public
  */

@@ -9,7 +9,7 @@ import { WorkQueue } from './WorkQueue';
 const RESOURCE = 'poddisruptionbudgets';
 
 /**
- * Counts for each PodDisruptionBudget how many pods may go now.
+ * Computes how many disruptions each PodDisruptionBudget allows now.
  *
  * @public
  */
@@ -82,7 +82,10 @@ export class DisruptionController {
     };
   }
 
-  /** As many as their controllers want; a pod without one counts for itself. */
+  /**
+   * The replicas that the pods' controllers specify; a pod without a controller
+   * counts as one.
+   */
   private expected(pods: readonly KubeObject[]): number {
     const sets = new Map<string, number>();
     for (const { metadata } of pods) {
@@ -105,7 +108,7 @@ function desired(spec: any, expected: number): number {
   return scaled(spec.minAvailable ?? 1, expected);
 }
 
-/** A number, or a share rounded up. */
+/** An absolute number, or a percentage rounded up. */
 function scaled(value: number | string, of: number): number {
   const percent = /^(\d+)%$/.exec(String(value));
   return percent ? Math.ceil((Number(percent[1]) * of) / 100) : Number(value);

@@ -185,7 +185,7 @@ export class EndpointsController {
   }
 }
 
-/** Pods that are in a slice keep their places; new ones come last. */
+/** Pods already in a slice keep their position; new pods come last. */
 function inPlace(endpoints: any[], pods: KubeObject[]): KubeObject[] {
   const places = new Map<string, number>(
     endpoints.map(({ targetRef }, place) => [targetRef?.uid, place]),
@@ -195,12 +195,12 @@ function inPlace(endpoints: any[], pods: KubeObject[]): KubeObject[] {
   return [...pods].sort((a, b) => placeOf(a) - placeOf(b));
 }
 
-/** Addresses of Endpoints are ordered as texts. */
+/** Endpoints addresses are sorted as strings. */
 function byAddress(a: { ip: string }, b: { ip: string }): number {
   return a.ip < b.ip ? -1 : 1;
 }
 
-/** When the pods last gave a reason to change it. */
+/** Annotates the time of the last pod change that triggered an update. */
 function noteTrigger({ metadata }: KubeObject, pods: KubeObject[]): void {
   const times = pods.map(pod => readyCondition(pod)?.lastTransitionTime ?? '');
   const annotations = metadata.annotations ?? {};
@@ -220,7 +220,7 @@ function headlessLabel(service: KubeObject) {
   return service.spec.clusterIP === 'None' ? { [HEADLESS]: '' } : {};
 }
 
-/** A pod has a name of its own below its governing Service. */
+/** A pod has a DNS hostname only under its governing Service. */
 function hostnameOf(service: KubeObject, pod: KubeObject) {
   const governed = pod.spec.subdomain === service.metadata.name;
   return governed && pod.spec.hostname ? { hostname: pod.spec.hostname } : {};

@@ -12,14 +12,13 @@ const TTL_MS = 60 * 60_000;
 const SWEEP_MS = 5 * 60_000;
 
 /**
- * Writes events as client-go's recorder does: what is said again of the same
- * object raises the count of the event that said it first. Events go after an
- * hour.
+ * Records events like client-go's recorder: repeating an event for the same
+ * object increments the first event's count. Events expire after an hour.
  *
  * @public
  */
 export class EventRecorder {
-  /** Names of events by what they say. */
+  /** Event names, keyed by content. */
   private readonly names = new Map<string, string>();
 
   constructor(

@@ -2,19 +2,18 @@ import { Clock, KubeObject, ObjectStore } from '../types';
 import { readyCondition } from './readyCondition';
 
 const PERIOD_MS = 20_000;
-/** How long a node may be missing before its pods go. */
+/** How long a node may be missing before its pods are deleted. */
 const QUARANTINE_MS = 40_000;
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
 /**
- * Deletes by force the pods that no kubelet lets go any more: those of a node
- * that was deleted, and those that are Terminating on one that is lost and
- * that somebody has tainted as out of service.
+ * Force-deletes pods that no kubelet will remove: pods of a deleted node, and
+ * Terminating pods on a lost node with the out-of-service taint.
  *
  * @public
  */
 export class PodGarbageCollector {
-  /** Since when nodes are missing that pods are bound to. */
+  /** When each node that still has pods was first found missing. */
   private missing = new Map<string, number>();
 
   constructor(
@@ -49,7 +48,9 @@ export class PodGarbageCollector {
     this.missing = missing;
   }
 
-  /** As Failed: nobody else would ever say how it ended. */
+  /**
+   * Marks the pod Failed first, because no kubelet will report its final phase.
+   */
   private delete({ metadata: { namespace, name, uid } }: KubeObject) {
     this.store.update('pods', namespace, name, draft => {
       if (draft.status.phase !== 'Succeeded') draft.status.phase = 'Failed';

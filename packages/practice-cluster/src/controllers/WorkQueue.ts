@@ -4,8 +4,7 @@ import { Clock } from '../types';
 const LATENCY_MS = 10;
 
 /**
- * Keys to look at, each at most once at a time, as client-go's work queues
- * do it.
+ * Queues keys to reconcile, without duplicates, like client-go's work queues.
  *
  * @public
  */
@@ -26,7 +25,7 @@ export class WorkQueue {
     });
   }
 
-  /** Looks at `key` again after `delayMs`, whatever happens before. */
+  /** Queues `key` again after `delayMs`, whatever happens before. */
   addAfter(key: string, delayMs: number): void {
     this.clock.after(delayMs, () => this.add(key));
   }

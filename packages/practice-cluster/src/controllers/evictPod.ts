@@ -7,8 +7,8 @@ const BUDGETS = 'poddisruptionbudgets';
 type DeleteOptions = Parameters<ObjectStore['delete']>[3];
 
 /**
- * Deletes a pod unless its disruption budget has a say in it and allows no more.
- * Throws 429 with the budget as its cause.
+ * Deletes a pod unless its PodDisruptionBudget allows no more disruptions.
+ * Throws 429 with the PDB as the cause.
  *
  * @public
  */
@@ -26,7 +26,7 @@ export function evictPod(
   return store.delete('pods', namespace, name, options);
 }
 
-/** It does no work any more, or none yet. */
+/** Whether the pod is terminating or not Running. */
 function isGone({ metadata, status }: KubeObject): boolean {
   return (
     metadata.deletionTimestamp !== undefined || status?.phase !== 'Running'
@@ -50,7 +50,9 @@ function findBudget(
   return budget;
 }
 
-/** Nobody misses one that is not ready, while enough others are. */
+/**
+ * An unready pod can be evicted if the PDB is satisfied or sets `AlwaysAllow`.
+ */
 function mayGoUnready(pod: KubeObject, { spec, status }: KubeObject): boolean {
   if (isPodReady(pod)) return false;
   if (spec.unhealthyPodEvictionPolicy === 'AlwaysAllow') return true;
@@ -58,7 +60,10 @@ function mayGoUnready(pod: KubeObject, { spec, status }: KubeObject): boolean {
   return desiredHealthy > 0 && currentHealthy >= desiredHealthy;
 }
 
-/** Counts at once, as the controller does so only later. */
+/**
+ * Decrements the allowed disruptions now, because the controller updates them
+ * only later.
+ */
 function take(
   store: ObjectStore,
   { metadata, status }: KubeObject,

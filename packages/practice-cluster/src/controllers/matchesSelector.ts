@@ -1,4 +1,9 @@
-/** Whether labels fit a `metav1.LabelSelector`; no selector fits nothing. @public */
+/**
+ * Whether labels match a `metav1.LabelSelector`. A missing selector matches
+ * nothing.
+ *
+ * @public
+ */
 export function matchesSelector(
   selector: any,
   labels: Readonly<Record<string, string>> = {},

@@ -30,20 +30,20 @@ import { servePath } from './servePath';
 import { splitTokenPath } from './splitTokenPath';
 
 const LOOPBACK = '127.0.0.1';
-/** Kubernetes' channels over one WebSocket, the preferred ones first. */
+/** Kubernetes' WebSocket subprotocols, in order of preference. */
 const CHANNEL_PROTOCOLS = ['v5.channel.k8s.io', 'v4.channel.k8s.io'];
 /** Longer than clients keep connections, so that none is closed under a request. */
 const KEEP_ALIVE_MS = 120_000;
 
 /** @public */
 export interface ApiServerOptions {
-  /** Services but for the faults, which the server makes. */
+  /** All services except the faults, which the server creates. */
   services: Omit<ApiServices, 'faults'>;
   /** 0 for a free port. */
   port: number;
   /** Called before each request is handled; brings the cluster's clock up to date. */
   beforeRequest(): void;
-  /** Told of failures that are the server's own. */
+  /** Called on internal server errors. */
   onError(error: unknown): void;
 }
 
@@ -62,7 +62,7 @@ export class ApiServer {
       CHANNEL_PROTOCOLS.find(protocol => offered.has(protocol)) ?? false,
   });
 
-  /** Listens when it resolves. Rejects where the port is taken. */
+  /** Resolves once the server listens. Rejects if the port is taken. */
   static async start(options: ApiServerOptions): Promise<ApiServer> {
     const server = new ApiServer(options);
     await new Promise<void>((resolve, reject) => {
@@ -129,7 +129,7 @@ export class ApiServer {
     socket: Duplex,
     head: Buffer,
   ) {
-    // A client that leaves during the handshake ends nothing else.
+    // A client that disconnects during the handshake must not crash the server.
     socket.on('error', () => socket.destroy());
     const response = new ServerResponse(request);
     response.assignSocket(socket as Socket);
@@ -156,7 +156,9 @@ export class ApiServer {
     });
   }
 
-  /** The way of every request: count, faults, who, whether, what. */
+  /**
+   * The request pipeline: count, inject faults, authenticate, authorize, serve.
+   */
   private async handle(
     request: IncomingMessage,
     response: ServerResponse,

@@ -11,7 +11,7 @@ describe('ClockPump', () => {
     pump = ClockPump.start({ advance: ms => steps.push(ms) }, speed);
   };
   const passed = () => steps.reduce((sum, ms) => sum + ms, 0);
-  /** The machine's clock jumps, and no timer runs. */
+  /** The host's clock jumps without running any timer. */
   const jump = (ms: number) => jest.setSystemTime(Date.now() + ms);
 
   beforeEach(() => {

@@ -1,12 +1,15 @@
 const INTERVAL_MS = 25;
 
-/** After a sleep of the machine so much of the cluster's time passes at once; requests are answered in between. */
+/**
+ * The most cluster time to catch up at once after the host slept, so that
+ * requests are still served in between.
+ */
 const SLICE_MS = 60_000;
 
 /**
- * Lets a cluster's clock follow this machine's, `speed` times as fast. Who
- * looks at the cluster compares its times with the machine's own, which goes
- * on while the machine sleeps.
+ * Makes the cluster's clock follow the host's wall clock, `speed` times as
+ * fast. Clients compare cluster timestamps with the wall clock, which keeps
+ * running while the host sleeps.
  *
  * @public
  */
@@ -25,10 +28,14 @@ export class ClockPump {
     this.timer = setInterval(() => this.catchUp(), INTERVAL_MS);
   }
 
-  /** Moves the clock to now, or a slice nearer, so that who asks sees what has happened until now. */
+  /**
+   * Advances the clock to now, or by one slice, so that a request sees the
+   * current state.
+   */
   catchUp(): void {
     const now = Date.now();
-    // A machine's clock can be set back; the cluster's goes on from there.
+    // If the host's clock is set back, the cluster's clock continues from
+    // there.
     this.last = Math.min(this.last, now);
     const elapsed = Math.floor((now - this.last) * this.speed);
     if (elapsed < 1) return;

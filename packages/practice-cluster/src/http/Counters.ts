@@ -2,7 +2,7 @@ import { Socket } from 'node:net';
 import { RequestTarget } from './RequestTarget';
 
 /**
- * What the API server has been asked and has sent.
+ * Counts the API server's requests, streams and bytes sent.
  *
  * @public
  */
@@ -40,7 +40,7 @@ export class Counters {
     return this.allBytes() - this.bytesBeforeReset;
   }
 
-  /** Counts from zero again; what is open stays counted. */
+  /** Resets the totals. Open streams stay counted. */
   reset(): void {
     this.requests.clear();
     this.bytesBeforeReset = this.allBytes();

@@ -2,36 +2,36 @@ import { ApiError } from '../types';
 import { RequestTarget, ResourceTarget } from './RequestTarget';
 
 /**
- * A fault that requests meet: a delay, a refusal, or both.
+ * A fault to inject into requests: a delay, a refusal, or both.
  *
  * @public
  */
 export interface RequestFault {
-  /** Which requests; left out: all of them. */
+  /** The requests to affect. Default: all. */
   matches?: {
     verb?: string;
     resource?: string;
     namespace?: string;
-    /** Left out: with and without subresource. */
+    /** Default: matches requests with or without a subresource. */
     subresource?: string;
     /** User of the token. */
     user?: string;
   };
   /** Real milliseconds before the request is handled or refused. */
   delayMs?: number;
-  /** HTTP status of the refusal; left out: the request is handled. */
+  /** HTTP status of the refusal. Default: the request is handled. */
   status?: number;
-  /** Reason in the Status; left out: the usual one of the status. */
+  /** Reason in the Status. Default: the usual reason for `status`. */
   reason?: string;
   message?: string;
   retryAfterSeconds?: number;
   /** The connection is cut instead of answered. */
   reset?: boolean;
-  /** Number of requests after which the fault is over; left out: until it is taken back. */
+  /** How many requests to affect. Default: all, until the fault is removed. */
   times?: number;
 }
 
-/** What an open watch lets faults do to it. @internal */
+/** The operations that faults can perform on an open watch. @internal */
 export interface WatchHandle {
   resource: string;
   write(line: string): void;
@@ -63,7 +63,7 @@ const MESSAGES = new Map([
 ]);
 
 /**
- * Faults on demand. They are reached from inside the process only.
+ * Injects API faults. Available only inside the process.
  *
  * @public
  */
@@ -86,7 +86,9 @@ export class Faults {
     },
   ) {}
 
-  /** From now on requests meet this fault. The answer takes it back. */
+  /**
+   * Injects the fault into later requests. Returns a function that removes it.
+   */
   onRequests(fault: RequestFault): () => void {
     const copy = { ...fault };
     this.requestFaults.add(copy);
@@ -98,18 +100,26 @@ export class Faults {
     this.hooks.dropConnections();
   }
 
-  /** Watches stay open and say nothing, not even bookmarks. The answer ends it; what was held back is sent then. */
+  /**
+   * Watches stay open but send nothing, not even bookmarks. Returns a function
+   * that ends the stall and sends the held events.
+   */
   stallWatches(): () => void {
     this.setStalled(true);
     return () => this.setStalled(false);
   }
 
-  /** Forgets all past changes, so that watches from before now meet 410 Gone. */
+  /**
+   * Discards all past changes, so watches from earlier versions get 410 Gone.
+   */
   forgetHistory(): void {
     this.hooks.forgetHistory();
   }
 
-  /** Ends the open watches of a resource, or of all, with an ERROR event: 410 unless said otherwise. */
+  /**
+   * Ends the open watches of a resource, or of all, with an ERROR event: 410 by
+   * default.
+   */
   failWatches(resource?: string, error?: ApiError): void {
     for (const watch of this.watchesOf(resource)) {
       watch.fail(
@@ -119,7 +129,7 @@ export class Faults {
     }
   }
 
-  /** Writes a line of its own into the open watches of a resource. */
+  /** Writes a raw line to the open watches of a resource. */
   writeToWatches(resource: string, line: string): void {
     for (const watch of this.watchesOf(resource)) watch.write(line);
   }

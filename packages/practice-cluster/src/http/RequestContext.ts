@@ -4,7 +4,7 @@ import { ResourceDefinition } from '../machinery/ResourceDefinition';
 import { ApiServices } from './ApiServices';
 import { RequestTarget, ResourceTarget } from './RequestTarget';
 
-/** One request on its way. @public */
+/** A request being handled. @public */
 export interface RequestContext<Target = RequestTarget> {
   request: IncomingMessage;
   response: ServerResponse;

@@ -24,7 +24,7 @@ const whole = {
   selector: { matchLabels: { app: 'web' } },
 };
 
-/** What a real cluster of version 1.34 answers to the same requests. */
+/** The expected responses are those of a real Kubernetes 1.34 cluster. */
 describe('server-side apply', () => {
   let cluster: TestCluster;
 
@@ -70,7 +70,7 @@ describe('server-side apply', () => {
     expect(shared.body.metadata.resourceVersion).not.toBe(
       created.body.metadata.resourceVersion,
     );
-    // Who changes no value gets no time.
+    // A manager that changes no value gets no timestamp.
     expect(shared.body.metadata.managedFields[0]).toEqual({
       manager: 'two',
       operation: 'Apply',

@@ -22,9 +22,8 @@ const ANONYMOUS: AccessToken = {
 };
 
 /**
- * Who a request comes from, by the token in its path or its bearer token.
- * Throws 401 for a token that is not known; without a token it is
- * `system:anonymous`.
+ * Identifies the user by the token in the path or the bearer token. Throws 401
+ * for an unknown token. Without a token the user is `system:anonymous`.
  *
  * @public
  */

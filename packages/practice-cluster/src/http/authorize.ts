@@ -4,8 +4,8 @@ import { ApiError } from '../types';
 import { RequestTarget } from './RequestTarget';
 
 /**
- * Throws 403, in the words of Kubernetes' RBAC, where the user's rules do not
- * allow the request.
+ * Throws 403 with Kubernetes' RBAC message if the user's rules do not allow the
+ * request.
  *
  * @public
  */

@@ -9,7 +9,7 @@ describe('dry run', () => {
 
   beforeEach(async () => {
     cluster = await startTestCluster();
-    // The namespace gets its service account.
+    // The namespace gets its ServiceAccount.
     cluster.advance(1);
     await cluster.ask('POST', MAPS, {
       body: { metadata: { name: 'c' }, data: { a: '1' } },

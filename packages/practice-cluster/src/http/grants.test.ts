@@ -5,7 +5,7 @@ const RBAC = '/apis/rbac.authorization.k8s.io/v1/namespaces/course';
 const GROUP = 'rbac.authorization.k8s.io';
 const USER = 'system:serviceaccount:stateful-apps:create';
 
-/** In the words of a real cluster of version 1.34. */
+/** The expected messages are those of a real Kubernetes 1.34 cluster. */
 describe('rights that are handed out', () => {
   let cluster: TestCluster;
 

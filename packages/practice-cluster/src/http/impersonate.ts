@@ -6,10 +6,11 @@ import { authorize } from './authorize';
 const SERVICE_ACCOUNT = /^system:serviceaccount:([^:]+):([^:]+)$/;
 
 /**
- * Who a request is made as, where its headers name another user than whoever
- * makes it (`kubectl --as`). Throws 403 where that one may not impersonate.
+ * The user that a request impersonates (`kubectl --as`), if any. Throws 403 if
+ * the caller may not impersonate.
  *
- * @param tokens - Known users, whose rules hold when they are impersonated, too.
+ * @param tokens - Known users, whose rules also apply when they are
+ * impersonated.
  * @public
  */
 export function impersonate(

@@ -71,7 +71,7 @@ spec:
       resources: {requests: {storage: 50Mi}}
 `;
 
-// Every kubectl is a process of its own, and a busy machine starts them slowly.
+// Each kubectl call starts a process, which is slow on a busy host.
 jest.setTimeout(180_000);
 
 const describeKubectl = kubectl ? describe : describe.skip;

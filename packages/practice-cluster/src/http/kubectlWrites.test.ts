@@ -29,13 +29,13 @@ spec:
       containers: [{name: nginx, image: nginx}]
 `;
 
-// Every kubectl is a process of its own, and a busy machine starts them slowly.
+// Each kubectl call starts a process, which is slow on a busy host.
 jest.setTimeout(180_000);
 
 const describeKubectl = kubectl ? describe : describe.skip;
 const title = kubectl ?? 'kubectl: none on PATH nor in KUBECTL, not tested';
 
-/** What the same commands say on a real cluster of version 1.34. */
+/** The expected output is that of a real Kubernetes 1.34 cluster. */
 describeKubectl(`${title} that writes`, () => {
   let cluster: PracticeCluster;
   let home: string;
@@ -151,7 +151,7 @@ describeKubectl(`${title} that writes`, () => {
 
   it('edits, replaces, labels and annotates', async () => {
     await run('apply', '-f', 'shop.yaml');
-    // In the status there may still be two.
+    // Edits only `spec`, because `status` may also contain `replicas: 2`.
     file(
       'editor',
       '#!/bin/sh\nsed -i "/^spec:/,/^status:/s/replicas: 2/replicas: 1/" "$1"\n',

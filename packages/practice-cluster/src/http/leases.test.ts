@@ -4,7 +4,7 @@ const LEASES = '/apis/coordination.k8s.io/v1/namespaces/course/leases';
 const LEASE = `${LEASES}/repair`;
 const MERGE = 'application/merge-patch+json';
 
-/** In the words of a real cluster of version 1.34, for who may repair. */
+/** The messages of a real Kubernetes 1.34 cluster, for the `repair` user. */
 describe('leases', () => {
   let cluster: TestCluster;
 

@@ -2,7 +2,7 @@ import { IncomingMessage } from 'node:http';
 import { ApiError } from '../types';
 import { mediaTypes } from './mediaTypes';
 
-/** How an answer is to be written. @public */
+/** The format of a response. @public */
 export interface Representation {
   format: 'json' | 'yaml';
   as: 'object' | 'Table' | 'PartialObjectMetadata';

@@ -4,8 +4,8 @@ const WHOLE = new WeakMap<KubeObject, string>();
 const ITEMS = new WeakMap<KubeObject, string>();
 
 /**
- * The JSON of a stored object. Stored objects never change, so that each is
- * written only once, however many lists and watches carry it.
+ * The JSON of a stored object. Stored objects never change, so each is
+ * serialized only once, however many lists and watches carry it.
  *
  * @public
  */
@@ -13,7 +13,7 @@ export function objectJson(object: KubeObject): string {
   return remembered(WHOLE, object, () => JSON.stringify(object));
 }
 
-/** The same for an item of a list, where `kind` and `apiVersion` stand at the list. @public */
+/** The JSON of a list item, which omits `kind` and `apiVersion`. @public */
 export function itemJson(object: KubeObject): string {
   return remembered(ITEMS, object, () => {
     const { kind, apiVersion, ...item } = object;

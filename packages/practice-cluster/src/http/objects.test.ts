@@ -16,7 +16,7 @@ const claim = (spec: object) => ({
   },
 });
 
-/** In the words of a real cluster of version 1.34. */
+/** The expected messages are those of a real Kubernetes 1.34 cluster. */
 describe('objects that apps are made of', () => {
   let cluster: TestCluster;
 

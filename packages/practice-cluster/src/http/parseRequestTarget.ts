@@ -42,7 +42,7 @@ export function parseRequestTarget(method: string, url: URL): RequestTarget {
     group,
     version,
     resource,
-    // To authorizers a namespace lies in itself.
+    // For authorization, a Namespace belongs to its own namespace.
     namespace:
       inNamespace || resource === 'namespaces' ? segments[1] : undefined,
     name: name ?? nameInSelector(url),

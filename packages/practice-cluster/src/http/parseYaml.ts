@@ -3,14 +3,17 @@ import { LineCounter, parseDocument } from 'yaml';
 const DUPLICATE = 'DUPLICATE_KEY';
 
 /**
- * YAML as the API reads it: version 1.1, where `yes` and `on` are true.
- * Throws for what is none.
+ * YAML as the API reads it: version 1.1, where `yes` and `on` are true. Throws
+ * on invalid YAML.
  *
  * @public
  */
 export function parseYaml(text: string): {
   value: unknown;
-  /** One sentence for all keys that come twice, as the API has it; empty where there are none. */
+  /**
+   * One message for all duplicate keys, as in the real API; empty if there are
+   * none.
+   */
   duplicates: string[];
 } {
   const lineCounter = new LineCounter();

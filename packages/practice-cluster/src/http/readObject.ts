@@ -13,11 +13,16 @@ import { readBody } from './readBody';
 /** @public */
 export interface ReadObject {
   value: unknown;
-  /** Has what the text names twice. */
+  /** Lists the text's duplicate fields. */
   report: DecodeReport;
 }
 
-/** A body of JSON, YAML or Kubernetes' protobuf. Throws 400 and 415 in the API's words. @public */
+/**
+ * A body of JSON, YAML or Kubernetes' protobuf. Throws 400 and 415 with the
+ * real API's message.
+ *
+ * @public
+ */
 export async function readObject(
   request: IncomingMessage,
   kind: string,

@@ -6,7 +6,7 @@ import { ApiError } from '../types';
 import { RequestContext } from './RequestContext';
 
 const gzipAsync = promisify(gzip);
-/** Kubernetes compresses larger answers only. */
+/** Kubernetes compresses larger responses only. */
 const GZIP_FROM_BYTES = 128 * 1024;
 const PEOPLE = /^(curl|wget|mozilla)\b/i;
 

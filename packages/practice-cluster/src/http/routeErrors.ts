@@ -1,7 +1,7 @@
 import { ApiError } from '../types';
 
 /**
- * Refusals of paths and methods, in the API's words.
+ * Refusals of paths and methods, with the real API's message.
  *
  * @public
  */

@@ -10,7 +10,11 @@ import { routeErrors } from './routeErrors';
 const AGGREGATED =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 
-/** Answers the paths that are no resources: discovery, OpenAPI, health, version. @public */
+/**
+ * Serves the non-resource paths: discovery, OpenAPI, health, version.
+ *
+ * @public
+ */
 export async function servePath(
   context: RequestContext<PathTarget>,
 ): Promise<void> {

@@ -23,7 +23,7 @@ describe('subresources of pods and nodes', () => {
       ['?tailLines=0', ''],
       ['?sinceSeconds=30', 'two\nthree\n'],
       ['?sinceTime=2025-12-31T23:59:53Z', 'three\n'],
-      // Kubelets are told whole seconds.
+      // The API server passes whole seconds to the kubelet.
       ['?sinceTime=2025-12-31T23:59:55.9Z', 'three\n'],
       ['?limitBytes=5', 'one\nt'],
       [
@@ -230,7 +230,9 @@ describe('subresources of pods and nodes', () => {
   });
 
   describe('portforward', () => {
-    /** What comes on each channel once a question has been asked on the first. */
+    /**
+     * Sends a request on the first channel and collects each channel's output.
+     */
     function forward(query: string, question: string) {
       const url = `${cluster.url.replace('http', 'ws')}${POD}/portforward`;
       const socket = new WebSocket(`${url}?${query}`, 'v4.channel.k8s.io', {

@@ -2,8 +2,8 @@ import { stringify } from 'yaml';
 import { TOKEN_PATH } from './splitTokenPath';
 
 /**
- * A kubeconfig for one user of one cluster. The token stands in the server's
- * path too, as kubectl sends none in a header over plain HTTP.
+ * A kubeconfig for one user of one cluster. The token is also in the server's
+ * path, because kubectl sends none in a header over plain HTTP.
  *
  * @public
  */
@@ -23,7 +23,7 @@ export function writeKubeconfig(options: {
         name,
         cluster: {
           server: options.url + TOKEN_PATH + options.token,
-          // client-node speaks plain HTTP only where this is said.
+          // client-node allows plain HTTP only with this setting.
           'insecure-skip-tls-verify': true,
         },
       },

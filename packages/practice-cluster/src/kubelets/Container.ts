@@ -10,8 +10,8 @@ import { Processes } from './Processes';
 const KILLED = 137;
 
 /**
- * One container: its first process, those that were started in it, and its
- * log. It ends with its first process.
+ * One container: its processes and its log. It exits when its first process
+ * does.
  *
  * @public
  */
@@ -22,7 +22,7 @@ export class Container {
   finishedAt: number | undefined;
   exitCode: number | undefined;
   private readonly processes: Processes;
-  /** What is run in it from outside, and gets its answer at the latest with its end. */
+  /** Running execs. Each completes at the latest when the container exits. */
   private readonly execs = new Set<() => void>();
 
   constructor(
@@ -43,11 +43,11 @@ export class Container {
     return this.processes.commandOf(this.spec.argv) !== undefined;
   }
 
-  /** Why a command cannot be run in it, in the words of a container runtime. */
+  /** The container runtime's error if the command cannot run. */
   refusalOf(argv: readonly string[]): string | undefined {
     const [path = ''] = argv;
     const { files, workingDirectory } = this.spec;
-    // What images have are commands without files; a file is no program.
+    // An image's commands have no files, so an actual file is never executable.
     const found =
       path.includes('/') && files.kind(resolvePath(workingDirectory, path));
     if (found) return `"${path}": permission denied`;
@@ -81,7 +81,7 @@ export class Container {
       isOver = true;
       done({ stdout: stdout.bytes(), stderr: stderr.bytes(), exitCode });
     };
-    // With the container all that runs in it is killed.
+    // An exec is killed when its container exits.
     const end = () => answer(KILLED);
     this.execs.add(end);
     this.processes.start({

@@ -19,23 +19,23 @@ import { startProbe } from './startProbe';
 /** The first wait after a crash, and the longest. */
 const BACK_OFF_MS = 10_000;
 const MAX_BACK_OFF_MS = 300_000;
-/** A container that ran as long begins again without a wait. */
+/** A container that ran this long restarts without back-off. */
 const FORGIVEN_MS = 600_000;
 const CREATE_MS = [250, 450] as const;
 const START_ERROR = 128;
 
 /**
- * One container of a pod's specification over its restarts.
+ * One container of a pod's spec, across its restarts.
  *
  * @public
  */
 export class ContainerSlot {
-  /** Why it waits; undefined once the container was made. */
+  /** Why the container waits; undefined once it is created. */
   waiting: { reason: string; message?: string } | undefined;
   container: Container | undefined;
-  /** The one before, with its log. */
+  /** The previous container, with its log. */
   previous: Container | undefined;
-  /** Status of the last end, in the API's form. */
+  /** The last termination state, in the API's format. */
   lastTermination: any;
   restartCount = 0;
   ready = false;
@@ -49,7 +49,7 @@ export class ContainerSlot {
     readonly spec: any,
     readonly init: boolean,
     private readonly host: PodHost,
-    /** Told of everything that changes the pod's status. */
+    /** Called on every change to the pod's status. */
     private readonly onChange: () => void,
     private readonly onExit: () => void,
   ) {
@@ -81,7 +81,7 @@ export class ContainerSlot {
     return `spec.${list}{${this.spec.name}}`;
   }
 
-  /** Makes the container: at once, or after the back-off of a crash. */
+  /** Creates the container, after the back-off if it crashed. */
   launch(clock: ScopedClock): void {
     const wait = this.backOff(clock.now());
     if (wait > 0) {
@@ -100,7 +100,7 @@ export class ContainerSlot {
     );
   }
 
-  /** A kubelet that was away looks again at a container that runs on. */
+  /** Resumes the probes of a running container after the kubelet restarts. */
   adopt(clock: ScopedClock): void {
     if (this.running) this.startProbes(clock);
   }
@@ -123,7 +123,7 @@ export class ContainerSlot {
     );
   }
 
-  /** The machine lost its power. */
+  /** Power loss: everything except the disk is lost. */
   destroy(): void {
     this.container?.kill();
   }
@@ -217,7 +217,7 @@ export class ContainerSlot {
     this.crashed = true;
   }
 
-  /** Milliseconds until the next start may be. */
+  /** Milliseconds until the next start is allowed. */
   private backOff(now: number): number {
     if (!this.container || !this.crashed) return 0;
     const left = (this.container.finishedAt ?? now) + this.backOffMs - now;
@@ -226,7 +226,7 @@ export class ContainerSlot {
       Math.max(BACK_OFF_MS, this.backOffMs * 2),
       MAX_BACK_OFF_MS,
     );
-    // The container that is made next may crash at once: it then waits.
+    // The back-off is over. If the next container crashes, it waits again.
     this.crashed = false;
     return 0;
   }

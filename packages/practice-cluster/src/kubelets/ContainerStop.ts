@@ -2,7 +2,7 @@ import { ScopedClock } from '../clock/ScopedClock';
 import { Container } from './Container';
 import { HandlerOutcome } from './runHandler';
 
-/** What a container gets at least once its hook is done, as the kubelet has it. */
+/** The kubelet's minimum grace period after the preStop hook. */
 const MINIMUM_MS = 2_000;
 
 /**
@@ -30,7 +30,8 @@ export class ContainerStop {
     }
     this.armHookDeadline();
     preStop(({ ok, message }) => {
-      // A hook that ends with its container was cut short by it.
+      // If the container was already signalled, that is what interrupted the
+      // hook.
       if (this.signalled) return;
       if (!ok) this.onHookFailure(message);
       this.signal();

@@ -17,7 +17,7 @@ import { Kubelet } from './Kubelet';
 import { Machine } from './Machine';
 import { statsSummary } from './statsSummary';
 
-/** After which the API server gives up a dial. */
+/** The API server's dial timeout. */
 const DIAL_TIMEOUT_MS = 30_000;
 const KUBELET_PORT = 10250;
 
@@ -28,7 +28,7 @@ export interface RuntimeNode {
 }
 
 /**
- * The API server's way to kubelets and pods.
+ * Connects the API server to kubelets and pods.
  *
  * @public
  */
@@ -91,7 +91,7 @@ export class DefaultPodRuntime implements PodRuntime {
     }
     const refusal = container.refusalOf(options.command);
     if (refusal !== undefined) {
-      // An id of its own, and no chance spent on a command that does not run.
+      // Derives a distinct exec ID without consuming seeded randomness.
       const exec = [...container.spec.id].reverse().join('');
       throw new ApiError(
         500,

@@ -104,7 +104,7 @@ describe('Kubelet', () => {
       reason: 'Error',
     });
     expect(cluster.log('one', true)).toBe('one');
-    // Whoever follows it is told at once that no more comes.
+    // Following the previous container's log ends at once.
     const onEnd = jest.fn();
     const options = { previous: true };
     cluster.core.runtime.followLogs('course', 'one', options, jest.fn(), onEnd);

@@ -11,12 +11,11 @@ const LEASE_NAMESPACE = 'kube-node-lease';
 const LEASE_SECONDS = 20;
 const RENEW_MS = 5_000;
 const STATUS_MS = 5 * 60_000;
-/** What a pod gets that was deleted without grace. */
+/** The grace period of a force-deleted pod. */
 const FORCED_GRACE_MS = 2_000;
 
 /**
- * One node's kubelet: it runs the pods that are bound to its node and says
- * that it lives.
+ * One node's kubelet: runs the node's pods and sends heartbeats.
  *
  * @public
  */
@@ -59,7 +58,7 @@ export class Kubelet {
     this.reconcile();
   }
 
-  /** The process ends; containers run on. */
+  /** Stops the kubelet; its containers keep running. */
   stop(): void {
     this.work?.dispose();
     this.work = undefined;
@@ -67,14 +66,14 @@ export class Kubelet {
     for (const worker of this.workers.values()) worker.suspend();
   }
 
-  /** With the machine's power all containers are gone. */
+  /** Stops the kubelet and destroys all containers. */
   cutPower(): void {
     this.stop();
     for (const worker of this.workers.values()) worker.destroy();
     this.workers.clear();
   }
 
-  /** The API server is to be had again: each learns what the other does not know. */
+  /** Syncs state in both directions once the API server is reachable again. */
   reconnect(): void {
     if (!this.work) return;
     this.heartbeatNow();
@@ -115,7 +114,9 @@ export class Kubelet {
     worker.resume();
   }
 
-  /** After a start: what happened meanwhile. */
+  /**
+   * Catches up with the changes made while the kubelet was stopped or cut off.
+   */
   private reconcile() {
     const { store } = this.dependencies;
     const pods = store
@@ -129,7 +130,7 @@ export class Kubelet {
     this.removeLeftovers(uids);
   }
 
-  /** Directories of pods that went while nobody looked. */
+  /** Removes the directories of pods that were deleted in the meantime. */
   private removeLeftovers(uids: ReadonlySet<string>) {
     const { machine } = this.dependencies;
     const kept = [...uids, ...this.workers.keys()].map(podDirectory);
@@ -211,7 +212,10 @@ export class Kubelet {
     });
   }
 
-  /** With its manager: when the API server took each renewal is noted there. */
+  /**
+   * Creates the Lease with a field manager, whose timestamp records when the
+   * API server accepted each renewal.
+   */
   private createLease(renewTime: string) {
     const { store, clock } = this.dependencies;
     const name = this.nodeName;

@@ -5,7 +5,7 @@ import { Clock, LogLine } from '../types';
 /** Nanoseconds between two lines of one millisecond. */
 const STEP = 617;
 
-/** As containerd's 10 MiB of log, in lines. */
+/** Stands in for containerd's 10 MiB log limit. */
 const MAX_LINES = 20_000;
 
 /**
@@ -20,7 +20,7 @@ export class LogBuffer {
     onEnd: () => void;
   }>();
   private partial = '';
-  /** Of the last line: when it was written, and by how many nanoseconds more. */
+  /** The last line's timestamp: milliseconds, plus nanoseconds. */
   private last = { at: 0, nano: 0 };
   private ended = false;
 
@@ -62,7 +62,7 @@ export class LogBuffer {
   private add(text: string) {
     const at = this.clock.now();
     const { last } = this;
-    // Lines of one millisecond keep their order by the digits below it.
+    // Increasing nanoseconds keep the lines of one millisecond in order.
     const nano = at === last.at ? last.nano + STEP : (last.nano % 1000) + STEP;
     this.last = { at, nano };
     const line = { time: timestamps.nano(at, nano), text };

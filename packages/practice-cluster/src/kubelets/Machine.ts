@@ -15,8 +15,8 @@ const DISK_BYTES = 40 * 1024 ** 3;
 const DISK_INODES = 2_621_440;
 
 /**
- * What of a node is hardware: its disk, and the addresses it gives to pods.
- * The disk outlives a power cut.
+ * A node's host: its disk and its pod IP addresses. The disk survives a power
+ * cut.
  *
  * @public
  */
@@ -24,7 +24,7 @@ export class Machine {
   /** Images on the disk, by reference. */
   readonly images = new Set<string>();
   powered = true;
-  /** Whether its cable is in. */
+  /** Whether the host is connected to the network. */
   plugged = true;
   bootedAt: number;
   private readonly directories = new Map<string, Volume>();
@@ -76,7 +76,7 @@ export class Machine {
     return { capacity: DISK_BYTES, used, inodes: DISK_INODES, inodesUsed };
   }
 
-  /** The next free address, round and round, so that one is not used again at once. */
+  /** Allocates round-robin, so that a freed address is not reused at once. */
   allocateAddress(): string {
     for (let tries = 0; tries < 253; tries += 1) {
       this.lastAddress = this.lastAddress >= 254 ? 2 : this.lastAddress + 1;

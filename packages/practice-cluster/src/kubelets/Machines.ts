@@ -5,16 +5,16 @@
  */
 export interface Machines {
   names(): string[];
-  /** Ends the kubelet; the node's containers run on. */
+  /** Stops the kubelet; the node's containers keep running. */
   stop(name: string): void;
   /** Every process on the node is gone at once; its disk stays. */
   cutPower(name: string): void;
-  /** Starts the kubelet again, or boots the machine. */
+  /** Starts the kubelet again, or boots the host. */
   start(name: string): void;
-  /** Cuts the node off the network; what runs on it runs on. */
+  /** Disconnects the node from the network; its processes keep running. */
   unplug(name: string): void;
   plug(name: string): void;
-  /** Closes the port by which Consul's servers vote and copy data; gossip goes on. */
+  /** Blocks Consul's Raft port. Gossip still works. */
   blockRaft(name: string): void;
   unblockRaft(name: string): void;
 }

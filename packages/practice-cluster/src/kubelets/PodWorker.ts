@@ -25,7 +25,7 @@ export interface WorkerDependencies {
 }
 
 const SANDBOX_MS = [350, 600] as const;
-/** The kubelet looks at its containers once a second. */
+/** The kubelet checks its containers once a second. */
 const NOTICE_MS = [100, 900] as const;
 /** From a change to its status in the API. */
 const REPORT_MS = [350, 800] as const;
@@ -35,9 +35,8 @@ const REFRESH_MS = [60_000, 90_000] as const;
 const MOUNT_RETRY_MS = [500, 1_000, 2_000, 4_000, 8_000, 16_000] as const;
 
 /**
- * One pod on its node, from its volumes to its last container's end. It acts
- * on the pod with one uid; a pod of the same name that comes after has a
- * worker of its own.
+ * Runs one pod on its node, from mounting volumes until the last container
+ * exits. A later pod with the same name has another UID and another worker.
  *
  * @public
  */
@@ -51,7 +50,7 @@ export class PodWorker implements PodHost {
   readonly clock: Clock;
   readonly random: Random;
   volumes: ReadonlyMap<string, Volume> = new Map();
-  /** Work of a kubelet that runs; gone while it is stopped. */
+  /** Schedules the kubelet's tasks; disposed while the kubelet is stopped. */
   private work: ScopedClock;
   private readonly life: ScopedClock;
   private step: 'mounting' | 'sandbox' | 'containers' = 'mounting';
@@ -61,7 +60,7 @@ export class PodWorker implements PodHost {
   private ending = false;
   /** When the last container is killed. */
   private endsAt = Infinity;
-  /** Slots that are on their way; a kubelet that comes back begins anew. */
+  /** Containers being launched. A restarted kubelet launches them again. */
   private readonly launching = new Set<ContainerSlot>();
   private readonly startedAt: number;
 
@@ -125,7 +124,10 @@ export class PodWorker implements PodHost {
     return [...this.init, ...this.main];
   }
 
-  /** Once the others have begun, a sidecar that starts anew keeps nobody back. */
+  /**
+   * Once the main containers have started, a restarting sidecar blocks none of
+   * them.
+   */
   private get isInitialized(): boolean {
     return (
       this.main.some(slot => slot.container) ||
@@ -151,7 +153,7 @@ export class PodWorker implements PodHost {
     events.record(source, this.pod(), type, reason, message, fieldPath);
   }
 
-  /** Begins, or goes on after the kubelet was away. */
+  /** Starts the pod, or resumes after the kubelet restarts. */
   resume(): void {
     this.suspended = false;
     if (this.terminating) {
@@ -170,7 +172,7 @@ export class PodWorker implements PodHost {
     }
   }
 
-  /** The kubelet is gone; the containers run on. */
+  /** The kubelet has stopped; the containers keep running. */
   suspend(): void {
     this.suspended = true;
     this.work.dispose();
@@ -190,7 +192,7 @@ export class PodWorker implements PodHost {
     this.endWhenStopped();
   }
 
-  /** They serve the others to the last, and end one by one, the newest first. */
+  /** Sidecars stop after all other containers, one by one, in reverse order. */
   private endSidecars() {
     if (this.slots.some(slot => slot.running && !slot.isSidecar)) return;
     this.init
@@ -198,7 +200,7 @@ export class PodWorker implements PodHost {
       ?.terminate(this.endsAt - this.clock.now(), this.life);
   }
 
-  /** The machine lost its power: everything but the disk is gone. */
+  /** Power loss: everything except the disk is lost. */
   destroy(): void {
     this.terminating = true;
     this.work.dispose();
@@ -254,7 +256,7 @@ export class PodWorker implements PodHost {
     });
   }
 
-  /** Starts what is to be started now. */
+  /** Starts the next init container, or the main containers. */
   private advance() {
     if (this.terminating || this.step !== 'containers') return;
     if (!this.isInitialized) {
@@ -335,7 +337,7 @@ export class PodWorker implements PodHost {
     this.machine.releaseAddress(this.identity.ip);
   }
 
-  /** Status goes to the API with the next look at the containers. */
+  /** Reports the status with the kubelet's next container check. */
   reportSoon(): void {
     this.work.after(between(this.random, ...REPORT_MS), () => this.report());
   }
@@ -364,7 +366,7 @@ export class PodWorker implements PodHost {
     });
   }
 
-  /** After a power cut the containers are new, their counts are not. */
+  /** Restart counts survive a power cut, although the containers are new. */
   private restoreCounts() {
     const { status } = this.seen;
     const known = [

@@ -4,7 +4,7 @@ import { ContainerSpec, Surroundings } from './ContainerSpec';
 
 const COMMAND_NOT_FOUND = 127;
 const KILLED = 137;
-/** How a process ends by a signal that it does not handle. */
+/** Exit codes for unhandled signals. */
 const ENDED_BY: Readonly<Record<Signal, number>> = {
   HUP: 129,
   INT: 130,
@@ -16,20 +16,20 @@ interface Entry {
   name: string;
   handler: Process;
   clock: ScopedClock;
-  /** Without a word to whoever waits for it. */
+  /** Stops the process without calling `onExit`. */
   end(): void;
   exit(code: number): void;
 }
 
 /**
- * The processes of one container. The first has the id 1: signals that it does
- * not handle do nothing to it, and from inside nobody can kill it.
+ * The processes of one container. PID 1 ignores signals that it does not
+ * handle, and cannot be killed from inside the container.
  *
  * @public
  */
 export class Processes {
   private readonly entries = new Map<number, Entry>();
-  /** Those, too, whose id another one has taken over. */
+  /** Includes processes whose PID another process has taken over. */
   private readonly running = new Set<Entry>();
   private lastPid = 0;
 
@@ -38,12 +38,12 @@ export class Processes {
     private readonly surroundings: Surroundings,
   ) {}
 
-  /** What the image runs for these words. */
+  /** The image's command for these arguments. */
   commandOf(argv: readonly string[]) {
     return this.spec.image.commands.get(nameOf(argv));
   }
 
-  /** The answer passes signals on to the process. */
+  /** Returns a handle that forwards signals to the process. */
   start(options: SpawnOptions, pid = this.nextPid()): Process {
     const command = this.commandOf(options.argv);
     if (!command) {
@@ -62,7 +62,8 @@ export class Processes {
         this.running.delete(entry);
         if (this.entries.get(pid) === entry) this.entries.delete(pid);
         clock.dispose();
-        // Only now: what fell due while it was halted is never done.
+        // Unhalt only after disposal, so tasks that fell due while halted never
+        // run.
         if (clock.isHalted) this.setHalted(entry, false);
         for (const listener of listeners) listener();
       },
@@ -94,7 +95,7 @@ export class Processes {
     return { signal: signal => void this.kill(pid, signal) };
   }
 
-  /** False where no process has this id. */
+  /** False if no process has this ID. */
   kill(pid: number, signal: AnySignal): boolean {
     const entry = this.entries.get(pid);
     if (!entry) return false;
@@ -104,7 +105,7 @@ export class Processes {
     } else if (signal === 'STOP' || signal === 'CONT') {
       if (!isFirst) this.setHalted(entry, signal === 'STOP');
     } else if (entry.handler.signal) {
-      // One that is halted does not hear of it.
+      // A stopped process does not receive the signal.
       if (!entry.clock.isHalted) entry.handler.signal(signal);
     } else if (!isFirst) {
       entry.exit(ENDED_BY[signal]);
@@ -112,12 +113,12 @@ export class Processes {
     return true;
   }
 
-  /** The container ends, and all in it with it. */
+  /** Stops all processes when the container exits. */
   endAll(): void {
     for (const { end } of [...this.running]) end();
   }
 
-  /** One that is halted has its ports open and answers nobody. */
+  /** A stopped process keeps its ports open but does not respond. */
   private setHalted({ clock }: Entry, isHalted: boolean): void {
     const { network, pod } = this.surroundings;
     network.setHalted(pod.ip, isHalted);

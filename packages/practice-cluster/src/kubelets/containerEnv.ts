@@ -1,11 +1,11 @@
 import { KubeObject, ObjectStore } from '../types';
 
-/** Why a container cannot be made yet; the kubelet tries again. @public */
+/** Why a container cannot be created yet; the kubelet tries again. @public */
 export class ContainerConfigError extends Error {}
 
 /**
  * The environment of a container: the image's, the pod's host name, then the
- * container's own, with `$(NAME)` for what stands before it.
+ * container's own, in which `$(NAME)` refers to earlier variables.
  *
  * @public
  */

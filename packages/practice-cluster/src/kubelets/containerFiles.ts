@@ -46,7 +46,7 @@ export function containerFiles(
     const isData = DATA_SOURCES.some(kind => sources.get(mount.name)?.[kind]);
     mounts.set(path, {
       path,
-      // Behind a subPath later changes of the object do not arrive.
+      // A subPath mount does not receive later changes of the object.
       volume: isData && subPath !== '' ? copyOf(volume, host) : volume,
       subPath,
       readOnly: isData || mount.readOnly === true,

@@ -121,7 +121,7 @@ function containerStatus(slot: ContainerSlot) {
   };
 }
 
-/** What a container was given when it was made. */
+/** The resources and mounts that a container was created with. */
 function resourcesAndMounts({ resources = {}, volumeMounts }: any) {
   return {
     ...(resources.requests ? { allocatedResources: resources.requests } : {}),

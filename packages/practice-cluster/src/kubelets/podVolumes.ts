@@ -14,8 +14,8 @@ export function podDirectory(uid: string): string {
 }
 
 /**
- * The pod's volumes by their names. Throws {@link MountError} while one of
- * them is not to be had.
+ * The pod's volumes by their names. Throws {@link MountError} while one of them
+ * is unavailable.
  *
  * @public
  */

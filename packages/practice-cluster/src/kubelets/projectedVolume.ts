@@ -2,15 +2,15 @@ import { Volume } from '../programs/Volume';
 import { Clock, KubeObject, ObjectStore } from '../types';
 import { dataFiles } from './dataFiles';
 
-/** What service accounts have here in place of a token: the API server knows none of theirs. */
+/** A placeholder, because the API server knows no ServiceAccount tokens. */
 const TOKEN = 'service accounts of the practice cluster have no tokens';
 
-/** The certificate of an API server that speaks plain HTTP. */
+/** The API server speaks plain HTTP, so this ConfigMap has no real CA. */
 const ROOT_CA = 'kube-root-ca.crt';
 
 /**
- * A volume of several sources, as each pod has one with what it needs to talk
- * to the API server. Throws {@link MountError}.
+ * A projected volume, such as the one with each pod's API credentials. Throws
+ * {@link MountError}.
  *
  * @public
  */

@@ -5,20 +5,20 @@ import { Image } from '../programs/Image';
 import { PodHost } from './PodHost';
 
 const PULL_MS = [250, 700] as const;
-/** An image that is on the disk is only asked for. */
+/** How long it takes to check an image that is already on the disk. */
 const CHECK_MS = [15, 40] as const;
 const FIRST_BACK_OFF_MS = 10_000;
 const MAX_BACK_OFF_MS = 300_000;
 
 /**
- * Gets a container's image onto the node, as its pull policy says; tries
- * again for as long as there is none.
+ * Pulls a container's image according to its pull policy, retrying
+ * indefinitely.
  *
  * @public
  */
 export function pullImage(
   container: any,
-  /** Where it stands in the pod, for events. */
+  /** The container's path in the pod spec, for events. */
   fieldPath: string,
   resolved: ResolvedImage,
   host: PodHost,

@@ -5,8 +5,8 @@ import { MountError } from './MountError';
 import { projectedVolume } from './projectedVolume';
 
 /**
- * Brings the files of a running pod's ConfigMaps and Secrets up to date. What
- * is gone meanwhile leaves the files as they are.
+ * Brings the files of a running pod's ConfigMaps and Secrets up to date. If the
+ * object was deleted, the files stay unchanged.
  *
  * @public
  */

@@ -5,7 +5,7 @@ import { Container } from './Container';
 /** @public */
 export interface HandlerOutcome {
   ok: boolean;
-  /** What the kubelet says of a failure. */
+  /** The kubelet's failure message. */
   message: string;
 }
 
@@ -45,13 +45,13 @@ export function runHandler(
     typeof target.port === 'number'
       ? target.port
       : ports.find(({ name }) => name === target.port)?.containerPort;
-  // From the node itself: that works without a cable, too.
+  // Probes come from the node itself, so they work during a partition.
   const connection = network.connect(podIp, podIp, port);
   const address = `${podIp}:${port}`;
   const path = handler.httpGet?.path ?? '/';
   const scheme = handler.httpGet?.scheme === 'HTTPS' ? 'https' : 'http';
   const url = `${scheme}://${address}${path}`;
-  // A silent peer leaves the caller's time-out to speak.
+  // If the peer is silent, the caller's timeout reports the failure.
   if (connection.kind === 'silent') return;
   if (connection.kind === 'refused') {
     const refused = `dial tcp ${address}: connect: connection refused`;
@@ -72,7 +72,7 @@ export function runHandler(
   for (const { name, value } of handler.httpGet.httpHeaders ?? []) {
     headers.set(name, value);
   }
-  // The kubelet does not ask whose certificate it is shown.
+  // The kubelet does not verify the certificate.
   const conversation = speakHttp(connection.listener, scheme);
   if (conversation.kind === 'failed') {
     done({ ok: false, message: `Get "${url}": ${conversation.why}` });

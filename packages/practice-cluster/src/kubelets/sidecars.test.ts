@@ -2,7 +2,10 @@ import { KubeObject } from '../types';
 import { POD_TABLE } from '../machinery/tables/podTable';
 import { TestCluster } from '../world/testing/TestCluster';
 
-/** Runs until it is told to end, and writes both into a file of its node. */
+/**
+ * A container that runs until it finds its stop file, and logs its start and
+ * end to a shared file.
+ */
 const diarist = (name: string) => ({
   name,
   image: 'busybox',

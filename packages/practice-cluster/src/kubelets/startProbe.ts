@@ -2,7 +2,7 @@ import { ScopedClock } from '../clock/ScopedClock';
 import { HandlerOutcome } from './runHandler';
 
 /**
- * Asks one probe again and again.
+ * Runs one probe periodically.
  *
  * @public
  */

@@ -5,8 +5,8 @@ import { Machine } from './Machine';
 import { PodWorker } from './PodWorker';
 
 /**
- * What a kubelet says at `/stats/summary` of disks: its own and each volume
- * of each pod. CPU, memory and network are not simulated and left out.
+ * The disk usage in a kubelet's `/stats/summary`: the node's disk and each
+ * pod's volumes. CPU, memory and network are not simulated.
  *
  * @public
  */

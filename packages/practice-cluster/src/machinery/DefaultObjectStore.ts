@@ -29,7 +29,8 @@ type Listener = (event: StoreEvent, resource: string) => void;
 /**
  * All objects of the cluster, in memory. One counter gives the resource
  * versions of all resources, as etcd's revision does. Dependents of what is
- * deleted, and the contents of a deleted namespace, go as the clock goes on.
+ * deleted, and the contents of a deleted namespace, are deleted as the clock
+ * advances.
  *
  * @public
  */
@@ -282,10 +283,10 @@ function copyJson<T>(value: T): T {
   return JSON.parse(JSON.stringify(value));
 }
 
-/** That of which `metadata.generation` counts the changes. */
+/** The part of an object whose changes increment `metadata.generation`. */
 function countedPart(resource: string, object: KubeObject): unknown {
   const { metadata, spec, ...content } = object;
-  // A slice has no spec, and a pod stays what it is when it is given a node.
+  // An EndpointSlice has no spec, and binding a pod to a node does not count.
   if (resource === 'endpointslices') return content;
   return resource === 'pods' ? { ...spec, nodeName: undefined } : spec;
 }

@@ -9,7 +9,8 @@ const ACCOUNTS = 'serviceaccounts';
 const DEFAULT = 'default';
 
 /**
- * Gives each namespace its service account `default`. Empties a namespace that is being deleted, and lets it go once it is empty.
+ * Gives each namespace its ServiceAccount `default`. Empties a namespace that
+ * is being deleted, and removes it once it is empty.
  *
  * @public
  */
@@ -43,7 +44,7 @@ export class NamespaceLifecycle {
     });
   }
 
-  /** Throws as the API does for objects in a namespace that is not there or on its way out. */
+  /** Throws the real API's error if the namespace is missing or terminating. */
   static expectOpen(
     store: ObjectStore,
     resource: string,

@@ -18,6 +18,6 @@ export interface ResourceDefinition {
   subresources?: string[];
   /** Whether `metadata.generation` counts the changes of `spec`. */
   hasGeneration?: boolean;
-  /** Whether it is served only for clients that list it, and refuses to be made. */
+  /** Whether the resource only serves empty lists and cannot be created. */
   alwaysEmpty?: boolean;
 }

@@ -7,8 +7,8 @@ export interface CachedEvent extends StoreEvent {
 }
 
 /**
- * The newest changes of each resource, so that watches can begin in the past
- * and lists can be taken of it.
+ * Keeps each resource's latest changes, so that watches and lists can use an
+ * earlier resource version.
  *
  * @public
  */
@@ -88,7 +88,7 @@ export class WatchCache {
     return () => listeners.delete(listener);
   }
 
-  /** Forgets all changes so far: who watches from before now is told 410. */
+  /** Discards all changes so far, so watches from earlier revisions get 410. */
   compact(): void {
     for (const [resource, window] of this.windows) {
       const last = window.at(-1);

@@ -35,7 +35,7 @@ export function allocateClusterIp(
     if (!used.has(address)) spec.clusterIP = address;
   }
   spec.clusterIPs ??= [spec.clusterIP];
-  // Nothing says which families the endpoints will have.
+  // Without a selector, the endpoints may have either IP family.
   const isOpen = spec.clusterIP === 'None' && !spec.selector;
   spec.ipFamilies ??= isOpen ? ['IPv4', 'IPv6'] : ['IPv4'];
   spec.ipFamilyPolicy ??= isOpen ? 'RequireDualStack' : 'SingleStack';

@@ -3,7 +3,7 @@ import { groupResource } from './groupResource';
 import { ResourceDefinition } from './ResourceDefinition';
 
 /**
- * The refusals of the API, in Kubernetes' own words.
+ * API errors, with Kubernetes' own messages.
  *
  * @public
  */

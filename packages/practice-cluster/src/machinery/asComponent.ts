@@ -3,9 +3,9 @@ import { updateManagedFields } from './fields/updateManagedFields';
 import { formatTime } from './formatTime';
 
 /**
- * The store as one of the cluster's own components sees it. What the component
- * changes of an object whose managers are recorded is recorded in its name;
- * objects that the cluster makes itself have no managers.
+ * Wraps the store for one cluster component. If an object has field managers,
+ * the component's changes are recorded under its name. Objects that the cluster
+ * creates itself have no managers.
  *
  * @public
  */

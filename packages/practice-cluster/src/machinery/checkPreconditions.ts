@@ -2,15 +2,15 @@ import { KubeObject } from '../types';
 import { apiErrors } from './apiErrors';
 import { resourceByName } from './resourceByName';
 
-/** What a writer takes the object to be. @public */
+/** The UID and resource version that a write expects. @public */
 export interface Preconditions {
   uid?: string;
   resourceVersion?: string;
 }
 
 /**
- * Refuses, with 409 in the API's words, a write that was meant for another
- * object or another state of it.
+ * Refuses, with 409 with the real API's message, a write that was meant for
+ * another object or another state of it.
  *
  * @public
  */
@@ -22,7 +22,7 @@ export function checkPreconditions(
 ): void {
   const definition = resourceByName(resource);
   const { name, uid, resourceVersion } = metadata;
-  // Deletions are refused in the name of the kind, updates in that of the resource.
+  // Delete errors name the kind; update errors name the resource.
   const subject =
     action === 'delete' ? { ...definition, name: definition.kind } : definition;
   if (expect.uid !== undefined && expect.uid !== uid) {

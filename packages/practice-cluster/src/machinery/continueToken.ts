@@ -29,7 +29,7 @@ export function decodeContinueToken(token: string): ContinuePosition {
       return { revision: rv, after: [namespace, name] };
     }
   } catch {
-    // Answered below, as every token that cannot be read.
+    // Gets the same error below as any other invalid token.
   }
   throw apiErrors.badRequest(
     'invalid continue token: continue key is not valid',

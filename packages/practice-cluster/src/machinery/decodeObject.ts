@@ -6,11 +6,11 @@ import { ResourceDefinition } from './ResourceDefinition';
 import { schema } from './schema/schema';
 
 /**
- * Makes an object of a resource out of foreign JSON. Throws 400 where it is of
- * another kind, or a field of another type.
+ * Decodes untrusted JSON into an object of a resource. Throws 400 for the wrong
+ * kind or a field of the wrong type.
  *
- * @param report - Gets what the kind does not have.
- * @param subject - Begins the sentence of a refusal.
+ * @param report - Collects unknown fields.
+ * @param subject - The start of the error message.
  * @public
  */
 export function decodeObject(

@@ -7,9 +7,9 @@ const MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
 const ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
 /**
- * Gives a new pod the volume with the token of its service account, below the
- * path where programs look for it, unless the pod or the account wants none.
- * Throws where there is no such account.
+ * Mounts the ServiceAccount token into a new pod at the standard path, unless
+ * the pod or the ServiceAccount disables automounting. Throws if the
+ * ServiceAccount does not exist.
  *
  * @public
  */
@@ -20,7 +20,7 @@ export function mountAccountToken(
   const { spec, metadata } = pod;
   const { serviceAccountName: wanted } = spec;
   const account = accounts.find(it => it.metadata.name === wanted);
-  // Every namespace has its default one a moment after it was made.
+  // The `default` ServiceAccount appears only a moment after its namespace.
   if (!account && wanted !== 'default') {
     throw apiErrors.forbidden(
       resourceByName('pods'),
@@ -47,7 +47,7 @@ export function mountAccountToken(
   if (isUsed) spec.volumes = [...(spec.volumes ?? []), tokenVolume(name)];
 }
 
-/** As random as the uid. */
+/** Derives the random suffix from the UID. */
 function suffixOf(uid: string): string {
   const digits = uid.replace(/-/g, '').slice(-10).match(/../g) ?? [];
   return digits

@@ -8,10 +8,12 @@ export interface DeletionOptions {
 
 /** @public */
 export interface DeletionPlan {
-  /** Seconds that the object stays for its kubelet. */
+  /** Seconds that the pod remains, so that its kubelet can stop it. */
   graceSeconds: number;
   finalizers: string[];
-  /** Nothing holds the object: it goes at once. */
+  /**
+   * Whether the object is removed at once, because nothing blocks its deletion.
+   */
   immediate: boolean;
 }
 

@@ -5,7 +5,11 @@ const PROTECTION = new Map([
   ['persistentvolumes', 'kubernetes.io/pv-protection'],
 ]);
 
-/** Gives a new claim or volume the finalizer that keeps it while it is used. @public */
+/**
+ * Gives a new PVC or volume the finalizer that keeps it while it is used.
+ *
+ * @public
+ */
 export function protectStorage(
   resource: string,
   { metadata }: KubeObject,

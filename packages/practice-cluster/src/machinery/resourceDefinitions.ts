@@ -26,7 +26,7 @@ function inGroup(
 }
 
 const CLUSTER_SCOPED = { namespaced: false };
-/** No controller here would do anything for one of these. */
+/** For resources whose controller is not simulated. */
 const ALWAYS_EMPTY = { alwaysEmpty: true };
 const WORKLOAD = { ...ALWAYS_EMPTY, categories: ['all'] };
 const RBAC = 'rbac.authorization.k8s.io';

@@ -1,6 +1,6 @@
 import { ApiError } from '../types';
 
-/** An error as the API answers it. @public */
+/** An error as the API's Status object. @public */
 export function toStatus(error: ApiError) {
   return {
     kind: 'Status',

@@ -4,7 +4,11 @@ import { ContainerFiles } from './ContainerFiles';
 import { Network } from './Network';
 import { Output } from './Output';
 
-/** Who a container is; what the downward API and the sandbox tell it. @public */
+/**
+ * The identity that the downward API and the sandbox give a container.
+ *
+ * @public
+ */
 export interface PodIdentity {
   name: string;
   namespace: string;
@@ -18,18 +22,26 @@ export interface PodIdentity {
 /** Signals that reach a process. @public */
 export type Signal = 'TERM' | 'INT' | 'QUIT' | 'HUP';
 
-/** With those that no process hears of: `KILL` ends it, `STOP` halts it until `CONT`. @public */
+/**
+ * Includes signals that cannot be handled: `KILL` ends a process, and `STOP`
+ * suspends it until `CONT`.
+ *
+ * @public
+ */
 export type AnySignal = Signal | 'KILL' | 'STOP' | 'CONT';
 
-/** What a running process answers to. @public */
+/** A handle to a running process. @public */
 export interface Process {
-  /** Left out: the process has no handlers. As PID 1 it then ignores signals, as any other it ends by them. */
+  /**
+   * Absent if the process has no handlers. PID 1 then ignores signals; other
+   * processes exit.
+   */
   signal?(signal: Signal): void;
 }
 
 /**
- * All that a process can see and do. Its clock stops with it; `onEnd` tells
- * it that it has ended, by itself or by force.
+ * Everything that a process can access. Its clock stops with it, and `onEnd`
+ * fires when it exits or is killed.
  *
  * @public
  */
@@ -43,7 +55,7 @@ export interface ProcessContext {
   readonly clock: ScopedClock;
   readonly random: Random;
   readonly network: Network;
-  /** The API server, as the pod's service account reaches it. */
+  /** The API server, as the pod's ServiceAccount reaches it. */
   readonly api: ObjectStore;
   stdout(output: Output): void;
   stderr(output: Output): void;
@@ -51,9 +63,9 @@ export interface ProcessContext {
   onEnd(listener: () => void): void;
   /** Starts another command of the image in the same container. */
   spawn(options: SpawnOptions): Process;
-  /** Names of all processes of the container, by their ids. */
+  /** Names of all processes of the container, by their IDs. */
   processes(): ReadonlyMap<number, string>;
-  /** False where no process has this id. */
+  /** False if no process has this ID. */
   kill(pid: number, signal: AnySignal): boolean;
 }
 
@@ -63,7 +75,7 @@ export interface SpawnOptions {
   env?: ReadonlyMap<string, string>;
   stdin?: Uint8Array;
   workingDirectory?: string;
-  /** Takes the place of the process that starts it, and with it its id. */
+  /** Replaces the calling process and takes its PID, like `exec`. */
   replaces?: boolean;
   stdout(output: Output): void;
   stderr(output: Output): void;

@@ -27,11 +27,11 @@ export class ContainerFiles {
   constructor(
     layer: Volume,
     mounts: readonly Mount[],
-    /** The one disk that all of it lies on, in bytes. */
+    /** The disk that stores all these files; sizes are in bytes. */
     readonly disk: () => { capacity: number; used: number } = () => NO_DISK,
   ) {
     const root = { path: '', volume: layer, subPath: '', readOnly: false };
-    // The longest mount path that holds a path decides.
+    // The longest matching mount path wins.
     this.mounts = [root, ...mounts].sort(
       (one, other) => other.path.length - one.path.length,
     );

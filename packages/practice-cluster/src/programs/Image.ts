@@ -9,7 +9,7 @@ export interface Image {
   entrypoint: readonly string[];
   cmd: readonly string[];
   env: Readonly<Record<string, string>>;
-  /** Directories for which each container gets a volume of its own. */
+  /** Directories for which each container gets a separate volume. */
   volumes: readonly string[];
   directories: readonly string[];
   files: ReadonlyMap<string, string>;

@@ -7,8 +7,8 @@ export type HttpHandler = (
 ) => void;
 
 /**
- * What comes of a connection: somebody listens, the address refuses, or
- * nothing answers at all (no such address, no power).
+ * The result of connecting: open, refused, or silent (no such address, no
+ * power).
  *
  * @public
  */
@@ -17,11 +17,15 @@ export type Connection =
   | { kind: 'refused' }
   | { kind: 'silent' };
 
-/** The address of the API server and of people outside. @public */
+/**
+ * The source address of the API server and of clients outside the cluster.
+ *
+ * @public
+ */
 export const OUTSIDE = 'outside';
 
 /**
- * Pod addresses, and who listens on their ports.
+ * Pod addresses, and the listeners on their ports.
  *
  * @public
  */
@@ -34,7 +38,7 @@ export class Network {
   /** `NODE:PORT` */
   private readonly blocked = new Set<string>();
 
-  /** Gives a pod's address a place. */
+  /** Assigns a pod's address to a node. */
   attach(ip: string, nodeName: string): void {
     this.nodeOf.set(ip, nodeName);
   }
@@ -46,13 +50,17 @@ export class Network {
     }
   }
 
-  /** Pulls a node's cable, or puts it back; on the node itself all is as it was. */
+  /**
+   * Partitions a node or reconnects it. Traffic within the node is unaffected.
+   */
   setCutOff(nodeName: string, isCutOff: boolean): void {
     if (isCutOff) this.cutOff.add(nodeName);
     else this.cutOff.delete(nodeName);
   }
 
-  /** Connections to an address stay without an answer, also from where it stands. */
+  /**
+   * Connections to a halted address get no response, even from the same node.
+   */
   setHalted(ip: string, isHalted: boolean): void {
     if (isHalted) this.halted.add(ip);
     else this.halted.delete(ip);
@@ -65,13 +73,16 @@ export class Network {
     else this.blocked.delete(key);
   }
 
-  /** Whether an address stands on a node without a cable. */
+  /** Whether an address is on a partitioned node. */
   isCutOff(ip: string): boolean {
     const node = this.nodeOf.get(ip);
     return node !== undefined && this.cutOff.has(node);
   }
 
-  /** Calls back when whoever listens there ends; the answer takes it back. */
+  /**
+   * Calls back when the port's listener closes. Returns a function that
+   * unsubscribes.
+   */
   whenClosed(ip: string, port: number, callback: () => void): () => void {
     const key = `${ip}:${port}`;
     const open = this.conversations.get(key) ?? new Set();

@@ -1,2 +1,2 @@
-/** What a process writes: text, or bytes that are none. @public */
+/** What a process writes: text or binary data. @public */
 export type Output = string | Uint8Array;

@@ -1,19 +1,23 @@
 import { X509Certificate } from 'node:crypto';
 import { HttpHandler } from './Network';
 
-/** How a port proves itself, and whom it lets in. @public */
+/** A port's TLS certificate and client verification settings. @public */
 export interface ListenerTls {
-  /** Undefined where the server has none: no client gets in then. */
+  /** Undefined if the server has none; every handshake then fails. */
   certificate: X509Certificate | undefined;
   /** PEM. */
   privateKey: string | undefined;
-  /** Those whose certificates of clients are taken. */
+  /** CAs whose client certificates are accepted. */
   authorities: readonly X509Certificate[];
   /** Whether a client has to show a certificate. */
   verifyIncoming: boolean;
 }
 
-/** A port that speaks HTTP within TLS, by what it has at the moment. @public */
+/**
+ * An HTTPS port. It uses the current TLS settings, which a reload can change.
+ *
+ * @public
+ */
 export class TlsListener {
   constructor(
     private readonly current: () => ListenerTls,

@@ -72,7 +72,10 @@ export class Volume {
     this.directories.add('');
   }
 
-  /** Has all that another one has and nothing else; what is the same stays as old as it is. */
+  /**
+   * Replaces the contents with those of `other`. Unchanged files keep their
+   * modification time.
+   */
   replaceWith(other: Volume): void {
     for (const path of [...this.files.keys()]) {
       if (!other.files.has(path)) this.files.delete(path);

@@ -10,7 +10,7 @@ import { Duplex } from 'node:stream';
 import { HttpHandler } from './Network';
 import { TlsListener } from './TlsListener';
 
-/** One server for each listener, for as long as that one lives or its certificate counts. */
+/** Caches one server per listener, or per TLS settings for an HTTPS port. */
 const servers = new WeakMap<object, Server>();
 
 /**
@@ -53,7 +53,8 @@ function secureServer({ tls, handler }: TlsListener, port: number): Server {
     },
     answerBy(handler, 'https', port),
   );
-  // Clients that do not trust the server, or show it nothing, leave by themselves.
+  // A failed handshake, such as an untrusted or missing certificate, is not a
+  // server error.
   server.on('tlsClientError', () => {});
   return server;
 }

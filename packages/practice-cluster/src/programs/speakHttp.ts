@@ -8,7 +8,7 @@ export type HttpConversation =
 
 const PLAIN_TEXT_ANSWER = 'Client sent an HTTP request to an HTTPS server.\n';
 
-/** As Go's server answers what does not look like TLS. */
+/** The response of Go's HTTPS server to a plain-text request. */
 const refusePlainText: HttpHandler = (_, respond) =>
   respond({
     status: 400,
@@ -17,8 +17,8 @@ const refusePlainText: HttpHandler = (_, respond) =>
   });
 
 /**
- * Speaks HTTP, in plain text or within TLS, with whatever listens. The
- * client shows no certificate; whether it trusts the server's is its affair.
+ * Starts HTTP or HTTPS with a listener. The client sends no certificate, and
+ * the caller must verify the server's.
  *
  * @public
  */

@@ -1,2 +1,7 @@
-/** What a real cluster and our backend on the same two cores may take on top of what a verdict takes. @public */
+/**
+ * Extra seconds allowed for a status when a real cluster and the backend share
+ * two cores.
+ *
+ * @public
+ */
 export const BUSY_SECONDS = 30;

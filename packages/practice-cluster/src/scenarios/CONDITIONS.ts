@@ -1,20 +1,26 @@
-/** Something that is to be told of an app because it was made so. @public */
+/** An app that is configured to have a specific status. @public */
 export interface Condition {
-  /** The verdict that our API comes to; names its StatefulSet, too. */
+  /**
+   * The status reason that the plugin's API must report. Also names the
+   * StatefulSet.
+   */
   mode: string;
-  /** Seconds by which it is said: after the app was made, or after its loss. */
+  /** The deadline in seconds, after the app is created or loses its pod. */
   within: number;
-  /** Others that are right before, beside those that are so of every new app. */
+  /**
+   * Other reasons that are acceptable before it, besides those of every new
+   * app.
+   */
   may?: readonly string[];
-  /** Of the StatefulSet, beside what all of them have. */
+  /** Overrides for the StatefulSet's spec. */
   spec?: object;
-  /** Of its pods. */
+  /** Overrides for the pod spec. */
   pod?: object;
-  /** Of the container that matters. */
+  /** Overrides for the main container. */
   container?: object;
-  /** Whether somebody else has a pod of the same name already. */
+  /** Whether an unrelated pod already has the name of the app's pod. */
   isNameTaken?: boolean;
-  /** Ordinal of a pod that is lost once all is well. */
+  /** Ordinal of a pod to lose once the app is healthy. */
   loses?: number;
 }
 
@@ -48,9 +54,9 @@ const consul = (...args: string[]) => ({
 });
 
 /**
- * Verdicts that it takes no more for than an object, and a minute or two. How
- * long each takes was measured, and there is room on top.
- * What happens to apps that were well is in {@link SCENARIOS}.
+ * Statuses that need only a manifest and a minute or two. Each deadline is a
+ * measured time plus a margin. Failures of healthy apps are in
+ * {@link SCENARIOS}.
  *
  * @public
  */
@@ -74,7 +80,7 @@ export const CONDITIONS: readonly Condition[] = [
   { mode: 'PodNotCreated', within: 5, isNameTaken: true },
   {
     mode: 'PendingByAntiAffinity',
-    // A node may become free, or be added: that is waited for a minute.
+    // The status waits a minute, because a node may become free or be added.
     within: 75,
     spec: { replicas: 4, podManagementPolicy: 'Parallel' },
     pod: {
@@ -104,7 +110,7 @@ export const CONDITIONS: readonly Condition[] = [
   {
     mode: 'EmptyVolume',
     within: 20,
-    // That there is no page is known before it is known why.
+    // The missing page is detected before its cause.
     may: ['MissingIndex'],
     spec: claim(),
     container: { volumeMounts: [HTML] },
@@ -139,7 +145,8 @@ export const CONDITIONS: readonly Condition[] = [
     mode: 'GhostPeer',
     // The leader would have removed it within a minute and a half.
     within: 130,
-    // One after the other: who finds itself alone at first looks for nobody else.
+    // Start in order: a server that first finds only itself stops looking for
+    // others.
     spec: { replicas: 3 },
     container: consul(
       '-bootstrap-expect=3',
@@ -159,7 +166,7 @@ export const CONDITIONS: readonly Condition[] = [
   {
     mode: 'TwoLeaders',
     within: 30,
-    // Until both say of themselves that they lead.
+    // Until both servers report that they are the leader.
     may: ['ViewsDisagree'],
     spec: { replicas: 2, podManagementPolicy: 'Parallel' },
     container: consul('-bootstrap-expect=1'),
@@ -167,7 +174,7 @@ export const CONDITIONS: readonly Condition[] = [
   {
     mode: 'AccessPrevented',
     within: 40,
-    // So it is, until an answer tells why.
+    // These apply until a response reveals the cause.
     may: ['MemberUnknown', 'QuorumUnknown'],
     container: consul(
       '-bootstrap-expect=1',
@@ -175,7 +182,7 @@ export const CONDITIONS: readonly Condition[] = [
     ),
   },
   {
-    // Made last, as it has a leader ten seconds later and is well.
+    // Created last, because it has a leader and is healthy ten seconds later.
     mode: 'Forming',
     within: 5,
     container: consul('-bootstrap-expect=1'),

@@ -1,28 +1,33 @@
 import { denialsOf } from './denialsOf';
 import { Look } from './Look';
 
-/** So soon after a watched server says otherwise nobody may be told that all is well. */
+/**
+ * How long the API may still report healthy after a server's state contradicts
+ * that.
+ */
 const LIMIT_MS = 3_000;
 
 /**
- * Holds what our API says against what the servers say: an app is not healthy
- * while one of its servers knows no leader, or while all have lost the data. Nor
- * is anything lost that is still there: the data, the quorum, a leader or a
- * voter.
+ * Checks the plugin's API against the servers. An app must not be healthy while
+ * a server knows no leader, or while all have lost the data. The API must also
+ * not report a false loss of data, quorum, leader or voter.
  *
  * @public
  */
 export class HealthWatch {
   /** What was wrong, one sentence each. */
   readonly complaints: string[] = [];
-  /** The longest that it took to say that an app is not healthy, milliseconds. */
+  /**
+   * The longest delay before the API reported the app unhealthy, in
+   * milliseconds.
+   */
   longestMs = 0;
   /** When each thing that is wrong was first seen. */
   private readonly since = new Map<string, number>();
-  /** Whether nobody had the data at some time. */
+  /** Whether there was a time when no server had the data. */
   private wereGone = false;
 
-  /** `slackMs` is what lies between two looks. */
+  /** `slackMs` is the interval between two observations. */
   constructor(private readonly slackMs: number) {}
 
   note(look: Look): void {
@@ -50,7 +55,7 @@ export class HealthWatch {
     }
   }
 
-  /** Undefined while it is not so. */
+  /** When the condition began to hold; undefined while it does not. */
   private sinceWhen(
     what: string,
     isSo: boolean,
@@ -66,7 +71,9 @@ export class HealthWatch {
   }
 }
 
-/** What may be wrong, and whether it is; of those who do not answer nothing is known. */
+/**
+ * Each possible problem, and whether it applies. Silent servers are ignored.
+ */
 function findingsOf(servers: Look['servers']): Array<[string, boolean]> {
   const answering = [...servers];
   if (answering.length === 0) return [];

@@ -2,7 +2,7 @@ import { LeaderlessWatch } from './LeaderlessWatch';
 import { Look, ServerLook } from './Look';
 import { ROLES } from './Scenario';
 
-/** Leaders as the servers name them, those that answer. */
+/** `leaders` lists the leader that each responding server reports. */
 function look(at: number, leaders: string[], state: string): Look {
   return {
     at,

@@ -1,8 +1,8 @@
 import { Look } from './Look';
 
 /**
- * Takes the time for which our API goes on to call an app healthy while none of
- * its servers knows a leader.
+ * Measures how long the plugin's API still reports healthy while no server
+ * knows a leader.
  *
  * @public
  */
@@ -13,7 +13,7 @@ export class LeaderlessWatch {
 
   note({ at, servers, view }: Look): void {
     const answering = [...servers.values()];
-    // Of those who do not answer nothing is known.
+    // The state of silent servers is unknown.
     if (answering.length === 0) return;
     if (answering.some(({ leader }) => leader !== '')) {
       this.since = undefined;

@@ -6,7 +6,7 @@ import { ClusterStage } from './Stage';
 describe('a look at servers that do not answer', () => {
   const cast: Cast = new Map(ROLES.map(role => [role, role]));
 
-  /** What is seen of one of them where it takes so many seconds to ask. */
+  /** What is observed of one server if a query takes this many seconds. */
   async function lookFor(seconds: number): Promise<string | undefined> {
     let now = 0;
     const stage: Partial<ClusterStage> = {

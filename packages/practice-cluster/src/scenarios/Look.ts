@@ -5,16 +5,16 @@ import { ClusterStage, StageView } from './Stage';
 /** The key that is written before anything happens. @public */
 export const KEY = 'scenario/before';
 
-/** Longer than it takes to find that a server is silent. */
+/** Longer than it takes to detect a silent server. */
 const BUSY_MS = 5_000;
 
 /** What one server says of itself and the others. @public */
 export interface ServerLook {
-  /** By which raft knows it. */
+  /** The server's Raft ID. */
   id: string;
-  /** `''` when it knows none. */
+  /** `''` if the server knows no leader. */
   leader: string;
-  /** Whether it holds itself for the leader. */
+  /** Whether the server considers itself the leader. */
   leads: boolean;
   /** Raft addresses of its configuration. */
   peers: string[];
@@ -24,13 +24,13 @@ export interface ServerLook {
     Status: number;
     Tags: { id?: string };
   }>;
-  /** Its own raft configuration, as `agent/self` prints it. */
+  /** Its own Raft configuration, as `agent/self` prints it. */
   configuration: string;
-  /** Status of a stale read of {@link KEY}; undefined where none came. */
+  /** Status of a stale read of {@link KEY}; undefined if none came. */
   key: number | undefined;
 }
 
-/** All that is looked at, at one instant. @public */
+/** One observation of the pods, the servers and the plugin's API. @public */
 export interface Look {
   /** Milliseconds since the scenario began. */
   at: number;
@@ -38,14 +38,17 @@ export interface Look {
   /** Only those that answer. */
   servers: ReadonlyMap<Role, ServerLook>;
   view: StageView | undefined;
-  /** Whether the machine was too busy to tell who answers: then nobody is among the servers. */
+  /**
+   * Whether the host was too busy to determine which servers respond. `servers`
+   * is then empty.
+   */
   isBlind?: boolean;
 }
 
 /** Names of the pods by role. @public */
 export type Cast = ReadonlyMap<Role, string>;
 
-/** Looks at everything once. @public */
+/** Takes one observation. @public */
 export async function takeLook(
   stage: ClusterStage,
   cast: Cast,
@@ -87,7 +90,7 @@ async function askServer(
   );
   if (texts.length < answers.length) return undefined;
   const [leader, peers, members, self] = texts.map(text => JSON.parse(text));
-  // An empty server would let us wait before it says that it knows nothing.
+  // Skips a server without peers, which would hold the request before failing.
   const key =
     peers.length > 0 ? await stage.ask(pod, `/v1/kv/${KEY}?stale`) : undefined;
   const { raft } = self.Stats;

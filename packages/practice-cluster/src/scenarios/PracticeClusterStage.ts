@@ -19,15 +19,15 @@ import { Terminal } from './terminal/Terminal';
 
 const NAMESPACE = 'course';
 const START = Date.parse('2026-11-22T09:00:00Z');
-/** How finely the cluster and who else uses its clock take turns. */
+/** The clock step after which other users of the cluster's clock get to run. */
 const TURN_MS = 25;
 const ANSWER_MS = 1_000;
-/** A backend beside it has read everything and asked everyone. */
+/** Time for an attached backend to read all objects and query all servers. */
 const READ_MS = 5_000;
-/** Consul elects, joins and is stable well within it. */
+/** Ample time for Consul to elect a leader, join and stabilize. */
 const REST_MS = 120_000;
 
-/** What is called for what happens to a node. */
+/** The `Machines` method for each node operation. */
 const METHODS = {
   stop: 'stop',
   'power-cut': 'cutPower',
@@ -38,7 +38,9 @@ const METHODS = {
   'unblock-raft': 'unblockRaft',
 } as const satisfies Record<NodeVerb, keyof Machines>;
 
-/** Servers with an emptyDir are not in the first world. */
+/**
+ * The default world has no servers with an emptyDir, so this patch adds one.
+ */
 const EMPTY_DIR = {
   spec: {
     template: {
@@ -55,7 +57,7 @@ const EMPTY_DIR = {
   },
 };
 
-/** Apps on a real cluster are given one, too. */
+/** The PDB that the app also gets on a real cluster. */
 function budgetOf(set: string): Partial<KubeObject> {
   return {
     metadata: { name: set, namespace: NAMESPACE } as KubeObject['metadata'],
@@ -64,8 +66,8 @@ function budgetOf(set: string): Partial<KubeObject> {
 }
 
 /**
- * A practice cluster on a clock that moves only here. By itself it has nobody
- * who concludes anything from what happens.
+ * A practice cluster whose clock only this stage advances. It has no backend,
+ * so it reports no status.
  *
  * @public
  */
@@ -88,7 +90,7 @@ export class PracticeClusterStage implements ClusterStage {
     });
   }
 
-  /** Has its app whole, with its data where they should be. */
+  /** Brings the app to a healthy state, with the requested kind of storage. */
   async prepare(): Promise<this> {
     const { store } = this.world;
     store.create('poddisruptionbudgets', budgetOf(this.set));
@@ -98,7 +100,8 @@ export class PracticeClusterStage implements ClusterStage {
       await this.act({ kind: 'delete-pods', pods, graceSeconds: 0 });
       await this.pass(REST_MS);
     }
-    // Leaders look after their servers every ten seconds: what happens when.
+    // Leaders check their servers every ten seconds; the seed varies the offset
+    // within that cycle.
     await this.pass(READ_MS + (this.seed % 10) * 1_000);
     return this;
   }
@@ -111,7 +114,7 @@ export class PracticeClusterStage implements ClusterStage {
     const end = this.now() + ms;
     while (this.now() < end) {
       this.world.clock.advance(Math.min(TURN_MS, end - this.now()));
-      // All that follows from it without time happens before the next turn.
+      // Lets all pending callbacks run before the next clock step.
       await new Promise(resolve => setImmediate(resolve));
     }
   }

@@ -2,10 +2,10 @@ import { describeLook } from './describeLook';
 import { Look } from './Look';
 import { Recording } from './Recording';
 
-/** Between looks that lie closer together nothing is missed that would count. */
+/** A gap between observations shorter than this misses nothing relevant. */
 const BLIND_SECONDS = 3;
 
-/** Puts looks together to what each subject went through. @internal */
+/** Combines observations into a timeline per subject. @internal */
 export class Recorder {
   readonly recording: Recording;
   /** When each subject was last seen, in seconds. */
@@ -16,7 +16,7 @@ export class Recorder {
     this.note(first);
   }
 
-  /** What nobody sees by looking. */
+  /** Records an event that polling cannot observe. */
   add(subject: string, value: string, at: number): void {
     const track = (this.recording.tracks[subject] ??= []);
     track.push({ value, from: secondsOf(at) });

@@ -1,9 +1,9 @@
-/** How long each subject was how, in order. @public */
+/** One state of a subject, and when it began. @public */
 export interface Phase {
   value: string;
   /** Seconds since the scenario began. */
   from: number;
-  /** When it was last seen so, where nobody could look for a while before the next one. */
+  /** When the state was last seen, if a gap in the observations followed. */
   until?: number;
 }
 

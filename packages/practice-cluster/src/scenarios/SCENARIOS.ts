@@ -5,7 +5,11 @@ import { RECOVERIES } from './played/RECOVERIES';
 import { REPAIRS } from './played/REPAIRS';
 import { Scenario } from './Scenario';
 
-/** All that is played; the real cluster plays a few of them in a smoke run. @public */
+/**
+ * All scenarios. A smoke run plays a few of them on the real cluster.
+ *
+ * @public
+ */
 export const SCENARIOS: readonly Scenario[] = [
   ...LOSSES,
   ...MACHINES,

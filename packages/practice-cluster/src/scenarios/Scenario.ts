@@ -1,6 +1,6 @@
 import { NodeVerb } from './Stage';
 
-/** The three servers by what they are when a scenario begins. @public */
+/** The three servers, by their role when a scenario begins. @public */
 export type Role = 'leader' | 'follower-1' | 'follower-2';
 
 /** @public */
@@ -18,47 +18,62 @@ export type Step =
     }
   | { do: 'node'; verb: NodeVerb; of: Role }
   | { do: 'drain'; of: Role }
-  /** Drains one node after the other, in the order that our API tells. */
+  /**
+   * Drains one node after the other, in the order that the plugin's API
+   * recommends.
+   */
   | { do: 'drain-all' }
   | { do: 'storage'; on: boolean }
   | { do: 'patch-set'; patch: object }
-  /** Follows the plan that our API makes, command by command. */
+  /** Follows the plan that the plugin's API returns, command by command. */
   | { do: 'repair'; what: ScenarioRepair }
   /**
-   * A person types this, with the pods in `$leader`, `$follower1` and
-   * `$follower2`, and their namespace in `$namespace`. What it prints counts as
-   * what became of the subject `reads`, where one is named.
+   * Runs a script as an operator, with the pods in `$leader`, `$follower1` and
+   * `$follower2`, and their namespace in `$namespace`. If `reads` names a
+   * subject, the output is recorded under it.
    */
   | { do: 'type'; script: string; reads?: string }
-  /** Looks at everything for as many seconds. */
+  /** Observes the cluster for this many seconds. */
   | { do: 'watch'; seconds: number };
 
-/** What our API is asked to repair, by roles. @public */
+/** A repair request, with roles in place of pod names. @public */
 export type ScenarioRepair =
   | { repair: 'quorum' | 'restart' | 'roll-back' }
   | { repair: 'restart-pod' | 'refresh-volume'; of: Role };
 
-/** The scenario as a question to the forecast of our API, by roles. @public */
+/**
+ * The scenario as a forecast request, with roles in place of pod names.
+ *
+ * @public
+ */
 export type ScenarioQuestion =
   | { type: 'lose-pods' | 'delete-pods'; who: Role[] }
   | { type: 'lose-node' | 'drain-node'; of: Role }
   | { type: 'scale'; replicas: number }
   | { type: 'roll-out' };
 
-/** A verdict that our API has to come to. @public */
+/** A status reason that the plugin's API must report. @public */
 export interface Telling {
   reason: string;
-  /** When its cause happens, in seconds since the scenario began; left out: as it begins. */
+  /**
+   * When its cause happens, in seconds since the scenario began. Default: 0.
+   */
   after?: number;
-  /** Seconds after its cause by which it is given; left out where that hangs on how long a plan takes. */
+  /**
+   * The deadline, in seconds after its cause. Omitted if it depends on how long
+   * a plan takes.
+   */
   within?: number;
 }
 
-/** What our API has to say of a scenario. @public */
+/** The statuses that the plugin's API must report in a scenario. @public */
 export interface Verdicts {
-  /** In their order; it stays with the last one. */
+  /** The required reasons, in order. The last one must persist. */
   tells: readonly Telling[];
-  /** Others that are right for a while. All that is named neither here nor there is wrong. */
+  /**
+   * Reasons that are acceptable temporarily. Any reason in neither list is
+   * wrong.
+   */
   may?: readonly string[];
 }
 
@@ -71,19 +86,25 @@ export interface Verdicts {
 export interface Scenario extends Verdicts {
   /** Names its recording, too. */
   name: string;
-  /** What a reader would ask. */
+  /** A description for readers. */
   title: string;
   data: DataPlace;
-  /** Who leads when a real cluster begins, where much hangs on whether the leader goes first or last. */
+  /**
+   * The initial leader on a real cluster, if the outcome depends on whether the
+   * leader goes first or last.
+   */
   leader?: string;
-  /** What has happened before it begins; nobody looks at that. */
+  /** Setup steps, which are not recorded. */
   given?: readonly Step[];
   steps: readonly Step[];
-  /** Where it may go either way: the other one. */
+  /** The alternative outcome, if there are two. */
   otherwise?: Verdicts & {
-    /** What brings it about on the practice cluster, where nothing takes longer than usual; left out where chance does. */
+    /**
+     * Steps that force this outcome on the practice cluster, which has no
+     * unusual delays. Omitted if some seed produces it.
+     */
     steps?: readonly Step[];
   };
-  /** What is asked before it is played; what then happens is held against the answer. */
+  /** The forecast to request beforehand. The outcome is checked against it. */
   question?: ScenarioQuestion;
 }

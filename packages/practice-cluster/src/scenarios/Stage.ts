@@ -6,7 +6,12 @@ export interface StageAnswer {
   text: string;
 }
 
-/** What our API says of the app, as far as scenarios look at it. @public */
+/**
+ * The app's status from the plugin's API, reduced to the fields that scenarios
+ * use.
+ *
+ * @public
+ */
 export interface StageView {
   verdict: {
     state: string;
@@ -14,29 +19,29 @@ export interface StageView {
     sentence?: string;
     evidence: readonly object[];
   };
-  /** Left out for apps without one; counts, where they are known. */
+  /** Omitted for apps without a quorum. Unknown counts are omitted too. */
   quorum?: { voters?: number; aliveVoters?: number };
 }
 
-/** How our API would repair the app, as far as scenarios look at it. @public */
+/** A repair plan, reduced to the fields that scenarios use. @public */
 export interface StagePlan {
-  /** The guard that keeps it from being done. */
+  /** The precheck that failed. */
   refusedBy?: string;
-  /** Shell commands of a person, in their order. */
+  /** The shell commands for an operator, in order. */
   steps: Array<{ commands: string[] }>;
 }
 
-/** How a command of a person ended. @public */
+/** The result of an operator's command. @public */
 export interface StageResult {
   code: number;
   output: string;
 }
 
-/** What our API forecasts, as far as scenarios look at it. @public */
+/** A forecast, reduced to the fields that scenarios use. @public */
 export interface StageForecast {
   outcome: string;
   sentence: string;
-  /** Reason of the verdict that the app would then have. */
+  /** The status reason that the app would then have. */
   verdict?: string;
   steps: Array<{
     quorum?: { voters?: number };
@@ -44,7 +49,12 @@ export interface StageForecast {
   }>;
 }
 
-/** In which order our API would drain all nodes of the app, as far as scenarios look at it. @public */
+/**
+ * The recommended order for draining the app's nodes, reduced to the fields
+ * that scenarios use.
+ *
+ * @public
+ */
 export interface StageDrainOrder {
   /** Each with the names of its pods, the first to drain first. */
   nodes: ReadonlyArray<{ node: string; identities: readonly string[] }>;
@@ -52,16 +62,16 @@ export interface StageDrainOrder {
 
 /** Something that is done to a cluster. @public */
 export type Deed =
-  /** 0 seconds of grace: by force. Left out: what the pod has. */
+  /** A grace period of 0 force-deletes. Default: the pod's own grace period. */
   | { kind: 'delete-pods'; pods: readonly string[]; graceSeconds?: number }
   | { kind: 'delete-claims'; pods: readonly string[] }
   | { kind: 'kill-container'; pod: string }
-  /** Its process stops where it is, or goes on from there. */
+  /** Suspends or resumes the server's process. */
   | { kind: 'signal-server'; pod: string; signal: 'STOP' | 'CONT' }
   | { kind: 'node'; node: string; verb: NodeVerb }
-  /** The node takes no pods any more, and these are evicted. */
+  /** Cordons the node and evicts these pods. */
   | { kind: 'drain'; node: string; pods: readonly string[] }
-  /** It takes pods again. */
+  /** Makes the node schedulable again. */
   | { kind: 'uncordon'; node: string }
   | { kind: 'storage'; on: boolean }
   /** A strategic merge patch of the StatefulSet. */
@@ -78,15 +88,18 @@ export type NodeVerb =
   | 'unblock-raft';
 
 /**
- * A cluster with one app on it, on which scenarios are played. There is one of
- * the practice cluster and one of a real one.
+ * A cluster with one app, on which scenarios run. It is implemented for the
+ * practice cluster and for a real cluster.
  *
  * @public
  */
 export interface ClusterStage {
-  /** The node that is to be lost, where that is settled: a follower on it is the first. */
+  /**
+   * The node that will fail, if it is fixed in advance. A follower on it
+   * becomes `follower-1`.
+   */
   readonly node?: string;
-  /** Of the app. */
+  /** The app's namespace. */
   readonly namespace: string;
   /** Milliseconds; only differences mean something. */
   now(): number;
@@ -94,28 +107,31 @@ export interface ClusterStage {
   pass(ms: number): Promise<void>;
   /** Pods of the StatefulSet. */
   pods(): Promise<KubeObject[]>;
-  /** Undefined where the pod cannot be reached, or does not answer in time. */
+  /** Undefined if the pod cannot be reached, or does not answer in time. */
   ask(
     pod: string,
     path: string,
     put?: string,
   ): Promise<StageAnswer | undefined>;
-  /** Undefined while our API does not know the app. */
+  /** Undefined while the plugin's API does not know the app. */
   view(): Promise<StageView | undefined>;
-  /** Left out where there is no API of ours. */
+  /** Absent if the stage has no backend. */
   forecast?(question: object): Promise<StageForecast>;
-  /** Left out where there is no API of ours. */
+  /** Absent if the stage has no backend. */
   drainOrder?(): Promise<StageDrainOrder>;
-  /** Waits for others who share something that is to fail. */
+  /** Waits for other scenarios that share the resource that will fail. */
   begin?(): Promise<void>;
-  /** Answers in a word what has refused it, where something has. */
+  /** Performs the action. Returns the cause, in one word, if it was refused. */
   act(deed: Deed): Promise<string | undefined>;
   /**
-   * Undefined while our API does not know the app, or where there is none.
+   * Undefined while the plugin's API does not know the app, or if the stage has
+   * no backend.
    *
-   * @param request - as the query of the API takes it.
+   * @param request - the plan's query string.
    */
   plan(request: string): Promise<StagePlan | undefined>;
-  /** Runs what a person would type, in a folder that stays the same. */
+  /**
+   * Runs an operator's script. The working directory persists between calls.
+   */
   type(script: string): Promise<StageResult>;
 }

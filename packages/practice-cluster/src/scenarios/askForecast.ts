@@ -4,14 +4,15 @@ import { Role, Scenario, ScenarioQuestion } from './Scenario';
 import { ClusterStage, StageForecast } from './Stage';
 
 const LOOK_EVERY_MS = 500;
-/** A server that was too slow to answer has its next turn by then. */
+/** Long enough for a server that responded too slowly to be polled again. */
 const PATIENCE_MS = 60_000;
 
 /**
- * Asks for the forecast of a scenario that has not begun, once our API knows
- * how the app is.
+ * Requests a scenario's forecast before it begins, once the plugin's API knows
+ * the app's state.
  *
- * @returns `undefined` where the scenario has no question, or nobody can be asked.
+ * @returns `undefined` if the scenario has no question or the stage has no
+ * backend.
  * @internal
  */
 export async function askForecast(

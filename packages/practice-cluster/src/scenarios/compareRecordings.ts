@@ -1,9 +1,11 @@
 import { lastSeen } from './lastSeen';
 import { Phase, Recording } from './Recording';
 
-/** A phase that lasts no longer may have been missed, or be of this run alone. */
+/** A phase this short may have been missed, or may occur in only one run. */
 const BRIEF_SECONDS = 7;
-/** Two changes that lie further apart than this have an order. */
+/**
+ * The order of two changes matters only if they are further apart than this.
+ */
 const APART_SECONDS = 7;
 
 /** A phase that both runs had. */
@@ -22,13 +24,15 @@ interface Beginning {
 /** Leaders, by what they were when the scenario began. */
 const LEADERS: ReadonlySet<string> = new Set(['the first', 'another']);
 
-/** What our API concludes changes with it, and is held against what is expected of it now. */
+/**
+ * The status track depends on the plugin's version, so it is checked against
+ * current expectations instead of being compared.
+ */
 const CONCLUDED = 'verdict';
 
 /**
- * What differs between two runs of a scenario: in what each subject went
- * through, and in the order of what happened to different ones. How long
- * things took does not count.
+ * The differences between two runs of a scenario: in each subject's phases, and
+ * in the order of changes across subjects. Durations are ignored.
  *
  * @public
  */
@@ -71,9 +75,9 @@ function withEnds(track: readonly Phase[], length: number): Span[] {
 }
 
 /**
- * Pairs of phases that began in both; what is left out in between is brief, or
- * happened while nobody could look in the other run.
- * Undefined where there is no such way through both to their ends.
+ * Pairs the phases that began in both runs. A phase may be skipped if it is
+ * brief or falls in an observation gap of the other run. Undefined if the runs
+ * cannot be aligned to their ends.
  */
 function align(
   one: readonly Span[],
@@ -89,7 +93,7 @@ function align(
     dead.add(`${a} ${b}`);
     for (const [nextA, nextB] of stepsFrom(one, a, other, b)) {
       const rest = go(nextA, nextB);
-      // Where one run only came back to what it was, nothing began in both.
+      // If one run only returned to its previous phase, no phase began in both.
       const began = nextA > a && nextB > b;
       if (rest) return began ? [[nextA, nextB], ...rest] : rest;
     }
@@ -108,13 +112,16 @@ function canSkip(
   return track.slice(from, to).every(({ lasted }) => lasted <= most);
 }
 
-/** The longest time between two phases in which nobody could look. */
+/** The longest observation gap between two phases. */
 function longestUnseen(track: readonly Span[], from: number, to: number) {
   const passed = track.slice(Math.max(from, 0) + 1, to + 1);
   return Math.max(0, ...passed.map(span => span.from - span.after));
 }
 
-/** Who wins an election where there was no leader is a matter of chance. */
+/**
+ * The winner of an election after a leaderless phase is random, so any leader
+ * matches.
+ */
 function isSame(
   one: readonly Span[],
   a: number,
@@ -129,7 +136,10 @@ function isSame(
   );
 }
 
-/** Equal phases that can be next, those first that are new in both runs. */
+/**
+ * Candidate pairs of equal phases, starting with those that are new in both
+ * runs.
+ */
 function stepsFrom(
   one: readonly Span[],
   a: number,
@@ -155,7 +165,10 @@ function stepsFrom(
   return steps.sort((left, right) => isStay(left) - isStay(right));
 }
 
-/** Seconds by which one surely began after the other; negative the other way round, 0 where nobody knows. */
+/**
+ * Seconds by which one surely began after the other; negative the other way
+ * round, 0 if the order is unknown.
+ */
 function distance(first: Beginning, second: Beginning): number {
   if (second.after > first.from) return second.after - first.from;
   return first.after > second.from ? second.from - first.after : 0;

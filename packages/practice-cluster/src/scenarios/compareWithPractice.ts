@@ -5,20 +5,19 @@ import { runScenario } from './runScenario';
 import { DataPlace, Scenario } from './Scenario';
 import { ClusterStage } from './Stage';
 
-/** Chance has a part in some: who wins an election, which second it is. */
+/** Some scenarios depend on chance, such as the election winner or timing. */
 const SEEDS = 25;
 
-/** Has an app that is whole, with its data where they should be. */
+/** Prepares a healthy app with the requested kind of storage. */
 type Prepare = (seed: number, data: DataPlace) => Promise<ClusterStage>;
 
 const prepareAlone: Prepare = (seed, data) =>
   new PracticeClusterStage(seed, data).prepare();
 
 /**
- * Plays a scenario on practice clusters until one of them shows what a real one
- * has shown.
+ * Plays a scenario with different seeds until a run matches the real recording.
  *
- * @returns what differs from the one that came closest; nothing when one did.
+ * @returns the differences of the closest run; empty if one matched.
  * @public
  */
 export async function compareWithPractice(

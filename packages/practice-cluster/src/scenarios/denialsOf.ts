@@ -3,33 +3,41 @@ import { Look, ServerLook } from './Look';
 import { StageView } from './Stage';
 import { votersOf } from './votersOf';
 
-/** After a change of a pod its servers are asked each second. */
+/** After a pod changes, the backend polls the servers every second. */
 const CHANGED_MS = 3_000;
-/** Servers to which nothing has happened are asked every ten seconds, and answer. */
+/** The backend polls unchanged servers every ten seconds. */
 const ASKED_MS = 13_000;
 /**
- * Of a server without a pod gossip is believed after 24 seconds, and by the word
- * of somebody who was asked since.
+ * For a server without a pod, the backend trusts gossip after 24 seconds, and
+ * only from a server polled since then.
  */
 const VOUCHED_MS = 30_000;
 
 const ALIVE = 1;
 
-/** Something that our API says, and what the servers say against it. @internal */
+/**
+ * A statement of the plugin's API, and the server state that contradicts it.
+ *
+ * @internal
+ */
 export interface Denial {
   said: string;
   truth: string;
-  /** Whether both are so now. */
+  /** Whether the contradiction exists now. */
   isSo: boolean;
-  /** Milliseconds for which they may be so, as our API cannot know better. */
+  /**
+   * How long the contradiction is tolerated, because the API cannot know
+   * sooner.
+   */
   withinMs: number;
 }
 
 /**
- * What the servers deny of what our API says of them. Where nobody can tell
- * better, it is not denied.
+ * The statements of the plugin's API that the servers contradict. What cannot
+ * be determined is no contradiction.
  *
- * @param wereGone - whether the data were gone before: who has them now got them from a backup.
+ * @param wereGone - whether the data was lost earlier, so that any data now
+ * comes from a backup.
  * @internal
  */
 export function denialsOf(look: Look, wereGone: boolean): Denial[] {
@@ -98,7 +106,10 @@ function callsVoterLost(view: StageView | undefined): boolean {
   return aliveVoters < voters;
 }
 
-/** By its own word or, where it has no pod by which it could be asked, by gossip. */
+/**
+ * Whether a voter is reachable: by its own response or, if it has no pod to
+ * query, by gossip.
+ */
 function isReached(
   id: string,
   { leader, members }: ServerLook,

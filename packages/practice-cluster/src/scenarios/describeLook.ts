@@ -8,7 +8,9 @@ const STATUSES = ['none', 'alive', 'leaving', 'left', 'failed'];
 const ALIVE = 1;
 const LEAVING = 2;
 const LEFT = 3;
-/** One that goes hears no more of the others. */
+/**
+ * A member that is leaving or has left gets no more updates about the others.
+ */
 const GOING = [LEAVING, LEFT];
 
 const KEYS: ReadonlyMap<number | undefined, string> = new Map([
@@ -17,8 +19,8 @@ const KEYS: ReadonlyMap<number | undefined, string> = new Map([
 ]);
 
 /**
- * One look as facts by subject, without names, addresses or numbers that
- * differ from run to run.
+ * Describes one observation as facts by subject, without names, addresses or
+ * numbers that differ from run to run.
  *
  * @public
  */
@@ -51,7 +53,8 @@ export function describeLook(look: Look, first: Look): Map<string, string> {
     }
     if (hears) {
       const status = memberOf(seen, role)?.Status ?? 0;
-      // Whoever came back may be leaving to others for ever, and knows better.
+      // A server that came back may stay `leaving` in others' views
+      // indefinitely, so its own view wins.
       const isBack =
         status === LEAVING &&
         server &&
@@ -68,8 +71,8 @@ export function describeLook(look: Look, first: Look): Map<string, string> {
 }
 
 /**
- * The server whose word on the others counts: one that stays before one that
- * leaves, one with a leader before one without, one of before, one with a
+ * The server whose view of the others is recorded. Prefers, in this order, a
+ * server that is not leaving, knows a leader, has its original pod, and has a
  * configuration.
  */
 function findWitness(

@@ -1,7 +1,7 @@
 import { isPodReady } from '../controllers/isPodReady';
 import { KubeObject } from '../types';
 
-/** Words for the same thing that take turns. */
+/** Reasons that alternate for the same problem. */
 const SAME: ReadonlyMap<string, string> = new Map([
   ['ErrImagePull', 'image cannot be pulled'],
   ['ImagePullBackOff', 'image cannot be pulled'],

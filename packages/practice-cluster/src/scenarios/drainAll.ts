@@ -1,13 +1,16 @@
 import { ClusterStage } from './Stage';
 
-/** A server leaves for ten seconds, and the next one votes a minute later at most; on a machine that is busy it takes longer. */
+/**
+ * A leave takes ten seconds, and the replacement is a voter within a minute. A
+ * busy host takes longer.
+ */
 const PATIENCE_MS = 300_000;
 
 /**
- * Drains all nodes of an app in the order that our API tells, and heeds what it
- * says with it: before the next one the node takes pods again, and all is well.
+ * Drains the app's nodes in the recommended order. As recommended, uncordons
+ * each node and waits for a healthy app before the next.
  *
- * @param look - lets some time pass, and looks at everything.
+ * @param look - waits briefly, then takes an observation.
  * @internal
  */
 export async function drainAll(

@@ -2,8 +2,8 @@ import { Look, ServerLook } from './Look';
 import { votersOf } from './votersOf';
 
 /**
- * The leader that a majority of the voters names, itself among them: others go
- * on to name one that is gone for ten seconds and more.
+ * The leader that a majority of the voters names, itself among them: followers
+ * keep naming a lost leader for ten seconds and more.
  *
  * @internal
  */

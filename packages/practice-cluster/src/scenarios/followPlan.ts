@@ -1,15 +1,15 @@
 import { ClusterStage, StagePlan } from './Stage';
 import { typeCommand } from './typeCommand';
 
-/** What a repair has to be sure of first takes a minute and a half, and more on a machine that is busy. */
+/** A repair's prechecks take about 90 seconds, and longer on a busy host. */
 const PATIENCE_MS = 300_000;
 
 /**
- * Waits for the plan of a repair that our API makes, and follows it as a person
- * would: command by command, as they stand.
+ * Waits for a repair plan, then runs its commands unchanged, as an operator
+ * would.
  *
- * @param request - what is to be repaired, as a query.
- * @param look - lets some time pass, and looks at everything.
+ * @param request - the plan's query string.
+ * @param look - waits briefly, then takes an observation.
  * @public
  */
 export async function followPlan(

@@ -1,6 +1,11 @@
 import { Scenario } from './Scenario';
 
-/** Whether a scenario needs our API to be played: what is done in it is what that says. @public */
+/**
+ * Whether a scenario needs the plugin's API, because it follows a plan or drain
+ * order.
+ *
+ * @public
+ */
 export function followsPlan({ steps }: Scenario): boolean {
   return steps.some(({ do: what }) => ['drain-all', 'repair'].includes(what));
 }

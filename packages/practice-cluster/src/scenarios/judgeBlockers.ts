@@ -1,7 +1,10 @@
 import { Recording } from './Recording';
 import { StageForecast } from './Stage';
 
-/** What is seen in the end where something does not go on, by the reasons that forecasts have for it. */
+/**
+ * The final state that shows a blocked operation, with the forecast's reasons
+ * for it.
+ */
 const SIGNS = [
   {
     reasons: ['DisruptionBudget'],
@@ -33,9 +36,9 @@ function hasCome(tracks: Recording['tracks'], state: RegExp): boolean {
 }
 
 /**
- * Holds who blocked something against who was forecast to.
+ * Compares the actual blockers with the forecast ones.
  *
- * @returns what happened otherwise, in a few words each.
+ * @returns the differences, in a few words each.
  * @internal
  */
 export function judgeBlockers(

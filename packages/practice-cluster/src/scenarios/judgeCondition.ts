@@ -1,15 +1,15 @@
 import { Condition } from './CONDITIONS';
 import { ANYWHERE } from './judgeVerdicts';
 
-/** Right for every new app. */
+/** Acceptable for every new app. */
 const FORMING = 'Forming';
 
 /**
- * Holds what our API said of an app that was made wrong against what it is.
+ * Checks the statuses reported for a deliberately misconfigured app.
  *
- * @param said - its sentences by their reasons, until it came to the right one.
+ * @param said - the status messages by reason, up to the expected one.
  * @param seconds - how long that took.
- * @param slack - seconds that a busy machine may take on top.
+ * @param slack - extra seconds allowed on a busy host.
  * @returns what was wrong, one sentence each.
  * @public
  */

@@ -3,12 +3,12 @@ import { lastSeen } from './lastSeen';
 import { Recording } from './Recording';
 import { StageForecast } from './Stage';
 
-/** A leader that is missed for no longer was not missed by those who write. */
+/** Writers do not notice a leaderless period this short. */
 const BRIEF_SECONDS = 5;
 
 /**
- * Holds what happened against what was forecast: whether writes go on, with how
- * many voters, whether the data are still there, and who blocks what.
+ * Compares the outcome with the forecast: whether writes continue, with how
+ * many voters, whether the data survives, and what blocks the operation.
  *
  * @returns what was forecast wrongly, one sentence each.
  * @public
@@ -33,7 +33,7 @@ export function judgeForecast(
   const wanted = steps.findLast(({ quorum }) => quorum)?.quorum?.voters;
   const counted = Number.parseInt(voters.at(-1)?.value ?? '', 10);
   const reason = tracks.verdict?.at(-1)?.value.split(' ')[1];
-  // One of both: writes go on as forecast, or the quorum is lost.
+  // `at-risk` allows either outcome: writes continue, or the quorum is lost.
   const isOpen = outcome === 'at-risk';
   const ends = hasLeader ? 'Healthy' : 'QuorumLost';
   const expected = isOpen ? ends : verdict;

@@ -1,14 +1,17 @@
 import { lastSeen } from './lastSeen';
 import { Recording } from './Recording';
 
-/** Every three seconds one of the servers is asked; a look takes up to two more where others are silent. */
+/**
+ * The backend polls one server every three seconds. An observation takes up to
+ * two more if servers are silent.
+ */
 const TOLD_SECONDS = 5;
 
 /**
- * Holds for how long an app is called healthy against when nobody knows its
- * leader any more: whoever writes notices that at once.
+ * Checks that the app stops being reported healthy soon after it loses its
+ * leader, because writers notice the loss at once.
  *
- * @param slack - seconds that a busy machine may take on top.
+ * @param slack - extra seconds allowed on a busy host.
  * @returns what was wrong, one sentence each.
  * @internal
  */

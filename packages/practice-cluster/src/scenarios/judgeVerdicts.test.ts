@@ -127,7 +127,10 @@ describe('what our API says of an app that was made wrong', () => {
   });
 });
 
-/** What our API took for something else than `Healing` when it was recorded; the practice cluster shows that it does not. */
+/**
+ * Recordings in which the plugin's API reported another reason instead of
+ * `Healing`. The practice cluster shows that it no longer does.
+ */
 const MISNAMED: Readonly<Record<string, string>> = {
   'follower-unplugged': 'Forming',
 };

@@ -3,7 +3,12 @@ import { Recording } from './Recording';
 import { Scenario, Verdicts } from './Scenario';
 import { reasonOf, timeVerdicts } from './timeVerdicts';
 
-/** What is right in every scenario for a while: a server or a leader is missing, or nobody knows yet. @internal */
+/**
+ * Reasons that every scenario allows temporarily: a server or leader is
+ * missing, or the state is not known yet.
+ *
+ * @internal
+ */
 export const ANYWHERE: readonly string[] = [
   'Healthy',
   'Healing',
@@ -16,11 +21,11 @@ export const ANYWHERE: readonly string[] = [
 export const UNFOUNDED = 'without evidence';
 
 /**
- * Holds the verdicts of our API against what a scenario is known to come to:
- * each in its time and with its evidence, and no name that is wrong, however
- * briefly. Whoever is called for nothing will not come when it matters.
+ * Checks the reported statuses against a scenario's expectations. Each must be
+ * on time and have evidence. No wrong reason may appear, however briefly,
+ * because operators learn to ignore false alarms.
  *
- * @param slack - seconds that a busy machine may take on top.
+ * @param slack - extra seconds allowed on a busy host.
  * @returns what was wrong, one sentence each.
  * @public
  */

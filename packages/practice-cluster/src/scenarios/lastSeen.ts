@@ -1,7 +1,7 @@
 import { Phase } from './Recording';
 
 /**
- * Until when a subject was surely how it was, in seconds.
+ * The last time at which a phase certainly held, in seconds.
  *
  * @param end - when the recording ended.
  * @internal

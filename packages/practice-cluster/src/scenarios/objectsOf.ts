@@ -1,10 +1,14 @@
 import { KubeObject, ObjectMeta } from '../types';
 import { Condition } from './CONDITIONS';
 
-/** All but the name is given by the API server. */
+/** The API server fills in everything except the name. */
 const named = (name: string) => ({ name } as ObjectMeta);
 
-/** The objects of a condition, in the order in which they are made. @public */
+/**
+ * The objects of a condition, in the order in which they are created.
+ *
+ * @public
+ */
 export function objectsOf(condition: Condition): KubeObject[] {
   const { mode, spec, pod, container, isNameTaken } = condition;
   const name = mode.toLowerCase();

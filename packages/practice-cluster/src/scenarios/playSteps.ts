@@ -11,13 +11,13 @@ export interface Play {
   cast: Cast;
   /** On which nodes the servers were in the beginning. */
   nodes: ReadonlyMap<Role, string>;
-  /** Lets some time pass, and looks at everything. */
+  /** Waits briefly, then takes an observation. */
   look: () => Promise<void>;
-  /** Something was refused, or read. */
+  /** Called with a refusal, or with the output of a script. */
   onTold: (subject: string, text: string) => void;
 }
 
-/** Does one thing after the other. @internal */
+/** Runs the steps in order. @internal */
 export async function playSteps(
   steps: readonly Step[],
   { stage, cast, nodes, look, onTold }: Play,

@@ -7,21 +7,21 @@ import { Recording } from './Recording';
 import { Role, ROLES, Scenario } from './Scenario';
 import { ClusterStage, StageForecast } from './Stage';
 
-/** What somebody who waits for a change would look at again after. */
+/** The polling interval. */
 const LOOK_EVERY_MS = 500;
-/** A busy machine answers late: what an app has come to is waited for so long. */
+/** How long to wait for the final status, because a busy host responds late. */
 const SETTLE_MS = 60_000;
 
 /** What came of a scenario. @public */
 export interface Played {
   recording: Recording;
-  /** What our API answered to its question. */
+  /** The forecast for the scenario's question. */
   forecast?: StageForecast;
 }
 
 /**
- * Plays a scenario on a stage whose app is whole, and records what is seen.
- * `onLook` gets each look as it is taken.
+ * Plays a scenario on a stage whose app is healthy, and records what is seen.
+ * `onLook` gets each observation as it is taken.
  *
  * @public
  */
@@ -68,7 +68,10 @@ export async function runScenario(
   return { recording: recorder.recording, ...(forecast && { forecast }) };
 }
 
-/** Whether our API says what it has to say in the end, or nobody asks it. */
+/**
+ * Whether the plugin's API reports the expected final status, or the stage has
+ * no backend.
+ */
 function hasSettled({ tells, otherwise }: Scenario, { view }: Look): boolean {
   if (!view) return true;
   const { reason } = view.verdict;

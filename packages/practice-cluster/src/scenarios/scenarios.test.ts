@@ -4,7 +4,10 @@ import { HealthWatch } from './HealthWatch';
 import { Look, ServerLook } from './Look';
 import { Recording } from './Recording';
 
-/** `'0 up, 10 down'` for each subject; `'0-4 up'` where nobody could look from 4 s on. */
+/**
+ * `'0 up, 10 down'` for each subject; `'0-4 up'` for an observation gap from 4
+ * s on.
+ */
 function record(tracks: Record<string, string>, length = 60): Recording {
   return {
     scenario: 'any',

@@ -1,20 +1,24 @@
 import { Phase, Recording } from './Recording';
 import { Telling } from './Scenario';
 
-/** When our API said what it has to say. @public */
+/** An expected status, with the time at which it was reported. @public */
 export interface TimedTelling extends Telling {
-  /** Seconds from its cause until it was seen to be said; left out where it never was. */
+  /** Seconds from its cause until it was first seen; absent if it never was. */
   seconds?: number;
-  /** How many seconds no leader had been known by then; left out where one was. */
+  /** Seconds without a leader by then; absent if there was a leader. */
   leaderless?: number;
 }
 
-/** Reason of a verdict, as recordings have it. @internal */
+/** The status reason in a recorded phase. @internal */
 export function reasonOf({ value }: Phase): string {
   return value.split(' ')[1];
 }
 
-/** Looks for verdicts in their order; that all was well in the beginning is none of them. @public */
+/**
+ * Finds the expected statuses in order, skipping the initial healthy phase.
+ *
+ * @public
+ */
 export function timeVerdicts(
   tells: readonly Telling[],
   { tracks }: Recording,

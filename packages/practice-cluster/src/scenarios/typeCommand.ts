@@ -1,9 +1,9 @@
 import { ClusterStage, StageResult } from './Stage';
 
 /**
- * Runs a command as a person would, and looks at everything meanwhile.
+ * Runs a command as an operator, and keeps observing while it runs.
  *
- * @returns what it prints; throws where it fails.
+ * @returns what it prints; throws if it fails.
  * @internal
  */
 export async function typeCommand(

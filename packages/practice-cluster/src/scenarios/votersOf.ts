@@ -1,9 +1,9 @@
 import { ServerLook } from './Look';
 
-/** A voter's id and address, as `agent/self` prints raft's configuration. */
+/** A voter's ID and address, as `agent/self` prints Raft's configuration. */
 const VOTER = /Suffrage:Voter ID:(\S+) Address:([^\s}]+)/g;
 
-/** The voters of raft's configuration, as a server has it. @internal */
+/** The voters of Raft's configuration, as a server has it. @internal */
 export function votersOf({
   configuration,
 }: ServerLook): Array<{ id: string; address: string }> {

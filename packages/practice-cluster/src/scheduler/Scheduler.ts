@@ -13,7 +13,7 @@ import { NodeRefusal, SchedulingFacts } from './SchedulingFacts';
 
 const SOURCE = { component: 'default-scheduler' };
 const CYCLE_MS = [8, 25] as const;
-/** A pod that fitted nowhere is tried again when something changes, and at least so often. */
+/** An unschedulable pod is retried on every change, and at least this often. */
 const RETRY_MS = 5 * 60_000;
 const MIN_RETRY_MS = 1_000;
 /** How long a volume may take. */
@@ -21,14 +21,14 @@ const BIND_TIMEOUT_MS = 600_000;
 const CLAIMS = 'persistentvolumeclaims';
 
 /**
- * Gives each pod a node, and each claim that waits for its first consumer the
+ * Gives each pod a node, and each PVC that waits for its first consumer the
  * same one.
  *
  * @public
  */
 export class Scheduler {
   private readonly waiting = new Set<string>();
-  /** Pods whose claims are being provisioned, with their node. */
+  /** Pods whose PVCs are being provisioned, with their node. */
   private readonly binding = new Map<string, { node: string; until: number }>();
 
   constructor(
@@ -121,7 +121,7 @@ export class Scheduler {
     if (this.provisionClaims(pod, claims, node)) this.bind(pod, node);
   }
 
-  /** The pod's claims; a sentence where one is not ready for scheduling. */
+  /** The pod's PVCs; a message if one is not ready for scheduling. */
   private claimsOf(pod: KubeObject): KubeObject[] | string {
     const claims: KubeObject[] = [];
     for (const volume of pod.spec.volumes ?? []) {
@@ -177,7 +177,7 @@ export class Scheduler {
     });
   }
 
-  /** True once every claim is bound. */
+  /** True once every PVC is bound. */
   private provisionClaims(
     pod: KubeObject,
     claims: KubeObject[],
@@ -262,7 +262,7 @@ export class Scheduler {
     const before = pod.status?.conditions?.find(
       ({ type }: any) => type === 'PodScheduled',
     );
-    // What is already said is not said again with every change in the cluster.
+    // Does not rewrite an unchanged condition on every retry.
     if (before?.status === 'False' && before.message === message) return;
     const time = timestamps.seconds(this.clock.now());
     this.store.update('pods', namespace, name, draft => {
@@ -293,7 +293,10 @@ function isPending(pod: KubeObject): boolean {
   );
 }
 
-/** Whether where others are may help a pod, and not only that they go. */
+/**
+ * Whether placing other pods, and not only deleting them, can make this pod
+ * schedulable.
+ */
 function looksForOthers({ spec }: KubeObject): boolean {
   return Boolean(spec.affinity?.podAffinity || spec.topologySpreadConstraints);
 }

@@ -6,9 +6,9 @@ export interface SchedulingFacts {
   /** Pods that have a node and have not ended. */
   placed: readonly KubeObject[];
   nodes: readonly KubeObject[];
-  /** Volumes that the pod's claims are bound to. */
+  /** Volumes that the pod's PVCs are bound to. */
   volumes: readonly KubeObject[];
-  /** Node that one of the pod's claims was promised to. */
+  /** Node that one of the pod's PVCs was promised to. */
   selectedNode?: string;
 }
 

@@ -2,14 +2,14 @@ import { KubeObject } from '../types';
 import { meets } from './meets';
 import { SchedulingFacts } from './SchedulingFacts';
 
-/** What a term of preferred anti-affinity weighs against any number of pods. */
+/** The weight of preferred anti-affinity, which outweighs any pod count. */
 const PREFERENCE = 1_000_000;
 const SIBLING = 1_000;
 
 /**
- * The best of the nodes that fit: the one that the pod's preferred
- * anti-affinity speaks least against, then with the fewest pods of the same
- * controller, then with the fewest pods.
+ * The best of the nodes that fit: the one that least violates the pod's
+ * preferred anti-affinity, then with the fewest pods of the same controller,
+ * then with the fewest pods.
  *
  * @public
  */

@@ -11,7 +11,7 @@ const UNSCHEDULABLE = {
   effect: 'NoSchedule',
 };
 
-/** Looks at one node, in the order of Kubernetes' own plugins. @public */
+/** Filters one node, in the order of Kubernetes' own plugins. @public */
 export function filterNode(
   facts: SchedulingFacts,
   node: KubeObject,
@@ -101,7 +101,10 @@ function allowsNode(volume: KubeObject, node: KubeObject): boolean {
   return !terms || matchesTerms(terms, node);
 }
 
-/** By all terms of its required affinity; the first of pods that attract each other goes anywhere. */
+/**
+ * Whether all required affinity terms hold. The first of a group of pods with
+ * affinity to each other may go anywhere.
+ */
 function isAttracted(
   { pod, placed, nodes }: SchedulingFacts,
   node: KubeObject,
@@ -119,7 +122,10 @@ function isAttracted(
   );
 }
 
-/** By its own required anti-affinity, or by that of a pod that is there. */
+/**
+ * Whether required anti-affinity, the pod's or a placed pod's, excludes the
+ * node.
+ */
 function isRepelled(facts: SchedulingFacts, node: KubeObject): boolean {
   return facts.placed.some(
     other =>

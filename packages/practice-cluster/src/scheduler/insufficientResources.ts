@@ -23,7 +23,7 @@ export function insufficientResources(
     const used = there.reduce((sum, one) => sum + podRequests(one)[name], 0);
     if (asked[name] === 0 || asked[name] <= whole - used) continue;
     reasons.push(`Insufficient ${name}`);
-    // What no empty node has is not won by evicting others.
+    // Preemption cannot help a request that exceeds an empty node.
     if (asked[name] > whole) resolvable = false;
   }
   return reasons.length > 0 ? { reasons, resolvable } : undefined;

@@ -5,9 +5,9 @@ import { NodeRefusal, SchedulingFacts } from './SchedulingFacts';
 const REASON = "node(s) didn't match pod topology spread constraints";
 
 /**
- * Why the constraints that a pod rather waits than breaks keep it from a node.
+ * Why the pod's `DoNotSchedule` spread constraints exclude a node.
  *
- * @param facts - with the nodes that the pod may be on at all.
+ * @param facts - with only the nodes that are eligible for the pod.
  * @public
  */
 export function unevenSpread(

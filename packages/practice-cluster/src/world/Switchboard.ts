@@ -6,7 +6,9 @@ const NAME = 'failures';
 
 type Switch = (machines: Machines, node: string) => void;
 
-/** What can be done to a node, with the way there and back. */
+/**
+ * The failure states of a node, with the functions that enter and leave each.
+ */
 const NODE_STATES = new Map<string, { break: Switch; mend: Switch }>([
   ['running', { break: () => {}, mend: () => {} }],
   [
@@ -48,10 +50,10 @@ export interface Switches {
 }
 
 /**
- * Failures of nodes and of storage by the API alone: the ConfigMap
- * `kube-system/failures` has a line for each node and one for the storage
- * provider, and whoever may write it changes them. What cannot be understood
- * is put back, so that it always says how things stand.
+ * Injects node and storage failures through the API. The ConfigMap
+ * `kube-system/failures` has one key per node and one for the storage
+ * provisioner. Invalid values are reverted, so it always shows the actual
+ * state.
  *
  * @public
  */
@@ -96,7 +98,7 @@ export class Switchboard {
     });
   }
 
-  /** False where the state is not known. */
+  /** False if the state is not known. */
   private turn(name: string, present: string, wanted: string): boolean {
     const { machines, setStorage } = this.switches;
     if (name === 'storage') {

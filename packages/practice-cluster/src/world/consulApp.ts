@@ -14,8 +14,8 @@ const DATA_CLAIM = {
 
 /**
  * Three Consul servers that find each other by label, as the course has them:
- * one a node, leaving when they are stopped, behind a Service that is not
- * headless. With `persistent` each has a claim for its data.
+ * one per node, leaving gracefully when stopped, behind a Service that is not
+ * headless. With `persistent` each has a PVC for its data.
  *
  * @public
  */

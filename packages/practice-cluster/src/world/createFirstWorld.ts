@@ -10,12 +10,12 @@ const SYSTEM_NAMESPACES = [
   'kube-system',
 ];
 
-/** Namespace of the first world's apps. @public */
+/** Namespace of the default world's apps. @public */
 export const FIRST_NAMESPACE = 'course';
 
 /**
- * Writes the objects of the first world: the course's two apps, and Consul
- * with claims. They come up by themselves when the clock runs.
+ * Writes the objects of the default world: the course's two apps, and Consul
+ * with PVCs. They come up by themselves when the clock runs.
  *
  * @public
  */

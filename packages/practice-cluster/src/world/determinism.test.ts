@@ -1,6 +1,6 @@
 import { TestCluster } from './testing/TestCluster';
 
-/** The same deeds at the same instants. */
+/** Performs the same actions at the same times. */
 async function live(seed: number) {
   const cluster = new TestCluster(seed);
   cluster.advance(60);

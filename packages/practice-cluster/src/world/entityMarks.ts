@@ -1,4 +1,9 @@
-/** Labels and annotations by which a StatefulSet points back at its catalog entity. @public */
+/**
+ * Labels and annotations by which a StatefulSet is linked to its catalog
+ * entity.
+ *
+ * @public
+ */
 export function entityMarks(component: string) {
   return {
     labels: {

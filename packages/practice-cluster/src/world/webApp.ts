@@ -2,11 +2,11 @@ import { WorldObject } from './WorldObject';
 import { entityMarks } from './entityMarks';
 
 const LABELS = { app: 'web' };
-/** Each identity writes the page that only it serves. */
+/** Each replica writes the page that only it serves. */
 const PAGE_SCRIPT =
   'echo "<!doctype html><title>Site ${HOSTNAME##*-}</title><h1>This is the site of $HOSTNAME</h1>" > /www/index.html';
 
-/** nginx with two identities: each has a claim, and pages of its own on it. @public */
+/** nginx with two replicas, each with its own PVC and pages. @public */
 export function webApp(namespace: string): WorldObject[] {
   const { labels, annotations } = entityMarks('web');
   return [

@@ -6,23 +6,25 @@ import { readyCondition } from '../readyCondition';
 const SOURCE = { component: 'node-controller' };
 const PERIOD_MS = 1_000;
 const GRACE_MS = 20_000;
-/** Between the condition and the taint, as measured. */
+/** Measured delay between the node condition and the taint. */
 const TAINT_AFTER_MS = 2_000;
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
 const NOT_READY = 'node.kubernetes.io/not-ready';
 
 /**
- * Notices nodes that say nothing any more, taints them, and evicts their pods
- * when those tolerate it no longer. While no node at all is Ready nobody is
- * evicted for it: then it is rather the control plane that is cut off.
+ * Taints nodes that stop sending heartbeats, and evicts their pods when the
+ * tolerations expire. While no node is Ready it evicts nothing, because the
+ * control plane is more likely the one that is cut off.
  *
  * @public
  */
 export class NodeLifecycleController {
-  /** When each node was last heard of, and since when it is not. */
+  /** Each node's last heartbeat, and when it was lost. */
   private readonly heard = new Map<string, { renewTime: string; at: number }>();
   private readonly lostAt = new Map<string, number>();
-  /** When taints were first seen that do not say since when they are there, as those of people. */
+  /**
+   * When each taint without a timestamp, such as a manual one, was first seen.
+   */
   private noticed = new Map<string, number>();
   /** No node is Ready: Kubernetes' "master disruption mode". */
   private isDisrupted = false;
@@ -62,7 +64,7 @@ export class NodeLifecycleController {
     }
   }
 
-  /** With the first node that is back the others get their grace anew. */
+  /** When the first node returns, the grace period of the others restarts. */
   private watchDisruption() {
     const wasDisrupted = this.isDisrupted;
     this.isDisrupted = !this.store.list('nodes').some(isReady);

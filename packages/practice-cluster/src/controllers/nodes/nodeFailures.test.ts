@@ -165,7 +165,7 @@ describe('all nodes without power', () => {
       () => cluster.pod(leader)?.metadata.deletionTimestamp !== undefined,
       60,
     );
-    // They get the grace of those that have just been lost.
+    // Their grace period restarts, as if they had just been lost.
     expect(evicted).toBeGreaterThan(20);
   });
 });
@@ -224,7 +224,8 @@ describe('a node without its cable', () => {
         180,
       );
       expect(full).toBeGreaterThan(9);
-      // It was evicted while nobody could tell it: another pod has its place now.
+      // The pod was evicted while its node was unreachable, and has been
+      // replaced.
       expect(cluster.pod(cut)?.metadata.uid).not.toBe(uid);
       expect(await consul.get(cut, 'course/page')).toBe('after');
     },

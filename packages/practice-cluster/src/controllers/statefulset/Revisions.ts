@@ -7,9 +7,9 @@ const HASH_LABEL = 'controller.kubernetes.io/hash';
 
 /** @public */
 export interface SetRevisions {
-  /** What pods below the partition keep. */
+  /** The revision that pods below the partition keep. */
   current: KubeObject;
-  /** What the set's template is now. */
+  /** The revision of the StatefulSet's current template. */
   update: KubeObject;
   collisionCount: number;
 }
@@ -22,7 +22,7 @@ export interface SetRevisions {
 export class Revisions {
   constructor(private readonly store: ObjectStore) {}
 
-  /** Finds or writes the revision of the set's template. */
+  /** Finds or creates the revision of the StatefulSet's template. */
   ensure(set: KubeObject): SetRevisions {
     const all = this.list(set);
     const data = { spec: { template: patchOf(set) } };
@@ -51,7 +51,7 @@ export class Revisions {
     return { current, update, collisionCount };
   }
 
-  /** Drops the oldest ones that no pod has, beyond the set's limit. */
+  /** Deletes the oldest unused revisions beyond `revisionHistoryLimit`. */
   trim(set: KubeObject, kept: SetRevisions, pods: readonly KubeObject[]): void {
     const live = new Set([
       kept.current.metadata.name,

@@ -6,8 +6,8 @@ const RESOURCE = 'persistentvolumeclaims';
 const SOURCE = { component: 'statefulset-controller' };
 
 /**
- * The claims of a StatefulSet's ordinals: made before their pod, kept when it
- * goes, and owned as the set's retention policy says.
+ * Manages a StatefulSet's PVCs: creates them before their pod, keeps them when
+ * the pod is deleted, and sets owners according to the retention policy.
  *
  * @public
  */
@@ -17,7 +17,9 @@ export class SetClaims {
     private readonly events: EventRecorder,
   ) {}
 
-  /** False while a claim that is being deleted holds the name. */
+  /**
+   * Creates missing PVCs. Returns false while a terminating PVC holds a name.
+   */
   ensure(set: KubeObject, ordinal: number): boolean {
     const { namespace } = set.metadata;
     let usable = true;
@@ -52,7 +54,7 @@ export class SetClaims {
     return usable;
   }
 
-  /** Whose deletion takes the claims of `pod` along. */
+  /** Sets the owners whose deletion also deletes the PVCs of `pod`. */
   own(set: KubeObject, pod: KubeObject, ordinal: number, condemned: boolean) {
     const policy = set.spec.persistentVolumeClaimRetentionPolicy ?? {};
     const owners = [

@@ -38,7 +38,10 @@ const hasAll = (cluster: TestCluster, count: number) => () =>
     .pods(SET)
     .every(pod => isPodReady(pod) && !pod.metadata.deletionTimestamp);
 
-/** What Kubernetes promises of every StatefulSet at every instant; `lost` are the pods that somebody else deleted. */
+/**
+ * Asserts the invariants of every StatefulSet. `lost` lists the pods that the
+ * controller did not delete itself.
+ */
 function expectInvariants(
   cluster: TestCluster,
   ordered: boolean,

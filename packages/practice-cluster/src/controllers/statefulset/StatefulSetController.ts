@@ -15,7 +15,7 @@ import { setStatus } from './setStatus';
 const SOURCE = { component: 'statefulset-controller' };
 
 /**
- * Keeps a pod for each identity of each StatefulSet.
+ * Keeps one pod for each ordinal of each StatefulSet.
  *
  * @public
  */
@@ -45,7 +45,9 @@ export class StatefulSetController {
     }
   }
 
-  /** The set that controls the pod, or those that might adopt it. */
+  /**
+   * Queues the StatefulSet that controls the pod, or those that might adopt it.
+   */
   private addSetsOf(pod: KubeObject) {
     const { namespace, labels } = pod.metadata;
     const owner = controllerOf(pod);
@@ -57,7 +59,7 @@ export class StatefulSetController {
     }
   }
 
-  /** A claim that goes may free its name for a new one. */
+  /** Deleting a PVC may free its name for a StatefulSet that waits for it. */
   private addWaiting(claim: KubeObject) {
     for (const set of this.store.list(
       'statefulsets',
@@ -146,7 +148,7 @@ export class StatefulSetController {
       );
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
-      // Of a name that is taken Kubernetes' own controller tells nobody.
+      // Kubernetes records no event for `AlreadyExists`.
       if (error.reason !== 'AlreadyExists') {
         this.events.record(
           SOURCE,
@@ -191,7 +193,10 @@ export class StatefulSetController {
     });
   }
 
-  /** Pods that the set controls; those of its name and labels without an owner are adopted. */
+  /**
+   * The pods that the StatefulSet controls. Adopts ownerless pods that match
+   * its name and labels.
+   */
   private podsOf(set: KubeObject): KubeObject[] {
     const { namespace, uid } = set.metadata;
     return this.store.list('pods', namespace).flatMap(pod => {

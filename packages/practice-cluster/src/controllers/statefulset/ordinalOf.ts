@@ -1,6 +1,10 @@
 import { KubeObject } from '../../types';
 
-/** The ordinal that a pod's name ends in; -1 where it has none of the set. @public */
+/**
+ * The ordinal in a pod's name, or -1 if the name does not fit the StatefulSet.
+ *
+ * @public
+ */
 export function ordinalOf(set: KubeObject, pod: KubeObject): number {
   const prefix = `${set.metadata.name}-`;
   const rest = pod.metadata.name.slice(prefix.length);

@@ -7,7 +7,7 @@ import { setSpec } from './setSpec';
 /** @public */
 export interface SetFacts {
   set: KubeObject;
-  /** Pods that the set controls. */
+  /** Pods that the StatefulSet controls. */
   pods: readonly KubeObject[];
   currentRevision: string;
   updateRevision: string;
@@ -27,9 +27,13 @@ export type SetAction =
 /** @public */
 export interface SetPlan {
   actions: SetAction[];
-  /** Ordinals of pods that have not started: claims that they lack are made anew. */
+  /**
+   * Ordinals of pods that have not started. Their missing PVCs are recreated.
+   */
   pending: number[];
-  /** When to look again, though nothing changes: a pod becomes available. */
+  /**
+   * When to reconcile again without a change, because a pod becomes available.
+   */
   againAfterMs?: number;
 }
 
@@ -127,7 +131,7 @@ function planUpdate(
   }
 }
 
-/** Below the partition new pods are of the revision that was. */
+/** Below the partition, new pods use the current revision, not the update. */
 function keepsCurrent(set: KubeObject, ordinal: number): boolean {
   if (setSpec.isOnDelete(set)) return false;
   return ordinal < setSpec.start(set) + setSpec.partition(set);

@@ -1,8 +1,8 @@
 const ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
 /**
- * Kubernetes' name for a pod template: FNV-1a (32 bits) in decimal, in letters
- * that make no words.
+ * Kubernetes' hash of a pod template: 32-bit FNV-1a in decimal, mapped to
+ * characters that cannot spell words.
  *
  * @public
  */

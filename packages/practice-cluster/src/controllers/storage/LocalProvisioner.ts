@@ -14,9 +14,9 @@ const SOURCE = { component: storageNames.provisioner };
 const PROVISION_MS = [60, 160] as const;
 
 /**
- * The provider of the StorageClass `standard`: a directory on the node that
- * the scheduler chose, and a volume that is pinned to that node. It can be
- * switched off, with its class: claims then stay Pending.
+ * Provisions the StorageClass `standard`: a directory on the node that the
+ * scheduler chose, and a volume pinned to that node. When it is disabled, the
+ * StorageClass is deleted and PVCs stay Pending.
  *
  * @public
  */
@@ -43,7 +43,7 @@ export class LocalProvisioner {
     });
   }
 
-  /** Adds or takes away the class and what serves it. */
+  /** Enables or disables the provisioner and its StorageClass. */
   setOn(on: boolean): void {
     this.on = on;
     const { className } = storageNames;
@@ -86,7 +86,7 @@ export class LocalProvisioner {
     });
   }
 
-  /** The claim, if it waits for a volume of ours. */
+  /** The PVC, if it waits for this provisioner. */
   private wanted(key: string): KubeObject | undefined {
     const [namespace, name] = splitKey(key);
     const claim = this.store.get(CLAIMS, namespace, name);
@@ -169,7 +169,10 @@ export class LocalProvisioner {
     );
   }
 
-  /** A released volume goes with its directory, where its policy says so. */
+  /**
+   * Deletes a released volume and its directory if the reclaim policy requires
+   * it.
+   */
   private reclaim(name: string) {
     const volume = this.store.get(VOLUMES, undefined, name);
     const ours =

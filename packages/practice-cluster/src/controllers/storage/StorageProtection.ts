@@ -8,8 +8,7 @@ const CLAIMS = 'persistentvolumeclaims';
 const VOLUMES = 'persistentvolumes';
 
 /**
- * Keeps claims that a pod uses and volumes that a claim is bound to, until
- * they are free.
+ * Blocks the deletion of PVCs that a pod uses, and of volumes bound to a PVC.
  *
  * @public
  */
@@ -59,7 +58,10 @@ export class StorageProtection {
     });
   }
 
-  /** A pod without a node has not mounted anything yet, and would not start on a claim that is being deleted. */
+  /**
+   * A pod without a node has not mounted anything yet, and would not start on a
+   * PVC that is being deleted.
+   */
   private isUsed(object: KubeObject): boolean {
     const { namespace, name } = object.metadata;
     if (namespace === undefined) return object.status?.phase === 'Bound';

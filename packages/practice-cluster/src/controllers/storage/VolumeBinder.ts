@@ -14,8 +14,7 @@ const SOURCE = { component: 'persistentvolume-controller' };
 const RESYNC_MS = 15_000;
 
 /**
- * Binds claims and volumes to each other, and says of a claim why it is not
- * bound.
+ * Binds PVCs to volumes, and reports why a PVC is not bound.
  *
  * @public
  */
@@ -81,7 +80,9 @@ export class VolumeBinder {
     this.explain(this.withDefaultClass(claim));
   }
 
-  /** A claim without a class gets the default one as soon as there is one. */
+  /**
+   * A PVC without a StorageClass gets the default one as soon as that exists.
+   */
   private withDefaultClass(claim: KubeObject): KubeObject {
     if (claim.spec.storageClassName !== undefined) return claim;
     const standard = this.store
@@ -143,7 +144,10 @@ export class VolumeBinder {
     );
   }
 
-  /** The volume that is reserved for the claim, else the smallest free one that fits. */
+  /**
+   * The volume that is reserved for the PVC, else the smallest free one that
+   * fits.
+   */
   private findVolume(claim: KubeObject): KubeObject | undefined {
     const volumes = this.store.list(VOLUMES);
     const reserved = volumes.find(

@@ -5,7 +5,9 @@ function parameter(name: string, type: 'string' | 'boolean' = 'string') {
   return { name, in: 'query', schema: { type, uniqueItems: true } };
 }
 
-/** By `fieldValidation` kubectl sees that the server validates. */
+/**
+ * kubectl detects server-side validation by the `fieldValidation` parameter.
+ */
 const WRITE_PARAMETERS = [
   parameter('dryRun'),
   parameter('fieldManager'),
@@ -17,9 +19,9 @@ const OBJECT = {
 };
 
 /**
- * OpenAPI v3 of what is served: paths, methods and kinds, without schemas of
- * the objects. What refuses to be made has methods for writing, too: kubectl
- * looks for them before it asks, and would tell of them and not of the refusal.
+ * OpenAPI v3 paths, methods and kinds, without object schemas. Resources that
+ * cannot be created also list write methods: kubectl checks for them first, and
+ * would otherwise report their absence instead of the server's refusal.
  *
  * @public
  */

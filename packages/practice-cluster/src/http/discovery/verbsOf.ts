@@ -13,7 +13,7 @@ const VERBS = [
   'watch',
 ];
 
-/** What can be done with a resource. @public */
+/** The verbs that a resource supports. @public */
 export function verbsOf(definition: ResourceDefinition): string[] {
   if (VIRTUAL_RESOURCES.includes(definition)) return ['create'];
   if (definition.alwaysEmpty) return READ;

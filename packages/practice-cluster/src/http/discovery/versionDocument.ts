@@ -1,4 +1,8 @@
-/** What `/version` says: the Kubernetes whose API this is. @public */
+/**
+ * The `/version` response: the Kubernetes version that is simulated.
+ *
+ * @public
+ */
 export function versionDocument() {
   return {
     major: '1',

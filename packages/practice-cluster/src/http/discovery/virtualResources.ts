@@ -1,7 +1,7 @@
 import { ResourceDefinition } from '../../machinery/ResourceDefinition';
 
 /**
- * Resources that only answer a question: nothing of them is stored.
+ * Review resources, which answer a query and are never stored.
  *
  * @public
  */

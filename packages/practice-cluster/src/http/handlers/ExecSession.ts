@@ -8,14 +8,14 @@ const CHANNELS = { stdin: 0, stdout: 1, stderr: 2, status: 3 };
 /** In v5 a client ends a stream by naming it on this channel. */
 const CLOSE_CHANNEL = 255;
 const MAX_STDIN_BYTES = 256 * 1024 * 1024;
-/** As a kubelet sends output: never all of it in one frame. */
+/** Like a kubelet, splits output into frames. */
 const FRAME_BYTES = 32 * 1024;
-/** v4 has no end of standard input: what comes before such a pause is all. */
+/** v4 cannot signal the end of standard input, so a pause this long ends it. */
 const V4_PAUSE_MS = 200;
 
 /**
  * One exec over a WebSocket: collects standard input, runs the command, sends
- * what it wrote and how it ended.
+ * its output and exit status.
  *
  * @public
  */
@@ -41,7 +41,7 @@ export class ExecSession {
   ) {
     socket.on('message', data => this.receive(frameOf(data)));
     socket.on('close', () => clearTimeout(this.pause));
-    // A client that leaves in the middle is no failure of the server.
+    // A client that disconnects midway is not a server error.
     socket.on('error', () => socket.terminate());
   }
 

@@ -5,7 +5,7 @@ import { PodRuntime } from '../../types';
 import { frameOf } from './frameOf';
 import { PortForwardRequest } from './parsePortForward';
 
-/** Of each port: an even channel for its data, an odd one for why there are none. */
+/** Channels per port: an even one for data, an odd one for errors. */
 const CHANNELS = 2;
 
 /**
@@ -40,7 +40,7 @@ export class PortForwardSession {
     socket.on('close', () => {
       for (const stream of this.connections.values()) stream.destroy();
     });
-    // A client that leaves in the middle is no failure of the server.
+    // A client that disconnects midway is not a server error.
     socket.on('error', () => socket.terminate());
   }
 
@@ -74,7 +74,7 @@ export class PortForwardSession {
 
   private open(channel: number, isThere: () => boolean): Duplex {
     const stream = new Duplex({
-      // What comes waits in memory: questions to servers are short.
+      // Input is buffered without backpressure, because requests are short.
       read: () => {},
       write: (chunk, _encoding, done) => {
         this.send(channel, chunk);
@@ -86,20 +86,20 @@ export class PortForwardSession {
       },
     });
     const push = stream.push.bind(stream);
-    // A process that has ended answers nothing any more.
+    // Closes the stream once the listening process has exited.
     stream.push = chunk => {
       if (isThere()) return push(chunk);
       stream.destroy();
       return false;
     };
-    // TLS that fails is told to the client by TLS.
+    // TLS itself reports its failures to the client.
     stream.on('error', () => {});
     stream.on('close', () => this.close(channel));
     this.connections.set(channel, stream);
     return stream;
   }
 
-  /** The socket ends with its last port. */
+  /** Closes the socket when its last port closes. */
   private close(channel: number) {
     this.connections.delete(channel);
     if (this.connections.size === 0) this.socket.close(1000);

@@ -10,8 +10,8 @@ const DEFAULT_SECONDS = 30 * 60;
 const MAX_BACKLOG_BYTES = 64 * 1024 * 1024;
 
 /**
- * The answer of one watch: open until the client leaves, time is up or a
- * fault ends it.
+ * The response of one watch. It stays open until the client disconnects, the
+ * timeout expires or a fault ends it.
  *
  * @public
  */
@@ -66,7 +66,7 @@ export class WatchStream {
     this.response.write(line);
   }
 
-  /** Says why in an ERROR event and ends the watch. */
+  /** Sends an ERROR event and ends the watch. */
   fail(error: ApiError): void {
     this.held = undefined;
     const event = { type: 'ERROR', object: toStatus(error) };

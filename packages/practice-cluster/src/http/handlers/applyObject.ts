@@ -19,7 +19,7 @@ import { storeChange } from './storeChange';
 import { storeNewObject } from './storeNewObject';
 import { writeOrigin } from './writeOrigin';
 
-/** Whoever wrote an object before anyone was recorded. */
+/** The manager of fields that were written before managers were tracked. */
 const BEFORE_FIRST_APPLY = 'before-first-apply';
 
 /** `PATCH` with server-side apply. @public */
@@ -82,7 +82,7 @@ function applyChange(
   );
 }
 
-/** What cannot be read only now is refused with 500, as the API does it. */
+/** A decoding error at this late stage returns 500, as in the real API. */
 function convert(
   definition: ResourceDefinition,
   object: Record<string, any>,

@@ -13,15 +13,21 @@ import { storeChange } from './storeChange';
 import { strictDecodingError } from './strictDecodingError';
 import { writeOrigin } from './writeOrigin';
 
-/** What a client has made of an object. */
+/** A client's change to an object. */
 export interface Change {
   make(current: KubeObject): unknown;
   report?: DecodeReport;
-  /** For a patch: what a refusal says that it was, or made. */
+  /**
+   * For a patch: the text by which an error describes the patch or its result.
+   */
   describe?(made: unknown): string;
 }
 
-/** Writes what a client has made of an object, by PUT or by a patch that is no apply. @public */
+/**
+ * Stores a change from a PUT, or from a patch other than server-side apply.
+ *
+ * @public
+ */
 export function changeObject(
   context: ResourceContext,
   options: WriteOptions,
@@ -47,7 +53,7 @@ export function changeObject(
   );
 }
 
-/** What a patch made, where it cannot be read, is refused as the patch's fault. */
+/** If the patched object cannot be decoded, the error blames the patch. */
 function decodePatched(
   definition: ResourceDefinition,
   made: unknown,

@@ -7,7 +7,7 @@ import { changeObject } from './changeObject';
 import { WriteOptions } from './readWriteOptions';
 import { scaleOf } from './scaleOf';
 
-/** Writes the Scale that a client has made of the present one. @public */
+/** Stores a client's change to the Scale. @public */
 export function changeScale(
   context: ResourceContext,
   options: WriteOptions,

@@ -1,7 +1,12 @@
 import { apiErrors } from '../../machinery/apiErrors';
 import { KubeObject } from '../../types';
 
-/** The container that is named, or the only one. Throws 400 in the API's words. @public */
+/**
+ * The container that is named, or the only one. Throws 400 with the real API's
+ * message.
+ *
+ * @public
+ */
 export function chooseContainer(
   { metadata, spec }: KubeObject,
   name: string | null,

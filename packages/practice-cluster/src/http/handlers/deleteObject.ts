@@ -3,7 +3,7 @@ import { respond } from '../respond';
 import { readDeleteOptions } from './readDeleteOptions';
 import { sendObject } from './sendObject';
 
-/** Resources whose deletion is answered with the object; others with a Status. */
+/** Resources whose deletion returns the object; others return a Status. */
 const ANSWERED_WITH_OBJECT = [
   'persistentvolumeclaims',
   'persistentvolumes',

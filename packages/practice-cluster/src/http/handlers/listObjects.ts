@@ -81,7 +81,7 @@ function readPage(context: ResourceContext, options: ListOptions): Page {
       revision,
       after: [last.metadata.namespace ?? '', last.metadata.name],
     });
-    // The API counts only where no selector has to be asked of each object.
+    // The real API reports `remainingItemCount` only without selectors.
     const query = context.url.searchParams;
     if (!query.get('labelSelector') && !query.get('fieldSelector')) {
       metadata.remainingItemCount = left.length - objects.length;

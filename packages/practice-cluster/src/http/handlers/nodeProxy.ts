@@ -3,7 +3,12 @@ import { ResourceContext } from '../RequestContext';
 import { respond } from '../respond';
 import { routeErrors } from '../routeErrors';
 
-/** `GET nodes/NAME/proxy/stats/summary`: of the kubelet's API only this is there. @public */
+/**
+ * `GET nodes/NAME/proxy/stats/summary`: the only kubelet endpoint that is
+ * simulated.
+ *
+ * @public
+ */
 export async function nodeProxy(context: ResourceContext): Promise<void> {
   const { services, target, definition } = context;
   const name = target.name!;

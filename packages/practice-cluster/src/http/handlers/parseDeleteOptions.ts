@@ -13,7 +13,11 @@ export type DeleteOptions = DeletionOptions & {
   dryRun: boolean;
 };
 
-/** The fields of `DeleteOptions`, as they are or as a query has them. Throws 400 and 422. @public */
+/**
+ * Parses `DeleteOptions` from a body or from query strings. Throws 400 and 422.
+ *
+ * @public
+ */
 export function parseDeleteOptions(
   given: Readonly<Record<string, unknown>>,
 ): DeleteOptions {

@@ -13,7 +13,7 @@ export interface ListOptions {
   matches(object: KubeObject): boolean;
   limit?: number;
   continueToken?: string;
-  /** Left out where the client asks for the newest. */
+  /** Absent if the client requests the newest revision. */
   revision?: number;
   match?: 'Exact' | 'NotOlderThan';
   sendInitialEvents?: boolean;
@@ -21,7 +21,7 @@ export interface ListOptions {
   timeoutSeconds?: number;
 }
 
-/** Throws 400 and 422 in the API's words. @public */
+/** Throws 400 and 422 with the real API's message. @public */
 export function parseListOptions(context: ResourceContext): ListOptions {
   const { url, target, definition } = context;
   const query = url.searchParams;

@@ -14,7 +14,11 @@ export interface LogOptions {
   since?: number;
 }
 
-/** Query of `pods/log`. Throws 400 and 422 in the API's words. @public */
+/**
+ * Query of `pods/log`. Throws 400 and 422 with the real API's message.
+ *
+ * @public
+ */
 export function parseLogOptions(
   pod: string,
   query: URLSearchParams,
@@ -56,7 +60,7 @@ export function parseLogOptions(
     timestamps: queryParameters.flag(query, 'timestamps'),
     tailLines,
     limitBytes,
-    // Kubelets are told whole seconds.
+    // The API server passes whole seconds to the kubelet.
     since: sinceTime
       ? Math.floor(Date.parse(sinceTime) / 1000) * 1000
       : sinceSeconds && now - sinceSeconds * 1000,

@@ -2,14 +2,14 @@ import { apiErrors } from '../../machinery/apiErrors';
 import { ResourceContext } from '../RequestContext';
 import { findPod } from './findPod';
 
-/** What is asked of `pods/NAME/portforward`. @public */
+/** The parameters of `pods/NAME/portforward`. @public */
 export interface PortForwardRequest {
   namespace: string;
   pod: string;
   ports: number[];
 }
 
-/** Throws 400 and 404 in the API's words. @public */
+/** Throws 400 and 404 with the real API's message. @public */
 export function parsePortForward(context: ResourceContext): PortForwardRequest {
   const { metadata, spec } = findPod(context);
   const { name: pod, namespace = '' } = metadata;
@@ -21,7 +21,7 @@ export function parsePortForward(context: ResourceContext): PortForwardRequest {
     .flatMap(text => text.split(','))
     .map(Number);
   if (ports.length === 0) {
-    // kubectl names them by a protocol that is not spoken here.
+    // kubectl sends the ports by a protocol that is not simulated.
     const server = `$(kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}')`;
     const path = `/api/v1/namespaces/${namespace}/pods/${pod}:PORT/proxy/`;
     throw apiErrors.badRequest(

@@ -5,7 +5,7 @@ import { ResourceContext } from '../RequestContext';
 import { findPod } from './findPod';
 
 const MAX_BODY_BYTES = 256 * 1024 * 1024;
-/** Headers that belong to one connection, and the token, which is for the API server. */
+/** Hop-by-hop headers, and the token, which is meant for the API server. */
 const NOT_PASSED_ON = new Set([
   'authorization',
   'connection',

@@ -6,7 +6,7 @@ import { apiErrors } from '../../machinery/apiErrors';
  * @public
  */
 export const queryParameters = {
-  /** Throws 400 for what is no integer. */
+  /** Throws 400 if the value is not an integer. */
   integer(query: URLSearchParams, name: string): number | undefined {
     const text = query.get(name);
     if (!text) return undefined;

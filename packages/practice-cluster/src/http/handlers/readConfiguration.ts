@@ -7,7 +7,12 @@ import { ResourceContext } from '../RequestContext';
 import { WriteOptions } from './readWriteOptions';
 import { reportFieldProblems } from './reportFieldProblems';
 
-/** The configuration that a request applies. Throws 400 and 500 in the API's words. @public */
+/**
+ * The configuration that a request applies. Throws 400 and 500 with the real
+ * API's message.
+ *
+ * @public
+ */
 export async function readConfiguration(
   context: ResourceContext,
   options: WriteOptions,

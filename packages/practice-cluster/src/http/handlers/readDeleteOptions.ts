@@ -21,7 +21,7 @@ function parse(text: string): Record<string, unknown> {
     const value: unknown = JSON.parse(text);
     if (isPlainObject(value)) return value;
   } catch {
-    // Answered below, as everything that is no object.
+    // Invalid JSON gets the same error below as any other non-object.
   }
   throw apiErrors.badRequest(
     'the object provided is unrecognized (must be of type DeleteOptions)',

@@ -21,11 +21,11 @@ const PATCHES = new Map<string, (target: unknown, patch: unknown) => unknown>([
 
 /** @public */
 export interface ReadPatch {
-  /** Applies it. */
+  /** Applies the patch. */
   make(target: unknown): unknown;
-  /** Has what the patch names twice. */
+  /** Lists the patch's duplicate fields. */
   report: DecodeReport;
-  /** What a refusal says that the patch was, or made. */
+  /** The text by which an error describes the patch or its result. */
   describe(made: unknown): string;
 }
 

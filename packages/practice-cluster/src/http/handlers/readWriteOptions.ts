@@ -10,19 +10,19 @@ export const APPLY_PATCH = 'application/apply-patch+yaml';
 const MAX_MANAGER_BYTES = 128;
 const VALIDATIONS = ['', 'Ignore', 'Strict', 'Warn'];
 
-/** What a create, update or patch says of itself in its query. @public */
+/** The query options of a create, update or patch. @public */
 export interface WriteOptions {
-  /** All checks, defaults and the answer; nothing is stored. */
+  /** Runs all checks and defaults and responds, but stores nothing. */
   dryRun: boolean;
-  /** Who writes; the client's name where it says none. */
+  /** Default: the client's name from its user agent. */
   fieldManager: string;
-  /** An apply takes over the fields that it conflicts about. */
+  /** Whether an apply takes ownership of conflicting fields. */
   force: boolean;
-  /** What is done about fields that the kind does not have, or that come twice. */
+  /** How to treat unknown or duplicate fields. */
   fieldValidation: 'Ignore' | 'Warn' | 'Strict';
 }
 
-/** Throws 422 in the API's words. @public */
+/** Throws 422 with the real API's message. @public */
 export function readWriteOptions(
   context: Pick<RequestContext, 'request' | 'url'> & {
     target: { verb: string };
@@ -70,7 +70,7 @@ export function readWriteOptions(
   };
 }
 
-/** The first word of the user agent, as far as it can be printed. */
+/** The user agent up to its first slash, without unprintable characters. */
 function clientName(headers: { 'user-agent'?: string }): string {
   const [name] = (headers['user-agent'] ?? '').split('/');
   return name.replace(/[^\x20-\x7e]/g, '').slice(0, MAX_MANAGER_BYTES);

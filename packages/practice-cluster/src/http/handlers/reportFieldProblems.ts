@@ -3,10 +3,10 @@ import { RequestContext } from '../RequestContext';
 import { WriteOptions } from './readWriteOptions';
 
 /**
- * Does about fields that a kind does not have, or that come twice, what the
- * request asks for: refuse them with 400, warn of them, or nothing.
+ * Handles unknown or duplicate fields as `fieldValidation` requests: refuses
+ * with 400, warns, or ignores them.
  *
- * @param refuse - Makes the refusal of its reason.
+ * @param refuse - Builds the error from its reason.
  * @public
  */
 export function reportFieldProblems(
@@ -25,7 +25,7 @@ export function reportFieldProblems(
   );
 }
 
-/** Headers take plain characters only. */
+/** Headers allow only printable ASCII. */
 function headerText(text: string): string {
   return text.replace(/[^\x20-\x7e]/g, '?');
 }

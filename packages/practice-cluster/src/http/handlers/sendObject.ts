@@ -7,7 +7,7 @@ import { ResourceContext } from '../RequestContext';
 import { respond } from '../respond';
 import { tableOptions } from './tableOptions';
 
-/** Answers one object, as the client wants it represented. @public */
+/** Sends one object in the representation that the client accepts. @public */
 export async function sendObject(
   context: ResourceContext,
   status: number,

@@ -39,7 +39,7 @@ const SUBRESOURCES = new Map<string, Handler>([
   ['statefulsets/scale', serveScale],
 ]);
 
-/** Leads a request for a resource to what answers it. Throws 404 and 405. @public */
+/** Routes a resource request to its handler. Throws 404 and 405. @public */
 export async function serveResource(context: ResourceContext): Promise<void> {
   const { definition, target } = context;
   await handlerOf(definition, target)(context);

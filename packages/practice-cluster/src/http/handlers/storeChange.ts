@@ -9,10 +9,10 @@ import { ResourceContext } from '../RequestContext';
 import { WriteOptions } from './readWriteOptions';
 
 /**
- * Admits and stores what has been made of an object. `status` is written by
- * its own subresource, and only that.
+ * Admits and stores a changed object. Only the `status` subresource writes
+ * `status`, and it writes nothing else.
  *
- * @param track - Sets who owns the fields of the object, once defaults are there.
+ * @param track - Sets the field managers, after defaults are applied.
  * @public
  */
 export function storeChange(
@@ -49,7 +49,7 @@ export function storeChange(
   );
 }
 
-/** What of the client's object counts on this path. */
+/** Takes from the client's object only the fields that this path may write. */
 function mix(
   { definition, target }: ResourceContext,
   wanted: KubeObject,

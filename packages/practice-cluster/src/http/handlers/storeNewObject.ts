@@ -12,7 +12,7 @@ import { WriteOptions } from './readWriteOptions';
 /**
  * Admits and stores an object that a client has created or applied.
  *
- * @param track - Sets who owns its fields, once defaults are there.
+ * @param track - Sets the field managers, after defaults are applied.
  * @public
  */
 export function storeNewObject(

@@ -2,7 +2,7 @@ import { apiErrors } from '../../machinery/apiErrors';
 import { TableOptions } from '../../machinery/tables/renderTable';
 import { ResourceContext } from '../RequestContext';
 
-/** How a client wants its Table: the parameter `includeObject`. @public */
+/** Reads the Table's `includeObject` parameter. @public */
 export function tableOptions(context: ResourceContext): TableOptions {
   const includeObject =
     context.url.searchParams.get('includeObject') || 'Metadata';

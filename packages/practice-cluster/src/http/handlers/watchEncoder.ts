@@ -7,8 +7,7 @@ import { ResourceContext } from '../RequestContext';
 import { tableOptions } from './tableOptions';
 
 /**
- * How the objects of a watch are written, as its client wants them
- * represented.
+ * Encodes a watch's objects in the representation that the client accepts.
  *
  * @public
  */

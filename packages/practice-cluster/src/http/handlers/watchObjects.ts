@@ -57,12 +57,15 @@ export function watchObjects(context: ResourceContext): void {
   }
 }
 
-/** Without a resource version, or with 0, a watch begins with all that is there. */
+/**
+ * Without a resource version, or with 0, a watch begins with all existing
+ * objects.
+ */
 function beginsWithState({ revision, sendInitialEvents }: ListOptions) {
   return sendInitialEvents ?? (revision === undefined || revision === 0);
 }
 
-/** An object that comes to match, or ceases to, is to this watch a new or a deleted one. */
+/** An object that starts or stops matching is sent as ADDED or DELETED. */
 function sendEvent(
   { type, object, previous }: CachedEvent,
   { matches }: ListOptions,

@@ -6,8 +6,8 @@ import { parsePortForward } from './parsePortForward';
 import { PortForwardSession } from './PortForwardSession';
 
 /**
- * What speaks over a WebSocket: each looks at the request, throws 4xx in the
- * API's words, and gives what to do with the socket.
+ * WebSocket subresources. Each handler validates the request, throws 4xx with
+ * the real API's message, and returns a function that serves the socket.
  *
  * @public
  */

@@ -3,7 +3,7 @@ import { formatTime } from '../../machinery/formatTime';
 import { ResourceContext } from '../RequestContext';
 import { WriteOptions } from './readWriteOptions';
 
-/** By whom and on which road a request writes. @public */
+/** The manager, subresource and time of a write. @public */
 export function writeOrigin(
   { definition, target, services }: ResourceContext,
   { fieldManager }: Pick<WriteOptions, 'fieldManager'>,

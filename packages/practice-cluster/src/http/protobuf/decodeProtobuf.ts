@@ -8,7 +8,7 @@ import { readFields } from './readFields';
 /** The media type of Kubernetes' protobuf. @public */
 export const PROTOBUF = 'application/vnd.kubernetes.protobuf';
 
-/** What every body begins with. */
+/** The prefix of every protobuf body. */
 const MAGIC = Buffer.from('k8s\0');
 const TYPE_META: MessageSchema = {
   1: ['apiVersion', 'string'],
@@ -16,8 +16,8 @@ const TYPE_META: MessageSchema = {
 };
 
 /**
- * An object out of a body in Kubernetes' protobuf. Throws 415 for kinds that
- * this server takes in JSON and YAML only, 400 for what cannot be read.
+ * Decodes a body in Kubernetes' protobuf. Throws 415 for kinds that this server
+ * accepts only as JSON or YAML, and 400 for an invalid body.
  *
  * @public
  */

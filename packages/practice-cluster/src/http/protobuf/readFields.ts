@@ -9,7 +9,12 @@ const FIXED_64 = 1;
 const BYTES = 2;
 const FIXED_32 = 5;
 
-/** The fields of a protobuf message, in their order. Throws for what is none. @public */
+/**
+ * The fields of a protobuf message, in their order. Throws on an invalid
+ * message.
+ *
+ * @public
+ */
 export function* readFields(message: Buffer): Generator<WireField> {
   let at = 0;
   const varint = () => {

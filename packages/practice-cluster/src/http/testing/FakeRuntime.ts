@@ -13,7 +13,7 @@ function said(stdout: string | Buffer, stderr = '', exitCode = 0): ExecResult {
   return { stdout: Buffer.from(stdout), stderr: Buffer.from(stderr), exitCode };
 }
 
-/** Kubelets whose pods say what a test tells them to. */
+/** Fake kubelets whose responses the test controls. */
 export class FakeRuntime implements PodRuntime {
   readonly lines: LogLine[] = [];
   readonly proxied: ProxyRequest[] = [];

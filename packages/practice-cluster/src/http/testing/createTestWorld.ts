@@ -3,7 +3,7 @@ import { VirtualClock } from '../../clock/VirtualClock';
 import { DefaultObjectStore } from '../../machinery/DefaultObjectStore';
 import { FakeRuntime } from './FakeRuntime';
 
-/** The instant at which test worlds begin. */
+/** The start time of test worlds. */
 export const TEST_START = Date.parse('2026-01-01T00:00:00Z');
 
 /** A world of objects alone: one namespace, `course`, and no controllers. */

@@ -2,7 +2,7 @@ import { startPracticeCluster } from '../../startPracticeCluster';
 import { PracticeClusterOptions, StandardUser } from '../../PracticeCluster';
 import { createTestWorld } from './createTestWorld';
 
-/** A served test world whose time stands still, and ways to ask it. */
+/** Serves a test world with a manual clock, and adds request helpers. */
 export async function startTestCluster(options: PracticeClusterOptions = {}) {
   const world = createTestWorld();
   const cluster = await startPracticeCluster({
@@ -55,7 +55,7 @@ export async function startTestCluster(options: PracticeClusterOptions = {}) {
     ...cluster,
     runtime: world.runtime,
     ask,
-    /** A pod on a node, with an address unless said otherwise. */
+    /** Creates a pod on a node, with an IP address by default. */
     createPod(name: string, status: object = { podIP: '10.244.1.2' }) {
       return world.store.create('pods', {
         metadata: { name, namespace: 'course', labels: { app: 'web' } } as any,

@@ -1,7 +1,7 @@
 import { PolicyRule } from './PolicyRule';
 
 /**
- * A bearer token, who it stands for, and what that one may do.
+ * A bearer token, with its user and that user's RBAC rules.
  *
  * @public
  */

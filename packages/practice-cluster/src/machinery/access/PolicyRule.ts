@@ -9,8 +9,11 @@ export interface PolicyRule {
   // `pods`, `pods/log`, `*`, `*/scale`.
   resources?: string[];
   resourceNames?: string[];
-  /** Paths that are no resources; `/healthz/*` covers what is below. */
+  /** Paths that are not resources; `/healthz/*` covers what is below. */
   nonResourceURLs?: string[];
-  /** Restricts the rule as a Role does; left out it holds in all namespaces, as a ClusterRole's. */
+  /**
+   * Restricts the rule to namespaces, like a Role. Default: all namespaces,
+   * like a ClusterRole.
+   */
   namespaces?: string[];
 }

@@ -11,9 +11,9 @@ const RBAC = 'rbac.authorization.k8s.io';
 const MASTERS = 'system:masters';
 
 /**
- * Throws 403 where a user would hand out rights that he does not have himself,
- * by a role or by binding one, unless he may `escalate` or `bind` it; 404
- * where the role to bind is not there.
+ * Throws 403 if a role or binding would grant RBAC permissions that the user
+ * lacks, unless the user may `escalate` or `bind`. Throws 404 if the role to
+ * bind does not exist.
  *
  * @public
  */

@@ -1,7 +1,7 @@
 import { isAllowed } from './isAllowed';
 import { PolicyRule } from './PolicyRule';
 
-/** One right on one thing: what rules are broken down into. */
+/** One verb on one target: the unit that rules are split into. */
 interface Right {
   verb: string;
   group?: string;
@@ -11,9 +11,8 @@ interface Right {
 }
 
 /**
- * The rights in `wanted` that nobody with the rules `held` has in a namespace
- * (undefined: in the whole cluster), as the API lists them; empty where all
- * are there.
+ * The permissions in `wanted` that `held` does not grant in a namespace
+ * (undefined: cluster-wide), formatted as the API lists them.
  *
  * @public
  */

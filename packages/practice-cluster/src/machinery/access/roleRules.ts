@@ -1,7 +1,11 @@
 import { ObjectStore } from '../../types';
 import { PolicyRule } from './PolicyRule';
 
-/** The rules of the role that a binding refers to; `undefined` where there is none. @public */
+/**
+ * The rules of the role that a binding refers to; `undefined` if there is none.
+ *
+ * @public
+ */
 export function roleRules(
   store: Pick<ObjectStore, 'get'>,
   roleRef: { kind: string; name: string },

@@ -3,7 +3,9 @@ import { PolicyRule } from './PolicyRule';
 
 const READ = ['list', 'watch'];
 
-/** What every known user may ask, as in Kubernetes' own roles. */
+/**
+ * What every authenticated user may request, as in Kubernetes' default roles.
+ */
 const DISCOVERY: PolicyRule[] = [
   {
     verbs: ['get'],
@@ -33,7 +35,10 @@ const DISCOVERY: PolicyRule[] = [
   },
 ];
 
-/** What plugin-kubernetes' own tab reads by default, besides what ours needs. */
+/**
+ * What the Kubernetes plugin's tab reads by default, beyond this plugin's
+ * needs.
+ */
 const KUBERNETES_TAB: PolicyRule[] = [
   { verbs: ['get'], apiGroups: [''], resources: ['pods/log'] },
   {
@@ -59,18 +64,19 @@ const KUBERNETES_TAB: PolicyRule[] = [
   },
 ];
 
-/** Where apps may be made and repaired; `lab` is not there at first. */
+/**
+ * Namespaces in which apps may be created and repaired. `lab` does not exist at
+ * first.
+ */
 const WRITABLE = ['course', 'lab'];
 const MANAGE = ['get', 'list', 'create', 'patch', 'delete'];
 
 /**
- * Rules of the users that a practice cluster starts with. `read` has the
- * rights of `docs/rbac/read.yaml`, and those that plugin-kubernetes' own tab
- * needs; `probe` has those of `docs/rbac/probe.yaml`, and may ask kubelets for
- * disk use; `create` has the rights of `docs/rbac/create.yaml` in two
- * namespaces, and may make namespaces; `repair` has those of
- * `docs/rbac/repair.yaml` and `backup` those of `docs/rbac/backup.yaml`, in the
- * same ones; `admin` may do everything.
+ * RBAC rules of the standard users. `read` has `docs/rbac/read.yaml`, plus what
+ * the Kubernetes plugin's tab needs. `probe` has `docs/rbac/probe.yaml`, and
+ * may query kubelets for disk usage. `create`, `repair` and `backup` have the
+ * manifest of that name in two namespaces; `create` may also create namespaces.
+ * `admin` may do everything.
  *
  * @public
  */
@@ -84,7 +90,7 @@ export const STANDARD_RULES: Record<'discovery' | StandardUser, PolicyRule[]> =
     read: [
       ...DISCOVERY,
       ...KUBERNETES_TAB,
-      // plugin-kubernetes shows the YAML of a pod with this credential.
+      // The Kubernetes plugin shows the YAML of a pod with this credential.
       { verbs: ['get'], apiGroups: [''], resources: ['pods'] },
       {
         verbs: READ,

@@ -1,4 +1,4 @@
-/** What a decoder may pass over, and strict validation may not. @public */
+/** Problems that decoding tolerates but strict validation refuses. @public */
 export interface DecodeReport {
   /** Paths that the text names twice. */
   duplicates: ReadonlySet<string>;

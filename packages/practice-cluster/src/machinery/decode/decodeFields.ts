@@ -8,7 +8,7 @@ import { DecodeReport } from './DecodeReport';
 import { goTypeName } from './goTypeName';
 import { jsonTypeName } from './jsonTypeName';
 
-/** Where a value stands. */
+/** A value's location, for error messages. */
 interface Place {
   /** With the struct that the field is of, as the decoder names it: `StatefulSetSpec.spec.replicas`. */
   struct: string;
@@ -18,12 +18,11 @@ interface Place {
 }
 
 /**
- * A value of a type out of foreign JSON, as the API's decoder takes it: fields
- * that the type does not have are left out and reported, a `null` is a field
- * that is not there, quantities get their short form. Throws 400 for a value
- * of another type.
+ * Decodes untrusted JSON like the API's decoder: drops and reports unknown
+ * fields, treats `null` as absent, and canonicalizes quantities. Throws 400 for
+ * a value of the wrong type.
  *
- * @param subject - Begins the sentence of a refusal.
+ * @param subject - The start of the error message.
  * @public
  */
 export function decodeFields(
@@ -93,7 +92,7 @@ export function decodeFields(
   return decode(type, json, { struct: '', field: '', path: '' });
 }
 
-/** Empty lists and maps are as good as none, but for lists that are always there. */
+/** Empty lists and maps count as absent, unless the field is `alwaysThere`. */
 function isLeftOut(type: FieldType, name: string, value: unknown): boolean {
   const field = schema.field(type, name);
   if (!field || field.alwaysThere || !isEmptyValue(value)) return false;

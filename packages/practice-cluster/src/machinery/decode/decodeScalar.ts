@@ -63,7 +63,9 @@ function decodeQuantity(value: unknown): DecodedScalar {
   };
 }
 
-/** Six digits behind the point, where JavaScript's own text of an instant has three. */
+/**
+ * MicroTime has six decimal places, whereas JavaScript timestamps have three.
+ */
 function decodeMicroTime(value: unknown): DecodedScalar {
   if (typeof value !== 'string') return { problem: 'type' };
   const rest = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(.*)$/.exec(value)?.[1];

@@ -1,5 +1,5 @@
 interface Level {
-  /** With the dot or bracket that parts it from what is above. */
+  /** Includes the dot or bracket that separates it from its parent. */
   path: string;
   /** Names seen so far; `undefined` in a list. */
   names?: Set<string>;
@@ -10,8 +10,8 @@ interface Level {
 const TOKEN = /"(?:[^"\\]|\\.)*"|[{}[\],:]/gs;
 
 /**
- * Where a JSON text that can be parsed names a field twice:
- * `spec.containers[0].image`. The parser itself takes the last one silently.
+ * The paths of duplicate fields in valid JSON, such as
+ * `spec.containers[0].image`. `JSON.parse` silently keeps the last value.
  *
  * @public
  */

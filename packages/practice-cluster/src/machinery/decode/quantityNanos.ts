@@ -2,11 +2,11 @@ const QUANTITY =
   /^([+-]?)(\d+\.?\d*|\.\d+)(|[numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)$/;
 const BINARY = ['Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 const DECIMAL = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
-/** Larger exponents are no sizes of anything. */
+/** No real quantity needs a larger exponent. */
 const MAX_EXPONENT = 40;
 
 /**
- * A quantity in billionths, rounded up; `undefined` for what is none.
+ * A quantity in billionths, rounded up; `undefined` if it is invalid.
  *
  * @public
  */
@@ -26,7 +26,7 @@ export function quantityNanos(text: string): bigint | undefined {
   return sign === '-' ? -nanos : nanos;
 }
 
-/** The power of ten by which a number with this unit counts billionths. */
+/** The power of ten that converts this unit to billionths. */
 function exponentOf(unit: string): number {
   const decimal = DECIMAL.indexOf(unit);
   if (decimal >= 0) return decimal * 3;

@@ -23,7 +23,7 @@ const DEFAULTS = new Map<string, (object: KubeObject) => void>([
 ]);
 
 /**
- * Fills in what the API fills in. Done twice it changes nothing.
+ * Applies the API's defaults. Idempotent.
  *
  * @public
  */

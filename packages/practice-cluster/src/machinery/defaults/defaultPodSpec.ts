@@ -3,8 +3,7 @@ import { fillMissing } from './fillMissing';
 const FILE_MODE = 0o644;
 
 /**
- * What the API fills in where a pod's spec, or that of a pod template, says
- * nothing.
+ * Applies the API's defaults to the spec of a pod or pod template.
  *
  * @public
  */

@@ -1,6 +1,6 @@
 import { FieldSet } from './FieldSet';
 
-/** One who has written an object, and the fields that belong to it. @public */
+/** A field manager and the fields that it owns. @public */
 export interface Manager {
   name: string;
   operation: 'Apply' | 'Update';

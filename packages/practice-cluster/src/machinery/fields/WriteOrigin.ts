@@ -1,9 +1,9 @@
-/** By whom and on which road an object is written. @public */
+/** The manager, subresource and time of a write. @public */
 export interface WriteOrigin {
   /** Plural name of the resource. */
   resource: string;
   manager: string;
   subresource?: string;
-  /** The instant of the write, RFC 3339. */
+  /** The time of the write, RFC 3339. */
   time: string;
 }

@@ -24,14 +24,14 @@ export interface ApplyResult {
   /** The object as applied, without defaults for what is new. */
   object: Record<string, any>;
   managers: Manager[];
-  /** Fields of others that would change, in the order of the managers. */
+  /** Other managers' fields that would change, in the order of the managers. */
   conflicts: Conflict[];
 }
 
 /**
- * Server-side apply: lays a configuration over an object, takes away what its
- * manager applied before and applies no more, and says whose fields change by
- * it. Those belong to nobody else in the result.
+ * Server-side apply: merges a configuration into an object, and removes fields
+ * that its manager no longer applies. Reports changes to other managers' fields
+ * as conflicts; in the result those managers no longer own them.
  *
  * @public
  */
@@ -88,7 +88,7 @@ export function applyConfiguration(
   };
 }
 
-/** Takes away what was applied last and belongs to nobody now. */
+/** Removes previously applied fields that no manager owns any more. */
 function prune(
   type: FieldType,
   merged: unknown,

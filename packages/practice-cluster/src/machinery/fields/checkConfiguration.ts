@@ -6,9 +6,8 @@ import { listElements } from './listElements';
 import { pathText } from './pathText';
 
 /**
- * Refuses a configuration that names fields or types which its kind does not
- * have, or one entry of a list twice. The API answers 500 here, and so does
- * this.
+ * Refuses a configuration with unknown fields, wrong types or duplicate list
+ * entries. Like the real API, it returns 500.
  *
  * @public
  */

@@ -3,7 +3,12 @@ import { Conflict } from './applyConfiguration';
 import { Manager } from './Manager';
 import { pathText } from './pathText';
 
-/** 409 for an apply that would change fields of others, in the API's words. @public */
+/**
+ * 409 for an apply that would change fields of others, with the real API's
+ * message.
+ *
+ * @public
+ */
 export function conflictError(conflicts: readonly Conflict[]): ApiError {
   const causes = conflicts.map(({ manager, path }) => ({
     reason: 'FieldManagerConflict',

@@ -14,7 +14,7 @@ export const fieldsV1 = {
     return Object.fromEntries([...self, ...below]);
   },
 
-  /** `undefined` for what is no set of fields. */
+  /** `undefined` if the JSON is not a valid field set. */
   decode(json: unknown): FieldSet | undefined {
     const set = decode(json);
     return set && new FieldSet(false, set.children);

@@ -6,7 +6,7 @@ type ListType = Extract<FieldType, { is: 'list' }>;
 
 /**
  * The entries of a set, or of a list whose entries have keys, each with its
- * path element. What is no entry of such a list is left out.
+ * path element. Invalid entries are omitted.
  *
  * @public
  */

@@ -5,7 +5,7 @@ import { Manager } from './Manager';
 
 /** `metadata.managedFields`, read and written. @public */
 export const managedFields = {
-  /** `undefined` where an entry cannot be read. */
+  /** `undefined` if an entry cannot be read. */
   decode(entries: unknown): Manager[] | undefined {
     if (entries === undefined) return [];
     if (!Array.isArray(entries)) return undefined;

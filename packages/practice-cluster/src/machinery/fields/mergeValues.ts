@@ -5,9 +5,9 @@ import { isAtomic } from './isAtomic';
 import { listElements } from './listElements';
 
 /**
- * Lays what is applied over what is there. Nothing goes by it. Entries of
- * lists come in the order in which they are applied, those that are not
- * applied keep their place before the entry that they stood before.
+ * Merges applied values into live ones, removing nothing. Applied list entries
+ * take the applied order; each other entry stays before the entry that it
+ * preceded.
  *
  * @public
  */
@@ -41,7 +41,9 @@ function mergeLists(
   const known = new Map(before);
   const applies = new Set(wanted.map(([element]) => element));
   const merged: unknown[] = [];
-  /** Takes what is applied up to and with `last`, or all that is left. */
+  /**
+   * Merges the applied entries up to and including `last`, or all that remain.
+   */
   const take = (last?: string) => {
     while (wanted.length > 0) {
       const [element, entry] = wanted.shift()!;

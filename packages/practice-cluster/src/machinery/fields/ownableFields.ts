@@ -1,7 +1,7 @@
 import { FieldSet } from './FieldSet';
 import { FieldSetBuilder } from './FieldSetBuilder';
 
-/** What belongs to the system or says which object it is. */
+/** System fields and the fields that identify the object. */
 const SYSTEM_FIELDS = [
   [],
   ['f:apiVersion'],
@@ -21,8 +21,8 @@ const SYSTEM_FIELDS = [
 const SYSTEM = FieldSetBuilder.from(SYSTEM_FIELDS);
 
 /**
- * The set without what nobody can own, and without what this road does not
- * write: `status` but by its subresource, and the rest but not by it.
+ * Removes system fields and fields that this path cannot write: `spec` on the
+ * `status` subresource, and `status` elsewhere.
  *
  * @public
  */

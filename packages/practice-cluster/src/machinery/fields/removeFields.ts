@@ -6,8 +6,7 @@ import { isAtomic } from './isAtomic';
 import { listElements } from './listElements';
 
 /**
- * The value without the members of a set. What loses all that is in it goes,
- * too.
+ * Removes a set's fields from a value, and any parent that becomes empty.
  *
  * @public
  */
@@ -34,7 +33,7 @@ export function removeFields(
   return kept.length > 0 ? Object.fromEntries(kept) : undefined;
 }
 
-/** The entry, as a list of one, or of none where it goes. */
+/** The entry as a one-element list, or an empty list if it is removed. */
 function keep(type: FieldType, entry: unknown, removed: FieldSet): unknown[] {
   if (removed.isMember) return [];
   if (removed.isEmpty) return [entry];

@@ -5,8 +5,8 @@ const ANNOTATION = 'kubectl.kubernetes.io/last-applied-configuration';
 const KUBECTL = 'kubectl';
 
 /**
- * Where kubectl has applied an object by itself before and now lets the server
- * do it, the note that it left is kept up to date, so that it may go back.
+ * If kubectl moves from client-side to server-side apply, keeps its
+ * last-applied annotation current, so that it can move back.
  *
  * @public
  */

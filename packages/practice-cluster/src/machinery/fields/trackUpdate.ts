@@ -8,11 +8,10 @@ import { ownableFields } from './ownableFields';
 import { WriteOrigin } from './WriteOrigin';
 
 /**
- * Who owns what after a write that is no apply: its manager gets all that has
- * changed, and everyone else loses it.
+ * The field managers after a write other than apply: the writer takes over
+ * every changed field.
  *
- * @param before - The object before; for a new one, what is there of an object
- * of which nothing is said.
+ * @param before - The previous object, or `emptyObject` for a new one.
  * @public
  */
 export function trackUpdate(

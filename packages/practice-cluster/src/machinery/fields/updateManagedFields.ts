@@ -11,7 +11,7 @@ import { WriteOrigin } from './WriteOrigin';
  * patched (apply aside). Defaults must have been applied. An object whose
  * managers are not known stays so until it is applied.
  *
- * @param current - The object before; left out for a new one.
+ * @param current - The object before; omitted for a new one.
  * @public
  */
 export function updateManagedFields(

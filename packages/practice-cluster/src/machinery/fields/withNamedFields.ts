@@ -3,8 +3,8 @@ import { schema } from '../schema/schema';
 import { FieldSet } from './FieldSet';
 
 /**
- * The set with the fields of structs that something lies below: they belong
- * to whoever has a part of them, without being named.
+ * Adds the struct fields that are ancestors of the set's members. A manager
+ * implicitly owns the ancestors of its fields.
  *
  * @public
  */

@@ -6,8 +6,8 @@ import { isPlainObject } from './isPlainObject';
 const MAX_OPERATIONS = 10_000;
 
 /**
- * JSON patch (RFC 6902) of a copy of `target`. Throws 422 where an operation
- * cannot be done, 400 where the patch is none.
+ * JSON patch (RFC 6902) of a copy of `target`. Throws 422 if an operation
+ * cannot be done, 400 if the patch is malformed.
  *
  * @public
  */

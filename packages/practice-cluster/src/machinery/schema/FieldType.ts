@@ -33,9 +33,9 @@ export type FieldType =
 /** @public */
 export interface Field {
   type: FieldType;
-  /** What stands for the field where it is left out, in keys of lists. */
+  /** The value used in list keys if the field is omitted. */
   default?: string;
-  /** Whether an object that says nothing of the field has it all the same, empty. */
+  /** Whether the field is present, but empty, even if it was omitted. */
   alwaysThere: boolean;
 }
 

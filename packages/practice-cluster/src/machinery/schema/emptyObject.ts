@@ -1,7 +1,7 @@
 import { FieldType } from './FieldType';
 import { schema } from './schema';
 
-/** What is there of an object of which nothing is said. @public */
+/** An object of the resource with only its `alwaysThere` fields. @public */
 export function emptyObject(resource: string): Record<string, unknown> {
   return emptyStruct(schema.ofResource(resource));
 }

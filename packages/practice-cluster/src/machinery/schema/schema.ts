@@ -33,21 +33,24 @@ export const schema = {
     return { is: 'struct', name: kind, atomic: false };
   },
 
-  /** The fields of a struct. Throws where there is none of this name. */
+  /** The fields of a struct. Throws if there is none of this name. */
   struct(name: string): Struct {
     const struct = STRUCTS.get(name);
     if (!struct) throw new Error(`No such type: ${name}`);
     return struct;
   },
 
-  /** A field of a struct; `undefined` for what is none. */
+  /** A field of a struct; `undefined` if there is no such field. */
   field(type: FieldType, name: string): Field | undefined {
     return type.is === 'struct'
       ? schema.struct(type.name).get(name)
       : undefined;
   },
 
-  /** The type of a field or, in a map, of an entry; `undefined` where a struct has no such field. */
+  /**
+   * The type of a field or, in a map, of an entry; `undefined` if a struct has
+   * no such field.
+   */
   child(type: FieldType, name: string): FieldType | undefined {
     return type.is === 'map' ? type.values : schema.field(type, name)?.type;
   },

@@ -41,8 +41,9 @@ const SELECTABLE = new Map<string, readonly string[]>([
 ]);
 
 /**
- * Parses the query parameter `fieldSelector`: `status.phase!=Running,
- * metadata.name=x`. Throws 400 in the API's words.
+ * Parses the query parameter `fieldSelector`:
+ * `status.phase!=Running, metadata.name=x`. Throws 400 with the real API's
+ * message.
  *
  * @public
  */

@@ -3,7 +3,7 @@ import { KubeObject } from '../../types';
 /** @public */
 export interface TableColumn {
   name: string;
-  /** `string` where it is left out. */
+  /** Default: `string`. */
   type?: 'integer' | 'boolean' | 'date';
   /** `name` for the column that names the object. */
   format?: 'name';

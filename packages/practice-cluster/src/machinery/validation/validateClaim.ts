@@ -16,7 +16,7 @@ export function validateClaim({ spec }: KubeObject): FieldError[] {
   return validateClaimSpec('spec', spec);
 }
 
-/** The spec of a claim, or of a template of claims. @public */
+/** The spec of a PVC, or of a template of PVCs. @public */
 export function validateClaimSpec(
   field: string,
   spec: Record<string, any>,

@@ -34,7 +34,7 @@ export function validateConfigData(object: KubeObject): FieldError[] {
   return errors;
 }
 
-/** An immutable object stays as it is, and immutable. @public */
+/** An immutable object can change neither its data nor `immutable`. @public */
 export function validateConfigDataUpdate(
   next: KubeObject,
   current: KubeObject,

@@ -1,7 +1,7 @@
 import { defaultPodSpec } from '../defaults/defaultPodSpec';
 import { validatePodSpec } from './validatePodSpec';
 
-/** The words of a real cluster of version 1.34. */
+/** The expected messages are those of a real Kubernetes 1.34 cluster. */
 describe('validatePodSpec', () => {
   function faults(container: object, rest: object = {}): string[] {
     const spec = {

@@ -136,7 +136,7 @@ export function validateStatefulSetUpdate(
       ];
 }
 
-/** Mounts may name the claims that each pod gets. */
+/** Mounts may name the PVCs that each pod gets. */
 function withClaimVolumes(spec: Record<string, any>): Record<string, any> {
   const podSpec = spec.template.spec;
   const own: any[] = podSpec.volumes ?? [];

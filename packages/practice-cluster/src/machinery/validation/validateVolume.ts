@@ -1,7 +1,7 @@
 import { FieldError } from './FieldError';
 import { asObjects } from './asObjects';
 
-/** Where the sources of a volume are and, for some, the field that names an object. */
+/** Volume sources that refer to an object, with the field that names it. */
 const NAMED_BY = new Map([
   ['configMap', 'name'],
   ['secret', 'secretName'],

@@ -1,7 +1,9 @@
 import { ArchiveEntry } from './ArchiveEntry';
 
 const BLOCK = 512;
-/** Where a header has its checksum, which counts as blanks in itself. */
+/**
+ * The header's checksum field, which counts as spaces when the sum is computed.
+ */
 const CHECKSUM = { from: 148, length: 8 };
 
 /** An archive as `tar` writes it, in the format `ustar`. @public */

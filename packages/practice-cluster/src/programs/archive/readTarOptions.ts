@@ -16,7 +16,7 @@ const MODES = ['c', 't', 'x'] as const;
 const VALUED = ['f', 'C'];
 const KNOWN = [...MODES, ...VALUED, ...'zOvpho'];
 
-/** What `tar` was asked to do, or why it cannot tell. @public */
+/** Parses the arguments of `tar`, or returns an error message. @public */
 export function readTarOptions(args: readonly string[]): TarOptions | string {
   const [first = '', ...others] = args;
   const { letters, operands: names } = readLetters(

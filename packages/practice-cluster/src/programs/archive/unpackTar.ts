@@ -5,8 +5,8 @@ const DIRECTORY = '5';
 const FILES = ['0', '\0'];
 
 /**
- * What is in a tar archive: its directories and files. Undefined where it is
- * none, or ends too soon.
+ * What is in a tar archive: its directories and files. Undefined if it is
+ * invalid or truncated.
  *
  * @public
  */

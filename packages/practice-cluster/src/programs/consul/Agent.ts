@@ -30,7 +30,10 @@ import { TlsSettings } from './tls/TlsSettings';
 
 const START_MS = [120, 320] as const;
 const SYNC_MS = [200, 2_000] as const;
-/** A leave: the wide-area pool first, then the local one, then the drain. */
+/**
+ * A graceful leave exits the WAN pool, then the LAN pool, then drains RPC
+ * traffic.
+ */
 const WAN_LEAVE_MS = [3_200, 4_400] as const;
 const LAN_LEAVE_MS = 600;
 const PROPAGATE_MS = 3_000;
@@ -39,7 +42,7 @@ const REMOVAL_GRACE_MS = 5_000;
 const SHUTDOWN_MS = [150, 500] as const;
 
 /**
- * One Consul agent: a server, or a client that passes questions on to one.
+ * One Consul agent: a server, or a client that forwards requests to one.
  *
  * @public
  */
@@ -174,7 +177,7 @@ export class Agent implements LocalAgent {
     });
   }
 
-  /** Takes up certificates that were renewed; all else counts from the next start on. */
+  /** Reloads certificates. All other settings require a restart. */
   reload(read: () => AgentConfig): void {
     try {
       const { rpcTls, httpsTls } = read();
@@ -186,7 +189,9 @@ export class Agent implements LocalAgent {
     }
   }
 
-  /** A signal without leave: the others find out by themselves. */
+  /**
+   * Shuts down without leaving, so the other members must detect the failure.
+   */
   stop(code: number): void {
     const { clock, random, exit } = this.context;
     this.log.line('INFO', 'agent', 'Gracefully shutting down agent...');
@@ -195,7 +200,9 @@ export class Agent implements LocalAgent {
     clock.after(between(random, ...SHUTDOWN_MS), () => exit(code));
   }
 
-  /** A leader that nobody could take over from waits for nobody. */
+  /**
+   * A leader that found no successor does not wait for its removal from Raft.
+   */
   private drain(isLeader: boolean, done: () => void) {
     const { clock } = this.context;
     if (!this.config.server) {
@@ -315,7 +322,7 @@ export class Agent implements LocalAgent {
     this.sync.start(between(this.context.random, ...SYNC_MS));
   }
 
-  /** Raft knows servers by id; gossip knows where they are now. */
+  /** Raft knows servers by ID; gossip knows where they are now. */
   private reach(server: RaftServer): Reached {
     const member = this.gossip.memberById(server.id);
     const ip =

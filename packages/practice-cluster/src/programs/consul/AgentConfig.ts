@@ -17,25 +17,25 @@ export interface AgentConfig {
   /** Each a host, an address, or `provider=k8s ...`. */
   retryJoin: readonly string[];
   ui: boolean;
-  /** `-dev`: one server that leads itself and keeps nothing. */
+  /** `-dev`: a single server that stores nothing on disk. */
   dev: boolean;
   leaveOnTerminate: boolean;
-  /** Base64; undefined where gossip is not encrypted. */
+  /** Base64; undefined if gossip is not encrypted. */
   gossipKey: string | undefined;
-  /** Of calls between agents. */
+  /** For RPC between agents. */
   rpcTls: TlsSettings;
   httpsTls: TlsSettings;
   acl: AclSettings;
-  /** For a cluster that forms. */
+  /** Applies only when the cluster first forms. */
   autopilot: AutopilotSettings;
 }
 
 /** @public */
 export interface AclSettings {
   enabled: boolean;
-  /** Whether what no token allows is refused. */
+  /** Whether the default ACL policy is `deny`. */
   deny: boolean;
-  /** Secret that the first leader makes a management token of. */
+  /** The secret from which the first leader creates a management token. */
   initialManagement: string | undefined;
   /** Token that the agent itself uses. */
   agentToken: string | undefined;

@@ -15,7 +15,7 @@ export class AgentLog {
     private readonly write: (text: string) => void,
   ) {}
 
-  /** `fields` stand behind the message as `name=value`. */
+  /** `fields` follow the message as `name=value`. */
   line(
     level: LogLevel,
     logger: string,
@@ -37,7 +37,7 @@ export class AgentLog {
 
 function pair(name: string, value: string): string {
   if (value.includes('\n')) {
-    // Values of several lines stand below, as hclog prints them.
+    // Multi-line values go below the message, as hclog prints them.
     const lines = value.split('\n').map(line => `  | ${line}`);
     return `\n  ${name}=\n${lines.join('\n').replaceAll('\t', '\\t')}\n  `;
   }

@@ -11,7 +11,10 @@ const HEALTH_MS = 2_000;
 const RECONCILE_MS = 10_000;
 const STABILIZATION_MS = 10_000;
 const CONTACT_THRESHOLD_MS = 200;
-/** As measured: from a failure, and from the start of a leader, to the clean-up. */
+/**
+ * Measured delays until dead-server cleanup: after a failure, and after an
+ * election.
+ */
 const AFTER_FAILURE_MS = 4_000;
 const AFTER_ELECTION_MS = 3_000;
 const LOGGER = 'agent.server.autopilot';
@@ -40,8 +43,8 @@ export interface ClusterHealth {
 }
 
 /**
- * What a leader does by itself: it watches the servers' health, makes stable
- * ones voters and takes dead ones out, never more than the quorum allows.
+ * Runs on the leader: monitors server health, promotes stable servers to
+ * voters, and removes dead servers as far as the quorum allows.
  *
  * @public
  */
@@ -175,7 +178,10 @@ export class Autopilot {
     }
   }
 
-  /** How many voters one round may take out: a minority, and none below the minimum. */
+  /**
+   * How many voters one round may remove: a minority, and never below
+   * `min_quorum`.
+   */
   private removableVoters(): number {
     const voters = this.raft.configuration.filter(({ voter }) => voter).length;
     const minority = Math.floor((voters - 1) / 2);

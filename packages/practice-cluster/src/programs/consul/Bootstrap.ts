@@ -7,19 +7,25 @@ import { Raft } from './raft/Raft';
 
 const LOGGER = 'agent.server';
 const MAX_TRIES = 6;
-/** An answer takes as long; meanwhile the others ask, too, and all bootstrap alike. */
+/**
+ * One request's latency. The other servers query during it, so all bootstrap
+ * with the same configuration.
+ */
 const CALL_MS = 60;
 
 /**
- * Makes the first configuration once as many servers are known as expected
- * and none of them has one.
+ * Creates the first Raft configuration once `bootstrap-expect` servers are
+ * known and none of them has one.
  *
  * @public
  */
 export class Bootstrap {
   private done = false;
   private running = false;
-  /** What a leader replicates before this server has looked around is no data of its own. */
+  /**
+   * Whether Raft data existed at startup. Entries that a leader replicates
+   * later do not count.
+   */
   private readonly hadData: boolean;
 
   constructor(
@@ -33,7 +39,7 @@ export class Bootstrap {
     this.hadData = raft.lastIndex > 0;
   }
 
-  /** Looks at the members; called with each that comes. */
+  /** Tries to bootstrap. Called whenever a member joins. */
   attempt(members: readonly Member[]): void {
     if (this.done || this.running || this.expect === 0) return;
     if (this.hadData) {

@@ -5,8 +5,8 @@ import { RaftFiles } from './raft/RaftFiles';
 const KEYRING = 'serf/local.keyring';
 
 /**
- * The directory in which a server keeps who it is and what it knows. Whether
- * that outlives the container is a matter of what is mounted there.
+ * A server's data directory, with its node ID and state. It outlives the
+ * container only if a volume is mounted there.
  *
  * @public
  */
@@ -18,7 +18,7 @@ export class DataDirectory {
     files.makeDirectory(path);
   }
 
-  /** The node's id: kept from before, or new. */
+  /** The node's ID: kept from before, or new. */
   nodeId(random: Random): string {
     const file = `${this.path}/node-id`;
     if (this.files.kind(file) === 'file') {
@@ -29,7 +29,7 @@ export class DataDirectory {
     return id;
   }
 
-  /** The key of gossip: the first one that was ever configured counts. */
+  /** The gossip key. A stored keyring overrides the configured key. */
   gossipKey(configured: string | undefined): string | undefined {
     const file = `${this.path}/${KEYRING}`;
     if (this.files.kind(file) === 'file') {

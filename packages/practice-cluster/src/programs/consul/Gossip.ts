@@ -11,7 +11,7 @@ const PROBE_MS = 1_000;
 const SUSPICION_MS = 4_500;
 const SPREAD_MS = [80, 240] as const;
 const EXCHANGE_MS = 30_000;
-/** serf tries one of the failed members as often. */
+/** How often Serf tries to reconnect to one failed member. */
 const RECONNECT_MS = 30_000;
 /** After which another address may take a dead member's name. */
 const RECLAIM_MS = 30_000;
@@ -33,8 +33,8 @@ export interface GossipDependencies {
 }
 
 /**
- * One agent's view of the members, kept by probes, rumours and exchanges of
- * whole states, as serf and memberlist do it. Views of two agents may differ.
+ * One agent's view of the members, kept by probes, broadcasts and full state
+ * syncs, as serf and memberlist do it. Views of two agents may differ.
  *
  * @public
  */
@@ -71,7 +71,7 @@ export class Gossip implements GossipPeer {
     return this.known.get(name);
   }
 
-  /** The member whose agent has a node id; one that is alive before others. */
+  /** The member with this node ID, preferring one that is alive. */
   memberById(id: string): Member | undefined {
     let found: Member | undefined;
     for (const member of this.known.values()) {
@@ -90,7 +90,9 @@ export class Gossip implements GossipPeer {
     );
   }
 
-  /** Whether one that counts as alive answers nothing, and is still called. */
+  /**
+   * Whether a member that still counts as alive is silent, so calls to it hang.
+   */
   callsInVain(): boolean {
     const { network } = this.on;
     return this.living().some(
@@ -100,7 +102,10 @@ export class Gossip implements GossipPeer {
     );
   }
 
-  /** Exchanges states with the agent at an address; what went wrong, in memberlist's words. */
+  /**
+   * Exchanges states with the agent at an address; returns memberlist's error
+   * on failure.
+   */
   join(address: string): string | undefined {
     if (address === this.self.address) return undefined;
     const { network, key, random } = this.on;
@@ -146,20 +151,21 @@ export class Gossip implements GossipPeer {
     this.handle({ kind: 'leaving', name, incarnation });
   }
 
-  /** Good-bye: the name is free. */
+  /** Completes the leave, which frees the name. */
   sayGoodbye(): void {
     const { name, incarnation } = this.self;
     this.handle({ kind: 'left', name, incarnation });
     this.silent = true;
   }
 
-  /** Takes a failed member out. */
+  /** Removes a failed member. */
   removeFailed(name: string): void {
     this.handle({ kind: 'removed', name });
   }
 
   receive(message: GossipMessage): void {
-    // Who has left still hears the others, but not who has its name now.
+    // A member that has left still receives messages, except about a new member
+    // with its name.
     const isHeir =
       message.kind === 'alive' && message.member.name === this.self.name;
     if (!this.silent || !isHeir) this.handle(message);
@@ -190,7 +196,10 @@ export class Gossip implements GossipPeer {
     }
   }
 
-  /** Of others that somebody takes for dead one's own probes tell; who is alive hears of it and objects. */
+  /**
+   * Does not trust another agent's report that a member is dead; its own probes
+   * decide. If the member is alive, it is notified so that it can refute.
+   */
   private letRefute({ name, address, incarnation }: Member) {
     const known = this.known.get(name);
     if (known?.status !== 'alive' || known.address !== address) return;
@@ -202,7 +211,7 @@ export class Gossip implements GossipPeer {
     if (this.apply(message)) this.spread(message);
   }
 
-  /** Whether it was news. */
+  /** Returns whether the message changed anything. */
   private apply(message: GossipMessage): boolean {
     if (message.kind === 'alive') return this.applyAlive(message.member);
     const member = this.known.get(message.name);
@@ -239,7 +248,7 @@ export class Gossip implements GossipPeer {
     return true;
   }
 
-  /** It is said to be dead, and is not. */
+  /** Refutes a report that this agent is dead. */
   private refute() {
     const member = { ...this.self, incarnation: this.self.incarnation + 1 };
     this.set(member);
@@ -342,7 +351,7 @@ export class Gossip implements GossipPeer {
     this.on.clock.after(EXCHANGE_MS, () => this.gossipState());
   }
 
-  /** Who was cut off finds the others again, or they find him. */
+  /** Retries a failed member, so that a healed partition merges again. */
   private reconnect() {
     const members = [...this.known.values()];
     const failed = members.filter(({ status }) => status === 'failed');
@@ -361,12 +370,12 @@ export class Gossip implements GossipPeer {
     );
     if (connection.kind !== 'open') return undefined;
     const peer = connection.listener as GossipPeer;
-    // What is encrypted with another key is noise.
+    // Messages encrypted with another key are dropped.
     return peer.key === this.on.key ? peer : undefined;
   }
 }
 
-/** What one with a key makes of a state under another key, or under none. */
+/** The error for a peer that uses another gossip key, or none. */
 function keyMismatch(key: string | undefined): string {
   return key === undefined
     ? 'Encryption is configured but remote state is not encrypted'

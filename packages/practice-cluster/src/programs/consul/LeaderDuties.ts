@@ -10,12 +10,14 @@ import { Raft } from './raft/Raft';
 
 const LOGGER = 'agent.server';
 const RECONCILE_MS = 60_000;
-/** The log's checksum is proven once a minute, by an entry of its own. */
+/**
+ * The leader verifies the log's checksum once a minute, with a dedicated entry.
+ */
 const CHECKPOINT_MS = 60_000;
 
 /**
- * What a leader does for the members: servers that come enter the raft,
- * servers that left go, and the catalog follows.
+ * The leader's member reconciliation: adds joining servers to Raft, removes
+ * servers that left, and updates the catalog.
  *
  * @public
  */
@@ -33,7 +35,7 @@ export class LeaderDuties {
     this.clock = new ScopedClock(clock);
     log.line('INFO', LOGGER, 'cluster leadership acquired');
     this.autopilot = new Autopilot(clock, raft, gossip, log);
-    // What a later leader was started with changes nothing.
+    // Only the first leader's autopilot settings are stored.
     if (!raft.data.autopilot) {
       raft.apply({ kind: 'autopilot', settings: config.autopilot, cas: 0 });
     }
@@ -92,7 +94,7 @@ export class LeaderDuties {
     });
   }
 
-  /** From then on another node may have its name in the catalog. */
+  /** Once a node is critical, another node may take its name in the catalog. */
   private markFailed({ name, tags: { id } }: Member) {
     const node = this.raft.data.nodes.get(name);
     if (node?.id !== id || node.health === 'critical') return;

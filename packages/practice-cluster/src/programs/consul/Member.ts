@@ -1,7 +1,7 @@
 /** @public */
 export type MemberStatus = 'alive' | 'leaving' | 'left' | 'failed';
 
-/** One agent, as another one knows it. @public */
+/** One agent, as seen by another. @public */
 export interface Member {
   name: string;
   address: string;
@@ -9,9 +9,11 @@ export interface Member {
   status: MemberStatus;
   /** Grows with every start of the agent. */
   incarnation: number;
-  /** When memberlist last heard it come or go; milliseconds since the epoch. */
+  /**
+   * When memberlist last saw it join or leave; milliseconds since the epoch.
+   */
   changedAt: number;
-  /** It said good-bye itself: its name is free at once. */
+  /** Whether it left gracefully, which frees its name at once. */
   saidGoodbye: boolean;
 }
 
@@ -23,14 +25,14 @@ export type GossipMessage =
   | { kind: 'dead'; name: string; incarnation: number }
   | { kind: 'removed'; name: string };
 
-/** What an agent does for others on port 8301. @public */
+/** An agent's gossip endpoint, on port 8301. @public */
 export interface GossipPeer {
   readonly name: string;
   /** Key of the encryption, in base64; undefined without encryption. */
   readonly key: string | undefined;
   receive(message: GossipMessage): void;
-  /** Takes the other's members and answers with its own. */
+  /** Merges the caller's member list and returns its own. */
   exchange(members: readonly Member[]): readonly Member[];
-  /** Somebody with another key, or with none, has tried to join. */
+  /** Called when an agent with another gossip key, or none, tries to join. */
   noteStranger(key: string | undefined, from: string): void;
 }

@@ -9,8 +9,8 @@ const AGAIN_MS = 60_000;
 const AFTER_FAILURE_MS = 18_000;
 
 /**
- * Keeps an agent's own node in the catalog as it is. A node that has its name
- * and counts as alive is in its way until somebody takes it out.
+ * Keeps an agent's own catalog node current (anti-entropy). A healthy node with
+ * the same name blocks registration until it is removed.
  *
  * @public
  */
@@ -20,7 +20,7 @@ export class NodeSync {
 
   constructor(private readonly agent: LocalAgent) {}
 
-  /** Begins, or begins anew, in so many milliseconds. */
+  /** Starts or restarts the sync after a delay. */
   start(delayMs: number): void {
     this.clock?.dispose();
     this.clock = new ScopedClock(this.agent.context.clock);

@@ -6,12 +6,11 @@ import { ServerPeer } from './ServerPeer';
 import { rpcHandshake } from './tls/rpcHandshake';
 import { TlsSettings } from './tls/TlsSettings';
 
-/** Callers try again many times a second; the log has each of them from time to time. */
+/** Callers retry many times a second, so each is logged at most this often. */
 const LOG_AGAIN_MS = 10_000;
 
 /**
- * An agent's connections to the RPC port of servers, and what its own port
- * makes of those that come.
+ * An agent's outgoing and incoming RPC connections.
  *
  * @public
  */
@@ -24,7 +23,7 @@ export class Rpc {
     private readonly log: AgentLog,
   ) {}
 
-  /** The server at an address, or why it is not to be had. */
+  /** The server at an address, or why it is unreachable. */
   dial(ip: string): ServerPeer | string {
     const { network, pod } = this.context;
     const connection = network.connect(pod.ip, ip, consulPorts.server);
@@ -43,7 +42,7 @@ export class Rpc {
       : `rpc error getting client: failed to get conn: ${refusal}`;
   }
 
-  /** Takes a connection, or refuses it; the answer is what the caller then learns. */
+  /** Accepts a connection, or returns the error that the caller sees. */
   accept(client: TlsSettings, from: string): string | undefined {
     const { rpcTls, datacenter } = this.config;
     const name = `server.${datacenter}.consul`;

@@ -10,10 +10,10 @@ export interface ServerPeer {
   readonly gossip: Gossip;
   /** Raft addresses of its configuration. */
   raftPeers(): readonly string[];
-  /** Autopilot's view; undefined unless it leads. */
+  /** Autopilot's view; undefined unless this server is the leader. */
   health(): ClusterHealth | undefined;
-  /** A leader that got other data begins its duties anew. */
+  /** Restarts the leader's duties after a restore. */
   reassertLeadership(): void;
-  /** Takes a call's connection, or refuses it; the answer is what the caller then learns. */
+  /** Accepts a connection, or returns the error that the caller sees. */
   accept(client: TlsSettings, from: string): string | undefined;
 }

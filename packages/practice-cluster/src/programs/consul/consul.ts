@@ -33,7 +33,7 @@ type Subcommand = (
   settings: ClientSettings,
 ) => void;
 
-/** What of the command line asks an agent. */
+/** The subcommands that contact an agent. */
 const SUBCOMMANDS: ReadonlyMap<string, Subcommand> = new Map<
   string,
   Subcommand
@@ -52,9 +52,9 @@ const SUBCOMMANDS: ReadonlyMap<string, Subcommand> = new Map<
   ['snapshot', snapshot],
 ]);
 
-/** Starting the program takes as long before it does anything. */
+/** The program's startup time. */
 const LOAD_MS = 60;
-/** Printing all goroutines takes as long. */
+/** How long it takes to print all goroutines. */
 const DUMP_MS = 20;
 
 /** The program `consul`: the agent, and the commands that ask it. @public */
@@ -115,7 +115,8 @@ function startAgent(context: ProcessContext, args: readonly string[]): Process {
           return;
         }
         if (signal === 'QUIT') {
-          // No handler of Consul's own: Go prints what runs and ends the process.
+          // Consul has no SIGQUIT handler, so Go dumps the goroutines and
+          // exits.
           context.stderr('SIGQUIT: quit\n');
           context.clock.after(DUMP_MS, () => context.exit(2));
           return;

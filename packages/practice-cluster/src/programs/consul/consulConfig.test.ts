@@ -150,7 +150,8 @@ describe('An agent of Consul', () => {
     );
     cluster.deletePod('solo-0');
     cluster.advance(5);
-    // A hook that may not leave fails, and the container ends all the same.
+    // The preStop hook lacks permission to leave and fails, but the container
+    // still stops.
     expect(cluster.events('FailedPreStopHook')).toHaveLength(1);
   });
 

@@ -1,7 +1,7 @@
 import { ConsulObserver } from '../../world/testing/ConsulObserver';
 import { TestCluster } from '../../world/testing/TestCluster';
 
-/** Each scenario must hold whatever chance brings. */
+/** Each scenario must pass with every seed. */
 const SEEDS = [1, 2, 3];
 
 interface Scene {
@@ -10,7 +10,7 @@ interface Scene {
   leader: string;
   term: number;
   followers: string[];
-  /** The instant of the failure. */
+  /** The time of the failure. */
   from: number;
 }
 
@@ -25,7 +25,7 @@ async function prepare(set: string, seed: number): Promise<Scene> {
   return { cluster, consul, leader, term: view.term, followers, from };
 }
 
-/** The leader is the one of before, and there was no other in between. */
+/** Asserts the same leader and term, so no election happened in between. */
 async function expectSameLeader({ consul, leader, term }: Scene) {
   const now = await consul.leader();
   expect([now?.pod, now?.view.term]).toEqual([leader, term]);
@@ -165,7 +165,7 @@ describe.each(SEEDS)('Consul without volumes, seed %i', seed => {
       from,
       20,
     );
-    // It still calls the others, and answers late.
+    // The survivor still calls the lost servers, so it responds slowly.
     expect(lost).toBeLessThan(7);
     cluster.advance(90);
     const fresh = [];
@@ -233,8 +233,8 @@ describe.each(SEEDS)('Consul with claims, seed %i', seed => {
       from,
       60,
     );
-    // Where the survivor has an entry that nobody else has, only it can lead,
-    // once the others' names are free.
+    // If only the survivor has the last entry, only it can become the leader,
+    // and only once the others' names are free.
     expect(back).toBeLessThan(50);
     const full = await consul.until(() => consul.isFull(), from, 120);
     expect(full).toBeLessThan(100);
@@ -242,7 +242,7 @@ describe.each(SEEDS)('Consul with claims, seed %i', seed => {
     expect(after.map(view => view?.nodeId)).toEqual(
       before.map(view => view?.nodeId),
     );
-    // Gossip may not have told it yet where the new leader is.
+    // Gossip may not have delivered the new leader's address yet.
     const kept = await consul.until(
       async () => (await consul.get(leader, 'course/page')) === 'kept',
       cluster.clock.now(),

@@ -3,7 +3,7 @@ import { makeCertificates } from '../../world/testing/__testUtils__/makeCertific
 import { TestCluster } from '../../world/testing/TestCluster';
 
 const UP_SECONDS = 90;
-/** Until the kubelets have put a changed Secret into its containers. */
+/** Time for the kubelets to update a changed Secret in the containers. */
 const SPREAD_SECONDS = 95;
 
 describe('Consul that runs', () => {
@@ -31,7 +31,7 @@ describe('Consul that runs', () => {
       stderr: '',
       exitCode: 0,
     });
-    // Each server starts anew, with another argument, and another one leads.
+    // Every server restarts with a new argument, and the leader changes.
     cluster.store.update('statefulsets', 'course', 'vault', draft => {
       const [{ args }] = draft.spec.template.spec.containers;
       args.push('-hcl=autopilot { min_quorum = 1 }');
@@ -68,7 +68,7 @@ describe('Consul that runs', () => {
     for (const pod of ['vault-0', 'vault-1', 'vault-2']) {
       await cluster.exec(pod, 'sh', '-c', 'kill -HUP $(pidof consul)');
     }
-    // Whoever does not lead asks the leader.
+    // Followers forward the request to the leader.
     for (const pod of ['vault-0', 'vault-1', 'vault-2']) {
       const { stdout } = await cluster.exec(pod, ...peers);
       expect(stdout.match(/ true /g)).toHaveLength(3);

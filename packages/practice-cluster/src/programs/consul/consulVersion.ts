@@ -1,2 +1,2 @@
-/** The version that every server here speaks for. @public */
+/** The Consul version that is simulated. @public */
 export const CONSUL_VERSION = '1.22.5';

@@ -1,11 +1,11 @@
 /**
- * Why a server cannot pass a question on to the leader, in Consul's words.
+ * Consul's errors for a request that cannot be forwarded to the leader.
  *
  * @public
  */
 export const leaderErrors = {
   noServers: 'No known Consul servers',
   none: 'No cluster leader',
-  /** Raft hears it, and gossip does not say that it is there. */
+  /** Raft knows the leader, but gossip does not list it. */
   notTracked: 'Raft leader not found in server lookup mapping',
 } as const;

@@ -1,8 +1,8 @@
 import { KubeObject, ObjectStore } from '../../types';
 
 /**
- * Whether a pod's service account may list the pods of a namespace
- * (undefined: of all). Without that right `provider=k8s` finds nothing.
+ * Whether a pod's ServiceAccount may list the pods of a namespace (undefined:
+ * of all). Without that RBAC permission `provider=k8s` finds nothing.
  *
  * @public
  */

@@ -4,7 +4,10 @@ import { TestCluster } from '../../world/testing/TestCluster';
 const SET = 'consul-persistent';
 const END = ['sh', '-c', 'kill -QUIT $(pidof consul)'];
 
-/** Two of three servers are gone with their claims; the one that is left has a write that nobody acknowledged. */
+/**
+ * Loses two of three servers and their PVCs. The survivor has an unacknowledged
+ * write.
+ */
 async function loseTwo(seed: number) {
   const cluster = new TestCluster(seed).settled();
   const consul = new ConsulObserver(cluster, SET);
@@ -15,7 +18,7 @@ async function loseTwo(seed: number) {
     cluster.store.delete('persistentvolumeclaims', 'course', `data-${name}`);
     cluster.deletePod(name, { force: true });
   }
-  // They are gone, and the survivor has not missed them yet.
+  // The survivor has not detected the loss yet.
   cluster.advance(3);
   expect(await consul.put(survivor, 'late', 'nobody knows')).toBe(500);
   cluster.advance(90);
@@ -41,7 +44,7 @@ describe.each([1, 2, 3])('a raft that is told who is left, seed %i', seed => {
     };
     await stage([self]);
     cluster.advance(60);
-    // A running server does not look at it.
+    // A running server does not read peers.json.
     expect(await consul.leader()).toBeUndefined();
     const from = cluster.clock.now();
     await cluster.exec(survivor, ...END);
@@ -64,7 +67,7 @@ describe.each([1, 2, 3])('a raft that is told who is left, seed %i', seed => {
     );
     for (const name of others) {
       expect(await consul.get(name, 'acknowledged')).toBe('yes');
-      // What no quorum had taken is committed all the same.
+      // Recovery commits even the entry that no quorum had stored.
       expect(await consul.get(name, 'late')).toBe('nobody knows');
     }
     const left = await cluster.exec(survivor, 'ls', '/consul/data/raft');
@@ -194,7 +197,7 @@ describe('a copy of a server', () => {
       cluster.exec('rescue', 'consul', 'kv', 'get', key);
     expect((await get('acknowledged')).stdout).toBe('yes\n');
     expect((await get('late')).stdout).toBe('nobody knows\n');
-    // Here Consul is the first process, and ends by the signal all the same.
+    // Consul is PID 1 here, but still exits on the signal.
     await cluster.exec('rescue', ...END);
     cluster.advance(20);
     const [{ restartCount }] = cluster.pod('rescue')!.status.containerStatuses;

@@ -233,7 +233,7 @@ describe('what the plugin runs in containers', () => {
     await run(leader, command('restart-server', 12));
     cluster.advance(60);
     expect(await read()).toMatchObject({ exitCode: 0, stdout: '' });
-    // It leads by now, and is left alone.
+    // The server is the leader by now, so the script does not restart it.
     expect(await run(leader, command('restart-server', 12))).toMatchObject({
       exitCode: 0,
     });

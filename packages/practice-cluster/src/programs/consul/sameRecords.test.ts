@@ -34,7 +34,7 @@ async function linesOf(cluster: TestCluster, pod: string) {
   return new Set<string>(stdout.split('\n'));
 }
 
-/** Asks them together. */
+/** Queries both servers concurrently. */
 async function compare(cluster: TestCluster, one: string, other: string) {
   const [first, second] = await Promise.all(
     [one, other].map(pod => linesOf(cluster, pod)),

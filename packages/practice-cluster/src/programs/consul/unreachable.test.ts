@@ -4,7 +4,7 @@ import { TestCluster } from '../../world/testing/TestCluster';
 const UP_SECONDS = 90;
 const PODS = ['vault-0', 'vault-1', 'vault-2'];
 
-/** Three servers of which autopilot takes out none, the last of them a follower. */
+/** Three servers that autopilot never removes. The last one is a follower. */
 async function prepare() {
   const cluster = new TestCluster(1, { world: false });
   createConsulSet(cluster, 'vault', { minQuorum: 3 });

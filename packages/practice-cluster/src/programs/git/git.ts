@@ -134,7 +134,12 @@ const SUBCOMMANDS: ReadonlyMap<string, Subcommand> = new Map([
   ['--version', version],
 ]);
 
-/** `git clone`, and what takes a part of a repository: `init`, `fetch` and `checkout`. @public */
+/**
+ * `git clone`, and the commands for a partial checkout: `init`, `fetch` and
+ * `checkout`.
+ *
+ * @public
+ */
 export const git: Command = context => {
   const [subcommand = '', ...operands] = context.argv.slice(1);
   const run = SUBCOMMANDS.get(subcommand);

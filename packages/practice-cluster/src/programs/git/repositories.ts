@@ -1,7 +1,7 @@
 /** @public */
 export interface Repository {
   branch: string;
-  /** Of its newest commit. */
+  /** The hash of the newest commit. */
   commit: string;
   /** Contents by path. */
   files: ReadonlyMap<string, string>;
@@ -17,8 +17,8 @@ function page(title: string, sentence: string): string {
 }
 
 /**
- * The repositories that git finds, by URL. There is no way out of the
- * practice cluster, so that no other URL answers.
+ * The repositories that git finds, by URL. The practice cluster has no internet
+ * access, so other URLs fail.
  *
  * @public
  */

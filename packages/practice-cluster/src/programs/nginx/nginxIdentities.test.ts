@@ -135,7 +135,7 @@ describe('nginx with identities', () => {
     expect(await page(cluster, 'site-1')).toBe('edited\n');
     cluster.deletePod('site-1');
     cluster.advance(40);
-    // A claim keeps what was written; an emptyDir is filled anew.
+    // A PVC keeps the edit; an emptyDir is filled again.
     expect(await page(cluster, 'site-1')).toBe(
       claim ? 'edited\n' : '<h1>one</h1>',
     );
@@ -167,7 +167,8 @@ describe('nginx with identities', () => {
     cluster.store.update('configmaps', 'course', 'site-html', draft => {
       draft.data['1'] = 'one';
     });
-    // The file comes with the kubelet's next look, the container with its back-off.
+    // Waits for the kubelet to refresh the file, and for the container's
+    // back-off.
     cluster.advance(200);
     expect(cluster.pod('site-1')?.status.phase).toBe('Running');
   });

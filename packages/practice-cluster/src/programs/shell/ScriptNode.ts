@@ -21,7 +21,7 @@ export type ScriptCommand = { redirects: Redirect[] } & (
   | { kind: 'if'; branches: IfBranch[]; otherwise: Pipeline[] }
   | { kind: 'for'; variable: string; words: Word[]; body: Pipeline[] }
   | { kind: 'while'; until: boolean; condition: Pipeline[]; body: Pipeline[] }
-  /** In braces, or in brackets and so in a shell of its own. */
+  /** A group in braces, or a subshell in parentheses. */
   | { kind: 'group'; subshell: boolean; body: Pipeline[] }
 );
 
@@ -35,7 +35,7 @@ export interface IfBranch {
 export interface Pipeline {
   when: 'always' | 'success' | 'failure';
   negated: boolean;
-  /** Ended with `&`: nobody waits for it but `wait`. */
+  /** Ends with `&`, so only `wait` waits for it. */
   background: boolean;
   commands: ScriptCommand[];
 }

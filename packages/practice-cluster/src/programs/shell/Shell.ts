@@ -30,10 +30,13 @@ export class Shell implements ShellState {
 
   /** Exit code of the last `$(...)`, which is that of an assignment from it. */
   private substituted = 0;
-  /** Jobs in the background that still run, and who waits for them. */
+  /**
+   * The number of running background jobs, and the callbacks that wait for
+   * them.
+   */
   private jobs = 0;
   private readonly waiting: Array<() => void> = [];
-  /** How many conditions are being looked at: failures are answers there. */
+  /** The nesting depth of conditions, inside which `set -e` does not apply. */
   private conditions = 0;
 
   constructor(readonly context: ProcessContext) {
@@ -202,7 +205,7 @@ export class Shell implements ShellState {
       if (this.exitCode !== undefined || !goesOn) return done(code);
       return this.runFrom(command.body, 0, 0, streams, last => {
         if (this.exitCode !== undefined) return done(last);
-        // A loop of nothing but the shell's own commands takes its time, too.
+        // Each iteration takes time, even if the loop runs only builtins.
         this.context.clock.after(1, () =>
           this.runWhile(command, last, streams, done),
         );
@@ -223,7 +226,7 @@ export class Shell implements ShellState {
     });
   }
 
-  /** A shell of its own, which begins where this one is. */
+  /** A subshell that inherits this shell's state. */
   private fork(): Shell {
     const shell = new Shell(this.context);
     for (const [name, value] of this.variables) {

@@ -125,7 +125,7 @@ export class WordReader {
     return pattern.test(this.text);
   }
 
-  /** What a sticky pattern finds here, which is then behind. */
+  /** Matches a sticky pattern at the current position and consumes it. */
   protected match(pattern: RegExp): RegExpExecArray | undefined {
     pattern.lastIndex = this.at;
     const found = pattern.exec(this.text) ?? undefined;

@@ -36,7 +36,7 @@ class Parser extends WordReader {
     return pipelines;
   }
 
-  /** Up to one of the words that end it, which is left. */
+  /** Parses up to one of the `ends` keywords, without consuming it. */
   private list(ends: readonly string[]): Pipeline[] {
     const pipelines: Pipeline[] = [];
     let when: Pipeline['when'] = 'always';
@@ -159,7 +159,7 @@ class Parser extends WordReader {
       } else {
         const word = this.word();
         const assigns = ASSIGNMENT.test(plainStart(word));
-        // The value of a variable is one, whatever blanks there are in it.
+        // The value of an assignment is not split at blanks.
         words.push(
           assigns ? word.map(piece => ({ ...piece, quoted: true })) : word,
         );

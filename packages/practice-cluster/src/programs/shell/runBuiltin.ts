@@ -4,7 +4,7 @@ import { ShellState } from './ShellState';
 import { ShellStreams } from './ShellStreams';
 
 /**
- * Runs what the shell does itself; undefined for any other command.
+ * Runs a shell builtin. Returns undefined for any other command.
  *
  * @public
  */

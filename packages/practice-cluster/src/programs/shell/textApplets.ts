@@ -26,7 +26,10 @@ const digest =
       }),
     );
 
-/** In basic expressions the signs for groups, counts and choices mean themselves without a backslash. */
+/**
+ * In a basic regular expression, unescaped group, repetition and alternation
+ * characters are literal.
+ */
 function toPattern(text: string, letters: ReadonlyMap<string, string>): RegExp {
   const flags = letters.has('i') ? 'gi' : 'g';
   if (letters.has('F')) {

@@ -19,7 +19,8 @@ export const CHANGES: readonly Scenario[] = [
       watch(100),
     ],
     tells: [tell('RollingUpdate', 5), tell('Healthy', 80)],
-    // Nothing waits until a new server votes before the next one goes.
+    // The rollout does not wait for a new server to become a voter before it
+    // replaces the next.
     otherwise: { tells: [tell('RollingUpdate', 5), tell('QuorumLost', 60)] },
   },
   {
@@ -49,7 +50,8 @@ export const CHANGES: readonly Scenario[] = [
     data: 'container',
     leader: 'consul-0',
     steps: [
-      // Else a server that is ready for an instant may have the next one replaced.
+      // Otherwise a briefly ready server could let the rollout replace the next
+      // one.
       rollOut({ args: ['agent', '-nonsense'] }, { minReadySeconds: 10 }),
       watch(80),
     ],

@@ -10,7 +10,7 @@ import {
   watch,
 } from './steps';
 
-/** Pods, containers and claims are lost. @internal */
+/** Pods, containers and PVCs are lost. @internal */
 export const LOSSES: readonly Scenario[] = [
   {
     name: 'one-leaves',
@@ -69,7 +69,7 @@ export const LOSSES: readonly Scenario[] = [
     data: 'container',
     steps: [lose('follower-1'), watch(14), lose('leader'), watch(90)],
     tells: [tell('Healing', 5), tell('QuorumLost', 10, 14)],
-    // Autopilot looks every 10 s, and may not have removed the first one yet.
+    // Autopilot checks every 10 s, and may not have removed the first one yet.
     otherwise: {
       steps: [lose('follower-1'), watch(4), lose('leader'), watch(90)],
       tells: [tell('Healing', 5), tell('QuorumLost', 10, 4)],
@@ -92,7 +92,7 @@ export const LOSSES: readonly Scenario[] = [
     tells: [tell('AllLost', 20), tell('RecreatedEmpty', 30)],
     // The last one holds the data for a moment.
     may: ['QuorumLost'],
-    // The leader hands over where another one has not begun to leave.
+    // The leader transfers leadership if another server has not begun to leave.
     otherwise: {
       steps: [
         stop('follower-1', 'follower-2'),
@@ -127,7 +127,7 @@ export const LOSSES: readonly Scenario[] = [
     question: ifLost('follower-1', 'follower-2'),
     steps: [lose('follower-1', 'follower-2'), watch(110)],
     tells: [tell('Healthy', 90)],
-    // They are back before everybody has noticed.
+    // The servers are back before every member has noticed the loss.
     may: ['QuorumAway'],
   },
   {
@@ -156,7 +156,7 @@ export const LOSSES: readonly Scenario[] = [
     question: ifDeleted(...ROLES),
     steps: [stop(...ROLES), watch(110)],
     tells: [tell('QuorumAway', 20), tell('Healthy', 70)],
-    // The leader hands over where another one has not begun to leave.
+    // The leader transfers leadership if another server has not begun to leave.
     otherwise: {
       steps: [
         stop('follower-1', 'follower-2'),

@@ -62,7 +62,8 @@ export const MACHINES: readonly Scenario[] = [
     tells: [tell('QuorumAway', 15), tell('Healthy', 60, 80)],
     // One of them is back a moment before the other, and with it the quorum.
     may: ['NodeLost', 'TerminatingStuck'],
-    // The one that comes after the election has to earn its vote again.
+    // The server that returns after the election must be promoted to voter
+    // again.
     otherwise: {
       steps: [
         node('power-cut', 'follower-1'),
@@ -129,7 +130,8 @@ export const MACHINES: readonly Scenario[] = [
     tells: [
       tell('NodeLost', 25),
       tell('Healing', 10, 28),
-      // Its successor takes as long as after any loss without a volume: up to two minutes.
+      // Its replacement takes up to two minutes, as after any loss without a
+      // volume.
       tell('Healthy', 120, 60),
     ],
   },
@@ -153,7 +155,7 @@ export const MACHINES: readonly Scenario[] = [
       watch(90),
     ],
     tells: [tell('Healing', 10, 20), tell('Healthy', 45, 20)],
-    // Kubernetes notices at about the time when it ends.
+    // Kubernetes detects the partition at about the time it ends.
     may: ['NodeLost'],
   },
   {
@@ -161,7 +163,7 @@ export const MACHINES: readonly Scenario[] = [
     title: 'The node of a follower is drained',
     data: 'claim',
     question: { type: 'drain-node', of: 'follower-1' },
-    // A pod without a node is waited for a minute before somebody is called.
+    // An unschedulable pod requires action only after a minute.
     steps: [drain('follower-1'), watch(90)],
     tells: [tell('Healing', 5), tell('VolumeUnavailable', 85)],
   },
@@ -178,7 +180,7 @@ export const MACHINES: readonly Scenario[] = [
     title: 'All nodes are drained in turn, in the order that is told',
     data: 'container',
     steps: [drainAll, watch(20)],
-    // The leader has to go as well, and hands over.
+    // The leader is drained too, and transfers leadership.
     tells: [tell('Healing'), tell('Healthy')],
   },
   {
@@ -236,7 +238,8 @@ export const MACHINES: readonly Scenario[] = [
       lose('follower-1'),
       watch(60),
       { do: 'storage', on: true },
-      // A provisioner that saw the claim before the class looks again after 30 s.
+      // A provisioner that saw the PVC before the StorageClass retries after 30
+      // s.
       watch(50),
     ],
     tells: [

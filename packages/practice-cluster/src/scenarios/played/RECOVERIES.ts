@@ -10,16 +10,19 @@ const inServer = (role: Role, script: string) =>
     `'\\''`,
   )}'`;
 
-/** `path` of the HTTP API of a server; by default of the one that led. */
+/** `path` of the HTTP API of a server; by default of the initial leader. */
 const urlOf = (path: string, role: Role = 'leader') =>
   `"/api/v1/namespaces/$namespace/pods/${podOf(role)}:8500/proxy/v1/${path}"`;
 
-/** A server is told that it is all there is, and starts again where it is. */
+/**
+ * Recovers a server with a `peers.json` that lists only itself, and restarts it
+ * in place.
+ */
 const GO_ON_ALONE = `cd /consul/data && printf '[{"id":"%s","address":"%s:8300"}]' "$(cat node-id)" "$(hostname -i)" > raft/peers.json && kill -QUIT $(pidof consul)`;
 
 /**
- * A server that hangs is killed, and starts anew where it is. One that went on
- * would read first what the next leader has sent it meanwhile.
+ * Kills a suspended server, which restarts in place. A resumed server would
+ * first read what the next leader sent it in the meantime.
  */
 const startAnew = (role: Role) =>
   // Its container ends, and may take the shell with it.
@@ -28,7 +31,7 @@ const startAnew = (role: Role) =>
 const write = (role: Role, key: string) =>
   type(inServer(role, `consul kv put ${key} written`));
 
-/** Whether a server has a key by itself, whoever leads. */
+/** Whether a server has a key locally, whichever server is the leader. */
 const readKey = (role: Role, key: string) =>
   read(
     `${key} on ${role}`,
@@ -49,8 +52,7 @@ done`,
 );
 
 /**
- * Somebody recovers a cluster by hand, without what a plan of our API looks at
- * first.
+ * Manual recoveries, without the prechecks of a repair plan.
  *
  * @internal
  */
@@ -99,13 +101,15 @@ export const RECOVERIES: readonly Scenario[] = [
       // It looks for others as it starts, and finds the survivor.
       startAnew('follower-1'),
       watch(70),
-      // Raft takes both logs for one, as the same terms and numbers stand in them.
+      // Raft cannot tell the diverged logs apart, because their terms and
+      // indexes match.
       readKey('leader', 'majority'),
       readKey('follower-1', 'majority'),
       watch(10),
     ],
     tells: [tell('OutdatedDataLead', 35, 60)],
-    // One that starts anew does not know the others, who say nothing; and it ends twice within a minute.
+    // The restarted server does not know the suspended ones, and it exits twice
+    // within a minute.
     may: ['QuorumUnknown', 'CrashLoopBackOff'],
   },
   {

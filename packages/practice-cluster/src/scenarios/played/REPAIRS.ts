@@ -1,7 +1,7 @@
 import { Scenario } from '../Scenario';
 import { lose, loseClaims, repair, rollOut, tell, watch } from './steps';
 
-/** Somebody follows a plan of our API. @internal */
+/** Scenarios in which an operator follows a repair plan. @internal */
 export const REPAIRS: readonly Scenario[] = [
   {
     name: 'two-lost-repaired',
@@ -13,7 +13,7 @@ export const REPAIRS: readonly Scenario[] = [
       watch(90),
     ],
     tells: [tell('QuorumLost', 10), tell('Healthy')],
-    // The plan has an empty cluster form, and restores the data into it.
+    // The plan forms an empty cluster and restores the data into it.
     may: ['AllLost', 'RecreatedEmpty'],
   },
   {

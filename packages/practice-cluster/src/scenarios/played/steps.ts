@@ -7,13 +7,13 @@ import {
 } from '../Scenario';
 import { NodeVerb } from '../Stage';
 
-/** By force. @internal */
+/** Force-deletes the pods. @internal */
 export const lose = (...who: Role[]): Step => ({ do: 'force-delete', who });
 
-/** With the time that they need to leave. @internal */
+/** Deletes the pods with enough grace time to leave. @internal */
 export const stop = (...who: Role[]): Step => ({ do: 'delete', who });
 
-/** They are killed before they have left. @internal */
+/** Deletes the pods with too little grace time to leave. @internal */
 export const cutShort = (...who: Role[]): Step => ({
   do: 'delete',
   who,
@@ -26,10 +26,10 @@ export const loseClaims = (...who: Role[]): Step => ({
   who,
 });
 
-/** Their processes stop where they are. @internal */
+/** Suspends the servers' processes. @internal */
 export const halt = (...who: Role[]): Step => ({ do: 'halt', who });
 
-/** They go on from there. @internal */
+/** Resumes the servers' processes. @internal */
 export const resume = (...who: Role[]): Step => ({ do: 'resume', who });
 
 /** @internal */
@@ -45,7 +45,7 @@ export const node = (verb: NodeVerb, of: Role): Step => ({
 /** @internal */
 export const drain = (of: Role): Step => ({ do: 'drain', of });
 
-/** One node after the other, as our API tells. @internal */
+/** Drains the nodes in the order that the plugin's API recommends. @internal */
 export const drainAll: Step = { do: 'drain-all' };
 
 /** @internal */
@@ -57,7 +57,11 @@ export const scale = (replicas: number): Step => ({
   patch: { spec: { replicas } },
 });
 
-/** A roll-out of another container, and of what else is given. @internal */
+/**
+ * Starts a rollout by patching the container and, optionally, the spec.
+ *
+ * @internal
+ */
 export const rollOut = (container: object, spec: object = {}): Step => {
   const containers = [{ name: 'consul', ...container }];
   const patch = { spec: { ...spec, template: { spec: { containers } } } };
@@ -77,7 +81,7 @@ export const ifDeleted = (...who: Role[]): ScenarioQuestion => ({
 });
 
 /**
- * Our API says so, as many seconds after its cause at the latest.
+ * Expects this status reason at most `within` seconds after its cause.
  *
  * @param after - second in which the cause happens.
  * @internal
@@ -88,10 +92,10 @@ export const tell = (
   after?: number,
 ): Telling => ({ reason, within, after });
 
-/** A person types it. @internal */
+/** Runs a script as an operator. @internal */
 export const type = (script: string): Step => ({ do: 'type', script });
 
-/** What a person reads of it. @internal */
+/** Runs a script and records its output under `subject`. @internal */
 export const read = (subject: string, script: string): Step => ({
   do: 'type',
   script,

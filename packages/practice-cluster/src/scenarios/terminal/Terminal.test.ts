@@ -1,6 +1,6 @@
 import { PracticeClusterStage } from '../PracticeClusterStage';
 
-/** A stage, and what comes of a line that somebody types there. */
+/** A stage, and a function that runs a script on it. */
 async function prepare() {
   const stage = new PracticeClusterStage(1, 'container');
   const type = async (script: string) => {

@@ -12,8 +12,8 @@ import { kubectl } from './kubectl';
 const HOME = '/root';
 
 /**
- * The machine of a person outside of the cluster: a shell with `kubectl`, and
- * files that stay from one command to the next. Its time is the cluster's.
+ * An operator's host outside the cluster: a shell with `kubectl`, and files
+ * that persist between commands. It uses the cluster's clock.
  *
  * @public
  */

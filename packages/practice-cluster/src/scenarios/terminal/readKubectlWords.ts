@@ -3,9 +3,9 @@ export interface KubectlWords {
   verb: string;
   namespace: string;
   operands: string[];
-  /** Without dashes; what has no value has an empty one. */
+  /** Names omit the dashes. A flag without a value maps to `''`. */
   flags: ReadonlyMap<string, string>;
-  /** What stands behind `--`. */
+  /** The words after `--`. */
   command: string[];
 }
 

@@ -2,15 +2,15 @@ import { TestCluster } from './TestCluster';
 
 /** One server's own view. */
 export interface ServerView {
-  /** `''` when it knows none. */
+  /** `''` if the server knows no leader. */
   leader: string;
   peers: string[];
   /** Status by member name. */
   members: Record<string, number>;
   nodeId: string;
-  /** Voters of its own raft configuration, as `agent/self` tells it. */
+  /** Voters of its own Raft configuration, as `agent/self` reports it. */
   voters: number;
-  /** Servers of its own raft configuration. */
+  /** Servers of its own Raft configuration. */
   servers: number;
   lastIndex: number;
   term: number;
@@ -33,7 +33,8 @@ export class ConsulObserver {
     const phase = this.cluster.pod(pod)?.status;
     if (phase?.phase !== 'Running') return undefined;
     try {
-      // At once: a server may be slow, and time goes on meanwhile.
+      // Queries concurrently, because the clock advances while a slow server
+      // responds.
       const [self, members, leader, peers] = await Promise.all(
         [
           '/v1/agent/self',
@@ -70,7 +71,7 @@ export class ConsulObserver {
     return views;
   }
 
-  /** The server that says it leads. */
+  /** The server that reports itself as the leader. */
   async leader(): Promise<{ pod: string; view: ServerView } | undefined> {
     for (const pod of this.names()) {
       const view = await this.view(pod);

@@ -14,7 +14,7 @@ export class TestCluster {
   readonly clock = VirtualClock.create(START);
   readonly store: DefaultObjectStore;
   readonly core: Core;
-  /** What happened, in order: instant, kind of change, object, uid, version. */
+  /** What happened, in order: time, kind of change, object, uid, version. */
   readonly trace: string[] = [];
 
   constructor(seed = 1, options: { storage?: boolean; world?: boolean } = {}) {
@@ -72,7 +72,10 @@ export class TestCluster {
     this.clock.advance(seconds * 1000);
   }
 
-  /** Seconds until `reached`, looked at ten times a second; undefined when the limit passes. */
+  /**
+   * Seconds until `reached`, checked ten times a second; undefined when the
+   * limit passes.
+   */
   secondsUntil(reached: () => boolean, limit: number): number | undefined {
     const from = this.clock.now();
     return this.clock.advanceUntil(reached, limit * 1000, 100)
@@ -132,7 +135,7 @@ export class TestCluster {
     return { ...response, text: Buffer.from(response.body).toString('utf8') };
   }
 
-  /** Steps the clock until a promise is answered. */
+  /** Steps the clock until a promise settles. */
   async answer<T>(promise: Promise<T>): Promise<T> {
     let open = true;
     const closed = () => {
@@ -140,7 +143,7 @@ export class TestCluster {
     };
     promise.then(closed, closed);
     for (let steps = 0; steps < 5_000; steps += 1) {
-      // The promise's own turns come before the next step.
+      // Flushes microtasks before the next clock step.
       for (let turns = 0; turns < 5; turns += 1) await Promise.resolve();
       if (!open) return promise;
       this.clock.advance(10);

@@ -1,13 +1,13 @@
 import { TestCluster } from './TestCluster';
 
-/** An authority's certificate, a server's, and the server's key, in PEM. */
+/** A CA certificate, a server's, and the server's key, in PEM. */
 export interface Certificates {
   authority: string;
   certificate: string;
   key: string;
 }
 
-/** What is switched on in a Consul cluster under test. */
+/** The features enabled in a Consul cluster under test. */
 export interface ConsulSetOptions {
   servers?: number;
   /** Base64. */
@@ -16,12 +16,12 @@ export interface ConsulSetOptions {
   /** The bootstrap token. */
   token?: string;
   minQuorum?: number;
-  /** Label of the servers to join, where it is not its own. */
+  /** Label of the servers to join. Default: the cluster's own. */
   joins?: string;
   expect?: number;
-  /** Whether each server has a claim for its data. */
+  /** Whether each server has a PVC for its data. */
   claims?: boolean;
-  /** Arguments behind all others. */
+  /** Extra arguments, appended last. */
   more?: readonly string[];
 }
 

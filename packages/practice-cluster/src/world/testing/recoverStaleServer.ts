@@ -5,9 +5,9 @@ const SET = 'consul-persistent';
 const KEY = 'course/page';
 
 /**
- * The leader loses its cable. The other two choose a new one, and acknowledge
- * what it misses; then they lose their power. It comes back alone, is told that
- * it is all there is, and leads in the same term as the other one did.
+ * Partitions the leader. The other two servers elect a new leader, acknowledge
+ * writes, then lose power. The old leader is recovered alone with `peers.json`,
+ * and leads in the same term as the other leader did.
  */
 export async function recoverStaleServer(seed: number) {
   const cluster = new TestCluster(seed).settled();

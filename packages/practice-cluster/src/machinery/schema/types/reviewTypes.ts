@@ -1,5 +1,5 @@
 /**
- * Questions about who may do what. See `parseTypes` for the notation.
+ * Access reviews. See `parseTypes` for the notation.
  *
  * @public
  */

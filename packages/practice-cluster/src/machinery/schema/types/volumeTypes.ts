@@ -1,5 +1,5 @@
 /**
- * Volumes, claims and their sources. See `parseTypes` for the notation.
+ * Volumes, PVCs and their sources. See `parseTypes` for the notation.
  *
  * @public
  */

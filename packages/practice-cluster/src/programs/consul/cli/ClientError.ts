@@ -1,2 +1,2 @@
-/** Why a command cannot even begin to ask an agent. @public */
+/** An error that occurs before a command can contact an agent. @public */
 export class ClientError extends Error {}

@@ -4,8 +4,11 @@ export interface ClientSettings {
   host: string;
   port: number;
   token: string;
-  /** Path of the authorities that are trusted; empty for those of the system, which know none of a cluster's. */
+  /**
+   * Path of the trusted CAs. Empty means the system CAs, which never include a
+   * cluster's CA.
+   */
   caFile: string;
-  /** Whether a certificate is looked at. */
+  /** Whether to verify the server's certificate. */
   verify: boolean;
 }

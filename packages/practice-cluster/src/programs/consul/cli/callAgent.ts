@@ -20,13 +20,13 @@ export interface AgentCall {
   method: 'GET' | 'PUT' | 'POST' | 'DELETE';
   path: string;
   body?: Uint8Array;
-  /** What the command says before the reason when nobody answers. */
+  /** The prefix of the command's error message. */
   failure: string;
 }
 
 /**
- * Asks an agent, as the command line does. Where nobody answers the command
- * says why and ends.
+ * Sends a request to an agent, like the CLI. If it is unreachable, the command
+ * prints the error and exits.
  *
  * @public
  */
@@ -100,7 +100,7 @@ function connect(
   }`;
 }
 
-/** Why the certificate that listens is not trusted. */
+/** Why the listener's certificate is not trusted. */
 function distrustOf(
   { files, clock }: ProcessContext,
   { scheme, host, caFile, verify }: ClientSettings,

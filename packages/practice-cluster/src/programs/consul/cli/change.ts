@@ -4,7 +4,12 @@ import { ClientSettings } from './ClientSettings';
 import { fail } from './fail';
 import { unexpected } from './unexpected';
 
-/** Asks an agent to do something, and says that it is done, or why not. @public */
+/**
+ * Sends a write request to an agent, and prints the success message or the
+ * error.
+ *
+ * @public
+ */
 export function change(
   context: ProcessContext,
   settings: ClientSettings,

@@ -4,7 +4,12 @@ import { SavedSnapshot } from '../snapshot/unpackSnapshot';
 
 const WIDTHS = [28, 11];
 
-/** What `consul snapshot inspect` prints: what the snapshot is, and how much of what is in it. @public */
+/**
+ * What `consul snapshot inspect` prints: the metadata, and the count and size
+ * of each record type.
+ *
+ * @public
+ */
 export function describeSnapshot({ meta, data }: SavedSnapshot): string {
   const bytesOf = (part: object) =>
     encodeState({ ...EMPTY_STATE, ...part }).length -

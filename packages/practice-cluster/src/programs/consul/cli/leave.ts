@@ -2,7 +2,7 @@ import { ProcessContext } from '../../Command';
 import { callAgent } from './callAgent';
 import { ClientSettings } from './ClientSettings';
 
-/** `consul leave`: comes back when the agent has left. @public */
+/** `consul leave`: returns when the agent has left. @public */
 export function leave(
   context: ProcessContext,
   _: readonly string[],

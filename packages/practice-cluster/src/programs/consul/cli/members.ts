@@ -30,7 +30,8 @@ export function members(
     '/v1/agent/members?segment=_all',
     'Error retrieving members',
     (list: any[]) => {
-      // Where nobody is to be seen, as without a token, it says so by its code alone.
+      // If no member is visible, for example without a token, the command
+      // prints nothing and exits with 2.
       if (list.length === 0) {
         context.exit(2);
         return;

@@ -2,7 +2,12 @@ import { ProcessContext } from '../../Command';
 import { callAgent } from './callAgent';
 import { ClientSettings } from './ClientSettings';
 
-/** Reads JSON from the agent; anything but 200 ends the command with what the agent said. @public */
+/**
+ * Reads JSON from the agent; anything but 200 ends the command with the agent's
+ * error.
+ *
+ * @public
+ */
 export function readAgent(
   context: ProcessContext,
   settings: ClientSettings,

@@ -1,6 +1,6 @@
 import { AgentAnswer } from './callAgent';
 
-/** What the command line says of an answer that is not 200. @public */
+/** The CLI's message for a status other than 200. @public */
 export function unexpected(
   failure: string,
   { status, text }: AgentAnswer,

@@ -1,2 +1,6 @@
-/** What the agent refuses to start with, in Consul's words. @public */
+/**
+ * A configuration error that prevents startup, with Consul's message.
+ *
+ * @public
+ */
 export class AgentConfigError extends Error {}

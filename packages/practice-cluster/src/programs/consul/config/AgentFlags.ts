@@ -1,8 +1,8 @@
 import { ConfigTree } from './ConfigTree';
 
-/** What the arguments of `consul agent` say, by the way in which it is merged. @public */
+/** The arguments of `consul agent`, grouped by how they are merged. @public */
 export interface AgentFlags {
-  /** Settings of which each flag adds one. */
+  /** List settings, to which each flag appends a value. */
   lists: ConfigTree;
   /** Paths of `-config-file` and `-config-dir`, in their order. */
   configPaths: readonly string[];

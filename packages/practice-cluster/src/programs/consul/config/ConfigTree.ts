@@ -1,4 +1,4 @@
-/** A configuration as its file has it, before anything is known of its keys. @public */
+/** A parsed configuration whose keys are not validated yet. @public */
 export type ConfigValue =
   | string
   | number

@@ -1,4 +1,8 @@
-/** Kinds of a setting's value; `any` is read and has no effect here. @public */
+/**
+ * Value types of settings. `any` is accepted but has no effect here.
+ *
+ * @public
+ */
 export type SettingKind =
   | 'string'
   | 'bool'
@@ -24,8 +28,8 @@ const TLS_SECTION: SettingSchema = {
 };
 
 /**
- * The settings that an agent reads here. Consul has more; a key that is not
- * in this table is refused, as a key is that Consul does not have.
+ * The settings that are simulated. Consul has more, but a key outside this
+ * table is refused as unknown.
  *
  * @public
  */

@@ -11,8 +11,8 @@ import { SettingReader } from './SettingReader';
 const HTTP_PORT = 8500;
 
 /**
- * The settings of an agent: lists of flags, then files, then single flags,
- * then `-hcl`, where what comes later counts. Throws {@link AgentConfigError}.
+ * The settings of an agent: lists of flags, then files, then single flags, then
+ * `-hcl`, with later values taking precedence. Throws {@link AgentConfigError}.
  *
  * @public
  */

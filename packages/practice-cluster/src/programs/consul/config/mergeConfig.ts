@@ -1,6 +1,10 @@
 import { ConfigTree, ConfigValue } from './ConfigTree';
 
-/** Lays one configuration over others: later values count, lists grow. @public */
+/**
+ * Merges configurations: later values override, and lists are concatenated.
+ *
+ * @public
+ */
 export function mergeConfig(trees: readonly ConfigTree[]): ConfigTree {
   const merged: ConfigTree = new Map();
   for (const tree of trees) {

@@ -5,7 +5,7 @@ import { FlagError } from './FlagError';
 
 type FlagKind = 'switch' | 'text' | 'number' | 'list' | 'path' | 'hcl';
 
-/** Flags with the setting that each of them is. */
+/** Maps each flag to its kind and setting. */
 const FLAGS: ReadonlyMap<string, readonly [FlagKind, string]> = new Map<
   string,
   readonly [FlagKind, string]

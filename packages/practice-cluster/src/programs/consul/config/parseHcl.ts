@@ -20,7 +20,7 @@ class Parser {
     return tree;
   }
 
-  /** `key = value` and `key { ... }`; a block that comes twice is one. */
+  /** `key = value` and `key { ... }`; repeated blocks are merged. */
   private entries(): ConfigTree {
     const tree: ConfigTree = new Map();
     for (;;) {
@@ -120,7 +120,7 @@ class Parser {
 
   private skip() {
     while (this.match(/\s+|#[^\n]*|\/\/[^\n]*|\/\*[\s\S]*?\*\//y)) {
-      // All of it is passed over.
+      // The loop condition does the skipping.
     }
   }
 

@@ -1,4 +1,8 @@
-/** What a request may do: everything, what everybody may, or nothing as its token is not known. @public */
+/**
+ * A request's ACL access: full, anonymous, or none if its token is unknown.
+ *
+ * @public
+ */
 export type Access =
   | { kind: 'all' }
   | { kind: 'anonymous' }

@@ -9,16 +9,19 @@ import { accessOf } from './accessOf';
 const HOLD_MS = 7_000;
 const RETRY_MS = 250;
 const LOCAL_MS = 1;
-/** An agent that calls somebody who does not answer at all is as slow itself, until it takes him for failed. */
+/**
+ * Extra latency while the agent calls a silent member, until it marks that
+ * member failed.
+ */
 const HELD_UP_MS = 700;
 const UNIT_MS: Readonly<Record<string, number>> = {
   ms: 1,
   s: 1_000,
   m: 60_000,
 };
-/** A blocking query that does not say for how long. */
+/** The default wait of a blocking query. */
 const WAIT = '5m';
-/** How soon after a change it is answered. */
+/** How soon a blocking query returns after a change. */
 const WAKE_MS = 5;
 
 /**
@@ -88,7 +91,7 @@ export class Exchange {
     );
   }
 
-  /** What a read says of where it was read. */
+  /** The `X-Consul-*` headers of a read. */
   readHeaders(server: ServerPeer, index: number): Record<string, string> {
     return {
       'X-Consul-Index': String(Math.max(1, index)),
@@ -98,7 +101,7 @@ export class Exchange {
     };
   }
 
-  /** The same of the catalog, which hides from those who may not see it what it has. */
+  /** The read headers of the catalog, which filters its results by ACLs. */
   catalogHeaders(server: ServerPeer): Record<string, string> {
     return {
       ...this.readHeaders(server, server.raft?.data.catalogIndex ?? 0),
@@ -108,7 +111,10 @@ export class Exchange {
     };
   }
 
-  /** Asks the leader; waits for one as Consul does, then says there is none. One that gossip does not know is not waited for. */
+  /**
+   * Calls `use` with the leader. Like Consul, waits for a leader before
+   * failing, but fails at once if gossip does not know the leader.
+   */
   withLeader(use: (leader: ServerPeer) => void): void {
     const { clock } = this.agent.context;
     const until = clock.now() + HOLD_MS;
@@ -143,8 +149,8 @@ export class Exchange {
   }
 
   /**
-   * Whether the request may; a refusal is answered. When another server
-   * decides than the one that was asked, its words show it.
+   * Checks an ACL permission, and sends the refusal if it is missing. The
+   * message differs if the request was forwarded to another server.
    */
   mayOrRefuse(
     permission: string,

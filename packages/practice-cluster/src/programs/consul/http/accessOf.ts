@@ -1,7 +1,12 @@
 import { LocalAgent } from '../LocalAgent';
 import { Access } from './Access';
 
-/** What a token allows. Where nothing is refused by default there are no limits here. @public */
+/**
+ * What a token allows. ACLs restrict nothing here unless the default policy is
+ * `deny`.
+ *
+ * @public
+ */
 export function accessOf(agent: LocalAgent, token: string): Access {
   const { enabled, deny } = agent.config.acl;
   if (!enabled) return { kind: 'all' };

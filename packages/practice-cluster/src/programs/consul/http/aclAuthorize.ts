@@ -1,7 +1,12 @@
 import { Exchange } from './Exchange';
 import { readJson } from './readJson';
 
-/** `POST /v1/internal/acl/authorize`: what the token may of all that is asked. Answered without a leader, too. @public */
+/**
+ * `POST /v1/internal/acl/authorize`: which of the listed permissions the token
+ * has. Works without a leader.
+ *
+ * @public
+ */
 export function aclAuthorize(exchange: Exchange): void {
   const { access } = exchange;
   if (access.kind === 'refused') {

@@ -12,7 +12,11 @@ const READ_ONLY = {
   Name: 'builtin/global-read-only',
 };
 
-/** `GET /v1/acl/tokens`, `policies` or `roles`, with what is built in. @public */
+/**
+ * `GET /v1/acl/tokens`, `policies` or `roles`, including the built-in ones.
+ *
+ * @public
+ */
 export function aclList(exchange: Exchange): void {
   if (!exchange.agent.config.acl.enabled) {
     exchange.text(401, 'ACL support disabled');

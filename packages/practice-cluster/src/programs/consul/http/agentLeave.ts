@@ -1,6 +1,11 @@
 import { Exchange } from './Exchange';
 
-/** `PUT /v1/agent/leave`: answers when the agent has left, which then ends. @public */
+/**
+ * `PUT /v1/agent/leave`: responds once the agent has left; the agent then
+ * exits.
+ *
+ * @public
+ */
 export function agentLeave(exchange: Exchange): void {
   const { nodeName } = exchange.agent.config;
   if (!exchange.mayOrRefuse('agent:write', nodeName)) return;

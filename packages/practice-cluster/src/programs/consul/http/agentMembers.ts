@@ -8,7 +8,7 @@ export function agentMembers(exchange: Exchange): void {
     exchange.text(403, access.why);
     return;
   }
-  // Whoever may see no node gets an empty list, and no refusal.
+  // A token that may read no node gets an empty list, not a refusal.
   const members = access.kind === 'all' ? agent.gossip.members() : [];
   exchange.json(members.map(memberJson));
 }

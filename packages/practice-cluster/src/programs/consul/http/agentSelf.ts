@@ -14,7 +14,7 @@ export function agentSelf(exchange: Exchange): void {
   const { config, nodeId, gossip } = agent;
   if (!exchange.mayOrRefuse('agent:read', config.nodeName)) return;
   const self = gossip.member(config.nodeName);
-  // Consul makes `bootstrap` of a `bootstrap-expect` of 1.
+  // Consul treats `bootstrap-expect=1` as `bootstrap`.
   const isAlone = config.bootstrapExpect === 1;
   exchange.json({
     Config: {

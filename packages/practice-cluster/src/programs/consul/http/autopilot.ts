@@ -6,7 +6,7 @@ import { Exchange } from './Exchange';
 import { readJson } from './readJson';
 import { write } from './write';
 
-/** Has the leader answer those who may read what operators read. */
+/** Runs `use` on the leader if the token has `operator:read`. */
 function ask(exchange: Exchange, use: (leader: ServerPeer) => void) {
   exchange.withLeader(leader => {
     if (exchange.mayOrRefuse('operator:read', undefined, leader)) use(leader);
@@ -49,7 +49,12 @@ function stateOf({ SerfStatus, Leader, Voter, ...server }: ServerHealth) {
   return { ...server, NodeStatus: SerfStatus, Status, NodeType: 'voter' };
 }
 
-/** `GET /v1/operator/autopilot/configuration`, with what can be set here and Consul's defaults. @public */
+/**
+ * `GET /v1/operator/autopilot/configuration`, with the simulated settings and
+ * Consul's defaults.
+ *
+ * @public
+ */
 export function autopilotConfiguration(exchange: Exchange): void {
   ask(exchange, ({ raft }) => {
     const settings = raft?.data.autopilot;
@@ -72,7 +77,12 @@ export function autopilotConfiguration(exchange: Exchange): void {
   });
 }
 
-/** `PUT /v1/operator/autopilot/configuration[?cas=INDEX]`: of what it says only that counts which can be set here. @public */
+/**
+ * `PUT /v1/operator/autopilot/configuration[?cas=INDEX]`: settings that are not
+ * simulated are ignored.
+ *
+ * @public
+ */
 export function setAutopilotConfiguration(exchange: Exchange): void {
   const body = readJson(exchange);
   if (body === undefined) return;

@@ -1,6 +1,6 @@
 import { Exchange } from './Exchange';
 
-/** The index that what is written must still have, where `?cas=` asks for one. @public */
+/** The check-and-set index from `?cas=`, if any. @public */
 export function casOf({ query }: Exchange): number | undefined {
   const cas = query.get('cas');
   return cas === null ? undefined : Number(cas);

@@ -1,7 +1,12 @@
 import { Exchange } from './Exchange';
 import { readJson } from './readJson';
 
-/** `PUT /v1/catalog/deregister` of a whole node, whoever has its name by now. @public */
+/**
+ * `PUT /v1/catalog/deregister` of a whole node, selected by name, whatever its
+ * ID.
+ *
+ * @public
+ */
 export function catalogDeregister(exchange: Exchange): void {
   const name = readJson(exchange)?.Node;
   if (!name) {

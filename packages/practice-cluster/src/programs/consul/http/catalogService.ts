@@ -2,7 +2,12 @@ import { consulPorts } from '../consulPorts';
 import { Exchange } from './Exchange';
 import { nodeJson } from './nodeJson';
 
-/** `GET /v1/catalog/service/consul`: the servers, as far as the catalog knows. There is no other service here. @public */
+/**
+ * `GET /v1/catalog/service/consul`: the servers, as far as the catalog knows.
+ * No other service is simulated.
+ *
+ * @public
+ */
 export function catalogService(exchange: Exchange): void {
   exchange.withReader(server => {
     if (!exchange.mayOrRefuse('service:read', 'consul') || !server.raft) return;

@@ -1,6 +1,11 @@
 import { Exchange } from './Exchange';
 
-/** `GET /v1/catalog/services`: the names of services, with their tags. There is one here. @public */
+/**
+ * `GET /v1/catalog/services`: the names of services, with their tags. Only
+ * `consul` exists here.
+ *
+ * @public
+ */
 export function catalogServices(exchange: Exchange): void {
   exchange.withReader(server => {
     const { access } = exchange;

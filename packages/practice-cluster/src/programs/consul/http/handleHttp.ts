@@ -31,7 +31,7 @@ interface Route {
   methods: Readonly<Record<string, (exchange: Exchange) => void>>;
 }
 
-/** What of Consul's HTTP API is here. */
+/** The simulated part of Consul's HTTP API. */
 const ROUTES: readonly Route[] = [
   { pattern: /^\/v1\/status\/leader$/, methods: { GET: statusLeader } },
   { pattern: /^\/v1\/status\/peers$/, methods: { GET: statusPeers } },

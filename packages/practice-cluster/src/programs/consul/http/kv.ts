@@ -26,12 +26,15 @@ export function kv(exchange: Exchange): void {
   }
 }
 
-/** What is asked for: one key, or all that begin with it. */
+/** Whether the request selects a prefix instead of one key. */
 function isMany({ query }: Exchange): boolean {
   return query.has('recurse') || query.has('keys');
 }
 
-/** Of the last change in what is asked for; of a part, only of what is left there. */
+/**
+ * The index of the last change to the selected keys. Deletions count only if
+ * the whole store is selected.
+ */
 function indexOf(exchange: Exchange, key: string, { raft }: ServerPeer) {
   if (!raft) return 0;
   const many = isMany(exchange);

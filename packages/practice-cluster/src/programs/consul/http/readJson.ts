@@ -1,6 +1,10 @@
 import { Exchange } from './Exchange';
 
-/** A request's body; what is no JSON is answered, and undefined. @public */
+/**
+ * Parses the body. For invalid JSON, responds with 400 and returns undefined.
+ *
+ * @public
+ */
 export function readJson(exchange: Exchange): any {
   try {
     return JSON.parse(Buffer.from(exchange.request.body).toString('utf8'));

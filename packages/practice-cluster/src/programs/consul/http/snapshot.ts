@@ -4,8 +4,8 @@ import { unpackSnapshot } from '../snapshot/unpackSnapshot';
 import { Exchange } from './Exchange';
 
 /**
- * `GET /v1/snapshot[?stale]`: what the leader has applied, or the asked server
- * without one. Nobody waits for a leader here.
+ * `GET /v1/snapshot[?stale]`: the leader's applied state, or with `stale` the
+ * queried server's. It does not wait for a leader.
  *
  * @public
  */
@@ -33,7 +33,7 @@ export function saveSnapshot(exchange: Exchange): void {
   });
 }
 
-/** `PUT /v1/snapshot`: all servers get these data in the place of their own. @public */
+/** `PUT /v1/snapshot`: replaces the data on all servers. @public */
 export function restoreSnapshot(exchange: Exchange): void {
   const leader = exchange.agent.leaderServer();
   if (typeof leader === 'string') {

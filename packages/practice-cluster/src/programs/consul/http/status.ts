@@ -5,7 +5,11 @@ export function statusLeader(exchange: Exchange): void {
   exchange.json(exchange.agent.server()?.raft?.leader()?.address ?? '');
 }
 
-/** `GET /v1/status/peers`: the raft configuration of the asked server. @public */
+/**
+ * `GET /v1/status/peers`: the Raft configuration of the asked server.
+ *
+ * @public
+ */
 export function statusPeers(exchange: Exchange): void {
   exchange.json(exchange.agent.server()?.raftPeers() ?? []);
 }

@@ -22,8 +22,8 @@ const MAX_BYTES = 512 * 1024;
 
 /**
  * `PUT /v1/txn` with operations on nodes: `get`, `delete` and `delete-cas`, all
- * of them or none. What is deleted is meant by its name, whoever has it; only
- * `get` looks at the id. On keys it supports `set`, `cas`, `delete` and `delete-cas`.
+ * of them or none. Deletes select a node by name; only `get` uses the ID. On
+ * keys it supports `set`, `cas`, `delete` and `delete-cas`.
  *
  * @public
  */
@@ -120,7 +120,9 @@ function isStale({ kv }: StateData, { Verb, Key, Index = 0 }: KeyOperation) {
   return Verb === 'delete-cas' && index !== undefined && index !== Index;
 }
 
-/** Each command is a log entry of its own here; Consul writes one entry for all. */
+/**
+ * Each command is a separate log entry here; Consul writes one entry for all.
+ */
 function applyAll(
   exchange: Exchange,
   raft: NonNullable<ServerPeer['raft']>,
@@ -137,7 +139,7 @@ function applyAll(
   });
 }
 
-/** By the id, where there is one, whatever the name. */
+/** Finds a node by ID if one is given, otherwise by name. */
 function find(
   { nodes }: StateData,
   { Node: { ID: id, Node: name } }: NodeOperation,

@@ -1,7 +1,11 @@
 import { StateCommand } from '../raft/StateData';
 import { Exchange } from './Exchange';
 
-/** Has the leader write an entry, and answers whether it did what it was to do. @public */
+/**
+ * Writes a log entry on the leader, and responds with whether it took effect.
+ *
+ * @public
+ */
 export function write(
   exchange: Exchange,
   command: StateCommand,

@@ -1,12 +1,16 @@
 import { StateCommand, StateData } from './StateData';
 
-/** One entry of the log: a change of the state, or who takes part from here on. @public */
+/**
+ * One entry of the log: a change of the state, or a new Raft configuration.
+ *
+ * @public
+ */
 export type LogEntry = { index: number; term: number } & (
   | { kind: 'command'; command: StateCommand }
   | { kind: 'configuration'; servers: readonly RaftServer[] }
 );
 
-/** What all entries up to `index` have made, in their place. @public */
+/** The state that replaces all entries up to `index`. @public */
 export interface RaftSnapshot {
   index: number;
   term: number;

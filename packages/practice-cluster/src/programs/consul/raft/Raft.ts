@@ -14,9 +14,8 @@ export type ConfigurationChange =
 export type ApplyOutcome = 'done' | 'refused' | 'no-leader';
 
 /**
- * One server's part in the consensus, as the rest of the server sees it. All
- * that the agent, autopilot and the HTTP API know of raft passes here, so that
- * what stands behind it can be replaced.
+ * One server's Raft interface. The agent, autopilot and the HTTP API use Raft
+ * only through it, so the implementation can be replaced.
  *
  * @public
  */
@@ -32,7 +31,7 @@ export interface Raft {
   /** Where the newest snapshot ends; 0 and 0 without one. */
   readonly snapshotEnd: { index: number; term: number };
   readonly configuration: readonly RaftServer[];
-  /** What the log has made so far. */
+  /** The state after the entries applied so far. */
   readonly data: StateData;
   /** Whether a leader was heard since the process started. */
   readonly hasHeardLeader: boolean;
@@ -46,17 +45,26 @@ export interface Raft {
   /** The first configuration; only where there is no log. */
   bootstrap(servers: readonly RaftServer[]): void;
   /**
-   * On the leader: writes an entry. `done` is told when a quorum has it and it
-   * was applied, or when that will not be.
+   * On the leader: appends an entry. Calls `done` once it is committed and
+   * applied, or has failed.
    */
   apply(command: StateCommand, done?: (outcome: ApplyOutcome) => void): void;
-  /** On the leader; false where no quorum has taken it, or while one before it waits for that. */
+  /**
+   * Leader only. Returns false if the change is not committed, or an earlier
+   * change is still pending.
+   */
   change(change: ConfigurationChange): boolean;
-  /** Hands leadership to a voter: to `id`, or else to the one that is furthest on; false when there is none. */
+  /**
+   * Transfers leadership to `id`, or to the most up-to-date voter. Returns
+   * false if there is none.
+   */
   transferLeadership(id?: string): boolean;
-  /** What this server has applied, with or without a leader; or why it cannot be had now. */
+  /**
+   * A snapshot of the applied state, or an error message. Works without a
+   * leader.
+   */
   snapshot(): RaftSnapshot | string;
-  /** On the leader: all servers get these data in the place of their own. */
+  /** On the leader: replaces the data on all servers. */
   restore(snapshot: Pick<RaftSnapshot, 'index' | 'data'>): void;
   shutdown(): void;
 }

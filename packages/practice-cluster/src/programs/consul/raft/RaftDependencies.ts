@@ -5,15 +5,15 @@ import { RaftServer } from './LogEntry';
 import { RaftFiles } from './RaftFiles';
 import { RaftPeer } from './RaftPeer';
 
-/** Another server's raft, or why it is not to be had. @public */
+/** Another server's Raft, or why it is unreachable. @public */
 export interface Reached {
   peer?: RaftPeer;
   error?: string;
-  /** Nothing answers, not even a refusal: the error comes late. */
+  /** The peer does not even refuse the connection, so the error is delayed. */
   silent?: boolean;
 }
 
-/** What a raft server needs of the agent around it. @public */
+/** What a Raft server needs of the agent around it. @public */
 export interface RaftDependencies {
   id: string;
   /** `ip:8300`. */

@@ -5,7 +5,7 @@ import { encodeState } from './encodeState';
 import { LogEntry, RaftSnapshot } from './LogEntry';
 import { RaftTerm, StoredRaft } from './StoredRaft';
 
-/** The write-ahead log takes its room at once. */
+/** The write-ahead log preallocates its segment. */
 const SEGMENT_BYTES = 64 * 1024 ** 2;
 const SEGMENT = 'wal/00000000000000000001-0000000000000000.wal';
 const TERM = 'wal/wal-meta.db';
@@ -17,9 +17,8 @@ while all servers are stopped, the same on each of them.
 `;
 
 /**
- * The directory `raft` of a server: its term and vote, its log and its
- * snapshots, each in a file of its own, as data that others can copy away,
- * put back or change while the server does not run.
+ * A server's `raft` directory. Term and vote, log and snapshots are separate
+ * files, which can be copied, restored or changed while the server is stopped.
  *
  * @public
  */
@@ -29,7 +28,7 @@ export class RaftFiles {
     private readonly path: string,
   ) {}
 
-  /** Undefined where no server has run. */
+  /** Undefined if no server has run. */
   load(): StoredRaft | undefined {
     if (this.files.kind(`${this.path}/${TERM}`) !== 'file') return undefined;
     return {
@@ -53,7 +52,7 @@ export class RaftFiles {
     this.files.write(`${this.path}/${SEGMENT}`, text, SEGMENT_BYTES);
   }
 
-  /** The newest snapshot takes the place of those before. */
+  /** Saves a snapshot and deletes the older ones. */
   saveSnapshot(snapshot: RaftSnapshot, now: number): void {
     const directory = `${this.path}/snapshots`;
     for (const old of this.files.list(directory)) {
@@ -85,7 +84,7 @@ export class RaftFiles {
     return this.files.kind(`${this.path}/${INFO}`) === 'file';
   }
 
-  /** What somebody has written to tell who takes part from the next start on. */
+  /** The contents of `peers.json`, if it exists. */
   peers(): string | undefined {
     const file = `${this.path}/${PEERS}`;
     return this.files.kind(file) === 'file'
@@ -97,7 +96,7 @@ export class RaftFiles {
     this.files.remove(`${this.path}/${PEERS}`);
   }
 
-  /** Makes what every server has from its first start on. */
+  /** Creates the files and directories of a server's first start. */
   prepare(): void {
     if (this.hasRun()) return;
     this.files.makeDirectory(`${this.path}/wal`);

@@ -1,19 +1,22 @@
 import { LogEntry, RaftServer, RaftSnapshot } from './LogEntry';
 
-/** What of the log lies on the disk. @public */
+/** Persists the log. @public */
 export interface LogStorage {
   saveEntries(entries: readonly LogEntry[]): void;
   saveSnapshot(snapshot: RaftSnapshot): void;
 }
 
 /**
- * A server's log: a snapshot of what was, and the entries since. Entries have
- * no gaps; only what is not committed is ever taken back.
+ * A server's log: a snapshot and the entries after it. Entries have no gaps,
+ * and only uncommitted entries are ever removed.
  *
  * @public
  */
 export class RaftLog {
-  /** Also where a snapshot of it was made since the start: raft keeps some entries then. */
+  /**
+   * The last entry, even if a snapshot since startup covers it: real Raft keeps
+   * trailing entries.
+   */
   private last: LogEntry | undefined;
 
   constructor(
@@ -46,7 +49,9 @@ export class RaftLog {
     return (this.entries.at(-1) ?? this.base)?.term ?? 0;
   }
 
-  /** The newest configuration counts from the moment in which it is written. */
+  /**
+   * The newest configuration takes effect when written, before it is committed.
+   */
   get configuration(): readonly RaftServer[] {
     return this.configurationUpTo(Infinity).servers;
   }
@@ -70,7 +75,7 @@ export class RaftLog {
     return { servers: configuration, at: configurationIndex };
   }
 
-  /** Undefined where there is no such entry, or none any more. */
+  /** Undefined if there is no such entry, or none any more. */
   termAt(index: number): number | undefined {
     if (index === 0) return 0;
     if (index === this.base?.index) return this.base.term;
@@ -81,7 +86,7 @@ export class RaftLog {
     return this.entries[index - 1 - (this.base?.index ?? 0)];
   }
 
-  /** Entries from `index` on; undefined where a snapshot stands in their place. */
+  /** Entries from `index` on; undefined if a snapshot has replaced them. */
   since(index: number): readonly LogEntry[] | undefined {
     const first = (this.base?.index ?? 0) + 1;
     return index < first ? undefined : this.entries.slice(index - first);
@@ -91,7 +96,10 @@ export class RaftLog {
     this.replaceEntries([...this.entries, entry]);
   }
 
-  /** Takes a leader's entries; from the first that differs on, one's own are gone. */
+  /**
+   * Merges a leader's entries, discarding local entries from the first conflict
+   * on.
+   */
   merge(entries: readonly LogEntry[]): void {
     const news = entries.filter(
       ({ index, term }) =>
@@ -103,7 +111,7 @@ export class RaftLog {
     this.replaceEntries([...kept, ...taken]);
   }
 
-  /** Puts a snapshot in the place of all entries up to its own. */
+  /** Replaces all entries up to the snapshot's index with the snapshot. */
   compact(snapshot: RaftSnapshot): void {
     const kept = this.since(snapshot.index + 1) ?? [];
     const continues = this.termAt(snapshot.index) === snapshot.term;

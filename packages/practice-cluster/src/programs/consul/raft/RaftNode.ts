@@ -22,17 +22,17 @@ import { RaftReport } from './RaftReport';
 import { Replication } from './Replication';
 import { StateCommand } from './StateData';
 
-/** hashicorp/raft's times with Consul's default multiplier of 5. */
+/** hashicorp/Raft's times with Consul's default multiplier of 5. */
 const TIMEOUT_MS = 5_000;
 const LEASE_MS = 2_500;
 const HEARTBEAT_MS = 500;
-/** After which the kernel gives up an address that does not answer. */
+/** How long the kernel tries to reach a silent address. */
 const DIAL_MS = 3_000;
 
 /**
- * One raft server: elections with a vote before the vote, and a log that only
- * a quorum can commit. Calls between servers take no time here; those to a
- * server that is gone fail as late as real ones.
+ * One Raft server, with pre-vote elections and a log that only a quorum can
+ * commit. Calls between servers take no time here; calls to a lost server fail
+ * after the same delay as real ones.
  *
  * @public
  */
@@ -44,9 +44,9 @@ export class RaftNode implements Raft, RaftPeer {
   private currentLeader: { id: string; address: string } | undefined;
   private heardAt: number | undefined;
   private replication: Replication | undefined;
-  /** Who waits for which entry. */
+  /** Callbacks of pending entries, by index. */
   private readonly waiting = new Map<number, (outcome: ApplyOutcome) => void>();
-  /** Time of the present state; what a follower planned does not reach the candidate. */
+  /** Timers of the current Raft state. A state change cancels them. */
   private role: ScopedClock;
 
   constructor(private readonly on: RaftDependencies) {
@@ -144,7 +144,7 @@ export class RaftNode implements Raft, RaftPeer {
     const gone = configuration.filter(
       ({ id }) => !servers.some(server => server.id === id),
     );
-    // Who is taken out learns of it, if it can.
+    // Sends the change to the removed servers too, if they are reachable.
     replication.sendAll(gone);
     for (const { id } of gone) replication.forget(id);
     this.replicate();
@@ -177,7 +177,7 @@ export class RaftNode implements Raft, RaftPeer {
     this.leave('Shutdown');
   }
 
-  // What other servers ask.
+  // RPCs from other servers.
 
   requestVote(request: VoteRequest): VoteAnswer | undefined {
     if (this.state === 'Shutdown') return undefined;
@@ -225,7 +225,7 @@ export class RaftNode implements Raft, RaftPeer {
     return { accepted, term: this.term, lastIndex: this.lastIndex };
   }
 
-  /** Takes a leader for what it says; false when its term is over. */
+  /** Accepts the sender as the leader. Returns false if its term is stale. */
   private hear({ leader: id, address, term }: LeaderClaim): boolean {
     if (this.state === 'Shutdown' || term < this.term) return false;
     if (term > this.term || this.state !== 'Follower') this.follow(term);
@@ -242,7 +242,7 @@ export class RaftNode implements Raft, RaftPeer {
     else this.leave('Follower');
   }
 
-  /** Ends what the server was; as a leader it owes answers to those who wait. */
+  /** Leaves the current state. A leader fails its pending writes. */
   private leave(next: 'Follower' | 'Shutdown') {
     const led = this.state === 'Leader';
     this.role.dispose();
@@ -354,7 +354,7 @@ export class RaftNode implements Raft, RaftPeer {
     this.follow(this.term);
   }
 
-  /** Gives everyone what the leader has, and commits what a quorum then has. */
+  /** Replicates the leader's log, and commits the entries that a quorum has. */
   private replicate() {
     const { replication } = this;
     const newer = replication?.sendAll(this.configuration);

@@ -8,7 +8,7 @@ export interface VoteRequest {
   term: number;
   lastIndex: number;
   lastTerm: number;
-  /** Only asks whether it would be granted. */
+  /** A pre-vote, which only asks whether the vote would be granted. */
   pre: boolean;
   /** The leader itself asked the candidate to take over. */
   transfer: boolean;
@@ -17,11 +17,11 @@ export interface VoteRequest {
 /** @public */
 export interface VoteAnswer {
   granted: boolean;
-  /** Of the server that was asked. */
+  /** The voter's term. */
   term: number;
 }
 
-/** Who leads, by its own account. @public */
+/** The server that asserts it is the leader. @public */
 export interface LeaderClaim {
   leader: string;
   /** `ip:8300`. */
@@ -29,7 +29,7 @@ export interface LeaderClaim {
   term: number;
 }
 
-/** Entries, or none: then it says that the leader lives. @public */
+/** Entries to append. Without entries it is a heartbeat. @public */
 export interface AppendRequest extends LeaderClaim {
   /** The entry before the first one sent. */
   previousIndex: number;
@@ -45,7 +45,11 @@ export interface AppendAnswer {
   lastIndex: number;
 }
 
-/** What raft servers ask of each other on port 8300; one that has ended answers nothing. @public */
+/**
+ * The Raft RPCs on port 8300. A server that has shut down returns undefined.
+ *
+ * @public
+ */
 export interface RaftPeer {
   readonly id: string;
   requestVote(request: VoteRequest): VoteAnswer | undefined;

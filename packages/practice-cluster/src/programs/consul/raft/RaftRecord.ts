@@ -21,7 +21,7 @@ export type NewEntry =
  */
 export class RaftRecord {
   vote: RaftTerm;
-  /** Not on the disk: after a start a leader says it. */
+  /** Not persisted: after a restart the leader supplies it. */
   commitIndex: number;
   readonly log: RaftLog;
   readonly machine: StateMachine;
@@ -51,7 +51,7 @@ export class RaftRecord {
     this.files.saveTerm(vote);
   }
 
-  /** Adds an entry of the present term; answers its index. */
+  /** Adds an entry of the current term and returns its index. */
   write(entry: NewEntry): number {
     const index = this.log.lastIndex + 1;
     const written: LogEntry = { index, term: this.vote.current, ...entry };
@@ -68,7 +68,10 @@ export class RaftRecord {
     return true;
   }
 
-  /** Whatever is here: a server may come back with a longer log of another history. */
+  /**
+   * Installs unconditionally, because a server may return with a longer,
+   * diverged log.
+   */
   install(snapshot: RaftSnapshot): void {
     this.log.compact(snapshot);
     this.machine.restore(snapshot);
@@ -88,7 +91,10 @@ export class RaftRecord {
     return snapshot;
   }
 
-  /** Data of another time or cluster take the place of all that was written; indexes go on. */
+  /**
+   * Replaces all data with a snapshot's, which may come from another cluster.
+   * Indexes keep increasing.
+   */
   restore(snapshotIndex: number, data: StateData): void {
     const { servers, at } = this.log.configurationUpTo(Infinity);
     this.install({
@@ -100,7 +106,7 @@ export class RaftRecord {
     });
   }
 
-  /** `onApplied` learns of each entry whether it did what it was to do. */
+  /** Calls `onApplied` for each entry, with whether it took effect. */
   commit(
     index: number,
     onApplied?: (index: number, done: boolean) => void,

@@ -9,8 +9,8 @@ type Fields = Readonly<Record<string, string | number>>;
 type Leader = { id: string; address: string } | undefined;
 
 /**
- * Where a server stands when it hears no leader: `alone` without any
- * configuration, `outside` of the one it has.
+ * A server's membership: `alone` if it has no configuration, `outside` if its
+ * configuration omits it.
  */
 type Standing = 'alone' | 'outside' | 'non-voter' | 'voter';
 
@@ -22,7 +22,7 @@ const NO_CAMPAIGN = {
 };
 
 /**
- * What raft says in Consul's log, in its own words.
+ * Writes Raft's messages to Consul's log.
  *
  * @public
  */
@@ -71,7 +71,9 @@ export class RaftReport {
     }
   }
 
-  /** No leader is heard any more. Whether the server then asks for votes. */
+  /**
+   * Logs a heartbeat timeout. Returns whether the server starts an election.
+   */
   silence(lost: Leader, standing: Standing): boolean {
     if (standing === 'voter') {
       this.warn('heartbeat timeout reached, starting election', {
@@ -136,7 +138,10 @@ export class RaftReport {
     }
   }
 
-  /** Voters that a leader does not reach; after a while it says no more of them. */
+  /**
+   * Logs the voters that the leader cannot reach, for up to three lease
+   * periods.
+   */
   silent(
     servers: ReadonlyArray<{ id: string; since: number }>,
     leaseMs: number,

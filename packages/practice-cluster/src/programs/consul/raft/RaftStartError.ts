@@ -1,2 +1,2 @@
-/** What keeps a server from starting on the data that it finds. @public */
+/** An error in the Raft data that prevents startup. @public */
 export class RaftStartError extends Error {}

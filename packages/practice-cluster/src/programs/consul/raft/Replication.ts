@@ -26,7 +26,7 @@ interface Progress {
 }
 
 /**
- * What a leader knows of the others' logs, and how it brings them to its own.
+ * The leader's replication to its followers, with the progress of each.
  *
  * @public
  */
@@ -35,7 +35,10 @@ export class Replication {
 
   constructor(private readonly on: ReplicationDependencies) {}
 
-  /** Sends each server what it lacks; answers a newer term where somebody knows one. */
+  /**
+   * Sends each server what it lacks; returns a newer term if a server reports
+   * one.
+   */
   sendAll(servers: readonly RaftServer[]): number | undefined {
     for (const server of servers) {
       const newer = this.send(server);
@@ -103,7 +106,8 @@ export class Replication {
         progress.next = log.lastIndex + 1;
         return undefined;
       }
-      // Its log is shorter, or another one: further back, until they agree.
+      // The follower's log is shorter or has diverged: go back until the logs
+      // agree.
       const next = Math.min(progress.next - 1, answer.lastIndex + 1);
       if (next < 1) return undefined;
       progress.next = next;

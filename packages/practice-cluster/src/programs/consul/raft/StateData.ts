@@ -11,16 +11,16 @@ export interface KvEntry {
 export interface CatalogNode {
   id: string;
   address: string;
-  /** Of the check by which gossip tells that the node is there. */
+  /** The status of the Serf health check. */
   health: 'passing' | 'critical';
   createIndex: number;
   modifyIndex: number;
 }
 
-/** What of autopilot can be set here. @public */
+/** The autopilot settings that are simulated. @public */
 export interface AutopilotSettings {
   cleanupDeadServers: boolean;
-  /** Voters that no clean-up goes below; 0 for no limit. */
+  /** Cleanup never leaves fewer voters than this; 0 for no limit. */
   minQuorum: number;
 }
 
@@ -30,20 +30,20 @@ export interface KeptAutopilotSettings extends AutopilotSettings {
   modifyIndex: number;
 }
 
-/** What raft replicates: all of it is immutable. @public */
+/** What Raft replicates: all of it is immutable. @public */
 export interface StateData {
   kv: ReadonlyMap<string, KvEntry>;
-  /** Of the last entry that changed a key, or took one away. */
+  /** Index of the last entry that changed or deleted a key. */
   kvIndex: number;
   /** By node name. */
   nodes: ReadonlyMap<string, CatalogNode>;
-  /** Of the last entry that changed a node or its service, or took one away. */
+  /** Index of the last entry that changed or deleted a node or its service. */
   catalogIndex: number;
   /** Secrets of the tokens that may do everything; there are no others. */
   managementTokens: ReadonlySet<string>;
-  /** Of the last entry that made one. */
+  /** Index of the last entry that created a token. */
   aclIndex: number;
-  /** The first leader's own, until somebody sets others. */
+  /** The first leader's settings, until they are changed through the API. */
   autopilot?: KeptAutopilotSettings;
   /** Records from a real Consul's snapshot that are not simulated, and the secrets of their tokens. They only pass into later snapshots. */
   foreign?: { records: readonly Uint8Array[]; secrets: readonly string[] };

@@ -4,17 +4,17 @@ import { RaftLog } from './RaftLog';
 import { EMPTY_STATE, StateData } from './StateData';
 
 /**
- * What the committed entries have made. After a start it is as old as the last
- * snapshot, until a leader says what is committed.
+ * The state built from committed entries. After a restart it equals the last
+ * snapshot, until a leader supplies the commit index.
  *
  * @public
  */
 export class StateMachine {
   data: StateData;
-  /** Index of the last entry that went in. */
+  /** Index of the last entry that was applied. */
   applied: number;
 
-  /** Index of the last one that was no configuration: snapshots reach as far. */
+  /** Index of the last non-configuration entry. Snapshots end here. */
   changed: number;
 
   constructor(snapshot: RaftSnapshot | undefined) {
@@ -29,7 +29,7 @@ export class StateMachine {
     this.changed = index;
   }
 
-  /** All that it has, to stand in the place of the entries that made it. */
+  /** A snapshot of the state, which can replace the applied entries. */
   snapshot(log: RaftLog): RaftSnapshot {
     const { data, changed: index } = this;
     const { servers, at } = log.configurationUpTo(index);
@@ -43,7 +43,10 @@ export class StateMachine {
     };
   }
 
-  /** Applies entries up to `index`; `onApplied` learns of each whether it did what it was to do. */
+  /**
+   * Applies entries up to `index`. Calls `onApplied` for each, with whether it
+   * took effect.
+   */
   advance(
     log: RaftLog,
     index: number,

@@ -18,7 +18,7 @@ export function applyCommand(
       if (!isExpected(command.cas, before?.modifyIndex)) {
         return { data, done: false };
       }
-      // What changes nothing has no index of its own.
+      // A write that changes nothing keeps the key's index.
       const isSame =
         before?.value === command.value && before.flags === command.flags;
       if (isSame) return { data, done: true };
@@ -99,7 +99,7 @@ export function applyCommand(
   }
 }
 
-/** 0 asks that there is none yet. */
+/** A `cas` of 0 requires that the entry does not exist. */
 function isExpected(cas: number | undefined, index: number | undefined) {
   return cas === undefined || cas === (index ?? 0);
 }

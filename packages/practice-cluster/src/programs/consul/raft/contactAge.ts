@@ -1,10 +1,10 @@
-/** Up to this age a contact is one of the last tick. */
+/** A contact up to this age belongs to the last simulated heartbeat. */
 const RECENT_MS = 1_000;
 
 /**
- * Milliseconds since a contact. Between two ticks of the table real leaders
- * speak every 50 to 100 ms, hence a recent contact is given such an age; the
- * `salt` keeps servers apart.
+ * Milliseconds since a contact. Real leaders contact followers every 50 to 100
+ * ms, more often than simulated ones, so a recent contact gets such an age.
+ * `salt` varies it per server.
  *
  * @public
  */

@@ -15,16 +15,18 @@ export interface Voter {
 /** @public */
 export interface VoteVerdict {
   granted: boolean;
-  /** The candidate's term is now the voter's own, whatever it says of the vote. */
+  /**
+   * Whether the voter adopts the candidate's term, even if it refuses the vote.
+   */
   adopts: boolean;
-  /** Why not, where Consul says it. */
+  /** The reason for a refusal, if Consul logs one. */
   refusal?: string;
 }
 
 /**
- * Whether a server votes for a candidate. Somebody who hears a leader does not
- * help to replace it, unless the leader itself asked for that; nobody votes
- * twice in a term, or for one whose log ends before his own.
+ * Whether a server votes for a candidate. It refuses while it knows a leader,
+ * unless that leader is transferring leadership. It never votes twice in a
+ * term, or for a candidate whose log is behind its own.
  *
  * @public
  */

@@ -1,8 +1,8 @@
 import { CatalogNode, StateData } from './StateData';
 
 /**
- * The node that keeps a name from another one: as long as it counts as alive,
- * whether it is or not.
+ * The other node that holds a name. It holds the name until its health check is
+ * critical, even if it is dead.
  *
  * @public
  */

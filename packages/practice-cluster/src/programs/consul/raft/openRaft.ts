@@ -7,9 +7,9 @@ import { recoverCluster } from './recoverCluster';
 const LOGGER = 'agent.server';
 
 /**
- * What a server does with its raft directory before it starts: where it has
- * run before, a `peers.json` says who takes part from now on; where it has not,
- * the file is thrown away unread. Throws {@link RaftStartError}.
+ * Prepares the `raft` directory at startup. If the server has run before,
+ * `peers.json` replaces its configuration; otherwise the file is deleted
+ * unread. Throws {@link RaftStartError}.
  *
  * @public
  */

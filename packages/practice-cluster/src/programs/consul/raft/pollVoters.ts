@@ -6,9 +6,9 @@ import { VoteRequest } from './RaftPeer';
 export interface Poll {
   granted: number;
   refused: number;
-  /** What went wrong with those who did not answer. */
+  /** The errors of the voters that did not respond. */
   failures: Array<{ server: RaftServer; error: string; silent: boolean }>;
-  /** Newest term that anybody knows. */
+  /** The highest term that any voter reported. */
   newest: number;
 }
 

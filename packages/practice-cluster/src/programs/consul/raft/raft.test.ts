@@ -16,7 +16,7 @@ const voter = (at: number) => ({
   voter: true,
 });
 
-/** Raft servers alone, with cables that can be pulled and disks that stay. */
+/** Bare Raft servers that can be partitioned, with persistent disks. */
 class Servers {
   readonly clock = VirtualClock.create(0);
   readonly nodes: Array<RaftNode | undefined>;
@@ -38,7 +38,7 @@ class Servers {
     for (const node of this.nodes) node?.bootstrap(servers);
   }
 
-  /** With what it has, as a server that finds a `peers.json` of itself. */
+  /** Recovers a server with a `peers.json` that lists only itself. */
   startAlone(at: number): RaftNode {
     const disk = this.disks[at];
     const snapshot = recoverCluster(disk.load()!, [voter(at)]);
@@ -81,7 +81,7 @@ class Servers {
     else this.cut.delete(at);
   }
 
-  /** Writes through whoever thinks that it leads. */
+  /** Writes through every server that considers itself the leader. */
   write() {
     for (const node of this.nodes) {
       if (node?.state !== 'Leader') continue;
@@ -167,7 +167,7 @@ describe('a raft server', () => {
     servers.clock.advance(600_000);
     expect(leader.state).toBe('Candidate');
     expect(leader.leader()).toBeUndefined();
-    // Without the vote before the vote its term would have run away.
+    // Without pre-vote, the partitioned server's term would have kept rising.
     expect(leader.term).toBe(term);
     expect([...leader.data.kv.keys()]).toEqual(['v1']);
     expect(leader.lastIndex).toBe(leader.commitIndex + 1);
@@ -185,7 +185,7 @@ describe('a raft server', () => {
     expect(servers.nodes[away]?.data.kv.size).toBe(1_100);
     servers.kill(away);
     const again = servers.start(away);
-    // What stands in the snapshot is there at once, the rest with a leader.
+    // The snapshot's data is available at once; the rest needs a leader.
     expect(again.data.kv.size).toBeGreaterThan(1_000);
     expect(again.lastIndex).toBe(servers.leaders()[0].lastIndex);
   });

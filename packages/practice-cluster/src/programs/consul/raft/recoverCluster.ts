@@ -4,9 +4,8 @@ import { StateMachine } from './StateMachine';
 import { StoredRaft } from './StoredRaft';
 
 /**
- * What a server has, under another configuration. Nobody can tell any more
- * what of its log a quorum had taken, so that all of it counts as committed;
- * its term stays as it is.
+ * A server's state under a new configuration. It is unknown which entries a
+ * quorum had stored, so all count as committed. The term is unchanged.
  *
  * @public
  */

@@ -1,7 +1,7 @@
 /** `meta.json` of a saved snapshot. @public */
 export interface SnapshotMeta {
   Version: number;
-  /** Term, index and instant. */
+  /** Term, index and timestamp. */
   ID: string;
   Index: number;
   Term: number;

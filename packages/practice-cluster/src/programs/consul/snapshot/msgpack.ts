@@ -1,6 +1,6 @@
 /**
- * msgpack as Consul writes it: text and binary data are both strings.
- * Undefined fields are omitted.
+ * msgpack as Consul writes it: text and binary data is both strings. Undefined
+ * fields are omitted.
  *
  * @public
  */

@@ -5,7 +5,11 @@ import { encodeState } from '../raft/encodeState';
 import { RaftSnapshot } from '../raft/LogEntry';
 import { SnapshotMeta } from './SnapshotMeta';
 
-/** A snapshot as Consul gives it out: an archive of what it is, what is in it, and their digests. @public */
+/**
+ * A snapshot in Consul's format: an archive of metadata, state and checksums.
+ *
+ * @public
+ */
 export function packSnapshot(
   snapshot: RaftSnapshot,
   now: number,

@@ -11,7 +11,7 @@ export interface SavedSnapshot {
   data: StateData;
 }
 
-/** What is in a saved snapshot, or why it is none. @public */
+/** The contents of a saved snapshot, or why it is invalid. @public */
 export function unpackSnapshot(archive: Uint8Array): SavedSnapshot | string {
   if (archive[0] !== 0x1f || archive[1] !== 0x8b) {
     return 'failed to decompress snapshot: gzip: invalid header';
@@ -45,7 +45,7 @@ function unpack(archive: Uint8Array) {
   try {
     return unpackTar(gunzipSync(archive));
   } catch {
-    // Cut off, or changed.
+    // Truncated or corrupted.
     return undefined;
   }
 }

@@ -88,7 +88,7 @@ function loadPair(
       createPrivateKey(files.readText(keyPath)),
     );
   } catch {
-    // What is no key at all is told apart from a key of another certificate.
+    // An unparsable key gets a different error from a mismatched key.
     throw unloadable('tls: failed to find any PEM data in key input');
   }
   if (!fits) throw unloadable('tls: private key does not match public key');

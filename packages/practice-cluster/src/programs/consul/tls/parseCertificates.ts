@@ -2,7 +2,12 @@ import { X509Certificate } from 'node:crypto';
 
 const BLOCK = /-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g;
 
-/** The certificates of a PEM text in their order; what is none is passed over, as Go does. @public */
+/**
+ * The certificates of a PEM text in their order; invalid blocks are skipped, as
+ * Go does.
+ *
+ * @public
+ */
 export function parseCertificates(pem: string): X509Certificate[] {
   return (pem.match(BLOCK) ?? []).flatMap(block => {
     try {

@@ -1,7 +1,7 @@
 import { TlsSettings } from './TlsSettings';
 import { verifyCertificate } from './verifyCertificate';
 
-/** What each side of a refused connection learns. @public */
+/** The error that each side of a failed handshake sees. @public */
 export interface HandshakeFailure {
   client: string;
   server: string;

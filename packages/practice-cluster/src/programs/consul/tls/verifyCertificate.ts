@@ -1,15 +1,15 @@
 import { X509Certificate } from 'node:crypto';
 import { timestamps } from '../../../clock/timestamps';
 
-/** Signatures do not change, and calls are made twice a second. */
+/** Caches signature checks, because servers call each other twice a second. */
 const signatures = new WeakMap<
   X509Certificate,
   WeakMap<X509Certificate, boolean>
 >();
 
 /**
- * Why a certificate is not trusted, in Go's words; undefined when it is. The
- * host is looked at where one is given.
+ * Why a certificate is not trusted, in Go's words; undefined when it is. Also
+ * checks `host`, if given.
  *
  * @public
  */

@@ -11,7 +11,7 @@ import { Certificates } from '../consulSet';
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 const FROM = new Date('2026-11-01T00:00:00Z');
 
-/** An authority of its own and a server's certificate by it. */
+/** Creates a CA and a server certificate signed by it. */
 export async function makeCertificates(
   names: readonly string[] = ['server.dc1.consul', 'localhost'],
   until = '2027-11-01T00:00:00Z',
