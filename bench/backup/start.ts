@@ -27,7 +27,10 @@ export interface BackupFigures {
   blockedMs: number;
 }
 
-/** Takes one backup in a process of its own, so that no earlier run hides its memory. */
+/**
+ * Takes one backup in a separate process, so that no earlier run hides its
+ * memory.
+ */
 async function backUp(options: {
   url: string;
   directory: string;

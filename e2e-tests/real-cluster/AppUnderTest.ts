@@ -2,20 +2,25 @@ import { Survival } from '@stateful-apps/backstage-plugin-common';
 
 /** One app that the run applies, and what is known about it beforehand. */
 export interface AppUnderTest {
-  /** Names its situation in the lines of the result. */
+  /** The app's name in the report. */
   title: string;
   /** Files below `manifests/`. */
   manifests: string[];
-  /** Ending of its namespace's name. */
+  /** The suffix of its namespace. */
   namespace: string;
   statefulSet: string;
-  /** The name by which the backend is asked for its cluster; left out for the one with all rights. */
+  /**
+   * The backend's name for its cluster. Default: the one with full read access.
+   */
   cluster?: string;
   kind: 'consul' | 'web';
-  /** Where its data lie, by the name under which the API shows it. */
+  /** Its data volume, as the API shows it. */
   data: { name: string; source: string; mountPath: string };
   survival: Survival;
-  /** How many servers a Consul has, where they may share nodes; else it has three, each on a node of its own. */
+  /**
+   * The number of Consul servers, which may share nodes. Default: three, each
+   * on a separate node.
+   */
   servers?: number;
 }
 
@@ -77,7 +82,7 @@ export const CONSUL_OF_FIVE: AppUnderTest = {
   servers: 5,
 };
 
-/** Names of the pods of a Consul. */
+/** The pod names of a Consul app. */
 export function serversOf({
   statefulSet,
   servers = 3,

@@ -4,7 +4,7 @@ import { TimedTelling } from '../../packages/practice-cluster/src/scenarios';
 export interface CheckResult {
   name: string;
   outcome: 'passed' | 'failed' | 'skipped';
-  /** What was compared, what differs, or why it was left out. */
+  /** What was compared, what differs, or why it was skipped. */
   details: string[];
   seconds: number;
 }
@@ -17,21 +17,24 @@ export interface RepairTimes {
   expert: number[];
 }
 
-/** How soon our API gave a failure its names. */
+/** How soon the plugin's API reported each status of a failure. */
 export interface VerdictTimes {
   title: string;
   told: TimedTelling[];
-  /** Seconds for which an app without a leader was called healthy; left out where it always had one. */
+  /**
+   * Seconds for which a leaderless app was reported healthy; absent if it
+   * always had a leader.
+   */
   unnoticed?: number;
 }
 
-/** The goal: so long at most an app without a leader is called healthy. */
+/** The goal for how long a leaderless app may be reported healthy. */
 export const LEADERLESS_SECONDS = 3;
 
-/** Thrown by a check that does not apply here; says why. */
+/** Thrown, with the reason, by a check that does not apply. */
 export class Skip extends Error {}
 
-/** Runs checks one after another, says how each ended, and counts. */
+/** Runs checks, prints their outcomes and counts them. */
 export class Report {
   readonly results: CheckResult[] = [];
   readonly repairs: RepairTimes[] = [];
@@ -45,7 +48,10 @@ export class Report {
     this.write(`# ${line}`);
   }
 
-  /** One check: what it returns is said beside its name; what it throws fails it. */
+  /**
+   * Runs one check. Its return value is printed beside its name; an exception
+   * fails it.
+   */
   async check(
     name: string,
     run: () => Promise<string | void>,

@@ -8,7 +8,7 @@ import { Creations } from './create/creations';
 import { Scaffolder } from './create/Scaffolder';
 import { Report, Skip } from './Report';
 
-/** All are missing at first. */
+/** None of these files exists at first. */
 export interface ConsulAccessFiles {
   tokenFile: string;
   repairTokenFile: string;
@@ -27,47 +27,58 @@ export interface Run extends Omit<OpenCluster, 'close'> {
   report: Report;
   api: Api;
   scaffolder: Scaffolder;
-  /** All that is created, by templates that the backend's catalog has. */
+  /** The apps to create, as templates in the backend's catalog. */
   creations: Creations;
   apiServer: URL;
-  /** Process id of the backend. */
+  /** Process ID of the backend. */
   backendPid: number;
-  /** What the backend logs. */
+  /** The path of the backend's log. */
   backendLog: string;
-  /** Starts another one with the same configuration; whoever asks for it stops it. */
+  /**
+   * Starts another backend with the same configuration. The caller must stop
+   * it.
+   */
   startBackend(options: BackendOptions): Promise<Backend>;
   checkout: string;
-  /** Files with which the backend asks a Consul that wants a token. */
+  /** The files that the backend uses to access a Consul cluster with ACLs. */
   access(ref: AppRef): ConsulAccessFiles;
-  /** Gives the probing account its rights in one namespace. */
+  /** Grants the probe ServiceAccount its permissions in one namespace. */
   allowProbing(namespace: string): Promise<void>;
-  /** Gives them to the one that may look into few namespaces, and takes them again. */
+  /**
+   * Grants or revokes the narrow probe ServiceAccount's permissions in one
+   * namespace.
+   */
   allowNarrowProbing(namespace: string): Promise<void>;
   forbidNarrowProbing(namespace: string): Promise<void>;
-  /** Ends the token by which members of the read-only cluster are asked. */
+  /** Invalidates the probe token of the read-only cluster. */
   endProbeToken(): Promise<void>;
-  /** Gives the backend a new one in the same file. */
+  /** Writes a new probe token to the same file. */
   renewProbeToken(): Promise<void>;
-  /** Lets the probing account connect to ports of pods. */
+  /** Allows the probe ServiceAccount to connect to pod ports. */
   allowConnecting(namespace: string): Promise<void>;
-  /** Gives the repairing account its rights in one namespace. */
+  /** Grants the repair ServiceAccount its permissions in one namespace. */
   allowRepairing(namespace: string): Promise<void>;
   /** Grants the ServiceAccount that creates apps its permissions in one namespace. */
   allowCreating(namespace: string): Promise<void>;
   /** Grants the backup ServiceAccount its permissions in one namespace. */
   allowBackingUp(namespace: string): Promise<void>;
   backupStore: BackupStore;
-  /** Beginning of the names of this run's namespaces. */
+  /** The prefix of this run's namespaces. */
   prefix: string;
 }
 
-/** The cluster as our backend knows it, with all rights of the read role. */
+/**
+ * The backend's name for the cluster, with all permissions of the read role.
+ */
 export const CLUSTER = 'real';
 
-/** The same cluster by an account that may not read everything. */
+/** The same cluster, through a ServiceAccount that cannot read everything. */
 export const NARROW_CLUSTER = 'narrow';
 
-/** The same cluster by accounts with the roles of read.yaml and probe.yaml and no others; by this name nothing is created or repaired. */
+/**
+ * The same cluster with only the roles of read.yaml and probe.yaml. Nothing is
+ * created or repaired under this name.
+ */
 export const READ_ONLY_CLUSTER = 'read-only';
 
 export function namespaceOf(run: Run, app: AppUnderTest): string {
@@ -82,7 +93,7 @@ export function refOf(run: Run, app: AppUnderTest): AppRef {
   };
 }
 
-/** The tool that makes things fail; skips the check where there is none. */
+/** The driver that injects failures. Skips the check if there is none. */
 export function failuresOf(run: Run): ClusterTool {
   if (!run.tool) throw new Skip(run.noFailures);
   return run.tool;

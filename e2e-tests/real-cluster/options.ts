@@ -4,19 +4,25 @@ import { SCENARIOS } from '../../packages/practice-cluster/src/scenarios';
 
 /** What the command line asks for. */
 export interface Options {
-  /** `full`: every situation, several times where chance plays a part, with a written result. */
+  /**
+   * `full` runs every situation, repeats those that depend on chance, and
+   * writes a result file.
+   */
   extent: 'smoke' | 'full';
-  /** The kubeconfig of a cluster that is there already. */
+  /** The kubeconfig of a cluster that already exists. */
   kubeconfig?: string;
-  /** Nothing but these scenarios of failures, and `stages`. */
+  /** Runs only these failure scenarios, and `stages`. */
   scenarios?: string[];
-  /** Nothing but these stages of the run, and `scenarios`. */
+  /** Runs only these stages, and `scenarios`. */
   stages?: string[];
-  /** Keeps what the scenarios show, for the practice cluster to be held against. */
+  /**
+   * Saves the scenarios' recordings, which the practice cluster is compared
+   * with.
+   */
   record: boolean;
 }
 
-/** Reads the command line; throws a sentence when it cannot be understood. */
+/** Parses the command line. Throws a message for the user if it is invalid. */
 export function parseOptions(
   argv: string[],
   env: Record<string, string | undefined>,
@@ -50,7 +56,7 @@ export function parseOptions(
     stages: values.stages?.split(','),
     record: values.record,
     extent: values.full ? 'full' : 'smoke',
-    // Some stages run kubectl in folders of their own.
+    // Absolute, because some stages run kubectl in other directories.
     kubeconfig: kubeconfig ? resolve(kubeconfig) : undefined,
   };
 }

@@ -2,10 +2,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Comparison } from './compare/Row';
 import { Skip } from './Report';
 
-/** Whoever differed so often had the time to agree. */
+/** After this many mismatches, a comparison fails instead of being skipped. */
 const ENOUGH = 3;
 
-/** Asks again until it is so; throws the last complaint when the time is up. */
+/**
+ * Retries until `attempt` succeeds. Throws its last error after the timeout.
+ */
 export async function eventually<T>(
   withinMs: number,
   attempt: () => Promise<T>,
@@ -23,7 +25,7 @@ export async function eventually<T>(
   }
 }
 
-/** Ends {@link eventually} at once: asking again cannot help. */
+/** Ends {@link eventually} at once, because a retry cannot help. */
 export class Final extends Error {
   constructor(readonly reason: Error) {
     super(reason.message);
@@ -31,8 +33,9 @@ export class Final extends Error {
 }
 
 /**
- * Compares until nothing differs; what still differs at the end is thrown, all
- * of it. What is over before that is skipped, unless it has differed too often.
+ * Compares until nothing differs, and throws all remaining differences at the
+ * timeout. If the situation ends first, the check is skipped, unless it has
+ * already differed too often.
  */
 export async function agree(
   withinMs: number,

@@ -12,11 +12,13 @@ export interface ShellOptions {
   input?: string;
   timeoutMs?: number;
   env?: NodeJS.ProcessEnv;
-  /** Passes what the program says on standard error through, line by line as it comes. */
+  /** Forwards the program's standard error as it arrives. */
   echo?: boolean;
 }
 
-/** Runs a program to its end; a code other than 0 is an answer, not an error. */
+/**
+ * Runs a program until it exits. A non-zero exit code is returned, not thrown.
+ */
 export function shell(
   program: string,
   args: string[],
@@ -45,7 +47,8 @@ export function shell(
           (signal ? `ended by ${signal}` : ''),
       }),
     );
-    // A program that never reads its input closes the pipe; how it ended tells enough.
+    // A program that never reads its input closes the pipe; its exit code is
+    // enough.
     child.stdin.on('error', () => {});
     child.stdin.end(options.input ?? '');
   });

@@ -32,10 +32,16 @@ import { foreignConsul } from './stages/foreignManifests';
 import { READ_ONLY_APPS } from './stages/readOnly';
 import { readConsulVersion } from './truth/consulVersion';
 
-/** One of each kind: it heals, it needs a person, all is lost, it does not heal. */
+/**
+ * One of each kind: recovers automatically, requires action, loses everything,
+ * and never recovers.
+ */
 const SMOKE_SCENARIOS = ['one-lost', 'two-lost', 'all-lost', 'crash-loop'];
 
-/** The whole run on a cluster that is open; what it makes there carries `prefix`. */
+/**
+ * Runs everything on an open cluster. The names of the objects it creates start
+ * with `prefix`.
+ */
 export async function testCluster(
   report: Report,
   cluster: OpenCluster,

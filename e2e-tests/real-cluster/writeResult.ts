@@ -13,7 +13,7 @@ interface Origin {
   commit: string;
 }
 
-/** Writes the result of a full run for people to read; answers its path. */
+/** Writes the result of a full run as Markdown, and returns the file's path. */
 export async function writeResult(
   checkout: string,
   report: Report,
@@ -38,7 +38,10 @@ ${checksTable(report)}
   return FILE;
 }
 
-/** Adds the result of some stages to that of the last full run, which stays as it is; answers its path. */
+/**
+ * Appends the result of a partial run to that of the last full run. Returns the
+ * file's path.
+ */
 export async function appendResult(
   checkout: string,
   report: Report,

@@ -12,7 +12,7 @@ import {
 import { appPath } from './appPath';
 import { signIn } from './signIn';
 
-/** What Backstage says of an error, or whoever else answered. */
+/** The message of a Backstage error, or the start of any other body. */
 function errorWords(body: string): string {
   try {
     return JSON.parse(body).error.message;
@@ -33,13 +33,13 @@ export class Api {
     return (await this.get(`/api/stateful-apps/apps?${query}`)) as AppListView;
   }
 
-  /** What would happen to an app; `question` as the API takes it. */
+  /** Requests a forecast; `question` is the request body. */
   async forecast(ref: AppRef, question: object): Promise<ForecastView> {
     const path = `${appPath(ref)}/forecast`;
     return (await this.post(path, question)) as ForecastView;
   }
 
-  /** The same API for the guest, where it wants a person. */
+  /** The same API as the guest user, for routes that require a user. */
   async forGuest(): Promise<Api> {
     return new Api(this.baseUrl, await signIn(this.baseUrl));
   }
@@ -70,7 +70,7 @@ export class Api {
     return JSON.parse(body);
   }
 
-  /** Lets a client of the gateway speak as our backend does. */
+  /** An AuthService with which a gateway client acts as the backend plugin. */
   asPlugin(): AuthService {
     const auth: Pick<
       AuthService,

@@ -1,6 +1,6 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 
-/** Where our API has an app. */
+/** An app's path in the plugin's API. */
 export function appPath({ cluster, namespace, name }: AppRef): string {
   return `/api/stateful-apps/apps/${cluster}/${namespace}/${name}`;
 }

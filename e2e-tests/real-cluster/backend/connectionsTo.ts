@@ -1,6 +1,9 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 
-/** How many established TCP connections a process has to a port; nothing where the system does not tell. */
+/**
+ * How many established TCP connections a process has to a port; undefined
+ * without `/proc/net/tcp`.
+ */
 export function connectionsTo(pid: number, server: URL): number | undefined {
   if (!existsSync('/proc/net/tcp')) return undefined;
   const port = Number(server.port || 443)
@@ -26,7 +29,7 @@ function socketsOf(pid: number): Set<string> {
       const inode = target.match(/^socket:\[(\d+)\]$/)?.[1];
       if (inode) sockets.add(inode);
     } catch {
-      // Closed between the listing and the look.
+      // The descriptor was closed after the listing.
     }
   }
   return sockets;

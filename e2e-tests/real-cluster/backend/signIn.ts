@@ -1,4 +1,4 @@
-/** Signs the guest in; answers the token of a person. */
+/** Signs in as the guest and returns the user token. */
 export async function signIn(baseUrl: string): Promise<string> {
   const response = await fetch(`${baseUrl}/api/auth/guest/refresh`, {
     method: 'POST',

@@ -20,17 +20,20 @@ export interface Backend {
   pid: number;
   logFile: string;
   access(ref: AppRef): ConsulAccessFiles;
-  /** Holds the token by which members of the read-only cluster are asked. */
+  /** Holds the probe token of the read-only cluster. */
   probeTokenFile: string;
   backupStore: BackupStore;
   stop(): Promise<void>;
 }
 
-/** What one of several backends has of its own. */
+/** The settings that differ between several backends. */
 export interface BackendOptions {
-  /** Connection string of a PostgreSQL that others may share; else it has a file. */
+  /**
+   * Connection string of a PostgreSQL database, which backends can share.
+   * Default: SQLite.
+   */
   database?: string;
-  /** Tells its log from those of others. */
+  /** Distinguishes its log from those of other backends. */
   name?: string;
   /** Replace the run's namespaces for creation, repairs and backups. */
   namespaces?: string[];
@@ -39,15 +42,20 @@ export interface BackendOptions {
   useAppSecrets?: boolean;
 }
 
-/** How each that was started is stopped. */
+/** The stop function of each started backend. */
 const stops: Array<() => Promise<void>> = [];
 
-/** Stops those that a run which ended early has left, and takes their tokens away. */
+/**
+ * Stops the backends that an aborted run has left, and deletes their tokens.
+ */
 export async function stopBackends(): Promise<void> {
   await Promise.all(stops.map(stop => stop()));
 }
 
-/** Starts `packages/backend` as a process of its own and waits until it knows the cluster. */
+/**
+ * Starts `packages/backend` as a separate process and waits until it knows the
+ * cluster.
+ */
 export async function startBackend(
   checkout: string,
   settings: {
@@ -60,7 +68,7 @@ export async function startBackend(
     repaired: string[];
     /** Namespaces whose apps can be backed up. */
     backedUp: string[];
-    /** Consul clusters that want a token. */
+    /** Consul clusters that require an ACL token. */
     guarded: AppRef[];
     /** Consul clusters that have a `snapshotToken` and no `repairToken`. */
     restored: AppRef[];
@@ -166,7 +174,7 @@ async function ended(child: ChildProcess): Promise<void> {
   const exit = new Promise(resolve => child.once('exit', resolve));
   const force = setTimeout(() => child.kill('SIGKILL'), 15_000);
   child.kill('SIGTERM');
-  // One that is stopped does not hear it.
+  // A suspended process handles the signal only once it resumes.
   child.kill('SIGCONT');
   await exit;
   clearTimeout(force);

@@ -14,10 +14,13 @@ import {
   READ_ONLY_CLUSTER,
 } from '../Run';
 
-/** Backends that share a database go on with what another one has saved. */
+/** Shared, so that backends with one database can use each other's backups. */
 const BACKUP_KEY = randomBytes(32).toString('base64');
 
-/** The whole configuration of a backend that reads one cluster by several accounts; answers the file's path. */
+/**
+ * Writes the config of a backend that reads one cluster through several
+ * ServiceAccounts. Returns the file's path.
+ */
 export async function writeConfig(
   directory: string,
   settings: {
@@ -37,7 +40,10 @@ export async function writeConfig(
     backedUp: string[];
     backupStore: BackupStore;
     useAppSecrets?: boolean;
-    /** Connection string of a PostgreSQL; else it has a file. */
+    /**
+     * Connection string of a PostgreSQL database, which backends can share.
+     * Default: SQLite.
+     */
     database?: string;
   },
 ): Promise<string> {
@@ -77,14 +83,14 @@ export async function writeConfig(
             client: 'better-sqlite3',
             connection: { directory: join(directory, 'database') },
           },
-      // What the backend itself offers to templates.
+      // Offers the backend's own actions to templates.
       actions: { pluginSources: ['stateful-apps'] },
       auth: {
         externalAccess: [
           {
             type: 'static',
-            // The subject of our own backend: the gateway serves nobody else,
-            // and its streams are tested from outside too.
+            // The gateway serves only this subject, and the tests call its
+            // streams directly.
             options: { token, subject: 'plugin:stateful-apps' },
           },
         ],
@@ -161,7 +167,7 @@ export async function writeConfig(
       repair: {
         enabled: true,
         backupKey: BACKUP_KEY,
-        // Little enough for a test to have more.
+        // Small enough for a test to exceed it.
         maxBackupMiB: 32,
         clusters: [
           {

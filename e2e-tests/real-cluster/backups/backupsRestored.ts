@@ -258,7 +258,8 @@ async function restoredByHand(
     .map(({ Node }) => Node.Address)
     .filter(address => !running.includes(address));
   if (dead.length > 0) throw new Error(`The catalog serves ${dead}.`);
-  // Followers install the snapshot after the leader has answered, and the client needs a server.
+  // Followers install the snapshot after the leader has responded, and the
+  // client needs a server.
   const check = async () => {
     await run.kubectl.mustExec(namespace, 'consul-client', READ_A_KEY);
     return keys.expectAll();

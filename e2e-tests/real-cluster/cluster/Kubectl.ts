@@ -29,7 +29,7 @@ function inPod(namespace: string, pod: string, command: string[]): string[] {
 export class Kubectl {
   constructor(readonly program: string, readonly kubeconfig: string) {}
 
-  /** Runs it; a code other than 0 is an answer. */
+  /** Runs kubectl. A non-zero exit code is returned, not thrown. */
   try(args: string[], options: { input?: string; timeoutMs?: number } = {}) {
     return shell(
       this.program,
@@ -38,7 +38,9 @@ export class Kubectl {
     );
   }
 
-  /** Runs it and gives what it prints; throws what it complains about. */
+  /**
+   * Runs kubectl and returns its output. Throws its error output on failure.
+   */
   async run(
     args: string[],
     options: { input?: string; timeoutMs?: number } = {},
@@ -70,7 +72,10 @@ export class Kubectl {
     );
   }
 
-  /** Runs a shell script in which `kubectl` is this one, and gives what it prints. */
+  /**
+   * Runs a shell script whose `kubectl` uses this cluster, and returns its
+   * output.
+   */
   async script(text: string, timeoutMs?: number): Promise<string> {
     const { code, stdout, stderr } = await shell(
       'sh',
@@ -88,7 +93,10 @@ export class Kubectl {
     return stdout;
   }
 
-  /** Runs a command in a container; a code other than 0 is an answer. */
+  /**
+   * Runs a command in a container. A non-zero exit code is returned, not
+   * thrown.
+   */
   exec(
     namespace: string,
     pod: string,
@@ -98,7 +106,9 @@ export class Kubectl {
     return this.try(inPod(namespace, pod, command), { timeoutMs });
   }
 
-  /** Runs a command in a container and gives what it prints; throws what it complains about. */
+  /**
+   * Runs a command in a container and returns its output. Throws on failure.
+   */
   async mustExec(
     namespace: string,
     pod: string,

@@ -4,7 +4,10 @@ import { Kubectl } from './Kubectl';
 const STARTED = /Starting to serve on (\S+)/;
 const LIMIT_MS = 20_000;
 
-/** `kubectl proxy`: the API server over plain HTTP on loopback, for those who ask many times a second. */
+/**
+ * `kubectl proxy`: the API server over plain HTTP on loopback, for callers that
+ * send many requests a second.
+ */
 export class KubectlProxy {
   static async start(kubectl: Kubectl): Promise<KubectlProxy> {
     const child = spawn(

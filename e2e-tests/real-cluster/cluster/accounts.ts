@@ -1,15 +1,17 @@
 import { Kubectl } from './Kubectl';
 import { manifest, readRbac, without } from './manifest';
 
-/** Tokens of the accounts that the backend gets, and no others. */
+/** The only ServiceAccount tokens that the backend gets. */
 export interface Accounts {
   read: string;
-  /** As `read`, but for one resource. */
+  /** Like `read`, but without access to one resource. */
   narrow: string;
   probe: string;
-  /** As `probe`, but for few namespaces, and without the kubelets. */
+  /**
+   * Like `probe`, but limited to a few namespaces and without kubelet access.
+   */
   narrowProbe: string;
-  /** As `narrowProbe`, but bound to a Secret. */
+  /** Like `narrowProbe`, but bound to a Secret. */
   boundProbe: string;
   /** Creates and deletes apps. */
   create: string;
@@ -17,18 +19,27 @@ export interface Accounts {
   repair: string;
   /** Takes backups. */
   backup: string;
-  /** Deletes the Secret to which `boundProbe` is bound, so that it counts no longer. */
+  /**
+   * Deletes the Secret to which `boundProbe` is bound, which invalidates the
+   * token.
+   */
   endBoundProbe(): Promise<void>;
-  /** Gives the probing account its rights in one namespace. */
+  /** Grants the probe ServiceAccount its permissions in one namespace. */
   allowProbing(namespace: string): Promise<void>;
-  /** Gives the narrow one its rights in one namespace, and takes them again. */
+  /**
+   * Grants or revokes the narrow probe ServiceAccount's permissions in one
+   * namespace.
+   */
   allowNarrowProbing(namespace: string): Promise<void>;
   forbidNarrowProbing(namespace: string): Promise<void>;
-  /** Lets the probing account connect to ports of pods. */
+  /** Allows the probe ServiceAccount to connect to pod ports. */
   allowConnecting(namespace: string): Promise<void>;
-  /** Gives the creating account its rights in one namespace. */
+  /**
+   * Grants the ServiceAccount that creates apps its permissions in one
+   * namespace.
+   */
   allowCreating(namespace: string): Promise<void>;
-  /** Gives the repairing account its rights in one namespace. */
+  /** Grants the repair ServiceAccount its permissions in one namespace. */
   allowRepairing(namespace: string): Promise<void>;
   /** Grants the backup ServiceAccount its permissions in one namespace. */
   allowBackingUp(namespace: string): Promise<void>;

@@ -5,11 +5,11 @@ import { Kubectl } from './Kubectl';
 /** Where the API server is and how its certificate is verified. */
 export interface Connection {
   url: string;
-  /** PEM in base64; left out where a public authority signs. */
+  /** PEM in base64. Absent if a public CA signed the certificate. */
   caData?: string;
 }
 
-/** Reads it from the kubeconfig's current context. */
+/** Reads the connection from the kubeconfig's current context. */
 export async function readConnection(kubectl: Kubectl): Promise<Connection> {
   const view = JSON.parse(
     await kubectl.run(['config', 'view', '--minify', '--raw', '--output=json']),

@@ -4,24 +4,27 @@ import { join } from 'node:path';
 
 const NOTICE = join(tmpdir(), 'stateful-cluster-disturbed');
 
-/** Something that is out of order. */
+/** An injected failure that must be undone. */
 interface Disturbance {
   restore: () => Promise<void>;
-  /** There while it is put right. */
+  /** Set while `restore` runs. */
   underWay?: Promise<void>;
 }
 
 const pending = new Set<Disturbance>();
 let isRunOver = false;
 
-/** Throws once the run is over: nobody would put right what is disturbed then. */
+/**
+ * Throws once the run is over, because a failure injected then would never be
+ * undone.
+ */
 export function assertMayDisturb(): void {
   if (isRunOver) throw new Error('The run is over: nothing is disturbed now.');
 }
 
 /**
- * Works while something of the whole cluster is out of order, and puts it
- * right after. Until then a file tells whoever else uses the cluster.
+ * Runs `work` during a cluster-wide failure, then calls `restore`. Meanwhile a
+ * notice file warns other users of the cluster.
  */
 export async function disturb<T>(
   work: () => Promise<T>,
@@ -39,14 +42,15 @@ export async function disturb<T>(
 }
 
 /**
- * Ends the run for all who disturb the cluster, and puts right what one that was
- * stopped has left out of order; answers why something still is.
+ * Forbids further failures, and undoes those that an aborted run has left.
+ * Returns the errors of the restores that failed.
  */
 export async function putAllRight(): Promise<unknown[]> {
   isRunOver = true;
   const failures: unknown[] = [];
   for (const disturbance of pending) {
-    // What stops a run may stop this, too: then it is tried again.
+    // The signal that aborted the run may also interrupt a restore, so retry
+    // it.
     await disturbance.underWay?.catch(() => {});
     await putRight(disturbance).catch(error => failures.push(error));
   }

@@ -25,7 +25,7 @@ export async function readRbac(
   return objects;
 }
 
-/** The same objects without any right to one resource. */
+/** The same objects without any permission on one resource. */
 export function without(objects: RbacObject[], resource: string): RbacObject[] {
   return objects.map(object => ({
     ...object,

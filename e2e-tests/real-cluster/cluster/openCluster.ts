@@ -10,7 +10,7 @@ export interface OpenCluster {
   kubectl: Kubectl;
   /** Set if the tests may make nodes and storage fail. */
   tool?: ClusterTool;
-  /** Why they may not. */
+  /** Why failures cannot be injected. */
   noFailures?: string;
   /** The names of the worker nodes, sorted. */
   workers: string[];

@@ -1,12 +1,12 @@
 import { Kubectl } from './Kubectl';
 
-/** Takes away what a run made in the cluster; does not wait for its end. */
+/** Deletes what a run created in the cluster, without waiting. */
 export async function removeAll(
   kubectl: Kubectl,
   prefix: string,
 ): Promise<void> {
   await remove(kubectl, prefix, 'namespaces,clusterroles,clusterrolebindings');
-  // The reading role has a part in the namespace of the nodes' leases.
+  // The read role includes a Role in the namespace of the node Leases.
   const leases = ['--namespace', 'kube-node-lease'];
   await remove(kubectl, prefix, 'roles,rolebindings', leases);
 }

@@ -1,14 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
 
-/** One field: where our answer has it, and where the cluster's own tools have it. */
+/**
+ * One field to compare: how to read it from the plugin's response, and from the
+ * cluster's own tools.
+ */
 export interface Row<Ours, Truth> {
   field: string;
   ours(view: Ours): unknown;
-  /** `view` is for fields of which several values are right. */
+  /** `view` is for fields with several acceptable values. */
   truth(truth: Truth, view: Ours): unknown;
 }
 
-/** What came of comparing. */
+/** The result of a comparison. */
 export interface Comparison {
   /** How many fields were compared. */
   fields: number;
@@ -16,7 +19,7 @@ export interface Comparison {
   differences: string[];
 }
 
-/** Compares one object by a table; every difference is reported, not the first. */
+/** Compares one object row by row, and reports every difference. */
 export function compareRows<Ours, Truth>(
   subject: string,
   rows: Array<Row<Ours, Truth>>,
@@ -38,7 +41,9 @@ export function compareRows<Ours, Truth>(
   return { fields: rows.length, differences };
 }
 
-/** Compares which objects there are, and those that both sides have by `compare`. */
+/**
+ * Compares which objects exist, then calls `compare` for those on both sides.
+ */
 export function compareSets<Ours, Truth>(
   subject: string,
   ours: ReadonlyMap<string, Ours>,

@@ -31,7 +31,7 @@ const quorumRows: Array<Row<AppView, ConsulTruth>> = [
   },
 ];
 
-/** Members and quorum against Consul's own command line. */
+/** Compares members and quorum with Consul's CLI. */
 export function compareConsul(view: AppView, truth: ConsulTruth): Comparison {
   return add(
     compareRows('quorum', quorumRows, view, truth),
@@ -40,9 +40,9 @@ export function compareConsul(view: AppView, truth: ConsulTruth): Comparison {
 }
 
 /**
- * Members alone against Consul's own command line.
+ * Compares only the members with Consul's CLI.
  *
- * @param leaving - a server that is taking its leave.
+ * @param leaving - a server that is leaving.
  */
 export function compareMembers(
   view: AppView,

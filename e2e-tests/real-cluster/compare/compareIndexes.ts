@@ -2,17 +2,20 @@ import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { ConsulTruth } from '../truth/ConsulTruth';
 import { Comparison } from './Row';
 
-/** After such a silence a follower stands for election. */
+/** After this long without contact, a follower starts an election. */
 const HEARTBEAT_MS = 5_000;
 
-/** The figure itself is another at every moment. */
+/** Compares a category, because the exact figure changes constantly. */
 function contactOf(milliseconds: number | undefined): string {
   if (milliseconds === undefined) return 'never';
   if (milliseconds === 0) return 'none, as it leads';
   return milliseconds < HEARTBEAT_MS ? 'of late' : 'long ago';
 }
 
-/** Log indexes and terms grow with time: ours must lie between two readings of Consul's own, one before it and one after. */
+/**
+ * Log indexes and terms grow over time, so the plugin's value must be between
+ * Consul's readings from before and after it.
+ */
 export function compareIndexes(
   view: AppView,
   before: ConsulTruth,

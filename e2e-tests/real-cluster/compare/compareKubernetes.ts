@@ -11,7 +11,7 @@ import { add, compareRows, compareSets, Comparison } from './Row';
 import { setRows } from './setRows';
 import { volumeRows, VolumeTruth } from './volumeRows';
 
-/** The set, its identities and their data, against what kubectl says. */
+/** Compares the StatefulSet, its replicas and their volumes with kubectl. */
 export function compareKubernetes(
   app: AppUnderTest,
   view: AppView,
@@ -70,12 +70,12 @@ function volumeTruth(
   const claimName = `${name}-${pod}`;
   const claim = truth.claims.get(claimName);
   const volume = claim && truth.volumes.get(claim.spec.volumeName);
-  // Nobody can tell what data outlive before there is a place for them.
+  // Whether data survives is unknown until its volume exists.
   const survival = volume ? app.survival : 'unknown';
   return { survival, mountPath, source, claimName, claim, volume };
 }
 
-/** Replicas by ordinal, and pods of the set that are beyond them. */
+/** The replicas by ordinal, and any surplus pods of the StatefulSet. */
 function expectedNames({
   statefulSet,
   pods,

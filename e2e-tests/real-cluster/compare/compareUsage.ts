@@ -2,7 +2,7 @@ import { VolumeView } from '@stateful-apps/backstage-plugin-common';
 import { VolumeUsage } from '../truth/readUsage';
 import { compareRows, Comparison, Row } from './Row';
 
-/** Disks are written to between two readings. */
+/** A tolerance, because disk usage changes between two readings. */
 const SLACK = 0.1;
 
 const usageRows: Array<Row<VolumeView, VolumeUsage>> = [
@@ -28,7 +28,7 @@ const usageRows: Array<Row<VolumeView, VolumeUsage>> = [
   },
 ];
 
-/** How full a volume is, against what its kubelet says. */
+/** Compares a volume's usage with its kubelet's figures. */
 export function compareUsage(
   subject: string,
   view: VolumeView,
@@ -37,7 +37,9 @@ export function compareUsage(
   return compareRows(subject, usageRows, view, usage);
 }
 
-/** Our figure where it is as good as theirs, else theirs. */
+/**
+ * The plugin's figure if it is within the tolerance, otherwise the kubelet's.
+ */
 function near(theirs: number, ours: number | undefined): number {
   return ours !== undefined && Math.abs(ours - theirs) <= SLACK * theirs
     ? ours

@@ -26,7 +26,7 @@ const pageRows: Array<Row<IdentityView, string>> = [
   },
 ];
 
-/** What an identity serves against the file in its volume. */
+/** Compares the page that a replica serves with the file in its volume. */
 export function compareWeb(identity: IdentityView, html: string): Comparison {
   return compareRows(`page of ${identity.name}`, pageRows, identity, html);
 }

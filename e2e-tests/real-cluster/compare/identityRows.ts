@@ -5,14 +5,14 @@ import { condition, reasonOf, restartsOf, revisionOf } from './podTruth';
 import { Row } from './Row';
 import { waitedFor } from './waitedFor';
 
-/** An identity with what kubectl says about its pod, if it has one. */
+/** What kubectl reports for a replica and its pod, if it has one. */
 export interface IdentityTruth {
   all: KubernetesTruth;
   pod?: KubernetesObject;
   node?: KubernetesObject;
 }
 
-/** The pod and the place of one identity. */
+/** The fields of one replica's pod and placement. */
 export const identityRows: Array<Row<IdentityView, IdentityTruth>> = [
   {
     field: 'uid',
@@ -82,7 +82,7 @@ export const identityRows: Array<Row<IdentityView, IdentityTruth>> = [
   },
   {
     field: 'waits for',
-    // A sentence that names the pod.
+    // `waitsFor` is a sentence that names the pod.
     ours: ({ waitsFor }) => waitsFor?.match(/[\w-]+-\d+/)?.[0] ?? waitsFor,
     truth: ({ all }, { name }) => waitedFor(all, name),
   },

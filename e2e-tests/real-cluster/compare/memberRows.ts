@@ -2,18 +2,18 @@ import { MemberView } from '@stateful-apps/backstage-plugin-common';
 import { MemberLine, PeerLine } from '../truth/ConsulTruth';
 import { Row } from './Row';
 
-/** One member as Consul's own command line has it. */
+/** One member, as Consul's CLI reports it. */
 export interface MemberTruth {
   /** The servers that have answered, by pod. */
   asked: string[];
   member: MemberLine;
-  /** Its line in the raft configuration, if it has one. */
+  /** Its line in the Raft configuration, if it has one. */
   peer?: PeerLine;
 }
 
 const podOf = (ordinal: number) => `consul-${ordinal}`;
 
-/** Who a member is, which does not change while it runs. */
+/** A member's identity, which does not change while it runs. */
 const whoRows: Array<Row<MemberView, MemberTruth>> = [
   {
     field: 'address',
@@ -43,7 +43,8 @@ export const memberRows: Array<Row<MemberView, MemberTruth>> = [
   {
     field: 'gossip',
     ours: view => view.gossip,
-    // Servers may disagree for a while: what one of them says is not wrong.
+    // Servers may disagree for a while, so accept any status that one of them
+    // reports.
     truth: ({ member }, { gossip }) =>
       member.statuses.find(status => status === gossip) ?? member.statuses,
   },
@@ -51,7 +52,7 @@ export const memberRows: Array<Row<MemberView, MemberTruth>> = [
     field: 'seen alive by',
     ours: view => view.seenAliveBy?.map(podOf),
     truth: ({ member, asked }, { seenAliveBy = [] }) => {
-      // Our own way to a server may be open where kubectl has none.
+      // The plugin may reach a server that kubectl cannot.
       const others = seenAliveBy.map(podOf).filter(pod => !asked.includes(pod));
       return [...member.aliveTo, ...others].sort();
     },
@@ -68,14 +69,17 @@ export const memberRows: Array<Row<MemberView, MemberTruth>> = [
   },
 ];
 
-/** A server that takes its leave. When it is out of raft, and who has heard of it, is another thing at each moment. */
+/**
+ * A leaving server. Its Raft membership, and which members know of the leave,
+ * change too fast to compare.
+ */
 export const leavingRows: Array<Row<MemberView, MemberTruth>> = [
   ...whoRows,
   {
     field: 'gossip',
     ours: view => view.gossip,
     truth: ({ member }, { gossip }) => {
-      // It knows that it goes before the others do.
+      // The server knows that it is leaving before the others do.
       const right: string[] = [...member.statuses, 'leaving', 'left'];
       return right.includes(gossip) ? gossip : member.statuses;
     },

@@ -26,7 +26,10 @@ export function condition(
   return conditionOf(object, type)?.status;
 }
 
-/** Restarts as `kubectl get pods` counts them: of init containers that end only until the pod is initialised. */
+/**
+ * Restarts as `kubectl get pods` counts them: init containers other than
+ * sidecars count only until the pod is initialized.
+ */
 export function restartsOf(pod: KubernetesObject): number {
   const isSidecar = ({ name }: Status) =>
     pod.spec.initContainers.some(
@@ -42,7 +45,10 @@ export function restartsOf(pod: KubernetesObject): number {
   ].reduce((sum, status) => sum + status.restartCount, 0);
 }
 
-/** The reason that matters most: trouble of a container, then of the pod, then of its scheduling, then what it still waits for. */
+/**
+ * The most important reason: a container's problem, then the pod's, then
+ * scheduling, then what the pod still waits for.
+ */
 export function reasonOf(pod: KubernetesObject): string | undefined {
   const states = [
     ...statuses(pod, 'initContainerStatuses'),
@@ -62,7 +68,7 @@ export function reasonOf(pod: KubernetesObject): string | undefined {
   ].find(reason => reason !== undefined);
 }
 
-/** Which of the set's revisions the pod has. */
+/** Which of the StatefulSet's revisions the pod has. */
 export function revisionOf(
   pod: KubernetesObject,
   statefulSet: KubernetesObject,

@@ -10,7 +10,10 @@ const FACTORS = new Map<string, number>([
   ['T', 1e12],
 ]);
 
-/** Bytes of a Kubernetes quantity, read apart from the product's own parser. */
+/**
+ * Bytes of a Kubernetes quantity, parsed independently of the product's own
+ * parser.
+ */
 export function quantity(text: string | undefined): number | undefined {
   const match = text?.match(/^(\d+(?:\.\d+)?)([A-Za-z]*)$/);
   if (!match) return undefined;

@@ -3,19 +3,19 @@ import { KubernetesObject } from '../cluster/Kubectl';
 import { quantity } from './quantity';
 import { Row } from './Row';
 
-/** What is known of one volume of one identity from outside. */
+/** What is known about one replica's volume, independently of the plugin. */
 export interface VolumeTruth {
-  /** Worked out by hand for each app: no tool of the cluster tells it. */
+  /** Declared for each app, because no cluster tool reports it. */
   survival: Survival;
   mountPath: string;
   source: string;
-  /** The claim that its template gives it, whether it exists or not. */
+  /** The PVC name from the template, whether or not the PVC exists. */
   claimName?: string;
   claim?: KubernetesObject;
   volume?: KubernetesObject;
 }
 
-/** One volume with its claim and what the claim is bound to. */
+/** One volume with its PVC and what the PVC is bound to. */
 export const volumeRows: Array<Row<VolumeView, VolumeTruth>> = [
   {
     field: 'survival',

@@ -3,9 +3,9 @@ import { KubernetesTruth } from '../truth/KubernetesTruth';
 import { condition } from './podTruth';
 
 /**
- * The pod that an identity waits for, by the order in which Kubernetes says
- * that it works: pods are made upwards and updated downwards, and each waits
- * until those before it are ready.
+ * The pod that a replica waits for, in Kubernetes' documented order: pods are
+ * created in ascending and updated in descending order, each after the previous
+ * ones are ready.
  */
 export function waitedFor(
   { statefulSet, pods }: KubernetesTruth,

@@ -31,7 +31,7 @@ interface TaskEvent {
   };
 }
 
-/** The scaffolder's API, as the guest who is signed in. */
+/** The scaffolder's API, as the guest user. */
 export class Scaffolder {
   constructor(private readonly baseUrl: string) {}
 

@@ -11,7 +11,10 @@ const STEPS = [
   'ready',
 ];
 
-/** The log has each step that an identity passes, once; a server may be ready before it votes. */
+/**
+ * Asserts that the log has each replica's steps exactly once. A server may be
+ * ready before it is a voter.
+ */
 function mustTellSteps(text: string, creation: Creation): void {
   const { preset, persistence, volume } = creation.input as {
     preset?: string;
@@ -43,10 +46,10 @@ function mustTellSteps(text: string, creation: Creation): void {
 }
 
 /**
- * The action makes the app, its task tells of each identity, and a second run
- * finds nothing to do.
+ * Checks that the action creates the app, its task reports each replica, and a
+ * second run changes nothing.
  *
- * @returns all that both tasks told.
+ * @returns the output of both tasks.
  */
 export async function appCreated(
   run: Run,

@@ -2,7 +2,10 @@ import { Run } from '../Run';
 import { refused } from './created';
 import { Creations } from './creations';
 
-/** What must be refused is refused before anything is written, and the log says why. */
+/**
+ * Invalid input is refused before anything is written, and the log gives the
+ * reason.
+ */
 export async function badInput(run: Run, creations: Creations): Promise<void> {
   const { namespace } = creations.dryRun.ref;
   await run.kubectl.run([

@@ -3,10 +3,9 @@ import { inNamespace, mustNotTell } from './created';
 import { Creation } from './creations';
 
 /**
- * TLS and ACLs hold on real Consul: they let in the clients that they should,
- * and nobody else.
+ * Checks that TLS and ACLs on a real Consul admit only the intended clients.
  *
- * @param told - by the tasks that created it.
+ * @param told - the output of the tasks that created the app.
  */
 export async function consulGuarded(
   run: Run,
@@ -68,10 +67,13 @@ export async function consulGuarded(
   );
 }
 
-/** Longer than any word, and than the lines that frame a certificate. */
+/** Matches runs longer than any word, including those in PEM header lines. */
 const KEY = /[A-Za-z0-9+/=-]{20,}/g;
 
-/** All that was generated: each value as it is stored, and each key in its text, whatever stands around it. */
+/**
+ * All generated secrets: each value as stored, and each key found inside its
+ * text.
+ */
 async function secretsOf(run: Run, creation: Creation): Promise<string[]> {
   const secrets = await run.kubectl.get([
     ...inNamespace(creation),

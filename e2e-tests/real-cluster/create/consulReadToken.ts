@@ -9,14 +9,17 @@ import { Creation } from './creations';
 const PAGE = 'consul-access.md';
 const WITHIN_MS = 120_000;
 
-/** Consul with TLS, encrypted gossip and ACLs: a whole verdict with a token that may read, and honest words without one. */
+/**
+ * Consul with TLS, gossip encryption and ACLs gets a full status with a read
+ * token, and an accurate explanation without one.
+ */
 export async function consulReadToken(
   run: Run,
   { ref }: Creation,
 ): Promise<void> {
   const { report, kubectl } = run;
   const access = run.access(ref);
-  /** Runs what a page of the documentation says, with this app's names. */
+  /** Runs the commands of a documentation section, with this app's names. */
   const follow = async (
     heading: string,
     names: Record<string, string> = {},
@@ -44,7 +47,7 @@ export async function consulReadToken(
       ...['--namespace', ref.namespace, 'exec', `${ref.name}-0`, '--'],
       ...['consul', ...command],
     ]);
-  /** Waits until the app is in a state, with these words. */
+  /** Waits until the app has this state and a matching status message. */
   const told = (
     name: string,
     state: AppView['verdict']['state'],

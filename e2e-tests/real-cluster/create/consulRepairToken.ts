@@ -10,7 +10,10 @@ import {
 } from '../truth/consulVersion';
 import { Creation } from './creations';
 
-/** Consul with TLS and access control is repaired with a token that may, and with no other. */
+/**
+ * Consul with TLS and ACLs can be repaired only with a token that has the
+ * required ACL permissions.
+ */
 export async function consulRepairToken(
   run: Run,
   { ref }: Creation,
@@ -21,7 +24,10 @@ export async function consulRepairToken(
     run.report.check(`repair token: ${name}`, look);
   await run.allowRepairing(ref.namespace);
   const version = await readConsulVersion(run, ref.namespace, `${ref.name}-0`);
-  /** Approves that the leader's pod is replaced: it hands over first, for which Consul wants a token. */
+  /**
+   * Approves a restart of the leader's pod. That transfers leadership first,
+   * which requires an ACL token.
+   */
   const restartLeader = () =>
     eventually(60_000, async () => {
       const { identities } = await run.api.app(ref);

@@ -16,7 +16,7 @@ import { serverLeavesFirst } from './serverLeavesFirst';
 import { serversReplaced } from './serversReplaced';
 import { strangersRefused } from './strangersRefused';
 
-/** Creating, with real tasks of the scaffolder. */
+/** Creates apps with real scaffolder tasks. */
 export async function createApps(
   run: Run,
   extent: 'smoke' | 'full',
@@ -53,7 +53,8 @@ export async function createApps(
     }
     for (const creation of Object.values(consuls)) {
       await appCreated(run, creation);
-      // With the servers of all these, others beside them do not answer in time.
+      // Deletes each app, because with all of them running other servers time
+      // out.
       const set = `statefulset/${creation.ref.name}`;
       await run.kubectl.run([
         ...inNamespace(creation),

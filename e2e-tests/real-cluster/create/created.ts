@@ -3,7 +3,7 @@ import { Run } from '../Run';
 import { Creation } from './creations';
 import { TaskEnd } from './Scaffolder';
 
-/** A task that must complete; complains with its whole log. */
+/** Runs a task that must complete. Otherwise throws its whole log. */
 export async function completed(
   run: Run,
   creation: Creation,
@@ -15,14 +15,17 @@ export async function completed(
   return end;
 }
 
-/** Complains where the log has none of these words. */
+/** Throws if the log does not match. */
 export function mustSay(text: string, words: RegExp): void {
   if (!words.test(text)) {
     throw new Error(`The log does not say ${words}:\n${text}`);
   }
 }
 
-/** Complains where the backend's log or this text has one of these secrets, without repeating it. */
+/**
+ * Throws if the backend's log or this text contains one of the secrets, without
+ * printing the secret.
+ */
 export async function mustNotTell(
   run: Run,
   secrets: string[],
@@ -38,12 +41,15 @@ export async function mustNotTell(
   }
 }
 
-/** A name in the way that kubectl takes it, with the namespace before it. */
+/** The kubectl arguments for the app's namespace. */
 export function inNamespace({ ref }: Creation): string[] {
   return ['--namespace', ref.namespace];
 }
 
-/** A task that must fail, and not for a reason of its own. */
+/**
+ * Runs a task that must fail, and returns it so that the caller can check the
+ * reason.
+ */
 export async function refused(run: Run, creation: Creation): Promise<TaskEnd> {
   const end = await run.scaffolder.run(creation);
   if (end.status !== 'failed') {

@@ -3,7 +3,7 @@ import { CLUSTER } from '../Run';
 
 type Input = Record<string, unknown>;
 
-/** One template of this run: what it does, in which place, and as a catalog entity. */
+/** One template of this run: its app, its input and its catalog entity. */
 export interface Creation {
   /** Name of the template, unique in the run. */
   name: string;
@@ -39,7 +39,10 @@ function templateOf(name: string, steps: Step[]): object {
   };
 }
 
-/** A template with one action, for an app at `ref`; what `then` names follows it. */
+/**
+ * A template with one action, for an app at `ref`; the actions in `then` run
+ * after it.
+ */
 export function creation(
   name: string,
   action: string,
@@ -66,7 +69,7 @@ export const CREATION_NAMESPACES = {
   apply: 'create',
   /** The rendered manifests of the same apps are applied here by hand. */
   render: 'rendered',
-  /** Named in the configuration, but nothing is bound in it. */
+  /** Listed in the configuration, but without RoleBindings. */
   withoutRights: 'norights',
   /** Holds the app with TLS and ACLs that is backed up and restored. */
   backups: 'backups-secured',
@@ -77,7 +80,7 @@ const CREATE_CONSUL = 'stateful-apps:consul:create';
 const CREATE_NGINX = 'stateful-apps:nginx:create';
 const DELETE = 'stateful-apps:delete';
 
-/** A cluster with all that takes a Secret, and an owner. */
+/** A cluster with an owner and every feature that requires a Secret. */
 const SECURED = {
   entityRef: 'component:default/created-secured',
   entity: { owner: 'group:default/guests' },
@@ -98,7 +101,7 @@ const WEB = {
   volume: { type: 'claim', size: '100Mi' },
 };
 
-/** A request that must be refused, and the words with which it is. */
+/** A request that must be refused, and the expected error. */
 export interface RefusedCreation extends Creation {
   because: RegExp;
 }
@@ -179,7 +182,7 @@ export function creationsOf(prefix: string) {
         mode: 'render',
       }),
     },
-    /** Of the cluster of the course, while it stands. */
+    /** Changes to the `course` cluster while it runs. */
     changes: {
       fewer: creation('fewer', CREATE_CONSUL, place('course'), {
         preset: 'course',
@@ -194,7 +197,7 @@ export function creationsOf(prefix: string) {
       ),
     },
     deletion: creation('deletion', DELETE, place('secured')),
-    /** After the app is gone, of what it has left. */
+    /** Requests that concern what the deleted app has left behind. */
     left: {
       taken: creation('taken', CREATE_CONSUL, place('secured'), {
         ...SECURED,

@@ -3,7 +3,9 @@ import { eventually } from '../settle';
 import { completed, inNamespace, mustSay, refused } from './created';
 import { Creations } from './creations';
 
-/** Deleting takes what was created; claims and Secrets stay, and are named. */
+/**
+ * Deletion removes what was created, but keeps and lists the PVCs and Secrets.
+ */
 export async function deleted(run: Run, creations: Creations): Promise<void> {
   const { deletion } = creations;
   await run.report.check('deleted: claims and Secrets are kept', async () => {
@@ -57,7 +59,7 @@ export async function deleted(run: Run, creations: Creations): Promise<void> {
     'deleted: what is left goes when it is asked for later',
     async () => {
       await completed(run, creations.left.deleted);
-      // Claims stay until the last pod that has them has ended.
+      // PVCs remain until the last pod that uses them is gone.
       await eventually(60_000, async () => {
         const left = await run.kubectl.run([
           ...inNamespace(deletion),

@@ -2,7 +2,7 @@ import { Run } from '../Run';
 import { inNamespace, mustSay } from './created';
 import { Creations } from './creations';
 
-/** A dry run shows what it would make, and makes nothing. */
+/** A dry run shows what it would create, and creates nothing. */
 export async function dryRunDone(
   run: Run,
   creations: Creations,

@@ -4,7 +4,10 @@ import { stringify } from 'yaml';
 import { Run } from '../Run';
 import { Creations } from './creations';
 
-/** The API server takes the manifests of all options, pair by pair; nothing is written. */
+/**
+ * The API server accepts the manifests of all pairwise option combinations.
+ * Nothing is written.
+ */
 export async function everyCombination(
   run: Run,
   creations: Creations,

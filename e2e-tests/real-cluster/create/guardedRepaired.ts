@@ -6,7 +6,10 @@ import { Creation } from './creations';
 
 const KEY = 'test/before-the-loss';
 
-/** A quorum that is lost behind TLS and access control comes back with what it knew, tokens included. */
+/**
+ * A cluster with TLS and ACLs recovers from quorum loss with its data,
+ * including its tokens.
+ */
 export async function guardedRepaired(
   run: Run,
   creation: Creation,
@@ -36,7 +39,10 @@ export async function guardedRepaired(
   );
 }
 
-/** Its probe asks for no leader: clients reach what a survivor still answers. */
+/**
+ * The readiness probe requires no leader, so clients can still reach the
+ * survivor.
+ */
 async function readyWithoutLeader(
   run: Run,
   creation: Creation,
@@ -49,7 +55,7 @@ async function readyWithoutLeader(
     ]);
     if (code === 0) throw new Error('There is still a leader.');
   });
-  // Longer than three failures of the probe take.
+  // The timeout is longer than three probe failures.
   await run.kubectl
     .run([
       ...inNamespace(creation),

@@ -3,8 +3,8 @@ import { completed, mustSay } from './created';
 import { Creations } from './creations';
 
 /**
- * The verdict as a step of a template, which fails the task where it is worse
- * than asked for, and in words, by an action of the backend itself.
+ * Checks the status as a template step, which fails the task if the app is less
+ * healthy than requested, and as text from a backend action.
  */
 export async function healthTold(
   run: Run,

@@ -3,7 +3,7 @@ import { Run } from '../Run';
 import { inNamespace } from './created';
 import { Creation } from './creations';
 
-/** A Consul agent that nobody has invited. */
+/** An unauthorized Consul agent. */
 export interface Stranger {
   name: string;
   log(): Promise<string>;

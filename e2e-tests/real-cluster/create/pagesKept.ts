@@ -3,7 +3,10 @@ import { eventually } from '../settle';
 import { inNamespace } from './created';
 import { Creation } from './creations';
 
-/** Each identity serves its own page; with claims the page is there again after the pod is gone. */
+/**
+ * Each replica serves its own page. With PVCs, the page survives the pod's
+ * deletion.
+ */
 export async function pagesKept(run: Run, creation: Creation): Promise<void> {
   const { ref, name } = creation;
   const where = inNamespace(creation);

@@ -11,7 +11,10 @@ import { Creation, CREATION_NAMESPACES } from './creations';
 const KINDS =
   'statefulsets,services,serviceaccounts,roles,rolebindings,poddisruptionbudgets,configmaps';
 
-/** Whoever follows the notes beside rendered manifests gets the objects that the action makes, and an app that runs. */
+/**
+ * Following the notes beside the rendered manifests yields the same objects as
+ * the action, and a running app.
+ */
 export async function renderedSame(
   run: Run,
   rendered: Creation,
@@ -73,7 +76,7 @@ async function follow(
   }
 }
 
-/** What a writer decides, by kind and name. */
+/** The objects' client-written fields, by kind and name. */
 async function objectsIn(
   run: Run,
   namespace: string,

@@ -2,7 +2,10 @@ import { Run } from '../Run';
 import { inNamespace } from './created';
 import { Creation } from './creations';
 
-/** The preStop hook can leave though it needs TLS and a token for it. */
+/**
+ * The preStop hook can leave the cluster, although that requires TLS and a
+ * token.
+ */
 export async function serverLeavesFirst(
   run: Run,
   creation: Creation,

@@ -5,7 +5,10 @@ import { Creations } from './creations';
 
 const HEALTHY_MS = 180_000;
 
-/** A Consul cluster that stands is changed only while it is whole, and keeps its data then. */
+/**
+ * A running Consul cluster is changed only while it is healthy, and keeps its
+ * data.
+ */
 export async function serversReplaced(
   run: Run,
   { changes: { fewer, newer } }: Creations,
@@ -69,7 +72,8 @@ export async function serversReplaced(
         '--type=merge',
         '--patch={"spec":{"minReadySeconds":30}}',
       ]);
-      // What is seen right after the patch may be of before it.
+      // The status right after the patch may still describe the previous
+      // generation.
       await eventually(HEALTHY_MS, async () => {
         const [{ metadata, spec, status }] = await run.kubectl.get([
           ...inNamespace(newer),

@@ -44,7 +44,7 @@ export async function strangersRefused(
             const members = await listMembers();
             if (!members.includes(stranger.name)) throw new Error(members);
           });
-          // Needs no token, so that nothing but TLS stands in its way.
+          // Needs no token, so only TLS can block it.
           const asked = await stranger.exec(['consul', 'catalog', 'services']);
           await stranger.exec(['consul', 'leave']);
           if (asked.code === 0) throw new Error(`It reads: ${asked.stdout}`);

@@ -3,16 +3,16 @@ import { Run } from '../Run';
 
 /** A part of a run. */
 export interface PlannedStage {
-  /** As `--stages` names it; several may have one name. */
+  /** The name for `--stages`. Several stages can share a name. */
   name: string;
   /**
-   * `together`: beside its neighbours in the plan that leave nodes, storage and
-   * the API server alone, too. `alone`: it takes these, which are everybody's, or
-   * needs the processors to itself.
+   * `together`: runs concurrently with adjacent stages that also leave nodes,
+   * storage and the API server intact. `alone`: disrupts one of these, or needs
+   * all the CPU.
    */
   when: 'together' | 'alone';
-  /** Apps that have to be there; no two stages that run together have the same. */
+  /** The apps that the stage requires. Concurrent stages never share an app. */
   apps: readonly AppUnderTest[];
-  /** One after the other; where one fails, the next ones are tried all the same. */
+  /** Run in order. Later steps run even if an earlier one fails. */
   steps: ReadonlyArray<(run: Run) => Promise<void>>;
 }

@@ -52,7 +52,7 @@ type Step = PlannedStage['steps'][number];
 const { web, consul, consulEmptyDir, consulPersistent } = APPS;
 const EVERY_APP = Object.values(APPS);
 
-/** The roles to read and to probe have to be enough while something is lost, too. */
+/** The read and probe roles must also suffice during a failure. */
 const CONSUL_BY_ROLES = byRolesAlone(consulPersistent);
 
 const EVERY_CONSUL = [
@@ -63,7 +63,10 @@ const EVERY_CONSUL = [
   SMALL_REPAIRS,
 ];
 
-/** For a smoke run, whose scenarios have neither: an app of which nobody can tell how it is, and a web server that fails. */
+/**
+ * The two cases that a smoke run's scenarios lack: an app of unknown health,
+ * and a failing web server.
+ */
 const ONE_OF_EACH = ['AccessPrevented', 'MissingIndex'];
 
 const FIRST: readonly PlannedStage[] = [
@@ -78,7 +81,7 @@ const FIRST: readonly PlannedStage[] = [
   { name: 'rights', when: 'alone', apps: [web], steps: [forbiddenKinds] },
   { name: 'streams', when: 'alone', apps: [web], steps: [abortedStreams] },
   { name: 'labels-lost', when: 'alone', apps: [web], steps: [labelsLost] },
-  // Late, as it takes a minute until the use of a new volume is known.
+  // Runs late, because a new volume's usage takes a minute to appear.
   { name: 'disk-use', when: 'alone', apps: EVERY_APP, steps: [allDiskUse] },
   {
     name: 'at-once',
@@ -129,7 +132,10 @@ const BACKUPS: PlannedStage = {
 
 const REBUILDS = together('rebuilds', [rebuildCases]);
 
-/** The longest first. `repair-refused` ends in a repair, which is that of an emptyDir. */
+/**
+ * The longest first. `repair-refused` ends with a repair, which covers the
+ * emptyDir case.
+ */
 const SMOKE_TOGETHER: readonly PlannedStage[] = [
   lossesOf(consulPersistent, [
     run => approvalsRefused(run, consulPersistent),
@@ -153,12 +159,18 @@ const SMOKE_ALONE: readonly PlannedStage[] = [
   SERVER_CAME_BACK,
 ];
 
-/** How often each quorum is lost and repaired: by turns with its leader and without, and each of these more than once. */
+/**
+ * How often each quorum is lost and repaired: alternately with and without its
+ * leader, and each more than once.
+ */
 const REPAIRS = 4;
 
 const AGAINST_EXPERT = [consul, consulPersistent];
 
-/** Among those that run together, the repairs that have a time limit come first, beside what mostly waits. */
+/**
+ * Among concurrent stages, repairs with a time limit come first, beside stages
+ * that mostly wait.
+ */
 const FULL: readonly PlannedStage[] = [
   {
     name: 'logs',
@@ -199,7 +211,7 @@ const FULL: readonly PlannedStage[] = [
   together('foreign-manifests', [foreignManifests]),
   together('repair-refused', [quorumRepairRefused]),
   together('repair-in-browser', [repairedInBrowser]),
-  // Where others take all processors, it is the machine that is measured.
+  // Runs alone, because otherwise it would measure the host's load.
   {
     name: 'against-expert',
     when: 'alone',
@@ -227,9 +239,9 @@ const FULL: readonly PlannedStage[] = [
     apps: [consulEmptyDir],
     steps: [run => backendAsleep(run, consulEmptyDir)],
   },
-  // Only scenarios may follow, which have apps of their own. A node that boots
-  // hands out its addresses anew, and a leader of before would send its log to
-  // whichever empty server has that of a voter.
+  // Only scenarios, which have their own apps, may follow. A rebooted node
+  // reuses its pod addresses, so an old leader would send its log to any empty
+  // server that got a voter's address.
   {
     name: 'power-cut',
     when: 'alone',
@@ -242,9 +254,9 @@ const FULL: readonly PlannedStage[] = [
 ];
 
 /**
- * All stages of a run, in their order. In a full run the scenarios come when the
- * other Consuls are gone: some are races between a leave and its grace period, or
- * an election and a pod's start, which a loaded machine decides in ways of its own.
+ * All stages of a run, in order. In a full run the scenarios start after the
+ * other Consul apps are gone, because host load would decide their races: a
+ * leave against its grace period, or an election against a pod's start.
  */
 export function planStages(
   extent: 'smoke' | 'full',
@@ -292,7 +304,7 @@ async function allAgainstExpert(run: Run): Promise<void> {
   );
 }
 
-/** One pod after the other goes, by turns with grace and by force. */
+/** Deletes each pod in turn, alternately gracefully and by force. */
 function everyPod(app: AppUnderTest, first: 0 | 1): Step[] {
   const ways = ['gracefully', 'by force'] as const;
   const ordinals = app.kind === 'consul' ? [0, 1, 2] : [0, 1];

@@ -3,16 +3,19 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Run } from '../Run';
 import { PlannedStage } from './PlannedStage';
 
-/** Servers of so many apps do not take the machine's breath away. */
+/** How many apps' servers the host can usually run at once. */
 const AT_ONCE = 5;
 
-/** On a slow machine they do: five drove the load of two cores above 60. At 35 all went its usual way. */
+/**
+ * A slow host cannot: five stages drove the load of two cores above 60, while a
+ * load of 35 caused no problems.
+ */
 const MOST_LOAD_PER_CORE = 15;
 const LOAD_EVERY_MS = 5_000;
 
 /**
- * Plays stages in their order, and never stops at one that fails.
- * Once `signal` is aborted no step begins: what it made would stay.
+ * Runs the stages in order, and continues after a failure. Once `signal` is
+ * aborted no step starts, because its objects would not be cleaned up.
  */
 export async function playStages(
   run: Run,
@@ -27,7 +30,7 @@ export async function playStages(
       continue;
     }
     if (playing.size >= AT_ONCE) await Promise.race(playing);
-    // The load is an average: it takes a while to tell of the last one that began.
+    // The load average takes a while to reflect the stage that started last.
     while (playing.size > 0 && !signal.aborted) {
       await sleep(LOAD_EVERY_MS);
       if (!isOverloaded()) break;

@@ -5,7 +5,7 @@ import {
   PriorAppState,
 } from '../../../plugins/stateful-apps-backend/src/history/HistoryRecorder';
 
-/** Sees whatever is assessed, and writes it down: a line of JSON for each assessment, in a file for each namespace. */
+/** Writes every assessment as a line of JSON, to one file per namespace. */
 export class RecordingHistory extends HistoryRecorder {
   #directory = '';
   #namespaces: readonly string[] = [];

@@ -122,6 +122,6 @@ export async function directGateway(kubectl: Kubectl): Promise<Gateway> {
         async response => parseJson(await readBody(response, MAX_BYTES)),
       ),
   };
-  // Watching and probing need no more of it.
+  // Watching and probing use no other methods.
   return gateway as Gateway;
 }

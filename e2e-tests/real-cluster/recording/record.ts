@@ -17,7 +17,7 @@ import { Kubectl } from '../cluster/Kubectl';
 import { directGateway } from './directGateway';
 import { RecordingHistory } from './RecordingHistory';
 
-/** Remembers nothing: a recording begins with what it sees. */
+/** Stores nothing, so a recording starts without history. */
 const NO_MEMORY: HistoryStore = {
   load: async () => ({ incarnations: {}, changes: [] }),
   save: async () => {},
@@ -33,7 +33,7 @@ const NO_TIMELINE: TimelineStore = {
   prune: async () => {},
 };
 
-/** Says what is in a recording's way, and nothing else. */
+/** Logs only warnings and errors. */
 const logger: LoggerService = {
   error: message => console.error(message),
   warn: message => console.error(message),
@@ -43,9 +43,9 @@ const logger: LoggerService = {
 };
 
 /**
- * Writes down all that the backend would assess of the apps in some
- * namespaces, until it is stopped:
- * `KUBECONFIG=... record.ts DIRECTORY NAMESPACE...`. Fixtures are made from it.
+ * Records the backend's assessments of the apps in some namespaces, until it is
+ * stopped: `KUBECONFIG=... record.ts DIRECTORY NAMESPACE...`. Fixtures are made
+ * from it.
  */
 async function main([directory, ...namespaces]: string[]): Promise<void> {
   mkdirSync(directory, { recursive: true });
@@ -83,7 +83,7 @@ async function main([directory, ...namespaces]: string[]): Promise<void> {
       namespaces,
     ),
     timeline: new TimelineRecorder({ store: NO_TIMELINE, logger }),
-    // Nothing is repaired here, and nothing known of what a backend has repaired.
+    // The recorder runs no repairs, and does not know a backend's repairs.
     repairs: () => ({}),
     prober: onProbe =>
       new MemberProber({

@@ -12,7 +12,7 @@ import { eventually, Final } from '../settle';
 
 const SECOND = 1000;
 
-/** The API of one app's repairs, as a person uses it. */
+/** The API of one app's repairs, as a user calls it. */
 export class RepairApiDriver {
   readonly #run: Run;
   readonly #path: string;
@@ -36,7 +36,7 @@ export class RepairApiDriver {
     )) as RepairPlanView;
   }
 
-  /** A plan with steps, once nothing speaks against it. */
+  /** Waits for a plan that has steps and passes its prechecks. */
   planned(request: RepairRequest, withinMs = 240 * SECOND) {
     return eventually(
       withinMs,
@@ -50,7 +50,7 @@ export class RepairApiDriver {
     );
   }
 
-  /** Waits until one of these guards refuses it, and answers with its words. */
+  /** Waits until one of these prechecks fails, and returns its message. */
   refusal(request: RepairRequest, ...guards: string[]): Promise<string> {
     return eventually(
       120 * SECOND,
@@ -82,14 +82,17 @@ export class RepairApiDriver {
     })) as RepairRun;
   }
 
-  /** Approves what is planned. */
+  /** Waits for the plan and approves it. */
   begin(request: RepairRequest): Promise<RepairRun> {
     return eventually(60 * SECOND, async () =>
       this.approveRead(request, await this.planned(request)),
     );
   }
 
-  /** For {@link eventually}: where the plan has changed since it was read, it is read again, as its dialog has one do. */
+  /**
+   * For {@link eventually}: retries only if the plan changed after it was read,
+   * as the dialog asks a user to do.
+   */
   approveRead(request: RepairRequest, plan: RepairPlanView) {
     return this.approve(request, plan).catch((error: Error) => {
       throw /has changed because/.test(error.message)
@@ -98,7 +101,10 @@ export class RepairApiDriver {
     });
   }
 
-  /** The words with which an approval is refused. */
+  /**
+   * Asserts that an approval is refused with a matching message, and returns
+   * it.
+   */
   async denied(approval: Promise<RepairRun>, words: RegExp): Promise<string> {
     const said = await approval.then(
       ({ id }) => `It has begun: ${id}`,
@@ -127,7 +133,7 @@ export class RepairApiDriver {
     );
   }
 
-  /** How a repair ends. */
+  /** Waits for a repair to finish. */
   ended(repair: RepairRun): Promise<RepairRun> {
     return eventually(
       600 * SECOND,
@@ -140,7 +146,7 @@ export class RepairApiDriver {
     );
   }
 
-  /** Follows a repair that has to end well; answers how long each step took. */
+  /** Waits for a repair that must succeed. Returns how long each step took. */
   async done(repair: RepairRun): Promise<string> {
     const { state, why, plan, steps } = await this.ended(repair);
     if (state !== 'done') throw new Error(`${state}: ${why}`);

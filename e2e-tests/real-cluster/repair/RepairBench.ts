@@ -15,7 +15,10 @@ import { consulWhole } from '../stages/consulWhole';
 
 const SECOND = 1000;
 
-/** A Consul cluster to be repaired, with the gateway's operations as our backend uses them. */
+/**
+ * A Consul cluster to repair, with the gateway operations that the backend
+ * uses.
+ */
 export class RepairBench {
   readonly gateway: RepairGateway;
   readonly namespace: string;
@@ -31,7 +34,7 @@ export class RepairBench {
     });
   }
 
-  /** Makes the app, with three servers that vote. */
+  /** Creates the app and waits for three voters. */
   static async open(run: Run, app: AppUnderTest): Promise<RepairBench> {
     const bench = new RepairBench(run, app);
     await applyApp(run.kubectl, bench.namespace, app);
@@ -62,7 +65,7 @@ export class RepairBench {
     };
   }
 
-  /** What a command that succeeds prints. */
+  /** Runs a command that must succeed, and returns its output. */
   async command(
     target: RepairTarget | string,
     command: ServerCommand,
@@ -81,7 +84,10 @@ export class RepairBench {
     return this.patiently(() => this.gateway.run(server, command));
   }
 
-  /** On a machine that is busy with servers our own backend may not be heard at first. */
+  /**
+   * Retries on `gateway-missing`, because on a busy host the backend may not
+   * respond at first.
+   */
   patiently<T>(attempt: () => Promise<T>): Promise<T> {
     return eventually(120 * SECOND, () =>
       attempt().catch(error => {
@@ -92,7 +98,7 @@ export class RepairBench {
     );
   }
 
-  /** Consul's own command line, as its administrator. */
+  /** Runs Consul's CLI in a server's pod, as the cluster's administrator. */
   consul(pod: string, ...words: string[]): Promise<string> {
     const command = ['consul', ...words];
     return this.run.kubectl.mustExec(this.namespace, pod, command);
@@ -106,7 +112,7 @@ export class RepairBench {
     return stdout.trim();
   }
 
-  /** Two servers go by force; the one that is left has no leader. */
+  /** Force-deletes two servers, which leaves the survivor without a leader. */
   async loseTwo(): Promise<void> {
     await this.run.kubectl.run([
       ...['--namespace', this.namespace, 'delete', 'pod'],

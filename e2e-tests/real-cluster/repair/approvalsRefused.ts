@@ -5,7 +5,10 @@ import { RepairApiDriver } from './RepairApiDriver';
 
 const REQUEST = { repair: 'restart-pod', ordinal: 2 } as const;
 
-/** What no cluster has to be broken for: who comes too late, second, without rights, or into a roll-out changes nothing. */
+/**
+ * Refusals that need no broken cluster. An approval changes nothing if it is
+ * too late, comes second, lacks permission or meets a rollout.
+ */
 export async function approvalsRefused(
   run: Run,
   app: AppUnderTest,

@@ -16,10 +16,13 @@ export const REFUSED: AppUnderTest = {
 const REQUEST = { repair: 'quorum' } as const;
 const RAFT = '/consul/data/raft';
 
-/** Above what the configuration of this run lets a copy have. */
+/** More than this run's `maxBackupMiB`. */
 const TOO_MUCH_MIB = 40;
 
-/** Where the data of the last server cannot be saved, or Consul would not read peers.json, nothing is touched. */
+/**
+ * The repair changes nothing if the survivor's data cannot be backed up, or if
+ * Consul would not read peers.json.
+ */
 export async function quorumRepairRefused(run: Run): Promise<void> {
   const bench = await RepairBench.open(run, REFUSED);
   const ref = refOf(run, REFUSED);
@@ -30,7 +33,10 @@ export async function quorumRepairRefused(run: Run): Promise<void> {
     const { containerId } = await bench.target('consul-0');
     const shell = (script: string) =>
       run.kubectl.mustExec(bench.namespace, 'consul-0', ['sh', '-c', script]);
-    /** Spoils something, sees the repair end at its first step, and mends it. */
+    /**
+     * Breaks something, checks that the repair stops at its first step, and
+     * fixes it.
+     */
     const stops = (name: string, spoil: string, words: RegExp, mend: string) =>
       bench.check(`no repair with ${name}`, async () => {
         const plan = await desk.planned(REQUEST);

@@ -5,7 +5,7 @@ export const MANAGEMENT_TOKEN = '00000000-0000-4000-8000-000000000001';
 
 /** Three Consul servers without volumes, and how they differ from the plain ones. */
 export interface RebuildCase {
-  /** Ends the name of its namespace. */
+  /** The suffix of its namespace. */
   name: string;
   httpPort?: number;
   /** Enabled through `envFrom`, which the manifest does not show. */

@@ -3,7 +3,9 @@ import { signIn } from '../backend/signIn';
 import { CLUSTER } from '../Run';
 import { RepairBench } from './RepairBench';
 
-/** Nothing is done to what was not meant, and nobody else gets to it. */
+/**
+ * The gateway refuses operations on unintended targets, and from other callers.
+ */
 export async function repairRefused(bench: RepairBench): Promise<void> {
   const { gateway, namespace, run } = bench;
   const target = await bench.target('consul-1');
@@ -82,7 +84,8 @@ export async function repairRefused(bench: RepairBench): Promise<void> {
         method,
         headers: { authorization, 'backstage-kubernetes-cluster': CLUSTER },
       });
-    // Else the refusals below would say nothing.
+    // Proves that the proxy works; otherwise the refusals below would prove
+    // nothing.
     const list = await proxied(`/api/v1/namespaces/${namespace}/pods`);
     if (list.status !== 200) throw new Error(`The proxy says ${list.status}.`);
     const answers = [

@@ -1,6 +1,6 @@
 import { APPS, AppUnderTest } from '../AppUnderTest';
 
-/** Its servers go on where they are: their data outlive the container. */
+/** Its servers recover in place, because their data outlives the container. */
 export const REPAIRED: AppUnderTest = {
   ...APPS.consulEmptyDir,
   title: 'repair in place',

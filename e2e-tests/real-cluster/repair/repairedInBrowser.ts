@@ -14,12 +14,15 @@ export const IN_BROWSER: AppUnderTest = {
   namespace: 'browser',
 };
 
-/** It takes a minute and a half until it is certain that a lost pod has ended. */
+/** It takes 90 seconds to be certain that a lost pod has stopped. */
 const LONGEST_MS = 300_000;
 
 const KEPT = 'before the loss';
 
-/** A person opens the board of a cluster without a quorum, reads the plan, approves it and sees it end. */
+/**
+ * A user opens the board of a cluster without a quorum, reads the plan,
+ * approves it and watches it finish.
+ */
 export async function repairedInBrowser(run: Run): Promise<void> {
   const bench = await RepairBench.open(run, IN_BROWSER);
   try {
@@ -68,7 +71,9 @@ async function repairIn(
   }
 }
 
-/** How it ended, once its steps, its report and the board have said the same. */
+/**
+ * Returns the repair's outcome, once its steps, its report and the board agree.
+ */
 async function seenToItsEnd(page: Page, app: AppUnderTest): Promise<string> {
   const repair = page.getByRole('region', { name: 'Repair', exact: true });
   const end = repair.getByText(/(Done|Stopped|Action required)\./).first();

@@ -11,7 +11,10 @@ import { repairRefused } from './repairRefused';
 
 const SERVERS = ['consul-0', 'consul-1', 'consul-2'];
 
-/** Each command of a repair that leaves the pods, in real servers and by the role of `docs/rbac/repair.yaml`. */
+/**
+ * Runs each command of an in-place repair in real servers, with the role of
+ * `docs/rbac/repair.yaml`.
+ */
 export async function repairedInPlace(run: Run): Promise<void> {
   const bench = await RepairBench.open(run, REPAIRED);
   try {
@@ -61,7 +64,10 @@ export async function repairedInPlace(run: Run): Promise<void> {
 
 const LIST_PEERS = ['operator', 'raft', 'list-peers'];
 
-/** What is left after two servers went goes on alone, and takes the others in. */
+/**
+ * After two servers are lost, the survivor recovers with `peers.json` and the
+ * others join it.
+ */
 async function recovered(bench: RepairBench): Promise<void> {
   await bench.loseTwo();
   await bench.check(
@@ -88,7 +94,7 @@ async function recovered(bench: RepairBench): Promise<void> {
           );
         }
       }
-      // It may end with the container that it ends.
+      // The command may be killed with the container that it stops.
       const restart = { command: 'restart-server', fence: 8 } as const;
       const end = await bench.try(target, restart).then(
         ({ exitCode }) => `exit code ${exitCode}`,
@@ -109,7 +115,9 @@ async function leaderOf(bench: RepairBench): Promise<string> {
   return line.split(/\s+/)[0];
 }
 
-/** Servers that have just joined go on to write themselves into the catalog. */
+/**
+ * Retries, because servers that have just joined still register in the catalog.
+ */
 function sameRecords(bench: RepairBench): Promise<string> {
   return eventually(60_000, async () => {
     const digests = await Promise.all(

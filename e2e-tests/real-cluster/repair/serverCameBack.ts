@@ -14,7 +14,7 @@ export const RETURNING: AppUnderTest = {
   namespace: 'returning',
 };
 
-/** Since when a node does not answer; Kubernetes takes its time to notice. */
+/** When a node's outage began. Kubernetes takes a while to detect it. */
 async function outageOf(run: Run, node: string): Promise<string> {
   const [{ status }] = await run.kubectl.get([`node/${node}`]);
   const ready = status.conditions.find(
@@ -25,10 +25,10 @@ async function outageOf(run: Run, node: string): Promise<string> {
 }
 
 /**
- * Two servers go: one for good, and one with its node's cable, which still runs
- * there. A person who says that this machine is off is wrong, and it comes back
- * while the plan is read. Before that the node of the third is cordoned for a
- * while, as whoever drains it begins.
+ * Loses two servers: one permanently, and one to a partition, where it keeps
+ * running. An operator wrongly confirms that its host is off, and it returns
+ * while the plan is under review. Before that, the third server's node is
+ * briefly cordoned, as at the start of a drain.
  */
 export async function serverCameBack(run: Run): Promise<void> {
   const tool = failuresOf(run);

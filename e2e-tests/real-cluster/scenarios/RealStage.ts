@@ -32,17 +32,20 @@ const COMMAND_MS = 300_000;
 const CLASS_MS = 30_000;
 const SET = 'consul';
 
-/** What the API server answers to an eviction. */
+/** The API server's response to an eviction. */
 interface Status {
   message?: string;
   details?: unknown;
 }
 
-/** One app in a namespace of its own on a real cluster, with our backend beside it. */
+/**
+ * One app in a dedicated namespace on a real cluster, with the backend
+ * attached.
+ */
 export class RealStage implements ClusterStage {
-  /** Of the person who follows a plan. */
+  /** The working directory of the operator who follows a plan. */
   private folder: string | undefined;
-  /** Plans are for persons. */
+  /** Plans require a user's credentials. */
   private guest: Api | undefined;
 
   constructor(
@@ -93,7 +96,7 @@ export class RealStage implements ClusterStage {
         ? undefined
         : { status: response.status, text };
     } catch {
-      // Whoever does not answer in time is as silent as one that is gone.
+      // A server that times out counts as silent, like one that is gone.
       return undefined;
     }
   }
@@ -108,7 +111,7 @@ export class RealStage implements ClusterStage {
       const path = `${appPath(this.ref)}/repair-plan?${request}`;
       return (await this.guest.get(path)) as StagePlan;
     } catch (error) {
-      // An answer that is late on a busy machine comes with the next question.
+      // On a busy host a request can time out; the next poll gets the plan.
       return { refusedBy: (error as Error).message, steps: [] };
     }
   }
@@ -124,7 +127,7 @@ export class RealStage implements ClusterStage {
     }
   }
 
-  /** Takes away what commands have saved. */
+  /** Deletes the files that commands have saved. */
   async tidy(): Promise<void> {
     if (this.folder) await rm(this.folder, { recursive: true, force: true });
   }
@@ -143,7 +146,7 @@ export class RealStage implements ClusterStage {
   }
 
   async act(deed: Deed): Promise<string | undefined> {
-    // A scenario plays on for a while after its run was stopped.
+    // A scenario keeps running for a while after its run was aborted.
     assertMayDisturb();
     switch (deed.kind) {
       case 'delete-pods':
@@ -179,7 +182,7 @@ export class RealStage implements ClusterStage {
         break;
       }
       case 'drain':
-        // Pods of others on this node are left alone.
+        // Evicts only this app's pods, not the others on the node.
         await this.run.kubectl.run(['cordon', deed.node]);
         return this.evict(deed.pods);
       case 'uncordon':
@@ -200,7 +203,10 @@ export class RealStage implements ClusterStage {
     return undefined;
   }
 
-  /** It may miss that a claim has got the default class, and then leaves its pod waiting for minutes. */
+  /**
+   * The scheduler may miss that a PVC got the default StorageClass, and then
+   * leaves its pod Pending for minutes.
+   */
   private async remindScheduler(): Promise<void> {
     await eventually(CLASS_MS, () => claimsHaveClass(this.run, this.namespace));
     await this.kubectl(
@@ -212,7 +218,10 @@ export class RealStage implements ClusterStage {
     );
   }
 
-  /** As `kubectl drain` does it, so that disruption budgets are asked; answers why one of them refuses. */
+  /**
+   * Evicts like `kubectl drain`, so PodDisruptionBudgets apply. Returns the
+   * cause of a refusal.
+   */
   private async evict(pods: readonly string[]): Promise<string | undefined> {
     for (const name of pods) {
       const response = await this.proxy.fetch(
@@ -265,7 +274,9 @@ function graceOf(seconds: number | undefined): string[] {
   return [`--grace-period=${seconds}`, ...(seconds === 0 ? ['--force'] : [])];
 }
 
-/** The API server's own words where it did not reach the pod. */
+/**
+ * Whether an error comes from the API server, which could not reach the pod.
+ */
 function isOfProxy(status: number, text: string): boolean {
   return status >= 400 && text.startsWith('{"kind":"Status"');
 }

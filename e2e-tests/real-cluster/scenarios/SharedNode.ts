@@ -4,14 +4,19 @@ interface Guest {
   reject(error: unknown): void;
 }
 
-/** A node that several apps lose at the same time: what happens to it waits for all of them, and happens once. */
+/**
+ * A node that several apps lose at the same time. Each action on it waits for
+ * all of them, and runs once.
+ */
 export class SharedNode {
   private waiting: Guest[] = [];
 
   /** `guests` is how many apps there are. */
   constructor(readonly name: string, private guests: number) {}
 
-  /** Waits for all who are still there; then the deed of one of them is done for all. */
+  /**
+   * Waits for all remaining apps, then runs one app's action for all of them.
+   */
   together(deed: () => Promise<void> = async () => {}): Promise<void> {
     return new Promise((resolve, reject) => {
       this.waiting.push({ deed, resolve, reject });
@@ -19,7 +24,7 @@ export class SharedNode {
     });
   }
 
-  /** One app needs it no more. */
+  /** Removes one app from those to wait for. */
   leave(): void {
     this.guests -= 1;
     this.go();

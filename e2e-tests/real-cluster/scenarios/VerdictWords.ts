@@ -1,6 +1,9 @@
 import { Look } from '../../../packages/practice-cluster/src/scenarios';
 
-/** What our API told people while a scenario was played: a line for each other verdict. */
+/**
+ * The status messages that the plugin's API showed during a scenario, one line
+ * per change.
+ */
 export class VerdictWords {
   readonly lines: string[] = [];
   private last?: string;

@@ -18,16 +18,16 @@ const KNOWN_DIFFERENCE = {
 };
 
 /**
- * The practice cluster must show what the real one has shown. To be called when
- * no scenario is watched any more: to simulate one holds this process up for so
- * long that servers of the others would be recorded as silent.
+ * Checks that the practice cluster reproduces the real recordings. Call it
+ * after all scenarios have finished: simulating blocks this process for so long
+ * that the servers of a running scenario would be recorded as silent.
  */
 export async function compareAllWithPractice(
   report: Report,
   recordings: readonly Recording[],
   signal: AbortSignal,
 ): Promise<void> {
-  // Without our API beside it the practice cluster has no plan to follow.
+  // Without a backend, the practice cluster has no plan to follow.
   for (const scenario of SCENARIOS.filter(each => !followsPlan(each))) {
     const real = recordings.find(each => each.scenario === scenario.name);
     if (!real) continue;

@@ -1,11 +1,16 @@
 import { Scenario } from '../../../packages/practice-cluster/src/scenarios';
 
-/** What happens to nodes and storage, which are everybody's, and in which second; empty where nothing does. */
+/**
+ * A scenario's disruptions of the shared nodes and storage, with their times;
+ * empty if it has none.
+ */
 export function disturbancesOf({ name, given, steps }: Scenario): string {
-  // A node on which something is given is nothing for others.
+  // A scenario with setup steps cannot share its node with those that have
+  // none.
   const deeds = given ? ['given;'] : [];
   const nodes = new Set(steps.flatMap(step => ('of' in step ? step.of : [])));
-  // Nor are two of them: whoever loses one there would lose another one, too.
+  // One that affects two nodes cannot share them: other apps would lose two
+  // servers too.
   if (nodes.size > 1) deeds.push(`${name};`);
   let at = 0;
   for (const step of steps) {
@@ -18,7 +23,9 @@ export function disturbancesOf({ name, given, steps }: Scenario): string {
   return deeds.join('');
 }
 
-/** Scenarios in which the same happens to a node, so that they can lose the same one. */
+/**
+ * Groups scenarios with the same disruptions, so that they can share a node.
+ */
 export function groupScenarios(scenarios: readonly Scenario[]): Scenario[][] {
   const groups = new Map<string, Scenario[]>();
   const sorted = [...scenarios].sort(

@@ -13,7 +13,7 @@ const REFERENCE = 'packages/practice-cluster/src/scenarios/recorded.json';
 
 /**
  * Replaces the recordings of the same scenarios, and returns the file's path.
- * Recordings of any other version of Consul go to a file of their own.
+ * Recordings of any other version of Consul go to a separate file.
  */
 export async function keepRecordings(
   checkout: string,

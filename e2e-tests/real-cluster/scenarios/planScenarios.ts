@@ -9,7 +9,10 @@ import { playScenario } from './playScenario';
 
 const name = 'scenarios';
 
-/** Scenarios as stages of a run: those that leave the nodes alone beside others. What is seen is added to `recordings`. */
+/**
+ * Turns scenarios into stages. Those that disrupt no node run concurrently.
+ * Adds their observations to `recordings`.
+ */
 export function planScenarios(
   names: readonly string[],
   recordings: Recording[],

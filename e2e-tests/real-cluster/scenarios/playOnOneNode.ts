@@ -8,7 +8,10 @@ import { Run } from '../Run';
 import { playScenario } from './playScenario';
 import { SharedNode } from './SharedNode';
 
-/** Plays scenarios in which the same happens to a node at the same time, and puts the nodes right after them. */
+/**
+ * Plays scenarios with the same node disruptions concurrently, then restores
+ * the nodes.
+ */
 export async function playOnOneNode(
   run: Run,
   scenarios: readonly Scenario[],
@@ -17,7 +20,7 @@ export async function playOnOneNode(
   const isForAll = scenarios.some(({ steps }) =>
     steps.some(step => step.do === 'drain-all'),
   );
-  // Where all are drained, the first follower is on the one that is the first.
+  // If all nodes are drained, `follower-1` is on the first node.
   const node = new SharedNode(run.workers[isForAll ? 0 : 1], scenarios.length);
   const restore = async () => {
     const { tool, kubectl } = run;

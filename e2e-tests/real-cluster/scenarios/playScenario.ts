@@ -32,22 +32,24 @@ const APP_OF: Readonly<Record<DataPlace, AppUnderTest>> = {
   claim: APPS.consulPersistent,
 };
 
-/** Between two looks at a cluster of which one server does not answer. */
+/** The interval between observations when one server does not respond. */
 const LOOKS_MS = 3_500;
 /**
- * Whoever misses the goal by no more may have had bad luck: our API asks one of
- * three servers every 3.3 s, and waits 3 s for one that is gone. The result
- * tells it all the same.
+ * Missing the goal by this margin can be bad luck: the backend polls one of
+ * three servers every 3.3 s, and waits 3 s for a lost one. The result still
+ * reports the miss.
  */
 const LEADERLESS_LIMIT_SECONDS = LEADERLESS_SECONDS + LOOKS_MS / 1_000;
-/** Our API knows a new app within seconds, on a machine that has other work within minutes. */
+/**
+ * The backend discovers a new app within seconds, or minutes on a busy host.
+ */
 const KNOWN_MS = 180_000;
 
 /**
- * Plays a scenario on an app of its own. Our API must tell it rightly. What was
- * seen is added to `recordings`.
+ * Plays a scenario on a dedicated app, and checks the statuses that the
+ * plugin's API reports. Adds the observations to `recordings`.
  *
- * @param node - to be lost, where the scenario loses one.
+ * @param node - the node to lose, if the scenario loses one.
  */
 export async function playScenario(
   run: Run,
@@ -115,14 +117,15 @@ async function playOne(
 }
 
 /**
- * A server that has not entered itself in the catalog goes on trying without a
- * leader, and answers `/v1/agent/self` only between its attempts.
+ * Waits until all servers have registered in the catalog. An unregistered
+ * server keeps retrying without a leader, and serves `/v1/agent/self` only
+ * between attempts.
  */
 async function enteredThemselves(run: Run, namespace: string): Promise<void> {
   await eventually(KNOWN_MS, async () => {
     const command = ['consul', 'catalog', 'nodes', '-detailed'];
     const nodes = await run.kubectl.mustExec(namespace, 'consul-0', command);
-    // Only the server itself tells these addresses.
+    // Only the server itself registers these tagged addresses.
     const entered = nodes.match(/\blan=/g) ?? [];
     if (entered.length < 3) {
       throw new Error(`Servers are not in the catalog yet:\n${nodes}`);
@@ -130,7 +133,10 @@ async function enteredThemselves(run: Run, namespace: string): Promise<void> {
   });
 }
 
-/** Until the app is whole, its leader where the scenario wants it, and our API knows it. */
+/**
+ * Waits until the app is healthy, has the leader that the scenario requires,
+ * and is known to the plugin's API.
+ */
 async function prepare(
   run: Run,
   { name, data, leader, steps }: Scenario,

@@ -1,6 +1,6 @@
 /** What it took until clients could write again. */
 export interface Repaired {
   seconds: number;
-  /** In the words of whoever repaired it. */
+  /** The report of the plugin or script that did the repair. */
   said: string;
 }

@@ -3,7 +3,9 @@ import { appPath } from '../backend/appPath';
 import { CLUSTER, refOf, Run } from '../Run';
 import { leaveNothingOpen } from './leaveNothingOpen';
 
-/** People who close their browser leave nothing open at the API server. */
+/**
+ * Clients that close their browser leave no connection open to the API server.
+ */
 export async function abortedStreams(run: Run): Promise<void> {
   const ref = refOf(run, APPS.web);
   await leaveNothingOpen(run, 'event streams', `${appPath(ref)}/events`);

@@ -11,10 +11,15 @@ import { consulWhole } from './consulWhole';
 import { writeKept } from './writeKept';
 
 const SECOND = 1000;
-/** Three servers are replaced in turn, each once the one before votes. */
+/**
+ * Three servers are replaced in turn, each after the previous one is a voter.
+ */
 const LONGEST_MS = 600 * SECOND;
 
-/** The first Consul of the course: no volume, and nothing that keeps its servers apart or lets them leave. */
+/**
+ * The course's first Consul manifest: no volume, no anti-affinity and no
+ * graceful leave.
+ */
 const MANIFEST = join(
   __dirname,
   '../../../plugins/stateful-apps-common/src/__fixtures__/manifests/course-1.yaml',
@@ -27,8 +32,8 @@ const ADVISED: AppUnderTest = {
 };
 
 /**
- * A person does what is advised, the gravest first, by the patches and commands
- * as they are shown: each reason ends, and no data are lost on the way.
+ * Applies the recommendations, most severe first, with the patches and commands
+ * as shown. Each one must disappear, and no data may be lost.
  */
 export async function adviceHeeded(run: Run): Promise<void> {
   const { kubectl, report } = run;
@@ -37,7 +42,7 @@ export async function adviceHeeded(run: Run): Promise<void> {
   const advised = async () => ((await run.api.get(path)) as AdviceView).items;
   const folder = await mkdtemp(join(tmpdir(), 'advice-'));
 
-  /** As docs/advice.md tells: the YAML is saved, and the commands are run. */
+  /** Follows docs/advice.md: saves the YAML, then runs the commands. */
   const heed = async ({ reason, patch, commands }: AdviceItem) => {
     if (!commands) throw new Error('It has no commands.');
     if (patch) await writeFile(join(folder, 'advice.yaml'), patch.yaml);
@@ -51,7 +56,10 @@ export async function adviceHeeded(run: Run): Promise<void> {
     });
   };
 
-  /** A cluster that has formed has its own, whatever its servers are started with. */
+  /**
+   * A formed cluster keeps its stored autopilot settings, whatever the servers'
+   * flags are.
+   */
   const hasMinQuorum = async (server: string) => {
     const command = ['consul', 'operator', 'autopilot', 'get-config'];
     const config = await kubectl.mustExec(namespace, server, command);
@@ -88,7 +96,7 @@ export async function adviceHeeded(run: Run): Promise<void> {
           return item.sentence;
         },
       );
-      // What comes next is for an app that has what came before.
+      // Each recommendation assumes that the previous ones were applied.
       if (!isHeeded) return;
       [next] = await eventually(30 * SECOND, advised);
     }

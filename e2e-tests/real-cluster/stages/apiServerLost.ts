@@ -8,7 +8,10 @@ import { steady } from './steady';
 
 const SECOND = 1000;
 
-/** The API server ends, then hangs: each time the last known data stay and are called stale, and all is live again. */
+/**
+ * The API server exits, then hangs. Each time the last known data remains and
+ * is marked stale, then becomes live again.
+ */
 export async function apiServerLost(run: Run): Promise<void> {
   await run.report.check(
     'API server lost: data stay, called stale',
@@ -27,7 +30,7 @@ export async function apiServerLost(run: Run): Promise<void> {
   await liveAgain(run, 'API server back');
   await run.report.check('API server hangs: data stay, called stale', () =>
     disturb(
-      // A silence of 90 s says nothing yet, and a new watch has 5 s to open.
+      // A watch may be silent for 90 s, and a new watch has 5 s to open.
       () => calledStale(run, 110 * SECOND, () => signalApiServer(run, 'STOP')),
       () => signalApiServer(run, 'CONT'),
     ),
@@ -36,7 +39,10 @@ export async function apiServerLost(run: Run): Promise<void> {
   await steady(run, APPS.web, 'API server back', 60 * SECOND);
 }
 
-/** Loses the API server, and waits until the view says so and still has what it had. */
+/**
+ * Loses the API server, and waits until the view is marked stale and still has
+ * its data.
+ */
 async function calledStale(
   run: Run,
   withinMs: number,

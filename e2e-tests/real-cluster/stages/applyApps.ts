@@ -5,7 +5,7 @@ import { AppUnderTest } from '../AppUnderTest';
 import { Kubectl } from '../cluster/Kubectl';
 import { manifest } from '../cluster/manifest';
 
-/** Applies an app in a namespace of its own. */
+/** Applies an app in a dedicated namespace. */
 export async function applyApp(
   kubectl: Kubectl,
   namespace: string,

@@ -13,8 +13,8 @@ const REQUEST = { repair: 'quorum' } as const;
 const POSTGRES = /^BACKSTAGE_TEST_DATABASE_POSTGRES\d+_CONNECTION_STRING$/;
 
 /**
- * Two backends share a PostgreSQL. One falls asleep in the middle of a repair,
- * and the other one ends it. The first changes nothing once it wakes up.
+ * Two backends share a PostgreSQL database. One is suspended during a repair,
+ * and the other finishes it. The first must change nothing when it resumes.
  */
 export async function backendAsleep(
   run: Run,
@@ -54,7 +54,7 @@ async function takenOver(
   await makeWhole(run, app);
   const isKept = await writeKept(run, namespace, [survivor]);
   const first = await start('first');
-  // Only of pods that it has seen it can tell that they have ended.
+  // A backend can only prove that a pod has stopped if it has seen that pod.
   await calledHealthy(first.api, ref, 120_000);
   await run.kubectl.run([
     ...['--namespace', namespace, 'delete', 'pod', ...lost],
@@ -66,7 +66,7 @@ async function takenOver(
   );
 
   await desk.planned(REQUEST);
-  // Either of them may take up what is approved.
+  // Either backend could run the approved repair, so suspend the second.
   process.kill(second.pid, 'SIGSTOP');
   const repair = await desk.begin(REQUEST);
   await desk.begun(repair, 'recover-peers');
@@ -85,7 +85,7 @@ async function takenOver(
   const before = await seen();
   process.kill(first.pid, 'SIGCONT');
   await desk.done(repair);
-  // Nothing of what it had begun is left to come then.
+  // Once the backend has stopped, none of its pending work can still arrive.
   await first.stop();
   const after = await seen();
   if (after !== before) throw new Error(`${before}\nbecame\n${after}`);

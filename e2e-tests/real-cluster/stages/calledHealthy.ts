@@ -2,7 +2,10 @@ import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { Api } from '../backend/Api';
 import { eventually } from '../settle';
 
-/** Waits until our API calls an app healthy; answers with its sentence. */
+/**
+ * Waits until the plugin's API reports an app healthy. Returns the status
+ * message.
+ */
 export function calledHealthy(
   api: Api,
   ref: AppRef,

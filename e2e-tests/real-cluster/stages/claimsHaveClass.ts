@@ -1,6 +1,6 @@
 import { Run } from '../Run';
 
-/** Throws while a claim of the namespace has no storage class. */
+/** Throws while a PVC of the namespace has no StorageClass. */
 export async function claimsHaveClass(
   run: Run,
   namespace: string,

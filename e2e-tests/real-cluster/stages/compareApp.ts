@@ -15,10 +15,13 @@ import {
 import { ConsulTruth } from '../truth/ConsulTruth';
 import { readConsul } from '../truth/readConsul';
 
-/** Consul's servers, in the order in which they are asked. */
+/** Consul's servers, in the order in which they are queried. */
 const SERVERS = ['consul-0', 'consul-1', 'consul-2'];
 
-/** One comparison of the set, its pods and volumes. `holds` tells whether the situation that is tested still stands. */
+/**
+ * Compares the StatefulSet, its pods and its volumes once. `holds` returns
+ * whether the situation under test still exists.
+ */
 export async function compareObjects(
   run: Run,
   app: AppUnderTest,
@@ -39,7 +42,10 @@ export async function compareObjects(
   return compareKubernetes(app, view, before);
 }
 
-/** Comparisons of Consul's members and quorum, as `servers` have them; the log's indexes are held against the first reading. */
+/**
+ * Returns a function that compares members and quorum with the view of
+ * `servers`. Log indexes are checked against the first reading.
+ */
 export function memberComparison(
   run: Run,
   app: AppUnderTest,
@@ -58,10 +64,10 @@ export function memberComparison(
 }
 
 /**
- * One comparison of the members as the other servers list them while one takes
- * its leave.
+ * Compares the members once, as the other servers list them while one server
+ * leaves.
  *
- * @param address - of the one that leaves; its successor has another.
+ * @param address - the leaving server's address; its replacement has another.
  */
 export async function compareLeaving(
   run: Run,

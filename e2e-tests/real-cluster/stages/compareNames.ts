@@ -3,7 +3,7 @@ import { AppUnderTest } from '../AppUnderTest';
 import { Comparison } from '../compare/Row';
 import { namespaceOf, refOf, Run } from '../Run';
 
-/** What the API says about DNS names, against what a container of the app resolves. */
+/** Compares the API's DNS names with what a container of the app resolves. */
 export async function compareNames(
   run: Run,
   app: AppUnderTest,

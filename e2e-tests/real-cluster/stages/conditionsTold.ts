@@ -8,14 +8,14 @@ import {
 import { CLUSTER, Run } from '../Run';
 import { eventually, Final } from '../settle';
 
-/** A server that is lost still counts for a minute and a half before it is called a ghost. */
+/** A lost server counts as a stale peer only after 90 seconds. */
 const WITHIN_MS = 360_000;
 
 /**
- * New apps, most of which cannot work as they were made: each gets the verdict
- * that has its name, in time and with its evidence, and no wrong one before.
+ * Creates apps, most of them misconfigured. Each must get its expected status
+ * in time and with evidence, and no wrong status before that.
  *
- * @param modes - only these of them; left out: all.
+ * @param modes - the conditions to check. Default: all.
  */
 export async function conditionsTold(
   run: Run,

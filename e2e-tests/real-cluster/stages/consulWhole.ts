@@ -5,7 +5,9 @@ import { readConsul } from '../truth/readConsul';
 import { rolledOut } from './applyApps';
 
 const SECOND = 1000;
-/** Consul's own tools take more of the machine than what they are asked. */
+/**
+ * Polls slowly, because Consul's CLI uses more CPU than the servers it queries.
+ */
 export const CONSUL_EVERY_MS = 2 * SECOND;
 
 /** Waits until every server counts all as voters and alive: about a minute after a forced delete. */
@@ -18,7 +20,8 @@ export async function consulWhole(
   await eventually(
     withinMs,
     async () => {
-      // Once one does not say so, the others need not start Consul's tools.
+      // Queries in turn, so that the first mismatch saves the remaining CLI
+      // calls.
       for (const server of servers) {
         const { members, peers } = await readConsul(
           run.kubectl,
@@ -49,7 +52,10 @@ export async function consulWhole(
   );
 }
 
-/** Before something is taken from a cluster it must be whole; one that the last failure broke for good is made anew. */
+/**
+ * Ensures that a cluster is healthy before a failure is injected. Recreates it
+ * if the last failure broke it permanently.
+ */
 export async function makeWhole(run: Run, app: AppUnderTest): Promise<void> {
   try {
     await consulWhole(run, app, 60 * SECOND);

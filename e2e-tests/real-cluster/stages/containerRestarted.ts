@@ -4,7 +4,10 @@ import { makeWhole } from './consulWhole';
 import { restartContainer } from './restartContainer';
 import { steady } from './steady';
 
-/** A container ends and starts again in its pod: same pod, and without a volume another Consul node. */
+/**
+ * A container restarts in the same pod. Without a volume it becomes a new
+ * Consul node.
+ */
 export async function containerRestarted(
   run: Run,
   app: AppUnderTest,

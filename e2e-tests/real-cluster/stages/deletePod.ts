@@ -3,7 +3,10 @@ import { KubernetesObject } from '../cluster/Kubectl';
 import { namespaceOf, Run } from '../Run';
 import { timeUntilShown } from './timeUntilShown';
 
-/** Answers the milliseconds from the end of `kubectl delete` until the event stream shows that the pod goes. */
+/**
+ * Returns the milliseconds from the end of `kubectl delete` until the event
+ * stream shows the deletion.
+ */
 export function deletePod(
   run: Run,
   app: AppUnderTest,

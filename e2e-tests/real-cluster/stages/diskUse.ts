@@ -6,9 +6,12 @@ import { agree } from '../settle';
 import { readKubernetes } from '../truth/KubernetesTruth';
 import { readUsage } from '../truth/readUsage';
 
-/** How full the data volumes are: kubelets are asked once a minute while somebody looks. */
+/**
+ * Checks the usage of the data volumes. Kubelets are polled once a minute while
+ * the app has a viewer.
+ */
 export async function diskUse(run: Run, app: AppUnderTest): Promise<void> {
-  // Of a path that no volume covers no kubelet tells.
+  // Kubelets report no usage for a path outside any volume.
   if (app.data.source === 'container') return;
   await run.report.check(`${app.title}: disk use`, () =>
     agree(240_000, async () => {

@@ -2,7 +2,10 @@ import { parseAppId } from '@stateful-apps/backstage-plugin-common';
 import { CLUSTER, Run } from '../Run';
 import { eventually } from '../settle';
 
-/** The list has every StatefulSet of the cluster, whosever it is. */
+/**
+ * The list has every StatefulSet of the cluster, including those of other
+ * users.
+ */
 export async function fleetListed(run: Run): Promise<void> {
   await run.report.check('fleet: every StatefulSet of the cluster', () =>
     eventually(15_000, async () => {

@@ -2,10 +2,15 @@ import { APPS } from '../AppUnderTest';
 import { NARROW_CLUSTER, refOf, Run } from '../Run';
 import { eventually } from '../settle';
 
-/** What the narrow account may not do; see `credentials.ts`. */
+/**
+ * The resource that the narrow ServiceAccount cannot read; see `accounts.ts`.
+ */
 export const FORBIDDEN = 'persistentvolumeclaims';
 
-/** An account that may not list claims: claims are unknown and say so, all else is there. */
+/**
+ * If the ServiceAccount cannot list PVCs, they are shown as unknown and
+ * everything else is present.
+ */
 export async function forbiddenKinds(run: Run): Promise<void> {
   const app = { ...APPS.web, cluster: NARROW_CLUSTER };
   await run.report.check('claims forbidden: only they are unknown', () =>

@@ -13,7 +13,7 @@ const WITHIN_MS = 150_000;
 
 const namespaceOf = (prefix: string) => `${prefix}-foreign`;
 
-/** The one among them that wants a token. */
+/** The third-party app that requires an ACL token. */
 export function foreignConsul(prefix: string): AppRef {
   return {
     cluster: CLUSTER,
@@ -22,7 +22,10 @@ export function foreignConsul(prefix: string): AppRef {
   };
 }
 
-/** Certificates and a gossip key as others make them, and the Secrets in which their manifests look for them. */
+/**
+ * Creates certificates, a gossip key and the Secrets that the third-party
+ * manifests expect.
+ */
 const SECRETS = `
 new='openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes'
 $new -x509 -days 2 -subj '/CN=Foreign CA' -addext 'keyUsage=critical,keyCertSign,cRLSign' -keyout ca.key -out ca.crt
@@ -38,7 +41,10 @@ $create consul-ca-cert --from-file=tls.crt=ca.crt
 $create consul-server-cert --from-file=tls.crt --from-file=tls.key
 `;
 
-/** Who starts before the others have names finds only itself, and looks for nobody any more. */
+/**
+ * Joins the servers manually: one that starts before the others have DNS names
+ * finds only itself and stops looking.
+ */
 async function joinServers(run: Run, namespace: string): Promise<void> {
   await run.kubectl.run([
     ...['--namespace', namespace, 'rollout', 'status', 'statefulset/consul'],
@@ -52,7 +58,10 @@ async function joinServers(run: Run, namespace: string): Promise<void> {
   );
 }
 
-/** Manifests that nobody here has written get a verdict; where their images are not there, the same Consul stands in. */
+/**
+ * Third-party manifests get a status. The test's Consul image replaces images
+ * that are unavailable.
+ */
 export async function foreignManifests(run: Run): Promise<void> {
   const { report, kubectl, prefix } = run;
   const namespace = namespaceOf(prefix);
@@ -64,9 +73,9 @@ export async function foreignManifests(run: Run): Promise<void> {
     await kubectl.apply(
       text
         .replace(/image: \S*consul\S*:\S+/g, 'image: hashicorp/consul:1.22')
-        // This one asks a cloud for the region.
+        // This command queries a cloud provider for the region.
         .replace(/exec consul-k8s-control-plane .*/, 'exit 0')
-        // Taking snapshots is not in the free Consul.
+        // The snapshot agent requires Consul Enterprise.
         .replace('exec /bin/consul snapshot agent -interval=1h', 'sleep 9999')
         .replace(/storage: \d+Gi/g, 'storage: 100Mi'),
       namespace,
@@ -109,7 +118,7 @@ export async function foreignManifests(run: Run): Promise<void> {
       view => {
         expectSetting(view, 'https-port', '8443 (ports)');
         expectSetting(view, 'domain', 'cluster.local (args)');
-        // Its config map says it, which nobody reads.
+        // The setting is in a ConfigMap, which the plugin does not read.
         expectSetting(view, 'ca-file', '/etc/tls/ca.pem (server)');
       },
     );

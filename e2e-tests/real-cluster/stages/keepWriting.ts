@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Without a quorum it takes longer than this until there is one again, if ever. */
+/** A lost quorum takes longer than this to recover, if it ever does. */
 const LONGEST_MS = 30_000;
 
-/** Writes again and again until it is told to stop. */
+/** Writes continuously until stopped. */
 export function keepWriting(write: () => Promise<unknown>) {
   let stopped = false;
   let writes = 0;
@@ -29,7 +29,7 @@ export function keepWriting(write: () => Promise<unknown>) {
       stopped = true;
       await running;
     },
-    /** @throws Error where nothing could be written for a while. */
+    /** @throws if no write succeeded for too long. */
     summary(): string {
       const pause = `${(longestMs / 1000).toFixed(1)} s`;
       if (longestMs > LONGEST_MS) {

@@ -9,7 +9,10 @@ const AT_ONCE = 25;
 /** Connections kept alive for the next request may stay; those of streams may not. */
 const SPARE = 5;
 
-/** Opens many streams at a path and leaves them: none of them may stay open at the API server. */
+/**
+ * Opens many streams at a path and aborts them. None may stay open at the API
+ * server.
+ */
 export async function leaveNothingOpen(
   run: Run,
   what: string,

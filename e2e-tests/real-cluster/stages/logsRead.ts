@@ -14,7 +14,10 @@ import { restartContainer } from './restartContainer';
 const SECOND = 1000;
 const SERVERS = ['consul-0', 'consul-1', 'consul-2'];
 
-/** The logs of Consul's servers as one, against what `kubectl logs` prints of each. */
+/**
+ * Compares the merged logs of Consul's servers with each server's
+ * `kubectl logs`.
+ */
 export async function logsRead(run: Run, app: AppUnderTest): Promise<void> {
   const namespace = namespaceOf(run, app);
   const path = `${appPath(refOf(run, app))}/logs`;
@@ -57,9 +60,9 @@ export async function logsRead(run: Run, app: AppUnderTest): Promise<void> {
 }
 
 /**
- * Restarts a server, and names one whose earlier container Kubernetes still has.
- * A kubelet collects garbage once a minute and keeps one container that does not
- * run: where the next one is just being started, that is the one it keeps.
+ * Restarts a server, and returns one whose previous container still exists. A
+ * kubelet collects garbage once a minute and keeps one non-running container.
+ * If the next container is just starting, it keeps that one instead.
  */
 async function restartWithPreviousLog(
   run: Run,
@@ -74,7 +77,10 @@ async function restartWithPreviousLog(
   throw new Error('No kubelet keeps a container that has ended.');
 }
 
-/** Follows the logs while a pod gives way to another, whose lines must all come, each once. */
+/**
+ * Follows the logs while a pod is replaced. Every line of the new pod must
+ * arrive exactly once.
+ */
 async function whileReplaced(
   run: Run,
   namespace: string,
@@ -118,7 +124,10 @@ async function whileReplaced(
   }
 }
 
-/** Throws unless our lines of a pod are lines of kubectl that follow each other; answers how many there are. */
+/**
+ * Throws unless the plugin's lines for a pod are consecutive lines of kubectl's
+ * output. Returns their count.
+ */
 async function compare(
   run: Run,
   namespace: string,

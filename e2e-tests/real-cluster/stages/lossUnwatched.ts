@@ -10,16 +10,16 @@ import { eventually } from '../settle';
 import { consulWhole } from './consulWhole';
 
 const SECOND = 1000;
-/** What was looked at or has changed is asked more often for so long. */
+/** How long an app is polled faster after it was viewed or has changed. */
 const LINGER_MS = 30 * SECOND;
-/** How often the servers of an app are asked at which nobody looks. */
+/** The polling interval of an app without viewers. */
 const PROBED_EVERY_MS = 60 * SECOND;
-/** A server that does not answer is given time. */
+/** The time allowed for a server to respond. */
 const ANSWER_MS = 5 * SECOND;
 
 /**
- * A server hangs, of which Kubernetes knows nothing, while nobody looks at its
- * app. The timeline tells when that was noticed; to read it is no look.
+ * A server hangs, unnoticed by Kubernetes, while its app has no viewer. The
+ * timeline shows when that was detected; reading it does not count as viewing.
  */
 export async function lossUnwatched(
   run: Run,

@@ -61,7 +61,9 @@ async function compareAll(run: Run, apps: AppUnderTest[], situation: string) {
   }
 }
 
-/** Members and quorum, as the servers on the other nodes have them. */
+/**
+ * Compares members and quorum with the view of the servers on the other nodes.
+ */
 async function compareMembers(
   run: Run,
   apps: AppUnderTest[],

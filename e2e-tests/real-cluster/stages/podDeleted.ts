@@ -9,7 +9,9 @@ import { steady } from './steady';
 
 const SECOND = 1000;
 
-/** A pod goes, with grace or by force; another takes its name. */
+/**
+ * A pod is deleted, gracefully or by force, and replaced under the same name.
+ */
 export async function podDeleted(
   run: Run,
   app: AppUnderTest,
@@ -33,7 +35,7 @@ export async function podDeleted(
     async () =>
       `${await deletePod(run, app, lost, how)} ms after kubectl ended`,
   );
-  // A web server ends before anybody can look twice; Consul takes its leave first.
+  // A web server exits too fast to observe; Consul leaves the cluster first.
   if (how === 'gracefully' && app.kind === 'consul') {
     await Promise.all([
       run.report.check(`${situation}: while it ends`, () =>
@@ -60,13 +62,13 @@ export async function podDeleted(
     return pod;
   });
   await run.report.check(`${situation}: replacement recorded`, () =>
-    // A server whose name is still held by its old address enters after 43 s.
+    // A server whose name is still held by its old address joins after 43 s.
     eventually(60 * SECOND, async () => {
       const view = await run.api.app(refOf(run, app));
       const { replaced } =
         view.identities.find(each => each.name === name) ?? {};
       const kept = app.survival === 'dies-with-node';
-      // The node id lies in the data directory; a web server has none.
+      // The node ID is stored in the data directory; a web server has none.
       const nodeId =
         app.kind === 'consul' ? `, node id ${kept ? 'same' : 'new'}` : '';
       const expected = `${lostUid} -> ${next.metadata.uid}, claim ${

@@ -13,13 +13,14 @@ import { writeKept } from './writeKept';
 const SECOND = 1000;
 
 /**
- * Two of three machines lose their power, that of the leader among them: nobody
- * takes their leave, as servers do whose pods are deleted by force. A person
- * says that they are off for good, and gives up what is on their disks. Once the
- * quorum is repaired, they come back all the same.
+ * Two of three hosts lose power, including the leader's. Unlike force-deleted
+ * servers, these do not leave the cluster. An operator confirms that the hosts
+ * are permanently off and gives up their data. After the quorum is repaired,
+ * the hosts return anyway.
  *
- * @param app - its servers have claims, and may share the node that is left.
- * @param other - its servers are on all nodes, and only wait for them.
+ * @param app - its servers have PVCs, and may share the surviving node.
+ * @param other - its servers are on all nodes, and only wait for the hosts to
+ * return.
  */
 export async function powerCut(
   run: Run,
@@ -63,7 +64,8 @@ export async function powerCut(
       const { repaired, left } = await disturb(
         async () => {
           for (const node of nodes) await tool.node(['stop', '--hard'], node);
-          // Else a new pod may be sent to the one that is missed last.
+          // Otherwise a new pod may be scheduled to the node whose loss is
+          // detected last.
           await nodesReady('Unknown');
           await run.kubectl.run([
             ...inNamespace,
@@ -71,7 +73,7 @@ export async function powerCut(
             ...lost.map(pod => `data-${pod}`),
           ]);
           const desk = new RepairApiDriver(run, ref);
-          // The StatefulSet makes them anew in this order.
+          // The StatefulSet recreates them in this order.
           for (const pod of lost) {
             await release(run, desk, servers.indexOf(pod));
           }
@@ -100,7 +102,10 @@ export async function powerCut(
   );
 }
 
-/** Says by the command of the plan that a pod's machine is off, and has the pod let go. */
+/**
+ * Confirms with the plan's command that a pod's host is off, and force-deletes
+ * the pod.
+ */
 async function release(
   run: Run,
   desk: RepairApiDriver,

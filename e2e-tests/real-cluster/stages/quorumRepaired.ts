@@ -12,7 +12,7 @@ import { writeUnheard } from './writeUnheard';
 
 const SECOND = 1000;
 
-/** Which servers go by force, with their claims where they have some. */
+/** The servers to force-delete, with their PVCs if they have any. */
 export interface Loss {
   survivors: readonly string[];
   lost: readonly string[];
@@ -22,7 +22,9 @@ export interface Loss {
 /** Who repairs it. */
 export type Repairer = 'plugin' | 'expert';
 
-/** A cluster that has lost its quorum is repaired while clients go on writing. */
+/**
+ * A cluster that has lost its quorum is repaired while clients keep writing.
+ */
 export async function quorumRepaired(
   run: Run,
   app: AppUnderTest,
@@ -50,7 +52,8 @@ export async function quorumRepaired(
       '--wait=false',
     );
   }
-  // Where Consul's guide has the data saved, it leaves out what was not applied.
+  // Only for the plugin: the backup in Consul's guide omits unapplied log
+  // entries.
   if (by === 'plugin' && !isLeaderLost) {
     const isKept = await eventually(180 * SECOND, async () => {
       await leaderPlaced();
@@ -60,7 +63,8 @@ export async function quorumRepaired(
   }
   await remove('pod', [...lost], '--force', '--grace-period=0');
 
-  // A lost server that has yet to end would take a survivor back into its raft, whoever repairs it.
+  // Waits for the prechecks with either repairer: a lost server that still runs
+  // would pull a survivor back into its Raft cluster.
   await new RepairApiDriver(run, ref).planned({ repair: 'quorum' });
   const repaired =
     by === 'plugin'
@@ -70,7 +74,8 @@ export async function quorumRepaired(
   for (const isKept of kept) await isKept(serversOf(app));
   await eventually(120 * SECOND, async () => {
     const { verdict } = await run.api.app(ref);
-    // Nobody tells our API that the new cluster has the data of the old one.
+    // The script does not tell the plugin that the new cluster has the old
+    // data, so acknowledge it.
     if (verdict.reason === 'RecreatedEmpty' && by === 'expert') {
       await run.kubectl.script(verdict.next!.command!);
     }

@@ -3,14 +3,17 @@ import { AppUnderTest, serversOf } from '../AppUnderTest';
 import { Run } from '../Run';
 import { Loss, quorumRepaired, Repairer } from './quorumRepaired';
 
-/** For the p95, which of so few repairs is the slowest. */
+/** The limit for the p95, which with so few repairs is the slowest one. */
 const LONGEST_SECONDS = 60;
-/** For the median, as raft's random wait before an election delays now one, now the other. */
+/**
+ * Applies to the median, because Raft's random election timeout can delay
+ * either side.
+ */
 const TIMES_THE_EXPERT = 1.5;
 
 /**
- * Each time others are left: Kubernetes has a container wait that has restarted
- * a moment ago.
+ * Rotates the survivors, because Kubernetes backs off a container that has just
+ * restarted.
  */
 function lossOf(app: AppUnderTest, turn: number, isLeaderLost: boolean): Loss {
   const servers = serversOf(app);
@@ -23,7 +26,10 @@ function lossOf(app: AppUnderTest, turn: number, isLeaderLost: boolean): Loss {
   return { survivors, lost, isLeaderLost };
 }
 
-/** The quorum is lost again and again, and repaired by each in turn: the plugin is about as fast as somebody who has nothing to look up. */
+/**
+ * Loses the quorum repeatedly, with the repairers taking turns. The plugin must
+ * be about as fast as an expert who needs to look nothing up.
+ */
 export async function quorumRepairs(
   run: Run,
   app: AppUnderTest,

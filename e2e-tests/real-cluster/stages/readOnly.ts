@@ -2,14 +2,16 @@ import { APPS, AppUnderTest } from '../AppUnderTest';
 import { namespaceOf, READ_ONLY_CLUSTER, Run } from '../Run';
 import { steady } from './steady';
 
-/** With claims and without; their servers may be asked by the account that has no other right. */
+/**
+ * Apps with and without PVCs, which the probe-only ServiceAccount may query.
+ */
 export const READ_ONLY_APPS: readonly AppUnderTest[] = [
   APPS.web,
   APPS.consul,
   APPS.consulPersistent,
 ];
 
-/** An app as the accounts see it that have the roles to read and to probe alone. */
+/** An app as seen with only the read and probe roles. */
 export function byRolesAlone(app: AppUnderTest): AppUnderTest {
   return {
     ...app,
@@ -18,18 +20,24 @@ export function byRolesAlone(app: AppUnderTest): AppUnderTest {
   };
 }
 
-/** These roles are enough to tell all that the cluster's own tools tell. */
+/**
+ * The read and probe roles suffice to report everything that the cluster's own
+ * tools report.
+ */
 export async function readOnly(run: Run): Promise<void> {
   await Promise.all(
     READ_ONLY_APPS.map(byRolesAlone).map(async app => {
       await steady(run, app, app.title, 60_000);
-      // Servers that are asked twice take from the machine what later stages need.
+      // Stops the duplicate probing, which would take CPU from later stages.
       await run.forbidNarrowProbing(namespaceOf(run, app));
     }),
   );
 }
 
-/** Gives the right to probe one of them back, and waits until its servers are asked again. */
+/**
+ * Grants the probe permission for one app again, and waits until its servers
+ * are polled.
+ */
 export async function probedAgain(run: Run, app: AppUnderTest): Promise<void> {
   await run.allowNarrowProbing(namespaceOf(run, app));
   await steady(run, app, `${app.title}, again`, 60_000);

@@ -1,7 +1,10 @@
 import { AppUnderTest } from '../AppUnderTest';
 import { namespaceOf, Run } from '../Run';
 
-/** Takes apps away for good, those that this run has, and waits until they are gone. */
+/**
+ * Permanently deletes this run's copies of the apps, and waits until they are
+ * gone.
+ */
 export async function removeApps(
   run: Run,
   apps: readonly AppUnderTest[],

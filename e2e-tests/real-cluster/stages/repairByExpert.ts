@@ -6,7 +6,7 @@ import { writeDuring } from './writeDuring';
 
 const LIMIT_MS = 300_000;
 
-/** Consul's documented procedure, without time to think. */
+/** Runs Consul's documented procedure as a script, without pauses. */
 export async function repairByExpert(
   run: Run,
   { namespace, name }: AppRef,

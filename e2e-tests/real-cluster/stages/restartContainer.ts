@@ -4,7 +4,10 @@ import { restartsOf } from '../compare/podTruth';
 import { namespaceOf, Run } from '../Run';
 import { eventually } from '../settle';
 
-/** Ends the container of a pod, and answers with the pod once its kubelet tells of the next one. */
+/**
+ * Stops a pod's container, and returns the pod once its kubelet reports the
+ * restart.
+ */
 export async function restartContainer(
   run: Run,
   app: AppUnderTest,
@@ -14,7 +17,8 @@ export async function restartContainer(
   const read = async () =>
     (await run.kubectl.get(['--namespace', namespace, 'pod', name]))[0];
   const before = restartsOf(await read());
-  // The command may end with its container, so that its code tells nothing.
+  // The command may be killed with its container, so its exit code is
+  // meaningless.
   const { stderr } = await run.kubectl.exec(namespace, name, ['kill', '1']);
   return eventually(60_000, async () => {
     const pod = await read();

@@ -7,7 +7,10 @@ import { rolledOut } from './applyApps';
 import { compareObjects } from './compareApp';
 import { steady } from './steady';
 
-/** A new revision whose image cannot be had: the last identity is stuck, and the others wait for it. */
+/**
+ * A new revision has an unavailable image: the last replica is stuck, and the
+ * others wait for it.
+ */
 export async function rolloutHeld(run: Run): Promise<void> {
   const app = APPS.web;
   const inNamespace = ['--namespace', namespaceOf(run, app)];
@@ -35,7 +38,8 @@ export async function rolloutHeld(run: Run): Promise<void> {
     agree(30_000, () => compareObjects(run, app)),
   );
   await run.kubectl.run([...inNamespace, 'rollout', 'undo', set]);
-  // Kubernetes replaces no pod that was never ready, also not by an older revision.
+  // Kubernetes does not replace a pod that was never ready, even after a
+  // rollback.
   await run.kubectl.run([...inNamespace, 'delete', 'pod', last]);
   await rolledOut(run.kubectl, namespaceOf(run, app), app);
   await steady(run, app, 'roll-out undone', 60_000);

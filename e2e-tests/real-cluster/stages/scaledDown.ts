@@ -6,7 +6,10 @@ import { compareObjects } from './compareApp';
 import { rolledOut } from './applyApps';
 import { steady } from './steady';
 
-/** An identity is taken away; its claim stays and is listed as left over. */
+/**
+ * After a scale-down, the removed replica's PVC remains and is listed as left
+ * over.
+ */
 export async function scaledDown(run: Run): Promise<void> {
   const app = APPS.web;
   const namespace = namespaceOf(run, app);

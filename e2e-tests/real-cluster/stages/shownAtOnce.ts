@@ -8,7 +8,10 @@ import { deletePod } from './deletePod';
 const LIMIT_MS = 2_000;
 const REPLACED_MS = 90_000;
 
-/** The loss of a pod is shown within the limit. Beside other stages it is the machine that would be measured. */
+/**
+ * The loss of a pod is shown within the limit. Runs alone, because otherwise it
+ * would measure the host's load.
+ */
 export async function shownAtOnce(run: Run, app: AppUnderTest): Promise<void> {
   const name = `${app.statefulSet}-1`;
   const readyPod = (formerUid?: string) =>

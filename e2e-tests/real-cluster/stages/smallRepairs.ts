@@ -9,7 +9,10 @@ import { keepWriting } from './keepWriting';
 
 const SECOND = 1000;
 
-/** A cluster of its own, whose servers may share nodes: there is room for five, and for all on one. */
+/**
+ * A dedicated cluster whose servers may share nodes, so five fit, and all fit
+ * on one node.
+ */
 export const SMALL_REPAIRS: AppUnderTest = {
   ...APPS.consulPersistent,
   title: 'consul with claims',
@@ -17,7 +20,10 @@ export const SMALL_REPAIRS: AppUnderTest = {
   servers: 3,
 };
 
-/** Servers are restarted, emptied, forgotten and added through the API, and the cluster never stops taking writes. */
+/**
+ * Restarts, wipes, removes and adds servers through the API. The cluster must
+ * accept writes throughout.
+ */
 export async function smallRepairs(run: Run): Promise<void> {
   const namespace = namespaceOf(run, SMALL_REPAIRS);
   const ref = refOf(run, SMALL_REPAIRS);
@@ -33,7 +39,7 @@ export async function smallRepairs(run: Run): Promise<void> {
       if (!found) throw new Error(`There is no leader. ${verdict.sentence}`);
       return found.ordinal;
     });
-  /** Does it while writes go on through a server that stays. */
+  /** Runs the operation while writes continue through an unaffected server. */
   const check = (title: string, through: string, request: RepairRequest) =>
     run.report.check(title, async () => {
       const writing = keepWriting(() =>
@@ -108,7 +114,7 @@ export async function smallRepairs(run: Run): Promise<void> {
   );
 }
 
-/** As when the disk behind it is gone for good; the claim stays, and is lost. */
+/** Simulates the permanent loss of a disk: the PVC remains, in phase Lost. */
 async function loseVolume(
   { kubectl }: Run,
   namespace: string,

@@ -36,7 +36,7 @@ export async function startedWithKubeconfig(run: Run): Promise<void> {
   );
 }
 
-/** Holds the list that a guest gets against that of kubectl. */
+/** Compares the list that a guest gets with kubectl's. */
 async function listed(run: Run, backendUrl: string): Promise<string> {
   const api = new Api(backendUrl, await signIn(backendUrl));
   const { items, clusters } = await api.apps('limit=200');

@@ -5,7 +5,10 @@ import { compareObjects, comparePages, memberComparison } from './compareApp';
 import { compareNames } from './compareNames';
 import { CONSUL_EVERY_MS } from './consulWhole';
 
-/** Nothing happens: everything that the API says must be what the cluster's own tools say. */
+/**
+ * In a steady state, everything that the API reports must match the cluster's
+ * own tools.
+ */
 export async function steady(
   run: Run,
   app: AppUnderTest,
@@ -19,8 +22,8 @@ export async function steady(
     agree(withinMs, () => compareNames(run, app)),
   );
   if (app.kind === 'consul') {
-    // A member that has left is asked about every ten seconds while somebody
-    // looks; with other stages beside it, it took up to 87 s until all agreed.
+    // A member that has left is polled about every ten seconds while the app
+    // has a viewer. With concurrent stages, agreement took up to 87 s.
     await run.report.check(`${situation}: members and quorum`, () =>
       agree(withinMs + 120_000, memberComparison(run, app), CONSUL_EVERY_MS),
     );

@@ -10,7 +10,10 @@ import { steady } from './steady';
 
 const SECOND = 1000;
 
-/** An app that wants claims on a cluster without a storage provider, which gets one later. */
+/**
+ * An app requires PVCs on a cluster that gets its storage provisioner only
+ * later.
+ */
 export async function storageOff(run: Run): Promise<void> {
   const app = { ...APPS.web, title: 'storage off', namespace: 'unstored' };
   const namespace = namespaceOf(run, app);
@@ -33,8 +36,8 @@ export async function storageOff(run: Run): Promise<void> {
       },
       () => tool.storage('on'),
     );
-    // A pod that could not be placed may be looked at again after five minutes
-    // only. Another in its place is looked at now; its claim has a class then.
+    // The scheduler may retry an unschedulable pod only after five minutes. A
+    // replacement is scheduled at once, and its PVC has a StorageClass by then.
     await eventually(60 * SECOND, () => claimsHaveClass(run, namespace));
     await run.kubectl.run(['--namespace', namespace, 'delete', 'pod', '--all']);
     await rolledOut(run.kubectl, namespace, app);

@@ -4,7 +4,10 @@ import { refOf, Run } from '../Run';
 
 const LONGEST_MS = 30_000;
 
-/** Changes something; answers the milliseconds until the event stream of the app shows it. */
+/**
+ * Makes a change, and returns the milliseconds until the app's event stream
+ * shows it.
+ */
 export async function timeUntilShown(
   run: Run,
   app: AppUnderTest,

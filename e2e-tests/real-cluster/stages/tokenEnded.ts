@@ -3,10 +3,13 @@ import { namespaceOf, READ_ONLY_CLUSTER, refOf, Run } from '../Run';
 import { agree, eventually } from '../settle';
 import { comparePages } from './compareApp';
 
-/** Servers that may not be asked are tried once a minute. */
+/** After a permission error, servers are retried once a minute. */
 const WITHIN_MS = 150_000;
 
-/** The token by which web servers are asked ends before its time: our API says so, and goes on by itself once the file has a new one. */
+/**
+ * The probe token for web servers is invalidated early. The plugin's API
+ * reports that, and recovers automatically once the file has a new token.
+ */
 export async function tokenEnded(run: Run): Promise<void> {
   const app = { ...APPS.web, cluster: READ_ONLY_CLUSTER };
   const namespace = namespaceOf(run, app);

@@ -8,20 +8,20 @@ const EVERY_MS = 500;
 const ANSWER_MS = 10_000;
 const LOOK_MS = 30_000;
 
-/** What became of the writes of clients. */
+/** The outcome of the clients' writes. */
 export interface WritesOutcome {
-  /** To the first accepted one that is still there in the end. */
+  /** Time until the first accepted write that still exists at the end. */
   firstMs: number;
   accepted: number;
-  /** Those that were accepted and are gone. */
+  /** The number of accepted writes that were lost. */
   gone: number;
 }
 
 /**
- * Clients go on writing through Consul's Service while something happens to its
+ * Keeps writing through Consul's Service while something happens to its
  * servers.
  *
- * @param happen - answers since when it counts, by `performance.now()`.
+ * @param happen - returns the time to measure from, by `performance.now()`.
  */
 export async function writeDuring(
   { kubectl }: Run,
@@ -48,7 +48,8 @@ export async function writeDuring(
   const write = async () => {
     const puts: Array<Promise<void>> = [];
     while (!isOver) {
-      // None waits for the one before: that may be with a server that is gone.
+      // Writes do not wait for each other, because one may hang on a lost
+      // server.
       puts.push(put(`${folder}/${puts.length}`).catch(() => {}));
       await sleep(EVERY_MS);
     }

@@ -5,10 +5,10 @@ const SECOND = 1000;
 const KEY = 'kept';
 
 /**
- * Writes what a cluster has to keep, and waits until the servers have it that
- * are going to be left.
+ * Writes a key that the cluster must keep, and waits until the future survivors
+ * have it.
  *
- * @returns what waits for the same with any servers.
+ * @returns a function that waits until the given servers have it.
  */
 export async function writeKept(
   { kubectl }: Run,
@@ -25,7 +25,7 @@ export async function writeKept(
         if (value !== written) throw new Error(`${pod} has ${value}.`);
       }
     });
-  // A server may not know for a moment who leads since the hand-over.
+  // After a leadership transfer, a server may briefly know no leader.
   await eventually(30 * SECOND, () => kv(survivors[0], 'put', KEY, written));
   await isKept(survivors);
   return isKept;

@@ -10,16 +10,19 @@ import { consulWhole } from './consulWhole';
 const SECOND = 1000;
 const EVERY_MS = 100;
 const ANSWER_MS = 20 * SECOND;
-/** What Consul says of an entry that its leader has in the log, and no quorum has taken. */
+/**
+ * Consul's error for an entry that is in the leader's log but was not
+ * committed.
+ */
 const ONLY_IN_LOG = /leadership lost while committing log/;
 
 /**
- * Halts the servers that are going to be lost while a client goes on writing. The
- * last that it writes is in the logs of the others alone, and it is not told so.
- * Where that does not come about, the cluster is whole again, to try once more.
+ * Suspends the servers that will be lost while a client keeps writing. The last
+ * writes reach only the survivors' logs, and are not acknowledged. If that does
+ * not happen, the cluster is restored so that the caller can retry.
  *
- * @param survivors - one of them leads.
- * @returns what waits until any servers have it.
+ * @param survivors - one of them is the leader.
+ * @returns a function that waits until the given servers have those writes.
  */
 export async function writeUnheard(
   run: Run,
@@ -52,7 +55,7 @@ export async function writeUnheard(
       () => signal('STOP'),
     );
     if (written.length === 0) throw new Error('Nothing is in the log alone.');
-    // A new leader takes from the others' logs what no quorum has.
+    // A new leader would remove the uncommitted entries from the others' logs.
     if ((await lastTerms()) !== before) {
       throw new Error('A leader was elected before all were halted.');
     }
@@ -73,7 +76,10 @@ export async function writeUnheard(
   }
 }
 
-/** Writes while servers are being halted; answers the keys that came into a log and no further. */
+/**
+ * Writes while servers are being suspended. Returns the keys that were logged
+ * but not committed.
+ */
 async function writeWhile(
   kubectl: Kubectl,
   path: string,
@@ -100,7 +106,7 @@ async function writeWhile(
   const writing = write();
   try {
     await halt();
-    // Its leader does not miss them so soon.
+    // The leader does not detect the suspended servers this soon.
     await sleep(SECOND);
     isOver = true;
     await writing;

@@ -2,7 +2,7 @@
 export interface MemberLine {
   name: string;
   ip: string;
-  /** What each server that was asked says. */
+  /** The status that each queried server reports. */
   statuses: string[];
   /** Which of them see it alive. */
   aliveTo: string[];
@@ -21,7 +21,7 @@ export interface PeerLine {
   index?: number;
 }
 
-/** What Consul's own command line says. */
+/** What Consul's CLI reports. */
 export interface ConsulTruth {
   /** The servers that have answered, by pod. */
   asked: string[];
@@ -29,7 +29,10 @@ export interface ConsulTruth {
   peers: PeerLine[];
   /** Term of the newest entry of each server's log, by pod. */
   lastTerms: Map<string, number>;
-  /** Milliseconds since each server last heard its leader, by pod; 0 of the leader. */
+  /**
+   * Milliseconds since each server last heard its leader, by pod; 0 for the
+   * leader.
+   */
   lastContacts: Map<string, number>;
 }
 
@@ -77,7 +80,9 @@ export function parseLastTerm(output: string): number | undefined {
 
 const MILLISECONDS: Record<string, number> = { µs: 0.001, ms: 1, s: 1000 };
 
-/** Reads `last_contact` of what `consul info` prints; `never` is nothing. */
+/**
+ * Reads `last_contact` of what `consul info` prints; `never` yields undefined.
+ */
 export function parseLastContact(output: string): number | undefined {
   const [, figure, unit] =
     output.match(/^\s*last_contact = ([\d.]+)(µs|ms|s)?$/m) ?? [];
@@ -86,7 +91,10 @@ export function parseLastContact(output: string): number | undefined {
     : Number(figure) * (MILLISECONDS[unit] ?? 1);
 }
 
-/** Columns are parted by at least two spaces, or by one where a value fills its column. */
+/**
+ * Columns are separated by at least two spaces, or by one where a value fills
+ * its column.
+ */
 function tableLines(output: string): string[][] {
   return output
     .split('\n')

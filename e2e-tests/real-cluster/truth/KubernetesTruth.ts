@@ -11,7 +11,7 @@ export interface KubernetesTruth {
   service?: KubernetesObject;
 }
 
-/** Reads it in two calls. */
+/** Reads the StatefulSet and its objects in two calls. */
 export async function readKubernetes(
   kubectl: Kubectl,
   namespace: string,
@@ -51,7 +51,7 @@ export async function readKubernetes(
   };
 }
 
-/** Two readings between which nothing has happened to what is compared. */
+/** Whether none of the compared objects changed between two readings. */
 export function sameInstant(a: KubernetesTruth, b: KubernetesTruth): boolean {
   const versions = (truth: KubernetesTruth) =>
     [

@@ -9,11 +9,16 @@ import {
 } from './ConsulTruth';
 
 const END = '== end\n';
-/** By one command: each start of kubectl takes time from what is tested. */
+/**
+ * One command, because each kubectl start takes CPU from the system under test.
+ */
 const ASK = `consul members -detailed; printf '${END}'; consul info`;
 const ASK_PEERS = `printf '${END}'; consul operator raft list-peers`;
 
-/** Asks servers by Consul's own command line: all for the members, the first that knows a leader for the raft configuration. */
+/**
+ * Queries servers with Consul's CLI: all of them for the members, and the first
+ * that knows a leader for the Raft configuration.
+ */
 export async function readConsul(
   kubectl: Kubectl,
   namespace: string,
