@@ -45,15 +45,19 @@ export function describeDeletedSet(
   const sorted = [...claims].sort((a, b) => BY_ORDINAL.compare(a.name, b.name));
   return {
     ref,
-    claims: sorted.map(claim => ({
-      name: claim.name,
-      phase: claim.phase,
-      actualBytes: claim.actualBytes,
-      storageClass: claim.storageClassName,
-      volume: claim.volumeName,
-      reclaimPolicy: volumeOf(claim.volumeName ?? '')?.reclaimPolicy,
-      createdAt: claim.creationTimestamp,
-    })),
+    claims: sorted.map(claim => {
+      const volume = volumeOf(claim.volumeName ?? '');
+      return {
+        name: claim.name,
+        phase: claim.phase,
+        actualBytes: claim.actualBytes,
+        storageClass: claim.storageClassName,
+        volume: claim.volumeName,
+        reclaimPolicy: volume?.reclaimPolicy,
+        pinnedTo: volume?.pinnedToNodes ?? volume?.pinnedToZones,
+        createdAt: claim.creationTimestamp,
+      };
+    }),
     warning: `These PVCs may be the last copy of the data of ${ref.name}. Deleting them destroys it, unless their reclaim policy is Retain. A new StatefulSet with the same name would reuse them.`,
     command: shellCommand`kubectl -n ${ref.namespace} delete pvc ${sorted.map(
       it => it.name,

@@ -52,11 +52,16 @@ function votersGuard({ context, view, servers }: OperationCase): GuardResult {
   );
   if (unhealthy.length > 0 || aliveVoters < voters) {
     const names = listNames(unhealthy.map(({ name }) => name));
+    // A ready server that missed one probe may answer the next.
+    const isSilent = unhealthy.length > 0 && unhealthy.every(
+      ({ pod, ordinal }) => pod?.ready && !pod.deletionAt && !servers.some(it => it.ordinal === ordinal),
+    );
     return failedGuard(
       'OthersHaveData',
       `All servers must be healthy voters first. ${
         names ? `Not so: ${names}.` : view.quorum?.sentence
       }`,
+      { outcome: isSilent ? 'unknown' : 'fail' },
     );
   }
   return voters < LEAST_VOTERS

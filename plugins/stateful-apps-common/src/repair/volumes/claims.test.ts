@@ -160,6 +160,7 @@ describe('rescue-claim', () => {
       'restore-reclaim',
       'await',
     ]);
+    expect(plan.steps[1].commands[0]).toMatch(/= Retain\/Available \] && kubectl .* delete pod web-1$/);
     expect(plan.loss).toBeUndefined();
   });
 

@@ -116,6 +116,16 @@ function boundTest({ claim, volume }: Rescue): string {
   return `[ "$(${read})" = ${shellCommand`${`Bound/${claim.name}`}`} ]`;
 }
 
+/** The deletion destroys the data unless the patch took effect, so the command checks that first. */
+function replacePodStep(pod: PodFacts, rescues: Rescue[]): RepairStep {
+  const step = deletePodsStep([pod]);
+  const tests = rescues.map(({ volume }) => {
+    const read = shellCommand`kubectl get pv ${volume.name} -o ${'jsonpath={.spec.persistentVolumeReclaimPolicy}/{.status.phase}'}`;
+    return `[ "$(${read})" = Retain/Available ]`;
+  });
+  return { ...step, commands: [[...tests, ...step.commands].join(' && ')] };
+}
+
 function restoreStep(rescue: Rescue): RepairStep[] {
   const { claim, volume } = rescue;
   const { reclaimPolicy: policy = 'Retain' } = volume;
@@ -195,7 +205,7 @@ export function planRescueClaim(
         ? []
         : [
             ...transferLeadershipSteps(subject, [ordinal]),
-            deletePodsStep([pod]),
+            replacePodStep(pod, rescues),
           ]),
       {
         sentence: `Wait until the new PVC ${names} is bound to its old volume.`,

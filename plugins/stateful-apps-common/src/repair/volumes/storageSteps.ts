@@ -1,6 +1,6 @@
 import { ANNOTATION_UPDATE_STRATEGY } from '../../annotations';
 import { listNames } from '../../lib/format';
-import { shellCommand } from '../../lib/shell';
+import { execCommand, quote, shellCommand } from '../../lib/shell';
 import {
   AddedStorage,
   PodFacts,
@@ -153,14 +153,25 @@ export function replacePodsSteps(
   ]);
 }
 
-/** `rollout status` fails under `OnDelete`, so only Raft is asked. */
+/** `rollout status` fails under `OnDelete`, so the commands ask only Raft. */
 export function awaitVotersStep(
   subject: OperationCase,
   replaced?: PodFacts,
 ): RepairStep {
-  const other = subject.context.slots.find(it => it.name !== replaced?.name);
-  const step = awaitHealthyStep(subject, { pod: other?.name });
-  return { ...step, commands: step.commands.slice(1) };
+  const { set, slots } = subject.context;
+  const { name: other } = slots.find(it => it.name !== replaced?.name) ?? {};
+  const step = awaitHealthyStep(subject, { pod: other });
+  const commands = step.commands.slice(1);
+  if (!replaced || !other) return { ...step, commands };
+  // A server that did not leave still counts as a voter, so look for the new node ID.
+  const file = quote(`${set.app.data?.path}/node-id`);
+  const id = execCommand(set, replaced.name, `cat ${file}`);
+  const peers = execCommand(set, other, 'consul operator raft list-peers');
+  const isVoter = `id=$(${id}) && ${peers} | grep -F " $id " | grep -q ' true '`;
+  return {
+    ...step,
+    commands: [`until ${isVoter}; do sleep 2; done`, ...commands],
+  };
 }
 
 export function setStrategySteps(set: StatefulSetFacts): RepairStep[] {
