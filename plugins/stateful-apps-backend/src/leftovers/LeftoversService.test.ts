@@ -24,8 +24,15 @@ function list(
     },
   };
   const job = {
-    metadata: { name: 'export', namespace: ref.namespace, uid: '1', resourceVersion: '1' },
-    spec: { volumes: [{ name: 'a', persistentVolumeClaim: { claimName: mounted } }] },
+    metadata: {
+      name: 'export',
+      namespace: ref.namespace,
+      uid: '1',
+      resourceVersion: '1',
+    },
+    spec: {
+      volumes: [{ name: 'a', persistentVolumeClaim: { claimName: mounted } }],
+    },
   };
   return new LeftoversService({
     fleet: { clusters: () => new Map([[ref.cluster, { watcher }]]) },
@@ -35,7 +42,10 @@ function list(
     authorizer: { matcher: async () => () => mayRead },
     owners: { ofLeftovers: async () => [] },
     auditor: mockServices.auditor.mock({
-      createEvent: async () => ({ success: async () => {}, fail: async () => {} }),
+      createEvent: async () => ({
+        success: async () => {},
+        fail: async () => {},
+      }),
     }),
     auth: mockServices.auth(),
     clock: new ManualClock(),

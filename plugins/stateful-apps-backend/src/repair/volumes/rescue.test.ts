@@ -43,7 +43,11 @@ it.each([
   ['frees the volume from the terminating PVC', 'old', {}],
   ['leaves a new PVC bound', 'new', { uid: 'new' }],
 ])('reserve-volume %s', async (_, claimUid, kept) => {
-  const action = { type: 'reserve-volume', ...target, claimUid: 'old' } as const;
+  const action = {
+    type: 'reserve-volume',
+    ...target,
+    claimUid: 'old',
+  } as const;
   expect(await perform(action, { policy: 'Delete', claimUid })).toEqual({
     outcome: 'done',
     persistentVolumeReclaimPolicy: 'Retain',
@@ -57,10 +61,16 @@ it.each([
 ])(
   'restore-reclaim on the volume of the %s PVC is %s, and leaves %s',
   async (claimUid, outcome, persistentVolumeReclaimPolicy) => {
-    const action = { type: 'restore-reclaim', ...target, policy: 'Delete' } as const;
-    expect(await perform(action, { policy: 'Retain', claimUid })).toMatchObject({
-      outcome,
-      persistentVolumeReclaimPolicy,
-    });
+    const action = {
+      type: 'restore-reclaim',
+      ...target,
+      policy: 'Delete',
+    } as const;
+    expect(await perform(action, { policy: 'Retain', claimUid })).toMatchObject(
+      {
+        outcome,
+        persistentVolumeReclaimPolicy,
+      },
+    );
   },
 );

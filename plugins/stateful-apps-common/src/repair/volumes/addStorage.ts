@@ -53,9 +53,14 @@ function votersGuard({ context, view, servers }: OperationCase): GuardResult {
   if (unhealthy.length > 0 || aliveVoters < voters) {
     const names = listNames(unhealthy.map(({ name }) => name));
     // A ready server that missed one probe may answer the next.
-    const isSilent = unhealthy.length > 0 && unhealthy.every(
-      ({ pod, ordinal }) => pod?.ready && !pod.deletionAt && !servers.some(it => it.ordinal === ordinal),
-    );
+    const isSilent =
+      unhealthy.length > 0 &&
+      unhealthy.every(
+        ({ pod, ordinal }) =>
+          pod?.ready &&
+          !pod.deletionAt &&
+          !servers.some(it => it.ordinal === ordinal),
+      );
     return failedGuard(
       'OthersHaveData',
       `All servers must be healthy voters first. ${

@@ -160,7 +160,9 @@ describe('rescue-claim', () => {
       'restore-reclaim',
       'await',
     ]);
-    expect(plan.steps[1].commands[0]).toMatch(/= Retain\/Available \] && kubectl .* delete pod web-1$/);
+    expect(plan.steps[1].commands[0]).toMatch(
+      /= Retain\/Available \] && kubectl .* delete pod web-1$/,
+    );
     expect(plan.loss).toBeUndefined();
   });
 

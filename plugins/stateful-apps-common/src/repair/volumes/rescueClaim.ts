@@ -120,7 +120,9 @@ function boundTest({ claim, volume }: Rescue): string {
 function replacePodStep(pod: PodFacts, rescues: Rescue[]): RepairStep {
   const step = deletePodsStep([pod]);
   const tests = rescues.map(({ volume }) => {
-    const read = shellCommand`kubectl get pv ${volume.name} -o ${'jsonpath={.spec.persistentVolumeReclaimPolicy}/{.status.phase}'}`;
+    const read = shellCommand`kubectl get pv ${
+      volume.name
+    } -o ${'jsonpath={.spec.persistentVolumeReclaimPolicy}/{.status.phase}'}`;
     return `[ "$(${read})" = Retain/Available ]`;
   });
   return { ...step, commands: [[...tests, ...step.commands].join(' && ')] };
