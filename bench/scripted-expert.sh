@@ -1,13 +1,13 @@
 #!/bin/sh
-# Repairs a Consul cluster on Kubernetes that has lost its quorum, as somebody
-# does who knows Consul's guide by heart, and says how long it took until the
-# first write was accepted:
+# Repairs a Consul cluster on Kubernetes that has lost its quorum, like an
+# expert who knows Consul's guide by heart. Prints the time until the first
+# accepted write:
 #
 #   scripted-expert.sh NAMESPACE STATEFULSET SURVIVOR...
 #
-# It has no guards: that the lost servers have ended and never start again with
-# their old data, and that the first survivor has the longest log, is for you to
-# know before. What it does is said on standard error, in UTC as Consul's log is.
+# It runs no prechecks. First make sure that the lost servers have stopped and
+# never restart with their old data, and that the first survivor has the longest
+# log. Progress goes to standard error, in UTC like Consul's log.
 set -eu
 
 namespace=$1 set=$2
@@ -21,7 +21,8 @@ k() { kubectl --namespace "$namespace" "$@"; }
 in_pod() { name=$1 && shift && k exec -i "$name" -- "$@"; }
 say() { echo "$(date -u +%T) $*" >&2; }
 
-# eventually WHAT POD: what takes too long is given up, with what raft says there.
+# eventually FUNCTION POD: retries until it succeeds. After the time limit,
+# prints the pod's Raft log lines and exits.
 eventually() {
   until "$@"; do
     say "Not yet: $*"
@@ -34,9 +35,9 @@ eventually() {
   say "Done: $*"
 }
 
-# A signal can be lost on its way, and so can the word that it came. /dev is as old
-# as the container: only one that is older than the file has yet to read it. An
-# orderly end would first wait for calls to the servers that are lost.
+# A signal or its confirmation can be lost, so this is safe to repeat. /dev is
+# as old as the container, and only a container older than peers.json has yet to
+# read it. A graceful shutdown would first wait for calls to the lost servers.
 restarted() {
   in_pod "$1" sh -c "[ ! $data/raft/peers.json -nt /dev ] ||
     { kill -QUIT \$(pidof consul); exit 1; }" </dev/null
@@ -48,7 +49,7 @@ restored() {
 
 written() { in_pod "$1" consul kv put scripted-expert "$started" </dev/null; }
 
-# The survivors are told that they are all there is, and start again.
+# Writes a peers.json that lists only the survivors, and restarts them.
 restart_in_place() {
   peers=
   for pod; do
@@ -66,7 +67,8 @@ restart_in_place() {
   wait
 }
 
-# A restart would begin with nothing: what a survivor has is restored into a new cluster.
+# Without a volume a restart loses the data, so restore a survivor's snapshot
+# into a new cluster.
 rebuild() {
   in_pod "$1" sh -c 'consul snapshot save -stale /tmp/saved >&2 && cat /tmp/saved' </dev/null >"$saved"
   say "Saved from $1: $(wc -c <"$saved") bytes"
@@ -76,7 +78,8 @@ rebuild() {
   eventually restored "$1"
 }
 
-# Servers that run no more keep their names from their successors.
+# Deregisters the former servers, whose catalog nodes block their replacements'
+# names.
 forget_former_servers() {
   api=/api/v1/namespaces/$namespace/pods/$1:8500/proxy/v1
   alive=$(in_pod "$1" consul members -detailed </dev/null | grep ' alive ')
@@ -84,12 +87,12 @@ forget_former_servers() {
     sed -n "s/.*\"ID\":\"\([^\"]*\)\",\"Node\":\"\($set-[0-9]*\)\".*/\1 \2/p" |
     while read -r id node; do
       case $alive in *"id=$id"*) continue ;; esac
-      # By its name alone a successor could be meant.
+      # Check the ID first, because the name may now be the replacement's.
       echo "[{\"Node\":{\"Verb\":\"get\",\"Node\":{\"ID\":\"$id\",\"Node\":\"$node\"}}},
         {\"Node\":{\"Verb\":\"delete\",\"Node\":{\"Node\":\"$node\"}}}]" |
         kubectl replace --raw "$api/txn" --filename - >/dev/null &&
         echo "$node is forgotten as $id." ||
-        # A conflict means that its successor has taken the name by now.
+        # A conflict means that the replacement has taken the name by now.
         say "$node is not forgotten as $id."
     done
 }

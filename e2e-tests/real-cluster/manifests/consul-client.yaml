@@ -1,4 +1,4 @@
-# A Consul client agent beside the servers: a member without an identity.
+# A Consul client agent: a member that is not a replica of the StatefulSet.
 apiVersion: v1
 kind: Pod
 metadata:

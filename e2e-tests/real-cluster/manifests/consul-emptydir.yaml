@@ -1,4 +1,5 @@
-# Three Consul servers with an emptyDir: the data outlive a container, not the pod.
+# Three Consul servers with an emptyDir: the data outlives a container, but not
+# the pod.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

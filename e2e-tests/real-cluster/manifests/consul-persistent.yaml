@@ -1,4 +1,4 @@
-# Three Consul servers with a claim each: the data outlive the pod.
+# Three Consul servers with a PVC each: the data outlives the pod.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

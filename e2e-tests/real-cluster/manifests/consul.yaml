@@ -1,5 +1,5 @@
-# Three Consul servers as people first run them: no volume, so the data live in
-# the container and go with it.
+# Three Consul servers in a typical first setup: no volume, so the data is lost
+# with the container.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

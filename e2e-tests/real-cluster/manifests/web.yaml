@@ -1,5 +1,5 @@
-# Two web servers that are not interchangeable: each has a name, a claim and a
-# page of its own. The page is written once, so that it proves which volume is served.
+# Two web servers that are not interchangeable: each has its own name, PVC and
+# page. The page is written once, so it proves which volume is served.
 apiVersion: v1
 kind: Service
 metadata:
