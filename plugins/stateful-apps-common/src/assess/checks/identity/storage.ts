@@ -81,7 +81,7 @@ export const checkClaimTerminating: IdentityCheck = ({ context, slot }) => {
         : 'the PVC and its data are deleted'
     }.`,
     next: operatorStep(
-      'Do not delete or evict the pod. To keep the data, run the operation Rescue PVC (rescue-claim), or copy the data out of the pod.',
+      'Do not delete or evict the pod. To keep the data, rescue the PVC (operation rescue-claim), or copy the data out of the pod.',
     ),
     evidence: [
       evidence(
