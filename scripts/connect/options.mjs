@@ -43,7 +43,9 @@ const OPTIONS = {
   kubeconfig: text,
   name: text,
   namespaces: list,
+  namespace: { ...list, short: 'n' },
   features: list,
+  feature: list,
   prometheus: text,
   'backup-store': text,
   'service-account-namespace': text,
@@ -72,6 +74,9 @@ function parse(args) {
       if (token.kind !== 'positional') continue;
       if (!OPTIONS[last]?.multiple) throw new Error('Unexpected argument');
       values[last].push(token.value);
+    }
+    for (const name of ['namespace', 'feature'].filter(it => values[it])) {
+      values[`${name}s`] = [...(values[`${name}s`] ?? []), ...values[name]];
     }
     return values;
   } catch (error) {
@@ -192,7 +197,13 @@ export function readOptions(args) {
   const choices = {
     name: given('name', parseName),
     namespaces: given('namespaces', parseNamespaces),
-    features: given('features', parseFeatures),
+    features: given('features', names => {
+      // An unset shell variable must not remove the saved features.
+      if (words(names).length > 0) return parseFeatures(names);
+      throw new InstallError(
+        '--features is empty. List the features, or use none to remove them all.',
+      );
+    }),
     prometheus: given('prometheus', orNone(parsePrometheus)),
     portForward: values['port-forward'],
     appSecrets: values['app-secrets'],

@@ -18,6 +18,15 @@ test('reads lists as people type them', () => {
   assert.deepEqual(cluster.features, ['repair', 'backups']);
 });
 
+test("accepts singular flags, and kubectl's -n", () => {
+  const { cluster } = choose(
+    ...['--namespace', 'a', 'b', '-n', 'c'],
+    ...['--feature=repair', '--features=backups'],
+  );
+  assert.deepEqual(cluster.namespaces, ['a', 'b', 'c', 'shop']);
+  assert.deepEqual(cluster.features, ['repair', 'backups']);
+});
+
 test('reads a Prometheus URL or Service, and a store', () => {
   const read = text =>
     JSON.parse(JSON.stringify(choose('--prometheus', text).cluster.prometheus));
@@ -46,6 +55,8 @@ test('reads a Prometheus URL or Service, and a store', () => {
 for (const [args, message] of [
   ['--namespaces=team-*', /"team-\*" is not a namespace name/],
   ['--features=restore', /"restore" is not a feature/],
+  ['--features=', /--features is empty/],
+  ['--features=,', /--features is empty/],
   ['--features=volumes', /Add repair/],
   ['--app-secrets', /Add create/],
   [
