@@ -177,6 +177,14 @@ describe('the gateway in the Kubernetes plugin', () => {
     expect((await rig.stack.get(rig.pods)).status).toBe(200);
   });
 
+  it('reads a Retry-After that is a date', async () => {
+    const date = new Date(Date.now() + 3_600_000).toUTCString();
+    rig.upstream.answer = (_request, response) =>
+      response.writeHead(429, { 'Retry-After': date }).end();
+    const response = await rig.stack.get(rig.pods);
+    expect(response.headers.get('retry-after')).toBe('300');
+  });
+
   it('follows no redirect', async () => {
     rig.upstream.answer = (_request, response) =>
       response.writeHead(302, { Location: 'http://169.254.169.254/' }).end();

@@ -123,7 +123,11 @@ function sourceOf({ cluster, use, settings }: FailureContext): string {
 }
 
 function retryAfterOf(response: IncomingMessage): number | undefined {
-  const seconds = Number(response.headers['retry-after']);
+  const text = response.headers['retry-after'] ?? 'none';
+  // A proxy in front of the API server may send a date instead of seconds.
+  const seconds = text.endsWith('GMT')
+    ? Math.max(0, Math.ceil((Date.parse(text) - Date.now()) / 1000))
+    : Number(text);
   return Number.isFinite(seconds) && seconds >= 0
     ? Math.min(seconds, MAX_RETRY_AFTER_S) * 1000
     : undefined;
