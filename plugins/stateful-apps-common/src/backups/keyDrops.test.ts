@@ -50,6 +50,8 @@ describe('a drop in keys', () => {
     [301, 1, true],
     [1000, 700, true],
     [5, 0, true],
+    [14, 5, true],
+    [8, 3, true],
     [1000, 800, false],
     [12, 8, false],
     [1, 0, false],
@@ -63,6 +65,12 @@ describe('a drop in keys', () => {
     const kept = history([305, 301, ...Array(26).fill(1), 200, 400, 500]);
     expect(keysOf(kept)).toEqual([500, 1, 301]);
     expect(missing(kept)).toBeUndefined();
+  });
+
+  it('keeps the backup from before a deletion that began slowly', () => {
+    const policy = { ...ONLY_ONE, last: 3 };
+    const kept = history([300, 240, ...Array(26).fill(1)], { policy });
+    expect(keysOf(kept)).toEqual([1, 1, 1, 1, 240, 300]);
   });
 
   it('is found if a deletion spans several backups, but not in a slow decline', () => {

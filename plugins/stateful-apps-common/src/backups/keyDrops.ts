@@ -7,16 +7,18 @@ const LOOKBACK_MS = 24 * 3_600_000;
 export interface KeyDrop {
   before: BackupManifest;
   after: BackupManifest;
+  /** The recent backup with the most keys. `before` can be from the middle of a deletion. */
+  peak: BackupManifest;
 }
 
 /**
  * Whether at least a quarter of the keys are gone. Locks come and go, so a loss
- * of fewer than 10 keys counts only if it leaves almost nothing.
+ * of fewer than 10 keys counts only if it is at least half of them.
  */
 export function isSharpDrop(before: number, after: number): boolean {
   const lost = before - after;
   if (lost >= 10) return lost >= before / 4;
-  return lost >= 3 && after <= before / 4;
+  return lost >= 3 && lost >= before / 2;
 }
 
 /** Whether the backup shows how many keys the cluster had in normal operation. */
@@ -49,7 +51,10 @@ export function findKeyDrops(
       (it, position) => position === 0 || Date.parse(it.createdAt) >= since,
     );
     const before = recent.find(it => isSharpDrop(keysOf(it), keysOf(after)));
-    if (before) drops.unshift({ before, after });
+    if (before) {
+      const peak = recent.reduce((a, b) => (keysOf(b) > keysOf(a) ? b : a));
+      drops.unshift({ before, after, peak });
+    }
     clusters.set(cluster, before ? [after] : [after, ...recent]);
   }
   return drops;

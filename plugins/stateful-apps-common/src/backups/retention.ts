@@ -61,10 +61,10 @@ export function expiredBackups(
 /** The backup after a drop stays too: without it, later writes could hide the drop. */
 function keepDrops(newestFirst: BackupManifest[]): BackupManifest[] {
   const drops = findKeyDrops(newestFirst);
-  const lost = ({ before, after }: KeyDrop) => keysOf(before) - keysOf(after);
+  const lost = ({ peak, after }: KeyDrop) => keysOf(peak) - keysOf(after);
   const largest = [...drops].sort((a, b) => lost(b) - lost(a)).slice(0, 1);
   return [...drops.slice(0, MAX_KEPT_DROPS), ...largest].flatMap(
-    ({ before, after }) => [before, after],
+    ({ peak, before, after }) => [peak, before, after],
   );
 }
 
