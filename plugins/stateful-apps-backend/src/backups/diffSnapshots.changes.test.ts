@@ -10,7 +10,7 @@ import {
 } from '../__testUtils__/snapshots';
 import { diffSnapshots } from './diffSnapshots';
 
-async function compare(backup, live, options?) {
+async function diffOf(backup, live, options?) {
   const [saved, current] = await Promise.all(
     [backup, live].map(records => buildSnapshot(records)),
   );
@@ -18,7 +18,11 @@ async function compare(backup, live, options?) {
     backup: () => streamOf(saved),
     live: () => streamOf(current),
   };
-  return (await diffSnapshots(snapshots, options)).changes!;
+  return diffSnapshots(snapshots, options);
+}
+
+async function compare(backup, live, options?) {
+  return (await diffOf(backup, live, options)).changes!;
 }
 
 const namesByCode = ({ warnings }) =>
@@ -139,6 +143,14 @@ describe('the changes besides keys', () => {
           'jobs/leader (now: B on consul-0; in the backup: A on consul-0)',
           'jobs/new (now: B on consul-0; in the backup: nobody)',
         ],
+      });
+    });
+
+    it('lists held keys as changes only for a whole restore', async () => {
+      expect((await diffOf(backup, live)).items).toHaveLength(2);
+      expect(await diffOf(backup, live, { prefix: 'jobs/' })).toMatchObject({
+        items: [],
+        totals: { added: 0, changed: 0, removed: 0, unchanged: 2 },
       });
     });
 

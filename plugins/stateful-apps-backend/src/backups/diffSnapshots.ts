@@ -34,7 +34,8 @@ export async function diffSnapshots(
   const live = await digestSnapshot(
     snapshots.live(),
     selection,
-    ({ key, value }, digest) => {
+    ({ key, value }, digest, isHeld) => {
+      if (selection && isHeld) return;
       const saved = backup.records.keys.get(key);
       if (!options.values || saved?.digest === digest) return;
       if (differing[saved ? 'changed' : 'removed']++ < MAX_ITEMS) {
@@ -43,10 +44,17 @@ export async function diffSnapshots(
     },
   );
 
+  const changes = compareState(backup, live, selection);
+  // A restore of selected keys leaves held keys alone, and a warning names them.
+  for (const key of selection ? live.locks.keys() : []) {
+    const saved = backup.records.keys.get(key);
+    if (saved) live.records.keys.set(key, saved);
+    else live.records.keys.delete(key);
+  }
   const diff = {
     ...diffKeys(backup, live, MAX_ITEMS),
     counts: { backup: backup.counts, live: live.counts },
-    changes: compareState(backup, live, selection),
+    changes,
   };
   if (!options.values || diff.items.length === 0) return diff;
 

@@ -36,8 +36,10 @@ export interface CatalogEntry {
 export interface SnapshotState extends SnapshotDigest {
   /** Records by type and ID. With a key selection, only sessions. An ID can be a secret. */
   others: Map<string, Map<string, NamedDigest>>;
-  /** The ID of the session that holds each selected key. */
+  /** The ID of the session that holds each selected key. With a selection, also one holder of each semaphore. */
   locks: Map<string, string>;
+  /** IDs of the sessions with the behavior `delete`, whose keys end with them. */
+  deletingSessions: Set<string>;
   /** By node name, without the nodes of other partitions, segments and peers. */
   catalog: Map<string, CatalogEntry>;
   /** The prefixes under which Vault stores its data, whatever the selection. */

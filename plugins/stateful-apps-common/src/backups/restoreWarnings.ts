@@ -121,7 +121,7 @@ function locks({ backup, live }: Comparison): RestoreWarning {
     .sort();
   return warning(
     'locks-change',
-    'Locks change hands. A current holder loses its lock, and another client can take it while that holder still works. Stop the holders before the restore. Locks of sessions that have ended are freed.',
+    'Locks change hands. A current holder loses its lock, and another client can take it while that holder still works. Stop the holders before the restore. Locks of sessions that have ended are freed, which deletes their keys if the session has the behavior "delete".',
     keys.map(
       key =>
         `${key} (now: ${holderOf(live, key)}; in the backup: ${holderOf(

@@ -64,7 +64,7 @@ const VAULT_KEY = /(?<=^|\/)core\/keyring$/;
 export async function digestSnapshot(
   bytes: AsyncIterable<Uint8Array>,
   selection?: KeySelection,
-  onKey?: (key: SnapshotKey, digest: string) => void,
+  onKey?: (key: SnapshotKey, digest: string, isHeld: boolean) => void,
 ): Promise<SnapshotState> {
   const isSelected = selector(selection);
   const keep = limitedKeep();
@@ -82,6 +82,7 @@ export async function digestSnapshot(
     others,
     tombstones: new Map(),
     locks: new Map(),
+    deletingSessions: new Set(),
     catalog: new Map(),
     vaultPaths: [],
     unaddressableKeys: new Set(),
@@ -95,9 +96,11 @@ export async function digestSnapshot(
     }
     if (!isSelected(key)) return;
     const digest = sha256(entry.value) + (entry.flags || '');
-    onKey?.(entry, digest);
+    const session =
+      text(fields, 'Session') ||
+      (selection && semaphoreHolder(entry, recordsOf('sessions')));
+    onKey?.(entry, digest, Boolean(session));
     keep(keys, key, { digest, modifyIndex: modifyIndexOf(fields) });
-    const session = text(fields, 'Session');
     if (session) state.locks.set(key, session);
     if (!isAddressable(fields)) state.unaddressableKeys.add(key);
   }
@@ -123,6 +126,8 @@ export async function digestSnapshot(
     keep(recordsOf(type), id || digest.digest, { ...digest, name });
     if (type === 'sessions' && id) {
       state.catalog.get(text(content, 'Node'))?.sessions.push(id);
+      if (text(content, 'Behavior') === 'delete')
+        state.deletingSessions.add(id);
     }
   }
 
@@ -139,6 +144,19 @@ export async function digestSnapshot(
     );
     return { ...next.value, ...state, nodes };
   }
+}
+
+/**
+ * No session holds the `.lock` key of a semaphore. Its value lists the holders,
+ * so overwriting it gives their slots away. A snapshot has its sessions before its keys.
+ */
+function semaphoreHolder(
+  { key, value }: SnapshotKey,
+  sessions: ReadonlyMap<string, unknown>,
+): string | undefined {
+  if (key !== '.lock' && !key.endsWith('/.lock')) return undefined;
+  const ids = Buffer.from(value).toString().split('"');
+  return ids.find(id => sessions.has(id));
 }
 
 function limitedKeep(): Keep {

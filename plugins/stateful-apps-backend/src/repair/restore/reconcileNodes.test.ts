@@ -71,12 +71,23 @@ describe('the catalog after a restore', () => {
     expect(deleted(rig)).toEqual([]);
   });
 
-  it('does not end the running session of an agent that has moved', async () => {
+  describe.each([
+    ['moved', member({ ...shop, Address: '10.0.1.2' })],
+    ['failed', member(shop, 'failed')],
+  ])('with a session of an agent that has %s', (_, client) => {
     const all = [...backup, sessionRecord('id', 'job', 'shop')];
-    const moved = member({ ...shop, Address: '10.0.1.2' });
-    const rig = await restored(all, all, [member(server), moved]);
-    await expect(rig.perform(RECONCILE)).rejects.toThrow('an old address: 1.');
-    expect(deleted(rig)).toEqual([]);
+
+    it('keeps the node while the session runs', async () => {
+      const rig = await restored(all, all, [member(server), client]);
+      await expect(rig.perform(RECONCILE)).rejects.toThrow('old address: 1.');
+      expect(deleted(rig)).toEqual([]);
+    });
+
+    it('loses the node if the session had ended', async () => {
+      const rig = await restored(all, backup, [member(server), client]);
+      await rig.perform(RECONCILE);
+      expect(deleted(rig)).toEqual(['shop-1']);
+    });
   });
 
   it.each([
@@ -133,6 +144,17 @@ describe('the catalog after a restore', () => {
       rig.podIps.shop = shop.Address;
       rig.answers['join-agents'] = () => members.push(member(shop));
       expect(await rig.perform(RECONCILE)).toContain('reconnected: 1 of 1');
+      expect(deleted(rig)).toEqual(['server']);
+    });
+
+    it('joins any address if a gossip key keeps strangers out', async () => {
+      const members = [member(newServer)];
+      const rig = await restored(backup, [], members);
+      for (const it of rig.inputs.probes.values())
+        it.config = { encrypt: true };
+      rig.answers['join-agents'] = () => members.push(member(shop));
+      expect(await rig.perform(RECONCILE)).toContain('reconnected: 1 of 1');
+      expect(rig.sent('join-agents')[0].addresses).toEqual(['10.0.1.1:8301']);
       expect(deleted(rig)).toEqual(['server']);
     });
 

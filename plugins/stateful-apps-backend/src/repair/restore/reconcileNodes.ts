@@ -79,7 +79,7 @@ export const reconcileNodes: ActionHandler<'reconcile-nodes'> = async (
       'Restart each one that still runs and is not a member.',
     ],
     [
-      'Nodes that are still registered at an old address',
+      'Nodes with running sessions that are still registered at an old address',
       stillDead,
       'Deregister them, which also ends their sessions.',
     ],
@@ -122,9 +122,10 @@ async function cleanCatalog(
   stillDead: string[];
 }> {
   const ended = new Set(leftovers?.endedSessions);
-  // Deregistering a node ends its sessions, and a moved agent's can still run.
+  // Deregistering a node ends its sessions. A moved agent's can still run, and
+  // one without health checks outlives its agent if a client renews it elsewhere.
   const mustWait = ({ cause, entry }: DeadNode) =>
-    cause === 'moved' &&
+    (cause === 'moved' || leftovers !== undefined) &&
     entry.sessions.some(session => !ended.has(sessionDigest(session)));
   const removed = new Map<string, DeadNode>();
   // The leader registers a failed member again, as critical and without services.

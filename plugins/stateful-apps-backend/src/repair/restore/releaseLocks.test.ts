@@ -28,6 +28,15 @@ describe('the locks after a restore', () => {
     expect(JSON.stringify(rig.run)).not.toMatch(/id-ended|id-keeper/);
   });
 
+  it('are named if their keys end with the session', async () => {
+    const session: any = [3, { ID: 'id', Node: 'shop', Behavior: 'delete' }];
+    const all = [session, ...backup, lock('workers/a', 'id')];
+    const rig = new ScriptedRestore(all, []);
+    await rig.restore();
+    await rig.perform(RELEASE);
+    expect(rig.report).toContain('behavior "delete": 1 (workers/a).');
+  });
+
   it('are named if a running session had released them', async () => {
     const rig = new ScriptedRestore(backup, [keeper]);
     await rig.restore();

@@ -38,7 +38,7 @@ export const releaseLocks: ActionHandler<'release-locks'> = async (
       }
     },
   );
-  const { freedLocks, revivedLocks } = leftovers;
+  const { freedLocks, deletedKeys, revivedLocks } = leftovers;
   const result = await noteWithNames(context, count =>
     [
       `Ended sessions destroyed: ${digests.size}. Locks freed: ${count(
@@ -46,6 +46,10 @@ export const releaseLocks: ActionHandler<'release-locks'> = async (
       )}.`,
       freedLocks.length > 0 &&
         "Clients can take them after the sessions' lock delay, 15 s by default.",
+      deletedKeys.length > 0 &&
+        `Keys deleted with their sessions, which have the behavior "delete": ${count(
+          deletedKeys,
+        )}.`,
       revivedLocks.length > 0 &&
         `Locks that returned to a running session that had released them: ${count(
           revivedLocks,

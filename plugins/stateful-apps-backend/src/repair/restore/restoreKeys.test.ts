@@ -1,5 +1,5 @@
 import { DEFAULT_KEY_LIMITS } from '@stateful-apps/backstage-plugin-common';
-import { keyRecord } from '../../__testUtils__/snapshots';
+import { keyRecord, sessionRecord } from '../../__testUtils__/snapshots';
 import { ActionUndoneError } from '../actions/errors';
 import { ScriptedRestore } from './__testUtils__/ScriptedRestore';
 
@@ -32,6 +32,22 @@ describe('a restore of selected keys', () => {
       'Selected keys that match the backup: 1.',
     );
     expect(rig.report).toContain('left alone: 2 (k/leader, k/new)');
+  });
+
+  it.each([
+    [{ running: true }, 0],
+    [['ended', 'running'], 0],
+    [{ ended: true }, 1],
+  ])('with a semaphore held by %j, writes %i keys', async (Holders, count) => {
+    const rig = rigOf(
+      [keyRecord('k/.lock', '{"Limit":2,"Holders":{}}')],
+      [
+        sessionRecord('running', 'worker'),
+        keyRecord('k/.lock', JSON.stringify({ Limit: 2, Holders })),
+      ],
+    );
+    expect(await rig.perform(RESTORE)).toContain(`Keys written: ${count}.`);
+    expect(rig.sent('write-keys')).toHaveLength(count);
   });
 
   it('skips a key that is locked meanwhile, and rewrites one that changed', async () => {

@@ -7,6 +7,8 @@ export interface Leftovers {
   endedSessions: string[];
   /** The locks that those sessions hold in the backup. */
   freedLocks: string[];
+  /** The freed locks whose keys Consul deletes, because their sessions have the behavior `delete`. */
+  deletedKeys: string[];
   /** Locks that return to a running session, which has released them and does not expect them back. */
   revivedLocks: string[];
   /** Instances that their agent or controller has deregistered, moved or found failing. */
@@ -21,12 +23,14 @@ export function findLeftovers(
   live: SnapshotState,
 ): Leftovers {
   const running = live.others.get('sessions');
+  const freed = [...backup.locks].filter(([, id]) => !running?.has(id));
   const leftovers: Leftovers = {
     endedSessions: [...(backup.others.get('sessions')?.keys() ?? [])].filter(
       id => !running?.has(id),
     ),
-    freedLocks: [...backup.locks]
-      .filter(([, id]) => !running?.has(id))
+    freedLocks: freed.map(([key]) => key),
+    deletedKeys: freed
+      .filter(([, id]) => backup.deletingSessions.has(id))
       .map(([key]) => key),
     revivedLocks: [...backup.locks]
       .filter(([key, id]) => running?.has(id) && live.locks.get(key) !== id)

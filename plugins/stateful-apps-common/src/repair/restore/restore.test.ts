@@ -43,6 +43,22 @@ describe('planRestore', () => {
     expect(plan.steps.findIndex(it => it.isPointOfNoReturn)).toBe(3);
   });
 
+  it.each([
+    [false, /^kubectl replace --raw \S+\/proxy\/v1\/session\/destroy\/"/],
+    [true, /^echo "X-Consul-Token: .*\/v1\/session\/destroy\/.* -X PUT$/],
+  ])('prints how to free a lock, with ACLs: %s', (acl, destroy) => {
+    const inputs = withProbe(healthy, 0, it => ({
+      ...it,
+      config: { ...it.config!, acl },
+    }));
+    const { steps } = planRestore(inputs, request, backup())!;
+    const step = steps.find(it => it.action?.type === 'release-locks')!;
+    expect(step.commands).toEqual([
+      expect.stringMatching(/\/v1\/session\/list$/),
+      expect.stringMatching(destroy),
+    ]);
+  });
+
   it('warns that a restore without a safety backup cannot be undone', () => {
     const skipping = { ...request, safetyBackup: 'skip' as const };
     const plan = planRestore(healthy, skipping, backup());
@@ -268,7 +284,9 @@ describe('nextMove of a restore', () => {
       notes: [{ at: healthy.now, text: 'Destroy 2 sessions.' }],
     };
     expect(nextMove(run, healthy)).toMatchObject({
-      why: 'The data was restored, but work is left to do. Destroy 2 sessions.',
+      why: expect.stringMatching(
+        /^The data was restored, but work is left to do\. Destroy 2 sessions\. Run manually: .*session\/destroy/,
+      ),
     });
   });
 

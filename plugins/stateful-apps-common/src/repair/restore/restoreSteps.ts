@@ -1,7 +1,13 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '../../annotations';
 import { AssessContext } from '../../assess/context';
-import { quote, serverRequestCommand, shellCommand } from '../../lib/shell';
+import {
+  quote,
+  serverPath,
+  serverRequestCommand,
+  shellCommand,
+} from '../../lib/shell';
 import { RepairStep, RestoreRequest } from '../../model';
+import { usesAcls } from '../consul/aclPermissions';
 import { consulCli, execWithToken } from '../consul/steps/commands';
 
 type Selection = Pick<RestoreRequest, 'keys' | 'prefix'>;
@@ -21,7 +27,7 @@ export function describeSelection({ keys, prefix }: Selection): string {
 
 const IN_POD = '/tmp/consul.snap';
 
-/** These steps depend on the state at the time of the restore, which a plan cannot print. */
+/** The cleanup depends on the catalog at the time of the restore, which a plan cannot print. */
 const BY_HAND =
   'To do this yourself, see "Restore without Backstage" in docs/backup-restore.md.';
 
@@ -131,13 +137,7 @@ export function restoreSteps(
     },
     verification,
     acceptLoss,
-    {
-      sentence:
-        'Destroy the restored sessions that had ended, to free their locks.',
-      commands: [],
-      expects: `Only running clients hold locks. ${BY_HAND}`,
-      action: { type: 'release-locks', backup },
-    },
+    releaseLocksStep(context, pod, backup),
     {
       sentence:
         'Deregister dead nodes and service instances from the catalog, and reconnect the client agents.',
@@ -146,4 +146,31 @@ export function restoreSteps(
       action: { type: 'reconcile-nodes', backup },
     },
   ];
+}
+
+function releaseLocksStep(
+  { set, inputs }: AssessContext,
+  pod: string,
+  backup: string,
+): RepairStep {
+  const id = '"${SESSION_ID:?}"';
+  // The CLI has no command for sessions, and the API server's proxy does not forward a token.
+  const hasAcls = usesAcls(inputs);
+  const curl = (path: string) =>
+    `echo "X-Consul-Token: $CONSUL_HTTP_TOKEN" | curl -fsS -H @- "\${CONSUL_HTTP_ADDR:?}"/v1/${path}`;
+  const destroy = quote(serverPath(set, pod, 'session/destroy/'));
+  return {
+    sentence:
+      'Destroy the restored sessions that had ended, to free their locks.',
+    commands: hasAcls
+      ? [curl('session/list'), `${curl(`session/destroy/${id}`)} -X PUT`]
+      : [
+          serverRequestCommand(set, pod, 'session/list'),
+          `kubectl replace --raw ${destroy}${id} -f /dev/null`,
+        ],
+    expects: `Only running clients hold locks. To run the commands yourself, set ${
+      hasAcls ? "CONSUL_HTTP_ADDR to a server's URL, and " : ''
+    }SESSION_ID to each listed session whose client no longer runs.`,
+    action: { type: 'release-locks', backup },
+  };
 }
