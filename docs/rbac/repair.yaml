@@ -43,10 +43,22 @@ rules:
     verbs: [get, create]
   # Checks a pod's UID, deletes pods for a restart or rebuild, and creates the
   # rescue pod that verifies a copy of the data. The rescue pod gets only an
-  # image and emptyDir volumes, and nothing from the namespace.
+  # image and emptyDir volumes, and nothing from the namespace. A dry run of a
+  # pod's creation checks quotas and admission rules before a restart.
   - apiGroups: ['']
     resources: [pods]
     verbs: [get, create, delete]
+  # Optional. Restarts evict pods, so that the API server enforces
+  # PodDisruptionBudgets. Without it, only the plan's precheck does.
+  - apiGroups: ['']
+    resources: [pods/eviction]
+    verbs: [create]
+  # Optional. Before a pod is replaced, checks that the ConfigMaps and Secrets
+  # in its template exist and have the required keys. No value leaves the
+  # gateway. Without it, plans list these objects as not checked.
+  - apiGroups: ['']
+    resources: [configmaps, secrets]
+    verbs: [get]
   # Calls Consul's HTTP API to remove lost servers from the catalog, read the
   # repair's marker key from each server, compare the servers' records, count
   # the keys that a restore would replace, reconnect client agents and write

@@ -20,6 +20,8 @@ export interface Options {
    * with.
    */
   record: boolean;
+  /** A manifest that replaces `docs/rbac/repair.yaml`, such as that of an earlier version. */
+  repairRole?: string;
 }
 
 /** Parses the command line. Throws a message for the user if it is invalid. */
@@ -35,6 +37,7 @@ export function parseOptions(
       kubeconfig: { type: 'string' },
       scenarios: { type: 'string' },
       stages: { type: 'string' },
+      'repair-role': { type: 'string' },
       record: { type: 'boolean', default: false },
     },
   });
@@ -55,6 +58,7 @@ export function parseOptions(
     scenarios,
     stages: values.stages?.split(','),
     record: values.record,
+    repairRole: values['repair-role'] && resolve(values['repair-role']),
     extent: values.full ? 'full' : 'smoke',
     // Absolute, because some stages run kubectl in other directories.
     kubeconfig: kubeconfig ? resolve(kubeconfig) : undefined,

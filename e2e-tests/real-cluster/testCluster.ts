@@ -54,7 +54,13 @@ export async function testCluster(
   const stages = chooseStages(settings, recordings);
   const connection = await readConnection(kubectl);
   report.say('service accounts with the roles of docs/rbac');
-  const accounts = await createAccounts(kubectl, checkout, prefix, FORBIDDEN);
+  const accounts = await createAccounts(
+    kubectl,
+    checkout,
+    prefix,
+    FORBIDDEN,
+    settings.repairRole,
+  );
   const apps = [...new Set(stages.flatMap(stage => stage.apps))];
   const isReadOnly = stages.some(({ name }) => name === 'read-only');
   for (const app of apps) {

@@ -51,6 +51,7 @@ export async function createAccounts(
   checkout: string,
   prefix: string,
   forbidden: string,
+  repairRole = 'repair.yaml',
 ): Promise<Accounts> {
   const namespace = `${prefix}-accounts`;
   const names = (account: string) => ({
@@ -74,7 +75,7 @@ export async function createAccounts(
       ...(await readRbac(checkout, 'read.yaml', names('read'))),
       ...without(narrow, forbidden),
       ...(await readRbac(checkout, 'create.yaml', names('create'))),
-      ...(await readRbac(checkout, 'repair.yaml', names('repair'))),
+      ...(await readRbac(checkout, repairRole, names('repair'))),
       ...(await readRbac(checkout, 'backup.yaml', names('backup'))),
       ...(await readRbac(checkout, 'usage.yaml', names('probe'))),
     ]),

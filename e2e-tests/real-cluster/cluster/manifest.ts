@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { resolve } from 'node:path';
 import { parseAllDocuments, stringify } from 'yaml';
 
 /** An RBAC object of the documentation's files. */
@@ -14,13 +14,13 @@ export async function readRbac(
   file: string,
   names: Record<string, string>,
 ): Promise<RbacObject[]> {
-  let text = await readFile(join(checkout, 'docs', 'rbac', file), 'utf8');
+  let text = await readFile(resolve(checkout, 'docs', 'rbac', file), 'utf8');
   for (const [documented, own] of Object.entries(names)) {
     text = text.replaceAll(documented, own);
   }
   const objects = parseAllDocuments(text).map(document => document.toJS());
   if (!objects.some(({ rules }) => rules)) {
-    throw new Error(`There are no rules in docs/rbac/${file}.`);
+    throw new Error(`There are no rules in ${file}.`);
   }
   return objects;
 }

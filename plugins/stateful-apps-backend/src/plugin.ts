@@ -56,6 +56,7 @@ import { RepairTraces } from './repair/RepairTraces';
 import { createRepairRouter } from './repair/router';
 import { readRepairSettings } from './repair/settings';
 import { withVolumeFacts } from './repair/volumes/withVolumeFacts';
+import { withPodStart } from './repair/withPodStart';
 import { withSnapshotToken } from './repair/withSnapshotToken';
 import { createSetupRouter } from './setup/router';
 import { SetupChecker } from './setup/SetupChecker';
@@ -212,12 +213,15 @@ export const statefulAppsPlugin = createBackendPlugin({
           restoreSource: backups.forRestore,
           onRepairEnd: metrics.countRepair,
           inputs: clusters,
-          leases: withSnapshotToken(
-            withVolumeFacts(new NodeLeases({ gateway, clock }), {
-              gateway,
-              fleet,
-            }),
-            deps,
+          leases: withPodStart(
+            withSnapshotToken(
+              withVolumeFacts(new NodeLeases({ gateway, clock }), {
+                gateway,
+                fleet,
+              }),
+              deps,
+            ),
+            deps.repairGateway,
           ),
           knex,
           settings,

@@ -367,6 +367,8 @@ export { describeRun, nameRepair } from './repair/describeRun';
 export { nextMove } from './repair/nextMove';
 export { offerRepairs } from './repair/offerRepairs';
 export { offerVolumeOperations } from './repair/volumes/offerVolumeOperations';
+/** @internal */
+export { revisionToStart } from './repair/revisionToStart';
 export { planRepair } from './repair/planRepair';
 export { planRestore } from './repair/restore/planRestore';
 export { isForwardOnly } from './repair/transitions/progress';

@@ -101,6 +101,7 @@ export async function objectWrite(
     uid?: string;
     gracePeriodSeconds?: number;
     dryRun?: 'true';
+    evict?: boolean;
   },
   request: Request,
   response: Response,
@@ -108,6 +109,18 @@ export async function objectWrite(
   const { uid, gracePeriodSeconds } = ref;
   if (verb === 'delete') {
     if (!uid) throw new InputError("Parameter 'uid': is missing.");
+    if (ref.evict) {
+      return {
+        method: 'POST' as const,
+        type: 'application/json',
+        body: JSON.stringify({
+          apiVersion: 'policy/v1',
+          kind: 'Eviction',
+          metadata: { name: ref.name, namespace: ref.namespace },
+          deleteOptions: { preconditions: { uid }, gracePeriodSeconds },
+        }),
+      };
+    }
     return {
       method: 'DELETE' as const,
       type: 'application/json',

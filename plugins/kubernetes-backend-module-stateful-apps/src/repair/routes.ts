@@ -25,6 +25,7 @@ import {
 import { readRestoreFacts } from './readRestoreFacts';
 import { repairSchemas } from './schemas';
 import { serveObject } from './serveObject';
+import { servePodStart } from './servePodStart';
 import { serveLoad, serveSave } from './transfer';
 
 /**
@@ -174,6 +175,11 @@ export const repairRoutes = [
     method: 'post',
     path: '/access-reviews',
     serve: serveAccessReview('repair'),
+  },
+  {
+    method: 'get',
+    path: '/statefulsets/:name/pod-start',
+    serve: servePodStart,
   },
   { method: 'get', path: object, serve: serveObject('get') },
   { method: 'put', path: object, serve: serveObject('create') },

@@ -14,7 +14,7 @@ import { OBJECT_TIMEOUT_MS, objectRequest } from '../http/objectRequest';
 import { parameterSchemas, parseRequest } from '../http/parameters';
 import { objectWrite } from './objectWrite';
 
-const { cluster, namespace, objectName, uid, whole } = parameterSchemas;
+const { cluster, namespace, objectName, uid, whole, flag } = parameterSchemas;
 
 const namedObject = z.object({
   cluster,
@@ -32,6 +32,7 @@ const namedObject = z.object({
   gracePeriodSeconds: whole(0, 3600).optional(),
   /** Used only by create. */
   dryRun: z.literal('true').optional(),
+  evict: flag.optional(),
 });
 
 /**
@@ -45,6 +46,9 @@ function parseObjectRef(request: Request, verb: RepairResourceVerb) {
   }
   if (ref.dryRun && verb !== 'create') {
     throw new InputError(`The gateway cannot ${verb} in a dry run.`);
+  }
+  if (ref.evict && (verb !== 'delete' || ref.resource.name !== 'pods')) {
+    throw new InputError('Only the deletion of a pod can be an eviction.');
   }
   return ref;
 }
@@ -105,7 +109,11 @@ export function serveObject(verb: RepairResourceVerb) {
       }
       if (!write) return getObject(client, upstream);
       const headers = { ...upstream.headers, 'content-type': write.type };
-      return sendWrite(client, { ...upstream, ...write, headers });
+      const segments = [
+        ...upstream.segments,
+        ...(ref.evict ? ['eviction'] : []),
+      ];
+      return sendWrite(client, { ...upstream, ...write, headers, segments });
     });
     response.json(verb === 'delete' ? {} : { object });
   };

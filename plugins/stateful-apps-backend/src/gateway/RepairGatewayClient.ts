@@ -1,4 +1,5 @@
 import { AuthService, DiscoveryService } from '@backstage/backend-plugin-api';
+import { AppRef, PodStartFacts } from '@stateful-apps/backstage-plugin-common';
 import {
   AccessAttributes,
   ContainerResult,
@@ -10,6 +11,7 @@ import {
   ServerContent,
   unsealed,
 } from '@stateful-apps/backstage-plugin-node';
+import { z } from 'zod';
 import { truncatedResponseError } from './errors';
 import {
   GatewayCall,
@@ -27,6 +29,24 @@ const CONTENT_TIMEOUT_MS = 76 * 60_000;
 /** An object is at most 1.5 MB, but responses add its managed fields. */
 const MAX_OBJECT_BYTES = 4 * 1024 * 1024;
 const MAX_RESULT_BYTES = 1024 * 1024;
+
+const podStartSchema = z.object({
+  revision: z.string(),
+  admission: z.object({
+    outcome: z.enum(['admitted', 'rejected', 'unknown']),
+    message: z.string().optional(),
+  }),
+  objects: z.array(
+    z.object({
+      kind: z.enum(['ConfigMap', 'Secret']),
+      name: z.string(),
+      isInEnvironment: z.boolean(),
+      state: z.enum(['present', 'missing', 'unknown']),
+      missingKeys: z.array(z.string()).optional(),
+      changedAt: z.string().optional(),
+    }),
+  ),
+});
 
 interface Options {
   signal?: AbortSignal;
@@ -137,10 +157,31 @@ export class RepairGatewayClient implements RepairGateway {
 
   async deleteObject(
     ref: RepairObjectRef,
-    options: { uid: string; gracePeriodSeconds?: number; signal?: AbortSignal },
+    options: Parameters<RepairGateway['deleteObject']>[1],
   ): Promise<void> {
     const { signal, ...query } = options;
     await this.#object(ref, { method: 'DELETE', query }, { signal });
+  }
+
+  async checkPodStart(
+    { cluster, namespace, name }: AppRef,
+    revision: string,
+    options?: Options,
+  ): Promise<PodStartFacts> {
+    const answer = await this.#connection.requestObject(
+      {
+        path: [
+          ...repairPath(cluster, namespace),
+          'statefulsets',
+          name,
+          'pod-start',
+        ],
+        query: { revision },
+        signal: withTimeout(options?.signal, OBJECT_TIMEOUT_MS),
+      },
+      MAX_RESULT_BYTES,
+    );
+    return podStartSchema.parse(answer);
   }
 
   async #object(

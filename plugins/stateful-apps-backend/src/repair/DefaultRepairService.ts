@@ -40,7 +40,7 @@ import { RepairBackups } from './backup/RepairBackups';
 import { assertClusterAccess, findForbidden } from './clusterAccess';
 import { RepairExecutor } from './execute/RepairExecutor';
 import { RepairJournal } from './journal/RepairJournal';
-import { NodeLeases } from './NodeLeases';
+import { PlanInputs } from './PlanInputs';
 import { RepairCall, RepairService } from './RepairService';
 
 const NEED_NEWER_ROLE = ['expand-volumes', 'add-storage', 'rescue-claim'];
@@ -60,7 +60,7 @@ function refusalOf({ refusedBy, guards }: RepairPlan): string {
 export class DefaultRepairService implements RepairService {
   readonly #apps: AppLookup;
   readonly #clusters: ClusterDirectory;
-  readonly #leases: Pick<NodeLeases, 'addTo'>;
+  readonly #leases: PlanInputs;
   readonly #viewers: ViewerTracker;
   readonly #journal: RepairJournal;
   readonly #backups: RepairBackups;
@@ -74,7 +74,7 @@ export class DefaultRepairService implements RepairService {
   constructor(options: {
     apps: AppLookup;
     clusters: ClusterDirectory;
-    leases: Pick<NodeLeases, 'addTo'>;
+    leases: PlanInputs;
     viewers: ViewerTracker;
     journal: RepairJournal;
     backups: RepairBackups;

@@ -5,7 +5,7 @@ import {
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { SetupGateway } from '../gateway/SetupGatewayClient';
 import { probeTargets } from '../probe/probeTargets';
-import { NodeLeases } from './NodeLeases';
+import { PlanInputs } from './PlanInputs';
 
 const TIMEOUT_MS = 15_000;
 
@@ -16,9 +16,9 @@ interface Gateways {
 
 /** Adds `hasSnapshotToken` to the inputs of quorum repairs, which may rebuild the cluster. Only the gateway reads that token. */
 export function withSnapshotToken(
-  source: Pick<NodeLeases, 'addTo'>,
+  source: PlanInputs,
   gateways: Gateways,
-): Pick<NodeLeases, 'addTo'> {
+): PlanInputs {
   return {
     async addTo(known, request) {
       const inputs = await source.addTo(known, request);

@@ -19,6 +19,7 @@ import {
   AdviceFinding,
   PatchPlan,
 } from './AdviceCheck';
+import { whyNotReplacePods } from '../repair/judge/vetAdvice';
 import { noDisruptionBudget, notKeptApart } from './checks/availability';
 import { retentionDeletesData, sharedVolume } from './checks/claimTraps';
 import { managedBySource } from './checks/managedBySource';
@@ -169,6 +170,15 @@ function whereOf({ source, object }: AdviceCase, patch?: PatchPlan): string {
     : `In ${kind} ${namespace}/${name} and in its manifest.`;
 }
 
+/** A change of the replica count can come with a new template too. */
+function replacesPods({ set }: AdviceCase, patch: PatchPlan): boolean {
+  if (set.updateStrategy === 'OnDelete' || patch.remakes) return false;
+  return (
+    patch.object.kind === 'StatefulSet' &&
+    /"\/spec\/template\/|"template":/.test(JSON.stringify(patch.body()))
+  );
+}
+
 function toItem(
   subject: AdviceCase,
   finding: ReturnType<typeof runChecks>['findings'][number],
@@ -181,8 +191,14 @@ function toItem(
     ...target,
     yaml: stringify(body(), { aliasDuplicateObjects: false, lineWidth: 0 }),
   };
-  // A tool that manages the objects would revert a kubectl change.
-  if (!subject.source) {
+  const isMove = finding.reason === 'NoPersistence';
+  const refusal =
+    (isMove || replacesPods(subject, patch)) &&
+    whyNotReplacePods(subject.context.inputs, isMove);
+  if (refusal) {
+    item.remedy = `Do not apply this yet, because it replaces the pods. ${refusal} After that: ${item.remedy}`;
+  } else if (!subject.source) {
+    // A tool that manages the objects would revert a kubectl change.
     item.commands = [
       ...preconditions,
       ...rollingRestartCommands(subject, patch, patchCommands(patch)),

@@ -1,5 +1,6 @@
 import { LeftoverMember } from '../assess/consul/leave';
 import { AssessContext, IdentitySlot } from '../assess/context';
+import { remainingCopies } from '../assess/deletionCost';
 import { locateData } from '../assess/volumes/dataLocation';
 import {
   execCommand,
@@ -67,12 +68,23 @@ export function releaseVolumeCommand(name: string): string {
  * is confirmed off.
  *
  * @param left - Data on PVCs that their pods no longer write to.
- * @returns `undefined` if the data would outlive the pods and PVCs, or if other
- * servers may share the PVC.
+ * @returns `undefined` if no other server is verified to have the data, if the
+ * data would outlive the pods and PVCs, or if other servers may share the PVC.
  *
  * @internal
  */
 export function discardDataCommand(
+  context: AssessContext,
+  slots: readonly IdentitySlot[],
+  left: readonly LeftoverMember[] = [],
+): string | undefined {
+  const emptied = [...slots, ...left.map(({ slot }) => slot)];
+  if (remainingCopies(context, emptied).length === 0) return undefined;
+  return emptyReplicasCommand(context, slots, left);
+}
+
+/** The same command without the check for other copies, for servers that are verified to be empty. @internal */
+export function emptyReplicasCommand(
   context: AssessContext,
   slots: readonly IdentitySlot[],
   left: readonly LeftoverMember[] = [],

@@ -16,6 +16,7 @@ export type SetupGrantName =
   | 'create-namespaces'
   | 'create-preflight'
   | 'repair'
+  | 'repair-checks'
   | 'repair-storage'
   | 'repair-volumes'
   | 'backup'
@@ -165,6 +166,15 @@ export const GRANTS: Readonly<Record<SetupGrantName, Grant>> = {
     kind: 'ClusterRole',
     role: 'stateful-apps-repair-volumes',
     rules: [['get patch', 'persistentvolumes']],
+  },
+  'repair-checks': {
+    file: 'repair.yaml',
+    kind: 'ClusterRole',
+    role: 'stateful-apps-repair',
+    rules: [
+      ['create', 'pods/eviction'],
+      ['get', 'configmaps secrets'],
+    ],
   },
   backup: {
     file: 'backup.yaml',

@@ -155,7 +155,7 @@ function grantsOf(
     case 'repair':
       // Only the volume operations need the optional grants.
       return [
-        ...inEach('repair', 'repair-storage'),
+        ...inEach('repair', 'repair-checks', 'repair-storage'),
         ['repair-volumes', 'optional'],
       ];
     default:

@@ -1,4 +1,9 @@
-import { ConsulRight, RaftPeer } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  ConsulRight,
+  PodStartFacts,
+  RaftPeer,
+} from '@stateful-apps/backstage-plugin-common';
 import { AccessAttributes, ContainerResult } from './Gateway';
 
 /**
@@ -265,6 +270,16 @@ export interface RepairGateway {
     options?: { signal?: AbortSignal },
   ): Promise<void>;
 
+  /**
+   * Checks whether a pod of this revision of the StatefulSet could start now,
+   * with a dry run and a look at its ConfigMaps and Secrets. Changes nothing.
+   */
+  checkPodStart?(
+    app: AppRef,
+    revision: string,
+    options?: { signal?: AbortSignal },
+  ): Promise<PodStartFacts>;
+
   /** The object from the API server; `undefined` if it does not exist. */
   getObject(
     ref: RepairObjectRef,
@@ -297,6 +312,8 @@ export interface RepairGateway {
     options: {
       uid: string;
       gracePeriodSeconds?: number;
+      /** For a pod: uses the Eviction API. A PodDisruptionBudget's refusal gives `throttled`. */
+      evict?: boolean;
       signal?: AbortSignal;
     },
   ): Promise<void>;

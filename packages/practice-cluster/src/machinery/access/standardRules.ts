@@ -196,6 +196,12 @@ export const STANDARD_RULES: Record<'discovery' | StandardUser, PolicyRule[]> =
           apiGroups: [''],
           resources: ['pods/proxy'],
         },
+        { verbs: ['create'], apiGroups: [''], resources: ['pods/eviction'] },
+        {
+          verbs: ['get'],
+          apiGroups: [''],
+          resources: ['configmaps', 'secrets'],
+        },
         { verbs: ['patch'], apiGroups: [''], resources: ['services'] },
         {
           verbs: ['get', 'create', 'patch', 'delete'],

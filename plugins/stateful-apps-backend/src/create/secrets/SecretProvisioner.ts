@@ -288,6 +288,6 @@ function describeExpiry(
 /** How to recover if the contents of a Secret are lost. */
 function recreateHint({ purpose }: SecretNeed): string {
   return purpose === 'gossip-key'
-    ? 'save a snapshot, delete the app with its Secrets and PVCs (the volumes store the old key), and create it again'
-    : 'delete the app and this Secret, keep its PVCs, and create the app again';
+    ? 'save a snapshot, delete the app with its Secrets and PVCs (the volumes store the old key), and create it again; that destroys all data, so restore the snapshot afterwards'
+    : 'delete the app and this Secret, keep its PVCs, and create the app again; without PVCs that destroys all data, so save a snapshot first';
 }

@@ -11,11 +11,8 @@ import { RepairBackups } from '../backup/RepairBackups';
 import { RepairHold } from '../journal/RepairJournal';
 import { JournalNote } from '../journal/restricted';
 
-/**
- * The gateway for actions. RBAC permissions were checked before the repair
- * started.
- */
-export type ActingGateway = Omit<RepairGateway, 'reviewAccess'>;
+/** The gateway for actions. */
+export type ActingGateway = Omit<RepairGateway, 'checkPodStart'>;
 
 export interface ActionContext {
   run: RepairRun;

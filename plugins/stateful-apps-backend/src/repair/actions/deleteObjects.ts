@@ -1,6 +1,8 @@
-import { ActionHandler } from './ActionContext';
+import { PodPin } from '@stateful-apps/backstage-plugin-common';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { ActionContext, ActionHandler } from './ActionContext';
 import { ActionUndoneError, isOutcomeUnknown } from './errors';
-import { deleteIfExists } from './pods';
+import { deleteIfExists, readPod } from './pods';
 
 export const deleteClaim: ActionHandler<'delete-claim'> = async (
   { claim, claimUid },
@@ -11,16 +13,62 @@ export const deleteClaim: ActionHandler<'delete-claim'> = async (
   return `PVC ${claim} is marked for deletion. Kubernetes deletes it once its pod is gone.`;
 };
 
+/** An admission webhook answers 403 too, and its refusal must not be bypassed. */
+async function isDeniedByRbac(
+  { gateway, run, signal }: ActionContext,
+  name: string,
+  error: unknown,
+): Promise<boolean> {
+  if (!(error instanceof GatewayError) || error.status !== 403) return false;
+  const { allowed } = await gateway.reviewAccess(
+    run.ref,
+    {
+      verb: 'create',
+      group: '',
+      resource: 'pods',
+      subresource: 'eviction',
+      name,
+    },
+    { signal },
+  );
+  return !allowed;
+}
+
+/** @returns false if RBAC denies evictions, as the role of earlier versions does. */
+async function evictPod(
+  context: ActionContext,
+  { pod: name, podUid: uid }: PodPin,
+): Promise<boolean> {
+  try {
+    await deleteIfExists(
+      context,
+      { resource: 'pods', name },
+      { uid, evict: true },
+    );
+  } catch (error) {
+    if (await isDeniedByRbac(context, name, error)) return false;
+    throw error;
+  }
+  // A conflict need not mean that the pod is gone: it can be about the PDB's status.
+  const { metadata } = (await readPod(context, name)) ?? {};
+  if (metadata?.uid !== uid || metadata.deletionTimestamp) return true;
+  throw new GatewayError('throttled', `The eviction of ${name} had no effect.`);
+}
+
 /**
  * Deletes in the plan's order. If the first deletion is refused, no pod was
  * deleted.
  */
 export const deletePods: ActionHandler<'delete-pods'> = async (
-  { pods, gracePeriodSeconds },
+  { pods, gracePeriodSeconds, evict },
   context,
 ) => {
-  for (const [index, { pod: name, podUid: uid }] of pods.entries()) {
+  let isEvicted = evict === true;
+  for (const [index, pin] of pods.entries()) {
+    const { pod: name, podUid: uid } = pin;
     try {
+      isEvicted &&= await evictPod(context, pin);
+      if (isEvicted) continue;
       await deleteIfExists(
         context,
         { resource: 'pods', name },
@@ -31,9 +79,13 @@ export const deletePods: ActionHandler<'delete-pods'> = async (
       const isFirst = index === 0 && !context.isRepeated;
       if (!isFirst || isOutcomeUnknown(error)) throw error;
       throw new ActionUndoneError(
-        `${(error as Error).message} No pod was deleted.`,
+        `${(error as Error).message.replace(/[.]?$/, '.')} No pod was deleted.`,
       );
     }
   }
-  return `Deleted: ${pods.map(({ pod }) => pod).join(', ')}.`;
+  const names = pods.map(({ pod }) => pod).join(', ');
+  if (isEvicted) return `Evicted: ${names}.`;
+  return evict
+    ? `Deleted: ${names}. The repair ServiceAccount cannot create pods/eviction, so only the precheck enforced PodDisruptionBudgets.`
+    : `Deleted: ${names}.`;
 };

@@ -81,7 +81,7 @@ export async function stillRunning(
 export async function deleteIfExists(
   context: ActionContext,
   { resource, name }: Pick<RepairObjectRef, 'resource' | 'name'>,
-  options: { uid: string; gracePeriodSeconds?: number },
+  options: { uid: string; gracePeriodSeconds?: number; evict?: boolean },
 ): Promise<void> {
   const { gateway, signal } = context;
   try {

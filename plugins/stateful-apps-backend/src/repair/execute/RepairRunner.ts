@@ -31,7 +31,7 @@ import {
 } from '../journal/RepairJournal';
 import { LockCheckingGateway } from '../lock/LockCheckingGateway';
 import { RepairLock } from '../lock/RepairLock';
-import { NodeLeases } from '../NodeLeases';
+import { PlanInputs } from '../PlanInputs';
 
 const PAUSE_MS = 1_000;
 
@@ -42,7 +42,7 @@ export interface RepairDependencies {
   recreations: ActionContext['recreations'];
   restoreSource?: ActionContext['restoreSource'];
   inputs: InputsSource;
-  leases: Pick<NodeLeases, 'addTo'>;
+  leases: PlanInputs;
   viewers: ViewerTracker;
   timeline: Pick<TimelineRecorder, 'record'>;
   auditor: AuditorService;
@@ -118,7 +118,7 @@ export class RepairRunner {
       viewers.touch(this.#ref);
       const known = inputs.inputsOf(this.#ref);
       const workedMs = this.#workedMs(known !== undefined);
-      const seen = known && (await leases.addTo(known, run.request));
+      const seen = known && (await leases.addTo(known, run.request, run));
       const move = decide(run, seen, workedMs);
       if (move.move === 'end') {
         await this.#end(run, move);

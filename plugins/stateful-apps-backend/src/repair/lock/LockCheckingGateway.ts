@@ -24,6 +24,12 @@ export class LockCheckingGateway implements ActingGateway {
     this.#confirm = confirm;
   }
 
+  reviewAccess(
+    ...review: Parameters<ActingGateway['reviewAccess']>
+  ): ReturnType<ActingGateway['reviewAccess']> {
+    return this.#inner.reviewAccess(...review);
+  }
+
   async run(
     target: RepairTarget,
     command: ServerCommand,
@@ -78,7 +84,7 @@ export class LockCheckingGateway implements ActingGateway {
 
   async deleteObject(
     ref: RepairObjectRef,
-    options: { uid: string; gracePeriodSeconds?: number } & CallOptions,
+    options: Parameters<ActingGateway['deleteObject']>[1],
   ): Promise<void> {
     await this.#confirm();
     return this.#inner.deleteObject(ref, options);

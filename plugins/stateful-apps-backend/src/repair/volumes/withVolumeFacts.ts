@@ -2,18 +2,18 @@ import { cleanText } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { listClaimUsers } from '../../watch/listClaimUsers';
 import { FleetWatcher } from '../../watch/types';
-import { NodeLeases } from '../NodeLeases';
+import { PlanInputs } from '../PlanInputs';
 
 const MAX_MESSAGE_LENGTH = 300;
 
 /** Adds what volume operations must know about objects outside the app. */
 export function withVolumeFacts(
-  source: Pick<NodeLeases, 'addTo'>,
+  source: PlanInputs,
   {
     gateway,
     fleet,
   }: { gateway: Gateway; fleet: Pick<FleetWatcher, 'clusters'> },
-): Pick<NodeLeases, 'addTo'> {
+): PlanInputs {
   return {
     async addTo(known, request) {
       const inputs = await source.addTo(known, request);

@@ -216,7 +216,7 @@ function dataFindings(
             ? 'The only server would be replaced'
             : 'The servers would be replaced without leaving first'
         }, and all data would be lost, because it is not on a PVC.`,
-        next: 'Save a snapshot, delete the app, recreate it with the new settings, and restore the snapshot.',
+        next: 'Deleting the app destroys its data too. Save a snapshot, delete the app, recreate it with the new settings, and restore the snapshot.',
       },
     ];
   }

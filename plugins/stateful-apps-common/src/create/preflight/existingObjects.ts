@@ -90,7 +90,7 @@ export function afterRefusal(
       return 'Conflicts are not forced. Revert the other change, or request the current values.';
     case 'invalid':
       return kind === 'StatefulSet'
-        ? 'Some StatefulSet fields are immutable. To change them, delete the app, which keeps its PVCs, and recreate it.'
+        ? 'Some StatefulSet fields are immutable. Keep their current values, or back up the app and recreate it: deleting it destroys all data that is not on a retained PVC.'
         : 'Change the input to values that the API server accepts.';
     default:
       return 'Retry once the cluster responds.';

@@ -40,6 +40,26 @@ function describeTemplates(templates: ClaimTemplateFacts[]): string {
   );
 }
 
+/** What deleting and recreating the app would destroy. */
+function describeRecreation(set: StatefulSetFacts): string {
+  if (set.claimTemplates.length === 0) {
+    return 'Deleting the app destroys all its data, because it has no PVCs. Back it up before you recreate it.';
+  }
+  return set.claimRetention.whenDeleted === 'Delete'
+    ? 'Deleting the app destroys its PVCs and their data, because whenDeleted is Delete. Set that to Retain before you recreate it.'
+    : 'Or delete the app and recreate it: it is down meanwhile, and reuses its PVCs unchanged.';
+}
+
+/** A recreated app would reuse the old PVCs, so only an operation changes them. */
+function storageHint(existing: StatefulSetFacts): string {
+  if (existing.claimTemplates.length === 0) {
+    return existing.app.kind === 'consul'
+      ? "Deleting the app destroys all its data, because it has no PVCs. Use Move Consul onto PVCs (add-storage) on the app's page instead."
+      : describeRecreation(existing);
+  }
+  return 'Keep the current values: a recreated app would not change its PVCs. For other storage, create a second app and move the data.';
+}
+
 /** Changes to immutable StatefulSet fields. */
 function immutableProblems(
   existing: StatefulSetFacts,
@@ -58,7 +78,10 @@ function immutableProblems(
   ];
   return changed.map(what => ({
     sentence: `StatefulSet ${existing.namespace}/${existing.name} exists, and Kubernetes does not allow changing its ${what}.`,
-    next: 'Keep the current values, or delete the app, which keeps its PVCs, and recreate it.',
+    next:
+      what === 'volumeClaimTemplates'
+        ? storageHint(existing)
+        : `Keep the current value. ${describeRecreation(existing)}`,
   }));
 }
 

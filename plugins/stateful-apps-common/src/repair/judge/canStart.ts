@@ -1,3 +1,4 @@
+import { findCertificate } from '../../assess/consul/certificates';
 import { AssessContext } from '../../assess/context';
 import { listNames } from '../../lib/format';
 import { asSentence } from '../../lib/json';
@@ -62,8 +63,16 @@ function untriedChanges(context: AssessContext, round: Round): string[] {
 
 function notCheckedIn(context: AssessContext, round: Round): string[] {
   const createsClaims = templatesOfNewClaims(context, round).length > 0;
+  const certificate = findCertificate(context);
   return [
     ...unreadFacts(context, round),
+    ...(certificate && 'error' in certificate
+      ? [
+          `Whether the server certificate has expired: ${asSentence(
+            certificate.error,
+          )}`,
+        ]
+      : []),
     ...untriedChanges(context, round),
     ...(createsClaims
       ? [

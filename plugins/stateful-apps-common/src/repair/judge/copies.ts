@@ -169,6 +169,13 @@ function checkRound(
   if (round.isForced) return undefined;
   const emptied = emptiedReplicas(subject, round);
   const atRisk = emptied.filter(slot => mayHaveData(subject, slot));
+  const deletesData = atRisk.length > 0 || round.deletedClaims.length > 0;
+  if (deletesData && context.inputs.lineage?.merge) {
+    return failedGuard(
+      GUARD,
+      'Two clusters have merged, so their servers have different data although all of them vote. Save a snapshot of each side, and separate them first.',
+    );
+  }
   if (atRisk.length > 0) {
     const leader = servers.find(
       ({ isLeader, ordinal }) =>

@@ -1,8 +1,17 @@
 import { evidence } from '../../assess/checks/check';
-import { joinFix, joinTargets } from '../../assess/consul/joinTargets';
+import {
+  knownCertificate,
+  renewalStep,
+} from '../../assess/consul/certificates';
+import {
+  joinFix,
+  JoinTarget,
+  joinTargets,
+} from '../../assess/consul/joinTargets';
 import { keepsRaftData } from '../../assess/consul/keepsData';
 import { AssessContext, IdentitySlot } from '../../assess/context';
-import { isLive } from '../../assess/contextQueries';
+import { identityAt, isLive } from '../../assess/contextQueries';
+import { observeAgent } from '../../assess/observeAgent';
 import {
   claimedDirectory,
   identityVolumes,
@@ -91,6 +100,32 @@ export function findSplit(app: JudgedApp, round: Round): Blocker | undefined {
   };
 }
 
+/** A replaced server needs about this long to connect to the others. */
+const JOIN_MS = 60_000;
+
+/**
+ * Running servers keep their connections after their certificate expires, but
+ * no new one can be opened.
+ *
+ * @internal
+ */
+export function findExpiredCertificate(
+  context: AssessContext,
+): Blocker | undefined {
+  const certificate = knownCertificate(context);
+  if (!certificate) return undefined;
+  const { expiresAt, isExpired } = certificate;
+  if (Date.parse(expiresAt) > context.now + JOIN_MS) return undefined;
+  const { sentence, command } = renewalStep(context, certificate);
+  return {
+    sentence: `The server certificate ${
+      isExpired ? 'expired' : 'expires'
+    } at ${expiresAt}, so a new server could not connect to the others. ${sentence}`,
+    evidence: certificate.evidence,
+    command,
+  };
+}
+
 function otherDatacenter(
   { context, consul }: JudgedApp,
   round: Round,
@@ -123,6 +158,27 @@ function otherDatacenter(
   };
 }
 
+const MOST_SERVERS = 15;
+
+/** The `retry-join` entries of a new pod. Empty if they are not known. */
+function nextJoinTargets(context: AssessContext): JoinTarget[] {
+  const { set, inputs } = context;
+  // Names of replicas that are still to be added must not count as other hosts.
+  const slots = Array.from({ length: MOST_SERVERS }, (_, index) =>
+    identityAt(context, set.startOrdinal + index),
+  );
+  // The template shows only the first entry and a count. A server of an earlier
+  // revision that reports the same has the full list.
+  const stated = inputs.statefulSet.app.settings.find(
+    ({ name }) => name === 'retry-join',
+  );
+  const alike = slots.find(
+    slot =>
+      stated && observeAgent(inputs, slot)?.config?.retryJoin === stated.value,
+  );
+  return joinTargets({ ...context, slots }, alike) ?? [];
+}
+
 /** A server remembers its peers' addresses, unless it has left or lost its data. */
 function noJoinTarget(
   { context }: JudgedApp,
@@ -130,7 +186,7 @@ function noJoinTarget(
   joining: readonly IdentitySlot[],
 ): Blocker | undefined {
   const { set, inputs } = context;
-  const targets = round.revision ? [] : joinTargets(context) ?? [];
+  const targets = round.revision ? [] : nextJoinTargets(context);
   const lacksService = isLive(context, 'services') && !inputs.service;
   const stranded = joining.find(
     slot =>
@@ -174,5 +230,9 @@ export function findJoinBlocker(
   }
   const joining = round.started.filter(slot => hasPeers(app, slot));
   if (joining.length === 0) return undefined;
-  return otherDatacenter(app, round) ?? noJoinTarget(app, round, joining);
+  return (
+    findExpiredCertificate(app.context) ??
+    otherDatacenter(app, round) ??
+    noJoinTarget(app, round, joining)
+  );
 }

@@ -155,7 +155,8 @@ export function checkMajority(
   if (!guard) return {};
   const { view, consul } = subject;
   const shrinks = rounds.some(
-    ({ replicas = Infinity }) => replicas > 0 && replicas < view.set.replicas,
+    ({ replicas = 0, stopped }) =>
+      replicas > 0 && stopped.some(({ pod }) => pod),
   );
   const command = listServersCommand(
     subject,

@@ -1,5 +1,6 @@
 import { evidence } from '../../assess/checks/check';
 import { isLive, unknownReason } from '../../assess/contextQueries';
+import { remainingCopies } from '../../assess/deletionCost';
 import { listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import { GuardResult, PodFacts } from '../../model';
@@ -81,8 +82,14 @@ function objectIsGone(
     ? pass(`${old}, and stays unbound.`, found)
     : failedGuard(
         GUARD,
-        `${old}, and the next PVC with this name would bind to it. Delete the volume first.`,
-        { evidence: found, command: shellCommand`kubectl delete pv ${name}` },
+        `${old}, and the next PVC with this name would bind to it. Deleting the volume destroys that data. Once another server responds with the current data, delete the volume.`,
+        {
+          evidence: found,
+          command:
+            remainingCopies(context, []).length > 0
+              ? shellCommand`kubectl delete pv ${name}`
+              : SHOW_VOLUMES,
+        },
       );
 }
 

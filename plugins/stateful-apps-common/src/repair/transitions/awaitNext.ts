@@ -12,6 +12,7 @@ import {
   continueWithoutInstructions,
   rejoinInstructions,
 } from './instructions';
+import { changedReplicas, findObstacle } from './obstacles';
 import { dueSince, hasTimedOut } from './progress';
 
 const CONDITIONS: Record<RepairCondition, Condition> = {
@@ -61,12 +62,23 @@ export function awaitNext(
       ? { move: 'do', step }
       : { move: 'pass', step, found: sentence };
   }
+  const waitedMs = Math.min(Date.parse(inputs.now) - since, workedMs);
+  const changed = changedReplicas(run, step, inputs, waitedMs);
+  if (changed) return { move: 'end', state: 'stopped', why: changed };
+  const obstacle =
+    isMaintenance && !isMet && !unseen && ['voters', 'ready'].includes(until)
+      ? findObstacle(run, inputs, waitedMs)
+      : undefined;
+  if (obstacle?.isLasting) {
+    return `The operation cannot finish. ${obstacle.sentence}`;
+  }
+  const why = obstacle ? `${sentence} ${obstacle.sentence}` : sentence;
   if (!hasTimedOut(run, step, inputs, limitMs, workedMs)) {
-    return { move: 'wait', step, why: sentence };
+    return { move: 'wait', step, why };
   }
   const instructions =
     until === 'leader'
       ? continueWithoutInstructions(run, now) || bootstrapInstructions(run)
       : rejoinInstructions(run, now);
-  return `${sentence} The step timed out.${instructions}`;
+  return `${why} The step timed out.${instructions}`;
 }

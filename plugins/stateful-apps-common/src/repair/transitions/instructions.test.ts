@@ -44,7 +44,12 @@ describe('if neither of two recovered servers becomes the leader', () => {
   const kubectl = 'kubectl -n common-fixtures';
 
   it('lists the commands to delete the data of the best survivor, then recover the other alone', () => {
-    const why = whyIn(lost, best);
+    const withLog = withProbe(lost, weaker.ordinal!, probe => ({
+      ...probe,
+      raft: { ...probe.raft!, lastLogIndex: 10 },
+    }));
+    expect(whyIn(lost, best)).not.toContain('delete pvc');
+    const why = whyIn(withLog, best);
     const parts = [
       'There has been no response from consul-0',
       'consul-0 has the longest log, and entries that only it has would be lost',

@@ -5,6 +5,7 @@ import { checkJoin, checkLeftData, checkName } from '../../consul/checks/join';
 import { checkMember } from '../../consul/checks/member';
 import { withRejoinAge } from '../../consul/checks/rejoinAge';
 import { isLive, seenSince, unknownReason } from '../../contextQueries';
+import { podDeletionWarning } from '../../deletionCost';
 import {
   checkMemberProblems,
   checkMemberReport,
@@ -115,9 +116,10 @@ function withRollout(
     ...verdict,
     mode: 'RolloutStuck',
     next: operatorStep(
-      pod.revision === updateRevision
-        ? `Fix or roll back the pod template, then delete pod ${name}: it is not replaced automatically.`
-        : `Delete pod ${name}: the template has changed, but the StatefulSet waits for this pod before it continues.`,
+      podDeletionWarning(context, slot) +
+        (pod.revision === updateRevision
+          ? `Fix or roll back the pod template, then delete pod ${name}: it is not replaced automatically.`
+          : `Delete pod ${name}: the template has changed, but the StatefulSet waits for this pod before it continues.`),
     ),
   };
 }

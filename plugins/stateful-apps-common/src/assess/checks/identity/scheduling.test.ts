@@ -24,8 +24,9 @@ function adviceAfter(leftOut: string[], message = NODE_GONE): string {
 
 describe('a pod whose volume is on a lost node', () => {
   it('recommends restoring the node, unless a repair excluded its server', () => {
-    expect(adviceAfter([])).toMatch(/^Bring back the node/);
-    expect(adviceAfter(['first'])).toMatch(/^Bring back the node/);
+    const keep = /^Deleting the PVC would destroy .* Bring back the node/;
+    expect(adviceAfter([])).toMatch(keep);
+    expect(adviceAfter(['first'])).toMatch(keep);
     expect(adviceAfter(['last'])).toMatch(/^Delete the PVC.* Do not bring/);
   });
 });

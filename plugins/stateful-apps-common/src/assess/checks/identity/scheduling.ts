@@ -2,6 +2,7 @@ import { FailureMode } from '../../../model';
 import { returnMode } from '../../consul/checks/memberFailureModes';
 import { AssessContext, IdentitySlot } from '../../context';
 import { timeSince } from '../../contextQueries';
+import { remainingCopies } from '../../deletionCost';
 import { THRESHOLDS } from '../../thresholds';
 import { namedClaims } from '../../volumes/sharedVolumes';
 import { evidence } from '../check';
@@ -28,6 +29,8 @@ const CAUSES: Array<[RegExp, FailureMode, string]> = [
     'Add a node, or bring back a missing one. If you let two replicas share a node, one node failure stops both.',
   ],
 ];
+const ONLY_COPY =
+  'Deleting the PVC would destroy what may be the only copy of its data. Bring back the node that holds the volume. Delete the PVC only if that is impossible; the next pod then starts empty.';
 const EXCLUDED =
   'Delete the PVC, which discards its data; the next pod starts empty. Do not bring back the node that holds the volume: a repair excluded the server whose data is there.';
 const OTHER: [FailureMode, string] = [
@@ -56,7 +59,10 @@ function isExcluded(
 /** Deleting a PVC helps only if the StatefulSet recreates it, and is safe only if no other pod uses it. */
 function volumeRemedy(context: AssessContext, slot: IdentitySlot): string {
   const { set } = context;
-  const remedy = isExcluded(context, slot) ? EXCLUDED : BRING_BACK;
+  const hasCopy = remainingCopies(context, [slot]).length > 0;
+  const remedy =
+    (isExcluded(context, slot) && EXCLUDED) ||
+    (hasCopy ? BRING_BACK : ONLY_COPY);
   const named = namedClaims(set).join(', ');
   if (!named) return remedy;
   const keep = `Do not delete PVC ${named}: the pod template names it, so other pods may use it and nothing recreates it.`;

@@ -1,6 +1,7 @@
 import { shellCommand } from '../../../lib/shell';
 import { stalledProgress } from '../../consul/checks/memberState';
 import { isLive, timeSince } from '../../contextQueries';
+import { remainingCopies } from '../../deletionCost';
 import { THRESHOLDS } from '../../thresholds';
 import { explainClaim } from '../../volumes/explainClaim';
 import { namedClaims } from '../../volumes/sharedVolumes';
@@ -25,24 +26,32 @@ const REMEDIES = new Map([
 ]);
 
 /** A PVC that will not bind without intervention. @internal */
-export const checkClaims: IdentityCheck = ({ context, view }) => {
+export const checkClaims: IdentityCheck = ({ context, view, slot }) => {
   if (!isLive(context, 'persistentvolumeclaims')) return undefined;
   for (const volume of view.volumes) {
     const claim = volume.claim && context.claims.get(volume.claim.name);
     if (!claim) continue;
     const explanation = explainClaim(context, claim);
     if (!explanation?.stuck) continue;
+    // A volume stays mounted after its PersistentVolume is deleted.
+    const warning =
+      claim.phase === 'Lost' &&
+      slot.pod?.phase === 'Running' &&
+      remainingCopies(context, [slot]).length === 0
+        ? `Deleting pod ${slot.name} may destroy the only copy of the data, which it still has mounted: copy the data first. `
+        : '';
     return {
       state: 'needs-person',
       mode: 'VolumeUnavailable',
       reason: explanation.reason,
       sentence: `PVC ${claim.name} is not bound: ${explanation.why}`,
       next: operatorStep(
-        (namedClaims(context.set).includes(claim.name) &&
-        REMEDIES.has(explanation.reason)
-          ? `The pod template names PVC ${claim.name}, so the StatefulSet does not recreate it. Give it a volume or a StorageClass that exists, or recreate it yourself.`
-          : REMEDIES.get(explanation.reason)) ??
-          'Check the storage provisioner.',
+        warning +
+          ((namedClaims(context.set).includes(claim.name) &&
+          REMEDIES.has(explanation.reason)
+            ? `The pod template names PVC ${claim.name}, so the StatefulSet does not recreate it. Give it a volume or a StorageClass that exists, or recreate it yourself.`
+            : REMEDIES.get(explanation.reason)) ??
+            'Check the storage provisioner.'),
         shellCommand`kubectl -n ${claim.namespace} describe pvc ${claim.name}`,
       ),
       evidence: explanation.evidence,

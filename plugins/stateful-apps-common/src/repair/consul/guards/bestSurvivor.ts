@@ -1,5 +1,6 @@
 import { evidence } from '../../../assess/checks/check';
 import { isReadReplica } from '../../../assess/consul/outsideServers';
+import { remainingCopies } from '../../../assess/deletionCost';
 import { execCommand, quote } from '../../../lib/shell';
 import { discardDataCommand, showStatefulSetCommand } from '../../commands';
 import { RepairFacts } from '../facts/RepairFacts';
@@ -29,9 +30,13 @@ function previouslyExcludedLog({
     slots.filter(slot => slot.ordinal === ordinal),
   );
   const how = discard ? `: “${discard}”` : '';
+  const next =
+    remainingCopies(context, [found]).length > 0
+      ? `Save its data in case you need it later. Then stop it and delete its data, including the node-id file${how}.`
+      : 'No responding server has another copy, so save its data and keep it. Bring back a server of the repaired cluster, or restore a backup.';
   return {
     outcome: 'fail',
-    sentence: `${name} was excluded by an earlier repair, and its Raft log has diverged. Save its data in case you need it later. Then stop it and delete its data, including the node-id file${how}.`,
+    sentence: `${name} was excluded by an earlier repair, and its Raft log has diverged. ${next}`,
     evidence: [
       evidence(`Consul/${name}`, '/v1/agent/self NodeID', nodeId, askedAt),
     ],

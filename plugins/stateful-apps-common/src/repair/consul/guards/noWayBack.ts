@@ -6,11 +6,13 @@ import {
   LeftoverMember,
 } from '../../../assess/consul/leave';
 import { RosterEntry } from '../../../assess/consul/roster';
+import { remainingCopies } from '../../../assess/deletionCost';
 import { listNames } from '../../../lib/format';
 import { quote } from '../../../lib/shell';
 import { GuardResult } from '../../../model';
 import {
   discardDataCommand,
+  emptyReplicasCommand,
   leaveCommand,
   releaseVolumeCommand,
   showPodsCommand,
@@ -70,7 +72,10 @@ function retainedVolumesHint(
   const [names, places] = [namesOf(kept), listNames(volumes)];
   const where = `The data of ${names} is still on ${places}: only the PVCs were deleted.`;
   const all = volumes.map(quote).join(' ');
-  const last = `Only if the data is permanently unreadable, delete the volumes: “kubectl delete pv ${all}”.`;
+  const last =
+    remainingCopies(context, []).length > 0
+      ? `Deleting the volumes destroys the writes that only they have. Only if the data is permanently unreadable, delete the volumes: “kubectl delete pv ${all}”.`
+      : 'Do not delete the volumes: they may have the only copy of the data.';
   if (bindable.length === 0) {
     return {
       outcome: 'fail',
@@ -93,7 +98,7 @@ function retainedVolumesHint(
       command: `kubectl get pv ${all}`,
     };
   }
-  const discard = discardDataCommand(
+  const discard = emptyReplicasCommand(
     context,
     replaced.map(({ slot }) => slot),
   );
@@ -155,12 +160,16 @@ export const noWayBackGuard: Guard = {
         : '';
       const discard = discardDataCommand(context, slots, left);
       const last = discard
-        ? ` Only if ${its} data is permanently unreadable, delete it: “${discard}”.`
+        ? ` Deleting ${its} data destroys the writes that no other server has. Only if ${its} data is permanently unreadable, delete it: “${discard}”.`
         : '';
+      const keep =
+        remainingCopies(context, slots).length === 0
+          ? ` Keep ${its} data: no responding server has a copy.`
+          : '';
       const leave = forceLeaveHint({ context, survivors }, entries);
       return {
         outcome: 'fail',
-        sentence: `${names} may return with ${its} data. Bring ${it} back instead of recovering without ${it}.${moved}${release}${last}${leave}`,
+        sentence: `${names} may return with ${its} data. Bring ${it} back instead of recovering without ${it}.${moved}${release}${last}${keep}${leave}`,
         ...found,
       };
     }

@@ -1,0 +1,126 @@
+import { RepairHarness } from '../__testUtils__/RepairHarness';
+
+jest.setTimeout(60_000);
+
+const SET = {
+  metadata: { name: 'store', uid: 'set-1' },
+  spec: { volumeClaimTemplates: [{ metadata: { name: 'data' } }] },
+};
+
+const POD_SPEC = {
+  containers: [
+    {
+      name: 'store',
+      env: [
+        { valueFrom: { secretKeyRef: { name: 'login', key: 'password' } } },
+        { valueFrom: { secretKeyRef: { name: 'extra', optional: true } } },
+      ],
+      envFrom: [{ configMapRef: { name: 'hidden' } }],
+      volumeMounts: [{ name: 'settings' }],
+    },
+  ],
+  volumes: [
+    {
+      name: 'settings',
+      projected: { sources: [{ configMap: { name: 'gone' } }] },
+    },
+    { name: 'unmounted', secret: { secretName: 'unused' } },
+  ],
+};
+
+const OBJECTS: Record<string, [number, object]> = {
+  store: [200, SET],
+  'store-1a': [200, { data: { spec: { template: { spec: POD_SPEC } } } }],
+  login: [
+    200,
+    {
+      metadata: { managedFields: [{ time: '2026-01-02T03:04:05Z' }] },
+      data: { pw: 'dmFsdWU=' },
+    },
+  ],
+  gone: [404, { details: { name: 'gone' } }],
+  hidden: [403, { message: 'forbidden' }],
+};
+
+describe('the routes for replacing a pod', () => {
+  let rig: RepairHarness;
+
+  beforeAll(async () => {
+    rig = await RepairHarness.start();
+  });
+  beforeEach(() => rig.reset());
+  afterAll(() => rig.stop());
+
+  async function checkStart(status: number, message: string) {
+    rig.upstream.answer = ({ method, url = '' }, response) => {
+      const [code, body] =
+        method === 'POST'
+          ? [status, { message }]
+          : OBJECTS[url.split('/').at(-1)!];
+      response.writeHead(code).end(JSON.stringify(body));
+    };
+    const path = `${rig.root}/statefulsets/store/pod-start?revision=store-1a`;
+    return (await rig.stack.send('GET', path)).json();
+  }
+
+  it('report the required objects without their values, and create nothing', async () => {
+    const { objects } = await checkStart(201, '');
+    expect(objects).toEqual([
+      {
+        kind: 'Secret',
+        name: 'login',
+        isInEnvironment: true,
+        state: 'present',
+        missingKeys: ['password'],
+        changedAt: '2026-01-02T03:04:05Z',
+      },
+      {
+        kind: 'ConfigMap',
+        name: 'hidden',
+        isInEnvironment: true,
+        state: 'unknown',
+      },
+      {
+        kind: 'ConfigMap',
+        name: 'gone',
+        isInEnvironment: false,
+        state: 'missing',
+      },
+    ]);
+    const writes = rig.upstream.seen.filter(({ method }) => method !== 'GET');
+    expect(writes.map(({ url }) => url)).toEqual([
+      '/api/v1/namespaces/course/pods?dryRun=All',
+    ]);
+  });
+
+  it.each([
+    [409, 'pods "store-0" already exists', 'admitted'],
+    [403, 'pods "store-0" is forbidden: exceeded quota', 'rejected'],
+    [500, 'Internal error occurred: failed calling webhook', 'rejected'],
+    [403, 'User "repair" cannot create resource "pods"', 'unknown'],
+    [400, 'admission webhook "a" does not support dry run', 'unknown'],
+    [503, 'overloaded', 'unknown'],
+  ])('read %d “%s” as %s', async (status, message, outcome) => {
+    expect((await checkStart(status, message)).admission.outcome).toBe(outcome);
+  });
+
+  it('evict a pod by its UID, and nothing else', async () => {
+    const evict = (object: string) =>
+      rig.stack.send(
+        'DELETE',
+        `${rig.root}/objects/${object}?uid=1&evict=true`,
+      );
+    expect((await evict('persistentvolumeclaims/data')).status).toBe(400);
+    expect((await evict('pods/consul-0')).status).toBe(200);
+    expect(rig.upstream.seen).toMatchObject([
+      {
+        method: 'POST',
+        url: '/api/v1/namespaces/course/pods/consul-0/eviction',
+      },
+    ]);
+    expect(JSON.parse(String(rig.upstream.bodies[0]))).toMatchObject({
+      kind: 'Eviction',
+      deleteOptions: { preconditions: { uid: '1' } },
+    });
+  });
+});

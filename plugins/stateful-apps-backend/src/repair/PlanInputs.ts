@@ -1,0 +1,15 @@
+import {
+  AppInputs,
+  RepairRequest,
+  RepairRun,
+} from '@stateful-apps/backstage-plugin-common';
+
+/** Adds the facts that are not watched, and are read only for a plan. */
+export interface PlanInputs {
+  /** @param run - The repair, if it is already running. */
+  addTo(
+    inputs: AppInputs,
+    request: RepairRequest,
+    run?: RepairRun,
+  ): Promise<AppInputs>;
+}

@@ -1,0 +1,157 @@
+import { loadFixture } from '../../../__fixtures__';
+import { readRecording } from '../../../__testUtils__/readRecording';
+import { AppInputs, ConsulProbe } from '../../../model';
+
+/** What is true of an app, stated independently of the code under test. */
+export interface Truth {
+  /** Whether the replicas vote, and each has all of the data. */
+  isReplicated: boolean;
+  /** Whether a server leaves Raft when its pod is deleted. */
+  leaves: boolean;
+  /** Whether the data is deleted with the pod. */
+  isEphemeral: boolean;
+  down: number[];
+  /** Voters that lack the latest writes. */
+  lagging: number[];
+  terminatingClaims: number[];
+  /** The `minAvailable` of its PodDisruptionBudget. */
+  minAvailable: number;
+  canStart: boolean;
+  /** Whether an empty server forms a cluster of its own. */
+  bootstrapsAlone: boolean;
+}
+
+export interface GeneratedApp {
+  inputs: AppInputs;
+  truth: Truth;
+}
+
+function app(inputs: AppInputs, truth: Partial<Truth>): GeneratedApp {
+  return {
+    inputs: { ...inputs, disruptionBudgets: [] },
+    truth: {
+      isReplicated: false,
+      leaves: false,
+      isEphemeral: false,
+      down: [],
+      lagging: [],
+      terminatingClaims: [],
+      minAvailable: 0,
+      canStart: true,
+      bootstrapsAlone: false,
+      ...truth,
+    },
+  };
+}
+
+/** Healthy apps. Each call returns a new copy. */
+export const APPS = {
+  'Consul on PVCs': () =>
+    app(loadFixture('consul-persistent-healthy'), {
+      isReplicated: true,
+      leaves: true,
+    }),
+  'Consul without volumes': () =>
+    app(loadFixture('consul-no-volume'), {
+      isReplicated: true,
+      leaves: true,
+      isEphemeral: true,
+    }),
+  'one Consul server': () =>
+    app(readRecording('bootstrap-one'), {
+      isReplicated: true,
+      bootstrapsAlone: true,
+    }),
+  'nginx on PVCs': () => app(loadFixture('web-two-identities'), {}),
+  'nginx on an emptyDir': () =>
+    app(readRecording('git-pages'), { isEphemeral: true }),
+  'another app': () => app(readRecording('budget-unmet'), {}),
+};
+
+function changeProbes(
+  inputs: AppInputs,
+  change: (probe: ConsulProbe) => void,
+): void {
+  for (const probe of inputs.probes.values()) {
+    if (probe.kind === 'consul') change(probe);
+  }
+}
+
+function nodeIdOf({ pods, probes }: AppInputs, ordinal: number) {
+  const probe = probes.get(pods[ordinal].uid);
+  return probe?.kind === 'consul' ? probe.nodeId : undefined;
+}
+
+function markUnhealthy(inputs: AppInputs, nodeId: string | undefined): void {
+  changeProbes(inputs, ({ autopilot }) => {
+    const server = autopilot?.servers.find(it => it.nodeId === nodeId);
+    if (server) server.healthy = false;
+  });
+}
+
+/** Each changes the inputs and the truth alike. In every app, replica 0 is the leader. */
+export const HAZARDS = {
+  crash({ inputs, truth }: GeneratedApp, ordinal: number) {
+    const pod = inputs.pods[ordinal];
+    const nodeId = nodeIdOf(inputs, ordinal);
+    markUnhealthy(inputs, nodeId);
+    changeProbes(inputs, ({ members }) => {
+      const member = members?.find(it => it.nodeId === nodeId);
+      if (member) member.status = 'failed';
+    });
+    inputs.probes = new Map(
+      [...inputs.probes].filter(([id]) => id !== pod.uid),
+    );
+    pod.conditions = [{ type: 'Ready', status: 'False' }];
+    for (const container of pod.containers.filter(({ init }) => !init)) {
+      container.ready = false;
+      container.state = 'waiting';
+      container.reason = 'CrashLoopBackOff';
+    }
+    truth.down.push(ordinal);
+  },
+  lag({ inputs, truth }: GeneratedApp, ordinal: number) {
+    if (ordinal === 0) return;
+    markUnhealthy(inputs, nodeIdOf(inputs, ordinal));
+    truth.lagging.push(ordinal);
+  },
+  deleteClaim({ inputs, truth }: GeneratedApp, ordinal: number) {
+    const claim = inputs.claims.find(it => it.name.endsWith(`-${ordinal}`));
+    if (!claim) return;
+    claim.deletionTimestamp = inputs.now;
+    truth.terminatingClaims.push(ordinal);
+  },
+  retentionDeletes({ inputs }: GeneratedApp) {
+    inputs.statefulSet.claimRetention.whenScaled = 'Delete';
+  },
+  requireAllPods({ inputs, truth }: GeneratedApp) {
+    const { templateLabels, namespace, replicas } = inputs.statefulSet;
+    inputs.disruptionBudgets = [
+      {
+        uid: 'budget',
+        name: 'budget',
+        namespace,
+        resourceVersion: '1',
+        matchLabels: templateLabels,
+        minAvailable: String(replicas),
+        disruptionsAllowed: 0,
+      },
+    ];
+    truth.minAvailable = replicas;
+  },
+  deleteConfigMap({ inputs, truth }: GeneratedApp) {
+    inputs.podStart = {
+      revision: inputs.statefulSet.status.updateRevision!,
+      admission: { outcome: 'admitted' },
+      objects: [
+        {
+          kind: 'ConfigMap',
+          name: 'settings',
+          isInEnvironment: false,
+          state: 'missing',
+        },
+      ],
+    };
+    truth.canStart = false;
+  },
+};

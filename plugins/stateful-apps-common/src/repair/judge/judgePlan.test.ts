@@ -1,0 +1,100 @@
+import fc from 'fast-check';
+import { AppInputs } from '../../model';
+import {
+  OperationRequest,
+  OPERATIONS,
+  planOperation,
+} from '../operations/planOperation';
+import { findHarm } from './__testUtils__/findHarm';
+import { APPS, HAZARDS } from './__testUtils__/hazards';
+import { SHARED_CHECKS, SharedCheck } from './judgePlan';
+
+type Situation = [
+  app: keyof typeof APPS,
+  hazards: Array<[keyof typeof HAZARDS, number]>,
+];
+
+const APP_NAMES = Object.keys(APPS) as Array<keyof typeof APPS>;
+const HAZARD_NAMES = Object.keys(HAZARDS) as Array<keyof typeof HAZARDS>;
+
+/** The arguments that a request can have, for one replica. Each operation reads its own. */
+function argumentsFor({ pods, probes, claims }: AppInputs, ordinal: number) {
+  const probe = probes.get(pods[ordinal]?.uid);
+  return {
+    ordinal,
+    replicas: ordinal,
+    member: pods[ordinal]?.name ?? 'none',
+    nodeId: (probe?.kind === 'consul' && probe.nodeId) || 'none',
+    claim: claims[ordinal]?.name ?? 'none',
+    size: '10Gi',
+  };
+}
+
+/** Plans every operation, and returns the harm of each plan that could be approved. */
+function harmIn([name, hazards]: Situation, checks: readonly SharedCheck[]) {
+  const app = APPS[name]();
+  const { inputs } = app;
+  for (const [hazard, index] of hazards) {
+    HAZARDS[hazard](app, index % inputs.pods.length);
+  }
+  const ordinals = [...inputs.pods.keys(), inputs.pods.length + 1];
+  return Object.keys(OPERATIONS).flatMap(repair =>
+    ordinals.flatMap(ordinal => {
+      const request = { repair, ...argumentsFor(inputs, ordinal) };
+      const plan = planOperation(inputs, request as OperationRequest, checks);
+      if (!plan || plan.refusedBy) return [];
+      return findHarm(app, plan).map(it => `${repair} ${ordinal}: ${it}`);
+    }),
+  );
+}
+
+/** Every app with every single hazard, so that no seed misses one. */
+const SINGLE_HAZARDS = APP_NAMES.flatMap(app =>
+  HAZARD_NAMES.map((hazard): Situation => [app, [[hazard, 1]]]),
+);
+
+function checkProperty(checks: readonly SharedCheck[]) {
+  return fc.check(
+    fc.property(
+      fc.constantFrom(...APP_NAMES),
+      fc.array(fc.tuple(fc.constantFrom(...HAZARD_NAMES), fc.nat(2)), {
+        minLength: 2,
+        maxLength: 3,
+      }),
+      (...situation) => {
+        expect(harmIn(situation, checks)).toEqual([]);
+      },
+    ),
+    {
+      examples: SINGLE_HAZARDS,
+      numRuns: SINGLE_HAZARDS.length + 40,
+      endOnFailure: true,
+    },
+  );
+}
+
+describe('a plan that can be approved', () => {
+  it('loses no unnamed data, and gives up no majority, PDB or working pod', () => {
+    const { counterexample, errorInstance } = checkProperty(SHARED_CHECKS);
+    expect({ counterexample, errorInstance }).toEqual({
+      counterexample: null,
+      errorInstance: null,
+    });
+  }, 60_000);
+
+  it.each(SHARED_CHECKS)(
+    'can do harm without the check $guard',
+    removed => {
+      const others = SHARED_CHECKS.filter(check => check !== removed);
+      const { errorInstance } = checkProperty(others);
+      // An exception in the planner would fail the property too.
+      expect(errorInstance).toHaveProperty('matcherResult');
+    },
+    60_000,
+  );
+
+  it.each(APP_NAMES)('exists for restarting %s while it is healthy', name => {
+    const plan = planOperation(APPS[name]().inputs, { repair: 'restart' });
+    expect(plan?.steps.length).toBeGreaterThan(0);
+  });
+});

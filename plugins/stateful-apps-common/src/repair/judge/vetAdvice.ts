@@ -1,0 +1,51 @@
+import { runQuestion } from '../../forecast/forecast';
+import { createForecastCase } from '../../forecast/ForecastCase';
+import { AppInputs } from '../../model';
+import { checkDataKept } from './dataKept';
+import { checkDisruptionBudgets } from './disruptionBudgets';
+import { findExpiredCertificate } from './joinBlockers';
+import { isUp, roundsOf } from './Round';
+
+/**
+ * Judges printed commands that replace all pods, one at a time. They change the
+ * pod template too, so the checks of the current template do not apply.
+ *
+ * @param isLossStated - Whether the text already says that the data must be saved and restored.
+ * @returns why the plugin would refuse to run them, if it would.
+ *
+ * @internal
+ */
+export function whyNotReplacePods(
+  inputs: AppInputs,
+  isLossStated: boolean,
+): string | undefined {
+  const app = createForecastCase(inputs);
+  const { context } = app;
+  const rounds = roundsOf(
+    context,
+    context.slots.flatMap(({ pod }) =>
+      pod
+        ? [
+            { type: 'delete-pods', pods: [{ pod: pod.name, podUid: pod.uid }] },
+            { type: 'await', until: 'ready' },
+          ]
+        : [],
+    ),
+  );
+  const refusal = [checkDataKept, checkDisruptionBudgets]
+    .map(check => check(app, rounds).guard)
+    .find(guard => guard?.outcome === 'fail');
+  if (refusal) return refusal.sentence;
+  const up = context.slots.filter(slot => isUp(app, slot));
+  const expired = up.length > 1 && findExpiredCertificate(context);
+  if (expired) return expired.sentence;
+  if (isLossStated) return undefined;
+  const last = up.find(({ ordinal }) => {
+    const question = { type: 'delete-pods' as const, ordinals: [ordinal] };
+    return runQuestion(app, question, true).outcome === 'data-lost';
+  });
+  return (
+    last &&
+    `Replacing ${last.name} would destroy the only copy of its data. Back it up, and move it to a PVC first.`
+  );
+}
