@@ -2,6 +2,7 @@ import { mergePatch } from '../../machinery/patch/mergePatch';
 import { Command, ProcessContext } from '../../programs/Command';
 import { finish } from '../../programs/finish';
 import { KubeObject, ObjectStore, PodRuntime } from '../../types';
+import { evictPod } from '../../controllers/evictPod';
 import { isPodReady } from '../../controllers/isPodReady';
 import { KubectlWords, readKubectlWords } from './readKubectlWords';
 
@@ -21,6 +22,7 @@ const LOOK_EVERY_MS = 500;
 
 const VERBS: Readonly<Record<string, Verb>> = {
   exec,
+  create: checkEviction,
   get: (context, cluster, words) => askPod(context, cluster, words, 'GET'),
   replace: (context, cluster, words) => askPod(context, cluster, words, 'PUT'),
   patch(context, { store }, { namespace, operands: [kind, name], flags }) {
@@ -132,6 +134,25 @@ function exec(context: ProcessContext, cluster: Cluster, words: KubectlWords) {
       },
       error => fail(context, error),
     );
+}
+
+/** `create --raw` with the path of an eviction. Plans print it only as a dry run. */
+function checkEviction(
+  context: ProcessContext,
+  { store }: Cluster,
+  { flags }: KubectlWords,
+) {
+  const [, namespace, pod] =
+    /^\/api\/v1\/namespaces\/([^/]+)\/pods\/([^/]+)\/eviction$/.exec(
+      flags.get('raw') ?? '',
+    ) ?? [];
+  try {
+    if (!pod) throw new Error('only evictions are created here');
+    evictPod(store, namespace, pod, { dryRun: true });
+    end(context, '{"kind":"Status","status":"Success","code":201}');
+  } catch (error) {
+    fail(context, error as Error);
+  }
 }
 
 /** `--raw` with the path of a pod's port. */

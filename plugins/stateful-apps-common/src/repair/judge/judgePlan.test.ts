@@ -48,10 +48,19 @@ function harmIn([name, hazards]: Situation, checks: readonly SharedCheck[]) {
   );
 }
 
-/** Every app with every single hazard, so that no seed misses one. */
-const SINGLE_HAZARDS = APP_NAMES.flatMap(app =>
-  HAZARD_NAMES.map((hazard): Situation => [app, [[hazard, 1]]]),
-);
+/** Every single hazard, and the pairs that only one check catches, so that no seed misses them. */
+const EXAMPLES: Situation[] = [
+  [
+    'Consul on PVCs',
+    [
+      ['deleteClaim', 1],
+      ['lag', 2],
+    ],
+  ],
+  ...APP_NAMES.flatMap(app =>
+    HAZARD_NAMES.map((hazard): Situation => [app, [[hazard, 1]]]),
+  ),
+];
 
 function checkProperty(checks: readonly SharedCheck[]) {
   return fc.check(
@@ -66,8 +75,8 @@ function checkProperty(checks: readonly SharedCheck[]) {
       },
     ),
     {
-      examples: SINGLE_HAZARDS,
-      numRuns: SINGLE_HAZARDS.length + 40,
+      examples: EXAMPLES,
+      numRuns: EXAMPLES.length + 40,
       endOnFailure: true,
     },
   );
