@@ -6,6 +6,9 @@ const VARIABLE = /\$\((\w+)\)|\$\{(\w+)\}|\$(\w+)/g;
 /** Stands for a value that the pod template does not contain. */
 const UNRESOLVED = '$';
 
+/** Without a limit, a pod template could expand to gigabytes. */
+const MAX_LENGTH = 1024;
+
 /** etcd's settings in one container. A flag outranks its `ETCD_*` variable. */
 export class EtcdSettings {
   readonly #flags: readonly string[];
@@ -20,10 +23,14 @@ export class EtcdSettings {
   /** The value, with known variables expanded. Unknown parts start with `$`. */
   get(name: string): string | undefined {
     const value = this.#flag(name) ?? this.#variable(name);
-    return value?.replace(
-      VARIABLE,
-      (whole, a, b, c) => this.#env.get(a ?? b ?? c) ?? whole,
-    );
+    return value
+      ?.slice(0, MAX_LENGTH)
+      .replace(
+        VARIABLE,
+        (whole, a, b, c) =>
+          this.#env.get(a ?? b ?? c)?.slice(0, MAX_LENGTH) ?? whole,
+      )
+      .slice(0, MAX_LENGTH);
   }
 
   /** Whether a boolean setting is on. Go reads `--flag word` as `--flag=true`. */

@@ -11,10 +11,15 @@ const IMAGE = /(^|-)etcd(-(amd64|arm64|ppc64le|s390x))?$/;
 const EXECUTABLE = /^([^=]*\/)?etcd$/;
 /** Words after which a command starts. */
 const BEFORE_COMMAND = new Set([';', 'exec', 'then', 'else', 'do', '--']);
+/** A variable that is set for the next command. */
+const ASSIGNMENT = /^\w+=/;
 /** Subcommands of `etcd` that run no member. */
 const PROXIES = new Set(['grpc-proxy', 'gateway']);
 /** What the image runs as a client or a toolbox. */
 const TOOL = /(^|\/)(etcdctl|etcdutl|sleep|tail)$/;
+
+/** A hook script, such as Bitnami's `prestop.sh`, or an inline removal. */
+const MAY_LEAVE = /pre[-_]?stop|\bmember remove\b/i;
 
 const CLIENT_PORT = 2379;
 const LISTENER = /^(https?|\$[^:]*):\/\/(.*):(\d{1,5})\/?$/i;
@@ -28,7 +33,9 @@ function commandArguments({ words }: TemplateContainer): string[] | undefined {
   const start = words.findLastIndex(
     (word, index) =>
       EXECUTABLE.test(word) &&
-      (index === 0 || BEFORE_COMMAND.has(words[index - 1])),
+      (index === 0 ||
+        BEFORE_COMMAND.has(words[index - 1]) ||
+        ASSIGNMENT.test(words[index - 1])),
   );
   if (start < 0) return undefined;
   const end = words.indexOf(';', start);
@@ -87,13 +94,19 @@ function findListener(
 /** The data directory, up to its first unknown part. */
 function findDataDirectory(
   settings: EtcdSettings,
-  { image }: TemplateContainer,
+  { image, mountPaths }: TemplateContainer,
 ): string | undefined {
   const preset = /bitnami/.test(image) ? '/bitnami/etcd/data' : undefined;
   const path = settings.get('data-dir') ?? preset;
+  if (!path) return undefined;
+  const mountOf = (directory: string) =>
+    mountPaths
+      .map(mount => mount.replace(/\/?$/, '/'))
+      .filter(mount => `${directory}/`.startsWith(mount))
+      .sort((a, b) => b.length - a.length)[0];
   // With its log elsewhere, one volume does not show whether a member keeps its data.
   const wal = settings.get('wal-dir');
-  if (!path || (wal && !wal.startsWith(path))) return undefined;
+  if (wal && mountOf(wal) !== mountOf(path)) return undefined;
   const known = path.replace(/\/[^/]*\$.*/, '');
   return known.startsWith('/') ? known : undefined;
 }
@@ -120,9 +133,7 @@ export function detectEtcd(
     accessHint: problem
       ? `To enable member health, ${OPEN_LISTENER}`
       : `If etcd requires client certificates or listens on loopback only, ${OPEN_LISTENER}`,
-    leavesOnStop:
-      container.preStop.some(word => word.endsWith('prestop.sh')) ||
-      /\bmember remove\b/.test(container.preStop.join(' ')),
+    leavesOnStop: MAY_LEAVE.test(container.preStop.join(' ')),
     addCommand: 'etcdctl member add <name> --peer-urls=<url>',
     removeCommand: 'etcdctl member remove <id>',
   };

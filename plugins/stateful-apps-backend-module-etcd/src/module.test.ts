@@ -37,6 +37,7 @@ describe('detection', () => {
     [{ image: 'rancher/mirrored-coreos-etcd:v3.5.9' }],
     [{ image: 'example.com/store', command: ['/usr/local/bin/etcd'] }],
     [{ image: 'example.com/store', ...script('etcdctl version; exec etcd') }],
+    [script('until ping peer; do sleep 1; done; ETCD_NAME=$HOSTNAME etcd')],
   ])('recognizes %j', container => {
     expect(detect(container)).toMatchObject({
       kind: 'other',
@@ -68,7 +69,24 @@ describe('detection', () => {
       data: { path: '/bitnami/etcd/data' },
       provider: { leavesOnStop: true },
     });
-    expect(detect({}).provider?.leavesOnStop).toBe(false);
+  });
+
+  it.each([
+    ['/scripts/prestop-hook.sh', true],
+    ['/hooks/pre-stop', true],
+    ['etcdctl member remove $ID', true],
+    ['sleep 5', false],
+  ])('the preStop hook %s may remove the member: %s', (hook, leaves) => {
+    const app = detect({ lifecycle: { preStop: { exec: script(hook) } } });
+    expect(app.provider?.leavesOnStop).toBe(leaves);
+  });
+
+  it('limits the expansion of variables', () => {
+    const app = detect({
+      args: [`--listen-client-urls=http://0.0.0.0:4001,${'$A'.repeat(30_000)}`],
+      ...env({ A: 'a'.repeat(60_000) }),
+    });
+    expect(app.endpoint?.port).toBe(4001);
   });
 });
 
@@ -155,9 +173,13 @@ it.each([
   [['--data-dir', '/data/$(POD).etcd'], '/data'],
   [['--data-dir=/data', '--wal-dir=/data/wal'], '/data'],
   [['--data-dir=/data', '--wal-dir=/wal'], undefined],
+  [['--data-dir=/data', '--wal-dir=/data-wal'], undefined],
+  [['--data-dir=/data/db', '--wal-dir=/data/wal'], '/data/db'],
+  [['--data-dir=/data', '--wal-dir=/data/mounted'], undefined],
   [['--data-dir=/data', '--config-file=/etc/etcd.yml'], undefined],
   [['--data-dir=relative'], undefined],
   [[], undefined],
 ])('the data directory of %j is %s', (args, path) => {
-  expect(detect({ args }).data?.path).toBe(path);
+  const volumeMounts = [{ mountPath: '/data' }, { mountPath: '/data/mounted' }];
+  expect(detect({ args, volumeMounts }).data?.path).toBe(path);
 });

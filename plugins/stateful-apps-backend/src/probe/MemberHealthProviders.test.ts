@@ -40,6 +40,7 @@ const BROKEN = [
       return isOwn && { endpoint: { container: 'main', port: '1/../2' } };
     },
   }),
+  provider('detect-list', { detect: () => [] }),
   provider('parse-throws', { parse: explode }),
   provider('bad-report', { parse: () => ({ role: 'king', problems: [] }) }),
 ];

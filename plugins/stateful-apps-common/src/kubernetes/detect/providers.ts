@@ -1,5 +1,6 @@
 import { asFlag, asName, asRecord, asText } from '../../lib/json';
 import { DetectedApp, MemberTarget } from '../../model';
+import { readTemplateContainers } from './readTemplateContainers';
 import { TemplateContainer } from './templateContainer';
 
 /** The part of a member health provider that recognizes its app. @public */
@@ -70,20 +71,37 @@ function readTarget(
   };
 }
 
+/** Whether a provider also claims a template that runs no known app. */
+function claimsAnything(detector: MemberDetector): boolean {
+  const containers = [{ name: 'unrelated', image: 'unrelated' }];
+  try {
+    return Boolean(
+      detector.detect(readTemplateContainers({ spec: { containers } })),
+    );
+  } catch {
+    return false;
+  }
+}
+
 function detectOne(
   detector: MemberDetector,
   containers: readonly TemplateContainer[],
 ): DetectedApp | undefined {
+  // If a provider fails on every template, only the name shows which apps are its own.
+  const isOwn = () =>
+    containers.some(({ name, imageName }) =>
+      [name, imageName].includes(detector.id),
+    );
   try {
     // A copy, so that a provider cannot change what the next provider sees.
     const target: unknown = detector.detect(structuredClone(containers));
-    return target ? readTarget(detector, target, containers) : undefined;
+    if (!target) return undefined;
+    const app = readTarget(detector, target, containers);
+    const isForeign =
+      app.provider?.error && !isOwn() && claimsAnything(detector);
+    return isForeign ? undefined : app;
   } catch {
-    // A provider may throw on every template, so only the name shows which apps are its own.
-    const isOwn = containers.some(({ name, imageName }) =>
-      [name, imageName].includes(detector.id),
-    );
-    return isOwn
+    return isOwn()
       ? failed(detector, 'failed to read the pod template')
       : undefined;
   }
