@@ -1,4 +1,9 @@
 import { loadFixture } from './__fixtures__';
+import {
+  LEADERLESS,
+  MemberCase,
+  memberInputs,
+} from './__fixtures__/memberInputs';
 import { assessApp } from './assess/assessApp';
 import { AppView, FailureMode, HealthState, ResourceFreshness } from './model';
 import { nextNotice, NoticeCase } from './notices';
@@ -162,5 +167,22 @@ describe('nextNotice', () => {
     const since = ago(5 * MINUTE);
     const { notice } = next({ view: view('unknown'), since, ...changes });
     expect(notice !== undefined).toBe(isTold);
+  });
+});
+
+describe('an app with a member health provider', () => {
+  const alarm = { severity: 'critical', message: 'It is full.' } as const;
+
+  it.each<[string, MemberCase[], string]>([
+    ['quorum loss', ['down', 'down', LEADERLESS], 'Down: consul-persistent-0'],
+    ['an alarm', [{ problems: [alarm] }], 'It is full.'],
+  ])('notifies its owners of %s', (_, cases, text) => {
+    const since = ago(5 * MINUTE);
+    const { notice } = next({
+      view: assessApp(memberInputs(cases), 1),
+      since,
+      reasonSince: since,
+    });
+    expect(notice?.description).toContain(text);
   });
 });

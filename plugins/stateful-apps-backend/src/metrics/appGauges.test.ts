@@ -3,9 +3,9 @@ import { appGauges } from './appGauges';
 
 const NOW = '2026-11-22T10:00:00.000Z';
 
-function toleranceOf(state, leader?: string) {
+function toleranceOf(state, leader?: string, app: object = { kind: 'consul' }) {
   const quorum = { leader, canLose: 1, sentence: '' };
-  const view = makeView({ kind: 'consul', state, quorum });
+  const view = { ...makeView({ state, quorum }), ...app };
   const watcher = {
     freshness: () => [{ resource: 'pods', state: 'live', since: NOW }],
     answeredAt: () => NOW,
@@ -15,14 +15,20 @@ function toleranceOf(state, leader?: string) {
     store: { records: () => [{ view }] },
     clock: { now: () => Date.parse(NOW) },
   } as any);
-  const [[value]] = gauges.find(it => it.name.endsWith('tolerance'))!.read();
-  return value;
+  return gauges.find(it => it.name.endsWith('tolerance'))!.read()[0]?.[0];
 }
 
 describe('the failure tolerance', () => {
   it('is 0 without a leader, even if all voters are alive', () => {
     expect(toleranceOf('needs-person', 'consul-0')).toBe(1);
     expect(toleranceOf('needs-person')).toBe(0);
+  });
+
+  it('has a series for another app only if it has a provider', () => {
+    const etcd = { kind: 'other', provider: 'etcd' };
+    expect(toleranceOf('healthy', 'etcd-0', etcd)).toBe(1);
+    expect(toleranceOf('unknown', 'etcd-0', etcd)).toBe(-1);
+    expect(toleranceOf('healthy', 'db-0', { kind: 'other' })).toBeUndefined();
   });
 });
 

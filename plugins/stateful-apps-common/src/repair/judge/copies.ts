@@ -161,11 +161,30 @@ function othersHaveData(
   };
 }
 
+/** A replica that was scaled away may still be a voter. */
+function refuseWithoutLeader(
+  { context, view }: OperationCase,
+  round: Round,
+): GuardResult | undefined {
+  const leftover = round.deletedClaims.find(
+    name => context.claims.get(name)?.phase === 'Bound',
+  );
+  const lead = view.provider
+    ? `${view.provider} has no known leader`
+    : 'Consul has no leader';
+  return leftover && context.set.replicas > 0 && !view.quorum?.leader
+    ? failedGuard(
+        GUARD,
+        `${lead}, so PVC ${leftover} may hold a voter that it needs, or the last copy of its data. Recover the cluster first.`,
+      )
+    : undefined;
+}
+
 function checkRound(
   subject: OperationCase,
   round: Round,
 ): GuardResult | undefined {
-  const { context, servers, view } = subject;
+  const { servers } = subject;
   if (round.isForced) return undefined;
   const emptied = emptiedReplicas(subject, round);
   const atRisk = emptied.filter(slot => mayHaveData(subject, slot));
@@ -185,23 +204,17 @@ function checkRound(
       ? refuseLeader(subject, leader)
       : othersHaveData(subject, atRisk);
   }
-  const leftover = round.deletedClaims.find(
-    name => context.claims.get(name)?.phase === 'Bound',
-  );
-  return leftover && context.set.replicas > 0 && !view.quorum?.leader
-    ? failedGuard(
-        GUARD,
-        `Consul has no leader, so PVC ${leftover} may hold a voter that it needs, or the last copy of its data. Recover the cluster first.`,
-      )
-    : undefined;
+  return refuseWithoutLeader(subject, round);
 }
 
-/** Checks which verified copies remain when a Consul server's data is deleted. @internal */
+/** Checks which verified copies remain when the data of a quorum's member is deleted. @internal */
 export function checkCopies(
   subject: OperationCase,
   rounds: readonly Round[],
 ): Finding {
-  if (subject.view.kind !== 'consul') return {};
-  const results = rounds.flatMap(round => checkRound(subject, round) ?? []);
+  const { kind, provider } = subject.view;
+  if (kind !== 'consul' && !provider) return {};
+  const check = provider ? refuseWithoutLeader : checkRound;
+  const results = rounds.flatMap(round => check(subject, round) ?? []);
   return { guard: results.find(it => it.outcome !== 'pass') ?? results[0] };
 }

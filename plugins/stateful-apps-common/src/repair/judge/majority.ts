@@ -5,7 +5,11 @@ import { Forecast, ForecastQuestion, GuardResult } from '../../model';
 import { listServersCommand } from '../operations/guards';
 import { OperationCase } from '../operations/OperationCase';
 import { emptiedReplicas } from './copies';
-import { refuseByMembers, stopsMembers } from './members';
+import {
+  refuseByMembers,
+  refuseUnconfirmedMajority,
+  risksMajority,
+} from './members';
 import { Finding, isUp, Round } from './Round';
 
 /** Whether the app recovers automatically and loses no data. */
@@ -116,11 +120,19 @@ function checkRound(
 ): GuardResult | undefined {
   const { stopped, replicas, isForced, isRolling, revision } = round;
   const current = withClaimsOf(subject, round);
-  const app = stopsMembers(current, round)
+  const app = risksMajority(current, round)
     ? current
     : { ...current, members: undefined };
   if (replicas !== undefined) {
-    return forecastGuard(app, { type: 'scale', replicas });
+    const question = { type: 'scale', replicas } as const;
+    const guard = forecastGuard(app, question);
+    // Only the members show that a removed replica's data has another copy.
+    const isRetried =
+      guard.outcome !== 'pass' &&
+      current.members &&
+      !app.members &&
+      stopped.length > 0;
+    return isRetried ? forecastGuard(current, question) : guard;
   }
   if (stopped.length === 0 || isForced) return undefined;
   if (isRolling && !revision) return forecastGuard(app, { type: 'roll-out' });
@@ -130,7 +142,7 @@ function checkRound(
   const isFree = stopped.every(
     slot => emptied.includes(slot) && !isUp(subject, slot),
   );
-  if (isFree) return undefined;
+  if (isFree && !app.members) return undefined;
   const ordinals = stopped.map(({ ordinal }) => ordinal);
   const atOnce = forecastGuard(app, { type: 'delete-pods', ordinals });
   // A rollback replaces only some pods. If they cannot all stop at once, a
@@ -151,7 +163,10 @@ export function checkMajority(
   rounds: readonly Round[],
 ): Finding {
   const results = rounds.flatMap(round => checkRound(subject, round) ?? []);
-  const guard = results.find(it => it.outcome !== 'pass') ?? results.at(0);
+  const guard =
+    results.find(it => it.outcome !== 'pass') ??
+    rounds.map(it => refuseUnconfirmedMajority(subject, it)).find(Boolean) ??
+    results.at(0);
   if (!guard) return {};
   const { view, consul } = subject;
   const shrinks = rounds.some(

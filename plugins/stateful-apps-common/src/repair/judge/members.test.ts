@@ -1,4 +1,8 @@
-import { LEADERLESS, memberInputs } from '../../__fixtures__/memberInputs';
+import {
+  LEADERLESS,
+  MemberCase,
+  memberInputs,
+} from '../../__fixtures__/memberInputs';
 import { drainOrder } from '../../forecast/drainOrder';
 import { forecast } from '../../forecast/forecast';
 import { AppInputs, ForecastQuestion, RepairRequest } from '../../model';
@@ -14,6 +18,21 @@ const restartPod = (ordinal: number) =>
 function withoutVolumes(): AppInputs {
   const inputs = memberInputs();
   inputs.statefulSet.app.data!.path = '/elsewhere';
+  return inputs;
+}
+
+function withoutDataDirectory(): AppInputs {
+  const inputs = memberInputs();
+  delete inputs.statefulSet.app.data;
+  for (const pod of inputs.pods) {
+    pod.volumes = pod.volumes.filter(({ claimName }) => claimName);
+  }
+  return inputs;
+}
+
+function scaledTo(replicas: number, cases: MemberCase[]): AppInputs {
+  const inputs = memberInputs(cases);
+  inputs.statefulSet.replicas = replicas;
   return inputs;
 }
 
@@ -75,6 +94,18 @@ describe('prechecks with a member health provider', () => {
     ],
     ['scaling to 0', memberInputs(), scale(0), /loses quorum/],
     ['scaling to 2 with one down', memberInputs(['down']), scale(2), /is lost/],
+    [
+      'scaling to 1 with two down',
+      memberInputs([LEADERLESS, 'down', 'down']),
+      scale(1),
+      /Quorum is lost/,
+    ],
+    [
+      "a restart that relies on a member's unknown health check",
+      memberInputs([{ serving: undefined }]),
+      restartPod(2),
+      /majority would depend on consul-persistent-0/,
+    ],
     ['a restart with one silent', memberInputs(['silent']), RESTART, /1 of 3/],
     [
       'a restart of a voter beside a learner',
@@ -89,6 +120,12 @@ describe('prechecks with a member health provider', () => {
       /Quorum unknown/,
     ],
     ['a restart without volumes', withoutVolumes(), RESTART, /lost its data/],
+    [
+      'a restart with an unknown data directory',
+      withoutDataDirectory(),
+      RESTART,
+      /keeps its data/,
+    ],
     [
       'a restart of members that leave',
       memberInputs([], { leavesOnStop: true }),
@@ -115,22 +152,44 @@ describe('prechecks with a member health provider', () => {
   });
 
   it('allow scaling back up without a quorum', () => {
-    const inputs = memberInputs([LEADERLESS, 'down', 'down']);
-    inputs.statefulSet.replicas = 1;
+    const inputs = scaledTo(1, [LEADERLESS, 'down', 'down']);
     expect(planRepair(inputs, scale(3))).toMatchObject({
       why: expect.stringContaining('ctl add'),
     });
   });
 
-  it('allow restarting the silent member', () => {
-    const plan = planRepair(memberInputs(['silent']), restartPod(0));
-    expect(plan?.steps).toHaveLength(2);
+  it.each<MemberCase>(['silent', { serving: undefined }])(
+    'allow restarting the member that is %j',
+    member => {
+      const plan = planRepair(memberInputs([member]), restartPod(0));
+      expect(plan?.steps).toHaveLength(2);
+    },
+  );
+
+  it('allow scaling away a removed member whose PVC is deleted with it', () => {
+    const members = [{ id: 'm0' }, { id: 'm1' }];
+    const inputs = memberInputs([{}, {}, 'silent'], {}, { members });
+    const pod = inputs.pods.find(({ ordinal }) => ordinal === 2)!;
+    pod.conditions.find(({ type }) => type === 'Ready')!.status = 'False';
+    inputs.statefulSet.claimRetention.whenScaled = 'Delete';
+    const plan = planRepair(inputs, scale(2));
+    expect(plan?.refusedBy).toBeUndefined();
+    expect(plan?.loss?.sentence).toContain('consul-persistent-2 is deleted');
+  });
+
+  it('allow deleting a leftover PVC only while there is a leader', () => {
+    const deleteLast = (inputs: AppInputs) => {
+      const { name } = inputs.claims.find(it => it.name.endsWith('-2'))!;
+      return planRepair(inputs, { repair: 'delete-claim', claim: name })!;
+    };
+    const lost = deleteLast(scaledTo(1, [LEADERLESS, 'down', 'down']));
+    expect(lost.refusedBy).toBe('OthersHaveData');
+    expect(deleteLast(scaledTo(2, [{}, {}, 'down'])).steps).toHaveLength(1);
   });
 
   it('warn of downtime if there is one member', () => {
     const alone = { role: 'leader' as const, members: [{ id: 'm0' }] };
-    const inputs = memberInputs([alone, 'down', 'down']);
-    inputs.statefulSet.replicas = 1;
+    const inputs = scaledTo(1, [alone, 'down', 'down']);
     expect(planRepair(inputs, RESTART)?.why).toContain('it is down while');
   });
 });

@@ -1,23 +1,58 @@
 import { reportFacts } from '../../assess/members/evidence';
+import { MemberState } from '../../assess/members/memberStates';
 import { ForecastCase } from '../../forecast/ForecastCase';
+import { listNames } from '../../lib/format';
 import { GuardResult } from '../../model';
 import { Round } from './Round';
 
+function isStopped({ stopped }: Round, { slot }: MemberState): boolean {
+  return stopped.some(({ ordinal }) => ordinal === slot.ordinal);
+}
+
 /**
- * Whether a round may cost a vote in an app that has a member health provider.
- * Adding pods, or replacing members that are down, cannot, and may be the only
- * way back to a quorum.
+ * Whether a round may cost the majority of an app that has a member health
+ * provider. Adding pods, or replacing members that are down, cannot, and may be
+ * the only way back to a quorum. Scaling them away can make an outage permanent.
  *
  * @internal
  */
-export function stopsMembers(
-  { members }: ForecastCase,
-  { stopped }: Round,
+export function risksMajority(
+  { members, view }: ForecastCase,
+  round: Round,
 ): boolean {
-  return (members?.states ?? []).some(
-    ({ slot, isDown }) =>
-      !isDown && stopped.some(({ ordinal }) => ordinal === slot.ordinal),
-  );
+  if (!members) return false;
+  const { states, quorum, membership } = members;
+  if (states.some(it => !it.isDown && isStopped(round, it))) return true;
+  const { replicas = Infinity } = round;
+  if (quorum.leader || replicas >= view.set.replicas) return false;
+  return replicas <= (membership?.voters ?? states.length) / 2;
+}
+
+/**
+ * Refuses a round whose majority needs a voter with an unknown health check. A
+ * member with a stalled disk still reports its role.
+ *
+ * @internal
+ */
+export function refuseUnconfirmedMajority(
+  { members }: ForecastCase,
+  round: Round,
+): GuardResult | undefined {
+  const voters = members?.membership?.responding.filter(it => it.isAvailable);
+  if (!voters) return undefined;
+  const serving = voters.filter(({ report }) => report?.serving);
+  const silent = voters.filter(it => !serving.includes(it));
+  const stopping = serving.filter(it => isStopped(round, it)).length;
+  const left = serving.length - (round.isRolling ? 1 : stopping);
+  const isEnough = left >= (members?.quorum.needed ?? 0);
+  if (isEnough || stopping === 0 || silent.length === 0) return undefined;
+  const names = listNames(silent.map(({ slot }) => slot.name));
+  return {
+    guard: 'QuorumKept',
+    outcome: 'unknown',
+    sentence: `The majority would depend on ${names}, whose health check gave no result.`,
+    evidence: reportFacts(silent),
+  };
 }
 
 /** Why no running member may be stopped, whatever the forecast is. @internal */
