@@ -5,32 +5,32 @@ nav:
   - Set up:
       - Install: install.md
       - Production: production.md
-      - Kubernetes RBAC: rbac.md
-      - Permissions: permissions.md
       - Consul ACLs, TLS and Helm: consul-access.md
-      - Configuration: configuration.md
-      - Upgrade: upgrade.md
-  - Operate:
-      - The Stateful tab: stateful-tab.md
-      - Forecasts: forecast.md
       - Alerts: notifications.md
       - Prometheus metrics: metrics.md
-      - Recover from quorum loss: repair.md
-      - Maintenance operations: operations.md
-      - Volumes: volumes.md
-      - Volume operations: volume-operations.md
       - Member health for etcd: member-health.md
-      - Backup and restore: backup-restore.md
+      - Add member health for your app: add-member-health.md
       - Templates: templates.md
+  - Operate:
+      - The Stateful tab: stateful-tab.md
+      - Recover from quorum loss: repair.md
+      - Backup and restore: backup-restore.md
+      - Volumes: volumes.md
+      - Maintenance operations: operations.md
+      - Forecasts: forecast.md
+      - Rotate certificates, keys and tokens: rotate.md
+      - Upgrade and uninstall: upgrade.md
       - Troubleshooting: troubleshooting.md
   - Reference:
       - Failure modes: failure-modes.md
       - Recommendations: advice.md
+      - Configuration: configuration.md
+      - Kubernetes RBAC: rbac.md
+      - Permissions: permissions.md
       - Repair reference: repair-reference.md
       - Backup reference: backup-reference.md
       - Scaffolder actions: actions.md
       - HTTP API: api.md
-      - Add member health for your app: add-member-health.md
       - Architecture: architecture.md
       - Benchmarks: benchmarks.md
   - Decisions:
@@ -68,6 +68,7 @@ nav:
       - adr/0031-select-watched-objects-on-the-server.md
       - adr/0032-a-running-replacement-does-not-shorten-fencing.md
       - adr/0033-probes-skip-duplicates-but-reuse-no-facts.md
+      - adr/0035-statuses-remember-outages-lineage-and-causes.md
       - adr/0039-a-recreated-statefulset-continues-its-app.md
       - adr/0040-providers-parse-member-health.md
       - adr/0041-connect-generates-rbac-and-config.md
