@@ -38,6 +38,8 @@ export class ActionHarness {
     this.#clock = clock ?? {
       now: () => this.now,
       sleep: async (ms, signal) => {
+        // BatchedLogger writes on the next turn of the event loop.
+        if (this.onSleep) await new Promise(resolve => setImmediate(resolve));
         this.onSleep?.();
         signal?.throwIfAborted();
         this.now += ms;
