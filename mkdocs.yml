@@ -68,6 +68,7 @@ nav:
       - adr/0031-select-watched-objects-on-the-server.md
       - adr/0032-a-running-replacement-does-not-shorten-fencing.md
       - adr/0033-probes-skip-duplicates-but-reuse-no-facts.md
+      - adr/0034-prechecks-follow-from-effects.md
       - adr/0035-statuses-remember-outages-lineage-and-causes.md
       - adr/0039-a-recreated-statefulset-continues-its-app.md
       - adr/0040-providers-parse-member-health.md
