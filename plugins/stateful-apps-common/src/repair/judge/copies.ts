@@ -184,7 +184,7 @@ function checkRound(
   subject: OperationCase,
   round: Round,
 ): GuardResult | undefined {
-  const { servers } = subject;
+  const { context, servers } = subject;
   if (round.isForced) return undefined;
   const emptied = emptiedReplicas(subject, round);
   const atRisk = emptied.filter(slot => mayHaveData(subject, slot));
