@@ -139,6 +139,10 @@ module.exports = {
   root: true,
   plugins: ['import'],
   settings: {
+    // `import/no-cycle` follows only the files that it can parse.
+    'import/extensions': ['.ts', '.tsx', '.js', '.mjs'],
+    'import/parsers': { '@typescript-eslint/parser': ['.ts', '.tsx'] },
+    'import/ignore': ['node_modules'],
     'import/resolver': {
       node: {
         extensions: ['.ts', '.tsx', '.d.ts', '.js', '.jsx', '.json'],
@@ -149,6 +153,7 @@ module.exports = {
   },
   rules: {
     'max-lines': ['error', 400],
+    'import/no-cycle': ['error', { ignoreExternal: true }],
     'import/no-restricted-paths': restrictedPaths([
       ...packageZones(),
       ...layers,
@@ -169,7 +174,8 @@ module.exports = {
     {
       // A test file covers all of its subject, so it may be longer.
       files: ['**/*.test.{ts,tsx}'],
-      rules: { 'max-lines': ['error', 500] },
+      // Nothing imports a test, so it cannot be in a cycle.
+      rules: { 'max-lines': ['error', 500], 'import/no-cycle': 'off' },
     },
     {
       files: ['**/*.tsx'],

@@ -1,26 +1,13 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { AppUnderTest } from './AppUnderTest';
 import { Api } from './backend/Api';
+import { CLUSTER, ConsulAccessFiles, BackupStore } from './backend/settings';
 import { Backend, BackendOptions } from './backend/startBackend';
 import { ClusterTool } from './cluster/ClusterTool';
 import { OpenCluster } from './cluster/openCluster';
 import { Creations } from './create/creations';
 import { Scaffolder } from './create/Scaffolder';
 import { Report, Skip } from './Report';
-
-/** None of these files exists at first. */
-export interface ConsulAccessFiles {
-  tokenFile: string;
-  repairTokenFile: string;
-  snapshotTokenFile: string;
-  caFile: string;
-}
-
-/** Where the backend stores backups, and the age identity that decrypts them. */
-export interface BackupStore {
-  directory: string;
-  key: string;
-}
 
 /** What every stage works with. */
 export interface Run extends Omit<OpenCluster, 'close'> {
@@ -66,20 +53,6 @@ export interface Run extends Omit<OpenCluster, 'close'> {
   /** The prefix of this run's namespaces. */
   prefix: string;
 }
-
-/**
- * The backend's name for the cluster, with all permissions of the read role.
- */
-export const CLUSTER = 'real';
-
-/** The same cluster, through a ServiceAccount that cannot read everything. */
-export const NARROW_CLUSTER = 'narrow';
-
-/**
- * The same cluster with only the roles of read.yaml and probe.yaml. Nothing is
- * created or repaired under this name.
- */
-export const READ_ONLY_CLUSTER = 'read-only';
 
 export function namespaceOf(run: Run, app: AppUnderTest): string {
   return `${run.prefix}-${app.namespace}`;

@@ -17,7 +17,7 @@ export const OUTPUT = join(
 const BODY_TYPES = {
   // These two types also allow the default values that the backend omits, so
   // only tests can compare responses with their schemas.
-  AppView: 'model.SentAppView',
+  AppView: 'SentAppView',
   AppStreamMessage: 'SentAppStreamMessage',
   Bytes: 'Blob',
   DeletionChoices: "Omit<model.DeleteAppRequest, 'ref'>",
@@ -43,8 +43,9 @@ export async function generate() {
   return `// Generated from ${SPEC}.
 // Do not edit. Run \`yarn openapi:generate\`.
 /* eslint-disable */
-import type * as model from '../../index';
-import type { Conforming, SentAppStreamMessage } from '../routes';
+import type { SentAppView } from '../../assess/sentView';
+import type * as model from '../../model';
+import type { Conforming, SentAppStreamMessage } from '../bodyTypes';
 
 ${types}`;
 }

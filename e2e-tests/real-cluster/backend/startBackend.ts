@@ -9,9 +9,9 @@ import { freePort } from '../../../scripts/lib/ports.mjs';
 import { Accounts } from '../cluster/accounts';
 import { Connection } from '../cluster/connection';
 import { Creations } from '../create/creations';
-import { BackupStore, CLUSTER, ConsulAccessFiles } from '../Run';
 import { eventually, Final } from '../settle';
 import { Api } from './Api';
+import { BackupStore, CLUSTER, ConsulAccessFiles } from './settings';
 import { writeConfig } from './writeConfig';
 
 /** A running backend. */

@@ -12,7 +12,7 @@ import {
   ConsulAccessFiles,
   NARROW_CLUSTER,
   READ_ONLY_CLUSTER,
-} from '../Run';
+} from './settings';
 
 /** Shared, so that backends with one database can use each other's backups. */
 const BACKUP_KEY = randomBytes(32).toString('base64');

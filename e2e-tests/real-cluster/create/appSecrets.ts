@@ -3,10 +3,11 @@ import {
   parseConsulInput,
 } from '@stateful-apps/backstage-plugin-common';
 import { appPath } from '../backend/appPath';
+import { CLUSTER } from '../backend/settings';
 import { restoredAfterLoss } from '../backups/backupsRestored';
 import { ConsulKeys } from '../backups/ConsulKeys';
 import { KubectlProxy } from '../cluster/KubectlProxy';
-import { CLUSTER, Run } from '../Run';
+import { Run } from '../Run';
 import { eventually } from '../settle';
 import { createApp, expectFinding, untilHealthy } from './directCreation';
 

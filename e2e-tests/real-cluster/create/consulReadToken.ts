@@ -1,7 +1,8 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { readFile, writeFile } from 'node:fs/promises';
+import { NARROW_CLUSTER } from '../backend/settings';
 import { documentedCommands } from '../documented';
-import { NARROW_CLUSTER, Run } from '../Run';
+import { Run } from '../Run';
 import { eventually } from '../settle';
 import { mustNotTell } from './created';
 import { Creation } from './creations';

@@ -1,5 +1,5 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import { CLUSTER } from '../Run';
+import { CLUSTER } from '../backend/settings';
 
 type Input = Record<string, unknown>;
 

@@ -3,8 +3,9 @@ import {
   parseConsulInput,
   parseNginxInput,
 } from '@stateful-apps/backstage-plugin-common';
+import { CLUSTER } from '../backend/settings';
 import { manifest, readRbac } from '../cluster/manifest';
-import { CLUSTER, Run } from '../Run';
+import { Run } from '../Run';
 import { eventually } from '../settle';
 import { createApp, expectFinding, untilHealthy } from './directCreation';
 

@@ -8,7 +8,8 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { RepairGatewayClient } from '../../../plugins/stateful-apps-backend/src/gateway/RepairGatewayClient';
 import { AppUnderTest } from '../AppUnderTest';
-import { CLUSTER, namespaceOf, Run } from '../Run';
+import { CLUSTER } from '../backend/settings';
+import { namespaceOf, Run } from '../Run';
 import { eventually, Final } from '../settle';
 import { applyApp, rolledOut } from '../stages/applyApps';
 import { consulWhole } from '../stages/consulWhole';

@@ -1,7 +1,8 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { writeFile } from 'node:fs/promises';
 import { makeCertificates } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/__testUtils__/makeCertificates';
-import { CLUSTER, Run } from '../Run';
+import { CLUSTER } from '../backend/settings';
+import { Run } from '../Run';
 import { eventually } from '../settle';
 import {
   MANAGEMENT_TOKEN,

@@ -1,6 +1,6 @@
 import { GATEWAY_PATH } from '@stateful-apps/backstage-plugin-node';
+import { CLUSTER } from '../backend/settings';
 import { signIn } from '../backend/signIn';
-import { CLUSTER } from '../Run';
 import { RepairBench } from './RepairBench';
 
 /**

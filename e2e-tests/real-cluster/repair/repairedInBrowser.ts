@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { AppBoard } from '../../app/support/AppBoard';
 import { consent } from '../../app/support/consent';
 import { APPS, AppUnderTest, serversOf } from '../AppUnderTest';
+import { CLUSTER } from '../backend/settings';
 import { Skip } from '../Report';
-import { CLUSTER, Run } from '../Run';
+import { Run } from '../Run';
 import { RepairBench } from './RepairBench';
 
 export const IN_BROWSER: AppUnderTest = {

@@ -18,11 +18,12 @@ import {
 import { KubeObject } from '../../../packages/practice-cluster/src/types';
 import { Api } from '../backend/Api';
 import { appPath } from '../backend/appPath';
+import { CLUSTER } from '../backend/settings';
 import { ClusterTool } from '../cluster/ClusterTool';
 import { assertMayDisturb } from '../cluster/disturb';
 import { KubectlProxy } from '../cluster/KubectlProxy';
 import { setRaftPort } from '../cluster/setRaftPort';
-import { CLUSTER, failuresOf, Run } from '../Run';
+import { failuresOf, Run } from '../Run';
 import { eventually } from '../settle';
 import { claimsHaveClass } from '../stages/claimsHaveClass';
 import { SharedNode } from './SharedNode';

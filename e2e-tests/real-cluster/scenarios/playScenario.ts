@@ -14,9 +14,10 @@ import {
   timeVerdicts,
 } from '../../../packages/practice-cluster/src/scenarios';
 import { APPS, AppUnderTest } from '../AppUnderTest';
+import { CLUSTER } from '../backend/settings';
 import { KubectlProxy } from '../cluster/KubectlProxy';
 import { LEADERLESS_SECONDS } from '../Report';
-import { CLUSTER, failuresOf, Run } from '../Run';
+import { failuresOf, Run } from '../Run';
 import { eventually } from '../settle';
 import { applyApp, rolledOut } from '../stages/applyApps';
 import { consulWhole } from '../stages/consulWhole';

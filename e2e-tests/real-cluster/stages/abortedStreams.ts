@@ -1,6 +1,7 @@
 import { APPS } from '../AppUnderTest';
 import { appPath } from '../backend/appPath';
-import { CLUSTER, refOf, Run } from '../Run';
+import { CLUSTER } from '../backend/settings';
+import { refOf, Run } from '../Run';
 import { leaveNothingOpen } from './leaveNothingOpen';
 
 /**

@@ -5,7 +5,8 @@ import {
   judgeCondition,
   objectsOf,
 } from '../../../packages/practice-cluster/src/scenarios';
-import { CLUSTER, Run } from '../Run';
+import { CLUSTER } from '../backend/settings';
+import { Run } from '../Run';
 import { eventually, Final } from '../settle';
 
 /** A lost server counts as a stale peer only after 90 seconds. */

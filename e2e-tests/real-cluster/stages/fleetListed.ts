@@ -1,5 +1,6 @@
 import { parseAppId } from '@stateful-apps/backstage-plugin-common';
-import { CLUSTER, Run } from '../Run';
+import { CLUSTER } from '../backend/settings';
+import { Run } from '../Run';
 import { eventually } from '../settle';
 
 /**

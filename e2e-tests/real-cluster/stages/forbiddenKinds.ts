@@ -1,5 +1,6 @@
 import { APPS } from '../AppUnderTest';
-import { NARROW_CLUSTER, refOf, Run } from '../Run';
+import { NARROW_CLUSTER } from '../backend/settings';
+import { refOf, Run } from '../Run';
 import { eventually } from '../settle';
 
 /**

@@ -2,7 +2,8 @@ import { AppRef, AppView } from '@stateful-apps/backstage-plugin-common';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CLUSTER, Run } from '../Run';
+import { CLUSTER } from '../backend/settings';
+import { Run } from '../Run';
 import { eventually } from '../settle';
 
 const MANIFESTS = join(

@@ -5,7 +5,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { AppUnderTest } from '../AppUnderTest';
 import { appPath } from '../backend/appPath';
-import { CLUSTER, namespaceOf, refOf, Run } from '../Run';
+import { CLUSTER } from '../backend/settings';
+import { namespaceOf, refOf, Run } from '../Run';
 import { eventually } from '../settle';
 import { makeWhole } from './consulWhole';
 import { leaveNothingOpen } from './leaveNothingOpen';

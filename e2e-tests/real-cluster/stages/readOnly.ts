@@ -1,5 +1,6 @@
 import { APPS, AppUnderTest } from '../AppUnderTest';
-import { namespaceOf, READ_ONLY_CLUSTER, Run } from '../Run';
+import { READ_ONLY_CLUSTER } from '../backend/settings';
+import { namespaceOf, Run } from '../Run';
 import { steady } from './steady';
 
 /**

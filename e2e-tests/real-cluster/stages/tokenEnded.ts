@@ -1,5 +1,6 @@
 import { APPS, AppUnderTest } from '../AppUnderTest';
-import { namespaceOf, READ_ONLY_CLUSTER, refOf, Run } from '../Run';
+import { READ_ONLY_CLUSTER } from '../backend/settings';
+import { namespaceOf, refOf, Run } from '../Run';
 import { agree, eventually } from '../settle';
 import { comparePages } from './compareApp';
 

@@ -52,7 +52,7 @@ export {
 export { assessApp } from './assess/assessApp';
 export { nextRaftRecord } from './assess/consul/history/nextRaftRecord';
 export { compareServerViews } from './assess/consul/serverViews/compareServerViews';
-export { completedSet } from './assess/context';
+export { completedSet } from './assess/createContext';
 export { type NextHistory, nextHistory } from './assess/history';
 export { replacementView } from './assess/identityViews';
 export { knownAsOf } from './assess/knownAsOf';
@@ -179,8 +179,8 @@ export {
 export {
   listNeededObjects,
   listNeededRights,
-  type NeededRight,
 } from './create/preflight/permissions';
+export { type NeededRight } from './create/preflight/PreflightFacts';
 export type {
   AdmissionFacts,
   AdmissionResult,

@@ -2,7 +2,7 @@ import { FixtureName, loadFixture } from './__fixtures__';
 import { advise } from './advise/advise';
 import { replacePods } from './assess/__testUtils__/replacePods';
 import { assessApp } from './assess/assessApp';
-import { completedSet } from './assess/context';
+import { completedSet } from './assess/createContext';
 import { nextHistory } from './assess/history';
 import { sentView, wholeView } from './assess/sentView';
 import { summarizeApp } from './assess/summarizeApp';

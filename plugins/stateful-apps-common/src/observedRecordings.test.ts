@@ -1,7 +1,7 @@
 import { readRecording } from './__testUtils__/readRecording';
 import { advise } from './advise/advise';
 import { assessApp } from './assess/assessApp';
-import { completedSet } from './assess/context';
+import { completedSet } from './assess/createContext';
 import { summarizeApp } from './assess/summarizeApp';
 import { AppInputs } from './model';
 

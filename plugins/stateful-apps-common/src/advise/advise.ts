@@ -4,7 +4,8 @@ import {
   expectedVoters,
   outsideServers,
 } from '../assess/consul/outsideServers';
-import { AssessContext, createContext } from '../assess/context';
+import { AssessContext } from '../assess/context';
+import { createContext } from '../assess/createContext';
 import {
   Advice,
   ADVICE_SEVERITIES,

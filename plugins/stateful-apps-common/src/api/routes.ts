@@ -1,5 +1,3 @@
-import type { SentAppView } from '../assess/sentView';
-import type { AppStreamMessage } from '../model';
 import type { paths } from './generated/openapi';
 
 /** The path of one app, and the start of most routes. @internal */
@@ -51,25 +49,3 @@ type QueryValue<V> = V extends Array<infer Item>
 type BodyOf<O> = O extends { requestBody: { content: infer C } }
   ? { body: C[keyof C] }
   : { body?: never };
-
-/** A message of an app's stream as it is sent, with the shortened view. */
-export type SentAppStreamMessage =
-  | Exclude<AppStreamMessage, { type: 'view' }>
-  | { type: 'view'; revision: number; view: SentAppView };
-
-/** `Model`, and a compile error if it lacks or contradicts a field of its schema. */
-export type Conforming<Model extends Widened<Schema>, Schema> = Model;
-
-/**
- * A schema without what the model's types deliberately do not express: sets of
- * numbers, the fields of free-form objects, and that `sentAt` is always sent.
- */
-type Widened<T> = T extends number
-  ? number
-  : T extends Array<infer Item>
-  ? Array<Widened<Item>>
-  : T extends object
-  ? string extends keyof T
-    ? object
-    : { [K in keyof T as Exclude<K, 'sentAt'>]: Widened<T[K]> }
-  : T;

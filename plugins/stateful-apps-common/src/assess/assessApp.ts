@@ -13,8 +13,9 @@ import { IdentityCase } from './checks/identity/IdentityCheck';
 import { assessConsul } from './consul/assessConsul';
 import { knownCertificate } from './consul/certificates';
 import { nextOutageClock } from './consul/outageClock';
-import { AssessContext, createContext } from './context';
+import { AssessContext } from './context';
 import { hasData } from './contextQueries';
+import { createContext } from './createContext';
 import {
   dnsView,
   latestReplacement,

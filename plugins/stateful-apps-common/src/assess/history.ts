@@ -9,7 +9,7 @@ import {
   PodFacts,
 } from '../model';
 import { completeSet } from './completeSet';
-import { buildSlots } from './context';
+import { buildSlots } from './createContext';
 import { observeAgent } from './observeAgent';
 import { claimedDirectory } from './volumes/dataLocation';
 

@@ -1,7 +1,8 @@
 import { assessApp } from '../assess/assessApp';
 import { assessConsul, ConsulFinding } from '../assess/consul/assessConsul';
 import { OutsideServer, outsideServers } from '../assess/consul/outsideServers';
-import { AssessContext, createContext } from '../assess/context';
+import { AssessContext } from '../assess/context';
+import { createContext } from '../assess/createContext';
 import { assessMembers, MembersFinding } from '../assess/members/assessMembers';
 import { AppInputs, AppView, IdentityView } from '../model';
 

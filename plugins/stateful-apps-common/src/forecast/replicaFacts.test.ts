@@ -1,5 +1,5 @@
 import { askedInputs } from '../advise/__testUtils__/askedInputs';
-import { createContext } from '../assess/context';
+import { createContext } from '../assess/createContext';
 import { ConsulConfigFacts } from '../model';
 import { leavesGracefully } from './replicaFacts';
 

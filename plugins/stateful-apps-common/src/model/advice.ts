@@ -1,5 +1,5 @@
-import { ObjectRef } from './create';
 import { Evidence } from './health';
+import { ObjectRef } from './ref';
 
 /** How much is at risk if a recommendation is not applied. @public */
 export type AdviceSeverity = 'high' | 'medium' | 'low';

@@ -1,4 +1,4 @@
-import { AppRef } from './ref';
+import { AppRef, ObjectRef } from './ref';
 import { ClusterStatusView } from './fleet';
 
 /**
@@ -123,14 +123,6 @@ export interface CreateAppRequest {
   /** Owner of the app if the catalog does not have `entityRef` yet, as `kind:namespace/name`. */
   expectedOwner?: string;
   options: AppOptions;
-}
-
-/** @public */
-export interface ObjectRef {
-  apiVersion: string;
-  kind: string;
-  namespace?: string;
-  name: string;
 }
 
 /** The preflight checks, in the order in which they are reported. @public */

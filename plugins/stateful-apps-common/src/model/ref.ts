@@ -1,5 +1,3 @@
-import { AppView, IdentityView } from './view';
-
 /** Identifies an app: one StatefulSet in one cluster. @public */
 export interface AppRef {
   cluster: string;
@@ -34,15 +32,10 @@ export function parseAppId(id: string): AppRef {
   return { cluster, namespace, name };
 }
 
-/**
- * The DNS name of a replica, without the cluster domain. Without a governing
- * Service, it is the pod's name, which does not resolve.
- *
- * @public
- */
-export function dnsNameOf(
-  { ref, set }: Pick<AppView, 'ref' | 'set'>,
-  { name }: Pick<IdentityView, 'name'>,
-): string {
-  return set.service ? `${name}.${set.service}.${ref.namespace}.svc` : name;
+/** @public */
+export interface ObjectRef {
+  apiVersion: string;
+  kind: string;
+  namespace?: string;
+  name: string;
 }

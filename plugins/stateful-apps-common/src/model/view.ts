@@ -375,3 +375,16 @@ export type AppStreamMessage =
   | { type: 'heartbeat'; revision: number; asOf: string; sentAt?: string }
   | { type: 'gone'; revision: number; reason: string }
   | { type: 'error'; revision: number; message: string };
+
+/**
+ * The DNS name of a replica, without the cluster domain. Without a governing
+ * Service, it is the pod's name, which does not resolve.
+ *
+ * @public
+ */
+export function dnsNameOf(
+  { ref, set }: Pick<AppView, 'ref' | 'set'>,
+  { name }: Pick<IdentityView, 'name'>,
+): string {
+  return set.service ? `${name}.${set.service}.${ref.namespace}.svc` : name;
+}

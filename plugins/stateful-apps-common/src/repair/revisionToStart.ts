@@ -1,4 +1,4 @@
-import { createContext } from '../assess/context';
+import { createContext } from '../assess/createContext';
 import { AppInputs, RepairRequest } from '../model';
 import { roundsOf } from './judge/Round';
 import { revisionsOf } from './judge/startBlockers';

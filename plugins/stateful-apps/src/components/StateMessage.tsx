@@ -2,7 +2,7 @@ import Paper from '@material-ui/core/Paper';
 import Typography from '@material-ui/core/Typography';
 import { makeStyles } from '@material-ui/core/styles';
 import { ReactNode } from 'react';
-import { Tone } from '../model/Fact';
+import { Tone } from '../model/appearance';
 import { ToneIcon } from './ToneIcon';
 import { useToneStyles } from './useToneStyles';
 

@@ -5,7 +5,7 @@ import ErrorOutlineIcon from '@material-ui/icons/ErrorOutline';
 import HelpOutlineIcon from '@material-ui/icons/HelpOutline';
 import ReportProblemOutlinedIcon from '@material-ui/icons/ReportProblemOutlined';
 import { ComponentType } from 'react';
-import { Tone } from '../model/Fact';
+import { Tone } from '../model/appearance';
 
 const ICONS: Partial<Record<Tone, ComponentType<SvgIconProps>>> = {
   good: CheckCircleOutlineIcon,

@@ -1,5 +1,5 @@
 import { makeStyles, Theme } from '@material-ui/core/styles';
-import { Tone } from '../model/Fact';
+import { Tone } from '../model/appearance';
 
 // Each colour has a contrast of at least 4.5:1 on the theme's paper and page.
 // The palette's status colours are meant for fills, and fall short as text.

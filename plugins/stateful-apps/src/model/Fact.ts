@@ -1,19 +1,7 @@
 import { Evidence } from '@stateful-apps/backstage-plugin-common';
+import { Tone } from './appearance';
 import { formatTime } from './format';
 import { visibleSentence, visibleText } from './text';
-
-/**
- * The severity of a value. It is always shown with text, and with an icon
- * unless it is plain or quiet.
- */
-export type Tone =
-  | 'plain'
-  | 'quiet'
-  | 'good'
-  | 'busy'
-  | 'unknown'
-  | 'warn'
-  | 'bad';
 
 /** Where a value was read. */
 interface FactSource {

@@ -1,6 +1,5 @@
 import { HealthState, Survival } from '@stateful-apps/backstage-plugin-common';
 import { Translate } from '../translations/Translate';
-import { Tone } from './Fact';
 
 const TONES: Record<HealthState, Tone> = {
   healthy: 'good',
@@ -35,3 +34,16 @@ export function survivalText(survival: Survival, t: Translate): string {
       return t('board.volumes.unknown');
   }
 }
+
+/**
+ * The severity of a value. It is always shown with text, and with an icon
+ * unless it is plain or quiet.
+ */
+export type Tone =
+  | 'plain'
+  | 'quiet'
+  | 'good'
+  | 'busy'
+  | 'unknown'
+  | 'warn'
+  | 'bad';

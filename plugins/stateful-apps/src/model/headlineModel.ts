@@ -1,7 +1,7 @@
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { Translate } from '../translations/Translate';
-import { stateAppearance } from './appearance';
-import { evidenceRows, Tone } from './Fact';
+import { stateAppearance, Tone } from './appearance';
+import { evidenceRows } from './Fact';
 import { StepModel, stepModel } from './step';
 import { sentenceAfter, visibleSentence } from './text';
 

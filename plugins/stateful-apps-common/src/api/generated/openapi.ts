@@ -1,8 +1,9 @@
 // Generated from plugins/stateful-apps-backend/src/schema/openapi.yaml.
 // Do not edit. Run `yarn openapi:generate`.
 /* eslint-disable */
-import type * as model from '../../index';
-import type { Conforming, SentAppStreamMessage } from '../routes';
+import type { SentAppView } from '../../assess/sentView';
+import type * as model from '../../model';
+import type { Conforming, SentAppStreamMessage } from '../bodyTypes';
 
 export interface paths {
     "/apps": {
@@ -1464,7 +1465,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": model.SentAppView;
+                    "application/json": SentAppView;
                 };
             };
             304: {

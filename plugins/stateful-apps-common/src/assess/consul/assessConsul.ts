@@ -15,7 +15,8 @@ import {
   findUnanswered,
   UnansweredRequests,
 } from './reachability';
-import { buildRoster, RosterEntry } from './roster';
+import { buildRoster } from './roster';
+import { RosterEntry } from './RosterEntry';
 import {
   classifyServer,
   hasReplacementVoter,

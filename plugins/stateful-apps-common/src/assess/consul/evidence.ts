@@ -2,7 +2,8 @@ import { Evidence } from '../../model';
 import { evidence } from '../checks/check';
 import { AssessContext, IdentitySlot } from '../context';
 import { ConsulFinding } from './assessConsul';
-import { GossipObservation, RosterEntry } from './roster';
+import { GossipObservation } from './gossip';
+import { RosterEntry } from './RosterEntry';
 import { ServerView } from './serverView';
 
 /**

@@ -2,7 +2,7 @@ import { IdentityIncarnation } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
 import { identityAt } from '../contextQueries';
 import { matchesNodeName } from './addresses';
-import { RosterEntry } from './roster';
+import { RosterEntry } from './RosterEntry';
 
 /** Whether a server was last seen in the replica's current pod. @internal */
 export function wasSeenIn(

@@ -1,5 +1,4 @@
-import { agreedGossip } from './gossip';
-import { GossipObservation } from './roster';
+import { agreedGossip, GossipObservation } from './gossip';
 
 const NOW = Date.parse('2026-11-22T10:00:00Z');
 const OLD = '10.244.1.9';

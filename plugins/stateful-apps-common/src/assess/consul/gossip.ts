@@ -1,5 +1,4 @@
-import { MemberView } from '../../model';
-import { GossipObservation } from './roster';
+import { ConsulMemberFacts, MemberView } from '../../model';
 
 type Gossip = MemberView['gossip'];
 type Observation = [ordinal: number, observation: GossipObservation];
@@ -201,4 +200,13 @@ export function agreedGossip(
       disagreement: distinctObservations(reported),
     }),
   };
+}
+
+/** One server's gossip observation of one node. @internal */
+export interface GossipObservation {
+  status: ConsulMemberFacts['status'];
+  /** Address at which that server knows the node, without the port. */
+  address: string;
+  /** When the server reported it, in milliseconds since the epoch. */
+  at: number;
 }

@@ -2,7 +2,7 @@ import { AssessContext } from '../context';
 import { hostOf } from './addresses';
 import { formerIdentity } from './formerServers';
 import { FAILURE_DETECTION_MS, lastEndOf } from './outlivesPod';
-import { RosterEntry } from './roster';
+import { RosterEntry } from './RosterEntry';
 import { ServerView } from './serverView';
 
 /** The leader, as far as the servers agree. @internal */

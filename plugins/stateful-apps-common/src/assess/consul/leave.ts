@@ -2,7 +2,7 @@ import { ConsulProbe, StatefulSetFacts } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
 import { formerIdentity } from './formerServers';
 import { LeftoverData, leftoverData } from './leftData';
-import { RosterEntry } from './roster';
+import { RosterEntry } from './RosterEntry';
 import { missingAccess } from './serverView';
 
 /**

@@ -5,7 +5,7 @@ import { locateData } from '../volumes/dataLocation';
 import { matchesNodeName } from './addresses';
 import { formerIdentity } from './formerServers';
 import { claimKeepsData } from './keepsData';
-import { RosterEntry } from './roster';
+import { RosterEntry } from './RosterEntry';
 import { ServerView } from './serverView';
 
 const UNNAMED = '(unknown)';

@@ -1,6 +1,6 @@
 import { wholeSeconds } from '../../lib/format';
 import { MemberView } from '../../model';
-import { RosterEntry } from './roster';
+import { RosterEntry } from './RosterEntry';
 import { ServerView } from './serverView';
 
 /** The cluster-wide findings that a member's view needs. @internal */

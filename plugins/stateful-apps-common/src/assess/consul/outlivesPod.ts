@@ -1,7 +1,7 @@
 import { AssessContext, IdentitySlot } from '../context';
 import { THRESHOLDS } from '../thresholds';
 import { advertisedHost } from './addresses';
-import { RosterEntry } from './roster';
+import { RosterEntry } from './RosterEntry';
 import { leaderSilence, ServerView } from './serverView';
 
 /**

@@ -1,7 +1,7 @@
 import { asSentence } from '../../lib/json';
 import { QuorumView } from '../../model';
 import { LeaderFinding } from './leader';
-import { RosterEntry } from './roster';
+import { RosterEntry } from './RosterEntry';
 
 /** A voter count, and whether too few voters are alive for writes. @internal */
 export interface QuorumCount {

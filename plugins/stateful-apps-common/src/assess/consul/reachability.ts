@@ -2,7 +2,7 @@ import { ProbeError } from '../../model';
 import { isAccessError } from '../probeAccess';
 import { countQuorum } from './quorum';
 import { entriesBehind, trailingLogs } from './replication';
-import { RosterEntry } from './roster';
+import { RosterEntry } from './RosterEntry';
 import { isLeaderless, leaderSilence, ServerView } from './serverView';
 
 /**

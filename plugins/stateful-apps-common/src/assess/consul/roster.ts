@@ -5,37 +5,8 @@ import { wasSeenIn } from './formerServers';
 import { AgreedGossip, agreedGossip } from './gossip';
 import { keepsRaftData } from './keepsData';
 import { RaftConfiguration } from './raftConfiguration';
+import { RosterEntry } from './RosterEntry';
 import { isHiddenByAcl, ServerView } from './serverView';
-
-/** One server's gossip observation of one node. @internal */
-export interface GossipObservation {
-  status: ConsulMemberFacts['status'];
-  /** Address at which that server knows the node, without the port. */
-  address: string;
-  /** When the server reported it, in milliseconds since the epoch. */
-  at: number;
-}
-
-/** Everything that the servers report about one Consul node. @internal */
-export interface RosterEntry {
-  nodeId?: string;
-  name: string;
-  /** Address in gossip, without the port. */
-  address?: string;
-  role: 'server' | 'client';
-  build?: string;
-  /**
-   * Gossip observations of the node, by the ordinal of the reporting server.
-   */
-  words: Map<number, GossipObservation>;
-  gossip: AgreedGossip;
-  /** Its entry in the Raft configuration. */
-  raft?: RaftServerFacts;
-  /** The replica whose current pod runs it. */
-  slot?: IdentitySlot;
-  /** The ordinal whose PVC has its data, if this StatefulSet never ran it. */
-  leftover?: { ordinal: number; isCertain: boolean };
-}
 
 /** Placeholder until all views are merged. */
 const NO_GOSSIP: AgreedGossip = { status: 'unknown', seenAliveBy: [] };

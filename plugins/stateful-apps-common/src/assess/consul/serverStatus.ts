@@ -11,7 +11,7 @@ import { formerIdentity } from './formerServers';
 import { keepsRaftData } from './keepsData';
 import { leftoverData } from './leftData';
 import { outlivesPod } from './outlivesPod';
-import { RosterEntry } from './roster';
+import { RosterEntry } from './RosterEntry';
 import { ServerView } from './serverView';
 
 /**

@@ -7,7 +7,6 @@ import {
   StorageClassFacts,
   Verdict,
 } from '../../model';
-import { NeededRight } from './permissions';
 
 /** The objects of one kind, or why they could not be listed. @public */
 export type Known<T> =
@@ -164,4 +163,18 @@ export interface PreflightFacts {
   pods?: Known<
     Pick<PodFacts, 'name' | 'labels' | 'phase' | 'deletionTimestamp'>
   >;
+}
+
+/** An RBAC permission, as in a SelfSubjectAccessReview. @public */
+export interface NeededRight {
+  verb: 'get' | 'list' | 'create' | 'patch';
+  /** `''` for the core group. */
+  group: string;
+  /** Plural, in lower case. */
+  resource: string;
+  /**
+   * Absent for cluster-scoped resources. For an action on a namespace, that
+   * namespace.
+   */
+  namespace?: string;
 }

@@ -1,20 +1,6 @@
 import { ObjectRef, PreflightFinding } from '../../model';
 import { AppManifests } from '../manifests';
-import { PreflightFacts } from './PreflightFacts';
-
-/** An RBAC permission, as in a SelfSubjectAccessReview. @public */
-export interface NeededRight {
-  verb: 'get' | 'list' | 'create' | 'patch';
-  /** `''` for the core group. */
-  group: string;
-  /** Plural, in lower case. */
-  resource: string;
-  /**
-   * Absent for cluster-scoped resources. For an action on a namespace, that
-   * namespace.
-   */
-  namespace?: string;
-}
+import { NeededRight, PreflightFacts } from './PreflightFacts';
 
 /**
  * References to all objects of an app in write order, Secrets first.

@@ -1,4 +1,4 @@
-import { completedSet } from '../../assess/context';
+import { completedSet } from '../../assess/createContext';
 import { AppInputs, RepairAction, RepairPlan } from '../../model';
 
 /** The Consul ACL permissions that a repair can require. @public */

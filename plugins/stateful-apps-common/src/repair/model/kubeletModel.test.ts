@@ -1,4 +1,4 @@
-import { createContext } from '../../assess/context';
+import { createContext } from '../../assess/createContext';
 import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { fenceOfNode } from '../consul/fencing/node';
 import { Assumptions, findEarlyFence, NodeView } from './__testUtils__/kubelet';

@@ -1,5 +1,5 @@
 import { assessConsul } from '../../assess/consul/assessConsul';
-import { createContext } from '../../assess/context';
+import { createContext } from '../../assess/createContext';
 import { AUTH_METHOD_ADVICE } from '../../backups/restoreWarnings';
 import { appUidOf } from '../../lib/appUid';
 import {

@@ -1,11 +1,7 @@
 import { AppInputs, RepairCondition, RepairMove, RepairRun } from '../../model';
 import { expandedCondition, reboundCondition } from '../volumes/conditions';
-import {
-  Condition,
-  leaderCondition,
-  readyCondition,
-  votersCondition,
-} from './conditions';
+import { Condition } from './Condition';
+import { leaderCondition, readyCondition, votersCondition } from './conditions';
 import { pendingEffect } from './effects';
 import {
   bootstrapInstructions,

@@ -11,25 +11,13 @@ import {
   leaderSilence,
   ServerView,
 } from '../../assess/consul/serverView';
-import { AssessContext, createContext } from '../../assess/context';
+import { AssessContext } from '../../assess/context';
+import { createContext } from '../../assess/createContext';
 import { isAvailable } from '../../assess/identityState';
-import { AppInputs, ConsulProbe, RepairRun } from '../../model';
+import { ConsulProbe } from '../../model';
+import { Condition } from './Condition';
 import { leadsWithoutData } from './leadsWithoutData';
 import { pendingMembers } from './members';
-
-/** What a step waits for. */
-export interface Condition {
-  /**
-   * Whether the condition is met or can never be met, with a message that
-   * describes the state.
-   */
-  check(
-    inputs: AppInputs,
-    run: RepairRun,
-  ): { isMet: boolean; isHopeless?: boolean; sentence: string };
-  /** How long to wait for the condition. */
-  limitMs: number;
-}
 
 /**
  * The kubelet's restart backoff is up to five minutes, and an election takes

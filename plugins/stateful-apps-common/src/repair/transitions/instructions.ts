@@ -1,5 +1,5 @@
 import { assessConsul } from '../../assess/consul/assessConsul';
-import { createContext } from '../../assess/context';
+import { createContext } from '../../assess/createContext';
 import { listNames } from '../../lib/format';
 import { AppInputs, RepairMove, RepairRun, ServerPin } from '../../model';
 import { discardDataCommand } from '../commands';

@@ -1,5 +1,5 @@
 import { AppInputs, RepairRun } from '../../model';
-import { Condition } from './conditions';
+import { Condition } from './Condition';
 
 /**
  * Whether new servers formed an empty cluster after the approval. Otherwise,

@@ -1,7 +1,7 @@
 import { parseQuantity } from '../../kubernetes/parseQuantity';
 import { listNames } from '../../lib/format';
 import { ClaimFacts } from '../../model';
-import { Condition } from '../transitions/conditions';
+import { Condition } from '../transitions/Condition';
 
 /** The kubelet looks for larger volumes about every 90 s. */
 const ONLINE_MS = 2 * 60_000;

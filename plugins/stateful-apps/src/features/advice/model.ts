@@ -4,7 +4,8 @@ import {
   AdviceView,
   AppView,
 } from '@stateful-apps/backstage-plugin-common';
-import { evidenceRows, Tone } from '../../model/Fact';
+import { Tone } from '../../model/appearance';
+import { evidenceRows } from '../../model/Fact';
 import { commandBlock, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 

@@ -3,8 +3,7 @@ import {
   BackupStatus,
   summarizeApp,
 } from '@stateful-apps/backstage-plugin-common';
-import { survivalText } from '../../model/appearance';
-import { Tone } from '../../model/Fact';
+import { survivalText, Tone } from '../../model/appearance';
 import { formatAge } from '../../model/format';
 import { Translate } from '../../translations/Translate';
 import { SURVIVAL_TONES } from '../board/model/volumes';

@@ -11,7 +11,7 @@ import { TextButton } from '../../components/TextButton';
 import { ToneIcon } from '../../components/ToneIcon';
 import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { Tone } from '../../model/Fact';
+import { Tone } from '../../model/appearance';
 import { formatBytes, formatTime } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
 import { BackupActions } from './useBackupActions';

@@ -7,7 +7,7 @@ import {
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import { repairQuery } from '../../api/repairQuery';
-import { Tone } from '../../model/Fact';
+import { Tone } from '../../model/appearance';
 import { formatAge } from '../../model/format';
 import { Translate } from '../../translations/Translate';
 

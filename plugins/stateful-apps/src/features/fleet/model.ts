@@ -5,8 +5,7 @@ import {
   isDataAtRisk,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
-import { stateAppearance, survivalText } from '../../model/appearance';
-import { Tone } from '../../model/Fact';
+import { stateAppearance, survivalText, Tone } from '../../model/appearance';
 import { summarySentence, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 import { NEARLY_FULL } from '../board/model/usage';

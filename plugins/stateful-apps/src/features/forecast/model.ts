@@ -6,7 +6,7 @@ import {
   ForecastQuestion,
   ForecastStep,
 } from '@stateful-apps/backstage-plugin-common';
-import { Tone } from '../../model/Fact';
+import { Tone } from '../../model/appearance';
 import { visibleSentence, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 

@@ -1,5 +1,5 @@
 import { AppView, IdentityView } from '@stateful-apps/backstage-plugin-common';
-import { Tone } from '../../model/Fact';
+import { Tone } from '../../model/appearance';
 import { visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 

@@ -8,25 +8,10 @@ import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
 import { FormEvent, useId } from 'react';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { Approval } from './useApproval';
+import { Approval, ConsentDraft } from './useApproval';
 
 /** The backend's limit. */
 const MAX_REASON = 500;
-
-/** The input that the user must give to approve a plan. */
-export interface ConsentDraft {
-  /**
-   * ID of the plan whose data loss is accepted. The acceptance does not carry
-   * over to another plan.
-   */
-  acceptsLossOf?: string;
-  /** ID of the plan whose stale surviving server is accepted. */
-  acceptsStaleOf?: string;
-  /** ID of the plan whose backup from an app with another owner is accepted. */
-  acceptsForeignOf?: string;
-  name: string;
-  reason: string;
-}
 
 /** The approval form: accept the data loss, type the name and give a reason. */
 export function Consent(props: {

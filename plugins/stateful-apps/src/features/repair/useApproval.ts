@@ -9,7 +9,6 @@ import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api';
 import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
-import { ConsentDraft } from './Consent';
 import { missingConsent } from './model/plan';
 import { DisplayedPlan } from './usePlan';
 
@@ -85,4 +84,19 @@ export function useApproval(
     error,
     approve,
   };
+}
+
+/** The input that the user must give to approve a plan. */
+export interface ConsentDraft {
+  /**
+   * ID of the plan whose data loss is accepted. The acceptance does not carry
+   * over to another plan.
+   */
+  acceptsLossOf?: string;
+  /** ID of the plan whose stale surviving server is accepted. */
+  acceptsStaleOf?: string;
+  /** ID of the plan whose backup from an app with another owner is accepted. */
+  acceptsForeignOf?: string;
+  name: string;
+  reason: string;
 }

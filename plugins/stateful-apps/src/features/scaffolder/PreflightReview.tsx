@@ -9,7 +9,7 @@ import { StateMessage } from '../../components/StateMessage';
 import { ToneIcon } from '../../components/ToneIcon';
 import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { Tone } from '../../model/Fact';
+import { Tone } from '../../model/appearance';
 import { visibleSentence, visibleText } from '../../model/text';
 import { createFailure } from './createFailure';
 import { PreflightState, usePreflight } from './usePreflight';

@@ -4,7 +4,7 @@ import {
   ServerViewField,
   ServerViewsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { Tone } from '../../model/Fact';
+import { Tone } from '../../model/appearance';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';

@@ -1,5 +1,5 @@
 import { SetupStatus, SetupView } from '@stateful-apps/backstage-plugin-common';
-import { Tone } from '../../model/Fact';
+import { Tone } from '../../model/appearance';
 import { Translate } from '../../translations/Translate';
 
 /** The tone of each status, worst first. */

@@ -6,8 +6,8 @@ import {
   TimelineEntry,
   TimelineLane,
 } from '@stateful-apps/backstage-plugin-common';
-import { stateAppearance } from '../../model/appearance';
-import { createFact, Fact, Tone } from '../../model/Fact';
+import { stateAppearance, Tone } from '../../model/appearance';
+import { createFact, Fact } from '../../model/Fact';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';

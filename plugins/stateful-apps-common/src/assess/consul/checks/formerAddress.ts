@@ -10,7 +10,7 @@ import {
   canTransferLeadership,
   transferUnsupportedReason,
 } from '../leadershipTransfer';
-import { RosterEntry } from '../roster';
+import { RosterEntry } from '../RosterEntry';
 
 /**
  * Whether the leader lists a voter as leaving, with its old Raft address,

@@ -14,7 +14,7 @@ import { AssessContext, IdentitySlot } from '../../context';
 import { locateData } from '../../volumes/dataLocation';
 import { ConsulFinding } from '../assessConsul';
 import { formerIdentity } from '../formerServers';
-import { RosterEntry } from '../roster';
+import { RosterEntry } from '../RosterEntry';
 
 function votersWith(
   { voters, serverStatuses }: ConsulFinding,

@@ -13,7 +13,7 @@ import { configurationFact, gossipFacts, leaderFacts } from '../evidence';
 import { lastSeenWith } from '../formerServers';
 import { failsToForm } from '../joinFailures';
 import { isReadReplica } from '../outsideServers';
-import { RosterEntry } from '../roster';
+import { RosterEntry } from '../RosterEntry';
 import { returnMode } from './memberFailureModes';
 import { failedLeave } from './memberState';
 

@@ -5,7 +5,8 @@ import {
   ServerAnswers,
   ServerViews,
 } from '../../../model';
-import { AssessContext, createContext } from '../../context';
+import { AssessContext } from '../../context';
+import { createContext } from '../../createContext';
 import { ServerView } from '../serverView';
 import {
   Comparison,

@@ -7,7 +7,8 @@ import {
 import { AssessContext } from '../../context';
 import { hostOf } from '../addresses';
 import { raftConfiguration } from '../raftConfiguration';
-import { buildRoster, RosterEntry } from '../roster';
+import { buildRoster } from '../roster';
+import { RosterEntry } from '../RosterEntry';
 import { ServerView, toServerView } from '../serverView';
 
 /** Each server's gossip view of each member. @internal */

@@ -1,8 +1,12 @@
 import { ConsulFinding } from '../../../assess/consul/assessConsul';
 import { AssessContext } from '../../../assess/context';
 import { Rollout } from '../../../assess/rollout';
-import { AdviceSource, Evidence, ServerPin } from '../../../model';
-import { PodTermination } from './knownServers';
+import {
+  AdviceSource,
+  Evidence,
+  IdentityChange,
+  ServerPin,
+} from '../../../model';
 
 /**
  * Whether an excluded server can start again with its old data.
@@ -91,3 +95,6 @@ export interface RepairFacts {
   silent: readonly string[];
   lost: readonly LostServer[];
 }
+
+/** A pod that no longer exists, and when that was observed. @internal */
+export type PodTermination = Omit<IdentityChange, 'to'>;

@@ -1,12 +1,8 @@
 import { hostOf } from '../../../assess/consul/addresses';
 import { ConsulFinding } from '../../../assess/consul/assessConsul';
 import { AssessContext } from '../../../assess/context';
-import { IdentityChange } from '../../../model';
-import { KnownServer } from './RepairFacts';
+import { KnownServer, PodTermination } from './RepairFacts';
 import { lossSeenSince } from './serverState';
-
-/** A pod that no longer exists, and when that was observed. @internal */
-export type PodTermination = Omit<IdentityChange, 'to'>;
 
 /**
  * The StatefulSet's former pods, newest first. With `OrderedReady`, a pod has

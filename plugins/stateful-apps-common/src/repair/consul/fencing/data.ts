@@ -5,8 +5,7 @@ import { ServerView } from '../../../assess/consul/serverView';
 import { AssessContext, IdentitySlot } from '../../../assess/context';
 import { shellCommand } from '../../../lib/shell';
 import { ClaimFacts } from '../../../model';
-import { PodTermination } from '../facts/knownServers';
-import { Fence } from '../facts/RepairFacts';
+import { Fence, PodTermination } from '../facts/RepairFacts';
 import { dataVolumeOf, isEmptyServer } from '../facts/serverState';
 
 /** A shortened volume name keeps at least this much of the PVC's UID. */

@@ -7,8 +7,7 @@ import {
 } from '../../../assess/contextQueries';
 import { shellCommand } from '../../../lib/shell';
 import { NodeFacts } from '../../../model';
-import { PodTermination } from '../facts/knownServers';
-import { Fence } from '../facts/RepairFacts';
+import { Fence, PodTermination } from '../facts/RepairFacts';
 import { findLostHost } from './lostHosts';
 
 /**

@@ -5,7 +5,7 @@ import {
   findLeftoverMembers,
   LeftoverMember,
 } from '../../../assess/consul/leave';
-import { RosterEntry } from '../../../assess/consul/roster';
+import { RosterEntry } from '../../../assess/consul/RosterEntry';
 import { remainingCopies } from '../../../assess/deletionCost';
 import { listNames } from '../../../lib/format';
 import { quote } from '../../../lib/shell';

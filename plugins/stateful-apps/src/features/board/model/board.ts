@@ -4,8 +4,8 @@ import {
   IdentityView,
   isWorse,
 } from '@stateful-apps/backstage-plugin-common';
-import { stateAppearance } from '../../../model/appearance';
-import { Fact, Tone } from '../../../model/Fact';
+import { stateAppearance, Tone } from '../../../model/appearance';
+import { Fact } from '../../../model/Fact';
 import { StepModel, stepModel } from '../../../model/step';
 import { visibleSentence } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';

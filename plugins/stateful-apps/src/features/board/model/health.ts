@@ -2,7 +2,8 @@ import {
   IdentityView,
   MemberHealthView,
 } from '@stateful-apps/backstage-plugin-common';
-import { createFact, Fact, Tone } from '../../../model/Fact';
+import { Tone } from '../../../model/appearance';
+import { createFact, Fact } from '../../../model/Fact';
 import { Translate } from '../../../translations/Translate';
 
 const ROLE_TONES: Record<MemberHealthView['role'], Tone> = {

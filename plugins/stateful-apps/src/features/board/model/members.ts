@@ -2,7 +2,8 @@ import {
   IdentityView,
   MemberView,
 } from '@stateful-apps/backstage-plugin-common';
-import { createFact, Fact, Tone } from '../../../model/Fact';
+import { Tone } from '../../../model/appearance';
+import { createFact, Fact } from '../../../model/Fact';
 import { visibleText } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
 

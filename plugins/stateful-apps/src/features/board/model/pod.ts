@@ -4,7 +4,8 @@ import {
   PodView,
   ReplacementView,
 } from '@stateful-apps/backstage-plugin-common';
-import { createFact, Fact, Tone } from '../../../model/Fact';
+import { Tone } from '../../../model/appearance';
+import { createFact, Fact } from '../../../model/Fact';
 import { Translate } from '../../../translations/Translate';
 
 /** The state of a replica's pod. */

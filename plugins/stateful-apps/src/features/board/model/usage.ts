@@ -1,5 +1,6 @@
 import { aboutText, VolumeView } from '@stateful-apps/backstage-plugin-common';
-import { createFact, Fact, Tone } from '../../../model/Fact';
+import { Tone } from '../../../model/appearance';
+import { createFact, Fact } from '../../../model/Fact';
 import { formatBytes } from '../../../model/format';
 import { Translate } from '../../../translations/Translate';
 

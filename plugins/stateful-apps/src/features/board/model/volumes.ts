@@ -6,8 +6,8 @@ import {
   Survival,
   VolumeView,
 } from '@stateful-apps/backstage-plugin-common';
-import { survivalText } from '../../../model/appearance';
-import { createFact, Fact, Tone } from '../../../model/Fact';
+import { survivalText, Tone } from '../../../model/appearance';
+import { createFact, Fact } from '../../../model/Fact';
 import { claimSize, formatBytes } from '../../../model/format';
 import { Translate } from '../../../translations/Translate';
 import { unknownUsageFacts, usageFacts } from './usage';

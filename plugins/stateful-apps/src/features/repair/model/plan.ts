@@ -1,5 +1,6 @@
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
-import { evidenceRows, Tone } from '../../../model/Fact';
+import { Tone } from '../../../model/appearance';
+import { evidenceRows } from '../../../model/Fact';
 import { commandBlock, visibleSentence } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
 

@@ -1,5 +1,5 @@
 import { RepairRun, RepairState } from '@stateful-apps/backstage-plugin-common';
-import { Tone } from '../../../model/Fact';
+import { Tone } from '../../../model/appearance';
 import { formatTime } from '../../../model/format';
 import { visibleSentence, visibleText } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
