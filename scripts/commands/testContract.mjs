@@ -7,8 +7,8 @@ import { run } from '../lib/run.mjs';
  */
 const TESTS = [
   'packages/practice-cluster/src/(scenarios|http)/',
-  'plugins/stateful-apps-backend/src/scenarios.test.ts',
-  'plugins/stateful-apps-backend/src/apps/api.test.ts',
+  'plugins/stateful-apps-backend/src/scenarios.slow.test.ts',
+  'plugins/stateful-apps-backend/src/apps/api.integration.test.ts',
 ];
 
 /** Runs the contract tests. Arguments are passed to Jest. */

@@ -5,25 +5,17 @@ import { test } from 'node:test';
 import { root } from '../lib/paths.mjs';
 import { selectTests, tierOf } from './tiers.js';
 
-const FILE = '/plugins/some/src/some.test.ts';
-const importing = name => `import { it } from '${name}';`;
-
-for (const [what, path, source, tier] of [
-  ['a pure function', FILE, importing('./some'), 'quick'],
-  ['a fake', FILE, importing('./__testUtils__/FakeGateway'), 'quick'],
-  ['a backend', FILE, importing('./__testUtils__/startPlugin'), 'standard'],
-  ['a database', FILE, importing('@backstage/backend-test-utils'), 'standard'],
-  ['a process', FILE, importing('node:child_process'), 'standard'],
-  ['a component', `${FILE}x`, '', 'standard'],
-  ['a limit of one minute', FILE, 'jest.setTimeout(60_000);', 'standard'],
-  ['a limit of two minutes', FILE, 'jest.setTimeout(120_000);', 'slow'],
-  ['a computed limit', FILE, 'jest.setTimeout(5 * 60_000);', 'slow'],
-  ['a model check', '/src/repair/model/some.test.ts', '', 'slow'],
-  ['all scenarios', '/src/scenarios.test.ts', '', 'slow'],
-  ['npm start', FILE, importing('../npmStart.mjs'), 'slow'],
+for (const [path, tier] of [
+  ['/src/some.test.ts', 'quick'],
+  ['/src/slow.test.ts', 'quick'],
+  ['/some.slow.test.d/some.test.ts', 'quick'],
+  ['/src/some.integration.test.ts', 'standard'],
+  ['/src/Some.integration.test.tsx', 'standard'],
+  ['/src/some.slow.test.ts', 'slow'],
+  ['/scripts/some.slow.test.mjs', 'slow'],
 ]) {
-  test(`a test with ${what} is in the ${tier} tier`, () => {
-    assert.equal(tierOf(path, source), tier);
+  test(`${path} is in the ${tier} tier`, () => {
+    assert.equal(tierOf(path), tier);
   });
 }
 

@@ -22,7 +22,7 @@ const templateOf = (kind, input) => build(kind, input).at(-1).spec.template;
 
 /**
  * Blanks the script that clones pages. It differs from the released one, which
- * fails on a repository without ordinal folders; htmlContainer.test.ts runs it.
+ * fails on a repository without ordinal folders; htmlContainer.integration.test.ts runs it.
  */
 const withoutCloneScript = template =>
   JSON.parse(JSON.stringify(template), (_, value) =>

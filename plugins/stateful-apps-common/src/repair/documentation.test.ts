@@ -34,11 +34,11 @@ const REGRESSION_TESTS = {
       'a server that an earlier repair excluded',
     ],
     [
-      'backend/repair/journal/DatabaseRepairJournal.test.ts',
+      'backend/repair/journal/DatabaseRepairJournal.integration.test.ts',
       'never prunes the record of excluded servers',
     ],
     [
-      'backend/repair/execute/lateStatus.test.ts',
+      'backend/repair/execute/lateStatus.integration.test.ts',
       'is not mistaken for a restart that never happened',
     ],
   ],
@@ -59,11 +59,11 @@ const REGRESSION_TESTS = {
   ],
   'Keep the last writes': [
     [
-      'common/repair/model/repairModel.test.ts',
+      'common/repair/model/repairModel.slow.test.ts',
       'keeps all invariants, and can succeed',
     ],
     [
-      'backend/repairChain.test.ts',
+      'backend/repairChain.slow.test.ts',
       'is repaired with an unacknowledged last write that only the survivor has',
     ],
   ],
@@ -85,17 +85,17 @@ const REGRESSION_TESTS = {
       'keeps a pod that may have the only copy mounted',
     ],
     [
-      'backend/repair/actions/diskSpace.test.ts',
+      'backend/repair/actions/diskSpace.integration.test.ts',
       'restarts no server that has space only for a compressed snapshot',
     ],
   ],
   'Leave no `peers.json`': [
     [
-      'backend/repair/execute/lostGround.test.ts',
+      'backend/repair/execute/lostGround.slow.test.ts',
       'leaves no peers.json behind',
     ],
     [
-      'backend/repair/execute/halfRestarted.test.ts',
+      'backend/repair/execute/halfRestarted.integration.test.ts',
       'removes peers.json from a server that follows without a restart',
     ],
   ],
@@ -105,31 +105,31 @@ const REGRESSION_TESTS = {
       'is not recovered again before an operator has checked for a leader',
     ],
     [
-      'backend/repair/execute/execute.test.ts',
+      'backend/repair/execute/execute.slow.test.ts',
       'does not restore again if only the response was lost',
     ],
     [
-      'backend/repair/execute/lateStatus.test.ts',
+      'backend/repair/execute/lateStatus.integration.test.ts',
       'is not repeated for a server that may already be the leader',
     ],
   ],
   'Keep one executor': [
     [
-      'backend/repair/execute/lostGround.test.ts',
+      'backend/repair/execute/lostGround.slow.test.ts',
       'aborts its work before a takeover if the database hangs',
     ],
     [
-      'backend/repair/execute/lostGround.test.ts',
+      'backend/repair/execute/lostGround.slow.test.ts',
       'is taken by another Backstage',
     ],
   ],
   'Finish what started': [
     [
-      'common/repair/model/repairModel.test.ts',
+      'common/repair/model/repairModel.slow.test.ts',
       'keeps all invariants, and can succeed',
     ],
     [
-      'backend/repair/execute/execute.test.ts',
+      'backend/repair/execute/execute.slow.test.ts',
       'tolerates brief failures after the point of no return',
     ],
   ],
@@ -139,7 +139,7 @@ const REGRESSION_TESTS = {
       'stops once new servers have formed an empty cluster',
     ],
     [
-      'backend/repair/actions/verify.test.ts',
+      'backend/repair/actions/verify.integration.test.ts',
       'checks the restore marker again after an interruption',
     ],
     [
