@@ -30,6 +30,8 @@ async function main(): Promise<number> {
   }
   const limit =
     options.extent === 'smoke' &&
+    !options.stages &&
+    !options.scenarios &&
     setTimeout(
       () =>
         stop.abort(`The smoke run took longer than ${SMOKE_MINUTES} minutes.`),
