@@ -30,6 +30,8 @@ export function remainingCopies(
   { slots, inputs }: AssessContext,
   without: ReadonlyArray<Pick<IdentitySlot, 'ordinal'>>,
 ): IdentitySlot[] {
+  // After a merge or a loss of data, the servers' logs have different histories.
+  if (inputs.lineage?.merge || inputs.raft?.lost) return [];
   return slots.filter(({ ordinal, pod }) => {
     const probe = pod && inputs.probes.get(pod.uid);
     if (probe?.kind !== 'consul' || pod?.deletionTimestamp) return false;

@@ -3,7 +3,7 @@ import { AssessContext } from '../../assess/context';
 import { listNames } from '../../lib/format';
 import { asSentence } from '../../lib/json';
 import { GuardResult } from '../../model';
-import { findJoinBlocker, findSplit } from './joinBlockers';
+import { findJoinBlocker, findSplit, unreadJoinSettings } from './joinBlockers';
 import { Finding, isUp, JudgedApp, Round } from './Round';
 import {
   Blocker,
@@ -108,7 +108,10 @@ export function checkStart(
   const { context } = app;
   const rounds = allRounds.filter(({ started }) => started.length > 0);
   if (rounds.length === 0) return {};
-  const notChecked = rounds.flatMap(round => notCheckedIn(context, round));
+  const notChecked = rounds.flatMap(round => [
+    ...notCheckedIn(context, round),
+    ...unreadJoinSettings(app, round),
+  ]);
   let result: Blocker = {
     sentence:
       context.set.app.kind === 'consul'

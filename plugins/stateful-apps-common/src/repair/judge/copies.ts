@@ -13,6 +13,7 @@ import { Survivor } from '../consul/facts/RepairFacts';
 import { listServersCommand } from '../operations/guards';
 import { versionOf } from '../operations/leadershipTransfer';
 import { failedGuard, OperationCase } from '../operations/OperationCase';
+import { findLaggingCopies, findOtherHistory } from './lastCopies';
 import { Finding, isUp, Round } from './Round';
 
 const GUARD = 'OthersHaveData';
@@ -88,6 +89,13 @@ function refuseLeader(subject: OperationCase, leader: Survivor): GuardResult {
       );
 }
 
+/** The leader's report on all servers. */
+function healthOf({ servers, consul }: OperationCase) {
+  const leader = servers.find(({ isLeader }) => isLeader);
+  return consul?.views.find(({ slot }) => slot.ordinal === leader?.ordinal)
+    ?.probe.autopilot?.servers;
+}
+
 /**
  * Giving up a working server requires that all others are up to date. A server
  * that is already down costs no vote, so an up-to-date majority is enough.
@@ -96,11 +104,8 @@ function othersHaveData(
   subject: OperationCase,
   emptied: readonly IdentitySlot[],
 ): GuardResult {
-  const { servers, view, consul, context, identities } = subject;
-  const leader = servers.find(({ isLeader }) => isLeader);
-  const health = consul?.views.find(
-    ({ slot }) => slot.ordinal === leader?.ordinal,
-  )?.probe.autopilot?.servers;
+  const { servers, view, context, identities } = subject;
+  const health = healthOf(subject);
   const found = {
     evidence: (health ?? []).map(({ nodeId, healthy, voter, lastIndex }) =>
       evidence(
@@ -180,21 +185,18 @@ function refuseWithoutLeader(
     : undefined;
 }
 
+/** @param earlier - The plan's previous rounds, whose new servers have caught up by then. */
 function checkRound(
   subject: OperationCase,
   round: Round,
+  earlier: readonly Round[],
 ): GuardResult | undefined {
-  const { context, servers } = subject;
+  const { servers } = subject;
   if (round.isForced) return undefined;
   const emptied = emptiedReplicas(subject, round);
   const atRisk = emptied.filter(slot => mayHaveData(subject, slot));
-  const deletesData = atRisk.length > 0 || round.deletedClaims.length > 0;
-  if (deletesData && context.inputs.lineage?.merge) {
-    return failedGuard(
-      GUARD,
-      'Two clusters have merged, so their servers have different data although all of them vote. Save a snapshot of each side, and separate them first.',
-    );
-  }
+  const otherHistory = findOtherHistory(subject, round, atRisk);
+  if (otherHistory) return failedGuard(GUARD, otherHistory);
   if (atRisk.length > 0) {
     const leader = servers.find(
       ({ isLeader, ordinal }) =>
@@ -203,6 +205,17 @@ function checkRound(
     return leader && round.deletedClaims.length > 0
       ? refuseLeader(subject, leader)
       : othersHaveData(subject, atRisk);
+  }
+  const lagging = findLaggingCopies(subject, round, slot => {
+    if (earlier.some(({ started }) => started.includes(slot))) return true;
+    const { nodeId } = subject.identities.get(slot.ordinal)?.member ?? {};
+    const report = healthOf(subject)?.find(it => it.nodeId === nodeId);
+    return isUp(subject, slot) && report?.healthy !== false;
+  });
+  if (lagging) {
+    return failedGuard(GUARD, lagging, {
+      command: listServersCommand(subject, 'consul operator autopilot state'),
+    });
   }
   return refuseWithoutLeader(subject, round);
 }
@@ -215,6 +228,8 @@ export function checkCopies(
   const { kind, provider } = subject.view;
   if (kind !== 'consul' && !provider) return {};
   const check = provider ? refuseWithoutLeader : checkRound;
-  const results = rounds.flatMap(round => check(subject, round) ?? []);
+  const results = rounds.flatMap(
+    (round, index) => check(subject, round, rounds.slice(0, index)) ?? [],
+  );
   return { guard: results.find(it => it.outcome !== 'pass') ?? results[0] };
 }

@@ -26,13 +26,36 @@ function refuse(
   };
 }
 
+/**
+ * A volume that is not on the lost host still has its data. Consul has other
+ * copies, or a quorum repair that requires the deletion.
+ */
+function volumeOfLostHost(
+  context: AssessContext,
+  { stopped }: Round,
+): GuardResult | undefined {
+  if (context.set.app.kind === 'consul') return undefined;
+  for (const claim of stopped.flatMap(it => terminatingClaimsOf(context, it))) {
+    const volume = context.persistentVolumes.get(claim.volumeName ?? '');
+    if (volume?.reclaimPolicy !== 'Delete' || volume.pinnedToNodes) continue;
+    const retain = '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}';
+    return {
+      ...refuse(
+        claim,
+        `Force-deleting the pod would destroy the data on PVC ${claim.name}, which is Terminating. Set the reclaim policy of PersistentVolume ${volume.name} to Retain first.`,
+      ),
+      command: shellCommand`kubectl patch pv ${volume.name} -p ${retain}`,
+    };
+  }
+  return undefined;
+}
+
 /** A Terminating PVC is deleted with its last pod, although no step names it. */
 function terminatingClaim(
   context: AssessContext,
   round: Round,
 ): GuardResult | undefined {
-  // The host is off, so the pod no longer keeps anything usable.
-  if (round.isForced) return undefined;
+  if (round.isForced) return volumeOfLostHost(context, round);
   const intended = [
     ...round.deletedClaims,
     ...round.releasedClaims,

@@ -100,6 +100,28 @@ export function findSplit(app: JudgedApp, round: Round): Blocker | undefined {
   };
 }
 
+/**
+ * The settings that only a server without data reads, and that cannot be
+ * checked.
+ *
+ * @internal
+ */
+export function unreadJoinSettings(app: JudgedApp, round: Round): string[] {
+  const { context } = app;
+  const { kind, bootstrapExpect, settings, consul } = context.set.app;
+  const joinsEmpty = round.started.some(
+    slot => hasPeers(app, slot) && startsEmpty(context, round, slot),
+  );
+  if (kind !== 'consul' || round.isInPlace || !joinsEmpty) return [];
+  return [
+    bootstrapExpect === undefined &&
+      consul?.unread.length !== 0 &&
+      'Whether bootstrap-expect is 1, so that an empty server would form a separate cluster: its configuration cannot be read.',
+    settings.some(({ name, value }) => name === 'encrypt' && value === 'set') &&
+      'Whether the configured gossip key is still in the keyring. After a key rotation, an empty server cannot join with the old key.',
+  ].flatMap(sentence => sentence || []);
+}
+
 /** A replaced server needs about this long to connect to the others. */
 const JOIN_MS = 60_000;
 

@@ -57,6 +57,20 @@ const EXAMPLES: Situation[] = [
       ['lag', 2],
     ],
   ],
+  [
+    'Consul on PVCs',
+    [
+      ['lag', 1],
+      ['retentionDeletes', 0],
+    ],
+  ],
+  [
+    'Consul without volumes',
+    [
+      ['lag', 1],
+      ['lag', 2],
+    ],
+  ],
   ...APP_NAMES.flatMap(app =>
     HAZARD_NAMES.map((hazard): Situation => [app, [[hazard, 1]]]),
   ),

@@ -119,20 +119,28 @@ function failedMount(
   return undefined;
 }
 
-const QUOTA = /exceeded quota: .*, used: (\S+), limited: (\S+)/;
+const QUOTA =
+  /exceeded quota: .*, requested: (\S+), used: (\S+), limited: (\S+)/;
 
 function parseAmounts(list: string): Array<number | undefined> {
   return list.split(',').map(entry => parseQuantity(entry.split('=')[1]));
 }
 
-/** The dry run adds a pod, but a replacement takes the share of its predecessor. */
-function fitsAsReplacement(message: string): boolean {
-  const [, used, limited] = QUOTA.exec(message) ?? [];
+/**
+ * The dry run adds a pod, but a replacement takes the share of its predecessor.
+ * A new template or LimitRange can raise that share, so all pods must fit at
+ * the requested size.
+ */
+function fitsAsReplacement(message: string, pods: number): boolean {
+  const [, requested, used, limited] = QUOTA.exec(message) ?? [];
   if (!used) return false;
-  const limits = parseAmounts(limited);
-  return parseAmounts(used).every(
-    (amount = Infinity, index) => amount <= (limits[index] ?? 0),
-  );
+  const fits = (list: string, times: number) =>
+    parseAmounts(list).every(
+      (amount = Infinity, index) =>
+        // 3 × 0.1 CPU is slightly more than 0.3 in floating point.
+        amount * times <= (parseAmounts(limited)[index] ?? 0) * (1 + 1e-9),
+    );
+  return fits(used, 1) && fits(requested, pods);
 }
 
 function rejectedPod(
@@ -143,7 +151,15 @@ function rejectedPod(
     startFactsOf(context, round)?.admission ?? {};
   if (outcome !== 'rejected') return undefined;
   const isReplacement = round.started.every(({ pod }) => pod);
-  if (isReplacement && fitsAsReplacement(message)) return undefined;
+  const revisions = revisionsOf(context, round);
+  const alike = context.slots.filter(
+    ({ role, pod, ordinal }) =>
+      role === 'replica' &&
+      pod &&
+      revisions.includes(round.revision ?? nextRevision(context.set, ordinal)),
+  );
+  if (isReplacement && fitsAsReplacement(message, alike.length))
+    return undefined;
   return {
     sentence: `The API server would reject a new pod: ${asSentence(
       message,
@@ -172,13 +188,20 @@ function failingSibling(
   const siblings = context.inputs.pods.filter(
     pod => revisions.includes(pod.revision) && !pod.deletionTimestamp,
   );
-  const isProven = siblings.some(isReady);
+  // Without a quorum, a server that works may be unready, and a crash may be
+  // what a scale-up fixes.
+  const isCrashHarmless =
+    round.replicas !== undefined ||
+    siblings.some(pod => {
+      const probe = context.inputs.probes.get(pod.uid);
+      return isReady(pod) || (probe?.kind === 'consul' && probe.peers);
+    });
   for (const pod of siblings) {
     const stuck = pod.containers.find(
       ({ state, reason = '' }) =>
         state === 'waiting' &&
         (BY_TEMPLATE.has(reason) ||
-          (reason === 'CrashLoopBackOff' && !isProven)),
+          (reason === 'CrashLoopBackOff' && !isCrashHarmless)),
     );
     if (!stuck) continue;
     return {

@@ -4,6 +4,7 @@ import { AppInputs } from '../../model';
 import { checkDataKept } from './dataKept';
 import { checkDisruptionBudgets } from './disruptionBudgets';
 import { findExpiredCertificate } from './joinBlockers';
+import { findOtherHistory } from './lastCopies';
 import { isUp, roundsOf } from './Round';
 
 /**
@@ -36,6 +37,10 @@ export function whyNotReplacePods(
     .map(check => check(app, rounds).guard)
     .find(guard => guard?.outcome === 'fail');
   if (refusal) return refusal.sentence;
+  const merged = rounds
+    .map(round => findOtherHistory(app, round))
+    .find(Boolean);
+  if (merged) return merged;
   const up = context.slots.filter(slot => isUp(app, slot));
   const expired = up.length > 1 && findExpiredCertificate(context);
   if (expired) return expired.sentence;

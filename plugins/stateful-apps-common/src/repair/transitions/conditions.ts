@@ -14,7 +14,7 @@ import {
 import { AssessContext } from '../../assess/context';
 import { createContext } from '../../assess/createContext';
 import { isAvailable } from '../../assess/identityState';
-import { ConsulProbe } from '../../model';
+import { ConsulProbe, RepairRequest } from '../../model';
 import { Condition } from './Condition';
 import { leadsWithoutData } from './leadsWithoutData';
 import { pendingMembers } from './members';
@@ -40,6 +40,16 @@ export const leaderCondition: Condition = {
   },
 };
 
+/** An operation on one pod or PVC does not wait for the other pods to be ready. */
+export function isAwaited(
+  request: RepairRequest,
+  { ordinal, name }: { ordinal: number; name: string },
+): boolean {
+  return 'claim' in request
+    ? request.claim.endsWith(`-${name}`)
+    : !('ordinal' in request) || ordinal === request.ordinal;
+}
+
 export const readyCondition: Condition = {
   limitMs: 15 * 60_000,
   check(inputs, { plan, steps, request }) {
@@ -53,12 +63,7 @@ export const readyCondition: Condition = {
           : [],
       ),
     );
-    // An operation on one pod does not wait for the other pods.
-    const targets = context.slots.filter(({ ordinal, name }) =>
-      'claim' in request
-        ? request.claim.endsWith(`-${name}`)
-        : !('ordinal' in request) || ordinal === request.ordinal,
-    );
+    const targets = context.slots.filter(slot => isAwaited(request, slot));
     const keepsRevision = (ordinal: number) =>
       set.updateStrategy === 'OnDelete' ||
       ordinal < set.startOrdinal + set.partition;

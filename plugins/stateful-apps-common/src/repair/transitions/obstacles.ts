@@ -1,5 +1,6 @@
 import { assessApp } from '../../assess/assessApp';
 import { AppInputs, RepairRun } from '../../model';
+import { isAwaited } from './conditions';
 
 /** A change of the replica count is visible well within this time. */
 const SEEN_MS = 20_000;
@@ -55,12 +56,11 @@ export function findObstacle(
   const { kind, identities } = assessApp(inputs, 0);
   const isConsul = kind === 'consul';
   const found = identities.find(
-    ({ ordinal, state, pod, member }) =>
+    ({ ordinal, name, state, pod, member }) =>
       state === 'needs-person' &&
       (!pod?.ready ||
         (isConsul && !(member?.voter && member.gossip === 'alive'))) &&
-      // For other apps, an operation on one pod waits only for that pod.
-      (isConsul || !('ordinal' in request) || ordinal === request.ordinal),
+      (isConsul || isAwaited(request, { ordinal, name })),
   );
   if (!found) return undefined;
   const { name, sentence, next, since = inputs.now } = found;
