@@ -19,13 +19,19 @@ const useStyles = makeStyles(
 export function Section(props: {
   title: string;
   description?: string;
+  /** Default: `h3`. */
+  heading?: 'h2' | 'h3';
   children: ReactNode;
 }) {
   const classes = useStyles();
   const id = useId();
   return (
     <section className={classes.root} aria-labelledby={id}>
-      <Typography id={id} component="h3" className={classes.title}>
+      <Typography
+        id={id}
+        component={props.heading ?? 'h3'}
+        className={classes.title}
+      >
         {props.title}
       </Typography>
       {props.description && (

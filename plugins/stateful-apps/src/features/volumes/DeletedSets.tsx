@@ -41,6 +41,7 @@ export function DeletedSets({ filter }: { filter: Partial<AppRef> }) {
   if (!value || value.items.length + value.problems.length === 0) return null;
   return (
     <Section
+      heading="h2"
       title={t('volumes.deleted.title')}
       description={t('volumes.deleted.description')}
     >
@@ -62,7 +63,7 @@ function DeletedSet({ item }: { item: DeletedSetView }) {
   const app = visibleText(stringifyAppRef(item.ref));
   return (
     <>
-      <Typography component="h4" variant="subtitle2" className={classes.name}>
+      <Typography component="h3" variant="subtitle2" className={classes.name}>
         {app}
       </Typography>
       <ClaimTable label={app} claims={item.claims} />
