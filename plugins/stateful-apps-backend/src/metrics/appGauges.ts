@@ -50,8 +50,7 @@ export function appGauges(sources: AppSources): Gauge[] {
     },
     {
       name: 'stateful_apps.failure_tolerance',
-      description:
-        'Servers that can fail before writes stop. -1 if unknown.',
+      description: 'Servers that can fail before writes stop. -1 if unknown.',
       unit: '{server}',
       read() {
         const stateOf = currentStates(sources);

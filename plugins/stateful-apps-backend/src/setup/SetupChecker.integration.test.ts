@@ -10,7 +10,12 @@ jest.setTimeout(60_000);
 
 const databases = TestDatabases.create({ disableDocker: true });
 const never = () => new Promise(() => {});
-const OFF = { off: 'Off.', disabled: 'Off.', clusters: new Map() };
+const OFF = {
+  off: 'Off.',
+  disabled: 'Off.',
+  clusters: new Map(),
+  warnings: [],
+};
 
 describe('SetupChecker', () => {
   const knex = knexFactory({

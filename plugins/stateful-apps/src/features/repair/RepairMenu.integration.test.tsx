@@ -110,6 +110,7 @@ describe('RepairMenu', () => {
       'Replace all pods in a rolling restart…',
       'Roll back all pods to the previous revision…',
       'Scale the StatefulSet…',
+      'Expand volumes…',
     ]);
     const size = within(dialog).getByRole('spinbutton', { name: 'Replicas' });
     expect(size).toHaveValue(3);
