@@ -60,7 +60,7 @@ function checkDirectory(
   if (/\$[{(]?[A-Za-z_]|%\w+%|\{\{/.test(directory)) {
     return warn(
       'contains a variable that was not expanded',
-      // eslint-disable-next-line no-template-curly-in-string
+      // eslint-disable-next-line no-template-curly-in-string -- config syntax, not a template
       'Write an environment variable as ${NAME}',
     );
   }

@@ -11,7 +11,7 @@ const DOWNLOAD_AGAIN =
 type Kind = [pattern: RegExp, cause: string, fix?: string];
 
 /** Matched against the first bytes, read as Latin-1. */
-/* eslint-disable no-control-regex */
+/* eslint-disable no-control-regex -- file signatures contain control bytes */
 const BINARY: Kind[] = [
   [
     /^(age-encryption\.org\/|-----BEGIN AGE ENCRYPTED)/,
