@@ -37,6 +37,16 @@ export async function plainRestored(run: Run): Promise<void> {
     await run.allowBackingUp(ref.namespace);
     await rolledOut(run.kubectl, ref.namespace, BACKED_UP);
     await consulWhole(run, BACKED_UP);
+    // The client retries its join every 30 s, and a restore finds it only if the backup has it.
+    const clientRegistered = async () => {
+      const nodes = await run.kubectl.mustExec(ref.namespace, 'consul-client', [
+        'consul',
+        'catalog',
+        'nodes',
+      ]);
+      if (!nodes.includes('consul-client')) throw new Error(nodes);
+    };
+    await eventually(WITHIN_MS, clientRegistered, CONSUL_EVERY_MS);
     const keys = new ConsulKeys(proxy, ref);
     const id = await restoredAfterLoss(run, ref, keys, 'backups, plain');
     if (!id) return;

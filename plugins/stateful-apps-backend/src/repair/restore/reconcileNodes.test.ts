@@ -137,7 +137,38 @@ describe('the catalog after a restore', () => {
     expect(rig.sent('deregister-services')).toEqual([]);
   });
 
+  it.each([
+    ['its service', { Address: db.Address }, { Address: '192.0.2.9' }],
+    ['its node', { Address: '192.0.2.9' }, {}],
+    ['a new node ID', { ID: 'db-2', Address: '192.0.2.9' }, {}],
+  ])('names an external instance that moved with %s', async (_, node, sql) => {
+    const rig = await restored(
+      [...servers, ...nodeRecords(db, { services: ['sql'], isExternal: true })],
+      [
+        ...servers,
+        ...nodeRecords(
+          { ...db, ...node },
+          { services: [{ Service: 'sql', ...sql }], isExternal: true },
+        ),
+      ],
+      [member(server)],
+    );
+    await expect(rig.perform(RECONCILE)).rejects.toThrow(UnfinishedError);
+    expect(rig.report).toContain('address: 1 (sql on db at 192.0.2.1:80)');
+    expect(rig.sent('deregister-services')).toEqual([]);
+  });
+
+  it('does not warn of unknown client agents while a server has survived', async () => {
+    const rig = await restored(servers, servers, [member(server)]);
+    expect(await rig.perform(RECONCILE)).toBe('No client agent is a member.');
+  });
+
   describe('and the loss of all servers', () => {
+    it('warns of client agents that are newer than the backup', async () => {
+      const rig = await restored(servers, [], [member(newServer)]);
+      expect(await rig.perform(RECONCILE)).toContain('joined after the backup');
+    });
+
     it('keeps an agent whose pod still has its address', async () => {
       const members = [member(newServer)];
       const rig = await restored(backup, [], members);

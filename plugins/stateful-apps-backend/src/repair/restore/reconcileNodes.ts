@@ -48,17 +48,18 @@ export const reconcileNodes: ActionHandler<'reconcile-nodes'> = async (
   }
   const leftovers = leftoversOf(context);
   const isOwn = isOwnBackup(context, backup.manifest);
-  const { catalog, clients, unreached, stillDead } = await leftToOperator(
-    context,
-    'The catalog may serve dead addresses. Deregister each node that is not an alive member with the same node ID, and restart client agents that have no servers.',
-    async () => {
-      const saved = (await backup.digest({ keys: [] })).catalog;
-      return {
-        catalog: saved,
-        ...(await cleanCatalog(context, saved, { leftovers, isOwn })),
-      };
-    },
-  );
+  const { catalog, clients, unreached, stillDead, isNewPool } =
+    await leftToOperator(
+      context,
+      'The catalog may serve dead addresses. Deregister each node that is not an alive member with the same node ID, and restart client agents that have no servers.',
+      async () => {
+        const saved = (await backup.digest({ keys: [] })).catalog;
+        return {
+          catalog: saved,
+          ...(await cleanCatalog(context, saved, { leftovers, isOwn })),
+        };
+      },
+    );
   const { missing, problem } = await awaitAgents(
     context,
     pickServer(context).pod,
@@ -88,6 +89,11 @@ export const reconcileNodes: ActionHandler<'reconcile-nodes'> = async (
       leftovers?.failingServices ?? [],
       'Check them, and deregister those that are down.',
     ],
+    [
+      'Service instances without an agent that had moved, and are back at their earlier address',
+      leftovers?.movedServices ?? [],
+      'Register each at its current address.',
+    ],
   ];
   const found = left.filter(([, names]) => names.length > 0);
   const result = await noteWithNames(context, count =>
@@ -100,6 +106,9 @@ export const reconcileNodes: ActionHandler<'reconcile-nodes'> = async (
       !isOwn &&
         unreached.length > 0 &&
         'The backup may be of another cluster, so its client agents were not contacted. Restart client agents that have no servers.',
+      isNewPool &&
+        clients.length + unreached.length === 0 &&
+        'The new servers do not know client agents that joined after the backup. Restart any that logs "No known Consul servers".',
       ...found.map(([what, names, fix]) => `${what}: ${count(names)}. ${fix}`),
       isUnknown &&
         'The cluster could not be compared before the restore. Check the catalog for service instances that have ended since the backup.',
@@ -120,6 +129,7 @@ async function cleanCatalog(
   clients: ClientAgent[];
   unreached: string[];
   stillDead: string[];
+  isNewPool: boolean;
 }> {
   const ended = new Set(leftovers?.endedSessions);
   // Deregistering a node ends its sessions. A moved agent's can still run, and
@@ -192,6 +202,7 @@ async function cleanCatalog(
       .map(([name]) => name)
       .filter(name => !clients.has(name)),
     stillDead: deadIn(state).map(({ name }) => name),
+    isNewPool: !isSamePool(state),
   };
 }
 

@@ -15,6 +15,8 @@ export interface Leftovers {
   staleServices: Array<{ node: string; serviceId: string }>;
   /** Failing instances that return as passing, and that no agent would register again. */
   failingServices: string[];
+  /** Instances that return to an earlier address, and that no agent would register again. */
+  movedServices: string[];
 }
 
 /** @param live - The cluster just before the restore. @internal */
@@ -37,6 +39,7 @@ export function findLeftovers(
       .map(([key]) => `${key} (${holderOf(backup, key)})`),
     staleServices: [],
     failingServices: [],
+    movedServices: [],
   };
   const isOfController = (it: CatalogEntry) => it.isSynced && !it.hasAgent;
   const hasController = [...live.catalog.values()].some(isOfController);
@@ -45,15 +48,20 @@ export function findLeftovers(
     // The endpoints controller removes a node with its last pod.
     const isEmptied = !current && hasController && isOfController(saved);
     // An agent's node that is gone or replaced is deregistered as a whole.
-    if (current?.id !== saved.id && !isEmptied) continue;
+    // An external node can be registered again with any ID.
+    const isExternal = current && !current.hasAgent && !saved.hasAgent;
+    const isSame = isExternal || current?.id === saved.id;
+    if (!isSame && !isEmptied) continue;
     for (const [serviceId, { name, endpoint }] of saved.services) {
       if (!isServed(saved, serviceId, endpoint)) continue;
       if (isServed(current, serviceId, endpoint)) continue;
       if (!current || current.isSynced) {
         leftovers.staleServices.push({ node, serviceId });
-      } else if (current.services.get(serviceId)?.endpoint === endpoint) {
-        leftovers.failingServices.push(name);
+        continue;
       }
+      const now = current.services.get(serviceId);
+      if (now?.endpoint === endpoint) leftovers.failingServices.push(name);
+      else if (now) leftovers.movedServices.push(name);
     }
   }
   return leftovers;
