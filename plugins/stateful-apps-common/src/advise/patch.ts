@@ -1,4 +1,4 @@
-import { quote, shellCommand } from '../lib/shell';
+import { quote, recreateCommand, shellCommand } from '../lib/shell';
 import { ArgumentFacts, ConsulTraits } from '../model';
 import { AdviceCase, PatchPlan } from './AdviceCheck';
 
@@ -86,10 +86,9 @@ export function patchCommands({ type, object, remakes }: PatchPlan): string[] {
   if (type === 'create') return [`${kubectl} apply -f ${FILE}`];
   const how = `--type=${type} --patch-file=${FILE}`;
   if (!remakes) return [`${kubectl} patch ${resource} ${quote(name)} ${how}`];
-  const keepPods = kind === 'StatefulSet' ? ' --cascade=orphan' : '';
   return [
     `${kubectl} get ${resource} ${quote(name)} -o yaml > before.yaml`,
     `kubectl patch --local -f before.yaml ${how} -o yaml > after.yaml`,
-    `kubectl replace --force${keepPods} -f after.yaml`,
+    recreateCommand(kind, 'after.yaml'),
   ];
 }

@@ -87,3 +87,16 @@ export function patchSpecCommand(
   const patch = JSON.stringify({ spec });
   return shellCommand`kubectl -n ${namespace} patch statefulset ${name} --type=merge -p ${patch}`;
 }
+
+/**
+ * The command that deletes an object and creates it from `file`. A refused
+ * create would leave nothing, so a dry run under a free name comes first.
+ *
+ * @internal
+ */
+export function recreateCommand(kind: string, file: string): string {
+  const rename = JSON.stringify({ metadata: { name: 'recreate-dry-run' } });
+  const keepPods = kind === 'StatefulSet' ? ['--cascade=orphan'] : [];
+  const flags = ['--force', ...keepPods];
+  return shellCommand`kubectl patch --local -f ${file} -p ${rename} -o json | kubectl create --dry-run=server -f - && kubectl replace ${flags} -f ${file}`;
+}

@@ -48,6 +48,22 @@ describe('add-storage', () => {
     expect(plan.loss).toBeUndefined();
   });
 
+  it('refuses a size without a unit', () => {
+    const plan = planRepair(consul(), { ...ADD, size: '10' })!;
+    expect(plan.guards).toContainEqual(
+      expect.objectContaining({
+        outcome: 'fail',
+        sentence: expect.stringContaining('without a unit means bytes'),
+      }),
+    );
+  });
+
+  it('prints a dry run that must pass before the StatefulSet is deleted', () => {
+    expect(planRepair(consul(), ADD)!.steps[2].commands.at(-1)).toMatch(
+      /--dry-run=server -f - && kubectl replace --force --cascade=orphan/,
+    );
+  });
+
   it('takes a stored backup if backups are scheduled', () => {
     const inputs = { ...consul(), backups: { isScheduled: true } };
     expect(stepsOf(planRepair(inputs, ADD)!)[0]).toBe('take-backup');

@@ -33,6 +33,7 @@ import {
 } from './storageSteps';
 
 const LEAST_VOTERS = 3;
+const LEAST_BYTES = 2 ** 20;
 const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
 const CLASSES = 'kubectl get storageclass';
 
@@ -227,6 +228,11 @@ export function planAddStorage(
   const size = normalizeQuantity(request.size);
   const invalid = checkQuantity(size, 'bytes');
   if (invalid) return refuse(invalid);
+  if (parseQuantity(size)! < LEAST_BYTES) {
+    return refuse(
+      `A size of ${size} is less than 1Mi. A number without a unit means bytes; write 10Gi, for example.`,
+    );
+  }
   const unread = unreadGuard(subject, 'persistentvolumeclaims');
   if (unread) return unread;
   const mount = set.app.data && coveringMount(set.templateMounts, set.app.data);

@@ -1,6 +1,11 @@
 import { ANNOTATION_UPDATE_STRATEGY } from '../../annotations';
 import { listNames } from '../../lib/format';
-import { execCommand, quote, shellCommand } from '../../lib/shell';
+import {
+  execCommand,
+  quote,
+  recreateCommand,
+  shellCommand,
+} from '../../lib/shell';
 import {
   AddedStorage,
   PodFacts,
@@ -128,7 +133,7 @@ export function recreateStep(
     commands: [
       shellCommand`kubectl -n ${namespace} get statefulset ${name} -o json > ${before}`,
       shellCommand`kubectl patch --local -f ${before} -p ${change} -o json | kubectl patch --local -f - --type=json -p ${append} -o json > ${after}`,
-      shellCommand`kubectl replace --force --cascade=orphan -f ${after}`,
+      recreateCommand('StatefulSet', after),
     ],
     expects:
       'The pods keep running. Continue right away: until every pod has its PVC, a lost pod may not be recreated.',

@@ -109,7 +109,7 @@ describe('Advice', () => {
     );
     expect(entry).toHaveTextContent(/Kubernetes rejects this change/);
     expect(entry).toHaveTextContent(
-      /> after\.yaml && kubectl replace --force --cascade=orphan/,
+      /> after\.yaml && .+ --dry-run=server -f - && kubectl replace --force --cascade=orphan/,
     );
   });
 
