@@ -347,6 +347,14 @@ describe('projectObject', () => {
     expect(projectObject('poddisruptionbudgets', raw)).toBeUndefined();
   });
 
+  it('allows no disruption until the status of a changed PDB is current', () => {
+    const raw = copy(budget);
+    raw.metadata.generation = raw.status.observedGeneration + 1;
+    expect(projectObject('poddisruptionbudgets', raw)).toMatchObject({
+      disruptionsAllowed: 0,
+    });
+  });
+
   it('pins a volume only where every alternative does', () => {
     const raw = copy(persistentVolume);
     raw.spec.nodeAffinity.required.nodeSelectorTerms.push({

@@ -106,10 +106,13 @@ export function projectDisruptionBudget(
   const selector = projectSelector(spec?.selector);
   if (!meta || !selector) return undefined;
   const status = asRecord(meta.object.status);
+  // Like the eviction API, distrust a status that predates the spec.
+  const isOutdated =
+    Number(status?.observedGeneration) < Number(meta.metadata.generation);
   const facts: DisruptionBudgetFacts = {
     ...meta.facts,
     ...selector,
-    disruptionsAllowed: asCount(status?.disruptionsAllowed),
+    disruptionsAllowed: isOutdated ? 0 : asCount(status?.disruptionsAllowed),
   };
   const minAvailable = asIntOrPercent(spec?.minAvailable);
   if (minAvailable) facts.minAvailable = minAvailable;
