@@ -245,6 +245,15 @@ describe('detectApp', () => {
     expect(app.data).toBeUndefined();
   });
 
+  it('ignores comments in a start script', () => {
+    const script = `# Don't run: consul agent -data-dir=/old
+      exec consul agent -server -data-dir=/data#1 # -data-dir=/other`;
+    const app = detectApp(
+      container({ image: 'consul', command: ['sh', '-c', script] }),
+    );
+    expect(app).toMatchObject({ kind: 'consul', data: { path: '/data#1' } });
+  });
+
   it('handles arbitrary input', () => {
     fc.assert(
       fc.property(

@@ -15,8 +15,8 @@ function endOfSubstitution(script: string, from: number): number {
 
 /**
  * Splits a shell script into words, well enough to find a command and its
- * flags. Handles quotes, escapes, line continuations and `$(...)`, and expands
- * nothing. Each command separator becomes the word `;`.
+ * flags. Handles quotes, escapes, comments, line continuations and `$(...)`, and
+ * expands nothing. Each command separator becomes the word `;`.
  *
  * @internal
  */
@@ -52,6 +52,9 @@ export function shellWords(script: string): string[] {
     } else if (character === "'" || character === '"') {
       quote = character;
       started = true;
+    } else if (character === '#' && !started) {
+      const lineEnd = script.indexOf('\n', index);
+      end = lineEnd < 0 ? script.length : lineEnd;
     } else if (SEPARATORS.has(character)) {
       endWord();
       words.push(';');
