@@ -2,8 +2,9 @@
 groups:
   - name: stateful-apps
     rules:
-      # Not aggregated, because each backend replica has its own watches.
+      # A replica finds no cluster or cannot read one, or no replica reports.
       - alert: StatefulAppsBackendBlind
+        # Not aggregated, because each backend replica has its own watches.
         expr: |
           stateful_apps_gateway_up == 0
             or stateful_apps_clusters == 0
@@ -20,8 +21,9 @@ groups:
             Statuses, notifications and backups may have stopped.
             Check the backend's log and the Stateful apps page for the cause.
 
-      # A token file may be renewed every hour, so it counts only once it has expired.
+      # A token in the config expires within 14 days, or a token file has expired.
       - alert: StatefulAppsTokenExpiring
+        # A token file may be renewed every hour, so it counts only once it has expired.
         expr: |
           min by (k8s_cluster_name, credential) (
             (stateful_apps_token_expiry_seconds{source="config"} >= 0) < 14 * 86400
@@ -37,8 +39,9 @@ groups:
           description: >-
             Its feature stops working with it. Open /stateful-apps/setup for the fix.
 
-      # max ignores a replica that reports -1 (unknown).
+      # An app cannot tolerate a failure. Exclude single-server apps.
       - alert: StatefulAppNoFailureTolerance
+        # max ignores a replica that reports -1 (unknown).
         expr: |
           max by (k8s_cluster_name, k8s_namespace_name, k8s_statefulset_name) (
             stateful_apps_failure_tolerance
@@ -54,6 +57,7 @@ groups:
             The next server failure stops writes, or writes have already stopped.
             Open the app's Stateful tab for the cause.
 
+      # A backup failed, is overdue, or is scheduled but never taken.
       - alert: StatefulAppBackupMissing
         expr: |
           max by (k8s_cluster_name, k8s_namespace_name, k8s_statefulset_name) (

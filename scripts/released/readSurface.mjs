@@ -100,7 +100,7 @@ function flagsOf(file) {
   return Array.from(flags, ([, flag]) => `--${flag}`);
 }
 
-/** Reads the metrics and their labels from the manual, which a test compares with a real scrape. */
+/** Reads the metrics and their labels from the manual, which a test generates from a real scrape. */
 function metricsOf(root) {
   const manual = readFileSync(join(root, 'docs', 'metrics.md'), 'utf8');
   const rows = manual.matchAll(/^\| `(stateful_apps_\w+)` *\|(.*?)\|/gm);

@@ -43,14 +43,16 @@ export function appGauges(sources: AppSources): Gauge[] {
   return [
     {
       name: 'stateful_apps.apps',
-      description: 'Apps by state.',
+      description:
+        'Apps by state, which is unknown while their data is not current.',
       unit: '{app}',
       finalValue: 0,
       read: () => countApps(sources),
     },
     {
       name: 'stateful_apps.failure_tolerance',
-      description: 'Servers that can fail before writes stop. -1 if unknown.',
+      description:
+        'Members that can fail before writes stop. 0 without a leader, -1 if unknown.',
       unit: '{server}',
       read() {
         const stateOf = currentStates(sources);
@@ -67,7 +69,7 @@ export function appGauges(sources: AppSources): Gauge[] {
     {
       name: 'stateful_apps.volume.used_ratio',
       description:
-        "The used share of the app's fullest PVC, from 0 to 1. -1 if unknown.",
+        "The used share of the app's fullest measured PVC, from 0 to 1 in steps of 0.01. -1 if unknown.",
       read: () =>
         perApp(({ view }) => {
           const { usedPercent } = summarizeApp(view);
@@ -78,7 +80,7 @@ export function appGauges(sources: AppSources): Gauge[] {
     {
       name: 'stateful_apps.backup.age_seconds',
       description:
-        'Time since the newest verified backup was taken. -1 if none is known.',
+        'Time since the newest verified backup, except uploads. -1 if none is known.',
       unit: 's',
       read: () =>
         perConsulApp(({ view, statefulSet }) => {
@@ -93,7 +95,7 @@ export function appGauges(sources: AppSources): Gauge[] {
     {
       name: 'stateful_apps.backup.ok',
       description:
-        '1 if backups work, 0 if a backup failed, is overdue or is missing. -1 if none is expected.',
+        '1 if backups work, 0 if the latest failed or is overdue. With a schedule, also 0 if none exists or the status is unreadable for 5 minutes. Otherwise -1.',
       read: () => perConsulApp(record => backupOk(record, sources)),
     },
   ];

@@ -61,7 +61,8 @@ export function clusterGauges(options: {
   return [
     {
       name: 'stateful_apps.gateway.up',
-      description: '1 if the last request for the cluster list succeeded.',
+      description:
+        '1 if the last request for the cluster list succeeded, otherwise 0.',
       read: () => [[Number(fleet.listed() && !fleet.problem())]],
     },
     {
@@ -72,7 +73,8 @@ export function clusterGauges(options: {
     },
     {
       name: 'stateful_apps.cluster.up',
-      description: "1 if the cluster's StatefulSets and pods are current.",
+      description:
+        '1 if StatefulSets and pods are current in every watched namespace, otherwise 0.',
       read: perCluster(watcher => Number(watchAge(watcher, clock) === 0)),
     },
     {
@@ -86,7 +88,7 @@ export function clusterGauges(options: {
     {
       name: 'stateful_apps.token.expiry_seconds',
       description:
-        'Time until a configured token expires. 0 once it has expired, -1 if no expiry is known.',
+        'Time until a Kubernetes or Prometheus token from the config or a file expires, and 0 afterwards. Without an expiry, only the read token has a series, with -1.',
       unit: 's',
       read: () =>
         [...fleet.clusters().values()].flatMap(({ cluster }) =>
@@ -95,7 +97,8 @@ export function clusterGauges(options: {
     },
     {
       name: 'stateful_apps.watches',
-      description: 'Watched Kubernetes resources by the state of their watch.',
+      description:
+        'Watches that are loading, live, partial, stale, forbidden or failed. They stay live for a while after an API server hangs.',
       unit: '{watch}',
       finalValue: 0,
       read: () =>

@@ -1,7 +1,11 @@
 import { ANNOTATION_BACKUP_SCHEDULE } from '@stateful-apps/backstage-plugin-common';
-import { parse } from 'yaml';
+import { parseDocument } from 'yaml';
 import { BackupDriver } from '../__testUtils__/BackupDriver';
-import { readDoc, startExporter } from './__testUtils__/startExporter';
+import {
+  expectTable,
+  readDoc,
+  startExporter,
+} from './__testUtils__/startExporter';
 
 jest.setTimeout(115_000);
 
@@ -58,26 +62,36 @@ describe('metrics of a backend on the practice cluster', () => {
   });
 
   it('has exactly the documented metrics and labels, and those of the alerts', async () => {
-    const { series } = await exporter.scrape();
+    const { series, help } = await exporter.scrape();
     const scraped = Object.fromEntries(
       series.map(({ name, labels: { otel_scope_name, ...labels } }) => [
         name,
         Object.keys(labels).sort(),
       ]),
     );
-    const groups = { cluster: ['k8s_cluster_name'], app: Object.keys(CONSUL) };
-    const rows = readDoc('metrics.md').matchAll(
-      /^\| `(stateful_apps_\w+)` *\|(.*?)\|/gm,
+    const shorten = labels =>
+      labels
+        .map(label => `\`${label}\``)
+        .sort((a, b) => b.includes('k8s') - a.includes('k8s'))
+        .join(', ')
+        .replace(`\`${Object.keys(CONSUL).join('`, `')}\``, 'app')
+        .replace('`k8s_cluster_name`', 'cluster');
+    expectTable(
+      ['Metric', 'Labels', 'Value'],
+      Object.keys(scraped)
+        .sort()
+        .map(name => [`\`${name}\``, shorten(scraped[name]), help.get(name)]),
     );
-    const documented = [...rows].map(([, name, labels]) => [
-      name,
-      (labels.match(/\w+/g) ?? []).flatMap(it => groups[it] ?? it).sort(),
-    ]);
-    expect(Object.fromEntries(documented)).toEqual(scraped);
 
-    const [{ rules }] = parse(readDoc('prometheus/alerts.yaml')).groups;
-    expect(rules.map(it => it.alert)).toEqual(
-      readDoc('metrics.md').match(/(?<=^\| `)Stateful\w+/gm),
+    const alerts = parseDocument(readDoc('prometheus/alerts.yaml'));
+    const [{ rules }] = alerts.toJS().groups;
+    const list = alerts.getIn(['groups', 0, 'rules']);
+    // The parser gives the first rule's comment to the list.
+    const conditionOf = position =>
+      (position === 0 ? list : list.items[position]).commentBefore.trim();
+    expectTable(
+      ['Alert', 'Condition', 'For'],
+      rules.map((it, at) => [`\`${it.alert}\``, conditionOf(at), it.for]),
     );
     for (const rule of rules) {
       const names = rule.expr.match(/stateful_apps_\w+/g);

@@ -68,11 +68,13 @@ export function startMetrics(
     unit: '{probe}',
   });
   const probeErrors = metrics.createCounter('stateful_apps.probe.errors', {
-    description: 'Probes with an error, once for each type of error.',
+    description:
+      'Probes with an error, once for each type, such as timeout, acl or no-leader.',
     unit: '{probe}',
   });
   const repairs = metrics.createCounter('stateful_apps.repairs', {
-    description: 'Repairs, restores and maintenance operations that ended.',
+    description:
+      'Repairs, restores and maintenance operations, counted by the replica that ends them.',
     unit: '{repair}',
   });
 

@@ -1,22 +1,41 @@
 import { metrics } from '@opentelemetry/api';
 import { PrometheusExporter } from '@opentelemetry/exporter-prometheus';
 import { MeterProvider } from '@opentelemetry/sdk-metrics';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { freePort } from '../../gateway/__testUtils__/freePort';
 
 type Labels = Record<string, string>;
 
+const DOCS = join(__dirname, '../../../../../docs');
+
 export function readDoc(path: string): string {
-  return readFileSync(join(__dirname, '../../../../../docs', path), 'utf8');
+  return readFileSync(join(DOCS, path), 'utf8');
+}
+
+/** Compares a table of docs/metrics.md with these rows. `UPDATE_DOCS=1` rewrites it first. */
+export function expectTable(header: string[], rows: string[][]): void {
+  const table = [header, header.map(() => '---'), ...rows]
+    .map(cells => `| ${cells.join(' | ')} |\n`)
+    .join('');
+  const pattern = new RegExp(`^\\| ${header[0]} .*\\n(?:\\|.*\\n)+`, 'm');
+  if (process.env.UPDATE_DOCS === '1') {
+    const page = readDoc('metrics.md').replace(pattern, () => table);
+    writeFileSync(join(DOCS, 'metrics.md'), page);
+  }
+  expect(pattern.exec(readDoc('metrics.md'))?.[0]).toBe(table);
 }
 
 /** The plugin's series in one response of the exporter. */
 export class Scrape {
   readonly series: Array<{ name: string; labels: Labels; value: number }>;
+  /** The description of each metric, by name. */
+  readonly help: Map<string, string>;
 
   constructor(text: string) {
+    const help = text.matchAll(/^# HELP (stateful_apps_\w+) (.*)$/gm);
+    this.help = new Map([...help].map(([, name, words]) => [name, words]));
     const lines = text.matchAll(/^(stateful_apps_\w+)(?:\{(.*)\})? (\S+)$/gm);
     this.series = [...lines].map(([, name, labels = '', value]) => ({
       name,
