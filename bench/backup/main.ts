@@ -66,41 +66,31 @@ function report(runs: Run[], version: string): boolean {
   const pluginMs = median(run => run.plugin.ms);
   const ratio = pluginMs / cliMs;
   const blockedMs = highest(run => run.plugin.blockedMs);
-  const verdict = (isReached: boolean) => (isReached ? 'yes' : 'no');
   const rows = [
-    ['Measure', '`consul snapshot save`', 'This plugin', 'Goal', 'Reached'],
-    ['---', '---:', '---:', '---', '---'],
+    ['Measure', '`consul snapshot save`', 'This plugin'],
+    ['---', '---:', '---:'],
     [
       `Time, median of ${runs.length}`,
       seconds(cliMs),
       `${seconds(pluginMs)} (${ratio.toFixed(2)}×)`,
-      `≤ ${MAX_RATIO}×`,
-      verdict(ratio <= MAX_RATIO),
     ],
     [
       'Peak memory of the process',
       mib(highest(run => run.cli.peakBytes)),
       mib(highest(run => run.plugin.peakBytes)),
-      '',
-      '',
     ],
     [
       'Of that, added by the backup',
       '-',
       mib(highest(({ plugin }) => plugin.peakBytes - plugin.idleBytes)),
-      '',
-      '',
     ],
-    [
-      'Longest event loop block',
-      '-',
-      `${Math.round(blockedMs)} ms`,
-      `≤ ${MAX_BLOCKED_MS} ms`,
-      verdict(blockedMs <= MAX_BLOCKED_MS),
-    ],
+    ['Longest event loop block', '-', `${Math.round(blockedMs)} ms`],
   ];
   print(rows, runs[0].plugin.snapshotBytes, version);
-  return ratio <= MAX_RATIO && blockedMs <= MAX_BLOCKED_MS;
+  return [
+    isWithin('time relative to the CLI', ratio, MAX_RATIO),
+    isWithin('event loop block in ms', blockedMs, MAX_BLOCKED_MS),
+  ].every(Boolean);
 }
 
 /** Prints the memory of a restore and of its backup, and returns whether the goal is reached. */
@@ -111,20 +101,20 @@ async function reportRestore(
   const { backup, restore } = await measureRestore(megabytes);
   const added = ({ peakBytes, idleBytes }: BackupFigures) =>
     Math.round((peakBytes - idleBytes) / 1e6);
-  const isReached = added(restore) <= MAX_RESTORE_MB;
   const rows = [
-    ['Measure', 'Peak memory added', 'Goal', 'Reached'],
-    ['---', '---:', '---', '---'],
-    ['Backup', `${added(backup)} MB`, '', ''],
-    [
-      'Restore',
-      `${added(restore)} MB`,
-      `≤ ${MAX_RESTORE_MB} MB`,
-      isReached ? 'yes' : 'no',
-    ],
+    ['Measure', 'Peak memory added'],
+    ['---', '---:'],
+    ['Backup', `${added(backup)} MB`],
+    ['Restore', `${added(restore)} MB`],
   ];
   print(rows, restore.snapshotBytes, version);
-  return isReached;
+  return isWithin('MB added by the restore', added(restore), MAX_RESTORE_MB);
+}
+
+function isWithin(measure: string, figure: number, limit: number): boolean {
+  if (figure <= limit) return true;
+  console.log(`missed: ${measure} is ${figure}, and the limit is ${limit}`);
+  return false;
 }
 
 function print(rows: string[][], snapshotBytes: number, version: string): void {
