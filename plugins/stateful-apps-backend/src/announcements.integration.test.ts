@@ -9,7 +9,7 @@ import express from 'express';
 import { FakeGateway } from './__testUtils__/FakeGateway';
 import { rawPod, rawStatefulSet } from './__testUtils__/rawObjects';
 import { startPlugin } from './__testUtils__/startPlugin';
-import { eventually } from './gateway/__testUtils__/eventually';
+import { eventually } from './gateway/__testUtils__/gatewayUtils';
 
 // Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);

@@ -1,6 +1,6 @@
 import { LogEntry, LogsView } from '@stateful-apps/backstage-plugin-common';
 import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
-import { eventually } from './gateway/__testUtils__/eventually';
+import { eventually } from './gateway/__testUtils__/gatewayUtils';
 import { expectDescribed } from './__testUtils__/openApi';
 import { SseReader } from './__testUtils__/SseReader';
 import { startChain } from './__testUtils__/startChain';

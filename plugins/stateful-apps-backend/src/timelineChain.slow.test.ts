@@ -7,7 +7,7 @@ import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
 import request from 'supertest';
 import { expectDescribed } from './__testUtils__/openApi';
 import { startChain } from './__testUtils__/startChain';
-import { eventually } from './gateway/__testUtils__/eventually';
+import { eventually } from './gateway/__testUtils__/gatewayUtils';
 
 const PATH = '/apps/practice/course/consul';
 

@@ -1,11 +1,11 @@
-/** Waits up to 20 s of real time for a condition. */
+/** Polls a condition for up to 20 s of real time, which real sockets need. */
 export async function eventually(
-  condition: () => boolean,
-  everyMs = 10,
+  holds: () => boolean | Promise<boolean>,
+  what: string = String(holds),
 ): Promise<void> {
   const end = Date.now() + 20_000;
-  while (!condition()) {
-    if (Date.now() > end) throw new Error(`Never held: ${condition}`);
-    await new Promise(resolve => setTimeout(resolve, everyMs));
+  while (!(await holds())) {
+    if (Date.now() > end) throw new Error(`Never seen: ${what}`);
+    await new Promise(resolve => setTimeout(resolve, 5));
   }
 }

@@ -1,17 +1,10 @@
-import {
-  BackendFeature,
-  createBackendModule,
-} from '@backstage/backend-plugin-api';
+import { BackendFeature } from '@backstage/backend-plugin-api';
 import {
   mockCredentials,
   mockServices,
   startTestBackend,
 } from '@backstage/backend-test-utils';
-import kubernetesPlugin from '@backstage/plugin-kubernetes-backend';
-import {
-  AuthenticationStrategy,
-  kubernetesAuthStrategyExtensionPoint,
-} from '@backstage/plugin-kubernetes-node';
+import { AuthenticationStrategy } from '@backstage/plugin-kubernetes-node';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { JsonObject } from '@backstage/types';
@@ -20,6 +13,7 @@ import {
   GATEWAY_SUBJECT,
 } from '@stateful-apps/backstage-plugin-node';
 import gatewayModule from '..';
+import { kubernetesFeatures } from './kubernetesFeatures';
 import { Message, send } from './send';
 
 /** The authorization header that the gateway's client sends. */
@@ -38,9 +32,6 @@ export async function startStack(options: {
   getCredential?: AuthenticationStrategy['getCredential'];
   features?: BackendFeature[];
 }) {
-  const getCredential =
-    options.getCredential ??
-    (async () => ({ type: 'bearer token' as const, token: 'reading' }));
   const audit = mockServices.auditor.mock({
     createEvent: jest.fn(async () => ({
       success: jest.fn(async () => {}),
@@ -49,39 +40,8 @@ export async function startStack(options: {
   });
   const backend = await startTestBackend({
     features: [
-      kubernetesPlugin,
+      ...kubernetesFeatures(options),
       catalogServiceMock.factory(),
-      // The built-in strategies import an ES module on first use, which Jest
-      // cannot do.
-      createBackendModule({
-        pluginId: 'kubernetes',
-        moduleId: 'test-strategy',
-        register(env) {
-          env.registerInit({
-            deps: { strategies: kubernetesAuthStrategyExtensionPoint },
-            async init({ strategies }) {
-              for (const provider of ['test', 'oidc', 'localKubectlProxy']) {
-                strategies.addAuthStrategy(provider, {
-                  getCredential,
-                  validateCluster: () => [],
-                  presentAuthMetadata: () => ({}),
-                });
-              }
-            },
-          });
-        },
-      }),
-      mockServices.rootConfig.factory({
-        data: {
-          kubernetes: {
-            serviceLocatorMethod: { type: 'multiTenant' },
-            clusterLocatorMethods: [
-              { type: 'config', clusters: options.clusters },
-            ],
-          },
-          ...options.config,
-        },
-      }),
       // The real service would call a permission backend if permissions are
       // enabled.
       mockServices.permissions.factory({ result: AuthorizeResult.ALLOW }),

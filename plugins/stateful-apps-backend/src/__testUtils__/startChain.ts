@@ -1,15 +1,11 @@
-import {
-  BackendFeature,
-  createBackendModule,
-} from '@backstage/backend-plugin-api';
+import { BackendFeature } from '@backstage/backend-plugin-api';
 import { mockServices, startTestBackend } from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import kubernetesPlugin from '@backstage/plugin-kubernetes-backend';
-import { kubernetesAuthStrategyExtensionPoint } from '@backstage/plugin-kubernetes-node';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { JsonObject } from '@backstage/types';
 import gatewayModule from '@stateful-apps/backstage-plugin-kubernetes-backend-module';
 import { PracticeCluster, StandardUser } from 'practice-cluster';
+import { kubernetesFeatures } from '../gateway/__testUtils__/gatewayUtils';
 import { statefulAppsPlugin } from '../plugin';
 
 export const BACKUP_KEY = 'a key of at least 32 characters, and more';
@@ -29,6 +25,8 @@ export async function startChain(
     features?: BackendFeature[];
     /** Enables backups, with these settings of `statefulApps.backups`. */
     backups?: JsonObject;
+    /** `backend.database`, for a real database service among the features. */
+    database?: JsonObject;
     /** Replace the empty catalog and the policy that allows everything. */
     catalog?: BackendFeature;
     permissions?: BackendFeature;
@@ -37,52 +35,27 @@ export async function startChain(
   const { read = 'read', probe = 'probe', consul, features = [] } = options;
   const backend = await startTestBackend({
     features: [
-      kubernetesPlugin,
       gatewayModule,
       statefulAppsPlugin,
       ...features,
       options.catalog ?? catalogServiceMock.factory({ entities: [] }),
       options.permissions ??
         mockServices.permissions.factory({ result: AuthorizeResult.ALLOW }),
-      // The stock strategies load an ES module on first use, which Jest cannot
-      // do.
-      createBackendModule({
-        pluginId: 'kubernetes',
-        moduleId: 'practice-strategy',
-        register(env) {
-          env.registerInit({
-            deps: { strategies: kubernetesAuthStrategyExtensionPoint },
-            async init({ strategies }) {
-              strategies.addAuthStrategy('practice', {
-                getCredential: async () => ({
-                  type: 'bearer token',
-                  token: cluster.tokens[read],
-                }),
-                validateCluster: () => [],
-                presentAuthMetadata: () => ({}),
-              });
-            },
-          });
-        },
-      }),
-      mockServices.rootConfig.factory({
-        data: {
-          kubernetes: {
-            serviceLocatorMethod: { type: 'multiTenant' },
-            clusterLocatorMethods: [
-              {
-                type: 'config',
-                clusters: [
-                  {
-                    name: 'practice',
-                    url: cluster.url,
-                    authProvider: 'practice',
-                    skipMetricsLookup: true,
-                  },
-                ],
-              },
-            ],
+      ...kubernetesFeatures({
+        clusters: [
+          {
+            name: 'practice',
+            url: cluster.url,
+            authProvider: 'test',
+            skipMetricsLookup: true,
           },
+        ],
+        getCredential: async () => ({
+          type: 'bearer token',
+          token: cluster.tokens[read],
+        }),
+        config: {
+          ...(options.database && { backend: { database: options.database } }),
           permission: { enabled: true },
           statefulApps: {
             create: {

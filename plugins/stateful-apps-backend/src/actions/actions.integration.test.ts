@@ -18,7 +18,7 @@ import request from 'supertest';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
-import { eventually } from '../gateway/__testUtils__/eventually';
+import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 
 const ACTIONS = '/.backstage/actions/v1/actions';
 const ALLOW: PolicyDecision = { result: AuthorizeResult.ALLOW };

@@ -4,7 +4,7 @@ import { expectDescribed } from '../__testUtils__/openApi';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { SseReader } from '../__testUtils__/SseReader';
 import { startPlugin } from '../__testUtils__/startPlugin';
-import { eventually } from '../gateway/__testUtils__/eventually';
+import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 
 const APP = '/apps/one/course/web';
 const APP_EVENTS = '/apps/{cluster}/{namespace}/{name}/events';

@@ -4,7 +4,7 @@ import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { expectDescribed } from '../__testUtils__/openApi';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
-import { eventually } from '../gateway/__testUtils__/eventually';
+import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 
 const TIMELINE = '/apps/{cluster}/{namespace}/{name}/timeline';
 const PATH = '/apps/one/course/web';

@@ -1,4 +1,4 @@
-import { eventually } from './__testUtils__/eventually';
+import { eventually } from './__testUtils__/gatewayUtils';
 import { FakeApiServer } from './__testUtils__/FakeApiServer';
 import { freePort } from './__testUtils__/freePort';
 import { pod } from './__testUtils__/objects';
@@ -168,10 +168,10 @@ describe('GatewayClient', () => {
   it('says what to install if the gateway is missing', async () => {
     const gateway = await start({ features: [] });
     for (const attempt of [
-      gateway.listClusters(),
-      gateway.list('fake', 'pods'),
+      () => gateway.listClusters(),
+      () => gateway.list('fake', 'pods'),
     ]) {
-      await expect(attempt).rejects.toMatchObject({
+      await expect(attempt()).rejects.toMatchObject({
         reason: 'gateway-missing',
         message: expect.stringMatching(
           /no gateway .*\(404\).*Add @stateful-apps\/backstage-plugin-kubernetes-backend-module.*createGatewayRouter/,

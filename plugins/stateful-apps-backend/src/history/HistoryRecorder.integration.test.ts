@@ -7,7 +7,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
-import { eventually } from '../gateway/__testUtils__/eventually';
+import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 import { openDatabase } from '../lib/database/openDatabase';
 import { DatabaseHistoryStore } from './DatabaseHistoryStore';
 import { HistoryRecorder } from './HistoryRecorder';

@@ -1,7 +1,7 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { AppInputs } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
-import { eventually } from '../gateway/__testUtils__/eventually';
+import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 import { openDatabase } from '../lib/database/openDatabase';
 import { Lineages } from './Lineages';
 

@@ -11,7 +11,7 @@ import http from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseVolumeStats } from './parseVolumeStats';
-import { eventually } from '../gateway/__testUtils__/eventually';
+import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 import { FakeApiServer } from '../gateway/__testUtils__/FakeApiServer';
 import { freePort } from '../gateway/__testUtils__/freePort';
 import { startGateway } from '../gateway/__testUtils__/startGateway';

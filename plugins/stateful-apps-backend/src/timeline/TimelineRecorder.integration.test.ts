@@ -1,7 +1,7 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { AppInputs, assessApp } from '@stateful-apps/backstage-plugin-common';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
-import { eventually } from '../gateway/__testUtils__/eventually';
+import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 import { openDatabase } from '../lib/database/openDatabase';
 import { DatabaseTimelineStore } from './DatabaseTimelineStore';
 import { TimelineRecorder, TimelineUpdate } from './TimelineRecorder';

@@ -11,7 +11,7 @@ import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { expectDescribed } from '../__testUtils__/openApi';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
-import { eventually } from '../gateway/__testUtils__/eventually';
+import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 
 const APP = '/apps/{cluster}/{namespace}/{name}';
 const WEB = '/apps/one/course/web';

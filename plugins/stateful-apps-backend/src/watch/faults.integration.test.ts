@@ -1,4 +1,4 @@
-import { eventually } from '../gateway/__testUtils__/eventually';
+import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 import { pod, statefulSet } from '../gateway/__testUtils__/objects';
 import { WatchHarness } from './__testUtils__/WatchHarness';
 

@@ -1,22 +1,18 @@
 import {
   BackendFeature,
   coreServices,
-  createBackendModule,
   createBackendPlugin,
 } from '@backstage/backend-plugin-api';
 import { createBackend } from '@backstage/backend-defaults';
 import { mockServices, startTestBackend } from '@backstage/backend-test-utils';
-import kubernetesPlugin from '@backstage/plugin-kubernetes-backend';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import {
-  AuthenticationStrategy,
-  kubernetesAuthStrategyExtensionPoint,
-} from '@backstage/plugin-kubernetes-node';
+import { AuthenticationStrategy } from '@backstage/plugin-kubernetes-node';
 import gatewayModule from '@stateful-apps/backstage-plugin-kubernetes-backend-module';
 import { JsonObject } from '@backstage/types';
 import { CreateGatewayClient } from '../CreateGatewayClient';
 import { GatewayClient } from '../GatewayClient';
 import { RepairGatewayClient } from '../RepairGatewayClient';
+import { kubernetesFeatures } from './gatewayUtils';
 
 /** The Kubernetes plugin with the gateway module, and this plugin's clients. */
 export async function startGateway(options: {
@@ -38,42 +34,9 @@ export async function startGateway(options: {
   let createGateway: CreateGatewayClient | undefined;
   let repairGateway: RepairGatewayClient | undefined;
   const features = [
-    kubernetesPlugin,
+    ...kubernetesFeatures({ ...options, ...options.strategy }),
     ...(options.features ?? [gatewayModule]),
     catalogServiceMock.factory(),
-    // The stock strategies load an ES module on first use, which Jest cannot
-    // do.
-    createBackendModule({
-      pluginId: 'kubernetes',
-      moduleId: 'test-strategy',
-      register(env) {
-        env.registerInit({
-          deps: { strategies: kubernetesAuthStrategyExtensionPoint },
-          async init({ strategies }) {
-            strategies.addAuthStrategy('test', {
-              getCredential: async () => ({
-                type: 'bearer token',
-                token: 'reading',
-              }),
-              ...options.strategy,
-              validateCluster: () => [],
-              presentAuthMetadata: () => ({}),
-            });
-          },
-        });
-      },
-    }),
-    mockServices.rootConfig.factory({
-      data: {
-        kubernetes: {
-          serviceLocatorMethod: { type: 'multiTenant' },
-          clusterLocatorMethods: [
-            { type: 'config', clusters: options.clusters },
-          ],
-        },
-        ...options.config,
-      },
-    }),
     createBackendPlugin({
       pluginId: 'stateful-apps',
       register(env) {

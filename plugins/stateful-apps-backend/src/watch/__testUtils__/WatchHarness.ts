@@ -6,7 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { ManualClock } from '../../__testUtils__/ManualClock';
-import { eventually } from '../../gateway/__testUtils__/eventually';
+import { eventually } from '../../gateway/__testUtils__/gatewayUtils';
 import { FakeApiServer } from '../../gateway/__testUtils__/FakeApiServer';
 import { startGateway } from '../../gateway/__testUtils__/startGateway';
 import { DefaultClusterWatcher } from '../DefaultClusterWatcher';
