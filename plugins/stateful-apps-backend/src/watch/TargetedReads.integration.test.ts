@@ -149,6 +149,7 @@ describe('a pod that leaves the watch', () => {
 
     await until(() => !hasLabels(), 'the relist', 500);
     await rig.hasPods('web-0-uid', 'web-1-uid');
+    expect(hasLabels()).toBe(false);
   });
 
   it('is no longer polled once it has the label again', async () => {

@@ -9,7 +9,10 @@ export interface NamedDigest {
 
 /** A service instance in the catalog. @internal */
 export interface CatalogService {
+  /** For reports: the service with its node and address. */
   name: string;
+  /** The service that this is an instance of. */
+  service: string;
   /** The `address:port` that the catalog serves. */
   endpoint: string;
   /** Whether one of its own checks is critical. */

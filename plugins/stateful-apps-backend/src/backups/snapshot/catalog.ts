@@ -27,6 +27,7 @@ export function addRegistration(
     }
     keep(node.services, text(service, 'ID'), {
       name: serviceName(fields),
+      service: text(service, 'Service'),
       endpoint: endpointOf(fields),
       isFailing: false,
     });

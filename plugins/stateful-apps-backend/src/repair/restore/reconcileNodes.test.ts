@@ -141,6 +141,8 @@ describe('the catalog after a restore', () => {
     ['its service', { Address: db.Address }, { Address: '192.0.2.9' }],
     ['its node', { Address: '192.0.2.9' }, {}],
     ['a new node ID', { ID: 'db-2', Address: '192.0.2.9' }, {}],
+    ['a new node', { Node: 'db-2', ID: 'db-2', Address: '192.0.2.9' }, {}],
+    ['a new instance ID', {}, { ID: 'sql-2', Address: '192.0.2.9' }],
   ])('names an external instance that moved with %s', async (_, node, sql) => {
     const rig = await restored(
       [...servers, ...nodeRecords(db, { services: ['sql'], isExternal: true })],

@@ -1,5 +1,9 @@
 import { holderOf } from '../../backups/restoreWarnings';
-import { CatalogEntry, SnapshotState } from '../../backups/SnapshotState';
+import {
+  CatalogEntry,
+  CatalogService,
+  SnapshotState,
+} from '../../backups/SnapshotState';
 
 /** What a whole restore brings back although the live cluster knows that it is over. @internal */
 export interface Leftovers {
@@ -39,7 +43,7 @@ export function findLeftovers(
       .map(([key]) => `${key} (${holderOf(backup, key)})`),
     staleServices: [],
     failingServices: [],
-    movedServices: [],
+    movedServices: findMovedServices(backup, live),
   };
   const isOfController = (it: CatalogEntry) => it.isSynced && !it.hasAgent;
   const hasController = [...live.catalog.values()].some(isOfController);
@@ -57,14 +61,37 @@ export function findLeftovers(
       if (isServed(current, serviceId, endpoint)) continue;
       if (!current || current.isSynced) {
         leftovers.staleServices.push({ node, serviceId });
-        continue;
+      } else if (current.services.get(serviceId)?.endpoint === endpoint) {
+        leftovers.failingServices.push(name);
       }
-      const now = current.services.get(serviceId);
-      if (now?.endpoint === endpoint) leftovers.failingServices.push(name);
-      else if (now) leftovers.movedServices.push(name);
     }
   }
   return leftovers;
+}
+
+/**
+ * External instances whose service has lost their address and gained another.
+ * The node and the instance ID often change with the address, so they are ignored.
+ */
+function findMovedServices(
+  backup: SnapshotState,
+  live: SnapshotState,
+): string[] {
+  const instancesOf = ({ catalog }: SnapshotState) =>
+    [...catalog.values()].flatMap(({ services }) => [...services.values()]);
+  const keyOf = (it: CatalogService) => `${it.endpoint} ${it.service}`;
+  const saved = new Set(instancesOf(backup).map(keyOf));
+  const running = instancesOf(live);
+  const current = new Set(running.map(keyOf));
+  const withNewAddress = new Set(
+    running.filter(it => !saved.has(keyOf(it))).map(it => it.service),
+  );
+  return [...backup.catalog.values()]
+    .filter(node => !node.hasAgent && !node.isSynced && !node.isFailing)
+    .flatMap(({ services }) => [...services.values()])
+    .filter(it => !it.isFailing && !current.has(keyOf(it)))
+    .filter(it => withNewAddress.has(it.service))
+    .map(it => it.name);
 }
 
 /** Whether the catalog serves this instance as passing, at this address. @internal */

@@ -136,7 +136,7 @@ export function recreateStep(
       recreateCommand('StatefulSet', after),
     ],
     expects:
-      'The pods keep running. Continue right away: until every pod has its PVC, a lost pod may not be recreated.',
+      '"replaced", and the pods keep running. If the dry run fails, stop here: the StatefulSet is unchanged. Otherwise continue right away: until every pod has its PVC, a lost pod may not be recreated.',
     isPointOfNoReturn: true,
     action: { type: 'recreate-set', setUid: uid, generation, storage },
   };
