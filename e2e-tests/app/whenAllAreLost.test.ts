@@ -40,6 +40,8 @@ test('what happens if we lose a pod, two, three', async ({
     await expect(board.reason('QuorumLost')).toBeVisible(NOTICED);
     await expect(board.root).toContainText(/consul-0 has .*data/);
     await expect(board.cell('Pod', 2)).toContainText('Running, ready', NOTICED);
+    await expect(board.cell('Member', 2)).toContainText('not in Raft', NOTICED);
+    await expect(board.cell('Member', 0)).not.toContainText('leader,', NOTICED);
     await expectAccessible();
     await picture('lost-two');
     await board.tab('Raft').click();
