@@ -32,6 +32,7 @@ export interface RepairNote {
    * - `safety-backup-taken`, `safety-backup-failed`: the result of the backup before a restore.
    * - `restore-compared`: the backup was compared with the cluster just before the restore.
    * - `keys-held`: a restore of selected keys left locked keys alone.
+   * - `clients-unknown`: after a restore into new servers, client agents may lack a server.
    * - `restore-sent`: a backup is about to be sent to Consul.
    * - `restore-abandoned`: the restore did not take effect and is not retried.
    * - `backup-refused`: the backup failed verification, or Consul refused it.
@@ -45,6 +46,7 @@ export interface RepairNote {
     | 'safety-backup-failed'
     | 'restore-compared'
     | 'keys-held'
+    | 'clients-unknown'
     | 'restore-sent'
     | 'restore-abandoned'
     | 'backup-refused';

@@ -162,13 +162,15 @@ describe('the catalog after a restore', () => {
 
   it('does not warn of unknown client agents while a server has survived', async () => {
     const rig = await restored(servers, servers, [member(server)]);
-    expect(await rig.perform(RECONCILE)).toBe('No client agent is a member.');
+    await rig.perform(RECONCILE);
+    expect(rig.report).not.toContain('joined after the backup');
   });
 
   describe('and the loss of all servers', () => {
     it('warns of client agents that are newer than the backup', async () => {
       const rig = await restored(servers, [], [member(newServer)]);
-      expect(await rig.perform(RECONCILE)).toContain('joined after the backup');
+      await rig.perform(RECONCILE);
+      expect(rig.report).toContain('joined after the backup');
     });
 
     it('keeps an agent whose pod still has its address', async () => {

@@ -66,6 +66,14 @@ export const reconcileNodes: ActionHandler<'reconcile-nodes'> = async (
     clients,
   );
 
+  // One connected client would spread the new servers to all others by gossip.
+  if (isNewPool && clients.length + unreached.length === 0) {
+    await context.note(
+      'No client agent was found. If any joined after the backup, restart those that log "No known Consul servers".',
+      { code: 'clients-unknown' },
+    );
+  }
+
   const isUnknown =
     !leftovers && [...catalog.values()].some(it => it.services.size > 0);
   const left: Array<[string, string[], string]> = [
@@ -106,9 +114,6 @@ export const reconcileNodes: ActionHandler<'reconcile-nodes'> = async (
       !isOwn &&
         unreached.length > 0 &&
         'The backup may be of another cluster, so its client agents were not contacted. Restart client agents that have no servers.',
-      isNewPool &&
-        clients.length + unreached.length === 0 &&
-        'The new servers do not know client agents that joined after the backup. Restart any that logs "No known Consul servers".',
       ...found.map(([what, names, fix]) => `${what}: ${count(names)}. ${fix}`),
       isUnknown &&
         'The cluster could not be compared before the restore. Check the catalog for service instances that have ended since the backup.',

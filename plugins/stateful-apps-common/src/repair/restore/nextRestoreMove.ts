@@ -96,15 +96,15 @@ const FOLLOW_UPS: Partial<Record<RestoreWarning['code'], string>> = {
 /** Says "verified" only if no step left work to an operator. */
 function describeResult(run: RepairRun): string {
   const left = unfinishedWork(run);
-  const held = run.steps
-    .flatMap(({ notes }) => notes)
-    .findLast(({ code }) => code === 'keys-held');
+  const notes = run.steps.flatMap(step => step.notes);
+  const held = notes.findLast(({ code }) => code === 'keys-held');
   const result = held
     ? 'The selected keys that are not locked were restored and verified.'
     : 'The backup was restored and verified.';
   return [
     left ? `The data was restored, but work is left to do. ${left}` : result,
     held?.text,
+    notes.findLast(({ code }) => code === 'clients-unknown')?.text,
     ...(run.changes?.warnings ?? []).map(({ code }) => FOLLOW_UPS[code]),
   ]
     .filter(Boolean)
