@@ -52,9 +52,12 @@ export async function repairedInPlace(run: Run): Promise<void> {
       const leader = await leaderOf(bench);
       const other = SERVERS.find(pod => pod !== leader)!;
       const nodeId = await bench.nodeIdOf(other);
-      await bench.command(leader, { command: 'remove-peer', nodeId });
-      const peers = await bench.consul(leader, ...LIST_PEERS);
-      if (peers.includes(nodeId)) throw new Error(`${other} is in raft.`);
+      // Once a minute the leader adds running servers back, at times before the check.
+      await eventually(60_000, async () => {
+        await bench.command(leader, { command: 'remove-peer', nodeId });
+        const peers = await bench.consul(leader, ...LIST_PEERS);
+        if (peers.includes(nodeId)) throw new Error(`${other} is in Raft.`);
+      });
       await bench.command(leader, { command: 'force-leave', member: other });
     });
   } finally {
