@@ -57,6 +57,20 @@ describe('CauseReader', () => {
     expect(logs.asked).toMatchObject([{ previous: true, tailLines: 200 }]);
   });
 
+  it('keeps the first and the last time of a probe error', () => {
+    const inputs = loadFixture('crash-loop');
+    const podUid = inputs.pods[0].uid;
+    const times = ['2026-11-22T09:00:00.000Z', '2026-11-22T09:00:07.000Z'];
+    const view = assessApp(inputs, 1);
+    for (const at of times) {
+      const probe = { kind: 'web', podUid, at, errors: [{ message: FULL }] };
+      reader.observe({ ...inputs, probes: new Map([[podUid, probe]]) }, view);
+    }
+    expect(reader.of(inputs.ref)).toMatchObject([
+      { since: times[0], at: times[1] },
+    ]);
+  });
+
   it('stops reading at 256 KiB', async () => {
     const inputs = crashing(...Array(100).fill('x'.repeat(4000)), FULL);
     await watch(inputs, 15);

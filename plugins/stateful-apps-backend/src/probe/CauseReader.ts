@@ -179,7 +179,8 @@ function remember(app: UnhealthyApp, found: readonly CauseSighting[]): void {
   for (const sighting of found) {
     const { podUid, container, source, code, peerUid } = sighting;
     const key = [podUid, container, source, code, peerUid].join(' ');
-    app.sightings.set(key, sighting);
+    const since = app.sightings.get(key)?.since ?? sighting.at;
+    app.sightings.set(key, { ...sighting, since });
   }
 }
 

@@ -52,6 +52,8 @@ export interface CauseSighting {
   peerUid?: string;
   /** When it was last reported, ISO 8601. */
   at: string;
+  /** When it was first reported in this outage, ISO 8601. Default: `at`. */
+  since?: string;
 }
 
 /** The Lease that a node's kubelet renews as its heartbeat. @public */

@@ -92,6 +92,22 @@ describe('a known cause', () => {
   });
 
   it.each([
+    [1, false],
+    [5, true],
+  ])(
+    'of one server that rejected probes for %i s is the connection limit: %s',
+    (seconds, isLimit) => {
+      const inputs = readRecording('connection-limit');
+      for (const probe of inputs.probes.values()) probe.errors = [];
+      const [first] = inputs.causes;
+      const since = new Date(Date.parse(first.at) - seconds * 1000);
+      inputs.causes = [{ ...first, since: since.toISOString() }];
+      const { reason } = assessApp(inputs, 1).verdict;
+      expect(reason === 'AccessPrevented').toBe(isLimit);
+    },
+  );
+
+  it.each([
     [10, true],
     [600, false],
   ])('in an event from %i s ago is named: %s', (seconds, isNamed) => {

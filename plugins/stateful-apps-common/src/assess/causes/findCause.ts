@@ -65,6 +65,23 @@ function appliesNow(
   );
 }
 
+const BURST_MS = 5_000;
+
+/**
+ * A server that resumes after a hang accepts all connections that were waiting,
+ * and rejects probes for a moment. A real limit lasts, or affects several servers.
+ */
+function isBurst(
+  { code, podUid, at, since = at }: CauseSighting,
+  all: readonly CauseSighting[],
+): boolean {
+  return (
+    CAUSES[code as CauseCode].blocksProbes === true &&
+    Date.parse(at) - Date.parse(since) < BURST_MS &&
+    all.every(it => it.code !== code || it.podUid === podUid)
+  );
+}
+
 function fromSighting(
   context: AssessContext,
   slot: IdentitySlot,
@@ -115,7 +132,7 @@ export function findCause(
   const sightings = [...causesInProbes(inputs), ...(inputs.causes ?? [])];
   return firstOf([
     ...sightings
-      .filter(it => appliesNow(context, slot, it))
+      .filter(it => appliesNow(context, slot, it) && !isBurst(it, sightings))
       .map(it => fromSighting(context, slot, it)),
     ...fromEvents(context, slot),
   ]);
