@@ -122,20 +122,26 @@ describe('the catalog after a restore', () => {
     ]);
   });
 
-  it('keeps external instances, and names one that was failing', async () => {
-    const external = (...services) => [
-      ...servers,
-      ...nodeRecords(db, { services, isExternal: true }),
-    ];
-    const rig = await restored(
-      external('deleted', 'sql'),
-      external({ Service: 'sql', Status: 'critical' }),
-      [member(server)],
-    );
-    await expect(rig.perform(RECONCILE)).rejects.toThrow(UnfinishedError);
-    expect(rig.report).toContain('backup: 1 (sql on db at 192.0.2.1:80)');
-    expect(rig.sent('deregister-services')).toEqual([]);
-  });
+  it.each([
+    ['the same', db],
+    ['a new', { ...db, ID: 'db-2' }],
+  ])(
+    'keeps external instances, and names one that was failing under %s node ID',
+    async (_, liveNode) => {
+      const external = (node, ...services) => [
+        ...servers,
+        ...nodeRecords(node, { services, isExternal: true }),
+      ];
+      const rig = await restored(
+        external(db, 'deleted', 'sql'),
+        external(liveNode, { Service: 'sql', Status: 'critical' }),
+        [member(server)],
+      );
+      await expect(rig.perform(RECONCILE)).rejects.toThrow(UnfinishedError);
+      expect(rig.report).toContain('backup: 1 (sql on db at 192.0.2.1:80)');
+      expect(rig.sent('deregister-services')).toEqual([]);
+    },
+  );
 
   it.each([
     ['its service', { Address: db.Address }, { Address: '192.0.2.9' }],
