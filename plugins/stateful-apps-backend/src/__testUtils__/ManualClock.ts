@@ -57,6 +57,19 @@ export class ManualClock implements Clock {
     await settle();
   }
 
+  /** Advances in steps until `found` settles. Sockets need real time between the steps. */
+  async advanceUntil<T>(found: Promise<T>, stepMs = 20): Promise<T> {
+    let waiting = true;
+    const result = found.finally(() => {
+      waiting = false;
+    });
+    while (waiting) {
+      await this.advance(stepMs);
+      await new Promise(resolve => setTimeout(resolve, 2));
+    }
+    return result;
+  }
+
   #next(end: number): Task | undefined {
     let first: Task | undefined;
     for (const task of this.#tasks) {

@@ -19,6 +19,7 @@ import { expectDescribed } from '../__testUtils__/openApi';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { SseReader } from '../__testUtils__/SseReader';
 import { startPlugin } from '../__testUtils__/startPlugin';
+import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 
 const APP = '/apps/one/course/web';
 const LOGS = '/apps/{cluster}/{namespace}/{name}/logs';
@@ -59,30 +60,9 @@ describe('the logs of an app', () => {
     return reader;
   }
 
-  /**
-   * Waits for `found`. Sockets need real time, and merging needs the clock to
-   * advance.
-   */
-  async function until<T>(found: Promise<T>): Promise<T> {
-    let waiting = true;
-    const result = found.finally(() => {
-      waiting = false;
-    });
-    while (waiting) {
-      await clock.advance(20);
-      await new Promise(resolve => setTimeout(resolve, 2));
-    }
-    return result;
-  }
-
-  /** Waits in real time for a condition that no message reports. */
-  async function eventually(holds: () => boolean): Promise<void> {
-    await until(
-      (async () => {
-        while (!holds()) await new Promise(resolve => setTimeout(resolve, 5));
-      })(),
-    );
-  }
+  const until = found => clock.advanceUntil(found);
+  const streamsOpen = count =>
+    until(eventually(() => gateway.logs.open === count));
 
   async function logs(query = ''): Promise<LogsView> {
     const answer = fetch(`${plugin.url}${APP}/logs${query}`);
@@ -200,7 +180,7 @@ describe('the logs of an app', () => {
     for (const reader of many) await entriesUntil(reader, 'fourth');
     expect(gateway.logs.asked).toHaveLength(2);
     for (const reader of many) reader.close();
-    await eventually(() => gateway.logs.open === 0);
+    await streamsOpen(0);
     expect(gateway.logs.asked).toHaveLength(2);
   });
 
@@ -230,11 +210,11 @@ describe('the logs of an app', () => {
     const reader = read();
     await entriesUntil(reader, 'fourth');
     gateway.logs.cut();
-    await eventually(() => gateway.logs.open === 0);
+    await streamsOpen(0);
     // In the same second as the last line, which the API server sends again.
     gateway.logs.write('web-0', at('03.000000000Z'), 'written meanwhile');
     gateway.logs.write('web-1', at('02.000000001Z'), 'so was this');
-    await eventually(() => gateway.logs.open === 2);
+    await streamsOpen(2);
     gateway.logs.write('web-0', at('09Z'), 'last');
     const all = await entriesUntil(reader, 'last');
     expect([...all].sort()).toEqual(
@@ -308,7 +288,7 @@ describe('the logs of an app', () => {
       read('', path, `user:default/reader-${index % 5}`),
     );
     for (const reader of open) await until(reader.next());
-    await eventually(() => gateway.logs.open === 50);
+    await streamsOpen(50);
 
     const refused = await until(fetch(`${plugin.url}${last}/logs`));
     const body = await refused.json();
@@ -327,7 +307,7 @@ describe('the logs of an app', () => {
       status = retry.status;
     }
     expect(status).toBe(200);
-    await eventually(() => gateway.logs.open === 50);
+    await streamsOpen(50);
   });
 
   it('are limited to 10 apps per user', async () => {

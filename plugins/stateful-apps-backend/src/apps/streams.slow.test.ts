@@ -25,21 +25,7 @@ describe('the event streams', () => {
     return reader;
   }
 
-  /**
-   * Waits for `found`. Sockets need real time, and assessments need the clock
-   * to advance.
-   */
-  async function until<T>(found: Promise<T>): Promise<T> {
-    let waiting = true;
-    const result = found.finally(() => {
-      waiting = false;
-    });
-    while (waiting) {
-      await clock.advance(20);
-      await new Promise(resolve => setTimeout(resolve, 2));
-    }
-    return result;
-  }
+  const until = found => clock.advanceUntil(found);
 
   /** Checks the time between heartbeats by the timestamps that the backend gives them. */
   async function expectHeartbeatsEach10s(reader: SseReader) {

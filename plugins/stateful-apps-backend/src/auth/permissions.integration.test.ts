@@ -77,17 +77,7 @@ describe('permissions', () => {
     return body.items.map((it: any) => parseAppId(it.id).name);
   }
 
-  async function until<T>(found: Promise<T>): Promise<T> {
-    let waiting = true;
-    const result = found.finally(() => {
-      waiting = false;
-    });
-    while (waiting) {
-      await clock.advance(500);
-      await new Promise(resolve => setTimeout(resolve, 2));
-    }
-    return result;
-  }
+  const until = found => clock.advanceUntil(found, 500);
 
   beforeEach(async () => {
     decision = ALLOW;
