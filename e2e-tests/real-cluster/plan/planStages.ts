@@ -263,7 +263,7 @@ export function planStages(
   scenarios: readonly PlannedStage[],
   named: readonly string[] = [],
 ): PlannedStage[] {
-  // Too long for every smoke run, but available without `--full`, which writes to the docs.
+  // Too long for every smoke run, but `--stages` can select them without `--full`.
   const onRequest = [
     BACKUPS,
     RESTRICTED,

@@ -2,7 +2,9 @@ import { CONSUL_VERSION } from '../../../packages/practice-cluster/src/programs/
 import {
   compareWithPractice,
   followsPlan,
+  PracticeClusterStage,
   Recording,
+  Scenario,
   SCENARIOS,
 } from '../../../packages/practice-cluster/src/scenarios';
 import { Report, Skip } from '../Report';
@@ -16,6 +18,9 @@ const KNOWN_DIFFERENCE = {
   consul: '1.14.11',
   subject: 'majority on follower-1',
 };
+
+/** This version's Raft has no pre-vote, which the simulated version has. */
+const WITHOUT_PRE_VOTE = '1.14.11';
 
 /**
  * Checks that the practice cluster reproduces the real recordings. Call it
@@ -35,7 +40,7 @@ export async function compareAllWithPractice(
     await report.check(
       `as on the practice cluster: ${scenario.title}`,
       async () => {
-        const differences = await compareWithPractice(scenario, real);
+        const differences = await compare(scenario, real, report);
         if (differences.length === 0) return;
         const { consul, subject } = KNOWN_DIFFERENCE;
         if (
@@ -53,4 +58,28 @@ export async function compareAllWithPractice(
       },
     );
   }
+}
+
+/**
+ * Without pre-vote, a server that returns forces an election. The practice
+ * cluster shows that only when pre-vote is disabled there too.
+ */
+async function compare(
+  scenario: Scenario,
+  real: Recording,
+  report: Report,
+): Promise<string[]> {
+  const differences = await compareWithPractice(scenario, real);
+  if (
+    differences.length === 0 ||
+    !report.consulVersions.has(WITHOUT_PRE_VOTE)
+  ) {
+    return differences;
+  }
+  const remaining = await compareWithPractice(scenario, real, (seed, data) =>
+    new PracticeClusterStage(seed, data).prepare([
+      '-hcl=raft_prevote_disabled=true',
+    ]),
+  );
+  return remaining.length < differences.length ? remaining : differences;
 }

@@ -90,12 +90,23 @@ export class PracticeClusterStage implements ClusterStage {
     });
   }
 
-  /** Brings the app to a healthy state, with the requested kind of storage. */
-  async prepare(): Promise<this> {
+  /**
+   * Brings the app to a healthy state, with the requested kind of storage.
+   *
+   * @param extraArgs - Appended to the arguments of the app's first container.
+   */
+  async prepare(extraArgs: readonly string[] = []): Promise<this> {
     const { store } = this.world;
     store.create('poddisruptionbudgets', budgetOf(this.set));
     if (this.data === 'emptyDir') {
       await this.act({ kind: 'patch-set', patch: EMPTY_DIR });
+    }
+    if (extraArgs.length > 0) {
+      store.update('statefulsets', NAMESPACE, this.set, draft => {
+        draft.spec.template.spec.containers[0].args.push(...extraArgs);
+      });
+    }
+    if (this.data === 'emptyDir' || extraArgs.length > 0) {
       const pods = (await this.pods()).map(({ metadata }) => metadata.name);
       await this.act({ kind: 'delete-pods', pods, graceSeconds: 0 });
       await this.pass(REST_MS);

@@ -100,6 +100,7 @@ export class Agent implements LocalAgent {
         random,
         log: this.log,
         files: disk.raft,
+        preVoteDisabled: config.raftPreVoteDisabled,
         reach: server => this.reach(server),
         onLeadership: gained => this.onLeadership(gained),
         onNewLeader: leader => this.onNewLeader(leader.id),

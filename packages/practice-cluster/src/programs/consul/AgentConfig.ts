@@ -20,6 +20,7 @@ export interface AgentConfig {
   /** `-dev`: a single server that stores nothing on disk. */
   dev: boolean;
   leaveOnTerminate: boolean;
+  raftPreVoteDisabled: boolean;
   /** Base64; undefined if gossip is not encrypted. */
   gossipKey: string | undefined;
   /** For RPC between agents. */

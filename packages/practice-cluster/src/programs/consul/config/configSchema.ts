@@ -83,6 +83,7 @@ export const configSchema: SettingSchema = {
   },
   primary_datacenter: 'any',
   raft_logstore: 'any',
+  raft_prevote_disabled: 'bool',
   retry_interval: 'any',
   retry_join: 'strings',
   retry_max: 'any',

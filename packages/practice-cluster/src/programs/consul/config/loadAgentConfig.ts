@@ -50,6 +50,7 @@ export function loadAgentConfig(
     ui: dev || (read.flag('ui_config.enabled') ?? read.flag('ui') ?? false),
     dev,
     leaveOnTerminate: read.flag('leave_on_terminate') ?? !server,
+    raftPreVoteDisabled: read.flag('raft_prevote_disabled') ?? false,
     gossipKey: gossipKey(read.text('encrypt')),
     rpcTls: loadTls(read, 'internal_rpc', files),
     httpsTls: loadTls(read, 'https', files),

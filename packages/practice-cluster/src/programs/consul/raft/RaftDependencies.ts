@@ -22,6 +22,11 @@ export interface RaftDependencies {
   random: Random;
   log: AgentLog;
   files: RaftFiles;
+  /**
+   * Without pre-vote, a server that is cut off keeps raising its term, and
+   * deposes the leader when it returns.
+   */
+  preVoteDisabled?: boolean;
   reach(server: RaftServer): Reached;
   onLeadership(gained: boolean): void;
   onNewLeader(leader: { id: string; address: string }): void;

@@ -290,7 +290,9 @@ export class RaftNode implements Raft, RaftPeer {
       this.report.warn('Election timeout reached, restarting election');
       this.campaign(false);
     });
-    if (transfer || this.winsPreVote()) this.elect(transfer);
+    if (transfer || this.on.preVoteDisabled || this.winsPreVote()) {
+      this.elect(transfer);
+    }
   }
 
   private winsPreVote(): boolean {
