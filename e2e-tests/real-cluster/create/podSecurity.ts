@@ -37,7 +37,14 @@ export async function podSecurity(run: Run, namespace: string): Promise<void> {
     const securityContext = { runAsUser: ASSIGNED_UID, fsGroup: ASSIGNED_UID };
     const patch = { spec: { template: { spec: { securityContext } } } };
     await kubectl('patch', 'statefulset', name, '-p', JSON.stringify(patch));
-    await kubectl('delete', 'pod', `${name}-0`, '--ignore-not-found');
+    // A pod that never started is replaced so quickly that kubectl can miss the
+    // deletion, and then waits for the replacement to disappear.
+    const pod = `pod/${name}-0`;
+    await kubectl('delete', pod, '--ignore-not-found', '--wait=false');
+    await eventually(60_000, async () => {
+      const [{ metadata }] = await run.kubectl.get(['-n', namespace, pod]);
+      if (metadata.deletionTimestamp) throw new Error(`${pod} is terminating.`);
+    });
   };
   const runsAs = async (request: CreateAppRequest, uid: number) => {
     const { ref, options } = request;
