@@ -71,7 +71,16 @@ class Loss {
         throw new Error(`The backend does not show ${name} as terminating.`);
       }
     });
-    await kubectl('delete', 'pod', name, other.metadata.name, '--force');
+    await kubectl('delete', 'pod', name, '--force');
+    // While the other pod exists, anti-affinity leaves the replacement only the
+    // old server's node.
+    await eventually(30 * SECOND, async () => {
+      const node = '--output=jsonpath={.spec.nodeName}';
+      if (!(await kubectl('get', 'pod', name, node))) {
+        throw new Error(`The replacement of ${name} is not scheduled yet.`);
+      }
+    });
+    await kubectl('delete', 'pod', other.metadata.name, '--force');
     const loss = new Loss(bench, old);
     const peers = await bench.consul(
       survivor.metadata.name,
