@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import {
   BUSY_SECONDS,
   DataPlace,
@@ -45,6 +46,11 @@ const LEADERLESS_LIMIT_SECONDS = LEADERLESS_SECONDS + LOOKS_MS / 1_000;
  * The backend discovers a new app within seconds, or minutes on a busy host.
  */
 const KNOWN_MS = 180_000;
+/**
+ * The backend ends an outage once a leader has lasted 20 s, and polls that
+ * leader every 10 s.
+ */
+const OUTAGE_ENDS_MS = 30_000;
 
 /**
  * Plays a scenario on a dedicated app, and checks the statuses that the
@@ -174,4 +180,7 @@ async function prepare(
       throw new Error(`Before it begins our API says ${verdict.reason}.`);
     }
   });
+  // A node failure can leave the app without a leader for long. The elections
+  // that placed the leader must not count as part of that outage.
+  if (node) await sleep(OUTAGE_ENDS_MS);
 }
