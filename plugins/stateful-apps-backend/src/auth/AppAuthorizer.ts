@@ -84,6 +84,18 @@ const VERBS: Readonly<Record<string, string>> = {
   'stateful-apps.backup.rehearse': 'rehearse a restore of',
 };
 
+/** Whether the caller is the user who created the app. */
+export function isCreatorOf(
+  set: StatefulSetFacts | undefined,
+  { principal }: BackstageCredentials,
+): boolean {
+  const { type, userEntityRef } = principal as BackstageUserPrincipal;
+  return (
+    type === 'user' &&
+    userEntityRef.toLowerCase() === set?.annotations[ANNOTATION_CREATED_BY]
+  );
+}
+
 /** What callers may do with the apps that are watched. */
 export class AppAuthorizer {
   readonly #permissions: PermissionsService;
@@ -181,12 +193,7 @@ export class AppAuthorizer {
       }),
     );
     const ownersFrom = record && this.#owners.derivedFrom(record);
-    const { userEntityRef } =
-      credentials.principal as Partial<BackstageUserPrincipal>;
-    const isCreator =
-      userEntityRef !== undefined &&
-      userEntityRef.toLowerCase() ===
-        record?.statefulSet.annotations[ANNOTATION_CREATED_BY];
+    const isCreator = isCreatorOf(record?.statefulSet, credentials);
     return {
       permissions: names.flat(),
       ownersFrom,

@@ -5,19 +5,14 @@ import {
   ProbeError,
   ProviderProbe,
 } from '@stateful-apps/backstage-plugin-common';
+import { withDeadline } from '../lib/async';
+import { systemClock } from '../lib/clock';
 import { ProbeTarget } from './probeTargets';
 
 type Answer = { status: number; body: Uint8Array | string } | ProbeError;
 
 /** A port that drops packets must not hold back the report of an outage. */
 const LEADERLESS_WAIT_MS = 500;
-
-function unlessLate(answer: Promise<Answer>): Promise<Answer | undefined> {
-  return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => resolve(undefined), LEADERLESS_WAIT_MS);
-    answer.finally(() => clearTimeout(timer)).then(resolve, reject);
-  });
-}
 
 /** Requests what a provider needs from one member, and returns the provider's report. */
 export async function queryMember(
@@ -37,7 +32,11 @@ export async function queryMember(
   const isListUsed = role === 'leader' || hasLeader === false;
   if (!memberList || membersComplete || !isListUsed) return result;
   const pending = request(memberList);
-  const list = await (role === 'leader' ? pending : unlessLate(pending));
+  const list = await (role === 'leader'
+    ? pending
+    : withDeadline(systemClock, LEADERLESS_WAIT_MS, pending).catch(
+        () => undefined,
+      ));
   // The port may admit only peers, which says nothing about the member's health.
   if (!list || 'kind' in list || list.status !== 200) return result;
   return parseMemberAnswers(

@@ -1,7 +1,6 @@
 import { AuthService } from '@backstage/backend-plugin-api';
 import { NotAllowedError } from '@backstage/errors';
 import {
-  ANNOTATION_CREATED_BY,
   AppRef,
   appUidOf,
   consulImage,
@@ -19,7 +18,11 @@ import {
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppAuthorizer, AppPermission } from '../auth/AppAuthorizer';
+import {
+  AppAuthorizer,
+  AppPermission,
+  isCreatorOf,
+} from '../auth/AppAuthorizer';
 import { InputsSource } from '../state/sources';
 import { notesOf, presentRun } from './journal/restricted';
 import { RepairCall, RepairService } from './RepairService';
@@ -240,12 +243,8 @@ export class AuthorizedRepairService implements RepairService {
     )
       return undefined;
     const mayCreate = await this.#authorizer.matcher(CREATE, credentials);
-    const isCreator =
-      this.#auth.isPrincipal(credentials, 'user') &&
-      credentials.principal.userEntityRef.toLowerCase() ===
-        inputs?.statefulSet.annotations[ANNOTATION_CREATED_BY];
     const mayChange =
-      isCreator ||
+      isCreatorOf(inputs?.statefulSet, credentials) ||
       (await this.#authorizer.refusalOf(DELETE, ref, credentials)) ===
         undefined;
     if (mayChange && mayCreate({ ref, owners: [] })) return undefined;

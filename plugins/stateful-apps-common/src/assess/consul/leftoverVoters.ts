@@ -2,6 +2,7 @@ import { AssessContext } from '../context';
 import { identityAt } from '../contextQueries';
 import { leftoverClaims } from '../volumes/claimViews';
 import { locateData } from '../volumes/dataLocation';
+import { ordinalOfClaim } from '../volumes/snapshots';
 import { matchesNodeName } from './addresses';
 import { formerIdentity } from './formerServers';
 import { claimKeepsData } from './keepsData';
@@ -14,7 +15,7 @@ const UNNAMED = '(unknown)';
 function unclaimedOrdinals(context: AssessContext): number[] {
   const { lineage, incarnations } = context.inputs;
   return leftoverClaims(context).flatMap(({ name, phase }) => {
-    const ordinal = Number(name.slice(name.lastIndexOf('-') + 1));
+    const ordinal = ordinalOfClaim(name);
     const { uid } = context.claims.get(name)!;
     const { volume } = locateData(context, identityAt(context, ordinal));
     const isOfAnother =
