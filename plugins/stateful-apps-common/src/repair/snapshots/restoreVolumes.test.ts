@@ -211,6 +211,22 @@ describe('the plan', () => {
     );
   });
 
+  it('tells an attributes class named none from no class', () => {
+    app.claims.push({
+      ...app.claims[0],
+      name: 'data-db-0-replaced-v1',
+      volumeName: 'old',
+    });
+    app.persistentVolumes.push({
+      ...app.persistentVolumes[0],
+      name: 'old',
+      volumeAttributesClassName: 'none',
+    });
+    expect(refusalOf(restore({ snapshot: 'replaced-v1' }))).toContain(
+      'volumeAttributesClassName',
+    );
+  });
+
   it('warns that the snapshots may go with a replaced volume', () => {
     const claim = 'data-db-0-replaced-v1';
     app.claims.push({

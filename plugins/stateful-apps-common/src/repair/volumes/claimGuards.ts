@@ -97,10 +97,13 @@ export function whyVolumeDoesNotFit(
   if (template.accessModes.some(mode => !claim.accessModes.includes(mode))) {
     return `The PVC template has other access modes than PVC ${claim.name}, so the next PVC could get an empty volume.`;
   }
-  const [actual, wanted] = [volume, template].map(
-    it => it.volumeAttributesClassName ?? 'none',
-  );
+  const actual = volume.volumeAttributesClassName;
+  const wanted = template.volumeAttributesClassName;
   return actual === wanted
     ? undefined
-    : `The volumeAttributesClassName of PersistentVolume ${volume.name} (${actual}) differs from that of the PVC template (${wanted}), so the next PVC would get an empty volume.`;
+    : `The volumeAttributesClassName of PersistentVolume ${volume.name} (${
+        actual ?? 'none'
+      }) differs from that of the PVC template (${
+        wanted ?? 'none'
+      }), so the next PVC would get an empty volume.`;
 }
