@@ -4,6 +4,8 @@ import {
   AppRef,
   appUidOf,
   consulImage,
+  findOperation,
+  OperationDefinition,
   parseImage,
   RepairApproval,
   RepairBackupsView,
@@ -35,6 +37,14 @@ const DOWNLOAD = statefulAppsSnapshotDownloadPermission;
 
 /** Stands for the UID of any StatefulSet but the present one. */
 const EARLIER_APP = 'earlier';
+
+function requires(
+  { repair }: RepairRequest,
+  permission: OperationDefinition['permissions'][number],
+): boolean {
+  if (repair === 'restore') return permission === 'restore';
+  return findOperation(repair)?.permissions.includes(permission) ?? false;
+}
 
 /**
  * Checks permissions for plans and repairs. Saved data requires a separate
@@ -72,11 +82,13 @@ export class AuthorizedRepairService implements RepairService {
     await this.#requireRead(ref, call);
     const missingAccess = await this.#whyNoRerun(ref, request, call);
     // This plan shows objects that are read with the create credential.
-    if (missingAccess && request.repair === 'update')
+    if (missingAccess && requires(request, 'change'))
       throw new NotAllowedError(missingAccess);
     const plan = await this.#inner.plan(ref, request, call);
     const denied =
-      missingAccess ?? (await this.#whyNoSnapshot(ref, request, plan, call));
+      missingAccess ??
+      (await this.#whyNoSnapshot(ref, request, plan, call)) ??
+      (await this.#whyNoRestore(ref, request, call));
     return denied ? { ...plan, missingAccess: denied } : plan;
   }
 
@@ -86,15 +98,10 @@ export class AuthorizedRepairService implements RepairService {
     call: RepairCall,
   ): Promise<RepairRun> {
     await this.#requirePermission(EXECUTE, ref, call);
-    const denied = await this.#whyNoRerun(ref, approval.request, call);
+    const denied =
+      (await this.#whyNoRerun(ref, approval.request, call)) ??
+      (await this.#whyNoRestore(ref, approval.request, call));
     if (denied) throw new NotAllowedError(denied);
-    if (['restore', 'restore-volumes'].includes(approval.request.repair)) {
-      await this.#requirePermission(
-        statefulAppsBackupRestorePermission,
-        ref,
-        call,
-      );
-    }
     const checked = await this.#withoutUnusedConsent(ref, approval, call);
     return this.#present(await this.#inner.start(ref, checked, call), call);
   }
@@ -190,17 +197,17 @@ export class AuthorizedRepairService implements RepairService {
     { loss }: RepairPlanView,
     { credentials }: RepairCall,
   ): Promise<string | undefined> {
-    if (!('snapshot' in request)) return undefined;
-    const foreign =
-      loss?.isForeignBackup &&
-      (await this.#authorizer.refusalOf(
-        DOWNLOAD,
-        ref,
-        credentials,
-        EARLIER_APP,
-      ));
-    if (foreign) return foreign;
-    return request.repair === 'restore-volumes'
+    return 'snapshot' in request && loss?.isForeignBackup
+      ? this.#authorizer.refusalOf(DOWNLOAD, ref, credentials, EARLIER_APP)
+      : undefined;
+  }
+
+  async #whyNoRestore(
+    ref: AppRef,
+    request: RepairRequest,
+    { credentials }: RepairCall,
+  ): Promise<string | undefined> {
+    return requires(request, 'restore')
       ? this.#authorizer.refusalOf(
           statefulAppsBackupRestorePermission,
           ref,
@@ -232,12 +239,14 @@ export class AuthorizedRepairService implements RepairService {
     request: RepairRequest,
     { credentials }: RepairCall,
   ): Promise<string | undefined> {
-    if (request.repair !== 'update' && request.repair !== 'upgrade')
+    const isAnyChange = requires(request, 'change');
+    if (!isAnyChange && !requires(request, 'change-repository'))
       return undefined;
     const inputs = this.#inputs.inputsOf(ref);
     const running = inputs && consulImage(inputs);
     if (
-      request.repair === 'upgrade' &&
+      !isAnyChange &&
+      'image' in request &&
       running &&
       parseImage(running).repository === parseImage(request.image).repository
     )
@@ -249,7 +258,7 @@ export class AuthorizedRepairService implements RepairService {
         undefined;
     if (mayChange && mayCreate({ ref, owners: [] })) return undefined;
     return `Permission denied: changing the ${
-      request.repair === 'update' ? 'settings' : 'image repository'
+      isAnyChange ? 'settings' : 'image repository'
     } requires ${
       CREATE.name
     } in this namespace and, unless you created the app, ${DELETE.name} on it.`;

@@ -1,6 +1,7 @@
 import {
   AppInputs,
   completedSet,
+  findOperation,
   isPaced,
   RepairRun,
   revisionToStart,
@@ -42,7 +43,7 @@ export function withPodStart(
     async addTo(known, request, run) {
       let inputs = await source.addTo(known, request, run);
       if (run && isWaiting(run)) return inputs;
-      if (['scale', 'update'].includes(request.repair)) {
+      if (findOperation(request.repair)?.facts.includes('autoscalers')) {
         const autoscalers = await gateway
           .listAutoscalers?.(inputs.ref)
           .catch(() => undefined);
@@ -50,7 +51,8 @@ export function withPodStart(
       }
       const isUnderWay =
         run?.steps[0].startedAt &&
-        (isPaced(run) || request.repair === 'restore-volumes');
+        (isPaced(run) ||
+          run.plan.steps.some(it => it.action?.type === 'swap-volumes'));
       const revision = isUnderWay
         ? inputs.statefulSet.status.updateRevision
         : revisionToStart(inputs, request);

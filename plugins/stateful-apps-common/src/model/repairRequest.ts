@@ -142,6 +142,24 @@ export interface OperationDefinition {
   isConsulOnly?: true;
   /** Whether an installed RBAC role may predate it, so its plan reports missing access. */
   needsNewerRole?: true;
+  /**
+   * What a caller requires besides `repair.execute`.
+   *
+   * - `restore`: `backup.restore`.
+   * - `change`: the permissions of a create request for the app, also for the plan.
+   * - `change-repository`: the same to start it, if `image` has another repository.
+   */
+  permissions: ReadonlyArray<'restore' | 'change' | 'change-repository'>;
+  /** The fields of `AppInputs` that are read only for its plan. */
+  facts: ReadonlyArray<'autoscalers' | 'storage' | 'claimUsers' | 'change'>;
+  /**
+   * How a started run is checked before each step.
+   *
+   * - `replan`: its request is planned again.
+   * - `paced`: the step is judged alone, because the run changes the pod template.
+   * - `snapshot`: `snapshotMove` decides.
+   */
+  transitions: 'replan' | 'paced' | 'snapshot';
 }
 
 /**
@@ -155,39 +173,81 @@ export const OPERATIONS: Readonly<Record<OperationKind, OperationDefinition>> =
     'restart-pod': {
       phrase: 'delete pod {app}-{ordinal} to restart it',
       required: 'ordinal',
+      permissions: [],
+      facts: [],
+      transitions: 'replan',
     },
-    restart: { phrase: 'restart all pods, one at a time' },
-    'free-rollout': { phrase: 'delete the pods that block the rollout' },
-    scale: { phrase: 'scale to {replicas} replicas', required: 'replicas' },
-    'roll-back': { phrase: 'roll back to the previous revision' },
+    restart: {
+      phrase: 'restart all pods, one at a time',
+      permissions: [],
+      facts: [],
+      transitions: 'replan',
+    },
+    'free-rollout': {
+      phrase: 'delete the pods that block the rollout',
+      permissions: [],
+      facts: [],
+      transitions: 'replan',
+    },
+    scale: {
+      phrase: 'scale to {replicas} replicas',
+      required: 'replicas',
+      permissions: [],
+      facts: ['autoscalers', 'change'],
+      transitions: 'replan',
+    },
+    'roll-back': {
+      phrase: 'roll back to the previous revision',
+      permissions: [],
+      facts: [],
+      transitions: 'replan',
+    },
     'release-pod': {
       phrase: 'force-delete pod {app}-{ordinal} on its unreachable node',
       required: 'ordinal',
+      permissions: [],
+      facts: [],
+      transitions: 'replan',
     },
     'recreate-claim': {
       phrase: 'recreate the lost PVC of {app}-{ordinal}',
       required: 'ordinal',
+      permissions: [],
+      facts: [],
+      transitions: 'replan',
     },
     'refresh-volume': {
       phrase: 'delete the data of {app}-{ordinal} and resync it',
       required: 'ordinal',
       isConsulOnly: true,
+      permissions: [],
+      facts: [],
+      transitions: 'replan',
     },
     'remove-peer': {
       phrase: 'remove the stale Raft peer {nodeId}',
       required: 'nodeId',
       isConsulOnly: true,
+      permissions: [],
+      facts: [],
+      transitions: 'replan',
     },
     'force-leave': {
       phrase: 'force-leave the failed member {member}',
       required: 'member',
       isConsulOnly: true,
+      permissions: [],
+      facts: [],
+      transitions: 'replan',
     },
     'expand-volumes': {
       phrase: 'expand the volumes {template} to {size}',
       required: 'size',
       optional: ['template'],
       needsNewerRole: true,
+      permissions: [],
+      facts: [],
+      transitions: 'replan',
     },
     'add-storage': {
       phrase: 'move the servers onto PVCs of {size}',
@@ -195,41 +255,71 @@ export const OPERATIONS: Readonly<Record<OperationKind, OperationDefinition>> =
       optional: ['storageClass'],
       isConsulOnly: true,
       needsNewerRole: true,
+      permissions: [],
+      facts: ['storage'],
+      transitions: 'replan',
     },
     'rescue-claim': {
       phrase: 'rescue the data of PVC {claim}',
       required: 'claim',
       needsNewerRole: true,
+      permissions: [],
+      facts: ['claimUsers'],
+      transitions: 'replan',
     },
     'delete-claim': {
       phrase: 'delete the leftover PVC {claim} and its data',
       required: 'claim',
+      permissions: [],
+      facts: ['claimUsers'],
+      transitions: 'replan',
     },
     'snapshot-volumes': {
       phrase: 'take volume snapshots {name}',
       optional: ['ordinal', 'name'],
       needsNewerRole: true,
+      permissions: [],
+      facts: [],
+      transitions: 'snapshot',
     },
     'delete-snapshot': {
       phrase: 'delete the snapshot {snapshot}',
       required: 'snapshot',
       needsNewerRole: true,
+      permissions: [],
+      facts: [],
+      transitions: 'snapshot',
     },
     'restore-volumes': {
       phrase: 'restore volumes from {snapshot}',
       required: 'snapshot',
       optional: ['ordinal'],
       needsNewerRole: true,
+      permissions: ['restore'],
+      facts: ['claimUsers'],
+      transitions: 'snapshot',
     },
-    update: { phrase: 'change the settings', required: 'settings' },
+    update: {
+      phrase: 'change the settings',
+      required: 'settings',
+      permissions: ['change'],
+      facts: ['autoscalers', 'change'],
+      transitions: 'paced',
+    },
     upgrade: {
       phrase: 'upgrade Consul to {image}',
       required: 'image',
       isConsulOnly: true,
+      permissions: ['change-repository'],
+      facts: ['change'],
+      transitions: 'paced',
     },
     'renew-certificate': {
       phrase: 'renew the server certificate',
       isConsulOnly: true,
+      permissions: [],
+      facts: ['change'],
+      transitions: 'replan',
     },
   };
 

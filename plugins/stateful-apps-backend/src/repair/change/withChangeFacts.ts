@@ -2,6 +2,7 @@ import {
   AppInputs,
   ChangeFacts,
   consulImage,
+  findOperation,
   isOurs,
   missingPages,
   RepairRequest,
@@ -16,6 +17,8 @@ async function gather(
   inputs: AppInputs,
   request: RepairRequest,
 ): Promise<ChangeFacts | undefined> {
+  if (!findOperation(request.repair)?.facts.includes('change'))
+    return undefined;
   const { ref, statefulSet: set } = inputs;
   if (request.repair === 'upgrade') {
     const { image } = request;

@@ -1,6 +1,7 @@
 import {
   AppInputs,
   cleanText,
+  findOperation,
   isForwardOnly,
   RepairRequest,
   RepairRun,
@@ -18,8 +19,9 @@ function needsClaimUsers(
   request: RepairRequest,
   run: RepairRun | undefined,
 ): boolean {
-  if (request.repair === 'restore-volumes') return !run || !isForwardOnly(run);
-  if (!('claim' in request)) return false;
+  if (!findOperation(request.repair)?.facts.includes('claimUsers'))
+    return false;
+  if (!('claim' in request)) return !run || !isForwardOnly(run);
   const claim = claims.find(({ name }) => name === request.claim);
   const isRescue = request.repair === 'rescue-claim';
   return claim !== undefined && isRescue === Boolean(claim.deletionTimestamp);
@@ -37,7 +39,7 @@ export function withVolumeFacts(
     async addTo(known, request, run) {
       const inputs = await source.addTo(known, request);
       const { ref } = inputs;
-      if (request.repair === 'add-storage') {
+      if (findOperation(request.repair)?.facts.includes('storage')) {
         const store = fleet.clusters().get(ref.cluster)?.watcher?.store;
         if (!store) return inputs;
         const claims = [...store.all('persistentvolumeclaims')].filter(

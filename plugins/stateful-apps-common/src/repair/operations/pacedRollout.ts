@@ -2,7 +2,12 @@ import { ANNOTATION_UPDATE_STRATEGY } from '../../annotations';
 import { IdentitySlot } from '../../assess/context';
 import { isReady } from '../../assess/identityState';
 import { shellCommand } from '../../lib/shell';
-import { RepairRun, RepairStep, UpdateStrategy } from '../../model';
+import {
+  findOperation,
+  RepairRun,
+  RepairStep,
+  UpdateStrategy,
+} from '../../model';
 import { SharedCheck } from '../judge/judgePlan';
 import { isUp } from '../judge/Round';
 import { setStrategySteps, usualStrategy } from '../volumes/storageSteps';
@@ -13,7 +18,7 @@ import { awaitHealthyStep, deletePodsStep } from './steps';
 /** Whether a run changes the pod template and then replaces the pods itself. @internal */
 export function isPaced({ request, plan }: RepairRun): boolean {
   return (
-    ['update', 'upgrade'].includes(request.repair) ||
+    findOperation(request.repair)?.transitions === 'paced' ||
     plan.steps.some(
       ({ action }) => action?.type === 'change-set' && action.isPaced,
     )

@@ -1,7 +1,7 @@
 import { appUidOf } from '../../lib/appUid';
 import {
   AppInputs,
-  RepairKind,
+  findOperation,
   RepairMove,
   RepairRun,
   RepairStepRun,
@@ -20,12 +20,6 @@ const STEP_MS = 30 * 60_000;
 
 /** How long an obstacle may last before the restore is rolled back. */
 const OBSTACLE_MS = 60_000;
-
-const OPERATIONS: readonly RepairKind[] = [
-  'snapshot-volumes',
-  'delete-snapshot',
-  'restore-volumes',
-];
 
 /** The plan's own changes would refuse a new plan, so its steps are judged again instead. */
 function whyNotSwap(
@@ -109,7 +103,7 @@ export function snapshotMove(
 ): RepairMove | undefined {
   const { action } = run.plan.steps[step];
   if (
-    !OPERATIONS.includes(run.request.repair) ||
+    findOperation(run.request.repair)?.transitions !== 'snapshot' ||
     !run.steps[0].startedAt ||
     action?.type === 'await'
   )

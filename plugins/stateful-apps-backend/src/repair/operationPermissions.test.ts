@@ -1,4 +1,5 @@
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
+import { OPERATIONS } from '@stateful-apps/backstage-plugin-common';
 import { AuthorizedRepairService } from './AuthorizedRepairService';
 import { readRepairSettings } from './settings';
 
@@ -28,7 +29,12 @@ function service(isDenied, loss) {
       plan: async () => ({ loss }),
       start: async (_, approval) => ({ approval, steps: [] }),
     },
+    inputs: { inputsOf: () => undefined },
     authorizer: {
+      matcher:
+        async ({ name }) =>
+        () =>
+          !isDenied(name),
       refusalOf: async ({ name }, _ref, _credentials, setUid) =>
         isDenied(name, setUid) ? name : undefined,
     },
@@ -66,5 +72,45 @@ it.each(['restore-volumes', 'delete-snapshot'])(
     expect(
       (await service(() => false, foreign).start(ref, approval, call)).approval,
     ).toEqual(approval);
+  },
+);
+
+const FURTHER = {
+  restore: ['backup.restore'],
+  'restore-volumes': ['backup.restore'],
+  update: ['app.create', 'app.delete'],
+  upgrade: ['app.create', 'app.delete'],
+};
+
+describe.each(['quorum', 'restore', ...Object.keys(OPERATIONS)])(
+  '%s',
+  repair => {
+    const request = { repair, image: 'other/consul:1.22.5' };
+    const refusal = answer =>
+      answer.then(
+        it => it.missingAccess ?? '',
+        error => error.message,
+      );
+
+    it.each([
+      'app.read',
+      'repair.execute',
+      'backup.restore',
+      'app.create',
+      'app.delete',
+      'snapshot.download',
+    ])('without %s', async denied => {
+      const repairs = service(name => name.endsWith(denied));
+      const expected = base =>
+        [base, ...(FURTHER[repair] ?? [])].includes(denied)
+          ? expect.stringContaining(denied)
+          : '';
+      expect(await refusal(repairs.plan(ref, request, call))).toEqual(
+        expected('app.read'),
+      );
+      expect(await refusal(repairs.start(ref, { request }, call))).toEqual(
+        expected('repair.execute'),
+      );
+    });
   },
 );
