@@ -7,10 +7,19 @@ const libraries = new Map();
 
 /**
  * Extends a Jest runtime so that a worker compiles each module once, instead of
- * once for each test file that loads it.
+ * once for each test file that loads it. The methods are private to Jest, so
+ * `jestConfig.integration.test.mjs` checks that Jest still calls them.
  */
 module.exports = Runtime =>
   class extends Runtime {
+    #countsOffsets = false;
+
+    /** V8 reports coverage by offset, which the wrapper below would shift. */
+    collectV8Coverage() {
+      this.#countsOffsets = true;
+      return super.collectV8Coverage();
+    }
+
     transformFile(filename, options) {
       if (options?.isInternalModule || !filename.includes('/node_modules/'))
         return super.transformFile(filename, options);
@@ -24,7 +33,7 @@ module.exports = Runtime =>
     createScriptFromCode(source, filename) {
       const context = this._environment.getVmContext();
       // A dynamic import is bound to the test file for which it was compiled.
-      if (!context || /\bimport\s*\(/.test(source)) {
+      if (!context || this.#countsOffsets || /\bimport\s*\(/.test(source)) {
         return super.createScriptFromCode(source, filename);
       }
       const head = `(function (${this.constructInjectedModuleParameters()}) {\n`;

@@ -12,19 +12,19 @@ const isLibrary = file => file.includes(`${sep}node_modules${sep}`);
  * transform the same thousands of files again.
  */
 exports.createTransformer = ({ path, options }) => {
-  const transformer = require(path).createTransformer({
-    ...options,
-    sourceMaps: true,
-  });
+  const { createTransformer } = require(path);
+  const forLibraries = createTransformer({ ...options, sourceMaps: true });
+  // With a separate source map, coverage reports the lines of the compiled code.
+  const forProject = createTransformer({ ...options, sourceMaps: 'inline' });
   return {
     process(source, file, jest) {
-      const { code, map } = transformer.process(source, file, jest);
+      if (!isLibrary(file)) return forProject.process(source, file, jest);
       // A source map contains the checkout's path. Without it, checkouts can
       // share a cached library.
-      return isLibrary(file) ? { code } : { code, map };
+      return { code: forLibraries.process(source, file, jest).code };
     },
     getCacheKey: (source, file, jest) =>
-      transformer.getCacheKey(source, file, {
+      forProject.getCacheKey(source, file, {
         ...jest,
         config: { ...jest.config, rootDir: root },
         configString: isLibrary(file) ? ownText : ownText + root,

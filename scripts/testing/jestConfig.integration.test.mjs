@@ -1,0 +1,104 @@
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { after, test } from 'node:test';
+import { promisify } from 'node:util';
+import { root } from '../lib/paths.mjs';
+
+const require = createRequire(import.meta.url);
+const folder = mkdtempSync(join(tmpdir(), 'jest-config-'));
+after(() => rmSync(folder, { recursive: true }));
+
+const TEST = `import 'library';
+import { sign } from './sign';
+it('runs', () => expect(sign({ value: 1 })).toBe(1));`;
+
+const FILES = {
+  'node_modules/library/index.js': 'module.exports = 1;',
+  'first.test.ts': TEST,
+  'second.test.ts': TEST,
+  // No test reaches line 7.
+  'sign.ts': `interface Amount {
+  value: number;
+}
+
+export function sign({ value }: Amount): number {
+  if (value < 0) {
+    return -1;
+  }
+  return 1;
+}`,
+  // Prints the work on the library that compileOnce leaves to Jest.
+  'Runtime.js': `const { default: Runtime } = require(${JSON.stringify(
+    require.resolve('jest-runtime'),
+  )});
+for (const name of ['transformFile', 'createScriptFromCode']) {
+  const method = Runtime.prototype[name];
+  Runtime.prototype[name] = function (...values) {
+    if (values.some(it => /library.index/.test(it))) console.log(name);
+    return method.apply(this, values);
+  };
+}
+module.exports = require(process.env.RUNTIME).default ?? require(process.env.RUNTIME);`,
+};
+for (const [name, text] of Object.entries(FILES)) {
+  mkdirSync(dirname(join(folder, name)), { recursive: true });
+  writeFileSync(join(folder, name), text);
+}
+
+/** Runs both test files in one process, and returns the lines of standard output. */
+async function runJest(runtime, settings = {}) {
+  const swc = {
+    path: require.resolve('@backstage/cli/config/jestSwcTransform'),
+    options: { jsc: { parser: { syntax: 'typescript' } } },
+  };
+  const config = JSON.stringify({
+    rootDir: folder,
+    cacheDirectory: join(folder, 'cache'),
+    runtime: join(folder, 'Runtime.js'),
+    transform: { '\\.ts$': [require.resolve('./sharedTransform'), swc] },
+    ...settings,
+  });
+  const { stdout } = await promisify(execFile)(
+    process.execPath,
+    [require.resolve('jest/bin/jest'), '--runInBand', '--config', config],
+    { cwd: root, env: { ...process.env, RUNTIME: require.resolve(runtime) } },
+  );
+  return stdout.trim().split('\n');
+}
+
+test('Jest loads each module through the methods that compileOnce overrides', async () => {
+  const perFile = ['transformFile', 'createScriptFromCode'];
+  assert.deepEqual(await runJest('jest-runtime'), [...perFile, ...perFile]);
+});
+
+for (const runtime of ['./NodeRuntime', './BrowserRuntime']) {
+  test(`${runtime} transforms a library once, and compiles it itself`, async () => {
+    assert.deepEqual(await runJest(runtime), ['transformFile']);
+  });
+}
+
+// V8 counts the whole block that did not run.
+for (const [coverageProvider, lines] of [
+  ['babel', ['7']],
+  ['v8', ['7', '8']],
+]) {
+  test(`coverage by ${coverageProvider} reports the lines of the source`, async () => {
+    await runJest('./NodeRuntime', {
+      collectCoverage: true,
+      coverageProvider,
+      coverageReporters: ['lcovonly'],
+    });
+    const report = readFileSync(join(folder, 'coverage', 'lcov.info'), 'utf8');
+    assert.deepEqual(report.match(/(?<=^DA:)\d+(?=,0$)/gm), lines);
+  });
+}
