@@ -91,6 +91,8 @@ export function execCommand(
   const { cluster, signal, maxBytes, stdin, stdout } = exec;
   const output = new ExecOutput(maxBytes, stdout);
   return new Promise((resolve, reject) => {
+    // The caller may have left while the credentials were fetched.
+    if (signal.aborted) throw unreachableError(signal.reason, cluster);
     const socket = new WebSocket(execUrl(connection, exec), PROTOCOLS, {
       headers: connection.headers,
       ...connection.tls,

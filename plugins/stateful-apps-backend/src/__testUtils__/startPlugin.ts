@@ -12,6 +12,7 @@ import {
 } from '@backstage/backend-test-utils';
 import { JsonObject } from '@backstage/types';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
+import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import {
   createGatewayServiceRef,
@@ -21,6 +22,13 @@ import { Clock, clockServiceRef, systemClock } from '../lib/clock';
 import { statefulAppsPlugin } from '../plugin';
 import { FakeCreateGateway } from './FakeCreateGateway';
 import { ManualClock } from './ManualClock';
+
+async function isLoaded(appUrl: string): Promise<boolean> {
+  const response = await fetch(appUrl);
+  if (response.status !== 200) return false;
+  const { notLive = [] }: Partial<AppView> = await response.json();
+  return notLive.every(({ state }) => state !== 'loading');
+}
 
 /** The real plugin with a test's gateway. */
 export async function startPlugin(options: {
@@ -67,10 +75,11 @@ export async function startPlugin(options: {
     server: backend.server,
     url,
     /**
-     * Waits until a path returns 200, because the first lists take real time.
+     * Waits until an app is served and none of its resources is loading,
+     * because the first lists take real time.
      */
     async ready(path: string): Promise<void> {
-      while ((await fetch(`${url}${path}`)).status !== 200) {
+      while (!(await isLoaded(`${url}${path}`))) {
         await new Promise(resolve => setTimeout(resolve, 10));
         if (clock instanceof ManualClock) await clock.advance(1);
       }

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { gzipSync } from 'zlib';
 import { mockServices } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
@@ -208,6 +209,24 @@ describe('the fleet', () => {
     await plugin.stop();
     await reader.end();
     expect(reader.messages.map(({ type }) => type)).not.toContain('gone');
+  });
+
+  it('stops during a list that completes anyway, and opens no watch after it', async () => {
+    const list = gateway.list.bind(gateway);
+    const listing = new Promise<void>(resolve => {
+      gateway.list = async (name, resource, options) => {
+        if (resource === 'nodes') {
+          resolve();
+          await once(options.signal, 'abort');
+        }
+        return list(name, resource, options);
+      };
+    });
+    const watch = jest.spyOn(gateway, 'watch');
+    await start();
+    await clock.advanceUntil(listing);
+    await plugin.stop();
+    expect(watch.mock.calls.map(call => call[1])).not.toContain('nodes');
   });
 
   it('gives the first page of a thousand apps in 10 kB, 1.5 kB on the wire', async () => {

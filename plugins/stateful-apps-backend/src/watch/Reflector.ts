@@ -110,7 +110,8 @@ export class Reflector {
         this.#mustList ||=
           resource === 'events' && clock.now() - this.#versionAt > RESUMABLE_MS;
         if (this.#mustList) await this.#list(signal);
-        await this.#watch(signal);
+        // A list can complete despite an abort, which the watch would then miss.
+        if (!signal.aborted) await this.#watch(signal);
       } catch (error) {
         if (signal.aborted) return;
         const failure = WatchFailure.from(error, 'watch');
