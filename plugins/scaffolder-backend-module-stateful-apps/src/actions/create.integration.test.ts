@@ -119,10 +119,40 @@ describe('the actions that create apps', () => {
     expect(rig.checkpoints.size).toBe(0);
   });
 
-  it('stops when the task is cancelled', async () => {
-    await expect(
-      rig.run(CONSUL, consul, { signal: AbortSignal.abort() }),
-    ).rejects.toThrow(/not confirmed. Run the task again/);
+  it('reports an unknown outcome if the connection breaks', async () => {
+    jest
+      .spyOn(rig.apps, 'createApp')
+      .mockRejectedValue(new Error('fetch failed'));
+    await expect(rig.run(CONSUL, consul)).rejects.toThrow(
+      /not confirmed. Run the task again/,
+    );
+  });
+
+  describe.each([
+    [CONSUL, 'createApp'],
+    ['stateful-apps:delete', 'deleteApp'],
+  ])('a cancelled task of %s', (action, method) => {
+    const ref = { cluster: 'practice', namespace: 'course', name: 'registry' };
+
+    it('starts no change', async () => {
+      const signal = AbortSignal.abort(new Error('Cancelled'));
+      await expect(rig.run(action, ref, { signal })).rejects.toThrow(
+        'Cancelled',
+      );
+      expect(rig.apps.calls.map(it => it.name)).not.toContain(method);
+    });
+
+    it('completes a change that has started', async () => {
+      const abort = new AbortController();
+      const change = rig.apps[method].bind(rig.apps);
+      rig.apps[method] = async (request, options) => {
+        abort.abort();
+        options.signal?.throwIfAborted();
+        return change(request, options);
+      };
+      await rig.run(action, ref, { signal: abort.signal });
+      expect(rig.outputs.changes).toBeGreaterThan(0);
+    });
   });
 
   it.each<[string, string, object, string]>([

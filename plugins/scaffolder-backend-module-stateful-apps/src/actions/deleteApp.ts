@@ -76,10 +76,12 @@ export function createDeleteAction({ apps }: ActionDependencies) {
       const dryRun = ctx.isDryRun === true;
       const credentials = await ctx.getInitiatorCredentials();
       const result = await runOnce(ctx, `delete.${appId}`, async () => {
+        ctx.signal?.throwIfAborted();
+        // Without the signal: a user who may cancel the task must not leave the app half deleted.
         const answer = await callApps(`${appId} was not deleted`, () =>
           apps.deleteApp(
             { ref, deleteClaims, deleteSecrets },
-            { credentials, dryRun, signal: ctx.signal },
+            { credentials, dryRun },
           ),
         );
         if (answer.loss) ctx.logger.warn(answer.loss);

@@ -28,11 +28,12 @@ describe('stateful-apps:pod:restart', () => {
       'Plan to delete pod consul-1 to restart it:',
       '  ok      No rollout is in progress, and no marker of an operator, Argo CD or Flux was found.',
       '  ok      consul-0 is the leader.',
-      '  ok      Writes continue without interruption. Can tolerate 1 more server failure.',
+      '  ok      Consul keeps its quorum. Can tolerate 1 more server failure.',
       '  ok      Nothing was found that keeps a new server from starting or joining.',
       '  1. Delete pod consul-1.',
       '  2. Wait until all servers are voters.',
       'No data is lost.',
+      "Cancelling this task does not stop the operation. To stop it, use the app's tab.",
       '  1/2 Delete pod consul-1.',
       '      Seen.',
       '  2/2 Wait until all servers are voters.',
@@ -76,20 +77,25 @@ describe('stateful-apps:pod:restart', () => {
     expect(rig.apps.repairs.runs).toHaveLength(1);
   });
 
-  it('cancels its repair when the task is cancelled', async () => {
-    rig.apps.views = [fixtureView('consul-no-volume')];
-    rig.apps.repairs.inputs = [loadFixture('consul-no-volume')];
-    const abort = new AbortController();
-    rig.onSleep = () => abort.abort(new Error('The task was cancelled'));
-    await expect(
-      rig.run(
-        RESTART,
-        { ...ref, ordinal: 1, reason },
-        { signal: abort.signal },
-      ),
-    ).rejects.toThrow('The task was cancelled');
-    expect(rig.apps.repairs.runs[0]).toMatchObject({ state: 'stopped' });
-  });
+  it.each([
+    [RESTART, 'consul-no-volume', { ordinal: 1 }],
+    ['stateful-apps:operation', 'web-two-identities', { operation: 'restart' }],
+    ['stateful-apps:consul:remove-peer', 'consul-ghost-peer', {}],
+    ['stateful-apps:consul:rejoin', 'consul-ghost-peer', {}],
+  ])(
+    'leaves the run of %s alone when the task is cancelled',
+    async (action, fixture, input) => {
+      rig.apps.views = [fixtureView(fixture)];
+      rig.apps.repairs.inputs = [loadFixture(fixture)];
+      const abort = new AbortController();
+      rig.onSleep = () => abort.abort(new Error('The task was cancelled'));
+      await expect(
+        rig.run(action, { ...ref, ...input, reason }, { signal: abort.signal }),
+      ).rejects.toThrow('The task was cancelled');
+      expect(rig.apps.repairs.runs).toMatchObject([{ state: 'running' }]);
+      expect(rig.apps.calls.map(it => it.name)).not.toContain('cancelRepair');
+    },
+  );
 
   it('retries while the backend is unavailable, and fails if permission is denied', async () => {
     rig.apps.views = [fixtureView('consul-no-volume')];
@@ -215,13 +221,45 @@ describe('stateful-apps:consul:repair', () => {
     expect(rig.log).toContain(
       'approve the plan: https://backstage.example.com/catalog/default/component/consul/stateful?app=course%2Fcommon-fixtures%2Fconsul&repair=quorum',
     );
-    expect(rig.log).toMatch(/Data loss: consul-0 has all Raft entries up to/);
+    expect(rig.log).toMatch(/Data loss: The data of consul-0 is kept/);
     expect(rig.outputs).toMatchObject({ repaired: true, repairId: 'run-2' });
-    expect(rig.outputs.report).toMatch(/^# Repair of/);
+    expect(rig.outputs.report).toMatch(/^# Recover from quorum loss: /);
     // The action never approves the plan itself.
     expect(rig.apps.calls.map(({ name }) => name)).not.toContain(
       'approveRepair',
     );
+  });
+
+  describe('while the status reports a quorum loss and a server reports a leader', () => {
+    beforeEach(() => {
+      loseQuorum();
+      rig.apps.repairs.inputs = [loadFixture('consul-no-volume')];
+    });
+
+    it('waits until the precheck agrees, and asks for approval', async () => {
+      rig.apps.repairs.inputs.push(quorumLostInputs());
+      rig.onSleep = () => {
+        if (rig.apps.repairs.runs.length === 0) approve();
+      };
+      await rig.run(REPAIR, ref);
+      expect(rig.log).toMatch(/not confirmed it yet.*approve the plan: /s);
+      expect(rig.outputs.repaired).toBe(true);
+    });
+
+    it('repairs nothing if the status recovers', async () => {
+      rig.onSleep = () => {
+        rig.apps.views = [fixtureView('consul-no-volume')];
+      };
+      await rig.run(REPAIR, ref);
+      expect(rig.log).toMatch(/not confirmed it yet.*No quorum repair is/s);
+      expect(rig.outputs.repaired).toBe(false);
+    });
+
+    it('fails if they never agree', async () => {
+      await expect(rig.run(REPAIR, ref)).rejects.toThrow(
+        /was not changed.*have not confirmed it/,
+      );
+    });
   });
 
   it("links to the app's own page if it has no entity", async () => {

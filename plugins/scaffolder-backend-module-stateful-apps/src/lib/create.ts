@@ -91,8 +91,10 @@ async function applyApp(
   const credentials = await ctx.getInitiatorCredentials();
   // The checkpoint stores only the count, because diffs are long.
   return runOnce(ctx, `create.${appId}`, async () => {
+    ctx.signal?.throwIfAborted();
+    // Without the signal: a user who may cancel the task must not leave the app half changed.
     const answer = await callApps(failurePrefix(appId, dryRun), () =>
-      apps.createApp(request, { credentials, dryRun, signal: ctx.signal }),
+      apps.createApp(request, { credentials, dryRun }),
     );
     logResult(ctx, appId, answer);
     return countChanges(answer.changes);

@@ -81,6 +81,31 @@ const INTERVAL_MS = 5_000;
 const PLAN_TIMEOUT_MS = 5 * 60_000;
 
 /**
+ * The precheck that blocks a plan. A survivor reports its lost leader for a few
+ * more seconds, so "quorum is not lost" is unknown until the status agrees.
+ */
+async function refusalOf(
+  ref: AppRef,
+  { guards, refusedBy }: RepairPlan,
+  { apps, credentials, signal }: RepairContext,
+): Promise<GuardResult | undefined> {
+  const refusal = guards.find(({ guard }) => guard === refusedBy);
+  if (refusal?.guard !== 'QuorumLost' || refusal.outcome !== 'fail') {
+    return refusal;
+  }
+  const { verdict } = await callApps("Cannot read the app's status", () =>
+    apps.getApp(ref, { credentials, signal }),
+  );
+  if (verdict.reason !== 'QuorumLost') return refusal;
+  return {
+    ...refusal,
+    outcome: 'unknown',
+    sentence:
+      'The status reports a quorum loss, but the servers have not confirmed it yet.',
+  };
+}
+
+/**
  * Plans a repair, and waits while the blocking precheck is still unknown.
  *
  * @param patienceMs - how long to wait; 0 returns the first plan.
@@ -89,9 +114,10 @@ const PLAN_TIMEOUT_MS = 5 * 60_000;
 export async function plannedRepair(
   { ref }: AppView,
   request: RepairRequest,
-  { apps, clock, credentials, logger, signal }: RepairContext,
+  context: RepairContext,
   patienceMs = PLAN_TIMEOUT_MS,
 ): Promise<{ plan: RepairPlanView; refusal?: GuardResult }> {
+  const { apps, clock, credentials, logger, signal } = context;
   let loggedGuard: string | undefined;
   let last: { plan: RepairPlanView; refusal?: GuardResult } | undefined;
   const found = await pollUntil(
@@ -99,7 +125,7 @@ export async function plannedRepair(
       const plan = await callApps('Cannot plan the repair', () =>
         apps.getRepairPlan(ref, request, { credentials, signal }),
       );
-      const refusal = plan.guards.find(({ guard }) => guard === plan.refusedBy);
+      const refusal = await refusalOf(ref, plan, context);
       last = { plan, ...(refusal && { refusal }) };
       if (refusal?.outcome !== 'unknown') return last;
       const guard = refusal.guard;

@@ -25,6 +25,9 @@ interface TaskContext extends RepairContext {
  * Runs a repair that loses no data on behalf of the task's user, and follows it
  * until it ends. A dry run only logs the plan.
  *
+ * Cancelling the task leaves the repair running: the scaffolder does not report
+ * who cancelled, and that user may lack the permission to stop the repair.
+ *
  * @returns `undefined` for a dry run.
  * @throws Error if the repair is refused, does not complete, or would lose
  * data, which only an operator can accept on the app's page.
@@ -84,17 +87,12 @@ export async function runRepair(
   const key = `repair.${appId}.${Object.values(request).join('.')}`;
   const id = await beginOnce(key, begin, ref, context);
   if (!id) return undefined;
-  try {
-    const run = await followRepair(ref, id, context);
-    requireDone(run);
-    return run;
-  } catch (error) {
-    if (signal?.aborted) {
-      // The task was cancelled, so stop its repair before the next step.
-      await apps.cancelRepair(ref, id, { credentials }).catch(() => undefined);
-    }
-    throw error;
-  }
+  logger.info(
+    "Cancelling this task does not stop the operation. To stop it, use the app's tab.",
+  );
+  const run = await followRepair(ref, id, context);
+  requireDone(run);
+  return run;
 }
 
 /** Without `acceptsRisks`, only the required risks stop a task. The others are in its log. */
