@@ -80,5 +80,6 @@ nav:
       - adr/0044-connect-leaves-the-kubernetes-plugin-alone.md
       - adr/0045-settings-are-read-from-the-app.md
       - adr/0046-steady-servers-get-short-probes.md
+      - adr/0047-the-status-includes-the-run.md
 plugins:
   - techdocs-core

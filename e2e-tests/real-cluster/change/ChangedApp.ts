@@ -13,6 +13,7 @@ import assert from 'node:assert/strict';
 import { appPath } from '../backend/appPath';
 import { CLUSTER } from '../backend/settings';
 import { createApp, post, untilHealthy } from '../create/directCreation';
+import { watchStatuses } from '../repair/watchStatuses';
 import { Run } from '../Run';
 import { eventually } from '../settle';
 
@@ -155,7 +156,8 @@ export class ChangedApp {
       5_000,
     );
     const api = await this.run.api.forGuest();
-    const { state, why, steps } = await eventually(
+    const checkStatuses = watchStatuses(api, this.ref);
+    const ended = await eventually(
       720_000,
       async () => {
         const run = (await api.get(
@@ -166,7 +168,9 @@ export class ChangedApp {
       },
       3_000,
     );
+    const { state, why, steps } = ended;
     assert.equal(state, expected, why);
+    await checkStatuses(ended);
     assert(
       steps.every(it => it.outcome !== 'unfinished'),
       why,

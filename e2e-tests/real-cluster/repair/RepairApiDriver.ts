@@ -9,6 +9,7 @@ import {
 import { appPath } from '../backend/appPath';
 import { Run } from '../Run';
 import { eventually, Final } from '../settle';
+import { watchStatuses } from './watchStatuses';
 
 const SECOND = 1000;
 
@@ -16,6 +17,7 @@ const SECOND = 1000;
 export class RepairApiDriver {
   readonly #run: Run;
   readonly #path: string;
+  readonly #checks = new Map<string, ReturnType<typeof watchStatuses>>();
   #approvedAt = 0;
 
   constructor(run: Run, ref: AppRef) {
@@ -71,7 +73,7 @@ export class RepairApiDriver {
   ): Promise<RepairRun> {
     const api = await this.#run.api.forGuest();
     this.#approvedAt = performance.now();
-    return (await api.post(`${this.#path}/repairs`, {
+    const run = (await api.post(`${this.#path}/repairs`, {
       request,
       planId,
       expiresAt,
@@ -80,6 +82,8 @@ export class RepairApiDriver {
       acceptsStaleSurvivor: true,
       reason: 'Test on a real cluster.',
     })) as RepairRun;
+    this.#checks.set(run.id, watchStatuses(api, run.ref));
+    return run;
   }
 
   /** Waits for the plan and approves it. */
@@ -133,9 +137,9 @@ export class RepairApiDriver {
     );
   }
 
-  /** Waits for a repair to finish. */
-  ended(repair: RepairRun): Promise<RepairRun> {
-    return eventually(
+  /** Waits for a repair to finish, and checks what the status said meanwhile. */
+  async ended(repair: RepairRun): Promise<RepairRun> {
+    const run = await eventually(
       600 * SECOND,
       async () => {
         const now = await this.#now(repair);
@@ -144,6 +148,9 @@ export class RepairApiDriver {
       },
       SECOND,
     );
+    await this.#checks.get(run.id)?.(run);
+    this.#checks.delete(run.id);
+    return run;
   }
 
   /** Waits for a repair that must succeed. Returns how long each step took. */

@@ -47,7 +47,7 @@ import { RepairSettings } from './repair/settings';
 import { AppLookup } from './state/AppLookup';
 import { AppStore } from './state/AppStore';
 import { Recreations } from './state/Recreations';
-import { ClusterDirectory, InputsSource } from './state/sources';
+import { ClusterDirectory, InputsSource, RunLookup } from './state/sources';
 import { TimelineRecorder } from './timeline/TimelineRecorder';
 import { TimelineStore } from './timeline/TimelineStore';
 import { FleetWatcher } from './watch/types';
@@ -107,6 +107,7 @@ export function createService(options: {
   repairGateway: RepairGateway;
   settings: CreateSettings;
   repairs: ReturnType<typeof createRepairs> & { settings: RepairSettings };
+  runs: RunLookup;
   crypto: Crypto;
   history: HistoryStore;
   timeline: TimelineRecorder;

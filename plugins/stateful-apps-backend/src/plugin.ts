@@ -53,6 +53,7 @@ import { startOwnerNotifications } from './notifications/OwnerNotifier';
 import { MemberHealthProviders } from './probe/MemberHealthProviders';
 import { ViewerTracker } from './probe/ViewerTracker';
 import { createRepairs } from './repair/createRepairs';
+import { CurrentRuns } from './repair/CurrentRuns';
 import { NodeLeases } from './repair/NodeLeases';
 import { RepairTraces } from './repair/RepairTraces';
 import { createRepairRouter } from './repair/router';
@@ -135,6 +136,9 @@ export const statefulAppsPlugin = createBackendPlugin({
         const lineages = await Lineages.load({ knex, logger });
         const timelines = new DatabaseTimelineStore(knex);
         const notices = new DatabaseNoticeStore(knex);
+        const runs = new CurrentRuns({ knex, clock, logger });
+        // The first status of an app must already know its run.
+        await runs.refresh();
         const store = new AppStore(clock);
         const noticeRetention = new NoticeRetention({
           apps: store,
@@ -181,6 +185,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           timeline,
           viewers,
           repairs: ref => traces.of(ref),
+          runs,
           recreations: new Recreations(knex),
           backups: backupStatuses,
           providers,
@@ -220,7 +225,10 @@ export const statefulAppsPlugin = createBackendPlugin({
             fleet,
             store,
           }),
-          onRepairEnd: metrics.countRepair,
+          onRepairEnd: run => {
+            metrics.countRepair(run);
+            void runs.refresh();
+          },
           inputs: clusters,
           leases: withPodStart(
             withSnapshotToken(
@@ -237,7 +245,10 @@ export const statefulAppsPlugin = createBackendPlugin({
           viewers,
           timeline,
         });
-        if (settings.off === undefined) repairs.executor.start();
+        if (settings.off === undefined) {
+          repairs.executor.start();
+          runs.start();
+        }
         const memories = [
           history,
           lineages,
@@ -280,7 +291,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           await backups.stop();
           logs.stop();
           clusters.stop();
-          await Promise.all([recorder.stop(), fleet.stop()]);
+          await Promise.all([recorder.stop(), fleet.stop(), runs.stop()]);
         });
 
         const { service, creator, repairer } = createService({
@@ -292,6 +303,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           access,
           settings: createSettings,
           repairs: { ...repairs, settings },
+          runs,
           crypto,
           history,
           timeline,

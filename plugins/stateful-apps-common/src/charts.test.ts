@@ -304,7 +304,7 @@ describe('the status', () => {
     });
     const { sentence, next } = assessApp(inputs, 1).verdict;
     expect(sentence).toContain('anti-affinity does not allow it beside db-0');
-    expect(next.sentence).toContain('roll back');
+    expect(next.requests).toEqual([{ repair: 'roll-back' }]);
     expect(refusal(inputs, { repair: 'roll-back' })).toBe('');
   });
 
@@ -328,9 +328,9 @@ describe('the status', () => {
         message: `Readiness probe failed: ${output}`,
       },
     ];
-    expect(assessApp(inputs, 1).verdict.sentence).toContain(
-      `failed: ${quoted}"`,
-    );
+    const { verdict, identities } = assessApp(inputs, 1);
+    expect(identities[0].probeOutput).toBe(`Readiness probe failed: ${quoted}`);
+    expect(verdict.sentence).toBe('db-0: The pod is running but not ready.');
   });
 
   it('reports a deleted PersistentVolume, on which no plan relies', () => {

@@ -91,7 +91,11 @@ export { correctedPods, shrinksFirst } from './create/preflight/changes';
 /** @internal */
 export { appliedOptions } from './create/preflight/rerun';
 /** @internal */
-export { parseImage, whyNotVersionStep } from './members/consul/versionStep';
+export {
+  parseImage,
+  resolveImage,
+  whyNotVersionStep,
+} from './members/consul/versionStep';
 /** @internal */
 export { consulImage } from './repair/judge/downgrade';
 /** @internal */
@@ -400,7 +404,9 @@ export {
   memoryToRestore,
   memoryToWrite,
   oomKilledSince,
+  type ServerMemory,
   whyMemoryIsShort,
+  withMemoryCheck,
 } from './repair/restore/memory';
 /** @internal */
 export { RECOVERY_GUIDE_URL } from './repair/consul/recoveryGuide';
@@ -466,3 +472,17 @@ export { appUidOf } from './lib/appUid';
 export { preparedClaim, recreatedManifest } from './repair/volumes/manifests';
 /** @internal */
 export type { SetManifest } from './repair/volumes/manifests';
+/** @internal */
+export { withoutStoredOutput } from './lib/containerOutput';
+/** @internal */
+export type { Assessment } from './assess/assessApp';
+/** @internal */
+export { type Activity, selectRuns } from './repair/status/activity';
+/** @internal */
+export { withOperation } from './repair/status/withOperation';
+/** @internal */
+export {
+  suggestAfterRun,
+  suggestForStatus,
+  withWaysForward,
+} from './repair/status/suggestions';

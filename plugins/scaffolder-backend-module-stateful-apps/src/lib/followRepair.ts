@@ -1,5 +1,9 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  RepairRun,
+  withoutStoredOutput,
+} from '@stateful-apps/backstage-plugin-common';
 import { explainError, isTransient } from './errors';
 import { RepairContext } from './repair';
 import { pollUntil } from './wait';
@@ -56,7 +60,10 @@ export async function followRepair(
     async () => {
       let run: RepairRun;
       try {
-        run = await apps.getRepair(ref, id, { credentials, signal });
+        // Users without the logs permission can read a task's log and output.
+        run = withoutStoredOutput(
+          await apps.getRepair(ref, id, { credentials, signal }),
+        );
       } catch (error) {
         signal?.throwIfAborted();
         const message = explainError(error);

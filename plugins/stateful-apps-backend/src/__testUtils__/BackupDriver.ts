@@ -35,6 +35,7 @@ import { testKey } from '../backups/repository/__testUtils__/keys';
 import { clockServiceRef } from '../lib/clock';
 import { openFileDatabase } from './openFileDatabase';
 import { startChain } from './startChain';
+import { StatusWatch } from './StatusWatch';
 
 const TURN_MS = 100;
 
@@ -77,6 +78,8 @@ export class BackupDriver extends PracticeClusterStage {
   readonly notifications: NotificationSendOptions[] = [];
   /** Ended audit events, with `error` if they failed. */
   readonly audited: any[] = [];
+  /** The statuses and alerts of the last `repair`, from the newest backend replica. */
+  statuses = new StatusWatch(this);
   backends: BackendReplica[] = [];
   cluster!: PracticeCluster;
   directory!: string;
@@ -160,6 +163,7 @@ export class BackupDriver extends PracticeClusterStage {
           factory: () => ({
             send: async notification => {
               this.notifications.push(notification);
+              this.statuses.notify(notification);
             },
           }),
         }),
@@ -329,10 +333,15 @@ export class BackupDriver extends PracticeClusterStage {
       });
       return status === 202 && body;
     });
-    return this.until(async () => {
+    const events = this.url('/events', { backend: this.backends.at(-1) });
+    this.statuses = new StatusWatch(this);
+    const ended = await this.until(async () => {
+      this.statuses.follow(events);
       const { body } = await this.api(`/repairs/${run.id}`);
       return body.state !== 'running' && body;
     }, 3_600_000);
+    await this.statuses.finish(events, ended);
+    return ended;
   }
 
   async stop(): Promise<void> {

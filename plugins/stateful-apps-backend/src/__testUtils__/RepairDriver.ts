@@ -3,6 +3,7 @@ import {
   createServiceFactory,
 } from '@backstage/backend-plugin-api';
 import { mockServices } from '@backstage/backend-test-utils';
+import { notificationService } from '@backstage/plugin-notifications-node';
 import { JsonObject } from '@backstage/types';
 import {
   CreateAppRequest,
@@ -23,6 +24,7 @@ import { clockServiceRef } from '../lib/clock';
 import { openFileDatabase } from './openFileDatabase';
 import { OutputRecorder } from './OutputRecorder';
 import { BACKUP_KEY, startChain } from './startChain';
+import { StatusWatch } from './StatusWatch';
 
 /** How far the cluster's clock advances between pauses for real I/O. */
 const TURN_MS = 50;
@@ -38,6 +40,8 @@ const ROUND_MS = 10_000;
  * one clock.
  */
 export class RepairDriver extends PracticeClusterStage {
+  /** The statuses and alerts since the last approval. */
+  statuses = new StatusWatch(this);
   #cluster!: PracticeCluster;
   #chain?: Awaited<ReturnType<typeof startChain>>;
   readonly #output = new OutputRecorder();
@@ -108,6 +112,16 @@ export class RepairDriver extends PracticeClusterStage {
         mockServices.database.factory({ knex, migrations: { skip: false } }),
         ...this.#output.services(meta => this.#dieAt(meta)),
         createServiceFactory({
+          service: notificationService,
+          deps: {},
+          factory: () => ({
+            send: async sent => {
+              this.#output.tell(sent);
+              this.statuses.notify(sent);
+            },
+          }),
+        }),
+        createServiceFactory({
           service: repairGatewayServiceRef,
           deps: {
             auth: coreServices.auth,
@@ -169,6 +183,7 @@ export class RepairDriver extends PracticeClusterStage {
   }
 
   async restartBackend(): Promise<void> {
+    this.statuses.hasFault = true;
     await this.during(this.#chain!.stop());
     this.#isDead = false;
     await this.#startBackend();
@@ -296,16 +311,22 @@ export class RepairDriver extends PracticeClusterStage {
       reason: 'It has to be.',
     });
     if (status !== 202) throw new Error(JSON.stringify(body));
+    this.statuses = new StatusWatch(this);
+    this.statuses.follow(this.#urlOf('/events'));
     return body.id;
   }
 
-  ended(id: string): Promise<RepairRun> {
-    return this.until(async () => {
+  /** Also checks what the status said during the run. */
+  async ended(id: string): Promise<RepairRun> {
+    const run = await this.until(async () => {
       if (this.#isDead) await this.restartBackend();
+      this.statuses.follow(this.#urlOf('/events'));
       const { body } = await this.api(`/repairs/${id}`);
       // A backend that was just killed returns an error without a state.
       return (body.state ?? 'running') === 'running' ? undefined : body;
     }, 3_600_000);
+    await this.statuses.finish(this.#urlOf('/events'), run);
+    return run;
   }
 
   /**

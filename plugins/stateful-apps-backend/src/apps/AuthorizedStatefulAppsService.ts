@@ -19,11 +19,11 @@ import {
   LogsView,
   ServerViewsView,
   statefulAppsAppReadPermission,
-  statefulAppsDiagnosticsReadPermission,
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
-import { AppAuthorizer, AppPermission } from '../auth/AppAuthorizer';
+import { AppAuthorizer, EARLIER_APP } from '../auth/AppAuthorizer';
+import { LogsAccess } from '../auth/LogsAccess';
 import { AppOwners } from '../auth/owners';
 import { Clock } from '../lib/clock';
 import { AppStore } from '../state/AppStore';
@@ -57,7 +57,7 @@ interface ReaderScope {
 export class AuthorizedStatefulAppsService implements StatefulAppsService {
   readonly #inner: StatefulAppsService;
   readonly #authorizer: AppAuthorizer;
-  readonly #usesPolicy: boolean;
+  readonly #logs: LogsAccess;
   readonly #matches: (
     decision: PolicyDecision,
     resource: AppResource | undefined,
@@ -65,7 +65,6 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
   readonly #owners: AppOwners;
   readonly #store: AppStore;
   readonly #clock: Clock;
-  readonly #auth: AuthService;
 
   constructor(options: {
     inner: StatefulAppsService;
@@ -89,12 +88,11 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
   }) {
     this.#inner = options.inner;
     this.#authorizer = options.authorizer;
-    this.#usesPolicy = options.isPolicyAsked;
+    this.#logs = new LogsAccess(options);
     this.#matches = options.matches;
     this.#owners = options.owners;
     this.#store = options.store;
     this.#clock = options.clock;
-    this.#auth = options.auth;
   }
 
   async listApps(
@@ -107,7 +105,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
 
   async getApp(ref: AppRef, options: CallOptions): Promise<AppView> {
     await this.#require(ref, options);
-    return this.#inner.getApp(ref, options);
+    return this.#present(await this.#inner.getApp(ref, options), options);
   }
 
   async getHistory(ref: AppRef, options: CallOptions): Promise<HistoryView> {
@@ -125,11 +123,22 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
       request.ref,
       options.credentials,
     );
-    if (readsEarlier) return view;
-    // Actions name users and their reasons, which belong to the earlier app's owners.
     const since = Date.parse(present?.creationTimestamp ?? '');
-    const items = view.items.filter(
-      ({ lane, at }) => lane !== 'action' || Date.parse(at) >= since,
+    const isEarlier = (at: string) => !(Date.parse(at) >= since);
+    const items = await Promise.all(
+      view.items
+        // Actions name users and their reasons, which belong to the earlier app's owners.
+        .filter(
+          ({ lane, at }) => readsEarlier || lane !== 'action' || !isEarlier(at),
+        )
+        .map(entry =>
+          this.#logs.filter(
+            entry,
+            request.ref,
+            options.credentials,
+            isEarlier(entry.at) ? EARLIER_APP : undefined,
+          ),
+        ),
     );
     return { ...view, items };
   }
@@ -181,7 +190,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
   ): Promise<AsyncIterable<AppStreamMessage>> {
     await this.#require(request.ref, options);
     const messages = await this.#inner.watchApp(request, options);
-    return guardAppStream(messages, {
+    return guardAppStream(this.#presentAll(messages, options), {
       clock: this.#clock,
       expiresAt: options.credentials.expiresAt,
       recheck: () => this.#require(request.ref, options),
@@ -226,34 +235,47 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     });
   }
 
-  async #requireLogs(ref: AppRef, options: CallOptions): Promise<void> {
-    const permission = statefulAppsDiagnosticsReadPermission;
-    if (!this.#usesPolicy) {
-      throw new NotAllowedError(
-        `Logs are disabled: they may contain secrets, and without the permission framework every signed-in user could read them. Set permission.enabled to true, and grant ${permission.name}.`,
-      );
-    }
-    const { credentials } = options;
-    // Policies are not asked about services, so a service needs an explicit grant.
-    if (
-      this.#auth.isPrincipal(credentials, 'service') &&
-      !credentials.principal.accessRestrictions?.permissionNames?.includes(
-        permission.name,
-      )
-    ) {
-      throw new NotAllowedError(
-        `Logs may contain secrets, so a service token cannot read them by default. Call with a user's credentials, or list ${permission.name} in the token's accessRestrictions in backend.auth.externalAccess.`,
-      );
-    }
-    await this.#require(ref, options, permission);
+  /** Removes probe output unless the caller may read the app's logs. */
+  async #present(
+    view: AppView,
+    { credentials }: CallOptions,
+  ): Promise<AppView> {
+    const isHidden =
+      view.identities.some(it => it.probeOutput) &&
+      // An unavailable policy hides the output, and not the status.
+      (await this.#logs.refusalOf(view.ref, credentials).catch(() => true));
+    if (!isHidden) return view;
+    return {
+      ...view,
+      identities: view.identities.map(it => ({
+        ...it,
+        probeOutput: undefined,
+      })),
+    };
   }
 
-  #require(
-    ref: AppRef,
-    { credentials }: CallOptions,
-    permission: AppPermission = statefulAppsAppReadPermission,
-  ): Promise<void> {
-    return this.#authorizer.require(permission, ref, credentials);
+  async *#presentAll(
+    messages: AsyncIterable<AppStreamMessage>,
+    options: CallOptions,
+  ): AsyncGenerator<AppStreamMessage> {
+    for await (const message of messages) {
+      yield message.type === 'view'
+        ? { ...message, view: await this.#present(message.view, options) }
+        : message;
+    }
+  }
+
+  async #requireLogs(ref: AppRef, { credentials }: CallOptions): Promise<void> {
+    const why = await this.#logs.refusalOf(ref, credentials);
+    if (why !== undefined) throw new NotAllowedError(why);
+  }
+
+  #require(ref: AppRef, { credentials }: CallOptions): Promise<void> {
+    return this.#authorizer.require(
+      statefulAppsAppReadPermission,
+      ref,
+      credentials,
+    );
   }
 
   /** @throws NotAllowedError if the caller may not read any app. */

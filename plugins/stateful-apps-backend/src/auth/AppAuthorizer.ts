@@ -84,6 +84,9 @@ const VERBS: Readonly<Record<string, string>> = {
   'stateful-apps.backup.rehearse': 'rehearse a restore of',
 };
 
+/** Stands for the UID of any StatefulSet but the present one. */
+export const EARLIER_APP = 'earlier';
+
 /** Whether the caller is the user who created the app. */
 export function isCreatorOf(
   set: StatefulSetFacts | undefined,

@@ -56,7 +56,7 @@ export function appGauges(sources: AppSources): Gauge[] {
       unit: '{server}',
       read() {
         const stateOf = currentStates(sources);
-        return perApp(({ view }) => {
+        return perApp(({ assessed: view }) => {
           if (view.kind !== 'consul' && !view.provider) return undefined;
           const { canLose, leader } = view.quorum ?? {};
           const state = stateOf(view);

@@ -13,6 +13,7 @@ import {
   RepairRequest,
   RepairRun,
   RepairsView,
+  resolveImage,
   statefulAppsAppCreatePermission,
   statefulAppsAppDeletePermission,
   statefulAppsAppReadPermission,
@@ -23,8 +24,10 @@ import {
 import {
   AppAuthorizer,
   AppPermission,
+  EARLIER_APP,
   isCreatorOf,
 } from '../auth/AppAuthorizer';
+import { LogsAccess } from '../auth/LogsAccess';
 import { InputsSource } from '../state/sources';
 import { notesOf, presentRun } from './journal/restricted';
 import { RepairCall, RepairService } from './RepairService';
@@ -34,9 +37,6 @@ const EXECUTE = statefulAppsRepairExecutePermission;
 const CREATE = statefulAppsAppCreatePermission;
 const DELETE = statefulAppsAppDeletePermission;
 const DOWNLOAD = statefulAppsSnapshotDownloadPermission;
-
-/** Stands for the UID of any StatefulSet but the present one. */
-const EARLIER_APP = 'earlier';
 
 function requires(
   { repair }: RepairRequest,
@@ -59,6 +59,7 @@ export class AuthorizedRepairService implements RepairService {
   readonly #auth: AuthService;
   readonly #authorizer: AppAuthorizer;
   readonly #inputs: InputsSource;
+  readonly #logs: LogsAccess;
 
   constructor(options: {
     inner: RepairService;
@@ -66,7 +67,9 @@ export class AuthorizedRepairService implements RepairService {
     auth: AuthService;
     authorizer: AppAuthorizer;
     inputs: InputsSource;
+    isPolicyAsked: boolean;
   }) {
+    this.#logs = new LogsAccess(options);
     this.#inputs = options.inputs;
     this.#inner = options.inner;
     this.#settings = options.settings;
@@ -106,9 +109,13 @@ export class AuthorizedRepairService implements RepairService {
     return this.#present(await this.#inner.start(ref, checked, call), call);
   }
 
-  async list(ref: AppRef, call: RepairCall): Promise<RepairsView> {
+  async list(
+    ref: AppRef,
+    call: RepairCall,
+    cursor?: string,
+  ): Promise<RepairsView> {
     await this.#requireRead(ref, call);
-    const all = await this.#inner.list(ref, call);
+    const all = await this.#inner.list(ref, call, cursor);
     const { readsEarlier, present } = await this.#authorizer.readableSets(
       ref,
       call.credentials,
@@ -122,7 +129,9 @@ export class AuthorizedRepairService implements RepairService {
         )
         .map(run => this.#present(run, call, decisions)),
     );
-    const view = { ...all, repairs };
+    // A page that ends in an earlier app's hidden repairs is the caller's last.
+    const hasMore = repairs.some(({ id }) => id === all.nextCursor);
+    const view = { repairs, ...(hasMore && { nextCursor: all.nextCursor }) };
     const off = await this.#denialReason(EXECUTE, ref, call);
     if (off === undefined) return view;
     const isOffForAll = repairDisabledReason(this.#settings, ref) !== undefined;
@@ -174,12 +183,13 @@ export class AuthorizedRepairService implements RepairService {
    * @param decisions - By StatefulSet UID, so that a list asks the policy once.
    */
   async #present(
-    run: RepairRun,
+    stored: RepairRun,
     call: RepairCall,
     decisions = new Map<string, Promise<boolean>>(),
   ): Promise<RepairRun> {
+    const { ref, setUid } = stored;
+    const run = await this.#logs.filter(stored, ref, call.credentials, setUid);
     if (!notesOf(run).some(({ restricted }) => restricted)) return run;
-    const { ref, setUid } = run;
     const may = async (permission: AppPermission) =>
       (await this.#denialReason(permission, ref, call, setUid)) === undefined;
     const maySeeNames = async () =>
@@ -248,7 +258,8 @@ export class AuthorizedRepairService implements RepairService {
       !isAnyChange &&
       'image' in request &&
       running &&
-      parseImage(running).repository === parseImage(request.image).repository
+      parseImage(running).repository ===
+        parseImage(resolveImage(request.image, running)).repository
     )
       return undefined;
     const mayCreate = await this.#authorizer.matcher(CREATE, credentials);

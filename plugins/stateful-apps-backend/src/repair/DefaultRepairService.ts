@@ -1,17 +1,18 @@
 import { AuthService } from '@backstage/backend-plugin-api';
 import {
   ConflictError,
+  InputError,
   NotAllowedError,
   NotFoundError,
 } from '@backstage/errors';
 import {
   AppRef,
   appUidOf,
+  assessWithClock,
   BackupView,
   describeRepair,
   findOperation,
   planRepair,
-  planRestore,
   RepairApproval,
   RepairBackupsView,
   RepairPlan,
@@ -20,7 +21,11 @@ import {
   RepairRun,
   RepairsView,
   RestoreRequest,
+  selectRuns,
   stringifyAppRef,
+  suggestAfterRun,
+  withOperation,
+  withWaysForward,
 } from '@stateful-apps/backstage-plugin-common';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
@@ -28,7 +33,7 @@ import { RestoreSource } from '../backups/types';
 import { Clock, isoTime } from '../lib/clock';
 import { ViewerTracker } from '../probe/ViewerTracker';
 import { AppLookup } from '../state/AppLookup';
-import { ClusterDirectory } from '../state/sources';
+import { ClusterDirectory, RunLookup } from '../state/sources';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import {
   BeingRepairedError,
@@ -43,6 +48,9 @@ import { RepairExecutor } from './execute/RepairExecutor';
 import { RepairJournal } from './journal/RepairJournal';
 import { PlanInputs } from './PlanInputs';
 import { RepairCall, RepairService } from './RepairService';
+import { planWithMemory } from './restore/planWithMemory';
+
+const PAGE_SIZE = 20;
 
 /** The precheck that blocks a plan, as a sentence to append. */
 function refusalOf({ refusedBy, guards }: RepairPlan): string {
@@ -67,6 +75,7 @@ export class DefaultRepairService implements RepairService {
   readonly #gateway: Pick<RepairGateway, 'run' | 'reviewAccess'>;
   readonly #executor: Pick<RepairExecutor, 'wake'>;
   readonly #timeline: Pick<TimelineRecorder, 'record'>;
+  readonly #runs?: RunLookup;
   readonly #auth: AuthService;
   readonly #clock: Clock;
 
@@ -81,9 +90,11 @@ export class DefaultRepairService implements RepairService {
     repairGateway: Pick<RepairGateway, 'run' | 'reviewAccess'>;
     executor: Pick<RepairExecutor, 'wake'>;
     timeline: Pick<TimelineRecorder, 'record'>;
+    runs?: RunLookup;
     auth: AuthService;
     clock: Clock;
   }) {
+    this.#runs = options.runs;
     this.#apps = options.apps;
     this.#clusters = options.clusters;
     this.#leases = options.leases;
@@ -141,6 +152,7 @@ export class DefaultRepairService implements RepairService {
     };
     const begun = await this.#journal.add(run);
     if (begun === run) {
+      await this.#runs?.refresh();
       await this.#timeline.record(ref, describeRepair(run));
       this.#executor.wake();
       return run;
@@ -149,13 +161,30 @@ export class DefaultRepairService implements RepairService {
     throw new BeingRepairedError(begun);
   }
 
-  async list(ref: AppRef): Promise<RepairsView> {
-    return { repairs: await this.#journal.list(ref) };
+  async list(
+    ref: AppRef,
+    _call: RepairCall,
+    cursor?: string,
+  ): Promise<RepairsView> {
+    const before = cursor ? await this.#journal.find(ref, cursor) : undefined;
+    if (cursor && !before) {
+      throw new InputError(
+        'The cursor is unknown or has expired. Request the first page again.',
+      );
+    }
+    const found = await this.#journal.list(ref, {
+      limit: PAGE_SIZE + 1,
+      before,
+    });
+    return {
+      repairs: found.slice(0, PAGE_SIZE),
+      ...(found.length > PAGE_SIZE && { nextCursor: found[PAGE_SIZE - 1].id }),
+    };
   }
 
   async get(ref: AppRef, id: string): Promise<RepairRun> {
     const run = await this.#journal.find(ref, id);
-    if (run) return run;
+    if (run) return this.#withNext(run);
     throw new NotFoundError(`${stringifyAppRef(ref)} has no repair ${id}.`);
   }
 
@@ -186,6 +215,24 @@ export class DefaultRepairService implements RepairService {
             .join(', ')}.`
         : `Repair ${id} has no saved files. It saved none, or they expired after a week.`,
     );
+  }
+
+  /** Assesses the app anew, because the stored status can predate the end of the run. */
+  async #withNext(run: RepairRun): Promise<RepairRun> {
+    if (run.state === 'running' || run.state === 'done') return run;
+    const activity = selectRuns(await this.#journal.list(run.ref));
+    const inputs = this.#apps.findInputs(run.ref);
+    if (
+      activity.latest?.id !== run.id ||
+      !inputs ||
+      appUidOf(inputs.statefulSet) !== run.setUid
+    )
+      return run;
+    const next = suggestAfterRun(
+      run,
+      withOperation(assessWithClock(inputs, 0), activity),
+    );
+    return next.length > 0 ? { ...run, next } : run;
   }
 
   /** An installed role may predate these operations, so their plans report that before anyone approves them. */
@@ -241,12 +288,25 @@ export class DefaultRepairService implements RepairService {
   ): Promise<RepairPlan> {
     // Apps with a viewer are probed more often.
     this.#viewers.touch(ref);
-    const inputs = await this.#apps.freshInputsOf(ref);
+    const known = await this.#apps.freshInputsOf(ref);
+    const inputs =
+      request.repair === 'restore'
+        ? known
+        : await this.#leases.addTo(known, request);
     const plan =
       request.repair === 'restore'
-        ? planRestore(inputs, request, await this.#backupOf(ref, request, call))
-        : planRepair(await this.#leases.addTo(inputs, request), request);
-    if (plan) return plan;
+        ? await planWithMemory(
+            { gateway: this.#gateway, journal: this.#journal },
+            inputs,
+            request,
+            await this.#backupOf(ref, request, call),
+          )
+        : planRepair(inputs, request);
+    if (plan)
+      return withWaysForward(plan, request, {
+        inputs,
+        view: this.#apps.record(ref).view,
+      });
     throw new NotFoundError(
       request.repair === 'quorum'
         ? `${stringifyAppRef(

@@ -477,8 +477,14 @@ paths:
       - { $ref: '#/components/parameters/name' }
     get:
       operationId: ListRepairs
-      summary: The app's repairs, newest first, at most 20
+      summary: The app's repairs, newest first, 20 per page
       description: For users only.
+      parameters:
+        - name: cursor
+          in: query
+          allowReserved: true
+          description: The nextCursor of the previous page.
+          schema: { type: string, minLength: 1, maxLength: 200 }
       responses:
         '200':
           description: The repairs, and the reason if the caller cannot start one
@@ -1282,6 +1288,10 @@ components:
         command:
           description: A shell command that performs the step or shows details.
           type: string
+        requests:
+          description: The operations that perform the step, best first.
+          type: array
+          items: { $ref: '#/components/schemas/RepairRequest' }
 
     Verdict:
       type: object
@@ -1660,6 +1670,9 @@ components:
         dns:
           description: Omitted if the DNS name resolves.
           allOf: [{ $ref: '#/components/schemas/DnsView' }]
+        probeOutput:
+          description: Only for callers who may read the app's logs.
+          type: string
         waitsFor: { type: string }
         turn:
           description: Position among the pods that the rollout has yet to update. The pod at 1 is next.
@@ -1808,6 +1821,17 @@ components:
         verdict: { $ref: '#/components/schemas/Verdict' }
         set: { $ref: '#/components/schemas/SetView' }
         quorum: { $ref: '#/components/schemas/QuorumView' }
+        operation:
+          description: The run that is in progress or has left something behind.
+          type: object
+          additionalProperties: false
+          required: [id, repair, state, step, steps]
+          properties:
+            id: { type: string }
+            repair: { type: string }
+            state: { enum: [running, unfinished] }
+            step: { type: integer }
+            steps: { type: integer }
         certificateExpiresAt: { $ref: '#/components/schemas/Instant' }
         identities:
           type: array
@@ -2243,6 +2267,7 @@ components:
         - CanStart
         - VersionStep
         - BackupCompatible
+        - EnoughMemory
         - FederationKept
 
     RepairRequest:
@@ -2399,6 +2424,10 @@ components:
                 type: array
                 items: { $ref: '#/components/schemas/Evidence' }
               command: { type: string }
+              next:
+                description: Operations that resolve a failed precheck, or that apply instead.
+                type: array
+                items: { $ref: '#/components/schemas/RepairRequest' }
               passesAt:
                 description: When it is expected to pass. Set if only time is missing.
                 type: string
@@ -2423,6 +2452,7 @@ components:
                   - FieldManaged
                   - Autoscaled
                   - GossipKeyUnverified
+                  - LowMemory
                   - ConsulDowngrade
                   - PartialRestore
                   - RestoredFilesChanged
@@ -2695,6 +2725,7 @@ components:
           properties:
             bytes: { $ref: '#/components/schemas/Count' }
             sha256: { type: string }
+            stateBytes: { $ref: '#/components/schemas/Count' }
         file:
           type: object
           additionalProperties: false
@@ -2996,6 +3027,10 @@ components:
         isSafetyBackupFailed:
           description: The restore stopped because its safety backup failed.
           const: true
+        next:
+          description: Operations that finish, roll back or repeat a run that ended early.
+          type: array
+          items: { $ref: '#/components/schemas/RepairRequest' }
         isBackupRefused:
           description: The restore stopped because the backup failed verification or Consul refused it.
           const: true
@@ -3013,6 +3048,9 @@ components:
         repairs:
           type: array
           items: { $ref: '#/components/schemas/RepairRun' }
+        nextCursor:
+          description: Pass this as `cursor` to get older repairs. Omitted on the last page.
+          type: string
         off:
           description: Why the caller cannot start a repair, and how to fix that.
           type: string

@@ -40,6 +40,11 @@ export class AppLookup {
     );
   }
 
+  /** Like `inputsOf`, but `undefined` if the app is not tracked. */
+  findInputs(ref: AppRef): AppInputs | undefined {
+    return this.#inputs.inputsOf(ref);
+  }
+
   /** Like `inputsOf`, but with a full, recent probe of each server. */
   async freshInputsOf(ref: AppRef): Promise<AppInputs> {
     await this.#inputs.probeInFull?.(ref);
@@ -86,14 +91,14 @@ export class AppLookup {
       );
     }
     const claims = this.#clusters.claimsLeftBy?.(ref) ?? [];
-    const left =
+    const advice =
       claims.length > 0
         ? ` Its PVCs remain, and may be the last copy of its data: ${claims
             .slice(0, MAX_CLAIMS)
             .join(', ')}${claims.length > MAX_CLAIMS ? ' and more' : ''}.`
-        : '';
+        : ` Check the name with kubectl get statefulsets -n ${ref.namespace}.`;
     throw new NotFoundError(
-      `There is no StatefulSet ${ref.name} in namespace ${ref.namespace} of cluster ${ref.cluster}. Check the name with kubectl get statefulsets -n ${ref.namespace}.${left}`,
+      `There is no StatefulSet ${ref.name} in namespace ${ref.namespace} of cluster ${ref.cluster}.${advice}`,
     );
   }
 }

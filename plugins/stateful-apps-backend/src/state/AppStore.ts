@@ -11,6 +11,8 @@ import { Clock, wholeSeconds } from '../lib/clock';
 /** An app's newest view, its fleet row and its StatefulSet. */
 export interface AppRecord {
   view: AppView;
+  /** The view without the app's runs, for decisions that must see every fault. */
+  assessed: AppView;
   summary: AppSummary;
   /** Revision of the fleet at which the row last changed. */
   rowRevision: number;
@@ -132,7 +134,11 @@ export class AppStore {
    * Stores a newly assessed view and sets its revision. The revision stays the
    * same if only timestamps changed.
    */
-  put(view: AppView, statefulSet: StatefulSetFacts): AppRecord {
+  put(
+    view: AppView,
+    statefulSet: StatefulSetFacts,
+    assessed?: AppView,
+  ): AppRecord {
     const key = stringifyAppRef(view.ref);
     const last = this.#records.get(key);
     const same = last !== undefined && equalIgnoringTimestamps(last.view, view);
@@ -142,6 +148,7 @@ export class AppStore {
     const rowChanged = !last || !equalIgnoringTimestamps(last.summary, summary);
     const record: AppRecord = {
       view: current,
+      assessed: assessed ?? current,
       summary,
       rowRevision: rowChanged ? revision : last.rowRevision,
       statefulSet,

@@ -24,7 +24,7 @@ import { probeTargets } from '../probe/probeTargets';
 import { UsageReader } from '../probe/UsageReader';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import { ClusterWatcher } from '../watch/types';
-import { AppRecord, AppStore } from './AppStore';
+import { AppStore } from './AppStore';
 import { AssessmentScheduler } from './AssessmentScheduler';
 import { hasEssentials } from './clusterStatus';
 import { entityRefsOf } from './entityRefsOf';
@@ -34,7 +34,8 @@ import { gatherInputs } from './gatherInputs';
 import { goneReason } from './goneReason';
 import { Recreations } from './Recreations';
 import { SetOrigins } from './SetOrigins';
-import { BackupLookup, RepairLookup } from './sources';
+import { BackupLookup, RepairLookup, RunLookup } from './sources';
+import { Observation, StatusPublisher } from './StatusPublisher';
 import { unassessedView } from './unassessedView';
 import { withoutProbeFix } from './withoutProbeFix';
 
@@ -63,7 +64,7 @@ export class ClusterController {
   readonly #apps: AppStore;
   readonly #history: HistoryRecorder;
   readonly #lineages?: Lineages;
-  readonly #timeline: TimelineRecorder;
+  readonly #publisher: StatusPublisher;
   readonly prober: MemberProber;
   readonly #usage: UsageReader;
   readonly #causes?: CauseReader;
@@ -92,6 +93,7 @@ export class ClusterController {
     usage: (onUsage: (ref: AppRef) => void) => UsageReader;
     causes?: (onCause: (ref: AppRef) => void) => CauseReader;
     repairs: RepairLookup;
+    runs?: RunLookup;
     recreations?: Recreations;
     backups?: BackupLookup;
     clock: Clock;
@@ -103,7 +105,7 @@ export class ClusterController {
     this.#apps = options.apps;
     this.#history = options.history;
     this.#lineages = options.lineages;
-    this.#timeline = options.timeline;
+    this.#publisher = new StatusPublisher(options);
     this.prober = options.prober((ref, delayMs) => this.requeue(ref, delayMs));
     this.#usage = options.usage(ref =>
       this.#trackedByName.get(stringifyAppRef(ref))?.scheduleWithOthers(),
@@ -198,6 +200,7 @@ export class ClusterController {
     for (const app of this.#tracked.values()) app.end();
     this.prober.stop();
     this.#origins.stop();
+    this.#publisher.stop();
     this.#usage.stop();
     this.#causes?.stop();
   }
@@ -261,11 +264,16 @@ export class ClusterController {
     const key = stringifyAppRef(ref);
     if (this.#trackedByName.get(key) !== app) return;
     this.#trackedByName.delete(key);
-    this.prober.forget(ref);
-    this.#usage.forget(ref);
-    this.#causes?.forget(ref);
-    this.#timeline.close(ref);
-    this.#apps.remove(ref, reason ?? goneReason(this.#watcher, ref));
+    this.#publisher.remove(
+      ref,
+      reason ?? goneReason(this.#watcher, ref),
+      reason ? undefined : uid,
+      () => {
+        this.prober.forget(ref);
+        this.#usage.forget(ref);
+        this.#causes?.forget(ref);
+      },
+    );
   }
 
   #assess(app: AssessmentScheduler): void {
@@ -275,23 +283,23 @@ export class ClusterController {
       this.#untrack(uid);
       return;
     }
-    let record: AppRecord;
+    let view: AppView;
     try {
-      const view = this.#viewOf(app, set);
-      // Backups go by the kind in the record, so it has to be the observed one.
-      const observed =
-        view.kind === set.app.kind ? set : completedSet(this.#gather(app, set));
-      record = this.#apps.put(view, observed);
+      const observation = this.#observationOf(app, set);
+      view = observation.view;
+      this.#publisher.publish(observation);
       if (this.#failing.delete(uid)) {
         const name = stringifyAppRef(ref);
         this.#logger.info(`StatefulSet ${name} can be assessed again.`);
       }
     } catch (error) {
-      record = this.#apps.put(this.#failed(app, set, error as Error), set);
+      view = this.#failed(app, set, error as Error);
+      this.#publisher.replace(view, set);
     }
-    const { state, reason } = record.view.verdict;
+    const { state, reason } = view.verdict;
     this.prober.setHealthy(ref, state === 'healthy');
-    if (state !== 'healthy') app.schedule(UNHEALTHY_MS);
+    const shown = this.#apps.get(ref)?.view.verdict.state;
+    if (state !== 'healthy' || shown !== 'healthy') app.schedule(UNHEALTHY_MS);
     // If probes stall, the status must expire with the probes that it rests on.
     else app.scheduleWithOthers(this.prober.nextExpiryMs(ref));
     if (SETTLING.has(reason)) this.prober.keepFast(ref);
@@ -327,12 +335,12 @@ export class ClusterController {
         ...this.#repairs(ref),
         ...(backups && { backups }),
       },
-      previous: this.#apps.get(ref)?.view,
+      previous: this.#publisher.previous(ref),
       entityRefs: entityRefsOf(set),
     });
   }
 
-  #viewOf(app: AssessmentScheduler, set: StatefulSetFacts): AppView {
+  #observationOf(app: AssessmentScheduler, set: StatefulSetFacts): Observation {
     const inputs = this.#gather(app, set, { ignoreReconnects: true });
     // Repairs rely on the history, so it records only what open watches show.
     const freshness = freshnessFor(
@@ -347,16 +355,22 @@ export class ClusterController {
     };
     observed.lineage = this.#lineages?.observe(observed);
     const { revision } = this.#apps;
-    const { view, outageClock } = assessWithClock(observed, revision);
+    const { view, replicas, outageClock } = assessWithClock(observed, revision);
     if (outageClock) this.#outageClocks.set(app.uid, outageClock);
     this.#causes?.observe(inputs, view);
-    this.#timeline.observe(inputs, view);
     return {
-      ...view,
-      ...(inputs.probingOff && { probingOff: inputs.probingOff }),
-      advice: countAdvice(inputs),
-      timeline: this.#timeline.last(app.ref),
-      ...(inputs.backups?.status && { backup: inputs.backups.status }),
+      inputs,
+      replicas,
+      // Backups go by the kind in the record, so it has to be the observed one.
+      set:
+        view.kind === set.app.kind ? set : completedSet(this.#gather(app, set)),
+      heldServices: this.#watcher.store.heldServicesIn(app.ref.namespace),
+      view: {
+        ...view,
+        ...(inputs.probingOff && { probingOff: inputs.probingOff }),
+        advice: countAdvice(inputs),
+        ...(inputs.backups?.status && { backup: inputs.backups.status }),
+      },
     };
   }
 

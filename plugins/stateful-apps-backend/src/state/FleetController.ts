@@ -36,6 +36,7 @@ import {
   ClusterDirectory,
   InputsSource,
   RepairLookup,
+  RunLookup,
 } from './sources';
 import { findUnclaimed } from './unclaimed';
 
@@ -55,6 +56,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
   readonly #timeline: TimelineRecorder;
   readonly #viewers: ViewerTracker;
   readonly #repairs: RepairLookup;
+  readonly #runs?: RunLookup;
   readonly #recreations?: Recreations;
   readonly #backups?: BackupLookup;
   readonly #providers: readonly MemberParser[];
@@ -75,6 +77,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     timeline: TimelineRecorder;
     viewers: ViewerTracker;
     repairs: RepairLookup;
+    runs?: RunLookup;
     recreations?: Recreations;
     backups?: BackupLookup;
     providers?: readonly MemberParser[];
@@ -91,6 +94,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     this.#timeline = options.timeline;
     this.#viewers = options.viewers;
     this.#repairs = options.repairs;
+    this.#runs = options.runs;
     this.#recreations = options.recreations;
     this.#backups = options.backups;
     this.#providers = options.providers ?? [];
@@ -101,9 +105,12 @@ export class FleetController implements ClusterDirectory, InputsSource {
     this.#unsubscribe = [
       this.#fleet.subscribe(it => this.#onChange(it)),
       this.#timeline.subscribe(update => this.#onTimeline(update)),
-      this.#backups?.subscribe(ref =>
-        this.#controllers.get(ref.cluster)?.requeue(ref),
-      ) ?? (() => {}),
+      ...[this.#backups, this.#runs].flatMap(
+        source =>
+          source?.subscribe(ref =>
+            this.#controllers.get(ref.cluster)?.requeue(ref),
+          ) ?? [],
+      ),
     ];
     this.#syncClusters();
   }
@@ -226,7 +233,11 @@ export class FleetController implements ClusterDirectory, InputsSource {
     if (record?.view.timeline || entries.some(it => it.lane === 'action')) {
       this.#controllers.get(ref.cluster)?.requeue(ref);
     } else if (record && record.view.timeline !== timeline) {
-      this.#apps.put({ ...record.view, timeline }, record.statefulSet);
+      this.#apps.put(
+        { ...record.view, timeline },
+        record.statefulSet,
+        record.assessed,
+      );
     }
   }
 
@@ -294,6 +305,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
         new UsageReader({ gateway, cluster, clock, viewers, onUsage }),
       causes: onCause => new CauseReader({ gateway, clock, logger, onCause }),
       repairs: this.#repairs,
+      runs: this.#runs,
       recreations: this.#recreations,
       backups: this.#backups,
       clock,

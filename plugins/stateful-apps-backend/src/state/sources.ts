@@ -1,4 +1,5 @@
 import {
+  Activity,
   AppInputs,
   AppRef,
   ClusterStatusView,
@@ -9,6 +10,15 @@ import {
 export interface BackupLookup {
   of(ref: AppRef, set: StatefulSetFacts): AppInputs['backups'];
   /** Reports each app whose state changed. Returns a function that unsubscribes. */
+  subscribe(listener: (ref: AppRef) => void): () => void;
+}
+
+/** Gives statuses the runs of an app, whichever backend replica executes them. */
+export interface RunLookup {
+  of(ref: AppRef): Activity;
+  /** Resolves once `of` has everything that was journaled before this call. Never rejects. */
+  refresh(): Promise<void>;
+  /** Reports each app whose runs changed. Returns a function that unsubscribes. */
   subscribe(listener: (ref: AppRef) => void): () => void;
 }
 

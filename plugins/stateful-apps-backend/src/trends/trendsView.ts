@@ -9,6 +9,7 @@ import {
   TrendMetric,
   TrendRange,
   TrendsView,
+  withoutStoredOutput,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   APP_LANE,
@@ -89,7 +90,7 @@ function toEvents(entry: TimelineEntry): TrendEvent[] {
     return [{ at, type: 'replacement', ordinal, message }];
   }
   const isRepair = lane === 'action' && reason.startsWith('Repair');
-  return isRepair ? [{ at, type: 'repair', message }] : [];
+  return isRepair ? [withoutStoredOutput({ at, type: 'repair', message })] : [];
 }
 
 function stepOf({ from, stepMs }: Window, ms: number): number {

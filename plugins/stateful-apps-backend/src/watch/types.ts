@@ -11,10 +11,11 @@ import {
   PodQuery,
   ResourceFreshness,
   ResourceName,
+  ServiceFacts,
+  SnapshotInputs,
   StatefulSetFacts,
   VolumeAttachmentFacts,
   VolumeSnapshotFacts,
-  SnapshotInputs,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   Gateway,
@@ -78,6 +79,8 @@ export interface ClusterStore {
   snapshotsOf(set: StatefulSetFacts): VolumeSnapshotFacts[];
   attachmentsOf(persistentVolumeName: string): VolumeAttachmentFacts[];
   budgetsIn(namespace: string): DisruptionBudgetFacts[];
+  /** Services whose clients a repair has blocked. */
+  heldServicesIn(namespace: string): ServiceFacts[];
   slicesOf(namespace: string, serviceName: string): EndpointSliceFacts[];
   /** Events about the object with this uid, newest last. */
   eventsOf(involvedUid: string): EventFacts[];

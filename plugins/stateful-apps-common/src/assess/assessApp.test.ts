@@ -72,7 +72,7 @@ describe('assessApp', () => {
     [
       'consul-quorum-lost-survivor-has-data',
       'needs-person',
-      'Quorum lost. Writes are failing: 1 of 3 voters is alive. consul-0 has the data up to index 40. Do not delete or restart consul-0: its data would be lost.',
+      'Quorum lost. Do not delete or restart consul-0: its data would be lost. Writes are failing: 1 of 3 voters is alive.',
     ],
     [
       'pending-no-storage',

@@ -10,7 +10,7 @@ import {
 import { AppCase } from './checks/app/AppCheck';
 import { assessVerdict } from './checks/app/assessVerdict';
 import { assessIdentity } from './checks/identity/assessIdentity';
-import { IdentityCase } from './checks/identity/IdentityCheck';
+import { IdentityCase, IdentityVerdict } from './checks/identity/IdentityCheck';
 import { assessConsul } from './consul/assessConsul';
 import { knownCertificate } from './consul/certificates';
 import { nextOutageClock } from './consul/outageClock';
@@ -32,6 +32,14 @@ import { leftoverClaims } from './volumes/claimViews';
 import { snapshotsView } from './volumes/snapshots';
 import { volumeViews } from './volumes/volumeViews';
 import { assessPages } from './web';
+
+/** An app as the cluster shows it, whatever this plugin is doing to it. @internal */
+export interface Assessment {
+  inputs: AppInputs;
+  view: AppView;
+  /** In the order of `view.identities`. */
+  replicas: IdentityVerdict[];
+}
 
 function headlessState(context: AssessContext): SetView['serviceHeadless'] {
   if (!hasData(context, 'services')) return 'unknown';
@@ -125,7 +133,7 @@ export function assessApp(inputs: AppInputs, revision: number): AppView {
 export function assessWithClock(
   inputs: AppInputs,
   revision: number,
-): { view: AppView; outageClock?: OutageClock } {
+): Assessment & { outageClock?: OutageClock } {
   const context = createContext(inputs);
   const { kind } = context.set.app;
   const rollout = planRollout(context);
@@ -174,6 +182,7 @@ export function assessWithClock(
     });
     if (since) complete.since = since;
     if (next) complete.next = next;
+    if (verdict.probeOutput) complete.probeOutput = verdict.probeOutput;
     return { view: complete, verdict };
   });
 
@@ -209,5 +218,6 @@ export function assessWithClock(
   if (snapshots) view.snapshots = snapshots;
   if (inputs.probingOff) view.probingOff = inputs.probingOff;
   if (inputs.usageUnknown) view.usageUnknown = inputs.usageUnknown;
-  return { view, outageClock };
+  const replicas = identities.map(item => item.verdict);
+  return { inputs, view, replicas, outageClock };
 }

@@ -97,6 +97,13 @@ const TROUBLED = FIXTURE_NAMES.filter(
   name => !['Healthy', 'ScaledToZero', 'StillLoading'].includes(MODES[name]),
 );
 
+/** `withOperation` sets these, and its tests cover them. */
+const OPERATION_MODES = [
+  'OperationStalled',
+  'OperationUnfinished',
+  'OperationRunning',
+];
+
 describe('failure modes', () => {
   it.each(FIXTURE_NAMES)('%s has the expected reason', name => {
     const { verdict } = assessApp(loadFixture(name), 1);
@@ -115,13 +122,18 @@ describe('failure modes', () => {
   it('are checked in the listed order', () => {
     const [, ...listed] = Object.keys(FAILURE_MODES);
     const looked = APP_CHECKS.flatMap(({ modes }) => modes);
-    expect([...new Set(looked), 'Healthy']).toEqual(listed);
+    expect([...new Set(looked), ...OPERATION_MODES, 'Healthy']).toEqual(listed);
   });
 
   it('each have a recorded or derived fixture', () => {
     // AssessmentFailed is a bug in the plugin, so it has no fixture.
     const [, ...listed] = Object.keys(FAILURE_MODES);
-    const covered = [...Object.values(MODES), ...VOLUME_MODES, ...OUTAGE_MODES];
+    const covered = [
+      ...Object.values(MODES),
+      ...VOLUME_MODES,
+      ...OUTAGE_MODES,
+      ...OPERATION_MODES,
+    ];
     expect([...new Set(covered)].sort()).toEqual(listed.sort());
   });
 });

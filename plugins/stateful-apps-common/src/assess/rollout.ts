@@ -1,3 +1,4 @@
+import { ANNOTATION_UPDATE_STRATEGY } from '../annotations';
 import { PodFacts, StatefulSetFacts, TurnView } from '../model';
 import { AssessContext, IdentitySlot } from './context';
 import { isGenerationObserved, isAvailable, isReady } from './identityState';
@@ -135,6 +136,16 @@ function hasOldRevision(context: AssessContext, pod: PodFacts): boolean {
   return updateRevision !== undefined && pod.revision !== updateRevision;
 }
 
+/** A pod that works must not be deleted for a template that does not. */
+function waitUnderOnDelete(context: AssessContext): string {
+  const isUnproven = context.slots.some(
+    ({ pod }) => pod && !hasOldRevision(context, pod) && !isReady(pod),
+  );
+  return isUnproven || ANNOTATION_UPDATE_STRATEGY in context.set.annotations
+    ? 'the paused rollout; keep this pod'
+    : 'its pod to be deleted manually (OnDelete)';
+}
+
 /** Rolling update: from the highest ordinal down to the partition. */
 function waitForUpdate(
   context: AssessContext,
@@ -149,7 +160,7 @@ function waitForUpdate(
     if (role !== 'replica') continue;
     if (pod && !pod.deletionTimestamp && hasOldRevision(context, pod)) {
       if (updateStrategy === 'OnDelete') {
-        waitsFor.set(ordinal, 'its pod to be deleted manually (OnDelete)');
+        waitsFor.set(ordinal, waitUnderOnDelete(context));
       } else if (ordinal < lowest) {
         waitsFor.set(ordinal, `partition ${partition} to be lowered`);
       } else if (blocker ?? higher) {

@@ -196,7 +196,9 @@ describe('recoveryOffer', () => {
     expect(offer([backup(46)])).toEqual({
       backupId: 'b46',
       lostAt: at(50),
-      message: expect.stringMatching(/4 min before.*index 100.*at least 150/),
+      message: expect.stringMatching(
+        /4 min before.*Writes after the backup are lost/,
+      ),
     });
   });
 

@@ -149,18 +149,12 @@ export function recoveryOffer(
   );
   if (!backup) return undefined;
 
-  const highest = (raft?.lost ?? raft)?.highest.lastIndex ?? 0;
-  const { index } = backup.consul;
   const age = formatDuration(Date.parse(lostAt) - Date.parse(backup.createdAt));
   const sentences = [
     `The backup was taken ${age} before the loss was detected. Writes after the backup are lost.`,
   ];
   if (backup.setUid !== appUidOf(statefulSet)) {
     sentences.push('It is a backup of an earlier StatefulSet with this name.');
-  } else if (highest > index) {
-    sentences.push(
-      `It ends at Raft index ${index}, and the cluster had reached at least ${highest}. That difference includes Consul's own housekeeping.`,
-    );
   }
   if (backup.trigger === 'quorum-lost') {
     sentences.push(

@@ -89,6 +89,12 @@ export const FAILURE_MODES = {
   VolumeResizing: 'A PVC is being expanded.',
 
   VolumeFilling: 'The app is healthy, but a PVC will be full within four days.',
+  OperationStalled:
+    'A step of an operation is overdue, or no backend is working on it.',
+  OperationUnfinished:
+    'An operation ended early and left a change behind, such as a paused rollout or blocked clients.',
+  OperationRunning:
+    'An operation is changing the app, and has only the effects that its plan declares.',
   Healthy: 'All desired replicas are healthy.',
 } as const;
 

@@ -1,4 +1,5 @@
 import { FailureMode } from './failureModes';
+import { RepairRequest } from './repairRequest';
 
 /**
  * The health scale, from best to worst. `unknown` ranks below `healing`, so an
@@ -77,6 +78,8 @@ export interface NextStep {
    * or if it waits for an operator.
    */
   by?: string;
+  /** The operations that perform the step, best first. Each has its own plan and prechecks. */
+  requests?: RepairRequest[];
 }
 
 /** The status of one object. @public */

@@ -14,6 +14,7 @@ export * from './leftovers';
 export * from './lineage';
 export * from './logs';
 export * from './memberHealth';
+export * from './operation';
 export * from './outage';
 export * from './podStart';
 export * from './probe';

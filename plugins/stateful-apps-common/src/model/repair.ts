@@ -3,6 +3,7 @@ import { AppOptions, ObjectChange } from './create';
 import { Evidence } from './health';
 import { RaftMark } from './raftRecord';
 import { RepairAction } from './repairAction';
+import { RepairRequest } from './repairRequest';
 import { RepairRisk } from './repairRisk';
 
 /**
@@ -39,6 +40,8 @@ export const REPAIR_GUARDS = {
     'The new Consul image has the same edition, and is a supported step from the running version.',
   BackupCompatible:
     'The running Consul can read the backup: it is not from a newer version or from Consul Enterprise.',
+  EnoughMemory:
+    'Each server can hold the restored data beside its current data within its memory limit.',
   FederationKept:
     'In a federation, the backup is from this datacenter, and its effect on the others is known.',
 } as const;
@@ -57,6 +60,8 @@ export interface GuardResult {
   command?: string;
   /** When it is expected to pass, ISO 8601. Set if only time is missing. */
   passesAt?: string;
+  /** Operations that resolve a failed precheck, or that apply instead. */
+  next?: RepairRequest[];
 }
 
 /**

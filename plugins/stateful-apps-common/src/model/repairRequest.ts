@@ -120,7 +120,7 @@ export const OPERATION_PARAMETERS = {
   },
   image: {
     type: 'text',
-    description: 'For upgrade: the Consul image, with its version in the tag',
+    description: 'For upgrade: a Consul version, or an image tagged with one',
   },
   settings: {
     type: 'object',

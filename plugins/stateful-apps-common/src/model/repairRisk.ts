@@ -14,6 +14,7 @@ export const REPAIR_RISKS = {
   FieldManaged: { isLoss: false },
   Autoscaled: { isLoss: false },
   GossipKeyUnverified: { isLoss: false },
+  LowMemory: { isLoss: true },
   ConsulDowngrade: { isLoss: true },
   PartialRestore: { isLoss: false },
   RestoredFilesChanged: { isLoss: false },

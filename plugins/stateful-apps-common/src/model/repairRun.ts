@@ -109,6 +109,8 @@ export interface RepairRun {
   isBackupRefused?: true;
   /** What a restore changes, as compared just before its first write. */
   changes?: RestoreChanges;
+  /** For an app's latest run, if it ended early: the operations that finish it, roll it back or try it again. */
+  next?: RepairRequest[];
 }
 
 /** Body of `POST /apps/{cluster}/{namespace}/{name}/repairs`. @public */
@@ -147,6 +149,8 @@ export interface RepairApproval {
 export interface RepairsView {
   /** Newest first. */
   repairs: RepairRun[];
+  /** Pass this as `cursor=` to get older repairs. Absent on the last page. */
+  nextCursor?: string;
   /**
    * Why the caller cannot start a repair, and how to fix that. Absent if the
    * caller can.

@@ -3,6 +3,7 @@ import { BackupStatus } from './backup';
 import { AppKindName, DetectedSetting } from './detected';
 import { AppVerdict, HealthState, NextStep } from './health';
 import { MemberHealthView } from './memberHealth';
+import { OperationView } from './operation';
 import { AppAddress, AppRef } from './ref';
 import { ResourceFreshness } from './resources';
 import { SnapshotsView } from './snapshots';
@@ -210,6 +211,8 @@ export interface IdentityView {
   since?: string;
   /** What is expected next, if anything. */
   next?: NextStep;
+  /** The output of the failing probe. Only for callers who may read the app's logs. */
+  probeOutput?: string;
   /** `condemned`: beyond `spec.replicas`, and about to be removed. */
   role: 'replica' | 'condemned';
   /** Absent if the replica has no pod. */
@@ -321,6 +324,8 @@ export interface AppView {
    */
   sentAt?: string;
   verdict: AppVerdict;
+  /** Absent unless a run disturbs the app or has left something behind. */
+  operation?: OperationView;
   set: SetView;
   quorum?: QuorumView;
   /**

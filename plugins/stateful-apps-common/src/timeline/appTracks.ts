@@ -55,13 +55,15 @@ const UNKNOWN_SINCE = 'unknown-since';
 /**
  * A healing app passes through many reasons, which the pod and member tracks
  * already show. Only `QuorumAway` gets its own entry, because writes fail.
- * `VolumeFilling` gets one too, although its state is healthy.
+ * `VolumeFilling` gets one too, although its state is healthy. So does
+ * `OperationRunning`, which makes a fault during an operation a change.
  */
 function valueOf({ state, reason }: Verdict): string {
   const tellsReason =
     state === 'needs-person' ||
     state === 'unknown' ||
     reason === 'QuorumAway' ||
+    reason === 'OperationRunning' ||
     reason === 'VolumeFilling';
   return tellsReason ? `${state} ${reason}` : state;
 }

@@ -17,37 +17,44 @@ export interface HeadlineModel {
   quorum?: string;
   /** The next step, if there is one. */
   next?: StepModel;
+  /** The first failing probe. Absent without the logs permission. */
+  probe?: { pod: string; output: string };
   evidence: ReturnType<typeof evidenceRows>;
 }
 
-/**
- * An app's status and its evidence.
- *
- * @param repairLink - Link to the running quorum repair, if any. It replaces
- * the manual next step.
- */
-export function headlineModel(
-  view: AppView,
-  t: Translate,
-  repairLink?: string,
-): HeadlineModel {
+/** The command that gives up lost data. It stays behind its own button, below the restore. */
+export function acceptLossCommand({ verdict }: AppView): string | undefined {
+  return verdict.reason === 'RecreatedEmpty'
+    ? verdict.next?.command
+    : undefined;
+}
+
+/** An app's status and its evidence. */
+export function headlineModel(view: AppView, t: Translate): HeadlineModel {
   const { verdict, quorum } = view;
   const look = stateAppearance(verdict.state, t);
   const sentence = sentenceAfter(look.word, verdict.sentence);
+  const probed = view.identities.find(it => it.probeOutput);
   const allowed = quorum && visibleSentence(quorum.sentence);
   return {
     ...look,
     sentence,
     quorum:
       allowed &&
+      // During a repair, the count can be that of an empty cluster.
+      verdict.reason !== 'OperationRunning' &&
       !sentence.includes(allowed) &&
       !WITHOUT_QUORUM.includes(verdict.reason)
         ? allowed
         : undefined,
-    next:
-      repairLink && verdict.state === 'needs-person'
-        ? { sentence: t('repair.run.doesIt'), link: repairLink }
-        : stepModel(verdict.next),
+    next: stepModel(
+      verdict.next && acceptLossCommand(view)
+        ? { ...verdict.next, command: undefined }
+        : verdict.next,
+    ),
+    ...(probed?.probeOutput && {
+      probe: { pod: probed.name, output: visibleSentence(probed.probeOutput) },
+    }),
     evidence: evidenceRows(verdict.evidence, view.asOf),
   };
 }

@@ -6,8 +6,6 @@ import { visibleSentence } from './text';
 /** The next step. Times are in milliseconds on the backend's clock. */
 export interface StepModel {
   sentence: string;
-  /** Link to the step's progress. */
-  link?: string;
   command?: string;
   since?: number;
   by?: number;

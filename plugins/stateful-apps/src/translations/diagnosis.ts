@@ -5,4 +5,10 @@ export const diagnosisMessages = {
   overdue: 'taking longer than usual, {{age}} so far',
   lasting: 'for {{age}}',
   copyCommand: 'Copy the command',
+  finish: 'Finish the change',
+  retry: 'Try again',
+  openRun: 'Open the operation',
+  acceptLoss: 'Accept the loss',
+  acceptLossHelp: 'This command clears the status. It restores nothing.',
+  probeOutput: 'Last probe output of {{pod}}:',
 } as const;

@@ -265,7 +265,7 @@ export class BackupScheduler {
    * without a leader, so all replicas agree on the name, also after a restart.
    */
   #outageOf(record: AppRecord): string | undefined {
-    const { reason, state } = record.view.verdict;
+    const { reason, state } = record.assessed.verdict;
     const isLost =
       reason === 'QuorumLost' ||
       (reason === 'QuorumAway' && state === 'needs-person');

@@ -110,7 +110,7 @@ export class DefaultBackupService implements BackupService {
       warnings: listed.warnings.concat(ambiguity ?? []),
       status: await monitor.statusOf(record, state, backups),
       schedule: this.#scheduleView(record, state),
-      recovery: inputs && recoveryOffer(inputs, record.view.verdict, own),
+      recovery: inputs && recoveryOffer(inputs, record.assessed.verdict, own),
     };
   }
 

@@ -228,7 +228,7 @@ function currentVerdict(
   { store, watched }: PreflightSources,
   ref: AppRef,
 ): PreflightFacts['verdict'] {
-  const verdict = store.get(ref)?.view.verdict;
+  const verdict = store.get(ref)?.assessed.verdict;
   if (verdict?.state !== 'healthy') return verdict;
   const freshness = watched?.watcher?.freshness({ namespace: ref.namespace });
   const isWatched = ['pods', 'statefulsets'].every(resource => {

@@ -124,7 +124,9 @@ function changes(): string[] {
 }
 
 function expectMoved({ state, why }: RepairRun): void {
-  expect({ state, why }).toEqual({ state: 'done', why: 'All steps are done.' });
+  expect(`${state}: ${why}`).toMatch(
+    /^done: All servers keep their data on PVCs\./,
+  );
   expect(changes()).toEqual([
     ...[0, 1, 2].map(it => `create persistentvolumeclaims data-consul-${it}`),
     'delete statefulsets consul',

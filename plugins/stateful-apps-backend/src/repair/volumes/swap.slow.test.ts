@@ -101,7 +101,7 @@ afterEach(() => stage.stop());
 it('swaps all volumes although the backend dies around each step, and can be undone', async () => {
   const deaths = stage.killAtEachBoundary();
   const run = await stage.ended(await stage.repair(REQUEST));
-  expect(run).toMatchObject({ state: 'done', why: 'All steps are done.' });
+  expect(`${run.state}: ${run.why}`).toMatch(/^done: Restored PVC .+ from /);
   expectDescribed('/apps/{cluster}/{namespace}/{name}/repairs/{id}', 200, run);
   expect(deaths.size).toBeGreaterThanOrEqual(8);
   expect([volumesOf(), traces()]).toEqual([saved, NONE]);

@@ -1,3 +1,4 @@
+import { PEER_CHANGE_NOTE } from '../../gateway/snapshotRefusal';
 import { ActionHandler } from '../actions/ActionContext';
 import { LockLostError } from '../journal/RepairJournal';
 import { errorSentence, requireSource } from '../restore/backupSource';
@@ -10,6 +11,7 @@ export const takeBackup: ActionHandler<'take-backup'> = async (_, context) => {
       trigger: 'safety',
       createdBy: run.approvedBy,
       signal,
+      onWait: () => context.note(PEER_CHANGE_NOTE),
     });
     const done = `Backup ${id} was stored and verified.`;
     await context.note(done, { backup: id });

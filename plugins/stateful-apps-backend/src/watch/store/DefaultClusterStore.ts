@@ -105,6 +105,10 @@ export class DefaultClusterStore implements ClusterStore {
     return this.indexes.budgetsByNamespace.get(namespace);
   }
 
+  heldServicesIn(namespace: string) {
+    return this.indexes.heldServicesByNamespace.get(namespace);
+  }
+
   slicesOf(namespace: string, serviceName: string) {
     return this.indexes.slicesByService.get(objectKey(namespace, serviceName));
   }

@@ -4,15 +4,17 @@ import {
   DisruptionBudgetFacts,
   EndpointSliceFacts,
   FactsByResource,
+  LABEL_HELD,
+  parseAsideClaim,
   PersistentVolumeFacts,
   PodFacts,
   PodVolumeFacts,
   ResourceName,
+  ServiceFacts,
   StatefulSetFacts,
   StorageClassFacts,
   VolumeAttachmentFacts,
   VolumeSnapshotFacts,
-  parseAsideClaim,
 } from '@stateful-apps/backstage-plugin-common';
 import { claimPrefixesOf, objectKey } from './keys';
 
@@ -141,6 +143,9 @@ export class StoreIndexes {
   readonly budgetsByNamespace = new Index<DisruptionBudgetFacts>(budget => [
     budget.namespace ?? '',
   ]);
+  readonly heldServicesByNamespace = new Index<ServiceFacts>(service =>
+    LABEL_HELD in service.selector ? [service.namespace ?? ''] : [],
+  );
   readonly slicesByService = new Index<EndpointSliceFacts>(slice =>
     slice.serviceName ? [objectKey(slice.namespace, slice.serviceName)] : [],
   );
@@ -186,6 +191,8 @@ export class StoreIndexes {
         return [this.revisionsByOwner];
       case 'poddisruptionbudgets':
         return [this.budgetsByNamespace];
+      case 'services':
+        return [this.heldServicesByNamespace];
       case 'endpointslices':
         return [this.slicesByService];
       default:

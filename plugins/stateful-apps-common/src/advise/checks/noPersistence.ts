@@ -101,7 +101,7 @@ function describeStorage({ kind, voters }: AdviceCase) {
     back: 'is a voter again',
     then:
       voters > 1
-        ? 'Each new pod starts empty and resyncs from the others, so all servers must be voters before you begin.'
+        ? 'Each new pod starts empty and resyncs from the others.'
         : 'The new pod starts empty: restore the snapshot.',
   };
 }
@@ -113,6 +113,9 @@ function remedyOf(subject: AdviceCase): string {
       ? [
           'The operation add-storage moves the servers onto PVCs without downtime. To do that manually:',
         ]
+      : []),
+    ...(subject.kind === 'consul' && subject.voters > 1
+      ? ['Begin only when all servers are voters.']
       : []),
     `Save ${save} first.`,
     'Give each replica a PVC with a suitable size and StorageClass.',

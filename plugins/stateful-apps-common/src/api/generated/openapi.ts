@@ -367,6 +367,7 @@ export interface components {
             since?: components["schemas"]["Instant"];
             by?: components["schemas"]["Instant"];
             command?: string;
+            requests?: components["schemas"]["RepairRequest"][];
         };
         Verdict: {
             state: components["schemas"]["HealthState"];
@@ -574,6 +575,7 @@ export interface components {
             pod?: components["schemas"]["PodView"];
             place?: components["schemas"]["PlaceView"];
             dns?: components["schemas"]["DnsView"];
+            probeOutput?: string;
             waitsFor?: string;
             turn?: {
                 at: number;
@@ -646,6 +648,13 @@ export interface components {
             verdict: components["schemas"]["Verdict"];
             set: components["schemas"]["SetView"];
             quorum?: components["schemas"]["QuorumView"];
+            operation?: {
+                id: string;
+                repair: string;
+                state: "running" | "unfinished";
+                step: number;
+                steps: number;
+            };
             certificateExpiresAt?: components["schemas"]["Instant"];
             identities: components["schemas"]["IdentityView"][];
             otherMembers?: components["schemas"]["MemberView"][];
@@ -784,7 +793,7 @@ export interface components {
             }[];
             problems: string[];
         };
-        RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "DataKept" | "OthersHaveData" | "QuorumKept" | "DisruptionAllowed" | "CanStart" | "VersionStep" | "BackupCompatible" | "FederationKept";
+        RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "DataKept" | "OthersHaveData" | "QuorumKept" | "DisruptionAllowed" | "CanStart" | "VersionStep" | "BackupCompatible" | "EnoughMemory" | "FederationKept";
         RepairRequest: {
             repair: "quorum" | "free-rollout" | "restart" | "roll-back";
         } | {
@@ -845,11 +854,12 @@ export interface components {
                 sentence: string;
                 evidence: components["schemas"]["Evidence"][];
                 command?: string;
+                next?: components["schemas"]["RepairRequest"][];
                 passesAt?: string;
             }[];
             refusedBy?: components["schemas"]["RepairGuard"];
             risks?: {
-                code: "EmptyDirCleared" | "ContainerDataLost" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged";
+                code: "EmptyDirCleared" | "ContainerDataLost" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged";
                 sentence: string;
                 isRequired?: true;
             }[];
@@ -963,6 +973,7 @@ export interface components {
             snapshot: {
                 bytes: components["schemas"]["Count"];
                 sha256: string;
+                stateBytes?: components["schemas"]["Count"];
             };
             file: {
                 bytes: components["schemas"]["Count"];
@@ -1107,12 +1118,14 @@ export interface components {
             isCancelled: boolean;
             safetyBackup?: string;
             isSafetyBackupFailed?: true;
+            next?: components["schemas"]["RepairRequest"][];
             isBackupRefused?: true;
             changes?: components["schemas"]["RestoreChanges"];
         };
         Bytes: string;
         RepairsView: {
             repairs: components["schemas"]["RepairRun"][];
+            nextCursor?: string;
             off?: string;
             isOffForAll?: boolean;
         };
@@ -1808,6 +1821,9 @@ export interface operations {
     };
     ListRepairs: {
         parameters: {
+            query?: {
+                cursor?: string;
+            };
             path: {
                 cluster: components["parameters"]["cluster"];
                 namespace: components["parameters"]["namespace"];

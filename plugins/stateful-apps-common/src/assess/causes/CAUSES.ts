@@ -24,7 +24,8 @@ export interface Cause {
   blocksProbes?: true;
 }
 
-const RESYNC =
+/** @internal */
+export const RESYNC =
   'If the other servers have a leader, run the operation refresh-volume: it deletes the data of this server and resyncs it. Otherwise, copy the data directory before you change anything.';
 
 const TABLE = {

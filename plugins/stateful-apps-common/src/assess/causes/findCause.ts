@@ -6,7 +6,7 @@ import { AssessContext, IdentitySlot } from '../context';
 import { serverContainer, timeSince } from '../contextQueries';
 import { EXPECTED_DURATIONS } from '../thresholds';
 import { identityVolumes, locateData } from '../volumes/dataLocation';
-import { CAUSE_CODES, CauseCode, CAUSES, matchCause } from './CAUSES';
+import { CAUSE_CODES, CauseCode, CAUSES, matchCause, RESYNC } from './CAUSES';
 import { causesInProbes } from './sightings';
 
 /** The cause of a replica's failure. @internal */
@@ -177,6 +177,13 @@ export function describeCause(
 ): { sentence: string; next: NextStep } {
   const [{ code, command }] = found;
   const { cause, remedy, namesVolume } = CAUSES[code];
+  const canResync =
+    remedy === RESYNC &&
+    found.length === 1 &&
+    context.set.claimTemplates.length > 0 &&
+    [...context.inputs.probes.values()].some(
+      it => it.kind === 'consul' && it.raft?.state === 'Leader',
+    );
   const volumes = new Set(
     namesVolume ? found.flatMap(({ slot }) => volumesOf(context, slot)) : [],
   );
@@ -185,6 +192,12 @@ export function describeCause(
       volumes.size > 0
         ? `${cause} The data is on ${listFirst([...volumes])}.`
         : cause,
-    next: operatorStep(remedy, command),
+    next: operatorStep(
+      remedy,
+      command,
+      canResync
+        ? { repair: 'refresh-volume', ordinal: found[0].slot.ordinal }
+        : undefined,
+    ),
   };
 }

@@ -119,6 +119,10 @@ export const checkBlockedRollout: AppCheck = {
           context,
         )}.`,
         describeCommand(context),
+        context.set.app.kind === 'consul'
+          ? // The PVC template exists, so its own size applies.
+            { repair: 'add-storage', size: '1Gi' }
+          : { repair: 'restart-pod', ordinal: blocker.slot.ordinal },
       ),
       evidence: blocker.evidence,
     };

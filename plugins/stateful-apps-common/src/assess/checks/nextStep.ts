@@ -2,7 +2,7 @@ import { ANNOTATION_KIND, ANNOTATION_PORT } from '../../annotations';
 import { connectCommand } from '../../lib/connectCommand';
 import { wholeSeconds } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
-import { DetectedApp, NextStep } from '../../model';
+import { DetectedApp, NextStep, RepairRequest } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
 import { isReady } from '../identityState';
 
@@ -31,8 +31,16 @@ function toSeconds(instant: number): string {
 }
 
 /** A step that an operator must take. It has no deadline. @internal */
-export function operatorStep(sentence: string, command?: string): NextStep {
-  return command === undefined ? { sentence } : { sentence, command };
+export function operatorStep(
+  sentence: string,
+  command?: string,
+  request?: RepairRequest,
+): NextStep {
+  return {
+    sentence,
+    ...(command !== undefined && { command }),
+    ...(request && { requests: [request] }),
+  };
 }
 
 /**

@@ -52,6 +52,7 @@ function quorumAway(
       next: operatorStep(
         `If the missing members were replicas, scale back up to ${replicas}. Scaling does not change the membership.`,
         shellCommand`kubectl -n ${set.namespace} scale statefulset ${set.name} --replicas=${replicas}`,
+        { repair: 'scale', replicas },
       ),
     };
   }

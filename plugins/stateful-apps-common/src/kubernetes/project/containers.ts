@@ -9,11 +9,8 @@ import {
 } from '../../lib/json';
 import { ContainerFacts } from '../../model';
 
-/**
- * Reasons whose message comes from the container's own output (its
- * termination log), which may hold anything, secrets too.
- */
-const REASONS_WITH_MESSAGE = new Set(['Error', 'Completed', 'OOMKilled']);
+/** A container that never ran has printed nothing, so its message is the runtime's own. */
+const NEVER_RAN = new Set(['StartError', 'ContainerCannotRun']);
 
 const STATES = ['waiting', 'running', 'terminated'] as const;
 
@@ -35,7 +32,12 @@ function addState(facts: ContainerFacts, status: Record<string, unknown>) {
   const details = asRecord(states?.[state]);
   const reason = asText(details?.reason, 128);
   if (reason) facts.reason = reason;
-  if (!reason || !REASONS_WITH_MESSAGE.has(reason)) {
+  // A termination message and a hook's error quote the container, which can print secrets.
+  const isQuote =
+    state === 'terminated'
+      ? !NEVER_RAN.has(reason ?? '')
+      : reason?.includes('Hook');
+  if (!isQuote) {
     const message = asText(details?.message, 256);
     if (message) facts.message = message;
   }

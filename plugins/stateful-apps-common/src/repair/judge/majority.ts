@@ -50,6 +50,16 @@ function temporaryQuorumLoss(
   return lost && `Quorum would be lost temporarily. ${lost.quorum?.sentence}`;
 }
 
+/** One round's forecast cannot promise uninterrupted writes: another round may stop the leader. */
+function describeQuorumKept(
+  { consul }: ForecastCase,
+  { outcome, steps }: Forecast,
+): string | undefined {
+  if (!consul || outcome !== 'continues') return undefined;
+  const tolerance = steps.at(-1)?.quorum?.sentence ?? '';
+  return `Consul keeps its quorum. ${tolerance}`.trim();
+}
+
 /** Checks the forecast, assuming the worst case for everything unknown. */
 function forecastGuard(
   subject: ForecastCase,
@@ -74,6 +84,7 @@ function forecastGuard(
     outcome: passes ? 'pass' : refusal,
     sentence:
       (passes && isUncounted && describePassed(subject, question)) ||
+      (passes && describeQuorumKept(subject, answer)) ||
       (outcome === 'interrupted' && lost) ||
       [(isUncounted && describeObstacles(answer)) || sentence, fix]
         .filter(Boolean)

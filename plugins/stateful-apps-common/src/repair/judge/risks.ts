@@ -164,7 +164,7 @@ const pendingRevision: RiskCheck = (subject, rounds) => {
 /** The other risks depend on the snapshot, so the plan of a restore derives them. */
 type JudgedRisk = Exclude<
   RepairRiskCode,
-  'PartialRestore' | 'RestoredFilesChanged'
+  'LowMemory' | 'PartialRestore' | 'RestoredFilesChanged'
 >;
 
 const CHECKS: Record<JudgedRisk, RiskCheck> = {

@@ -58,6 +58,9 @@ export function whyNotReplacePods(
   const up = context.slots.filter(slot => isUp(app, slot));
   const expired = up.length > 1 && findExpiredCertificate(context);
   if (expired) return expired.sentence;
+  // A replaced server gets its data from the leader.
+  if (app.consul?.quorumLost)
+    return 'The cluster has no quorum, so a replaced server could not get the data back. Restore the quorum first.';
   if (isLossStated) return undefined;
   if (up.length > 1 && isUnpaced(context.set))
     return 'Nothing paces the rollout, so all replicas may be down at once. Add a readiness probe, or set minReadySeconds.';

@@ -61,7 +61,9 @@ export function createOperationCase(inputs: AppInputs): OperationCase {
 export function failedGuard(
   guard: RepairGuard,
   sentence: string,
-  more: Partial<Pick<GuardResult, 'evidence' | 'command' | 'outcome'>> = {},
+  more: Partial<
+    Pick<GuardResult, 'evidence' | 'command' | 'outcome' | 'next'>
+  > = {},
 ): GuardResult {
   return { guard, outcome: 'fail', sentence, evidence: [], ...more };
 }

@@ -44,14 +44,19 @@ export function planUpdate(
   if ('guard' in facts) return facts;
   const { current, update } = facts;
   const isUnfinished = ANNOTATION_UPDATE_STRATEGY in set.annotations;
-  if (!update || (update.changes.length === 0 && !isUnfinished))
+  // Without settings, the request finishes a paused rollout.
+  const isFinishing =
+    !update &&
+    (isUnfinished ||
+      (set.updateStrategy === 'OnDelete' && outdatedSlots(subject).length > 0));
+  if (!update?.changes.length && !isUnfinished && !isFinishing)
     return failedGuard('Applies', 'No setting differs from its current value.');
-  const { wanted, replacesPods } = update;
-  const replicas = replicasOf(wanted);
+  const { wanted = current, replacesPods = false } = update ?? {};
+  const replicas = update ? replicasOf(wanted) : set.replicas;
   const scale =
     replicas === set.replicas ? undefined : planScale(subject, replicas);
   if (scale && 'guard' in scale) return scale;
-  const isRollout = replacesPods || isUnfinished;
+  const isRollout = replacesPods || isUnfinished || isFinishing;
   const slots = isRollout
     ? outdatedSlots(subject, replacesPods ? NEW_REVISION : undefined).filter(
         it => it.ordinal < set.startOrdinal + replicas,
@@ -119,7 +124,9 @@ export function planUpdate(
     steps: () => [
       ...(image?.steps ?? []),
       ...(scale && replicas < set.replicas ? scale.steps() : []),
-      ...(isRollout ? pacedRollout(scaled, [apply], slots) : [apply]),
+      ...(isRollout
+        ? pacedRollout(scaled, update ? [apply] : [], slots)
+        : [apply]),
       ...(scale && replicas > set.replicas ? scale.steps() : []),
     ],
   };

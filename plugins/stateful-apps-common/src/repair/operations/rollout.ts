@@ -1,5 +1,6 @@
 import { evidence } from '../../assess/checks/check';
 import { isLive, unknownReason } from '../../assess/contextQueries';
+import { isReady } from '../../assess/identityState';
 import { listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import { RepairStep } from '../../model';
@@ -32,6 +33,7 @@ export function planFreeRollout(subject: OperationCase): OperationResult {
           `${broken[0].name} has the newest revision and does not become ready. Fix the template, or roll back to the previous revision.`,
           {
             evidence: found,
+            next: [{ repair: 'roll-back' }],
             command: shellCommand`kubectl -n ${namespace} rollout history statefulset/${name}`,
           },
         )
@@ -75,9 +77,12 @@ export function planRollBack(subject: OperationCase): OperationResult {
       },
     );
   }
+  // After two failed changes, the previous revision is broken too. The pods that work show where to return to.
+  const works = (name: string) =>
+    Number(inputs.pods.some(pod => pod.revision === name && isReady(pod)));
   const [before] = inputs.controllerRevisions
     .filter(({ name }) => name !== set.status.updateRevision)
-    .sort((a, b) => b.revision - a.revision);
+    .sort((a, b) => works(b.name) - works(a.name) || b.revision - a.revision);
   if (!before) {
     return failedGuard('Applies', `${set.name} has no previous revision.`);
   }

@@ -128,11 +128,7 @@ export function describePause({ plan, steps, request }: RepairRun): string {
   if (!strategies.at(-1)?.saved) return '';
   const next =
     request.repair === 'roll-back'
-      ? 'Fix the cause, and finish with restart.'
-      : `Fix the cause and run ${request.repair} again, or use roll-back if the pod template has changed.`;
-  const unchanged =
-    request.repair === 'update'
-      ? ' If the settings are already right, finish with restart.'
-      : '';
-  return ` The update strategy stays OnDelete, so no further pod is stopped. ${next}${unchanged}`;
+      ? 'Fix the cause, and restart all pods to finish.'
+      : 'Keep the remaining pods. Finish the change, or roll it back.';
+  return ` The update strategy stays OnDelete, so no further pod is stopped. ${next}`;
 }

@@ -48,6 +48,14 @@ describe('add-storage', () => {
     expect(plan.loss).toBeUndefined();
   });
 
+  it('says once what happens to writes', () => {
+    const inputs = consul();
+    inputs.statefulSet.app.consul.leavesOnTerminate = true;
+    const { why, guards } = planRepair(inputs, ADD)!;
+    const text = [why, ...guards.map(it => it.sentence)].join(' ');
+    expect(text.match(/Writes \w+/g)).toEqual(['Writes pause']);
+  });
+
   it('refuses a size without a unit', () => {
     const plan = planRepair(consul(), { ...ADD, size: '10' })!;
     expect(plan.guards).toContainEqual(

@@ -74,6 +74,7 @@ function votersGuard({ context, view, servers }: OperationCase): GuardResult {
     ? failedGuard(
         'OthersHaveData',
         `Replacing a server requires at least ${LEAST_VOTERS} voters, and ${context.set.name} has ${voters}. Scale it up first.`,
+        { next: [{ repair: 'scale', replicas: LEAST_VOTERS }] },
       )
     : {
         guard: 'OthersHaveData',

@@ -37,7 +37,10 @@ function selectClaims(
   const refuse = (why: string) => storageGuard(subject, 'fail', why);
   if (volumes.size === 0) {
     const next = subject.consul ? ' Use add-storage to give it some.' : '';
-    return refuse(`${set.name} has no PVCs.${next}`);
+    return {
+      ...refuse(`${set.name} has no PVCs.${next}`),
+      ...(next && { next: [{ repair: 'add-storage', size: '1Gi' }] }),
+    };
   }
   const all = [...volumes.keys()];
   if (template !== undefined) {

@@ -1,4 +1,5 @@
 import { useApi } from '@backstage/core-plugin-api';
+import Box from '@material-ui/core/Box';
 import Paper from '@material-ui/core/Paper';
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
@@ -16,6 +17,7 @@ import {
 import { ReactNode, useMemo } from 'react';
 import { statefulAppsApiRef } from '../../api/StatefulAppsApi';
 import { BoardSkeleton } from '../../components/BoardSkeleton';
+import { Collapsible } from '../../components/Collapsible';
 import { LiveAge } from '../../components/LiveAge';
 import { LoadError } from '../../components/LoadError';
 import { toneColor } from '../../components/useToneStyles';
@@ -25,41 +27,30 @@ import { useStatefulApp } from '../../hooks/useStatefulApp';
 import { useText } from '../../hooks/useText';
 import { headlineModel } from '../../model/headlineModel';
 import { visibleText } from '../../model/text';
-import { RecoveryOffer } from '../backups/RestoreOffers';
-import { answersStatus } from '../repair/model/remedies';
-import { OfferButtons } from '../repair/OfferButtons';
 import { OpenRepair } from '../repair/OpenRepair';
-import { RepairButton } from '../repair/RepairButton';
 import { RepairMenu, RepairOffers } from '../repair/RepairMenu';
-import { useOpenRepair } from '../repair/useOpenRepair';
-import { runningRepair, useRepairs } from '../repair/useRepairs';
+import { useRepairs } from '../repair/useRepairs';
 import { DeletedSets } from '../volumes/DeletedSets';
 import { Headline } from './Headline';
 import { noticesModel, sourceText } from './model';
 import { Notices } from './Notices';
+import { StatusActions } from './StatusActions';
 import { SubTabBar } from './SubTabBar';
 import { SubTabPanel } from './SubTabPanel';
 import { useSubTabs } from './subTabs';
 import { SummaryStrip } from './SummaryStrip';
 
 /** The alert for an app that was deleted or was never found. */
-function AppGone(props: {
-  app: AppRef;
-  reason: string;
-  isLastSeenBelow: boolean;
-}) {
+function AppGone(props: { app: AppRef; reason: string; wasSeen: boolean }) {
   const t = useText();
   return (
     <Alert severity="warning" square>
       <AlertTitle>
-        {t(props.isLastSeenBelow ? 'gone.title' : 'gone.neverSeen', {
+        {t(props.wasSeen ? 'gone.title' : 'gone.neverSeen', {
           app: props.app.name,
         })}
       </AlertTitle>
       <Typography variant="body2">{visibleText(props.reason)}</Typography>
-      {props.isLastSeenBelow && (
-        <Typography variant="body2">{t('gone.description')}</Typography>
-      )}
     </Alert>
   );
 }
@@ -127,18 +118,20 @@ export function AppBoard(
     (mayDelete || isCreator) &&
     !isDenied(statefulAppsAppCreatePermission) &&
     !isDenied(statefulAppsRepairExecutePermission);
+  const isGone = state.status === 'gone';
   const offers = useMemo(
     () => ({
       app: view?.ref,
       canDelete:
         mayDelete && view?.set.isCreated && api.deleteApp !== undefined,
-      requests: view
-        ? [...offerRepairs(view), ...offerVolumeOperations(view)].filter(
-            it => mayUpdate || it.repair !== 'update',
-          )
-        : [],
+      requests:
+        view && !isGone
+          ? [...offerRepairs(view), ...offerVolumeOperations(view)].filter(
+              it => mayUpdate || it.repair !== 'update',
+            )
+          : [],
     }),
-    [view, api, mayDelete, mayUpdate],
+    [view, isGone, api, mayDelete, mayUpdate],
   );
   if (state.status === 'connecting') return <BoardSkeleton />;
   if (state.status === 'failed') return <LoadError error={state.error} />;
@@ -161,13 +154,13 @@ export function AppBoard(
           <AppGone
             app={app}
             reason={state.reason}
-            isLastSeenBelow={view !== undefined}
+            wasSeen={view !== undefined}
           />
         )}
         {state.status === 'gone' && <DeletedSets filter={app} />}
         {view && (
           <ServerClock.Provider value={state.ahead ?? 0}>
-            <AppBoardBody view={view} {...placement} />
+            <AppBoardBody view={view} isGone={isGone} {...placement} />
           </ServerClock.Provider>
         )}
       </RepairOffers.Provider>
@@ -175,46 +168,50 @@ export function AppBoard(
   );
 }
 
-function AppBoardBody(props: Placement & { view: AppView }) {
+function AppBoardBody(props: Placement & { view: AppView; isGone: boolean }) {
   const { view, entityRef, isOneOfSeveral = false } = props;
   const t = useText();
   const repairs = useRepairs(view);
   const tabs = useSubTabs(view, isOneOfSeveral);
-  const { linkTo } = useOpenRepair(view.ref);
-  const running = runningRepair(repairs.value);
-  // Maintenance operations may not address the next step, so only a quorum
-  // repair replaces it.
-  const repairLink =
-    running?.request.repair === 'quorum'
-      ? linkTo({ id: running.id })
-      : undefined;
-  const repairButton = <RepairButton view={view} repairs={repairs.value} />;
+  const subTabs = (
+    <SubTabBar view={view} tabs={tabs}>
+      <SubTabPanel
+        view={view}
+        tabs={tabs}
+        repairs={repairs}
+        entityRef={entityRef}
+      />
+    </SubTabBar>
+  );
+  // The last status of a deleted app is no longer true.
+  if (props.isGone) {
+    return (
+      <>
+        <OpenRepair view={view} repairs={repairs} />
+        <Box px={2} py={1}>
+          <Collapsible show={t('gone.show')} hide={t('gone.hide')}>
+            {subTabs}
+          </Collapsible>
+        </Box>
+      </>
+    );
+  }
   return (
     <>
       <Headline
-        headline={headlineModel(view, t, repairLink)}
+        headline={headlineModel(view, t)}
         reason={view.verdict.reason}
         aside={<SummaryStrip view={view} tabs={tabs} />}
       >
-        {tabs.available.includes('backups') && !running ? (
-          <RecoveryOffer view={view}>{repairButton}</RecoveryOffer>
-        ) : (
-          repairButton
-        )}
-        {!running && (
-          <OfferButtons isUrgent matches={it => answersStatus(view, it)} />
-        )}
+        <StatusActions
+          view={view}
+          repairs={repairs.value}
+          hasBackups={tabs.available.includes('backups')}
+        />
       </Headline>
       <OpenRepair view={view} repairs={repairs} />
       <Notices notices={noticesModel(view, t)} />
-      <SubTabBar view={view} tabs={tabs}>
-        <SubTabPanel
-          view={view}
-          tabs={tabs}
-          repairs={repairs}
-          entityRef={entityRef}
-        />
-      </SubTabBar>
+      {subTabs}
     </>
   );
 }

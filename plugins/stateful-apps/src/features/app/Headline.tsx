@@ -1,4 +1,3 @@
-import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
@@ -35,18 +34,13 @@ const useNextStepStyles = makeStyles(
  */
 function NextStep(props: { step: StepModel }) {
   const { step } = props;
-  const { sentence, link } = step;
+
   const classes = useNextStepStyles();
   const t = useText();
   return (
     <div className={classes.root}>
       <span className={classes.label}>{t('diagnosis.next')}</span>{' '}
-      {link ? (
-        <Link to={link}>{sentence}</Link>
-      ) : (
-        <GuideLinks text={sentence} />
-      )}{' '}
-      <StepTime step={step} />
+      <GuideLinks text={step.sentence} /> <StepTime step={step} />
       {step.command && (
         <span className={classes.command}>
           <code>{step.command}</code>
@@ -126,7 +120,8 @@ export function Headline(props: {
   /** Shown beside the status message, outside its live region. */
   aside?: ReactNode;
 }) {
-  const { word, tone, sentence, quorum, next, evidence } = props.headline;
+  const { word, tone, sentence, quorum, next, probe, evidence } =
+    props.headline;
   const classes = useHeadlineStyles();
   const tones = useToneStyles();
   const t = useText();
@@ -152,6 +147,12 @@ export function Headline(props: {
             </p>
             {quorum && <p className={classes.quorum}>{quorum}</p>}
           </div>
+          {probe && (
+            <p className={classes.sentence}>
+              {t('diagnosis.probeOutput', { pod: probe.pod })}{' '}
+              <code>{probe.output}</code>
+            </p>
+          )}
           {next && <NextStep step={next} />}
           {props.children}
           {evidence.length > 0 && (

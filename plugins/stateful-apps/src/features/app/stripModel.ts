@@ -91,7 +91,12 @@ function quorum(view: AppView, t: Translate): Value {
   if (!leader) return { text: t('app.strip.noLeader', counts), tone: 'bad' };
   return {
     text: t('app.strip.voters', counts),
-    tone: aliveVoters < voters ? 'warn' : 'plain',
+    // Autopilot removes a lost server, so all of the remaining voters can be alive.
+    tone:
+      aliveVoters < voters ||
+      (aliveVoters < view.set.replicas && view.verdict.state !== 'healthy')
+        ? 'warn'
+        : 'plain',
   };
 }
 

@@ -10,7 +10,7 @@ import { identityView } from '../../__testUtils__/identityView';
 import { consulQuorumLost } from '../../__testUtils__/scenes';
 import { failureModel } from '../../model/failureModel';
 import { formatAge, formatBytes, formatTime } from '../../model/format';
-import { headlineModel } from '../../model/headlineModel';
+import { acceptLossCommand, headlineModel } from '../../model/headlineModel';
 import {
   sentenceAfter,
   summarySentence,
@@ -19,6 +19,7 @@ import {
 } from '../../model/text';
 import { asTranslate } from '../../translations/Translate';
 import { statefulAppsTranslationRef } from '../../translations/translationRef';
+import { stripModel } from '../app/stripModel';
 import { boardModel } from './model/board';
 
 const snapshot = mockApis
@@ -353,5 +354,32 @@ describe('boardModel', () => {
         }
       }
     }
+  });
+});
+
+it('keeps the command that gives up the data out of the next step', () => {
+  const view = consulQuorumLost();
+  view.verdict = {
+    ...view.verdict,
+    reason: 'RecreatedEmpty',
+    next: { sentence: 'Restore.', command: 'annotate' },
+  };
+  expect(headlineModel(view, t).next.command).toBeUndefined();
+  expect(acceptLossCommand(view)).toBe('annotate');
+});
+
+it('warns while a lost server is not a voter again', () => {
+  const view = consulQuorumLost();
+  view.verdict.state = 'healing';
+  view.quorum = { leader: 'consul-0', voters: 2, aliveVoters: 2 };
+  expect(stripModel(view, 0, t)[0].tone).toBe('warn');
+});
+
+it('shows the probe output that the backend sent', () => {
+  const view = consulQuorumLost();
+  view.identities[1].probeOutput = 'Sealed';
+  expect(headlineModel(view, t).probe).toEqual({
+    pod: 'consul-1',
+    output: 'Sealed',
   });
 });

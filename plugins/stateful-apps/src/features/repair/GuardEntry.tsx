@@ -8,6 +8,7 @@ import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { GuideLinks } from '../manual/GuideLinks';
 import { RepairModel } from './model/plan';
+import { NextButtons } from './OfferButtons';
 
 const useStyles = makeStyles(
   theme => ({
@@ -42,6 +43,7 @@ export function GuardEntry(props: {
           <span className={tones[tone]}>{word}</span>.{' '}
           <GuideLinks text={sentence} />
         </Typography>
+        <NextButtons requests={props.guard.next} />
         {(evidence.length > 0 || command) && (
           <Collapsible
             show={

@@ -5,6 +5,7 @@ import { useContext } from 'react';
 import { useText } from '../../hooks/useText';
 import { repairName } from './model/repairName';
 import { RepairOffers } from './RepairMenu';
+import { SnapshotButton } from './SnapshotButton';
 import { useOpenRepair } from './useOpenRepair';
 
 const useStyles = makeStyles(
@@ -25,7 +26,7 @@ interface Look {
   label?: string;
 }
 
-/** A button for each offered operation that matches. Each opens its plan. */
+/** A button for each offered operation that matches. Each opens its plan, except that a snapshot starts at once. */
 export function OfferButtons(
   props: Look & { matches: (request: RepairRequest) => boolean },
 ) {
@@ -46,18 +47,55 @@ export function OfferButtons(
   );
 }
 
-function OfferButton(props: Look & { app: AppRef; request: RepairRequest }) {
+/** A button for each operation that a status, a refusal or a stopped run suggests. The first is the best. */
+export function NextButtons(props: {
+  requests?: RepairRequest[];
+  labelOf?: (request: RepairRequest) => string | undefined;
+}) {
+  const { requests = [], labelOf } = props;
+  const { app } = useContext(RepairOffers);
+  const t = useText();
+  if (!app) return null;
+  return (
+    <>
+      {requests.map((request, index) => {
+        const isFinish =
+          request.repair === 'update' &&
+          Object.keys(request.settings).length === 0;
+        return (
+          <OfferButton
+            key={JSON.stringify(request)}
+            app={app}
+            request={request}
+            isUrgent={index === 0}
+            name={isFinish ? t('diagnosis.finish') : labelOf?.(request)}
+          />
+        );
+      })}
+    </>
+  );
+}
+
+function OfferButton(
+  props: Look & { app: AppRef; request: RepairRequest; name?: string },
+) {
   const { app, request, isUrgent, label } = props;
   const classes = useStyles();
   const t = useText();
   const { show } = useOpenRepair(app);
-  const name = repairName(request, app, t);
+  const name = props.name ?? repairName(request, app, t);
+  const look = {
+    color: 'primary',
+    variant: isUrgent ? 'contained' : 'outlined',
+    size: isUrgent ? 'medium' : 'small',
+    className: classes.root,
+  } as const;
+  if (request.repair === 'snapshot-volumes') {
+    return <SnapshotButton {...look} app={app} request={request} />;
+  }
   return (
     <Button
-      color="primary"
-      variant={isUrgent ? 'contained' : 'outlined'}
-      size={isUrgent ? 'medium' : 'small'}
-      className={classes.root}
+      {...look}
       aria-label={label && name}
       onClick={() => show({ request })}
     >

@@ -26,6 +26,7 @@ import { useBackups } from '../backups/useBackups';
 import { MAX_REPLICAS } from '../forecast/model';
 import { ImageForm, SettingsForm, SnapshotForm } from './ChangeForms';
 import { Consent, PlanActions } from './Consent';
+import { needsConsent } from './model/plan';
 import { repairName } from './model/repairName';
 import { PlanDetails } from './PlanDetails';
 import { SizeForm } from './SizeForm';
@@ -104,7 +105,14 @@ export function Expiry(props: {
 const usePlanDialogStyles = makeStyles(
   theme => ({
     // The dialog renders outside the board, so it does not inherit the font.
-    paper: { fontFamily: theme.typography.fontFamily },
+    paper: {
+      fontFamily: theme.typography.fontFamily,
+      [theme.breakpoints.down('xs')]: {
+        margin: theme.spacing(1),
+        width: '100%',
+        maxHeight: `calc(100% - ${theme.spacing(2)}px)`,
+      },
+    },
     title: {
       display: 'flex',
       flexWrap: 'wrap',
@@ -117,6 +125,15 @@ const usePlanDialogStyles = makeStyles(
   }),
   { name: 'StatefulAppsPlanDialog' },
 );
+
+/** A form opens with the app's current value, whose refusal is not the user's mistake. */
+function isCurrentValue(view: AppView, request: RepairRequest): boolean {
+  if (request.repair === 'scale') return request.replicas === view.set.replicas;
+  return (
+    request.repair === 'upgrade' &&
+    view.identities.every(({ pod }) => pod?.image === request.image)
+  );
+}
 
 /** A repair's plan and its approval form. */
 export function PlanDialog(props: {
@@ -150,13 +167,19 @@ export function PlanDialog(props: {
   const [current, setCurrent] = useState<AppOptions>();
   if (!current && plan?.settings) setCurrent(plan.settings);
   const isUnedited =
-    request.repair === 'upgrade'
-      ? // The form opens with the running image, whose refusal is not the user's mistake.
-        plan?.refusedBy === 'Applies' &&
-        view.identities.every(({ pod }) => pod?.image === request.image)
-      : request.repair === 'update' && current && !update;
+    request.repair === 'update'
+      ? // Without edits, there is a plan only if a paused rollout can be finished.
+        current && !update && plan?.refusedBy === 'Applies'
+      : plan?.refusedBy === 'Applies' && isCurrentValue(view, request);
   const [isInputValid, setInputValid] = useState(true);
-  const canStart = plan && !plan.refusedBy && off === undefined && isInputValid;
+  const hasForm =
+    plan &&
+    (!plan.refusedBy || plan.wait) &&
+    off === undefined &&
+    isInputValid &&
+    !isUnedited;
+  const canStart = hasForm && !plan.refusedBy;
+  const isHarmless = plan !== undefined && !needsConsent(request, plan);
   const name = repairName(request, ref, t);
   return (
     <Dialog
@@ -223,14 +246,16 @@ export function PlanDialog(props: {
               <PlanDetails
                 plan={shown}
                 off={off}
+                isHarmless={isHarmless}
                 isAnother={displayed.isAnother}
                 approval={canStart ? approval : undefined}
               >
-                {canStart && (
+                {hasForm && (
                   <Consent
                     id={`${id}-consent`}
                     plan={shown}
                     setName={ref.name}
+                    scrollsIntoView={request.repair === 'update'}
                     draft={approval.draft}
                     onChange={approval.setDraft}
                     onApprove={approval.approve}
@@ -240,20 +265,20 @@ export function PlanDialog(props: {
             )
           }
         </AsyncContent>
-        {approval.error && (
-          <Alert severity="error">
-            {t('repair.consent.refused', {
-              message: visibleSentence(errorMessage(approval.error)),
-            })}{' '}
-            {running && (
-              <Link to={linkTo({ id: running })}>{t('repair.run.watch')}</Link>
-            )}
-          </Alert>
-        )}
       </DialogContent>
+      {approval.error && (
+        <Alert severity="error">
+          {t('repair.consent.refused', {
+            message: visibleSentence(errorMessage(approval.error)),
+          })}{' '}
+          {running && (
+            <Link to={linkTo({ id: running })}>{t('repair.run.watch')}</Link>
+          )}
+        </Alert>
+      )}
       <PlanActions
         label={name}
-        form={canStart ? `${id}-consent` : undefined}
+        form={hasForm ? `${id}-consent` : undefined}
         approval={approval}
         onRenew={displayed.renew}
         onClose={onClose}

@@ -6,6 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
+import { http, HttpResponse } from 'msw';
 import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
@@ -47,7 +48,7 @@ describe('a repair that was approved', () => {
     return backend;
   }
 
-  const findPanel = () => screen.findByRole('region', { name: 'Repair' });
+  const findPanel = () => screen.findByRole('region', { name: 'Operation' });
 
   it('is announced to other users, with a link to its progress', async () => {
     show(running());
@@ -57,9 +58,9 @@ describe('a repair that was approved', () => {
     );
     await user.click(link);
     const panel = await findPanel();
-    const status = await within(panel).findByText(/^Recover from quorum loss:/);
+    const status = await within(panel).findByText(/^Step 2 of/);
     expect(status).toHaveTextContent(/Running\. Step 2 of \d+: /);
-    expect(within(panel).getByText('Repair')).toHaveFocus();
+    expect(within(panel).getByText('Recover from quorum loss')).toHaveFocus();
     expect(panel).toHaveTextContent('done, took 3 s');
     expect(panel).toHaveTextContent('a copy starts');
     expect(panel).toHaveTextContent('Now: consul-1 is asked');
@@ -92,24 +93,54 @@ describe('a repair that was approved', () => {
     ).toHaveLength(steps.length - 2);
   });
 
-  it('replaces the manual next step', async () => {
+  it('offers no second operation', async () => {
     const view = consulQuorumLost();
-    view.verdict.next = { sentence: 'Save the data of consul-0.' };
+    view.verdict.next = {
+      sentence: 'Act.',
+      requests: [{ repair: 'roll-back' }],
+    };
     show(running(), undefined, view);
     expect(
-      await screen.findByRole('link', { name: 'A repair is in progress.' }),
+      await screen.findByRole('link', { name: 'View progress' }),
     ).toHaveAttribute('href', expect.stringContaining('repair=run-1'));
-    expect(screen.queryByText(/Save the data of consul-0/)).toBeNull();
+    expect(screen.queryByRole('button', { name: /^Roll back/ })).toBeNull();
   });
 
-  it('keeps the manual next step if it is not a quorum repair', async () => {
+  it('offers the ways forward once it has stopped', async () => {
+    const view = consulQuorumLost();
+    view.verdict = {
+      ...view.verdict,
+      reason: 'OperationUnfinished',
+      next: {
+        sentence: 'Act.',
+        requests: [{ repair: 'update', settings: {} }, { repair: 'roll-back' }],
+      },
+    };
+    const run = running();
+    show(
+      { ...run, state: 'stopped', next: [run.request] },
+      '/?repair=run-1',
+      view,
+    );
+    await within(await findPanel()).findByRole('button', {
+      name: /^Try again/,
+    });
+    expect(
+      screen.getByRole('button', { name: /^Finish the change/ }),
+    ).toBeVisible();
+    await user.click(screen.getByRole('button', { name: /^Roll back/ }));
+    expect(
+      await screen.findByRole('dialog', { name: /^Roll back/ }),
+    ).toBeInTheDocument();
+  });
+
+  it('keeps the next step of a fault', async () => {
     const view = consulQuorumLost();
     view.verdict.next = { sentence: 'Correct the image of consul-1.' };
     const request = { repair: 'restart-pod' as const, ordinal: 1 };
     show({ ...running(), request }, undefined, view);
     await screen.findByRole('link', { name: 'View progress' });
     expect(screen.getByText(/Correct the image of consul-1/)).toBeVisible();
-    expect(screen.queryByText('A repair is in progress.')).toBeNull();
   });
 
   it('can be cancelled before its next step, and then has a report', async () => {
@@ -121,7 +152,7 @@ describe('a repair that was approved', () => {
         name: 'Cancel before the next step',
       }),
     );
-    await within(panel).findByText('The repair stops before its next step.');
+    await within(panel).findByText('The operation stops before its next step.');
     expect(run.isCancelled).toBe(true);
     const ended: RepairRun = {
       ...run,
@@ -130,7 +161,7 @@ describe('a repair that was approved', () => {
       endedAt: '2026-11-22T10:02:41Z',
     };
     backend.repairs = { repairs: [ended] };
-    const status = await within(panel).findByText(/^Recover from quorum loss:/);
+    const status = await within(panel).findByText(/^Step 2 of/);
     await within(status).findByText('Stopped.');
     expect(status).toHaveTextContent('It was cancelled by a person.');
     await user.click(
@@ -157,10 +188,10 @@ describe('a repair that was approved', () => {
   it('keeps its last state while the backend does not respond', async () => {
     const backend = show(running(), '/?repair=run-1');
     const panel = await findPanel();
-    await within(panel).findByText(/^Recover from quorum loss:/);
+    await within(panel).findByText('Recover from quorum loss');
     backend.failure = { status: 503, name: 'Error', message: 'restarting' };
     expect(await within(panel).findByRole('alert')).toHaveTextContent(
-      'The progress could not be refreshed. This does not stop the repair: restarting',
+      'The progress could not be refreshed. This does not stop the operation: restarting',
     );
     expect(panel).toHaveTextContent('done, took 3 s');
   });
@@ -170,7 +201,7 @@ describe('a repair that was approved', () => {
       { ...running(), state: 'done', why: 'All 3 servers vote.' },
       '/?tab=history',
     );
-    const table = await screen.findByRole('table', { name: 'Repairs' });
+    const table = await screen.findByRole('table', { name: 'Operations' });
     const [, row] = within(table).getAllByRole('row');
     expect(row).toHaveTextContent(
       /Recover from quorum lossDone\. All 3 servers vote\.user:default\/ada$/,
@@ -181,6 +212,32 @@ describe('a repair that was approved', () => {
       await within(panel).findByRole('button', { name: 'Read the report' }),
     ).toBeInTheDocument();
     expect(within(panel).queryByRole('button', { name: /^Cancel/ })).toBeNull();
+  });
+
+  it('is listed however many came after it', async () => {
+    const runs = Array.from({ length: 13 }, (_, id) => ({
+      ...running(),
+      id: String(id),
+      state: 'done',
+      why: `Run ${id}.`,
+    }));
+    show(running(), '/?tab=history');
+    server.use(
+      http.get('*/repairs', ({ request }) => {
+        const start = Number(new URL(request.url).searchParams.get('cursor'));
+        return HttpResponse.json({
+          repairs: runs.slice(start, start + 6),
+          nextCursor: runs[start + 6]?.id,
+        });
+      }),
+    );
+    for (const last of [5, 11]) {
+      await screen.findByText(`Done. Run ${last}.`);
+      await user.click(await screen.findByText('Show older operations'));
+    }
+    await screen.findByText('Done. Run 12.');
+    expect(screen.getAllByText(/^Done\. Run/)).toHaveLength(13);
+    expect(screen.queryByText('Show older operations')).toBeNull();
   });
 
   it('does not claim to be verified if the user must verify it', async () => {
@@ -200,7 +257,7 @@ describe('a repair that was approved', () => {
       { ...running(), state: 'stopped', why: 'It was cancelled.', endedAt },
       '/?tab=history',
     );
-    const table = await screen.findByRole('table', { name: 'Repairs' });
+    const table = await screen.findByRole('table', { name: 'Operations' });
     await user.click(within(table).getByRole('link'));
     const panel = await findPanel();
     await waitFor(() =>
@@ -245,7 +302,7 @@ describe('a repair that was approved', () => {
     backend.repairsFailure = { status: 500, name: 'Error', message };
     server.use(...backend.handlers);
     renderWithBackend(<EntityStateful />, { entity: consulEntity });
-    const section = await screen.findByRole('region', { name: 'Repairs' });
+    const section = await screen.findByRole('region', { name: 'Operations' });
     expect(section).toHaveTextContent(`whether one is running: ${message}`);
     backend.repairsFailure = undefined;
     backend.repairs = { repairs: [running()] };

@@ -13,6 +13,7 @@ import { RestoreFollowUp } from '../backups/RestoreOffers';
 import { GuideLinks } from '../manual/GuideLinks';
 import { Elapsed } from './Elapsed';
 import { runModel } from './model/run';
+import { NextButtons } from './OfferButtons';
 import { SavedFiles } from './SavedFiles';
 import { StepProgress } from './StepProgress';
 
@@ -119,7 +120,6 @@ export function RunProgress({ run }: { run: RepairRun }) {
         <div>
           {/* The elapsed time is outside the live region, so that it is not announced every second. */}
           <span role="status">
-            {name}:{' '}
             <span className={`${classes.word} ${tones[tone]}`}>{word}.</span>{' '}
             {isRunning ? current : <GuideLinks text={why ?? ''} />}
           </span>{' '}
@@ -144,6 +144,15 @@ export function RunProgress({ run }: { run: RepairRun }) {
           {progress}
         </span>
       </div>
+      <NextButtons
+        // The undo of a restore has its own button below.
+        requests={
+          run.request.repair === 'restore' ? run.next?.slice(0, 1) : run.next
+        }
+        labelOf={it =>
+          it.repair === run.request.repair ? t('diagnosis.retry') : undefined
+        }
+      />
       {!isRunning && run.request.repair === 'restore' && (
         <RestoreFollowUp run={run} request={run.request} />
       )}

@@ -39,7 +39,7 @@ export const volumesMessages = {
       'Older snapshots that are not listed: {{total}}. See them with kubectl get volumesnapshot.',
     last: 'Last snapshot',
     fleet: 'Snapshot:',
-    setName: 'Name of the set',
+    setName: 'Snapshot name',
     setNameHelp: "Optional. Default: today's date.",
   },
   replaced: {

@@ -3,8 +3,10 @@ import { configurationFact } from '../../consul/evidence';
 import { isLive } from '../../contextQueries';
 import { describeWarnings } from '../../members/appChecks';
 import { reportFacts } from '../../members/evidence';
+import { EXPECTED_DURATIONS } from '../../thresholds';
 import { findSizeDrift } from '../../volumes/sizeDrift';
 import { evidence } from '../check';
+import { nextStep } from '../nextStep';
 import { AppCase, AppCheck } from './AppCheck';
 
 /**
@@ -34,6 +36,29 @@ function othersSentence(names: readonly string[], total: number): string {
     : `Also affected: ${names.join(', ')}.`;
 }
 
+/** Stages of a replica after which its server still has to join. */
+const BEFORE_JOIN: readonly string[] = [
+  'Terminating',
+  'PodMissing',
+  'Starting',
+];
+
+/** A Consul server's next step, with the time until it votes again. */
+function wholeRecovery({
+  view,
+  verdict: { next, reason },
+}: AppCase['identities'][number]): NextStep | undefined {
+  if (!next?.since || !next.by || !BEFORE_JOIN.includes(reason)) return next;
+  const keepsData = view.volumes.some(it => it.holdsData && it.claim);
+  const joinMs =
+    EXPECTED_DURATIONS[keepsData ? 'joinAfterLeave' : 'joinAfterLoss'];
+  return nextStep(
+    `${next.sentence} Then the server joins the cluster.`,
+    next.since,
+    Date.parse(next.by) - Date.parse(next.since) + joinMs,
+  );
+}
+
 function verdictOf(
   mode: FailureMode,
   found: AppCase['identities'],
@@ -47,7 +72,9 @@ function verdictOf(
   }
   const quorum = (consul ?? members)?.quorum;
   if (quorum?.canLose !== undefined) sentences.push(quorum.sentence);
-  const next = latestStep(found.map(({ verdict }) => verdict.next));
+  const next = latestStep(
+    found.map(it => (consul ? wholeRecovery(it) : it.verdict.next)),
+  );
   return {
     state: first.verdict.state,
     reason: mode,

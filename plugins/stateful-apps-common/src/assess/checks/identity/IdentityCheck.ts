@@ -25,6 +25,8 @@ export interface IdentityVerdict extends Verdict {
   mode: FailureMode;
   /** The container that keeps exiting. */
   crashed?: string;
+  /** Kept out of the sentence, which reaches every viewer, the history and alerts. */
+  probeOutput?: string;
   /** The cause that a log, event or probe error revealed. */
   cause?: FoundCause;
 }

@@ -120,14 +120,27 @@ function withRollout(
   if (verdict.reason === 'NotStarted') {
     return { ...verdict, mode: 'RolloutStuck' };
   }
+  const warning = podDeletionWarning(context, slot);
+  if (pod.revision === updateRevision) {
+    const sentence = `${warning}Roll back, or fix the pod template and then delete pod ${name}: it is not replaced automatically. Keep the other pods.`;
+    return {
+      ...verdict,
+      mode: 'RolloutStuck',
+      next: operatorStep(
+        sentence,
+        undefined,
+        warning ? undefined : { repair: 'roll-back' },
+      ),
+    };
+  }
+  const sentence = `${warning}Delete pod ${name}: the template has changed, but the StatefulSet waits for this pod before it continues.`;
   return {
     ...verdict,
     mode: 'RolloutStuck',
     next: operatorStep(
-      podDeletionWarning(context, slot) +
-        (pod.revision === updateRevision
-          ? `Fix or roll back the pod template, then delete pod ${name}: it is not replaced automatically.`
-          : `Delete pod ${name}: the template has changed, but the StatefulSet waits for this pod before it continues.`),
+      sentence,
+      undefined,
+      warning ? undefined : { repair: 'free-rollout' },
     ),
   };
 }

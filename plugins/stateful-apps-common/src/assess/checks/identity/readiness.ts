@@ -49,7 +49,7 @@ const PROBE_FAILED =
   /^(?:Readiness|Startup) probe (?:failed|errored)\b[^:]*: *\S/;
 const QUOTED_LENGTH = 300;
 
-/** Every viewer sees the status, so the probe's command and anything like a credential is left out. */
+/** The logs permission protects the output. These patterns only keep obvious credentials off a shared screen. */
 const SECRETS = [
   /(command )".*"/g,
   // A shell's trace has the whole command line.
@@ -62,7 +62,10 @@ const SECRETS = [
 ];
 
 /** The kubelet's last report of this pod's failing probe, which has the probe's output. */
-function quoteProbe({ context }: IdentityCase, { uid }: PodFacts): string {
+function quoteProbe(
+  { context }: IdentityCase,
+  { uid }: PodFacts,
+): string | undefined {
   const event = context.inputs.events.findLast(
     ({ reason, involved, message }) =>
       reason === 'Unhealthy' &&
@@ -70,12 +73,13 @@ function quoteProbe({ context }: IdentityCase, { uid }: PodFacts): string {
       PROBE_FAILED.test(message),
   );
   // A known cause is named in the plugin's own words instead.
-  if (!event || matchCause(event.message, context.set.app.kind)) return '';
+  if (!event || matchCause(event.message, context.set.app.kind))
+    return undefined;
   const output = SECRETS.reduce(
     (text, secret) => text.replace(secret, '$1…'),
     event.message.replace(/\s+/g, ' ').trim(),
   );
-  return ` The kubelet last reported "${cleanText(output, QUOTED_LENGTH)}".`;
+  return cleanText(output, QUOTED_LENGTH);
 }
 
 function notReady(item: IdentityCase, pod: PodFacts): IdentityVerdict {
@@ -91,7 +95,8 @@ function notReady(item: IdentityCase, pod: PodFacts): IdentityVerdict {
       stuck
         ? `has not been ready for ${Math.round(since / 60_000)} minutes`
         : 'not ready'
-    }${reason ? ` (${reason})` : ''}.${quoteProbe(item, pod)}`,
+    }${reason ? ` (${reason})` : ''}.`,
+    probeOutput: quoteProbe(item, pod),
     next: stuck
       ? operatorStep(
           'Check why the readiness probe fails.',

@@ -1,3 +1,4 @@
+import { publicMessage } from '../../../lib/containerOutput';
 import { asSentence } from '../../../lib/json';
 import { shellCommand } from '../../../lib/shell';
 import { EventFacts, PodFacts } from '../../../model';
@@ -43,7 +44,9 @@ function notStarted(
   );
   const why = running
     ? `init container ${running.name} is still running`
-    : last?.message ?? podReason(pod).reason ?? 'no reason reported';
+    : (last && publicMessage(last)) ??
+      podReason(pod).reason ??
+      'no reason reported';
   return {
     state: 'needs-person',
     mode: 'NotReady',

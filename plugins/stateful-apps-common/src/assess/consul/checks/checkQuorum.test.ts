@@ -31,7 +31,7 @@ describe('the last server with a log, once all voters have lost their data', () 
       state: 'needs-person',
       reason: 'QuorumLost',
       sentence: expect.stringMatching(
-        /-2 has the data up to index \d+\. At least 5 later entries are lost\./,
+        /-2: its data would be lost\. At least 5 later entries are lost\./,
       ),
     });
   });
@@ -66,7 +66,7 @@ describe('the loss of all data', () => {
     node.ready = 'Unknown';
     const { sentence, next } = assessApp(inputs, 1).verdict;
     expect(sentence).toMatch(
-      /lost, unless consul-2 is still running on unreachable node-1\. The last known Raft index/,
+      /lost, unless consul-2 is still running on unreachable node-1\.$/,
     );
     expect(next!.sentence).toMatch(
       /^Copy the data directory from the disk of node-1 before/,

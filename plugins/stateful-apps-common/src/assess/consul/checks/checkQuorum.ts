@@ -94,9 +94,7 @@ function allLost(item: AppCase, consul: ConsulFinding): AppVerdict {
   return {
     state: 'needs-person',
     reason: 'AllLost',
-    sentence: `All servers that had the data are lost${words}${
-      highest ? ` The last known Raft index was ${highest.lastIndex}.` : ''
-    }`,
+    sentence: `All servers that had the data are lost${words}`,
     next: operatorStep(
       `${step}New servers form an empty cluster automatically. Then restore a backup. ${describeBackups(
         item.context,
@@ -122,12 +120,8 @@ function allLost(item: AppCase, consul: ConsulFinding): AppVerdict {
  * Where the last copy of the data is, how to protect it, and the minimum loss.
  */
 function describeSurvivors(item: AppCase, survivor: ServerView): string {
-  const index = survivor.probe.raft?.lastLogIndex;
+  const index = survivor.probe.raft?.lastLogIndex ?? Infinity;
   const { name } = survivor.slot;
-  const warning = isFragile(item, name)
-    ? ` Do not delete or restart ${name}: its data would be lost.`
-    : '';
-  if (index === undefined) return `${name} has the data.${warning}`;
   const highest = item.context.inputs.raft?.highest.lastIndex ?? 0;
   const lost =
     highest > index
@@ -135,7 +129,9 @@ function describeSurvivors(item: AppCase, survivor: ServerView): string {
           highest - index === 1 ? 'entry is' : 'entries are'
         } lost.`
       : '';
-  return `${name} has the data up to index ${index}.${lost}${warning}`;
+  return isFragile(item, name)
+    ? `Do not delete or restart ${name}: its data would be lost.${lost}`
+    : `${name} has the data.${lost}`;
 }
 
 /** Raft sends to addresses, so a new server at a lost voter's address may vote in its place. */
@@ -153,17 +149,34 @@ function quorumLost(
   return {
     state: 'needs-person',
     reason: 'QuorumLost',
-    sentence: `Quorum lost. ${consul.quorum.sentence}${
-      survivor ? ` ${describeSurvivors(item, survivor)}` : ''
-    }`,
+    // Alerts and fleet rows are truncated, so the warning comes before the counts.
+    sentence: `Quorum lost. ${
+      survivor ? `${describeSurvivors(item, survivor)} ` : ''
+    }${consul.quorum.sentence}`,
     next: operatorStep(
       survivor
-        ? `${outlook(survivor)} Back up the data of ${
+        ? `${outlook(
+            survivor,
+          )} Run the quorum repair, which saves the data of ${
             survivor.slot.name
-          }, recover it with peers.json, then let the other servers rejoin.`
+          } before it changes anything.`
         : 'The cluster will not recover automatically. First bring back the servers that still have their data.',
     ),
-    evidence: factsOf(item, consul),
+    evidence: [
+      ...factsOf(item, consul),
+      ...(survivor?.probe.raft
+        ? [
+            evidence(
+              `Consul/${survivor.slot.name}`,
+              '/v1/agent/self Stats.raft',
+              `term ${logEndOf(survivor).lastTerm}, index ${
+                logEndOf(survivor).lastIndex
+              }`,
+              survivor.probe.at,
+            ),
+          ]
+        : []),
+    ],
   };
 }
 

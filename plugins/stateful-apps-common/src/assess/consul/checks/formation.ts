@@ -114,6 +114,7 @@ export const checkBootstrapExpect: AppCheck = {
       next: operatorStep(
         `Scale the StatefulSet to ${expected} replicas.`,
         shellCommand`kubectl -n ${namespace} scale statefulset ${name} --replicas=${expected}`,
+        { repair: 'scale', replicas: expected },
       ),
       evidence: [
         evidence(

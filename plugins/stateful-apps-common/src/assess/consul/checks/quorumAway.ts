@@ -72,6 +72,7 @@ function bringBack(
   return operatorStep(
     `Scale back up to ${replicas} replicas, so that ${names} can leave the cluster gracefully.`,
     shellCommand`kubectl -n ${set.namespace} scale statefulset ${set.name} --replicas=${replicas}`,
+    { repair: 'scale', replicas },
   );
 }
 

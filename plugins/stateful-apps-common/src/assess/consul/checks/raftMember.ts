@@ -1,3 +1,4 @@
+import { publicMessage } from '../../../lib/containerOutput';
 import { Evidence, MemberView } from '../../../model';
 import { evidence } from '../../checks/check';
 import {
@@ -164,11 +165,18 @@ function nonVoter(item: IdentityCase, member: MemberView): Conclusion {
 
 function withoutLeader(item: IdentityCase): Conclusion {
   if (item.consul?.quorumLost) {
+    const isOnlyCopy =
+      item.consul.quorum.aliveVoters === 1 &&
+      item.consul.deadVoters.every(
+        it => item.consul?.serverStatuses.get(it) === 'gone',
+      );
     return {
       state: item.consul.canReturn ? 'healing' : 'needs-person',
       mode: 'Changing',
       reason: 'NoQuorum',
-      sentence: 'The server is alive but rejects writes: quorum is lost.',
+      sentence: `${
+        isOnlyCopy ? 'It has the only copy of the data. ' : ''
+      }The server is alive but rejects writes: quorum is lost.`,
     };
   }
   return {
@@ -240,7 +248,7 @@ export const checkRaftMember: IdentityCheck = item => {
               evidence(
                 `Event/${leave.name}`,
                 leave.reason,
-                leave.message,
+                publicMessage(leave),
                 leave.lastTimestamp,
               ),
             ]

@@ -52,7 +52,7 @@ export const checkRecreated: AppCheck = {
       return {
         ...shared,
         reason: 'OutdatedDataLead',
-        sentence: `A server that had left Raft is the leader, with outdated data. Later writes are missing: the other servers had reached index ${highest.lastIndex}.`,
+        sentence: `A server that had left Raft is the leader, with outdated data. Later writes are missing.`,
         next: operatorStep(
           `Do not let another server return with its data while this one is the leader: Raft would mix the diverged logs or delete the newer writes, without an error. Recover the missing writes from the other servers' data or a backup. ${describeBackups(
             context,
@@ -64,11 +64,10 @@ export const checkRecreated: AppCheck = {
     return {
       ...shared,
       reason: 'RecreatedEmpty',
-      sentence: `All data was lost. New servers have formed an empty cluster that looks healthy. The previous cluster had reached index ${highest.lastIndex}.`,
+      sentence:
+        'All data was lost. New servers have formed an empty cluster that looks healthy.',
       next: operatorStep(
-        `Restore a backup. ${describeBackups(
-          context,
-        )} If you will not restore, accept the loss with the annotation ${ANNOTATION_ACCEPTED_LOSS}.`,
+        `Restore a backup, or accept the loss. ${describeBackups(context)}`,
         command,
       ),
     };

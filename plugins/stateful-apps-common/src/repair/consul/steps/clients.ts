@@ -30,21 +30,24 @@ function joinServices({
     : undefined;
 }
 
-/** Every Service that selects the servers, or will once it is unblocked. */
 function servicesOf({ context: { set, inputs } }: RepairFacts): ServiceFacts[] {
   const all = [
     ...(inputs.service ? [inputs.service] : []),
     ...(inputs.services ?? []),
   ];
-  return all.filter(({ selector }) => {
-    const labels = Object.entries(selector).filter(
-      ([key]) => key !== LABEL_HELD,
-    );
-    return (
-      labels.length > 0 &&
-      labels.every(([key, value]) => set.templateLabels[key] === value)
-    );
-  });
+  return all.filter(service => selectsPodsOf(set, service));
+}
+
+/** Whether a Service selects the pods, or will once it is unblocked. */
+export function selectsPodsOf(
+  set: StatefulSetFacts,
+  { selector }: ServiceFacts,
+): boolean {
+  const labels = Object.entries(selector).filter(([key]) => key !== LABEL_HELD);
+  return (
+    labels.length > 0 &&
+    labels.every(([key, value]) => set.templateLabels[key] === value)
+  );
 }
 
 /**

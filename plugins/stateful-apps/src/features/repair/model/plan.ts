@@ -1,7 +1,15 @@
-import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
+import {
+  Evidence,
+  RepairPlanView,
+  RepairRequest,
+} from '@stateful-apps/backstage-plugin-common';
 import { Tone } from '../../../model/appearance';
 import { evidenceRows } from '../../../model/Fact';
-import { commandBlock, visibleSentence } from '../../../model/text';
+import {
+  commandBlock,
+  visibleSentence,
+  visibleText,
+} from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
 
 const TONES = { pass: 'good', fail: 'bad', unknown: 'unknown' } as const;
@@ -10,21 +18,26 @@ const TONES = { pass: 'good', fail: 'bad', unknown: 'unknown' } as const;
 export interface RepairModel {
   /** Whether the plan can run, and why. */
   headline: string;
+  /** What not to do until a quorum repair has run. */
+  warning?: string;
   isRefused: boolean;
   /** Set if only time is missing. The loss and the steps are then the expected ones. */
   waitsUntil?: string;
   guards: Array<{
     key: string;
+    /** Whether it has neither passed nor is about to. */
+    isBlocking: boolean;
     tone: Tone;
     title: string;
     word: string;
     sentence: string;
     command?: string;
+    next?: RepairRequest[];
     evidence: ReturnType<typeof evidenceRows>;
   }>;
   notChecked: string[];
   /** Omitted if no data can be lost. */
-  loss?: { known?: string; sentence: string };
+  loss?: { sentence: string; evidence: ReturnType<typeof evidenceRows> };
   steps: Array<{
     number: string;
     sentence: string;
@@ -35,16 +48,44 @@ export interface RepairModel {
   untouched?: string;
 }
 
+/** The log positions from which a quorum repair's loss is counted. */
+function raftEvidence(plan: RepairPlanView, t: Translate): Evidence[] {
+  const { strategy, loss } = plan.wait ?? plan;
+  if (!strategy) return [];
+  const position = (log: { lastIndex: number; lastTerm: number }) =>
+    t('repair.lastEntry', {
+      index: String(log.lastIndex),
+      term: String(log.lastTerm),
+    });
+  const kept = plan.survivors.map(server => ({
+    object: `Consul/${server.name}`,
+    field: t('repair.survivorEntry'),
+    value: position(server),
+  }));
+  if (!loss?.highest) return kept;
+  return [
+    ...kept,
+    {
+      object: 'Consul',
+      field: t('repair.highestEntry'),
+      value: position(loss.highest),
+      at: loss.highest.at,
+    },
+  ];
+}
+
 /** Prepares a plan for display. */
 export function repairModel(plan: RepairPlanView, t: Translate): RepairModel {
   const guards = plan.guards.map(
-    ({ guard, outcome, sentence, evidence, command, passesAt }) => ({
+    ({ guard, outcome, sentence, evidence, command, passesAt, next }) => ({
       key: guard,
+      isBlocking: outcome !== 'pass' && !plan.wait,
       tone: TONES[outcome],
       title: t(`repair.guard.${guard}`),
       word: t(`repair.outcome.${passesAt ? 'waiting' : outcome}`),
       sentence: visibleSentence(sentence),
       ...(command && { command }),
+      ...(next && { next }),
       evidence: evidenceRows(evidence, plan.asOf),
     }),
   );
@@ -63,14 +104,17 @@ export function repairModel(plan: RepairPlanView, t: Translate): RepairModel {
     headline: wait
       ? visibleSentence(wait.sentence)
       : refusal ?? t('repair.ready', { why: visibleSentence(plan.why ?? '') }),
+    ...((wait ?? plan).strategy && {
+      warning: t('repair.keep', {
+        servers: visibleText(plan.survivors.map(it => it.name).join(', ')),
+      }),
+    }),
     guards,
     notChecked: (plan.notChecked ?? []).map(it => visibleSentence(it)),
     ...(loss && {
       loss: {
         sentence: visibleSentence(loss.sentence),
-        ...(loss.atLeast > 0 && {
-          known: t('repair.atLeast', { count: loss.atLeast }),
-        }),
+        evidence: evidenceRows(raftEvidence(plan, t), plan.asOf),
       },
     }),
     steps: (wait ?? plan).steps.map((step, index) => ({
@@ -90,6 +134,14 @@ export function repairModel(plan: RepairPlanView, t: Translate): RepairModel {
       untouched: t('repair.untouched', { things: plan.untouched.join('; ') }),
     }),
   };
+}
+
+/** A snapshot changes no pod and no data, so it needs no typed name and no reason. */
+export function needsConsent(
+  { repair }: RepairRequest,
+  { loss, risks }: Pick<RepairPlanView, 'loss' | 'risks'>,
+): boolean {
+  return repair !== 'snapshot-volumes' || !!loss || !!risks?.length;
 }
 
 /**

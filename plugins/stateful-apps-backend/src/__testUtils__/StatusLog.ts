@@ -1,0 +1,100 @@
+import type {
+  AppView,
+  RepairRun,
+} from '@stateful-apps/backstage-plugin-common';
+
+/** Another backend replica learns of an approval within this time. */
+const LAG_MS = 2_500;
+const QUIET = [
+  'snapshot-volumes',
+  'delete-snapshot',
+  'delete-claim',
+  'renew-certificate',
+  'force-leave',
+];
+
+/** What users were told about an app during one run. The real-cluster tests share it. */
+export class StatusLog {
+  readonly views: AppView[] = [];
+  readonly alerts: Array<{ at: number; title: string }> = [];
+  /** Set by a test that adds a failure, which the status then has to report. */
+  hasFault = false;
+  #wasGone = false;
+
+  /** Takes a message of the app's event stream. */
+  add(message: { type: string; view?: AppView }): void {
+    if (message.view) this.views.push(message.view);
+    if (message.type === 'gone') this.#wasGone = true;
+  }
+
+  /** Whether the status has caught up with the end of the run. */
+  get isSettled(): boolean {
+    const { verdict, operation } = this.views.at(-1) ?? {};
+    return (
+      operation?.state !== 'running' &&
+      ['healthy', 'needs-person'].includes(verdict?.state ?? '')
+    );
+  }
+
+  /** @throws Error with each status and alert that misreported the run. */
+  check(run: RepairRun): void {
+    const [from, to] = [
+      Date.parse(run.approvedAt) + LAG_MS,
+      Date.parse(run.endedAt!),
+    ];
+    const isQuiet =
+      QUIET.includes(run.request.repair) ||
+      run.plan.steps.every(it => it.action?.type === 'apply-settings');
+    const isSmooth = run.state === 'done' && !this.hasFault;
+    const faults = new Set<string>();
+    // A fault from before the run shows until the run has resolved it.
+    let earlier: string | undefined = this.views[0]?.verdict.reason;
+    for (const { verdict, identities, operation, sentAt } of this.views) {
+      const { state, reason, sentence, next } = verdict;
+      const at = Date.parse(sentAt!);
+      const fault = (what: string) =>
+        faults.add(`${what}: ${state} ${reason}: ${sentence}`);
+      if (reason !== earlier) earlier = undefined;
+      if (isQuiet || (at < from && operation?.id !== run.id)) continue;
+      if (at >= to) {
+        if (isSmooth && state === 'needs-person' && !earlier)
+          fault('An alarm after the run');
+        continue;
+      }
+      if (state === 'healthy') fault('Healthy before the end');
+      if (!/, step \d+ of \d+\..* clients /i.test(sentence))
+        fault('No step, or no word of clients');
+      if (next?.requests) fault('Suggests a second operation');
+      if (!isSmooth || (earlier === reason && reason !== 'OperationRunning'))
+        continue;
+      // A busy test host is a fault that the run did not cause.
+      if (state === 'unknown' && sentence.includes('API server')) continue;
+      if (reason !== 'OperationRunning')
+        fault('An expected effect reads as a fault');
+      for (const it of identities) {
+        if (
+          it.state === 'needs-person' ||
+          /manually|rescue/.test(`${it.waitsFor} ${it.next?.sentence}`)
+        )
+          fault(`An alarm for ${it.name} (${it.reason})`);
+      }
+    }
+    for (const { at, title } of isQuiet ? [] : this.alerts) {
+      const isRecovery = title.includes('healthy again');
+      const isFalse =
+        isSmooth && this.views.every(it => it.verdict.state !== 'needs-person');
+      if (at > from && (isRecovery ? at < to : isFalse))
+        faults.add(`A wrong alert: ${title}`);
+    }
+    if (isSmooth && this.#wasGone)
+      faults.add('The app was reported as deleted.');
+    if (isSmooth && this.views.length === 0)
+      faults.add('No status was recorded.');
+    if (faults.size > 0)
+      throw new Error(
+        `The status misreported ${run.request.repair}:\n${[...faults].join(
+          '\n',
+        )}`,
+      );
+  }
+}

@@ -1,0 +1,63 @@
+import {
+  RepairAction,
+  RepairRun,
+  RepairStepRun,
+  ServiceFacts,
+} from '../../model';
+import { startedChanges } from '../transitions/progress';
+
+/** What this plugin is doing to an app, or has left undone. @internal */
+export interface Activity {
+  /** The newest run, in any state. */
+  latest?: RepairRun;
+  /** Runs that ended early after a change, newest first. */
+  stopped?: RepairRun[];
+  /** Set if `latest` is running, but no backend has worked on it for a while. */
+  isAbandoned?: boolean;
+  /** The Services in the app's namespace that a repair has blocked. */
+  heldServices?: readonly ServiceFacts[];
+}
+
+/** The progress of the first step with one of these actions. */
+export function stepOf(
+  { plan, steps }: RepairRun,
+  ...types: Array<RepairAction['type']>
+): RepairStepRun | undefined {
+  return steps[
+    plan.steps.findIndex(({ action }) => action && types.includes(action.type))
+  ];
+}
+
+/** The index of the step that is due or that failed. After the end, of the last step. */
+export function currentStep({ steps }: RepairRun): number {
+  const index = steps.findIndex(it => !it.outcome || it.outcome === 'failed');
+  return index < 0 ? steps.length - 1 : index;
+}
+
+/** Whether a later run has done the work of a stopped run, or has reverted it. */
+function supersedes(later: RepairRun, run: RepairRun): boolean {
+  return (
+    later.state === 'done' &&
+    (later.request.repair === run.request.repair ||
+      [later, run].every(it => stepOf(it, 'set-strategy')))
+  );
+}
+
+/**
+ * The runs that can affect an app's status.
+ *
+ * @param runs - Newest first.
+ * @internal
+ */
+export function selectRuns(runs: readonly RepairRun[]): Activity {
+  const stopped = runs.filter(
+    (run, index) =>
+      (run.state === 'stopped' || run.state === 'needs-person') &&
+      startedChanges(run).length > 0 &&
+      !runs.slice(0, index).some(later => supersedes(later, run)),
+  );
+  return {
+    latest: runs.find(it => it.state === 'running') ?? runs[0],
+    stopped,
+  };
+}

@@ -1,0 +1,128 @@
+import {
+  AppView,
+  DATA_LOST,
+  RepairAction,
+  RepairKind,
+  RepairRun,
+} from '../../model';
+import { dueSince, isForwardOnly } from '../transitions/progress';
+import { currentStep, stepOf } from './activity';
+
+/** What each kind of run is doing, as the start of a sentence. */
+export const ACTIVITIES: Readonly<Record<RepairKind, string>> = {
+  quorum: 'Repairing the quorum',
+  restore: 'Restoring a backup',
+  'restart-pod': 'Restarting a pod',
+  restart: 'Restarting all pods',
+  'free-rollout': 'Unblocking the rollout',
+  scale: 'Scaling',
+  'roll-back': 'Rolling back',
+  'release-pod': 'Force-deleting a pod',
+  'recreate-claim': 'Recreating a PVC',
+  'refresh-volume': 'Resyncing a server',
+  'remove-peer': 'Removing a stale peer',
+  'force-leave': 'Removing a failed member',
+  'expand-volumes': 'Expanding the volumes',
+  'add-storage': 'Moving onto PVCs',
+  'rescue-claim': 'Rescuing a PVC',
+  'delete-claim': 'Deleting a PVC',
+  'snapshot-volumes': 'Taking snapshots',
+  'delete-snapshot': 'Deleting a snapshot',
+  'restore-volumes': 'Restoring volumes',
+  update: 'Changing the settings',
+  upgrade: 'Upgrading Consul',
+  'renew-certificate': 'Renewing the certificate',
+};
+
+/** For example "Upgrading Consul, step 5 of 11." */
+export function describeStep(run: RepairRun): string {
+  return `${ACTIVITIES[run.request.repair]}, step ${currentStep(run) + 1} of ${
+    run.steps.length
+  }.`;
+}
+
+/** Where the data is during a quorum repair or a restore. Empty for other runs. */
+export function describeData(run: RepairRun): string {
+  const restore = stepOf(
+    run,
+    'restore-snapshot',
+    'restore-backup',
+    'restore-keys',
+    'swap-volumes',
+  );
+  if (restore?.outcome === 'done') return 'The data is restored.';
+  if (run.request.repair !== 'quorum')
+    return restore ? 'The data is not restored yet.' : '';
+  const copy = stepOf(run, 'prove-copy') ?? stepOf(run, 'save-data');
+  return copy?.outcome === 'done' || isForwardOnly(run)
+    ? 'The data is saved.'
+    : `Do not delete or restart ${run.plan.survivors[0]?.name}: its data is being saved.`;
+}
+
+/** Whether clients are served, from what the cluster shows. */
+export function describeClients(
+  run: RepairRun,
+  { quorum, identities, verdict, set }: AppView,
+  isBlocked: boolean,
+): string {
+  const isHeld =
+    stepOf(run, 'hold-clients')?.startedAt &&
+    stepOf(run, 'release-clients')?.outcome !== 'done';
+  if (isBlocked || isHeld) return 'Clients are blocked.';
+  const unknown = 'It is unknown whether clients are served.';
+  if (['Unreadable', 'ApiServerSlow', 'ViewsDisagree'].includes(verdict.reason))
+    return unknown;
+  const ready = identities.filter(
+    ({ pod }) => pod?.ready && !pod.deletionAt,
+  ).length;
+  if (ready === 0) return 'Clients are not served.';
+  if (!quorum)
+    return `Clients are served by ${ready} of ${Math.max(
+      set.replicas,
+      ready,
+    )} replicas.`;
+  const { leader, aliveVoters, needed = 1 } = quorum;
+  if (aliveVoters === undefined) return unknown;
+  if (!leader || aliveVoters < needed || verdict.reason === 'WritesFailing')
+    return verdict.state === 'unknown' ? unknown : 'Clients cannot write.';
+  const restore = stepOf(run, 'restore-snapshot', 'restore-backup');
+  const isEmpty =
+    restore?.outcome !== 'done' &&
+    (DATA_LOST.includes(verdict.reason) || stepOf(run, 'restore-snapshot'));
+  return isEmpty ? 'Clients see an empty cluster.' : 'Clients are served.';
+}
+
+/** Steps whose duration grows with the data. */
+const TRANSFERS: ReadonlyArray<RepairAction['type']> = [
+  'save-data',
+  'save-snapshot',
+  'prove-copy',
+  'prove-image',
+  'take-backup',
+  'safety-backup',
+  'check-restore',
+  'restore-snapshot',
+  'restore-backup',
+  'restore-keys',
+  'verify-restore',
+  'take-snapshots',
+  'stage-volumes',
+];
+
+function minutesFor(action: RepairAction | undefined): number {
+  if (action && TRANSFERS.includes(action.type)) return 20;
+  // One such wait can cover the rollout of every pod.
+  return action?.type === 'await' &&
+    ['ready', 'expanded'].includes(action.until)
+    ? 10
+    : 5;
+}
+
+/** Why the current step is overdue, if it is. */
+export function whyOverdue(run: RepairRun, now: string): string | undefined {
+  const step = currentStep(run);
+  const minutes = minutesFor(run.plan.steps[step]?.action);
+  return Date.parse(now) - dueSince(run, step) > minutes * 60_000
+    ? `The step is overdue: it has taken more than ${minutes} minutes.`
+    : undefined;
+}

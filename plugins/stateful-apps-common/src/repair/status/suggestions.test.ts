@@ -1,0 +1,108 @@
+import fc from 'fast-check';
+import { FIXTURE_NAMES, loadFixture } from '../../__fixtures__';
+import { assessWithClock } from '../../assess/assessApp';
+import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
+import { withSnapshots } from '../__testUtils__/withSnapshots';
+import { APPS, HAZARDS } from '../judge/__testUtils__/hazards';
+import { offerRepairs } from '../offerRepairs';
+import { planRepair } from '../planRepair';
+import { offerVolumeOperations } from '../volumes/offerVolumeOperations';
+import { suggestAfterRun, withWaysForward } from './suggestions';
+import { withOperation } from './withOperation';
+
+/** These prechecks wait for an operator to confirm that a host is off. */
+const CONFIRMATIONS = ['LostServersFenced', 'GoneForGood'];
+
+const statusOf = inputs => withOperation(assessWithClock(inputs, 1), {});
+
+function refusals(inputs, request, view = statusOf(inputs)) {
+  const plan = withWaysForward(planRepair(inputs, request), request, {
+    inputs,
+    view,
+  });
+  return plan.wait
+    ? []
+    : plan.guards.filter(
+        it => it.outcome === 'fail' && !CONFIRMATIONS.includes(it.guard),
+      );
+}
+
+/** Clicks every suggested button, and returns the paths that end in a refusal or in a circle. */
+function deadEnds(inputs, hasSecondFault = false) {
+  const view = statusOf(inputs);
+  const follow = (request, path) => {
+    const here = [...path, JSON.stringify(request)];
+    if (path.includes(here.at(-1))) return [`${here} is a circle`];
+    const failed = refusals(inputs, request, view);
+    const next = failed.flatMap(it => it.next ?? []);
+    if (failed.length > 0 && next.length === 0 && path.length > 0)
+      return [`${here}: ${failed[0].sentence}`];
+    return next.flatMap(it => follow(it, here));
+  };
+  return [
+    ...(view.verdict.next?.requests ?? []).flatMap(it =>
+      follow(it, hasSecondFault ? [] : ['status']),
+    ),
+    ...[
+      ...offerRepairs(view),
+      ...offerVolumeOperations(view),
+      { repair: 'restart' },
+    ].flatMap(it => follow(it, [])),
+  ];
+}
+
+describe('a suggested plan passes, waits, or leads to one that does', () => {
+  it.each(FIXTURE_NAMES)('in %s', name => {
+    expect(deadEnds(loadFixture(name))).toEqual([]);
+  });
+
+  it('with any hazards', () => {
+    fc.assert(
+      fc.property(
+        fc.constantFrom(...Object.keys(APPS)),
+        fc.array(
+          fc.tuple(fc.constantFrom(...Object.keys(HAZARDS)), fc.nat(2)),
+          { maxLength: 3 },
+        ),
+        (name, hazards) => {
+          const app = APPS[name]();
+          const inputs = withSnapshots(app.inputs);
+          for (const [hazard, index] of hazards)
+            HAZARDS[hazard](app, index % inputs.pods.length);
+          // The status's own plan waits for an operator to fix a second fault, which its refusal names.
+          expect(deadEnds(inputs, hazards.length > 1)).toEqual([]);
+        },
+      ),
+      { numRuns: 150 },
+    );
+  });
+});
+
+it('leads from a restart without a leader to the quorum repair', () => {
+  expect(
+    refusals(quorumLostInputs(), { repair: 'restart' }).flatMap(
+      it => it.next ?? [],
+    ),
+  ).toEqual([{ repair: 'quorum' }]);
+});
+
+it('leads from a restart to the rescue of a terminating PVC', () => {
+  const app = APPS['nginx on PVCs']();
+  HAZARDS.deleteClaim(app, 0);
+  expect(refusals(app.inputs, { repair: 'restart' })[0].next).toMatchObject([
+    { repair: 'rescue-claim' },
+  ]);
+});
+
+it('offers to repeat a restore that changed nothing, unless its backup is at fault', () => {
+  const view = statusOf(loadFixture('consul-no-volume'));
+  const run = {
+    id: 'run',
+    state: 'stopped',
+    request: { repair: 'restore', backup: 'b' },
+    plan: { steps: [] },
+    steps: [],
+  };
+  expect(suggestAfterRun(run, view)).toEqual([run.request]);
+  expect(suggestAfterRun({ ...run, isBackupRefused: true }, view)).toEqual([]);
+});

@@ -1,0 +1,225 @@
+import { ANNOTATION_UPDATE_STRATEGY, LABEL_HELD } from '../../annotations';
+import { Assessment } from '../../assess/assessApp';
+import { evidence } from '../../assess/checks/check';
+import { acceptLossCommand } from '../../assess/consul/checks/recreated';
+import { isLossAccepted } from '../../assess/consul/history/raftMarks';
+import { listNames } from '../../lib/format';
+import { shellCommand } from '../../lib/shell';
+import { AppVerdict, DATA_LOST, RepairRequest, RepairRun } from '../../model';
+import { currentStep, stepOf } from './activity';
+
+/** A change that a run left behind, and the way to finish or revert it. */
+export type Leftover = Required<
+  Pick<AppVerdict, 'sentence' | 'next' | 'evidence'>
+>;
+
+/** The request that continues with the outdated pods. */
+function finishing({ request }: RepairRun): RepairRequest {
+  if (request.repair === 'update') return { repair: 'update', settings: {} };
+  return request.repair === 'upgrade' || request.repair === 'add-storage'
+    ? request
+    : { repair: 'restart' };
+}
+
+function pausedRollout(
+  run: RepairRun,
+  { inputs, view }: Assessment,
+): Leftover | undefined {
+  const { name, annotations, updateStrategy, status, replicas } =
+    inputs.statefulSet;
+  const hasBegun = run.plan.steps.some(
+    ({ action }, index) =>
+      run.steps[index].startedAt &&
+      action &&
+      (['set-strategy', 'recreate-set', 'apply-settings'].includes(
+        action.type,
+      ) ||
+        'isPaced' in action),
+  );
+  if (!hasBegun || updateStrategy !== 'OnDelete') return undefined;
+  const outdated = inputs.pods.filter(
+    it => it.revision !== status.updateRevision,
+  );
+  // An app that always has OnDelete gets no annotation. A later template is not this run's.
+  const isOwnTemplate = inputs.controllerRevisions.some(
+    it =>
+      it.name === status.updateRevision &&
+      Date.parse(it.creationTimestamp ?? '') <= Date.parse(run.endedAt ?? ''),
+  );
+  if (
+    !(ANNOTATION_UPDATE_STRATEGY in annotations) &&
+    !(outdated.length > 0 && isOwnTemplate)
+  )
+    return undefined;
+  const isBroken = view.identities.some(
+    ({ state, pod }) =>
+      state === 'needs-person' &&
+      pod &&
+      !outdated.some(it => it.uid === pod.uid),
+  );
+  const canRollBack =
+    !['add-storage', 'roll-back'].includes(run.request.repair) &&
+    (outdated.length > 0 || status.updateRevision !== run.plan.revision);
+  const back: RepairRequest[] = canRollBack ? [{ repair: 'roll-back' }] : [];
+  const keep =
+    outdated.length > 0
+      ? `Keep these pods: ${listNames(outdated.map(it => it.name).sort())}. `
+      : '';
+  return {
+    sentence:
+      outdated.length > 0
+        ? `${outdated.length} of ${replicas} pods keep the earlier revision, and rollouts are paused.`
+        : 'Rollouts are still paused.',
+    next:
+      isBroken && canRollBack
+        ? {
+            sentence: `${keep}Roll back, or correct the change.`,
+            requests: back,
+          }
+        : {
+            sentence: canRollBack
+              ? 'Finish the change, or roll it back.'
+              : 'Finish the change.',
+            requests: [finishing(run), ...back],
+          },
+    evidence: [
+      evidence(
+        `StatefulSet/${name}`,
+        'spec.updateStrategy.type',
+        updateStrategy,
+      ),
+    ],
+  };
+}
+
+function continueManually(run: RepairRun): Leftover['next'] {
+  const step = currentStep(run);
+  return {
+    sentence: `Open the operation, and continue with the commands of step ${
+      step + 1
+    }: ${run.plan.steps[step].sentence}`,
+  };
+}
+
+function emptyRebuild(
+  run: RepairRun,
+  { view }: Assessment,
+): Leftover | undefined {
+  const restore = stepOf(run, 'restore-snapshot');
+  const isEmpty =
+    restore &&
+    restore.outcome !== 'done' &&
+    stepOf(run, 'delete-pods')?.startedAt &&
+    DATA_LOST.includes(view.verdict.reason) &&
+    // A much later loss is another outage.
+    Date.parse(view.verdict.since ?? '') <
+      Date.parse(run.endedAt ?? '') + 3_600_000;
+  return isEmpty
+    ? {
+        sentence: 'Its saved files have the data.',
+        next: continueManually(run),
+        evidence: [],
+      }
+    : undefined;
+}
+
+/** No object shows which data Consul has, so only a restore or an operator clears this. */
+function partialRestore(
+  run: RepairRun,
+  { inputs }: Assessment,
+): Leftover | undefined {
+  const { request, safetyBackup } = run;
+  const write = stepOf(run, 'restore-backup', 'restore-keys');
+  if (
+    request.repair !== 'restore' ||
+    !write?.startedAt ||
+    write.outcome === 'done' ||
+    isLossAccepted({ at: write.startedAt }, inputs)
+  )
+    return undefined;
+  return {
+    sentence: 'The data may be restored only in part.',
+    next: {
+      sentence: `Restore again${
+        safetyBackup ? ', or undo the restore with its safety backup' : ''
+      }. To keep the data as it is, run the command.`,
+      command: acceptLossCommand(inputs.statefulSet),
+      requests: [
+        request,
+        ...(safetyBackup ? [{ ...request, backup: safetyBackup }] : []),
+      ],
+    },
+    evidence: [],
+  };
+}
+
+/** A volume that a restore or a rescue has reserved, and that lacks its PVC or its reclaim policy. */
+function reservedVolume(
+  run: RepairRun,
+  { inputs }: Assessment,
+): Leftover | undefined {
+  if (
+    !stepOf(run, 'reserve-volume', 'reserve-volumes')?.startedAt ||
+    stepOf(run, 'restore-reclaim', 'settle-volumes')?.outcome === 'done'
+  )
+    return undefined;
+  const reserved = [
+    ...run.steps.flatMap(({ notes }) => notes.flatMap(it => it.incoming ?? [])),
+    ...run.plan.steps.flatMap(({ action }) =>
+      action?.type === 'restore-reclaim' ? [action] : [],
+    ),
+  ];
+  const left = inputs.persistentVolumes.find(({ name, phase, reclaimPolicy }) =>
+    reserved.some(
+      it =>
+        it.volume === name &&
+        (phase !== 'Bound' || reclaimPolicy !== it.policy),
+    ),
+  );
+  return (
+    left && {
+      sentence: `PersistentVolume ${left.name} is still reserved.`,
+      next: continueManually(run),
+      evidence: [
+        evidence(
+          `PersistentVolume/${left.name}`,
+          'spec.persistentVolumeReclaimPolicy',
+          left.reclaimPolicy,
+        ),
+      ],
+    }
+  );
+}
+
+/** What the cluster still shows of a run that ended early. */
+export function findLeftover(
+  run: RepairRun,
+  assessment: Assessment,
+): Leftover | undefined {
+  return (
+    emptyRebuild(run, assessment) ??
+    partialRestore(run, assessment) ??
+    reservedVolume(run, assessment) ??
+    pausedRollout(run, assessment)
+  );
+}
+
+/** Services that a repair has blocked, whether the plugin or an operator ran its commands. */
+export function blockedClients(
+  namespace: string,
+  services: string[],
+): Leftover {
+  const patch = JSON.stringify({ spec: { selector: { [LABEL_HELD]: null } } });
+  return {
+    sentence: `Clients are still blocked: Service ${listNames(
+      services,
+    )} selects no pods.`,
+    next: {
+      sentence: 'Check that the data is back, then unblock the clients.',
+      command: shellCommand`kubectl -n ${namespace} patch service ${services} --type=merge -p ${patch}`,
+    },
+    evidence: services.map(name =>
+      evidence(`Service/${name}`, 'spec.selector', LABEL_HELD),
+    ),
+  };
+}

@@ -1,0 +1,184 @@
+import { loadFixture } from '../../__fixtures__';
+import { advise } from '../../advise/advise';
+import { LABEL_HELD } from '../../annotations';
+import { assessWithClock } from '../../assess/assessApp';
+import { approvedRun } from '../__testUtils__/approvedRun';
+import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
+import { withSnapshots } from '../__testUtils__/withSnapshots';
+import { APPS, HAZARDS } from '../judge/__testUtils__/hazards';
+import { planRepair } from '../planRepair';
+import { selectRuns } from './activity';
+import { withOperation } from './withOperation';
+
+const status = (inputs, activity = {}) =>
+  withOperation(assessWithClock(inputs, 1), activity);
+const before = ({ now }, minutes) =>
+  new Date(Date.parse(now) - minutes * 60_000).toISOString();
+
+/** A run whose first step of this type has started. */
+function runAt(inputs, request, type, at = inputs.now) {
+  const plan = planRepair(inputs, request);
+  const step = plan.steps.findIndex(it => it.action.type === type);
+  const steps = plan.steps.map((_, index) => ({
+    notes: [],
+    ...(index <= step && { startedAt: at }),
+    ...(index < step && { endedAt: at, outcome: 'done' }),
+  }));
+  return approvedRun(plan, {
+    request,
+    steps,
+    approvedAt: at,
+    setUid: inputs.statefulSet.uid,
+  });
+}
+
+describe('during a restart', () => {
+  const RESTART = { repair: 'restart-pod', ordinal: 1 };
+  let app;
+  let latest;
+
+  beforeEach(() => {
+    app = APPS['nginx on PVCs']();
+    latest = runAt(app.inputs, RESTART, 'await');
+    app.inputs.pods[1].deletionTimestamp = app.inputs.now;
+  });
+
+  it('names the step, and says who serves', () => {
+    expect(status(app.inputs, { latest }).verdict).toMatchObject({
+      state: 'healing',
+      reason: 'OperationRunning',
+      sentence:
+        'Restarting a pod, step 2 of 2. Clients are served by 1 of 2 replicas.',
+    });
+  });
+
+  it.each([
+    ['crash', 'CrashLoopBackOff'],
+    ['deleteClaim', 'Changing'],
+  ])('reports the %s of another replica', (hazard, reason) => {
+    HAZARDS[hazard](app, 0);
+    expect(status(app.inputs, { latest }).verdict).toMatchObject({
+      reason,
+      sentence: expect.stringMatching(/^web-0: .* step 2 of 2/),
+    });
+  });
+
+  it('reports that no backend holds the run', () => {
+    expect(
+      status(app.inputs, { latest, isAbandoned: true }).verdict,
+    ).toMatchObject({ state: 'needs-person', reason: 'OperationStalled' });
+  });
+
+  it('reports an overdue step', () => {
+    latest.steps[0].endedAt = before(app.inputs, 11);
+    expect(status(app.inputs, { latest }).verdict).toMatchObject({
+      state: 'needs-person',
+      sentence: expect.stringContaining('overdue'),
+    });
+  });
+
+  it('ignores the run of an earlier app with this name', () => {
+    expect(
+      status(app.inputs, { latest: { ...latest, setUid: 'other' } }).operation,
+    ).toBeUndefined();
+  });
+});
+
+it('stays healthy during a snapshot, and advises no rescue during its restore', () => {
+  const app = APPS['nginx on PVCs']();
+  const inputs = withSnapshots(app.inputs);
+  expect(
+    status(inputs, {
+      latest: runAt(
+        inputs,
+        { repair: 'snapshot-volumes', name: 'new' },
+        'take-snapshots',
+      ),
+    }).verdict.reason,
+  ).toBe('Healthy');
+  const latest = runAt(
+    inputs,
+    { repair: 'restore-volumes', snapshot: 'first', ordinal: 0 },
+    'swap-volumes',
+  );
+  inputs.claims.find(it => it.name.endsWith('-0')).deletionTimestamp = before(
+    inputs,
+    1,
+  );
+  expect(status(inputs).verdict.next.requests).toMatchObject([
+    { repair: 'rescue-claim' },
+  ]);
+  const view = status(inputs, { latest });
+  expect(view.verdict.reason).toBe('OperationRunning');
+  expect(JSON.stringify(view)).not.toContain('rescue');
+});
+
+describe('a quorum repair without volumes', () => {
+  const lost = quorumLostInputs();
+
+  it('is the only advice, after the warning', () => {
+    const { verdict, identities } = status(lost);
+    expect(verdict.sentence).toMatch(
+      /^Quorum lost\. Do not delete or restart consul-0/,
+    );
+    expect(verdict.sentence + verdict.next.sentence).not.toMatch(
+      /peers\.json|index/,
+    );
+    expect(verdict.evidence.at(-1).value).toMatch(/index \d+/);
+    expect(identities[0].sentence).toMatch(/^It has the only copy/);
+    const move = advise(lost).items.find(it => it.reason === 'NoPersistence');
+    expect(move.remedy).toMatch(/^Do not apply this yet/);
+    expect(move.commands).toBeUndefined();
+  });
+
+  it.each([
+    ['save-data', 'AllLost'],
+    ['await', 'OperationRunning'],
+    ['verify', 'AllLost'],
+  ])('shows the loss of all servers at %s as %s', (type, reason) => {
+    const inputs = loadFixture('consul-all-lost');
+    const latest = {
+      ...runAt(lost, { repair: 'quorum' }, type, before(inputs, 4)),
+      setUid: inputs.statefulSet.uid,
+    };
+    expect(status(inputs, { latest }).verdict.reason).toBe(reason);
+  });
+
+  it('points to its saved data if it stops in the empty cluster', () => {
+    const inputs = loadFixture('consul-all-lost');
+    const run = {
+      ...runAt(lost, { repair: 'quorum' }, 'await'),
+      state: 'needs-person',
+      endedAt: inputs.now,
+      setUid: inputs.statefulSet.uid,
+    };
+    expect(status(inputs, selectRuns([run])).verdict.sentence).toContain(
+      'Its saved files have the data.',
+    );
+  });
+
+  it('has not ended while a Service of the app is blocked', () => {
+    const inputs = loadFixture('consul-no-volume');
+    const held = labels => ({
+      heldServices: [
+        { name: 'clients', selector: { ...labels, [LABEL_HELD]: 'true' } },
+      ],
+    });
+    expect(
+      status(inputs, held(inputs.statefulSet.templateLabels)).verdict,
+    ).toMatchObject({
+      state: 'needs-person',
+      next: { command: expect.stringContaining('patch service clients') },
+    });
+    expect(status(inputs, held({ app: 'other' })).verdict.reason).toBe(
+      'Healthy',
+    );
+  });
+});
+
+it('estimates the time until a lost server votes again', () => {
+  const inputs = loadFixture('consul-no-volume');
+  inputs.pods.pop();
+  const { since, by } = status(inputs).verdict.next;
+  expect(Date.parse(by) - Date.parse(since)).toBeGreaterThan(80_000);
+});

@@ -1,0 +1,287 @@
+import { Assessment } from '../../assess/assessApp';
+import { evidence } from '../../assess/checks/check';
+import { nextStep, operatorStep } from '../../assess/checks/nextStep';
+import { createContext } from '../../assess/createContext';
+import { appUidOf } from '../../lib/appUid';
+import { wholeSeconds } from '../../lib/format';
+import {
+  AppVerdict,
+  AppView,
+  IdentityView,
+  isWorse,
+  OperationView,
+  RepairRun,
+} from '../../model';
+import { selectsPodsOf } from '../consul/steps/clients';
+import { Activity, currentStep } from './activity';
+import {
+  ExpectedEffects,
+  expectedEffects,
+  explainsReplica,
+  isDisturbing,
+  SETTLE_MS,
+} from './expectedEffects';
+import {
+  ACTIVITIES,
+  describeClients,
+  describeData,
+  describeStep,
+  whyOverdue,
+} from './progress';
+import { suggestForStatus } from './suggestions';
+import { blockedClients, findLeftover, Leftover } from './unfinished';
+
+const join = (...sentences: Array<string | undefined>): string =>
+  sentences.filter(Boolean).join(' ');
+
+function operationView(
+  run: RepairRun,
+  state: OperationView['state'],
+): OperationView {
+  return {
+    id: run.id,
+    repair: run.request.repair,
+    state,
+    step: currentStep(run) + 1,
+    steps: run.steps.length,
+  };
+}
+
+/** The worst status that the run does not explain. */
+function findFault(
+  { view, replicas }: Assessment,
+  expected: ExpectedEffects,
+): AppVerdict | undefined {
+  const { verdict } = view;
+  if (verdict.state === 'healthy') return undefined;
+  const faults = replicas.flatMap((replica, index): AppVerdict[] => {
+    const { ordinal, name } = view.identities[index];
+    if (
+      replica.state === 'healthy' ||
+      explainsReplica(expected, ordinal, replica)
+    )
+      return [];
+    const { state, mode: reason, sentence, since, next } = replica;
+    return [
+      {
+        state,
+        reason,
+        sentence: `${name}: ${sentence}`,
+        since,
+        next,
+        evidence: replica.evidence,
+      },
+    ];
+  });
+  const isExpected =
+    expected.reasons.has(verdict.reason) ||
+    (verdict.reason.startsWith('Volume') &&
+      replicas.some(it => it.mode === verdict.reason));
+  // Pagers know failing writes by these reasons, and another fault may be their cause.
+  const isOutage =
+    faults.length > 0 && ['QuorumAway', 'Electing'].includes(verdict.reason);
+  if (!isExpected || isOutage) return verdict;
+  return faults.find(
+    fault => !faults.some(it => isWorse(it.state, fault.state)),
+  );
+}
+
+/** Replaces a replica's alarm, and its advice, if the run causes or resolves it. */
+function inProgress(identity: IdentityView, isSwapped: boolean): IdentityView {
+  if (identity.state !== 'needs-person' && !isSwapped) return identity;
+  const { pod, volumes } = identity;
+  return {
+    ...identity,
+    state: 'healing',
+    reason: 'OperationRunning',
+    sentence: isSwapped
+      ? 'The operation is replacing its PVC.'
+      : 'Waiting for the operation.',
+    next: undefined,
+    pod: pod && { ...pod, reason: undefined, message: undefined },
+    volumes: volumes.map(it =>
+      isSwapped && it.claim
+        ? {
+            ...it,
+            claim: { ...it.claim, why: undefined, deletionAt: undefined },
+          }
+        : it,
+    ),
+  };
+}
+
+function duringRun(
+  run: RepairRun,
+  assessment: Assessment,
+  facts: { stall?: string; isBlocked: boolean },
+): AppView {
+  const { inputs, view, replicas } = assessment;
+  const { stall, isBlocked } = facts;
+  const expected = expectedEffects(run, assessment, createContext(inputs));
+  const fault = findFault(assessment, expected);
+  const step = currentStep(run);
+  // After a fault, what the journal says about the data may no longer be true.
+  const progress = join(
+    describeStep(run),
+    stall,
+    fault ? undefined : describeData(run),
+    describeClients(run, view, isBlocked),
+  );
+  const own = {
+    since: wholeSeconds(run.approvedAt),
+    evidence: [
+      evidence(`repair/${run.id}`, 'step', step + 1),
+      ...view.verdict.evidence,
+    ],
+  };
+  let verdict: AppVerdict;
+  if (stall && fault?.state !== 'needs-person') {
+    verdict = {
+      ...own,
+      state: 'needs-person',
+      reason: 'OperationStalled',
+      sentence: join(progress, fault?.sentence),
+      next: operatorStep(
+        "Open the operation to see what it waits for. If it reports nothing, check the backend's log and database.",
+      ),
+    };
+  } else if (fault) {
+    // No second operation can start, so none is suggested.
+    const next = fault.next && { ...fault.next, requests: undefined };
+    verdict = { ...fault, sentence: join(fault.sentence, progress), next };
+  } else {
+    verdict = {
+      ...own,
+      state: 'healing',
+      reason: 'OperationRunning',
+      sentence: progress,
+      // A step's own sentence is an imperative, which a reader could take for advice.
+      next: nextStep(
+        'The operation continues automatically.',
+        run.steps[step - 1]?.endedAt ?? run.approvedAt,
+      ),
+    };
+  }
+  const identities = view.identities.map((identity, index) => {
+    const { ordinal, state, waitsFor } = identity;
+    const isSwapped = expected.swapped.has(ordinal);
+    const isExplained =
+      state !== 'healthy' &&
+      !stall &&
+      (isSwapped || fault?.state !== 'needs-person') &&
+      explainsReplica(expected, ordinal, replicas[index]);
+    const shown = isExplained ? inProgress(identity, isSwapped) : identity;
+    return waitsFor && identity.pod && view.set.updateStrategy
+      ? { ...shown, waitsFor: 'its turn in the operation' }
+      : shown;
+  });
+  return {
+    ...view,
+    verdict,
+    identities,
+    operation: operationView(run, 'running'),
+  };
+}
+
+function withLeftover(
+  view: AppView,
+  leftover: Leftover,
+  run?: RepairRun,
+): AppView {
+  const { verdict } = view;
+  const sentence = join(
+    run &&
+      `${ACTIVITIES[run.request.repair]} stopped at step ${
+        currentStep(run) + 1
+      } of ${run.steps.length}.`,
+    leftover.sentence,
+  );
+  const isFault =
+    verdict.state === 'needs-person' ||
+    ['Unreadable', 'ApiServerSlow', 'QuorumAway'].includes(verdict.reason);
+  // Any other fault comes first, because it would refuse the leftover's operations.
+  const isCaused =
+    run?.request.repair === 'quorum' || verdict.reason === 'RolloutStuck';
+  return {
+    ...view,
+    ...(run && { operation: operationView(run, 'unfinished') }),
+    verdict: isFault
+      ? {
+          ...verdict,
+          sentence: join(verdict.sentence, sentence),
+          ...(isCaused && { next: leftover.next }),
+        }
+      : {
+          state: 'needs-person',
+          reason: 'OperationUnfinished',
+          sentence: join(
+            sentence,
+            verdict.reason === 'Healthy' ? undefined : verdict.sentence,
+          ),
+          ...(run?.endedAt && { since: wholeSeconds(run.endedAt) }),
+          next: leftover.next,
+          evidence: [...leftover.evidence, ...verdict.evidence],
+        },
+  };
+}
+
+function atRest(
+  assessment: Assessment,
+  stopped: RepairRun[],
+  held: string[],
+): AppView {
+  let { view } = assessment;
+  const { verdict } = view;
+  if (verdict.reason === 'Deleting') return view;
+  const requests = suggestForStatus(view);
+  if (verdict.next && requests.length > 0)
+    view = {
+      ...view,
+      verdict: { ...verdict, next: { ...verdict.next, requests } },
+    };
+  for (const run of stopped) {
+    const leftover = findLeftover(run, assessment);
+    if (leftover) return withLeftover(view, leftover, run);
+  }
+  return held.length > 0
+    ? withLeftover(view, blockedClients(view.ref.namespace, held))
+    : view;
+}
+
+/**
+ * The status that users, alerts and programs get: the assessment, combined with
+ * what this plugin is doing to the app. Prechecks, the runner and backups use the
+ * assessment alone.
+ *
+ * @internal
+ */
+export function withOperation(
+  assessment: Assessment,
+  activity: Activity,
+): AppView {
+  const { inputs, view } = assessment;
+  const { latest, stopped = [], isAbandoned, heldServices = [] } = activity;
+  const isOwn = ({ setUid }: RepairRun) =>
+    setUid === appUidOf(inputs.statefulSet);
+  const held = heldServices
+    .filter(it => selectsPodsOf(inputs.statefulSet, it))
+    .map(it => it.name)
+    .sort();
+  const isBlocked = held.length > 0;
+  const run = latest && isOwn(latest) ? latest : undefined;
+  if (run?.state === 'running') {
+    const stall = isAbandoned
+      ? 'No backend is working on it.'
+      : whyOverdue(run, inputs.now);
+    if (stall || isDisturbing(run, createContext(inputs)))
+      return duringRun(run, assessment, { stall, isBlocked });
+  }
+  const isSettling =
+    run?.state === 'done' &&
+    view.verdict.state === 'needs-person' &&
+    Date.parse(inputs.now) - Date.parse(run.endedAt ?? '') < SETTLE_MS;
+  const settling = isSettling && duringRun(run, assessment, { isBlocked });
+  if (settling && settling.verdict.reason === 'OperationRunning')
+    return settling;
+  return atRest(assessment, stopped.filter(isOwn), held);
+}

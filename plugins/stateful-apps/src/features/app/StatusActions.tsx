@@ -1,0 +1,75 @@
+import { Link } from '@backstage/core-components';
+import Box from '@material-ui/core/Box';
+import {
+  AppView,
+  RepairRequest,
+  RepairsView,
+  suggestForStatus,
+} from '@stateful-apps/backstage-plugin-common';
+import { Collapsible } from '../../components/Collapsible';
+import { CopyBlock } from '../../components/Copy';
+import { useText } from '../../hooks/useText';
+import { acceptLossCommand } from '../../model/headlineModel';
+import { RecoveryOffer } from '../backups/RestoreOffers';
+import { NextButtons } from '../repair/OfferButtons';
+import { RepairButton } from '../repair/RepairButton';
+import { useOpenRepair } from '../repair/useOpenRepair';
+import { runningRepair } from '../repair/useRepairs';
+
+/** The buttons that answer an app's status. There are none while an operation runs. */
+export function StatusActions(props: {
+  view: AppView;
+  repairs?: RepairsView;
+  hasBackups: boolean;
+}) {
+  const { view, repairs, hasBackups } = props;
+  const { operation, verdict } = view;
+  const t = useText();
+  const { linkTo } = useOpenRepair(view.ref);
+  if (operation?.state === 'running' || runningRepair(repairs)) return null;
+  const repairButton = <RepairButton view={view} repairs={repairs} />;
+  // An earlier backend sends no requests.
+  const requests = verdict.next?.requests ?? suggestForStatus(view);
+  const labelOf = (request: RepairRequest) => {
+    if (request.repair !== operation?.repair) return undefined;
+    if (request.repair !== 'restore') return t('diagnosis.finish');
+    return request === requests[0]
+      ? t('diagnosis.retry')
+      : t('backups.restore.undo');
+  };
+  const command = acceptLossCommand(view);
+  return (
+    <>
+      {hasBackups ? (
+        <RecoveryOffer view={view}>{repairButton}</RecoveryOffer>
+      ) : (
+        repairButton
+      )}
+      <NextButtons
+        requests={requests.filter(it => it.repair !== 'quorum')}
+        labelOf={labelOf}
+      />
+      {operation && (
+        <Box component="span" mr={2}>
+          <Link to={linkTo({ id: operation.id })}>
+            {t('diagnosis.openRun')}
+          </Link>
+        </Box>
+      )}
+      {command && (
+        <div>
+          <Collapsible
+            show={t('diagnosis.acceptLoss')}
+            hide={t('diagnosis.acceptLoss')}
+          >
+            <CopyBlock
+              title={t('diagnosis.acceptLossHelp')}
+              text={command}
+              copyLabel={t('diagnosis.copyCommand')}
+            />
+          </Collapsible>
+        </div>
+      )}
+    </>
+  );
+}
