@@ -1,5 +1,6 @@
 import first from './__fixtures__/releasedActions-5f86ef7.json';
 import third from './__fixtures__/releasedActions-e308f2c3.json';
+import fourth from './__fixtures__/releasedActions-f9bda465.json';
 import second from './__fixtures__/releasedActions-fe085bea.json';
 import { createActions } from './createActions';
 
@@ -24,7 +25,9 @@ const actions = Object.fromEntries(
 );
 
 // Each fixture was written from a released commit. Do not edit them.
-it.each([first, second, third].flatMap(released => Object.entries(released)))(
+it.each(
+  [first, second, third, fourth].flatMap(released => Object.entries(released)),
+)(
   '%s keeps its released inputs and outputs, and requires no new input',
   (id, before) => {
     expect(actions[id]).toMatchObject({

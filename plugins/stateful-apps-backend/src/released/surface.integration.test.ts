@@ -10,6 +10,7 @@ import { recordRoutes } from '../__testUtils__/recordRoutes';
 import { startChain } from '../__testUtils__/startChain';
 import first from './__fixtures__/surface-5f86ef7.json';
 import third from './__fixtures__/surface-e308f2c3.json';
+import fourth from './__fixtures__/surface-f9bda465.json';
 import second from './__fixtures__/surface-fe085bea.json';
 
 jest.setTimeout(60_000);
@@ -77,6 +78,7 @@ describe.each([
   ['5f86ef7', first],
   ['fe085bea', second],
   ['e308f2c3', third],
+  ['f9bda465', fourth],
 ])('the backend keeps what %s released', (_, released) => {
   it.each(['routes', 'gatewayRoutes', 'permissions', 'permissionRules'])(
     '%s',

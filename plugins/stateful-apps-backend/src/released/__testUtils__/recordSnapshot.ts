@@ -9,27 +9,9 @@ import {
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { BackupDriver } from '../../__testUtils__/BackupDriver';
 import { Recreations } from '../../state/Recreations';
-import { identifiersOf, OWNED_ENTITY } from './snapshot';
+import { dumpTables, identifiersOf, OWNED_ENTITY } from './snapshot';
 
 jest.setTimeout(600_000);
-
-async function dumpTables(knex) {
-  const tables = {};
-  // In the order of creation, which satisfies the foreign keys.
-  const names = await knex('sqlite_master').where({ type: 'table' });
-  for (const { name } of names) {
-    if (/^(knex|sqlite)_/.test(name)) continue;
-    tables[name] = (await knex(name)).map(row =>
-      Object.fromEntries(
-        Object.entries(row).map(([column, value]) => [
-          column,
-          Buffer.isBuffer(value) ? { base64: value.toString('base64') } : value,
-        ]),
-      ),
-    );
-  }
-  return tables;
-}
 
 it('records a database of format 3 and its backup store', async () => {
   const stage = await BackupDriver.start({

@@ -27,8 +27,27 @@ export function identifiersOf({ world: { store }, set }: BackupDriver) {
   };
 }
 
+/** All rows of a SQLite database, by table. */
+export async function dumpTables(knex: Knex) {
+  const tables = {};
+  // In the order of creation, which satisfies the foreign keys.
+  const names = await knex('sqlite_master').where({ type: 'table' });
+  for (const { name } of names) {
+    if (/^(knex|sqlite)_/.test(name)) continue;
+    tables[name] = (await knex(name)).map(row =>
+      Object.fromEntries(
+        Object.entries(row).map(([column, value]) => [
+          column,
+          Buffer.isBuffer(value) ? { base64: value.toString('base64') } : value,
+        ]),
+      ),
+    );
+  }
+  return tables;
+}
+
 /** Reads the recording of a database format, with `identifiers` in place of the recorded ones. */
-export function readSnapshot(format: number, identifiers = {}) {
+export function readSnapshot(format: number | string, identifiers = {}) {
   const file = join(__dirname, `../__fixtures__/format-${format}.json`);
   const text = readFileSync(file, 'utf8');
   const recorded = JSON.parse(text).identifiers;
