@@ -19,7 +19,7 @@ export async function upgraded(app: ChangedApp, input: object): Promise<void> {
   });
   await app.step('1.13 becomes 1.14', () =>
     app.underWrites(async () => {
-      await app.operate({ repair: 'upgrade', image: NEW });
+      await app.operate({ repair: 'upgrade', image: '1.14' });
       assert.equal(
         (await app.sh(0, 'consul members')).match(/alive +server +1\.14/g)
           ?.length,

@@ -104,7 +104,8 @@ async function rebuild(run: Run, which: RebuildCase): Promise<string> {
   const { why, steps } = await desk.ended(repair);
   // Without a CA for Consul's API, comparing the servers is left to the operator.
   const isCompared = which.hasAcls || !which.isHttpsOnly;
-  if (isCompared && why !== 'All steps are done.') throw new Error(why);
+  if (isCompared && !why?.startsWith('Recovered the data of '))
+    throw new Error(why);
   const keys = await onServer('kv', 'get', '-recurse');
   if (keys !== 'before:kept') throw new Error(`The keys are: ${keys}`);
   if (which.hasClient) {

@@ -30,7 +30,9 @@ describe('a rebuild after quorum loss', () => {
     const pods = ['consul-1', 'consul-2'];
     await stage.act({ kind: 'delete-pods', pods, graceSeconds: 0 });
     const run = await stage.ended(await stage.repair());
-    expect(`${run.state}: ${run.why}`).toBe('done: All steps are done.');
+    expect(`${run.state}: ${run.why}`).toMatch(
+      /^done: Recovered the data of \S+ Every server has it and accepts writes\. Any writes /,
+    );
     expect((await consul(`kv get ${flags} before`)).output).toBe('kept\n');
     return { run, consul };
   }

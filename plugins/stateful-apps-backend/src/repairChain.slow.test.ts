@@ -39,7 +39,7 @@ describe.each<DataPlace>(['emptyDir', 'container'])(
       await stage.act({ kind: 'delete-pods', pods: lost, graceSeconds: 0 });
       const run = await stage.ended(await stage.repair());
       // Every step is verified.
-      expect(told(run)).toMatch(/^done: All steps are done\./);
+      expect(told(run)).toMatch(/^done: Recovered the data of /);
       const { text } = (await stage.ask(first, `${KEY}?raw`)) ?? {};
       expect(text).toBe(CANARY);
       const keys = await stage.ask(first, '/v1/kv/?keys');

@@ -123,12 +123,12 @@ export class AuditedRepairService implements RepairService {
     );
   }
 
-  list(ref: AppRef, call: RepairCall): Promise<RepairsView> {
+  list(ref: AppRef, call: RepairCall, cursor?: string): Promise<RepairsView> {
     return this.#calls.audit(
       { eventId: 'app-read', severityLevel: 'low' },
       { queryType: 'repairs', app: { ...ref } },
       call,
-      () => this.#inner.list(ref, call),
+      () => this.#inner.list(ref, call, cursor),
     );
   }
 

@@ -42,7 +42,8 @@ export interface RepairService {
     call: RepairCall,
   ): Promise<RepairRun>;
 
-  list(ref: AppRef, call: RepairCall): Promise<RepairsView>;
+  /** @param cursor - the `nextCursor` of the previous page. */
+  list(ref: AppRef, call: RepairCall, cursor?: string): Promise<RepairsView>;
 
   get(ref: AppRef, id: string, call: RepairCall): Promise<RepairRun>;
 

@@ -75,6 +75,24 @@ describe('the repair API', () => {
     expect(all.body).toEqual({ repairs: [body] });
   });
 
+  it('pages through all repairs, also those of the same instant', async () => {
+    const run = approvedRun(quorumLostInputs(), { state: 'done' });
+    const ids = Array.from({ length: 40 }, () => randomUUID()).sort();
+    for (const id of ids) await app.journal.add({ ...run, id });
+    const get = (cursor?: string) =>
+      request(app.url).get('/repairs').query({ cursor });
+    const { body: first } = await get();
+    expectDescribed(REPAIRS, 200, first);
+    await app.journal.add({ ...run, approvedAt: LATER });
+    const { body: last } = await get(first.nextCursor);
+    expect([...first.repairs, ...last.repairs].map(it => it.id)).toEqual(
+      ids.reverse(),
+    );
+    expect(last.nextCursor).toBeUndefined();
+    for (const bad of ['x', randomUUID()])
+      expect((await get(bad)).status).toBe(400);
+  });
+
   it('records a cancellation', async () => {
     const { body } = await approve();
     const path = `/repairs/${body.id}/cancel`;

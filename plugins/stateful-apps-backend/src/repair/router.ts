@@ -21,6 +21,10 @@ const repairIdSchema = z.object({
   id: z.guid('must be the ID of a repair'),
 });
 
+const pageSchema = z.object({
+  cursor: z.guid('must be the nextCursor of the previous page').optional(),
+});
+
 const backupSchema = repairIdSchema.extend({
   file: z
     .string()
@@ -64,7 +68,11 @@ export function createRepairRouter(options: {
   );
 
   json(`GET ${APP_PATH}/repairs`, (request, call) =>
-    repairer.list(appRefFromPath(request), call),
+    repairer.list(
+      appRefFromPath(request),
+      call,
+      readQuery(pageSchema, request.query).cursor,
+    ),
   );
 
   json(

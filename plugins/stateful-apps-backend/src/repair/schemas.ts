@@ -39,7 +39,7 @@ const size = z
   });
 
 const image = z
-  .string('must be an image, such as hashicorp/consul:1.22.5')
+  .string('must be a version or an image, such as hashicorp/consul:1.22.5')
   .trim()
   .superRefine((text, context) => {
     const message = checkImageReference(text);

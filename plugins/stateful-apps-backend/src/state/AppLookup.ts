@@ -90,13 +90,16 @@ export class AppLookup {
         `${name} is still loading. Try again in a moment.`,
       );
     }
-    const claims = this.#clusters.claimsLeftBy?.(ref) ?? [];
-    const advice =
-      claims.length > 0
-        ? ` Its PVCs remain, and may be the last copy of its data: ${claims
+    const remaining = (kind: string, names: string[] = []) =>
+      names.length > 0
+        ? ` Its ${kind} remain, and may be the last copy of its data: ${names
             .slice(0, MAX_CLAIMS)
-            .join(', ')}${claims.length > MAX_CLAIMS ? ' and more' : ''}.`
-        : ` Check the name with kubectl get statefulsets -n ${ref.namespace}.`;
+            .join(', ')}${names.length > MAX_CLAIMS ? ' and more' : ''}.`
+        : '';
+    const advice =
+      remaining('PVCs', this.#clusters.claimsLeftBy?.(ref)) +
+        remaining('VolumeSnapshots', this.#clusters.snapshotsLeftBy?.(ref)) ||
+      ` Check the name with kubectl get statefulsets -n ${ref.namespace}.`;
     throw new NotFoundError(
       `There is no StatefulSet ${ref.name} in namespace ${ref.namespace} of cluster ${ref.cluster}.${advice}`,
     );

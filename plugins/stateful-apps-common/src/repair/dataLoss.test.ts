@@ -23,15 +23,15 @@ describe('the loss statement of a plan', () => {
     const { loss } = planRepair(onEmptyDir({ ...inputs, raft }))!;
     expect(loss).toMatchObject({ atLeast: 3 });
     expect(loss!.sentence).toContain(
-      `The highest observed index was 43 of term 2, on consul-1 at ${LOST_AT}: at least 3 entries are lost.`,
+      `The data of consul-0 is kept. At least 3 Raft entries are lost. Any writes after ${LOST_AT}`,
     );
   });
 
   it.each([
-    [3, 40, 1, 'at least 1 entry is lost, plus an unknown number'],
-    [3, 42, 2, 'at least 2 entries are lost, plus an unknown number'],
-    [2, 42, 2, 'at least 2 entries are lost.'],
-    [1, 50, 0, 'No later entry was observed'],
+    [3, 40, 1, 'At least 1 Raft entry is lost, plus an unknown number'],
+    [3, 42, 2, 'At least 2 Raft entries are lost, plus an unknown number'],
+    [2, 42, 2, 'At least 2 Raft entries are lost.'],
+    [1, 50, 0, 'It has every write that was observed'],
   ])(
     'counts an observed entry %i/%i only if it is ahead',
     (lastTerm, lastIndex, atLeast, words) => {
@@ -52,7 +52,7 @@ describe('the loss statement of a plan', () => {
     const { loss } = planRepair(onEmptyDir({ ...inputs, raft, leftOut }))!;
     expect(loss).toEqual({
       sentence: expect.stringContaining(
-        'The last index of the lost servers is unknown',
+        'is kept. Any writes that only the lost servers had are lost; their number is unknown',
       ),
       atLeast: 0,
     });

@@ -55,17 +55,15 @@ export function estimateDataLoss(
 ): LossStatement {
   const [best] = facts.survivors;
   const { raft, leftOut = [] } = facts.context.inputs;
-  const has = `${best.name} has all Raft entries up to index ${
-    best.lastIndex
-  } of term ${best.lastTerm}.${tailOf(facts)}`;
+  const has = `The data of ${best.name} is kept.`;
   const open = openNames(facts, steps);
-  const writes = writesOf(open);
+  const caveats = `${tailOf(facts)}${writesOf(open)}`;
   const highest = raft?.highest;
   // Entries that only an excluded server had were accepted as lost in the
   // earlier repair.
   if (!highest || leftOut.includes(highest.nodeId)) {
     return {
-      sentence: `${has} The last index of the lost servers is unknown.${writes}`,
+      sentence: `${has} Any writes that only the lost servers had are lost; their number is unknown.${caveats}`,
       atLeast: 0,
       ...(open && { openServices: open }),
     };
@@ -75,16 +73,14 @@ export function estimateDataLoss(
   const atLeast = isAhead(highest, best)
     ? Math.max(1, highest.lastIndex - best.lastIndex)
     : 0;
-  const lost =
-    atLeast === 1 ? '1 entry is lost' : `${atLeast} entries are lost`;
   const isStale = highest.lastTerm > best.lastTerm;
-  const more = isStale ? ', plus an unknown number from that term' : '';
+  const more = isStale ? ', plus an unknown number from a later leader' : '';
   const others =
     atLeast > 0
-      ? ` The highest observed index was ${highest.lastIndex} of term ${highest.lastTerm}, on ${facts.context.set.name}-${highest.ordinal} at ${highest.at}: at least ${lost}${more}.`
-      : ' No later entry was observed.';
+      ? ` At least ${count(atLeast)} lost${more}.`
+      : ' It has every write that was observed.';
   return {
-    sentence: `${has}${others} Any writes after ${highest.at} that only the lost servers had are also lost; their number is unknown.${writes}`,
+    sentence: `${has}${others} Any writes after ${highest.at} that only the lost servers had are lost; their number is unknown.${caveats}`,
     atLeast,
     highest,
     ...(isStale && { isSurvivorStale: true }),
@@ -112,14 +108,22 @@ export function lossOfRun(run: RepairRun): string {
   }
   // A restore discards data by design, and the Raft log does not count it.
   if (run.request.repair === 'restore') return loss.sentence;
-  const known = [
-    ...(loss.atLeast > 0 ? [`At least ${count(loss.atLeast)} lost.`] : []),
-    ...seenLost(run),
-  ];
+  const known = knownLosses(run);
   return [
-    ...(known.length > 0 ? known : ['No entry is known to be lost.']),
+    ...(known.length > 0 ? known : ['No entry is known to be lost.']).filter(
+      sentence => !loss.sentence.includes(sentence),
+    ),
     loss.sentence,
   ].join(' ');
+}
+
+/** The losses that the plan counted or a step observed, one sentence each. */
+export function knownLosses(run: RepairRun): string[] {
+  const { atLeast = 0 } = run.plan.loss ?? {};
+  return [
+    ...(atLeast > 0 ? [`At least ${count(atLeast)} lost.`] : []),
+    ...seenLost(run),
+  ];
 }
 
 /** A step's last loss note supersedes its earlier ones. */
@@ -130,5 +134,5 @@ function seenLost({ steps }: RepairRun): string[] {
 }
 
 function count(entries: number): string {
-  return entries === 1 ? '1 entry is' : `${entries} entries are`;
+  return entries === 1 ? '1 Raft entry is' : `${entries} Raft entries are`;
 }

@@ -1,6 +1,7 @@
 import { RepairRun } from '../model';
 import { approvedRun, onEmptyDir, quorumLostInputs } from './__testUtils__';
 import { describeRun } from './describeRun';
+import { nextMove } from './nextMove';
 import { planRepair } from './planRepair';
 
 const raft = {
@@ -31,6 +32,21 @@ function ranUntil(last: number, more: Partial<RepairRun>): RepairRun {
   return { ...run, steps };
 }
 
+it('ends a quorum repair with what was recovered and what was lost', () => {
+  const run = ranUntil(plan.steps.length - 1, {});
+  run.steps[1].notes.push({
+    at: run.approvedAt,
+    text: '1 key is lost.',
+    isLoss: true,
+  });
+  expect(nextMove(run, undefined)).toMatchObject({
+    state: 'done',
+    why: 'Recovered the data of consul-0. Every server has it and accepts writes. At least 3 Raft entries are lost. 1 key is lost. Any writes after 2026-11-22T14:35:30Z that only the lost servers had are lost.',
+  });
+  run.steps.at(-1).outcome = 'unfinished';
+  expect(nextMove(run, undefined).why).not.toContain('Every server has it');
+});
+
 describe('describeRun', () => {
   it('reports the previous state, the steps, the outcome and the loss', () => {
     const report = describeRun(
@@ -41,13 +57,13 @@ describe('describeRun', () => {
       }),
     );
     expect(report).toMatch(
-      /^# Repair of course\/consul on practice: recover from quorum loss\n\n\*\*The repair is done\.\*\* All 3 servers vote\.\n/,
+      /^# Recover from quorum loss: course\/consul on practice\n\n\*\*The operation is done\.\*\* All 3 servers vote\.\n/,
     );
     expect(report).toContain(
       'Approved by user:default/ada at 2026-11-22 14:38:00, ended after 1 min 5 s. Reason: Two nodes were lost\n\nTimestamps are in UTC.\n',
     );
     expect(report).toContain(
-      '- consul-0 had all Raft entries up to index 40 of term 2.',
+      '- consul-0 had all Raft entries up to index 40 of term 2.\n- The highest observed index was 43 of term 2, on consul-1',
     );
     expect(report).toContain(
       '## Steps\n\nThe data is on volumes that survive a container restart',
@@ -56,7 +72,9 @@ describe('describeRun', () => {
       /\n1\. .+ _started at 2026-11-22 14:38:00, done after 1 s_\n {3}- 2026-11-22 14:38:00 a \\\| b\n2\. /,
     );
     expect(report).toContain('\n## After\n\na \\| b\n');
-    expect(report).toMatch(/## Data loss\n\nAt least 3 entries are lost\. /);
+    expect(report).toMatch(
+      /## Data loss\n\nThe data of consul-0 is kept\. At least 3 Raft entries are lost\. /,
+    );
   });
 
   it('reports the loss of a step, without also claiming that no loss is known', () => {
@@ -73,7 +91,9 @@ describe('describeRun', () => {
       plan: { ...plan, loss },
       steps: [{ ...first, notes }, ...others],
     });
-    expect(report).toMatch(/## Data loss\n\n2 keys are lost\. consul-0 has/);
+    expect(report).toMatch(
+      /## Data loss\n\n2 keys are lost\. The data of consul-0/,
+    );
   });
 
   it('reports no loss before the point of no return', () => {

@@ -34,13 +34,18 @@ export function nameRepair(
     .replace(/ 1 replicas$/, ' 1 replica');
 }
 
+/** The name of a run's operation, to start a heading or a sentence. */
+export function titleOfRun({ request, ref }: RepairRun): string {
+  return nameRepair(request, ref).replace(/^./, first => first.toUpperCase());
+}
+
 const MAX_LENGTH = 2_000;
 
 const STATES: Record<RepairState, string> = {
-  running: 'The repair is still running',
-  done: 'The repair is done',
-  stopped: 'The repair stopped early and left no partial changes',
-  'needs-person': 'Action required: continue the repair manually',
+  running: 'The operation is still running',
+  done: 'The operation is done',
+  stopped: 'The operation stopped early and left no partial changes',
+  'needs-person': 'Action required: continue the operation manually',
 };
 
 /**
@@ -52,7 +57,7 @@ function endOf(run: RepairRun): string {
   const isHalfDone =
     request.repair !== 'quorum' && startedChanges(run).length > 0;
   return state === 'stopped' && isHalfDone
-    ? 'The repair stopped early'
+    ? 'The operation stopped early'
     : STATES[state];
 }
 
@@ -67,8 +72,9 @@ function endOf(run: RepairRun): string {
 export function describeRun(run: RepairRun): string {
   const { ref, plan, why, approvedAt, endedAt } = run;
   const where = `${ref.namespace}/${ref.name} on ${ref.cluster}`;
+  const { highest } = plan.loss ?? {};
   const parts = [
-    `# Repair of ${literal(where)}: ${literal(nameRepair(run.request, ref))}`,
+    `# ${literal(titleOfRun(run))}: ${literal(where)}`,
     `**${endOf(run)}.**${why ? ` ${literal(why)}` : ''}`,
     `Approved by ${literal(run.approvedBy)} at ${utc(approvedAt)}${
       endedAt ? `, ended after ${duration(approvedAt, endedAt)}` : ''
@@ -82,6 +88,15 @@ export function describeRun(run: RepairRun): string {
             name,
           )} had all Raft entries up to index ${lastIndex} of term ${lastTerm}.`,
       ),
+      ...(highest
+        ? [
+            `The highest observed index was ${highest.lastIndex} of term ${
+              highest.lastTerm
+            }, on ${literal(ref.name)}-${highest.ordinal} at ${utc(
+              highest.at,
+            )}.`,
+          ]
+        : []),
       // All prechecks passed, or the repair would not have started.
       ...plan.guards.map(({ sentence }) => literal(sentence)),
     ]),

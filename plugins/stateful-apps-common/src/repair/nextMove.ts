@@ -1,4 +1,5 @@
 import { AppInputs, RepairMove, RepairRun } from '../model';
+import { describeResult } from './describeResult';
 import { nextRestoreMove } from './restore/nextRestoreMove';
 import { snapshotMove } from './snapshots/snapshotMove';
 import {
@@ -59,7 +60,7 @@ export function nextMove(
     it => !it.outcome || it.outcome === 'failed',
   );
   if (step < 0) {
-    const why = unfinishedWork(run) || 'All steps are done.';
+    const why = unfinishedWork(run) || describeResult(run);
     return { move: 'end', state: 'done', why };
   }
   const { action } = run.plan.steps[step];

@@ -7,6 +7,7 @@ import {
   RepairState,
   TimelineEntry,
 } from '../model';
+import { titleOfRun } from '../repair/describeRun';
 
 const MAX_OBJECTS = 20;
 
@@ -70,26 +71,24 @@ function wordsFor(
   return isNew ? ['AppCreated', 'created'] : ['AppChanged', 'changed'];
 }
 
-const WORDS: Record<RepairState, [reason: string, sentence: string]> = {
-  running: ['RepairStarted', 'A repair was approved and started'],
-  done: ['RepairDone', 'The repair is done'],
-  stopped: ['RepairStopped', 'The repair stopped early'],
-  'needs-person': [
-    'RepairNeedsPerson',
-    'The repair must be continued manually',
-  ],
+const WORDS: Record<RepairState, [reason: string, word: string]> = {
+  running: ['RepairStarted', 'started'],
+  done: ['RepairDone', 'done'],
+  stopped: ['RepairStopped', 'stopped early'],
+  'needs-person': ['RepairNeedsPerson', 'action required'],
 };
 
 /** The timeline entry for the start or end of a repair. @public */
 export function describeRepair(run: RepairRun): TimelineEntry {
   const { state, why, reason: purpose, approvedBy, approvedAt, endedAt } = run;
-  const [reason, sentence] = WORDS[state];
-  const more = state === 'running' ? purpose : why;
+  const [reason, word] = WORDS[state];
+  const more =
+    state === 'running' ? `Reason: ${purpose.replace(/[^.!?]$/, '$&.')}` : why;
   return {
     at: endedAt ?? approvedAt,
     lane: 'action',
     reason,
-    sentence: more ? `${sentence}: ${more}` : `${sentence}.`,
+    sentence: `${titleOfRun(run)}: ${word}.${more ? ` ${more}` : ''}`,
     initiator: approvedBy,
     evidence: [evidence(`repair/${run.id}`, 'state', state)],
   };

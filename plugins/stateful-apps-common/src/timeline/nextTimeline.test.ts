@@ -338,4 +338,24 @@ describe('nextTimeline', () => {
       { at: '2026-11-22T15:01:30.000Z', was: 'unknown', state: 'healthy' },
     ]);
   });
+
+  it.each([
+    ['PodCreated', false],
+    ['PodReplaced', true],
+  ])(
+    'reports %s for a replica without a pod, if it had one: %s',
+    (reason, hadPod) => {
+      const timeline = recorder();
+      timeline.observe(at(0, 'single', it => (it.pods = [])));
+      const inputs = at(1, 'single');
+      const [from, to] = ['old', inputs.pods[0].uid].map(podUid => ({
+        podUid,
+        claimUids: {},
+      }));
+      if (hadPod) inputs.history = [{ ordinal: 0, at: inputs.now, from, to }];
+      expect(
+        timeline.observe(inputs).filter(it => it.lane === 'identity'),
+      ).toMatchObject([{ reason }]);
+    },
+  );
 });

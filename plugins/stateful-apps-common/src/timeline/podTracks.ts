@@ -18,15 +18,19 @@ const CLAIMS: Partial<
   none: ' It has no PVCs, so the data of the previous pod is gone.',
 };
 
-function replaced(
+function started(
   { name, replaced: by }: IdentityView,
   pod: PodFacts,
+  from: string = NONE,
 ): EntryDraft {
   const claims = (by?.toUid === pod.uid && CLAIMS[by.claim]) || '';
+  // The mark forgets a pod once it is gone, and the replica's history does not.
+  const isFirst = from === NONE && by?.toUid !== pod.uid;
   return {
     lane: 'identity',
-    reason: 'PodReplaced',
-    sentence: `${name} has a new pod.${claims}`,
+    ...(isFirst
+      ? { reason: 'PodCreated', sentence: `Pod ${name} was created.` }
+      : { reason: 'PodReplaced', sentence: `${name} has a new pod.${claims}` }),
     evidence: [
       evidence(`Pod/${name}`, 'metadata.uid', pod.uid, pod.creationTimestamp),
     ],
@@ -68,7 +72,8 @@ export const podTrack: Track = {
     if (!identity) return undefined;
     const { ordinal, name } = identity;
     const pod = pods.get(ordinal);
-    if (pod && to === pod.uid) return { ...replaced(identity, pod), ordinal };
+    if (pod && to === pod.uid)
+      return { ...started(identity, pod, from), ordinal };
     if (pod) return { ...ending(name, pod), ordinal };
     // A graceful deletion already has a `PodEnding` entry.
     if (!from || from.endsWith(ENDING)) return undefined;

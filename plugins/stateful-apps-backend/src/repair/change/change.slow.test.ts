@@ -32,7 +32,12 @@ describe('with a backend that dies before and after each step', () => {
     await start(consul());
     await stage.ask('app-0', '/v1/kv/a', 'kept');
     const deaths = stage.killAtEachBoundary();
-    expect(await run({ repair: 'upgrade', image: NEWER })).toMatchObject(DONE);
+    expect(
+      await run({ repair: 'upgrade', image: NEWER.split(':')[1] }),
+    ).toMatchObject({
+      state: 'done',
+      why: expect.stringMatching(/^All servers run Consul \d/),
+    });
     expect(deaths.size).toBeGreaterThanOrEqual(18);
     expect(await containers()).toMatchObject(Array(3).fill({ image: NEWER }));
 

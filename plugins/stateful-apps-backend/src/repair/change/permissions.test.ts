@@ -14,6 +14,7 @@ const upgrade = (image: string) => ({ repair: 'upgrade', image });
 
 it.each([
   [upgrade('docker.io/hashicorp/consul:2.0'), [], false, true],
+  [upgrade('2.0'), [], false, true],
   [{ repair: 'renew-certificate' }, [], false, true],
   [upgrade('other/consul:2.0'), ['create'], false, false],
   [upgrade('other/consul:2.0'), ['create', 'delete'], false, true],
@@ -75,11 +76,13 @@ it.each([
 );
 
 it.each([
+  ['hashicorp/consul:2.0', undefined],
+  ['hashicorp/consul:2.1', 'Applies'],
   ['2.0', undefined],
   ['2.1', 'Applies'],
 ])(
   'applies allowedImages to an upgrade to %s, also while creation is disabled',
-  async (tag, refusedBy) => {
+  async (image, refusedBy) => {
     const config = mockServices.rootConfig({
       data: {
         statefulApps: { create: { allowedImages: ['hashicorp/consul:2.0*'] } },
@@ -89,7 +92,7 @@ it.each([
       { addTo: async it => it },
       new CreatedApps({ config }),
     );
-    const request = upgrade(`hashicorp/consul:${tag}`);
+    const request = upgrade(image);
     const inputs = await source.addTo(
       loadFixture('consul-persistent-healthy'),
       request,

@@ -6,6 +6,7 @@ import {
   isOurs,
   missingPages,
   RepairRequest,
+  resolveImage,
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { CreatedApps } from '../../create/CreatedApps';
@@ -21,7 +22,7 @@ async function gather(
     return undefined;
   const { ref, statefulSet: set } = inputs;
   if (request.repair === 'upgrade') {
-    const { image } = request;
+    const image = resolveImage(request.image, consulImage(inputs));
     return image === consulImage(inputs)
       ? undefined
       : { refusal: apps.whyNotAllowed(image) };

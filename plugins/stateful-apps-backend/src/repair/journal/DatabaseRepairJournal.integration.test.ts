@@ -33,6 +33,15 @@ describe.each(databases.eachSupportedId())('DatabaseRepairJournal, %p', id => {
     };
   }
 
+  it('lists the repairs before another', async () => {
+    const { journal } = await create();
+    for (const approvedAt of [AT, AT, '2020-01-01T00:00:00.000Z'])
+      await journal.add({ ...approved(), state: 'done', approvedAt });
+    const [before, ...older] = await journal.list(ref);
+    expect(older).toHaveLength(2);
+    expect(await journal.list(ref, { limit: 5, before })).toEqual(older);
+  });
+
   it('keeps what was approved, intended and done', async () => {
     const { journal } = await create();
     const run = approved();

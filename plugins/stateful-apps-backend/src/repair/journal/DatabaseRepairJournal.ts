@@ -53,13 +53,22 @@ export class DatabaseRepairJournal implements RepairJournal {
     return run;
   }
 
-  list(ref: AppRef): Promise<RepairRun[]> {
-    return this.#runs(
-      this.#knex<RepairRow>(REPAIRS)
-        .where(appColumns(ref))
-        .orderBy('approved_at', 'desc')
-        .limit(MAX_LISTED),
-    );
+  list(
+    ref: AppRef,
+    page?: { limit: number; before?: RepairRun },
+  ): Promise<RepairRun[]> {
+    const { limit = MAX_LISTED, before } = page ?? {};
+    const query = this.#knex<RepairRow>(REPAIRS)
+      .where(appColumns(ref))
+      .orderBy('approved_at', 'desc')
+      .orderBy('id', 'desc')
+      .limit(limit);
+    if (before)
+      query.whereRaw('(approved_at, id) < (?, ?)', [
+        before.approvedAt,
+        before.id,
+      ]);
+    return this.#runs(query);
   }
 
   /** The node IDs of the servers that repairs have permanently excluded. */

@@ -62,8 +62,11 @@ export interface RepairJournal {
 
   find(ref: AppRef, id: string): Promise<RepairRun | undefined>;
 
-  /** The newest 20, newest first. */
-  list(ref: AppRef): Promise<RepairRun[]>;
+  /** Newest first: at most `limit` repairs that are older than `before`. Default: the newest 20. */
+  list(
+    ref: AppRef,
+    page?: { limit: number; before?: RepairRun },
+  ): Promise<RepairRun[]>;
 
   /** Requests that the repair stop before its next step. */
   cancel(id: string): Promise<void>;

@@ -19,6 +19,27 @@ export function versionInTag(image: string): string | undefined {
   return version && `${version}${isEnterprise ? '+ent' : ''}`;
 }
 
+/**
+ * Turns a bare version into an image of the current repository and variant.
+ * Any other text is an image already.
+ *
+ * @internal
+ */
+export function resolveImage(
+  wanted: string,
+  current: string | undefined,
+): string {
+  const [, version, suffix, digest = ''] =
+    /^v?(\d+\.\d+(?:\.\d+)?)(-[\w.-]+)?(@.+)?$/.exec(wanted) ?? [];
+  if (!version || !current) return wanted;
+  const { tag = '' } = parseImage(current);
+  const variant = suffix ?? tag.match(/[-_](ent|ubi|fips)\b/g)?.join('') ?? '';
+  const newTag = `${/^v\d/.test(tag) ? 'v' : ''}${version}${variant}`;
+  // The current digest is valid only for the current tag.
+  if (newTag === tag && !digest) return current;
+  return `${current.split('@')[0].replace(/:[^:/]*$/, '')}:${newTag}${digest}`;
+}
+
 /** Consul 2.0 follows 1.22. */
 const LINES_OF_V1 = 23;
 const ENTERPRISE_LTS = [15, 18, 21];

@@ -332,7 +332,7 @@ describe('a running maintenance operation', () => {
       why: 'The repair was cancelled. These steps had started and are not rolled back: Delete pod consul-persistent-2.',
     });
     const report = describeRun({ ...story.run, state: 'stopped' });
-    expect(report).toContain('**The repair stopped early.**');
+    expect(report).toContain('**The operation stopped early.**');
   });
 
   it('stops between two servers when cancelled, and requires an operator if a server does not return', () => {

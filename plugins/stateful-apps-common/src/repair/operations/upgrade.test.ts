@@ -1,3 +1,4 @@
+import { resolveImage } from '../../members/consul/versionStep';
 import { RepairPlan, RepairRun } from '../../model';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { APPS, GeneratedApp, HAZARDS } from '../judge/__testUtils__/hazards';
@@ -41,6 +42,26 @@ it('replaces a broken server first, and the leader last', () => {
   expect(deleted(planRepair(app.inputs, request))).toEqual(['2', '1', '0']);
   HAZARDS.crash(app, 1);
   expect(deleted(planRepair(app.inputs, request))).toEqual(['1', '2', '0']);
+});
+
+it('plans a bare version like its image', () => {
+  const { inputs } = healthy();
+  expect(planRepair(inputs, { ...request, image: '2.0' })).toEqual(
+    planRepair(inputs, request),
+  );
+});
+
+it.each([
+  ['v1.22.6', 'docker.io/consul:1.22', 'docker.io/consul:1.22.6'],
+  ['1.22.6', 'mirror:5000/consul', 'mirror:5000/consul:1.22.6'],
+  ['1.22.6', 'consul:v1.21.0-rc1-ent-ubi', 'consul:v1.22.6-ent-ubi'],
+  ['1.22.6-ent', 'consul:1.21-ent', 'consul:1.22.6-ent'],
+  ['1.22.6', 'consul:1.21@sha256:a', 'consul:1.22.6'],
+  ['1.21', 'consul:1.21@sha256:a', 'consul:1.21@sha256:a'],
+  ['1.22@sha256:b', 'consul:1.21@sha256:a', 'consul:1.22@sha256:b'],
+  ['10.0.0.1/consul:2.0', 'consul:1.21', '10.0.0.1/consul:2.0'],
+])('reads %s beside %s as %s', (wanted, current, image) => {
+  expect(resolveImage(wanted, current)).toBe(image);
 });
 
 it.each(['latest', '1.21', '2.2'])('refuses the tag %s', tag => {

@@ -4,6 +4,7 @@ import { evidence } from '../../assess/checks/check';
 import { listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import {
+  resolveImage,
   versionInTag,
   whyNotVersionStep,
 } from '../../members/consul/versionStep';
@@ -28,7 +29,7 @@ function versionGuard(subject: OperationCase, image: string): GuardResult {
   if (!wanted)
     return failedGuard(
       'VersionStep',
-      `The tag of ${image} names no Consul version. Use a tag such as 1.22.5; a digest can follow it.`,
+      `The tag of ${image} names no Consul version. Use an image such as hashicorp/consul:1.22.5; a digest can follow it.`,
     );
   const silent = servers.find(it => !versionOf(subject, it));
   if (silent)
@@ -132,7 +133,7 @@ function setInSource(
 /** Moves Consul to another image. Planned again, it continues with the outdated servers. @internal */
 export function planUpgrade(
   subject: OperationCase,
-  image: string,
+  versionOrImage: string,
 ): OperationResult {
   const {
     source,
@@ -148,6 +149,7 @@ export function planUpgrade(
       `The image in the pod template of ${set.name} is unknown. Check that its ControllerRevisions can be read.`,
       { outcome: 'unknown' },
     );
+  const image = resolveImage(versionOrImage, before);
   const isSet = before === image;
   const slots = outdatedSlots(subject, isSet ? undefined : NEW_REVISION);
   if (
@@ -157,7 +159,7 @@ export function planUpgrade(
   ) {
     return failedGuard(
       'Applies',
-      `All servers already run ${image}. Enter another image.`,
+      `All servers already run ${image}. Enter another version.`,
     );
   }
   const { guards, steps } = prepareImage(subject, image);

@@ -1,0 +1,59 @@
+import { listFirst } from '../lib/format';
+import { RepairRun } from '../model';
+import { knownLosses } from './dataLoss';
+
+const DONE = 'All steps are done.';
+
+function describeRecovery(run: RepairRun): string {
+  const { survivors, loss } = run.plan;
+  const known = knownLosses(run);
+  const since = loss?.highest ? ` after ${loss.highest.at}` : '';
+  return [
+    `Recovered the data of ${
+      survivors[0]?.name ?? 'the surviving server'
+    }. Every server has it and accepts writes.`,
+    ...known,
+    `Any writes${since} that only the lost servers had are lost.`,
+  ].join(' ');
+}
+
+/** What a run has achieved once all its steps are done and verified. */
+export function describeResult(run: RepairRun): string {
+  const { request, plan, ref, steps } = run;
+  const actions = plan.steps.flatMap(({ action }) => action ?? []);
+  switch (request.repair) {
+    case 'quorum':
+      return describeRecovery(run);
+    case 'upgrade': {
+      const { version } =
+        steps.flatMap(it => it.notes).find(it => it.version) ?? {};
+      return `All servers run ${
+        version ? `Consul ${version}` : request.image
+      }.`;
+    }
+    case 'add-storage':
+      return `All servers keep their data on PVCs. Add the PVC template to the manifest that you deploy ${ref.name} from.`;
+    case 'snapshot-volumes': {
+      const { length } = actions.flatMap(it =>
+        it.type === 'take-snapshots' ? it.manifests : [],
+      );
+      // A snapshot can start without its plan being shown, so the result repeats the plan's caveats.
+      return [
+        `${length === 1 ? '1 snapshot is' : `${length} snapshots are`} ready.`,
+        ...(plan.notes ?? []),
+      ].join(' ');
+    }
+    case 'restore-volumes': {
+      const claims = actions.flatMap(it =>
+        it.type === 'swap-volumes' ? it.swaps.map(({ claim }) => claim) : [],
+      );
+      return claims.length > 0
+        ? `Restored PVC ${listFirst(claims)} from ${request.snapshot}.`
+        : DONE;
+    }
+    case 'rescue-claim':
+      return `PVC ${request.claim} is bound to its volume again, with its data.`;
+    default:
+      return DONE;
+  }
+}
