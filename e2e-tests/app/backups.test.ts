@@ -28,7 +28,7 @@ test('a backup brings the data back after all three servers are lost', async ({
   const manual = backups.getByRole('row', { name: /Manual/ }).first();
   const isEmptied = board.reason('(AllLost|RecreatedEmpty)');
   const dialog = page.getByRole('dialog');
-  const repair = page.getByRole('region', { name: 'Repair', exact: true });
+  const repair = page.getByRole('region', { name: 'Operation', exact: true });
   await open(TAB);
   await expectHealthy(board, RECOVERED);
   await cluster.putKey('course', 'consul-0', KEY, VALUE);

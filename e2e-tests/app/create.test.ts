@@ -187,6 +187,7 @@ test('a created app is changed on its tab, and then deleted', async ({
   await image.fill('nginx:1.29');
   await dialog.getByRole('button', { name: 'Review plan' }).click();
   await expect(dialog).toContainText(/\+ +image: nginx:1.29/);
+  await expect(dialog.getByLabel(/^Reason/)).toBeInViewport();
   await dialog.getByLabel(/^Name of the StatefulSet/).fill('notes');
   await dialog.getByLabel(/^Reason/).fill('Pin the version');
   await expectAccessible();
@@ -201,10 +202,12 @@ test('a created app is changed on its tab, and then deleted', async ({
     page.getByText('port-forward service/notes-client 8080:80'),
   ).toBeVisible();
 
+  await open('/catalog/default/component/notes/stateful');
   await choose('Delete notes');
   await expect(dialog.getByRole('list', { name: 'Kept' })).toContainText(
     'html-notes-0',
   );
+  await expect(dialog).toContainText('course/notes on practice');
   await dialog.getByLabel('Also delete the PVCs').check();
   await expect(dialog).toContainText('destroys all its data');
   const confirm = dialog.getByRole('button', { name: 'Delete notes' });
@@ -212,6 +215,17 @@ test('a created app is changed on its tab, and then deleted', async ({
   await dialog.getByLabel('Type notes to confirm').fill('notes');
   await expectAccessible();
   await confirm.click();
+  await expect(dialog).toContainText('Deleted; no PVCs kept.');
+  // The result outlasts the app's place in the entity's list.
+  await page.waitForResponse(
+    async it =>
+      it.url().includes('/apps?') && (await it.json()).items?.length === 0,
+  );
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  await expect(page.getByText('The StatefulSet was deleted.')).toBeVisible(
+    SOON,
+  );
+  await expect(page.getByText(/Healthy|Check the name/)).toHaveCount(0);
   await expect(dialog).toHaveCount(0);
   await expect
     .poll(() => ClusterApi.create().getPage('course', 'notes-0'), SOON)

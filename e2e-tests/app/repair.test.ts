@@ -25,7 +25,7 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
   const cluster = ClusterApi.create();
   const board = new AppBoard(page, 'consul');
   const dialog = page.getByRole('dialog');
-  const repair = page.getByRole('region', { name: 'Repair', exact: true });
+  const repair = page.getByRole('region', { name: 'Operation', exact: true });
   await open(TAB);
   await expectHealthy(board, REPAIRED);
   await cluster.putKey('course', 'consul-0', KEY, SECRET);
@@ -51,6 +51,8 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
       NOTICED,
     );
     await expect(dialog).toContainText('Expected steps');
+    await expect(dialog.getByLabel(/^Reason/)).toBeInViewport();
+    await expect(dialog.getByRole('checkbox')).toHaveCount(0);
     await expectAccessible('[role=dialog]');
   });
 
@@ -76,6 +78,10 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
     });
     await expect(begin).toBeDisabled();
     await picture('repair-plan');
+    const desktop = page.viewportSize()!;
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect(dialog.getByLabel(/^Reason/)).toBeInViewport();
+    await page.setViewportSize(desktop);
     // The plan is in the URL, so it reopens.
     for (const colorScheme of ['dark', 'light'] as const) {
       await page.emulateMedia({ colorScheme });
@@ -104,7 +110,10 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
       page.getByRole('link', { name: /^Notifications, \d+ unread$/ }),
     ).toHaveText(/\d/);
     await expectAccessible();
-    await expect(repair).toContainText('Done.', REPAIRED);
+    await expect(repair).toContainText(
+      'Done. Recovered the data of consul-0.',
+      REPAIRED,
+    );
     await expectHealthy(board, REPAIRED);
     expect(await cluster.getKey('course', 'consul-0', KEY)).toBe(SECRET);
   });
@@ -115,7 +124,9 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
       repair.getByRole('heading', { name: 'Data loss' }),
     ).toBeVisible();
     await expectAccessible();
-    const report = repair.getByRole('heading', { name: /^Repair of / });
+    const report = repair.getByRole('heading', {
+      name: /^Recover from quorum loss: /,
+    });
     await report.evaluate(heading => heading.scrollIntoView());
     const saved = page.waitForEvent('download');
     await repair
@@ -127,8 +138,16 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
     await repair.getByRole('button', { name: 'Close' }).click();
     await board.tab('History').click();
     await expect(
-      page.getByRole('table', { name: 'Repairs' }).getByRole('row').nth(1),
+      page.getByRole('table', { name: 'Operations' }).getByRole('row').nth(1),
     ).toContainText('Recover from quorum loss');
+    await page
+      .getByRole('row', { name: /Recover from quorum loss: done/ })
+      .first()
+      .getByRole('link', { name: 'Steps and report' })
+      .click();
+    await expect(
+      repair.getByRole('heading', { name: 'Recover from quorum loss' }),
+    ).toBeInViewport();
   });
 
   await test.step('the task has the report too', async () => {
@@ -174,7 +193,7 @@ test('one pod is restarted from its column, by keyboard', async ({
   await dialog.getByLabel(/^Name of the StatefulSet/).fill('web');
   await dialog.getByLabel(/^Reason/).fill('To see it come back');
   await page.keyboard.press('Enter');
-  const repair = page.getByRole('region', { name: 'Repair', exact: true });
+  const repair = page.getByRole('region', { name: 'Operation', exact: true });
   await expect(repair).toContainText('Done.', REPAIRED);
   const after = await cluster.getPod('course', 'web-1');
   expect(after.metadata.uid).not.toBe(before.metadata.uid);

@@ -33,7 +33,7 @@ test('repair: a lost quorum is recovered with its data', async ({ page }) => {
     .click();
 
   await expect(
-    page.getByRole('region', { name: 'Repair', exact: true }),
+    page.getByRole('region', { name: 'Operation', exact: true }),
   ).toContainText('Done.', RECOVERED);
   await expect
     .poll(() => cluster.getKey('course', 'consul-2', KEY))

@@ -76,7 +76,7 @@ async function repairIn(
  * Returns the repair's outcome, once its steps, its report and the board agree.
  */
 async function seenToItsEnd(page: Page, app: AppUnderTest): Promise<string> {
-  const repair = page.getByRole('region', { name: 'Repair', exact: true });
+  const repair = page.getByRole('region', { name: 'Operation', exact: true });
   const end = repair.getByText(/(Done|Stopped|Action required)\./).first();
   const said = (await end.textContent()) ?? '';
   if (!said.includes('Done.')) throw new Error(said);

@@ -50,6 +50,8 @@ export interface AppListQuery {
   search?: string;
   /** Only apps for which `isDataAtRisk` is true. */
   dataAtRisk?: boolean;
+  /** Only apps with `hasSingleCopy`. */
+  singleCopy?: boolean;
   /** Only apps for which `hasNoRecentBackup` is true. */
   noRecentBackup?: boolean;
   /** The column to sort by. Default: `state`. */
@@ -185,7 +187,13 @@ export interface StatefulAppsApi {
   ): Promise<RepairRun>;
 
   /** An app's repairs, newest first, and whether the user can start one. */
-  getRepairs(ref: AppRef, options?: RequestOptions): Promise<RepairsView>;
+  getRepairs(
+    ref: AppRef,
+    options?: RequestOptions & {
+      /** The `nextCursor` of the previous page. */
+      cursor?: string;
+    },
+  ): Promise<RepairsView>;
 
   /** The progress of one repair. */
   getRepair(

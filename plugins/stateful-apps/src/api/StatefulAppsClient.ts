@@ -208,9 +208,10 @@ export class StatefulAppsClient implements StatefulAppsApi {
   /** {@inheritDoc StatefulAppsApi.getRepairs} */
   async getRepairs(
     ref: AppRef,
-    options?: RequestOptions,
+    options?: RequestOptions & { cursor?: string },
   ): Promise<RepairsView> {
-    return this.#json(`GET ${APP_PATH}/repairs`, { path: ref }, options);
+    const query = withoutEmpty({ cursor: options?.cursor });
+    return this.#json(`GET ${APP_PATH}/repairs`, { path: ref, query }, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getRepair} */

@@ -7,7 +7,7 @@ import { useState } from 'react';
 import useCopyToClipboard from 'react-use/esm/useCopyToClipboard';
 import { useText } from '../hooks/useText';
 import { visibleText } from '../model/text';
-import { toneColor } from './useToneStyles';
+import { toneColor, useToneStyles } from './useToneStyles';
 
 /** Wrapper styles that make Backstage's code snippets accessible. */
 export const useSnippetStyles = makeStyles(
@@ -89,9 +89,14 @@ export function CopyBlock(props: {
   title: string;
   text: string;
   copyLabel: string;
+  /** Whether to color the lines that start with `+` and `-`. */
+  isDiff?: boolean;
 }) {
   const { title, text, copyLabel } = props;
   const classes = useCopyBlockStyles();
+  const tones = useToneStyles();
+  const lines = text.trimEnd().split('\n').map(visibleText);
+  const colors: Record<string, string> = { '+': tones.good, '-': tones.bad };
   return (
     <>
       <Typography component="div" className={classes.head}>
@@ -99,7 +104,16 @@ export function CopyBlock(props: {
         <CopyButton text={text} label={copyLabel} />
       </Typography>
       <pre className={classes.text}>
-        <code>{text.trimEnd().split('\n').map(visibleText).join('\n')}</code>
+        <code>
+          {props.isDiff
+            ? lines.map((line, index) => (
+                <span
+                  key={index}
+                  className={colors[line[0]]}
+                >{`${line}\n`}</span>
+              ))
+            : lines.join('\n')}
+        </code>
       </pre>
     </>
   );

@@ -100,6 +100,8 @@ export function liveReducer<TData>(
         : state;
     }
     case 'gone':
+      // The stream said why the object went. Later requests only fail to find it.
+      if (state.status === 'gone' && state.data) return state;
       return { status: 'gone', reason: event.reason, ...keptData(state) };
     default:
       return state;

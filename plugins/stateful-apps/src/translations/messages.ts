@@ -105,7 +105,8 @@ export const messages = {
   gone: {
     title: '{{app}} no longer exists',
     neverSeen: '{{app}} was not found',
-    description: 'The page shows its last known state.',
+    show: 'Show its last known state',
+    hide: 'Hide its last known state',
   },
   copy: { done: 'Copied', failed: 'The browser blocked copying: {{text}}' },
   apps: {

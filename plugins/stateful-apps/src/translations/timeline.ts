@@ -12,6 +12,7 @@ export const timelineMessages = {
   stale:
     'The timeline could not be refreshed: {{message}}. Showing data from {{time}}.',
   older: 'Show older entries',
+  openRun: 'Steps and report',
   export: 'Save as Markdown',
   exportFailed: 'The timeline could not be saved: {{message}}',
   when: 'Time',

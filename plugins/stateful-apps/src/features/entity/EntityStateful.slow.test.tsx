@@ -220,7 +220,7 @@ describe('EntityStateful', () => {
     ).toBeInTheDocument();
   });
 
-  it('keeps the last board of an app that is gone', async () => {
+  it('hides the status of an app that is gone, and keeps its last board', async () => {
     const { backend, container } = show([consulView(3)]);
     await board();
     await backend.streamOpened();
@@ -230,6 +230,8 @@ describe('EntityStateful', () => {
     expect(
       await screen.findByText('consul no longer exists'),
     ).toBeInTheDocument();
+    expect(container).not.toHaveTextContent(/Healthy|Actions/);
+    await userEvent.click(screen.getByText('Show its last known state'));
     expect(await board()).toBeInTheDocument();
     await expectNoViolations(container);
   });

@@ -3,6 +3,8 @@ import { Link } from '@backstage/core-components';
 import { useEntity } from '@backstage/plugin-catalog-react';
 import Box from '@material-ui/core/Box';
 import { makeStyles } from '@material-ui/core/styles';
+import { AppListView } from '@stateful-apps/backstage-plugin-common';
+import { useState } from 'react';
 import { BoardSkeleton } from '../../components/BoardSkeleton';
 import { ListProblems } from '../../components/ListProblems';
 import { LoadError } from '../../components/LoadError';
@@ -12,6 +14,7 @@ import { useText } from '../../hooks/useText';
 import { isStatefulAppsAvailable } from '../../isStatefulAppsAvailable';
 import { OpenManual } from '../manual/ReasonLink';
 import { EntityApps } from './EntityApps';
+import { entityAnnotations } from './model';
 import { NotAnnotated, NotFound } from './NotFound';
 import { useEntityApps } from './useEntityApps';
 
@@ -46,7 +49,10 @@ export function EntityStateful() {
   const { entity } = useEntity();
   return isStatefulAppsAvailable(entity) ? (
     <>
-      <AnnotatedEntity entity={entity} />
+      <AnnotatedEntity
+        key={[stringifyEntityRef(entity), ...entityAnnotations(entity)].join()}
+        entity={entity}
+      />
       <OpenManual />
     </>
   ) : (
@@ -57,6 +63,9 @@ export function EntityStateful() {
 function AnnotatedEntity(props: { entity: Entity }) {
   const { entity } = props;
   const state = useEntityApps(entity);
+  const [lastFound, setLastFound] = useState<AppListView>();
+  const current = 'data' in state ? state.data : undefined;
+  if (current?.items.length && current !== lastFound) setLastFound(current);
   if (state.status === 'connecting') return <BoardSkeleton />;
   const link = <KubernetesTabLink entity={entity} />;
   const above = (
@@ -72,21 +81,23 @@ function AnnotatedEntity(props: { entity: Entity }) {
       </>
     );
   }
-  if (!state.data) return <BoardSkeleton />;
-  if (state.data.items.length === 0) {
+  // The board of an app that was just deleted says what happened to its data.
+  const list = lastFound?.items.length === 1 ? lastFound : current;
+  if (!list) return <BoardSkeleton />;
+  if (list.items.length === 0) {
     return (
       <>
         {above}
-        <NotFound entity={entity} list={state.data} />
+        <NotFound entity={entity} list={list} />
       </>
     );
   }
   return (
     <>
       {' '}
-      <ListProblems problems={state.data.problems} />
+      <ListProblems problems={list.problems} />
       <EntityApps
-        list={state.data}
+        list={list}
         entityRef={stringifyEntityRef(entity)}
         links={link}
       />

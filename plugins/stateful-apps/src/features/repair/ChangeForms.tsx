@@ -63,7 +63,7 @@ function ReviewForm(
   );
 }
 
-/** The image of an upgrade. */
+/** The version or image of an upgrade. */
 export function ImageForm(props: FormProps & { image: string }) {
   const t = useText();
   const id = useId();
@@ -76,7 +76,7 @@ export function ImageForm(props: FormProps & { image: string }) {
         required
         margin="dense"
         variant="outlined"
-        label={t('repair.settings.image')}
+        label={t('repair.settings.version')}
         helperText={t('repair.settings.imageHelp')}
         value={image}
         onChange={({ target }) => setImage(target.value)}

@@ -5,7 +5,7 @@ import FormControlLabel from '@material-ui/core/FormControlLabel';
 import { makeStyles } from '@material-ui/core/styles';
 import TextField from '@material-ui/core/TextField';
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
-import { FormEvent, useId } from 'react';
+import { FormEvent, useEffect, useId, useRef } from 'react';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { Approval, ConsentDraft } from './useApproval';
@@ -22,16 +22,22 @@ export function Consent(props: {
   draft: ConsentDraft;
   onChange: (draft: ConsentDraft) => void;
   onApprove: () => void;
+  /** Whether a form above it may have pushed it out of view. */
+  scrollsIntoView: boolean;
 }) {
-  const { plan, setName, draft, onChange } = props;
+  const { plan, setName, draft, onChange, scrollsIntoView } = props;
   const t = useText();
   const id = useId();
+  const form = useRef<HTMLFormElement>(null);
+  useEffect(() => {
+    if (scrollsIntoView) form.current?.scrollIntoView?.({ block: 'nearest' });
+  }, [scrollsIntoView]);
   const onSubmit = (event: FormEvent) => {
     event.preventDefault();
     props.onApprove();
   };
   return (
-    <form id={props.id} onSubmit={onSubmit} autoComplete="off">
+    <form ref={form} id={props.id} onSubmit={onSubmit} autoComplete="off">
       {plan.loss && (
         <Acceptance
           label={t('repair.consent.loss')}
@@ -111,8 +117,16 @@ function Acceptance(props: {
 
 const useStyles = makeStyles(
   theme => ({
-    root: { padding: theme.spacing(1, 3), gap: theme.spacing(1) },
-    note: { flex: 1, fontSize: '0.8125rem', color: toneColor('quiet', theme) },
+    root: {
+      flexWrap: 'wrap',
+      padding: theme.spacing(1, 3),
+      gap: theme.spacing(1),
+    },
+    note: {
+      flex: '1 1 240px',
+      fontSize: '0.8125rem',
+      color: toneColor('quiet', theme),
+    },
     button: { textTransform: 'none' },
   }),
   { name: 'StatefulAppsPlanActions' },
@@ -158,6 +172,11 @@ export function PlanActions(props: {
         <Button
           type="submit"
           form={form}
+          onClick={event => {
+            // A plan that needs no consent has no form to submit.
+            event.preventDefault();
+            props.approval.approve();
+          }}
           variant="contained"
           color="primary"
           className={classes.button}

@@ -1,4 +1,5 @@
 import { useApi } from '@backstage/core-plugin-api';
+import Box from '@material-ui/core/Box';
 import Button from '@material-ui/core/Button';
 import Checkbox from '@material-ui/core/Checkbox';
 import Dialog from '@material-ui/core/Dialog';
@@ -55,6 +56,26 @@ function ObjectList(props: {
   );
 }
 
+function Deleted({ changes }: { changes: ObjectChange[] }) {
+  const t = useText();
+  const count = changes.filter(
+    ({ change, object }) =>
+      change === 'kept' && object.kind === 'PersistentVolumeClaim',
+  ).length;
+  return (
+    <>
+      <Box mb={2}>
+        <Alert severity="success">
+          {count > 0
+            ? t('repair.deletion.doneKept', { count })
+            : t('repair.deletion.done')}
+        </Alert>
+      </Box>
+      <ObjectList of="kept" changes={changes} />
+    </>
+  );
+}
+
 /** Deletes an app that the plugin created, after a dry run has listed what is destroyed and what is kept. */
 export function DeleteDialog(props: { app: AppRef; onClose: () => void }) {
   const {
@@ -80,17 +101,34 @@ export function DeleteDialog(props: { app: AppRef; onClose: () => void }) {
     [api, cluster, namespace, name, deleteClaims, deleteSecrets],
   );
   const dryRun = useAsync(() => send(true), [send]);
-  const [deletion, start] = useAsyncFn(
-    () => send(false).then(onClose),
-    [send, onClose],
-  );
+  const [deletion, start] = useAsyncFn(() => send(false), [send]);
   // The result for other choices would show data as kept that is destroyed.
   const preview = dryRun.loading ? undefined : dryRun.value;
   const error = deletion.error ?? dryRun.error;
   const title = t('repair.deletion.name', { name });
+  const heading = (
+    <DialogTitle id={id}>
+      {title}{' '}
+      <Typography component="span" display="block" variant="body2">
+        {t('board.subtitle', { cluster, namespace, name })}
+      </Typography>
+    </DialogTitle>
+  );
+  const close = <Button onClick={onClose}>{t('repair.close')}</Button>;
+  if (deletion.value) {
+    return (
+      <Dialog open fullWidth onClose={onClose} aria-labelledby={id}>
+        {heading}
+        <DialogContent dividers>
+          <Deleted changes={deletion.value.changes} />
+        </DialogContent>
+        <DialogActions className={classes.actions}>{close}</DialogActions>
+      </Dialog>
+    );
+  }
   return (
     <Dialog open fullWidth onClose={onClose} aria-labelledby={id}>
-      <DialogTitle id={id}>{title}</DialogTitle>
+      {heading}
       <DialogContent dividers>
         {error && (
           <Alert severity="error">{visibleSentence(errorMessage(error))}</Alert>
@@ -143,7 +181,7 @@ export function DeleteDialog(props: { app: AppRef; onClose: () => void }) {
         />
       </DialogContent>
       <DialogActions className={classes.actions}>
-        <Button onClick={onClose}>{t('repair.close')}</Button>
+        {close}
         <Button
           variant="contained"
           color="primary"

@@ -1,20 +1,51 @@
 import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
 import Alert from '@material-ui/lab/Alert';
-import { AppView, RepairsView } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  AppView,
+  RepairRun,
+  RepairsView,
+} from '@stateful-apps/backstage-plugin-common';
+import { useCallback, useState } from 'react';
+import { StatefulAppsApi } from '../../api';
 import { errorMessage } from '../../api/errors';
 import { Section } from '../../components/Section';
 import { SmallTable } from '../../components/SmallTable';
-import { QueryResult } from '../../hooks/useAppQuery';
+import { TextButton } from '../../components/TextButton';
+import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { runModel } from './model/run';
 import { useOpenRepair } from './useOpenRepair';
 
-const MAX_ROWS = 5;
+/** The requested pages after the first. A new repair moves `start`, which reloads them without a gap. */
+function useOlderRepairs(
+  app: AppRef,
+  start: string | undefined,
+): QueryResult<RepairsView> & { showMore(): void } {
+  const [pages, setPages] = useState(0);
+  const load = useCallback(
+    async (api: StatefulAppsApi, of: AppRef) => {
+      const repairs: RepairRun[] = [];
+      let cursor = start;
+      for (let loaded = 0; cursor && loaded < pages; loaded += 1) {
+        const page = await api.getRepairs(of, { cursor });
+        repairs.push(...page.repairs);
+        cursor = page.nextCursor;
+      }
+      return { repairs, nextCursor: cursor };
+    },
+    [start, pages],
+  );
+  return {
+    ...useAppQuery(app, pages, load),
+    showMore: () => setPages(pages + 1),
+  };
+}
 
-/** An app's latest finished repairs, each with a link to its report. */
+/** An app's finished repairs, each with a link to its report. */
 export function PastRepairs(props: {
   view: AppView;
   repairs: QueryResult<RepairsView>;
@@ -22,9 +53,14 @@ export function PastRepairs(props: {
   const { value, error, retry } = props.repairs;
   const t = useText();
   const { linkTo } = useOpenRepair(props.view.ref);
-  const ended = (value?.repairs ?? [])
-    .filter(({ state }) => state !== 'running')
-    .slice(0, MAX_ROWS);
+  const older = useOlderRepairs(props.view.ref, value?.nextCursor);
+  const newest = value?.repairs ?? [];
+  const ended = [
+    ...newest,
+    ...(older.value?.repairs ?? []).filter(run =>
+      newest.every(({ id }) => id !== run.id),
+    ),
+  ].filter(({ state }) => state !== 'running');
   if (error && !value) {
     return (
       <Section title={t('repair.past.title')}>
@@ -77,6 +113,21 @@ export function PastRepairs(props: {
           };
         })}
       />
+      {older.error && (
+        <Alert severity="warning">
+          {t('repair.past.olderFailed', {
+            message: visibleText(errorMessage(older.error)),
+          })}
+        </Alert>
+      )}
+      {older.value?.nextCursor && (
+        <TextButton
+          disabled={older.isLoading}
+          onClick={older.error ? older.retry : older.showMore}
+        >
+          {t('repair.past.older')}
+        </TextButton>
+      )}
     </Section>
   );
 }

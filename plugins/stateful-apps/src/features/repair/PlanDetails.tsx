@@ -9,6 +9,8 @@ import classNames from 'classnames';
 import { ReactNode, useContext, useId, useState } from 'react';
 import { Collapsible } from '../../components/Collapsible';
 import { CopyBlock } from '../../components/Copy';
+import { EvidenceTable } from '../../components/EvidenceTable';
+import { TextButton } from '../../components/TextButton';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { ServerClock, useNow } from '../../hooks/useNow';
@@ -35,17 +37,15 @@ const useStepEntryStyles = makeStyles(
   { name: 'StatefulAppsStepEntry' },
 );
 
-/** One step of a plan, with expandable commands. */
+/** One step of a plan. */
 function StepEntry(props: {
   step: RepairModel['steps'][number];
-  /** Whether the user must run the step manually. */
-  isByHand: boolean;
+  showsCommands: boolean;
 }) {
   const { number, sentence, manual, isPointOfNoReturn } = props.step;
   const classes = useStepEntryStyles();
   const tones = useToneStyles();
   const t = useText();
-  const [isOpen, setOpen] = useState(props.isByHand);
   return (
     <li className={classes.root}>
       <Typography variant="body2">{sentence}</Typography>
@@ -55,20 +55,15 @@ function StepEntry(props: {
           {t('repair.noReturn')}
         </div>
       )}
-      {manual && (
-        <Collapsible
-          show={t('repair.commands', { step: number })}
-          hide={t('repair.hideCommands', { step: number })}
-          isOpen={isOpen}
-          onToggle={setOpen}
-        >
+      {manual && props.showsCommands && (
+        <>
           <CopyBlock
             title={t('repair.commands', { step: number })}
             text={manual.commands}
             copyLabel={t('repair.copy', { step: number })}
           />
           <Typography className={classes.expects}>{manual.expects}</Typography>
-        </Collapsible>
+        </>
       )}
     </li>
   );
@@ -92,35 +87,36 @@ function Countdown(props: { until: string; madeAt: string }) {
 const usePlanDetailsStyles = makeStyles(
   theme => ({
     alert: { marginBottom: theme.spacing(2) },
-    parts: { display: 'grid', gap: theme.spacing(2, 3) },
-    toApprove: {
+    parts: {
+      display: 'grid',
+      gridTemplateColumns: 'minmax(0, 1fr)',
+      alignItems: 'start',
+      gap: theme.spacing(2, 4),
+    },
+    columns: {
       [theme.breakpoints.up('md')]: {
-        gridTemplateColumns: 'repeat(3, minmax(0, 1fr))',
+        gridTemplateColumns: 'minmax(0, 2fr) minmax(0, 3fr)',
       },
     },
-    byHand: {
-      [theme.breakpoints.up('md')]: {
-        gridTemplateColumns: 'minmax(0, 3fr) minmax(0, 2fr)',
-        gridTemplateRows: 'auto 1fr',
-      },
-    },
-    // The steps can be longer than the column beside them.
-    steps: { gridRow: 'span 2' },
+    // The approval stays in view beside a long diff or list of steps.
+    approval: { [theme.breakpoints.up('md')]: { position: 'sticky', top: 0 } },
     heading: { marginBottom: theme.spacing(0.5), fontWeight: 600 },
     guards: { listStyle: 'none', margin: 0, padding: 0 },
-    list: { margin: 0, paddingLeft: theme.spacing(2.5) },
-    known: { fontWeight: 600 },
+    list: { margin: 0, paddingLeft: theme.spacing(3.5) },
+    warning: { fontWeight: 600 },
     quiet: { fontSize: '0.8125rem', color: toneColor('quiet', theme) },
   }),
   { name: 'StatefulAppsPlanDetails' },
 );
 
-/** A plan's steps, prechecks and possible data loss. */
+/** A plan: first its outcome and approval, then its changes, steps and prechecks. */
 export function PlanDetails(props: {
   plan: RepairPlanView;
   /** Why the repair cannot be started from Backstage. */
   off?: string;
   isAnother: boolean;
+  /** Whether the plan has no loss to describe and needs no consent. */
+  isHarmless: boolean;
   /** Omitted if the plan cannot be approved. */
   approval?: Approval;
   /** Shown below the possible data loss. */
@@ -132,6 +128,7 @@ export function PlanDetails(props: {
   const model = repairModel(plan, t);
   const { waitsUntil } = model;
   const isByHand = off !== undefined && !waitsUntil;
+  const hasOutcome = !model.isRefused && !props.isHarmless;
   return (
     <>
       {isAnother && (
@@ -149,6 +146,9 @@ export function PlanDetails(props: {
           </>
         )}
         <GuideLinks text={model.headline} />
+        {model.warning && (
+          <div className={classes.warning}>{model.warning}</div>
+        )}
         {plan.notes && (
           <ul className={classes.list}>
             {plan.notes.map(note => (
@@ -162,71 +162,16 @@ export function PlanDetails(props: {
           {t('repair.off', { why: visibleText(off) })}
         </Alert>
       )}
-      {plan.changes?.map(change => {
-        const object = nameObject(change.object);
-        return (
-          <div key={object} className={classes.alert}>
-            <CopyBlock
-              title={t('repair.settings.diff', { object })}
-              text={change.diff.join('\n')}
-              copyLabel={t('repair.settings.copy', { object })}
-            />
-          </div>
-        );
-      })}
       <PlanRisks plan={plan} approval={props.approval} />
       <div
-        className={classNames(classes.parts, {
-          [classes.toApprove]: !isByHand && !model.isRefused,
-          [classes.byHand]: isByHand && !model.isRefused,
-        })}
+        className={classNames(classes.parts, { [classes.columns]: hasOutcome })}
       >
-        {model.steps.length > 0 && (
+        {hasOutcome && (
           <Part
-            title={t(waitsUntil ? 'repair.wait.steps' : 'repair.steps')}
-            className={classes.steps}
+            title={t(waitsUntil ? 'repair.wait.loss' : 'repair.loss')}
+            className={classes.approval}
           >
-            <ol className={classes.list}>
-              {model.steps.map(step => (
-                <StepEntry key={step.number} step={step} isByHand={isByHand} />
-              ))}
-            </ol>
-            {model.untouched && (
-              <Typography className={classes.quiet}>
-                {model.untouched}
-              </Typography>
-            )}
-          </Part>
-        )}
-        <Part title={t('repair.guards')}>
-          <ul className={classes.guards}>
-            {model.guards.map(({ key, ...guard }) => (
-              <GuardEntry key={key} guard={guard} />
-            ))}
-          </ul>
-          {model.notChecked.length > 0 && (
-            <>
-              <Typography variant="subtitle2" component="p">
-                {t('repair.notChecked')}
-              </Typography>
-              <ul className={classes.list}>
-                {model.notChecked.map(sentence => (
-                  <Typography key={sentence} variant="body2" component="li">
-                    {sentence}
-                  </Typography>
-                ))}
-              </ul>
-            </>
-          )}
-        </Part>
-        {!model.isRefused && (
-          <Part title={t(waitsUntil ? 'repair.wait.loss' : 'repair.loss')}>
-            {model.loss?.known && (
-              <Typography variant="body2" className={classes.known}>
-                {model.loss.known}
-              </Typography>
-            )}
-            <Typography variant="body2">
+            <Typography variant="body2" gutterBottom>
               {model.loss?.sentence ??
                 t(
                   plan.risks || plan.notes
@@ -234,11 +179,109 @@ export function PlanDetails(props: {
                     : 'repair.noLoss',
                 )}
             </Typography>
+            {!!model.loss?.evidence.length && (
+              <Collapsible
+                show={t('board.whyShow', { count: model.loss.evidence.length })}
+                hide={t('board.whyHide')}
+              >
+                <EvidenceTable evidence={model.loss.evidence} />
+              </Collapsible>
+            )}
             {children}
           </Part>
         )}
+        <div className={classes.parts}>
+          {plan.changes?.map(change => {
+            const object = nameObject(change.object);
+            return (
+              <div key={object}>
+                <CopyBlock
+                  isDiff
+                  title={t('repair.settings.diff', { object })}
+                  text={change.diff.join('\n')}
+                  copyLabel={t('repair.settings.copy', { object })}
+                />
+              </div>
+            );
+          })}
+          {model.steps.length > 0 && (
+            <Steps model={model} isByHand={isByHand} />
+          )}
+          <Prechecks model={model} />
+        </div>
       </div>
     </>
+  );
+}
+
+function Steps(props: { model: RepairModel; isByHand: boolean }) {
+  const { steps, untouched, waitsUntil } = props.model;
+  const classes = usePlanDetailsStyles();
+  const t = useText();
+  const [isOpen = props.isByHand, setOpen] = useState<boolean>();
+  return (
+    <Part title={t(waitsUntil ? 'repair.wait.steps' : 'repair.steps')}>
+      {steps.some(step => step.manual) && (
+        <TextButton aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {t(isOpen ? 'repair.hideAllCommands' : 'repair.showCommands')}
+        </TextButton>
+      )}
+      <ol className={classes.list}>
+        {steps.map(step => (
+          <StepEntry key={step.number} step={step} showsCommands={isOpen} />
+        ))}
+      </ol>
+      {untouched && (
+        <Typography className={classes.quiet}>{untouched}</Typography>
+      )}
+    </Part>
+  );
+}
+
+/** The prechecks that block the plan, and what was not checked. The rest is collapsed. */
+function Prechecks(props: { model: RepairModel }) {
+  const { guards, notChecked, isRefused } = props.model;
+  const classes = usePlanDetailsStyles();
+  const t = useText();
+  const list = (isBlocking: boolean) => (
+    <ul className={classes.guards}>
+      {guards
+        .filter(guard => guard.isBlocking === isBlocking)
+        .map(({ key, ...guard }) => (
+          <GuardEntry key={key} guard={guard} />
+        ))}
+    </ul>
+  );
+  return (
+    <Part title={t('repair.guards')}>
+      {isRefused && list(true)}
+      {guards.some(guard => !guard.isBlocking) && (
+        <Collapsible
+          show={
+            isRefused
+              ? t('repair.showOtherGuards')
+              : t('repair.showGuards', { count: guards.length })
+          }
+          hide={t('repair.hideGuards')}
+        >
+          {list(false)}
+        </Collapsible>
+      )}
+      {notChecked.length > 0 && (
+        <>
+          <Typography variant="subtitle2" component="p">
+            {t('repair.notChecked')}
+          </Typography>
+          <ul className={classes.list}>
+            {notChecked.map(sentence => (
+              <Typography key={sentence} variant="body2" component="li">
+                {sentence}
+              </Typography>
+            ))}
+          </ul>
+        </>
+      )}
+    </Part>
   );
 }
 

@@ -74,18 +74,21 @@ describe('the plan of a repair', () => {
     ).toHaveTextContent(
       'Repair: back up consul-0, delete all pods and restore…',
     );
-    expect(dialog).toHaveTextContent('All prechecks passed.');
+    expect(dialog).toHaveTextContent(
+      /All prechecks passed.Do not delete or restart consul-0.*The data of consul-0 is kept.*Reason.*Steps.*Prechecks/,
+    );
+    expect(dialog).not.toHaveTextContent(/: passed|index/);
+    await user.click(within(dialog).getByText('Evidence (1)'));
+    await user.click(within(dialog).getByText('Show 6 prechecks'));
     expect(dialog).toHaveTextContent(
       'Excluded servers cannot restart with their old data: passed.',
     );
-    expect(dialog).toHaveTextContent(
-      'consul-0 has all Raft entries up to index 40 of term 2.',
-    );
+    expect(dialog).toHaveTextContent('index 40 of term 2');
     expect(dialog).toHaveTextContent('Point of no return: you cannot cancel');
     expect(dialog).toHaveTextContent(/plan expires in (10:00|9:\d\d)/);
     expect(dialog).not.toHaveTextContent(/snapshot save/);
     await user.click(
-      within(dialog).getByRole('button', { name: 'Commands of step 1' }),
+      within(dialog).getByRole('button', { name: 'Show the commands' }),
     );
     expect(dialog).toHaveTextContent(/kubectl -n \S+ exec consul-0/);
     await expectNoViolations(dialog);
@@ -202,8 +205,8 @@ describe('the plan of a repair', () => {
     await user.click(
       within(dialog).getByRole('link', { name: 'View progress' }),
     );
-    const panel = await screen.findByRole('region', { name: 'Repair' });
-    await within(panel).findByText(/^Recover from quorum loss:/);
+    const panel = await screen.findByRole('region', { name: 'Operation' });
+    await within(panel).findByText('Recover from quorum loss');
   });
 
   it('retries an approval with the same ID if no response arrived', async () => {
@@ -274,14 +277,14 @@ describe('the plan of a repair', () => {
     const inputs = loadFixture('consul-quorum-lost-survivor-has-data');
     const { dialog } = await open({ repairPlan: planOf(inputs) });
     expect(within(dialog).getAllByRole('alert')[0]).toHaveTextContent(
-      /^Blocked by a precheck\. Quorum is lost: .*Quorum has been lost for 0 s/,
+      /^Blocked by a precheck\. Quorum loss is confirmed: .*Quorum has been lost for 0 s/,
     );
     expect(dialog).not.toHaveTextContent('Steps');
     expect(within(dialog).queryByRole('textbox')).toBeNull();
     await expectNoViolations(dialog);
   });
 
-  it('counts down while only time is missing, and shows what to expect without commands', async () => {
+  it('counts down while only time is missing, and takes the name and reason but no consent', async () => {
     const inputs = quorumLostInputs();
     const nodeLeases = inputs.nodeLeases.map(it => ({
       ...it,
@@ -289,7 +292,7 @@ describe('the plan of a repair', () => {
     }));
     const plan = planOf({ ...inputs, nodeLeases, now: '2026-11-22T14:36:20Z' });
     const until = new Date(Date.now() + 3_600_000).toISOString();
-    const { dialog } = await open({
+    const { backend, dialog } = await open({
       repairPlan: { ...plan, wait: { ...plan.wait, until } },
     });
     expect(within(dialog).getByRole('alert')).toHaveTextContent(
@@ -301,10 +304,28 @@ describe('the plan of a repair', () => {
     ).toHaveTextContent('Point of no return');
     expect(
       within(dialog).getByRole('region', { name: 'Expected data loss' }),
-    ).toHaveTextContent('consul-0 has all Raft entries');
-    expect(dialog).not.toHaveTextContent('Commands of step');
-    expect(within(dialog).queryByRole('textbox')).toBeNull();
+    ).toHaveTextContent('The data of consul-0 is kept');
+    expect(dialog).not.toHaveTextContent(/commands/i);
+    expect(within(dialog).queryByRole('checkbox')).toBeNull();
+    await type(/^Name of the/, 'consul');
+    await type(/^Reason/, 'Lost{Enter}');
+    expect(approveButton(dialog)).toBeDisabled();
     await expectNoViolations(dialog);
+
+    backend.repairPlan = planOf(inputs, { id: 'final' });
+    await backend.streamOpened();
+    await act(async () =>
+      backend.send({
+        type: 'view',
+        revision: 2,
+        view: { ...view, revision: 2 },
+      }),
+    );
+    await within(dialog).findByText(
+      'Still required: your acceptance of the data loss.',
+    );
+    expect(screen.getByLabelText(/^Reason/)).toHaveFocus();
+    expect(backend.approvals).toEqual([]);
   });
 
   it('says why it cannot be started from Backstage, and shows the manual commands', async () => {

@@ -64,26 +64,35 @@ describe('RepairMenu', () => {
     return { backend, dialog, names };
   }
 
-  it('opens an upgrade with a prompt, and shows a refusal only for another image', async () => {
-    const view = consulView(3);
-    for (const { pod } of view.identities) pod!.image = 'consul:1.21';
-    const backend = new FakeBackend([view]);
-    backend.repairPlan = {
-      ...plan,
-      guards: [{ ...plan.guards[0], guard: 'Applies', outcome: 'fail' }],
-      refusedBy: 'Applies',
-      steps: [],
-    };
-    server.use(...backend.handlers);
-    renderWithBackend(<EntityStateful />, {
-      entity: consulEntity,
-      path: '/?repair=upgrade&image=consul:1.21',
-    });
-    await screen.findByText(/^Change a value/);
-    expect(screen.queryByText(/Blocked by a precheck/)).toBeNull();
-    await user.type(screen.getByLabelText(/^Image/), '.1{Enter}');
-    expect(await screen.findByText(/Blocked by a precheck/)).toBeVisible();
-  });
+  it.each([
+    ['upgrade&image=consul:1.21', /^Version or image/],
+    ['scale&replicas=3', /^Replicas$/],
+  ])(
+    'opens %s with a prompt, and shows a refusal only for another value',
+    async (query, label) => {
+      const view = consulView(3);
+      for (const { pod } of view.identities) pod!.image = 'consul:1.21';
+      const backend = new FakeBackend([view]);
+      backend.repairPlan = {
+        ...plan,
+        guards: [{ ...plan.guards[0], guard: 'Applies', outcome: 'fail' }],
+        refusedBy: 'Applies',
+        steps: [],
+      };
+      server.use(...backend.handlers);
+      renderWithBackend(<EntityStateful />, {
+        entity: consulEntity,
+        path: `/?repair=${query}`,
+      });
+      await screen.findByText(/^Change a value/);
+      expect(screen.queryByText(/Blocked by a precheck/)).toBeNull();
+      await user.type(
+        within(screen.getByRole('dialog')).getByLabelText(label),
+        '1{Enter}',
+      );
+      expect(await screen.findByText(/Blocked by a precheck/)).toBeVisible();
+    },
+  );
 
   it('restarts one pod by keyboard alone, without accepting data loss if there is none', async () => {
     const { backend, dialog, names } = await choose(
@@ -121,6 +130,7 @@ describe('RepairMenu', () => {
       'Actions for consul-1',
       'Delete pod consul-1 to restart it',
     );
+    await user.click(within(dialog).getByText('Show 1 precheck'));
     await user.click(
       within(dialog).getByRole('button', { name: 'Check it yourself' }),
     );

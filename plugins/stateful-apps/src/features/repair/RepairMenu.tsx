@@ -55,8 +55,26 @@ export function RepairMenu(props: { name: string; ordinal?: number }) {
       !('snapshot' in request) &&
       ('ordinal' in request ? request.ordinal : undefined) === props.ordinal,
   );
-  if (!app || offered.length === 0) return null;
-  return <OfferedMenu {...props} app={app} requests={offered} />;
+  // The dialog outlasts the menu, which a deleted app no longer has.
+  const [isDeleting, setDeleting] = useState(false);
+  if (!app) return null;
+  return (
+    <>
+      {offered.length > 0 && (
+        <OfferedMenu
+          {...props}
+          app={app}
+          requests={offered}
+          onDelete={() => setDeleting(true)}
+        />
+      )}
+      {isDeleting && (
+        <Suspense fallback={null}>
+          <DeleteDialog app={app} onClose={() => setDeleting(false)} />
+        </Suspense>
+      )}
+    </>
+  );
 }
 
 function OfferedMenu(props: {
@@ -64,6 +82,7 @@ function OfferedMenu(props: {
   ordinal?: number;
   app: AppRef;
   requests: RepairRequest[];
+  onDelete: () => void;
 }) {
   const { name, ordinal, app, requests } = props;
   const classes = useStyles();
@@ -72,7 +91,6 @@ function OfferedMenu(props: {
   const { show } = useOpenRepair(app);
   const [anchor, setAnchor] = useState<HTMLElement>();
   const { canDelete } = useContext(RepairOffers);
-  const [isDeleting, setDeleting] = useState(false);
   const close = () => setAnchor(undefined);
   const label = t('repair.change', { name });
   return (
@@ -124,18 +142,13 @@ function OfferedMenu(props: {
               dense
               onClick={() => {
                 close();
-                setDeleting(true);
+                props.onDelete();
               }}
             >
               {t('repair.opens', { what: t('repair.deletion.name', { name }) })}
             </MenuItem>
           )}
         </Menu>
-      )}
-      {isDeleting && (
-        <Suspense fallback={null}>
-          <DeleteDialog app={app} onClose={() => setDeleting(false)} />
-        </Suspense>
       )}
     </>
   );

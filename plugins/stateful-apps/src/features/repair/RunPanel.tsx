@@ -8,13 +8,14 @@ import {
   isForwardOnly,
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
-import { useEffect, useId, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api';
 import { errorMessage } from '../../api/errors';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
+import { repairName } from './model/repairName';
 import { RunProgress } from './RunProgress';
 import { useRepairRun } from './useRepairRun';
 
@@ -78,7 +79,7 @@ const useRunPanelStyles = makeStyles(
       gap: theme.spacing(0, 1),
     },
     title: {
-      flex: 1,
+      flex: '1 1 200px',
       margin: 0,
       fontSize: '0.9375rem',
       fontWeight: 600,
@@ -97,7 +98,6 @@ export function RunPanel(props: {
 }) {
   const classes = useRunPanelStyles();
   const t = useText();
-  const titleId = useId();
   const title = useRef<HTMLHeadingElement>(null);
   const state = useRepairRun(props.app, props.id);
   // Move the focus to the panel, whether it was opened by a click or by its
@@ -111,10 +111,10 @@ export function RunPanel(props: {
   const error = 'error' in state ? state.error : undefined;
   const message = error ? visibleText(errorMessage(error)) : '';
   return (
-    <section className={classes.root} aria-labelledby={titleId}>
+    <section className={classes.root} aria-label={t('repair.run.title')}>
       <div className={classes.head}>
-        <h3 id={titleId} ref={title} tabIndex={-1} className={classes.title}>
-          {t('repair.run.title')}
+        <h3 ref={title} tabIndex={-1} className={classes.title}>
+          {run ? repairName(run.request, run.ref, t) : t('repair.run.title')}
         </h3>
         {run?.state === 'running' && <CancelButton run={run} />}
         <Button

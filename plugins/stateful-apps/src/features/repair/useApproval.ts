@@ -9,7 +9,7 @@ import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api';
 import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
-import { missingConsent } from './model/plan';
+import { missingConsent, needsConsent } from './model/plan';
 import { DisplayedPlan } from './usePlan';
 
 /** A random UUID. `crypto.randomUUID` is unavailable on pages served without TLS. */
@@ -44,11 +44,20 @@ export function useApproval(
   const t = useText();
   const api = useApi(statefulAppsApiRef);
   const ahead = useContext(ServerClock);
-  const [draft, setDraft] = useState<ConsentDraft>({ name: '', reason: '' });
+  const [typed, setDraft] = useState<ConsentDraft>({ name: '', reason: '' });
+  const draft: ConsentDraft =
+    plan && !needsConsent(request, plan)
+      ? { name: ref.name, reason: t('repair.snapshot.reason') }
+      : typed;
   const isExpired = useNow(
-    now => plan !== undefined && Date.parse(plan.expiresAt) <= now + ahead,
+    now =>
+      plan !== undefined &&
+      !plan.wait &&
+      Date.parse(plan.expiresAt) <= now + ahead,
   );
-  const missing = plan ? missingConsent(plan, ref.name, draft, t) : '';
+  const missing = plan?.wait
+    ? t('repair.wait.form')
+    : (plan && missingConsent(plan, ref.name, draft, t)) ?? '';
   const attempt = useRef({ planId: '', id: '' });
   const [{ error, loading }, approve] = useAsyncFn(async () => {
     if (!plan || missing || isExpired) return;

@@ -99,7 +99,7 @@ function Entries(props: { view: AppView; timeline: TimelineView }) {
   return (
     <>
       <SaveTimeline app={ref} />
-      <TimelineTable timeline={model} />
+      <TimelineTable app={ref} timeline={model} />
     </>
   );
 }

@@ -1,4 +1,6 @@
+import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import classNames from 'classnames';
 import { memo } from 'react';
 import { FactLine } from '../../components/FactLine';
@@ -6,6 +8,7 @@ import { ToneIcon } from '../../components/ToneIcon';
 import { useFactNavigation } from '../../components/useFactNavigation';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
+import { useOpenRepair } from '../repair/useOpenRepair';
 import { TimelineModel, TimelineRowModel } from './model';
 
 /** In pixels. */
@@ -71,46 +74,55 @@ const useTimelineRowStyles = makeStyles(
     isNew: { fontWeight: 700 },
     icon: { fontSize: '1rem' },
     lane: { position: 'relative', whiteSpace: 'nowrap' },
+    link: { display: 'inline-block', lineHeight: '24px' },
     what: { minWidth: 180 },
   }),
   { name: 'StatefulAppsTimelineRow' },
 );
 
 /** One entry of a timeline. */
-const TimelineRow = memo((props: { row: TimelineRowModel; lanes: number }) => {
-  const { time, at, state, lane, about, what } = props.row;
-  const { lanes } = props;
-  const classes = useTimelineRowStyles();
-  const tones = useToneStyles();
-  return (
-    <tr>
-      <td className={classes.time}>
-        <time dateTime={at}>{time}</time>
-      </td>
-      <td className={classNames(state && [classes.band, tones[state.tone]])}>
-        {state && (
-          <span
-            className={classNames(classes.state, {
-              [classes.isNew]: state.isNew,
-            })}
-          >
-            {state.isNew && (
-              <ToneIcon tone={state.tone} className={classes.icon} />
-            )}
-            {state.word}
-          </span>
-        )}
-      </td>
-      <td className={classes.lane}>
-        <Lanes count={lanes} dot={lane} />
-        {about}
-      </td>
-      <td className={classes.what}>
-        <FactLine fact={what} asOf={at} />
-      </td>
-    </tr>
-  );
-});
+const TimelineRow = memo(
+  (props: { row: TimelineRowModel; lanes: number; link?: string }) => {
+    const { time, at, state, lane, about, what } = props.row;
+    const { lanes, link } = props;
+    const t = useText();
+    const classes = useTimelineRowStyles();
+    const tones = useToneStyles();
+    return (
+      <tr>
+        <td className={classes.time}>
+          <time dateTime={at}>{time}</time>
+        </td>
+        <td className={classNames(state && [classes.band, tones[state.tone]])}>
+          {state && (
+            <span
+              className={classNames(classes.state, {
+                [classes.isNew]: state.isNew,
+              })}
+            >
+              {state.isNew && (
+                <ToneIcon tone={state.tone} className={classes.icon} />
+              )}
+              {state.word}
+            </span>
+          )}
+        </td>
+        <td className={classes.lane}>
+          <Lanes count={lanes} dot={lane} />
+          {about}
+        </td>
+        <td className={classes.what}>
+          <FactLine fact={what} asOf={at} />
+          {link && (
+            <Link to={link} className={classes.link}>
+              {t('timeline.openRun')}
+            </Link>
+          )}
+        </td>
+      </tr>
+    );
+  },
+);
 
 TimelineRow.displayName = 'TimelineRow';
 
@@ -141,7 +153,9 @@ const useTimelineTableStyles = makeStyles(
  * The entries, newest first, with the status as a band and one lane per
  * subject.
  */
-export function TimelineTable({ timeline }: { timeline: TimelineModel }) {
+export function TimelineTable(props: { app: AppRef; timeline: TimelineModel }) {
+  const { app, timeline } = props;
+  const { linkTo } = useOpenRepair(app);
   const classes = useTimelineTableStyles();
   const t = useText();
   const navigation = useFactNavigation();
@@ -166,6 +180,7 @@ export function TimelineTable({ timeline }: { timeline: TimelineModel }) {
               key={key}
               row={{ key, ...row }}
               lanes={timeline.lanes}
+              link={row.run && linkTo({ id: row.run })}
             />
           ))}
         </tbody>

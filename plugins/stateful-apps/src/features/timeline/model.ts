@@ -34,6 +34,8 @@ export interface TimelineRowModel {
   lane?: number;
   about: string;
   what: Fact;
+  /** ID of the operation that the entry starts or ends. */
+  run?: string;
 }
 
 /** A timeline, ready to be shown. */
@@ -71,6 +73,7 @@ export function timelineModel(
         ...(position !== undefined && { lane: position }),
         about: entrySubject(ref.name, entry, t),
         what: createFact('what', entrySentence(entry, t), evidence),
+        run: /^repair\/(.+)/.exec(evidence[0]?.object ?? '')?.[1],
       };
     }),
   };

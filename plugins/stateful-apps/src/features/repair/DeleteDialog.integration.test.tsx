@@ -1,0 +1,27 @@
+import { registerMswTestHooks } from '@backstage/frontend-test-utils';
+import { screen } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { http, HttpResponse } from 'msw';
+import { setupServer } from 'msw/node';
+import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
+import { DeleteDialog } from './DeleteDialog';
+
+const server = setupServer();
+registerMswTestHooks(server);
+
+it('names the cluster, and counts the kept PVCs afterwards', async () => {
+  const changes = [
+    ['deleted', 'StatefulSet', 'web'],
+    ['kept', 'Secret', 'key'],
+    ['kept', 'PersistentVolumeClaim', 'www-web-0'],
+    ['kept', 'PersistentVolumeClaim', 'www-web-1'],
+  ].map(([change, kind, name]) => ({ change, object: { kind, name } }));
+  server.use(http.all('*', () => HttpResponse.json({ changes })));
+  const app = { cluster: 'prod', namespace: 'shop', name: 'web' };
+  renderWithBackend(<DeleteDialog app={app} onClose={() => {}} />);
+  await screen.findByText('Destroyed');
+  expect(screen.getByText('shop/web on prod')).toBeVisible();
+  await userEvent.type(screen.getByLabelText('Type web to confirm'), 'web');
+  await userEvent.click(screen.getByRole('button', { name: 'Delete web' }));
+  expect(await screen.findByText('Deleted; 2 PVCs kept.')).toBeVisible();
+});
