@@ -74,7 +74,15 @@ export function nextNotice(item: NoticeCase): NextNotice {
   if (state === 'healthy' && !told && reason !== 'VolumeFilling') return {};
   if (state === 'healthy' && told === FILLING && !hasSpace(view)) return {};
   if (state === 'unknown' && (!item.wasKnown || isBlind(view))) return {};
-  if (told && state !== 'healthy' && isWorse(stateOf(told), state)) return {};
+  // An alert about an operation does not tell the owners that writes fail.
+  const isNewOutage = reason === 'QuorumAway' && told?.includes(' Operation');
+  if (
+    told &&
+    !isNewOutage &&
+    state !== 'healthy' &&
+    isWorse(stateOf(told), state)
+  )
+    return {};
 
   const againMs = dueAt(item) - Date.parse(now);
   return againMs > 0 ? { againMs } : { notice: noticeOf(view, value) };

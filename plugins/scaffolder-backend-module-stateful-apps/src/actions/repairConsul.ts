@@ -109,7 +109,15 @@ export function createRepairConsulAction({
         // If no user can approve the plan, do not wait for pending prechecks.
         isOffForAll ? 0 : undefined,
       );
-      if (refusal?.guard === 'QuorumLost' && refusal.outcome === 'fail') {
+      // During a rebuild, an empty cluster has a leader, so the task follows that repair.
+      const isRepairing = repairs.some(
+        it => it.state === 'running' && it.request.repair === 'quorum',
+      );
+      if (
+        !isRepairing &&
+        refusal?.guard === 'QuorumLost' &&
+        refusal.outcome === 'fail'
+      ) {
         logger.info(`No quorum repair is needed. ${refusal.sentence}`);
         ctx.output('repaired', false);
         ctx.output('report', escapeMarkdown(refusal.sentence));
@@ -122,7 +130,7 @@ export function createRepairConsulAction({
           `${appId} was not changed: no user can approve the repair. ${off} The plan: ${page}`,
         );
       }
-      if (refusal) {
+      if (refusal && !isRepairing) {
         throw new Error(
           `${appId} was not changed: a precheck blocks the repair. ${refusal.sentence}`,
         );

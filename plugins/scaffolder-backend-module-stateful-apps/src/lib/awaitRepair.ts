@@ -62,6 +62,8 @@ const VOTERS_POLL_MS = 1_000;
 function allVote(view: AppView): boolean {
   const wanted = view.identities.filter(({ role }) => role === 'replica');
   return (
+    // The empty servers of a rebuild vote too.
+    view.operation?.state !== 'running' &&
     view.quorum?.leader !== undefined &&
     view.quorum.voters === view.set.replicas &&
     wanted.every(({ member }) => member?.voter && member.raft !== 'unknown')

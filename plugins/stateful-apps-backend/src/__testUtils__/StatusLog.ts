@@ -69,7 +69,8 @@ export class StatusLog {
         continue;
       // A busy test host is a fault that the run did not cause.
       if (state === 'unknown' && sentence.includes('API server')) continue;
-      if (reason !== 'OperationRunning')
+      // Without Raft pre-vote, a follower that returns can force an election that no plan announces.
+      if (reason !== 'OperationRunning' && reason !== 'Electing')
         fault('An expected effect reads as a fault');
       for (const it of identities) {
         if (

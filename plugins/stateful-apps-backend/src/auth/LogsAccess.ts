@@ -53,6 +53,8 @@ export class LogsAccess {
   ): Promise<T> {
     const filtered = withoutStoredOutput(data);
     if (filtered === data) return data;
-    return (await this.refusalOf(ref, credentials, setUid)) ? filtered : data;
+    return (await this.refusalOf(ref, credentials, setUid).catch(() => true))
+      ? filtered
+      : data;
   }
 }

@@ -31,6 +31,8 @@ export class CurrentRuns implements RunLookup {
     { version: string; at: number; isRunning: boolean }
   >();
   #readAt?: number;
+  /** The last successful read, by `Clock.elapsed`. A failed read says nothing about a heartbeat. */
+  #checkedAt = 0;
   #reading: Promise<void> = Promise.resolve();
   #queued?: Promise<void>;
   #cancelPoll = () => {};
@@ -62,8 +64,7 @@ export class CurrentRuns implements RunLookup {
   of(ref: AppRef): Activity {
     const activity = this.#apps.get(stringifyAppRef(ref)) ?? {};
     const seen = activity.latest && this.#seen.get(activity.latest.id);
-    return seen?.isRunning &&
-      this.options.clock.elapsed() - seen.at > ABANDONED_MS
+    return seen?.isRunning && this.#checkedAt - seen.at > ABANDONED_MS
       ? { ...activity, isAbandoned: true }
       : activity;
   }
@@ -129,11 +130,12 @@ export class CurrentRuns implements RunLookup {
         key,
         running && running.state === 'running'
           ? { ...before, latest: running }
-          : selectRuns(await this.#journal.list(ref)),
+          : selectRuns(await this.#journal.listChanges(ref)),
       );
     }
     this.#seen = seen;
     this.#readAt = now;
+    this.#checkedAt = clock.elapsed();
     for (const ref of changed.values())
       for (const listener of this.#listeners) listener(ref);
   }

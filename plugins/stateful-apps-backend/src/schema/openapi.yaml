@@ -2565,6 +2565,9 @@ components:
         revision:
           description: The StatefulSet revision that the plan is valid for.
           type: string
+        nextOrdinal:
+          description: If the plan adds replicas, the ordinal of the first.
+          type: integer
         leftOut:
           description: Node IDs of the excluded servers. The repair stops if one reappears.
           type: array

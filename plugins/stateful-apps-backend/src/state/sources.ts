@@ -58,6 +58,8 @@ export interface ClusterDirectory {
 
   /** The names of the PVCs that a deleted StatefulSet seems to have left. */
   claimsLeftBy?(ref: AppRef): string[];
+  /** The same for its VolumeSnapshots. */
+  snapshotsLeftBy?(ref: AppRef): string[];
 
   /** Whether the app exists but is not yet assessed. */
   isPending(ref: AppRef): boolean;

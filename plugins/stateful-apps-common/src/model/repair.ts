@@ -176,6 +176,8 @@ export interface RepairPlan {
    * the plan.
    */
   revision?: string;
+  /** If the plan adds replicas: the ordinal of the first. */
+  nextOrdinal?: number;
   /** Raft IDs of the excluded servers. The repair stops if one returns. */
   leftOut?: string[];
   /** For `update`: the objects that change, with their diffs. */

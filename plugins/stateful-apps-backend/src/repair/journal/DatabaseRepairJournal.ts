@@ -71,6 +71,25 @@ export class DatabaseRepairJournal implements RepairJournal {
     return this.#runs(query);
   }
 
+  /** The runs that can affect a status, newest first. Frequent snapshots must not push a stopped run out. */
+  listChanges(ref: AppRef): Promise<RepairRun[]> {
+    return this.#runs(
+      this.#knex<RepairRow>(REPAIRS)
+        .where(appColumns(ref))
+        .whereNot(quiet =>
+          quiet
+            .where({ state: 'done' })
+            .where(kind =>
+              kind
+                .where('request', 'like', '%"snapshot-volumes"%')
+                .orWhere('request', 'like', '%"delete-snapshot"%'),
+            ),
+        )
+        .orderBy('approved_at', 'desc')
+        .limit(100),
+    );
+  }
+
   /** The node IDs of the servers that repairs have permanently excluded. */
   async leftOut(): Promise<Array<{ ref: AppRef; nodeIds: string[] }>> {
     const runs = await this.#excluding();

@@ -904,6 +904,7 @@ export interface components {
             settings?: Record<string, unknown>;
             untouched: string[];
             revision?: string;
+            nextOrdinal?: number;
             leftOut?: string[];
             backup?: Record<string, unknown>;
             madeAt: components["schemas"]["Instant"];

@@ -127,7 +127,7 @@ export function planOperation(
   request: OperationRequest,
   checks = SHARED_CHECKS,
 ): RepairPlan | undefined {
-  const { status } = inputs.statefulSet;
+  const { status, replicas, startOrdinal } = inputs.statefulSet;
   const subject = createOperationCase(inputs);
   const isConsul = subject.view.kind === 'consul';
   if (OPERATIONS[request.repair]?.isConsulOnly && !isConsul) return undefined;
@@ -165,6 +165,12 @@ export function planOperation(
   return {
     ...plan,
     why: found.why,
+    ...(steps.some(
+      ({ action }) =>
+        action?.type === 'change-set' &&
+        'replicas' in action.change &&
+        action.change.replicas > replicas,
+    ) && { nextOrdinal: startOrdinal + replicas }),
     ...(loss && { loss }),
     ...(notChecked.length > 0 && { notChecked }),
     ...(risks.length > 0 && { risks }),

@@ -4,6 +4,7 @@ import {
   RepairStepRun,
   ServiceFacts,
 } from '../../model';
+import { isPartial } from '../restore/restoreSteps';
 import { startedChanges } from '../transitions/progress';
 
 /** What this plugin is doing to an app, or has left undone. @internal */
@@ -36,10 +37,17 @@ export function currentStep({ steps }: RepairRun): number {
 
 /** Whether a later run has done the work of a stopped run, or has reverted it. */
 function supersedes(later: RepairRun, run: RepairRun): boolean {
+  if (later.state !== 'done') return false;
+  const [done, stopped] = [later.request, run.request];
+  if (done.repair === 'restore' && stopped.repair === 'restore')
+    return (
+      !isPartial(done) ||
+      (done.prefix === stopped.prefix &&
+        String(done.keys) === String(stopped.keys))
+    );
   return (
-    later.state === 'done' &&
-    (later.request.repair === run.request.repair ||
-      [later, run].every(it => stepOf(it, 'set-strategy')))
+    [later, run].every(it => stepOf(it, 'set-strategy')) ||
+    [later, run].every(it => stepOf(it, 'restore-snapshot', 'restore-backup'))
   );
 }
 

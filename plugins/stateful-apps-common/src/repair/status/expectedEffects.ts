@@ -1,15 +1,17 @@
 import { Assessment } from '../../assess/assessApp';
 import { IdentityVerdict } from '../../assess/checks/identity/IdentityCheck';
-import { AssessContext } from '../../assess/context';
+import { isLossAccepted } from '../../assess/consul/history/raftMarks';
+import { AssessContext, IdentitySlot } from '../../assess/context';
 import { isReady } from '../../assess/identityState';
 import { EXPECTED_DURATIONS } from '../../assess/thresholds';
 import {
+  DATA_LOST,
   FailureMode,
   RepairAction,
   RepairRun,
   RepairStepRun,
 } from '../../model';
-import { effectsOf } from '../judge/effects';
+import { Effect, effectsOf } from '../judge/effects';
 import { stepOf } from './activity';
 
 /** How much later than the runner another backend replica can see the result of a step. */
@@ -108,7 +110,11 @@ function outageReasons(
     if (isEmpty) reasons.push('AllLost');
   }
   // The loss is cleared only when the restored data has been observed.
-  if (isEmpty && wasOpen(election, since)) {
+  if (
+    isEmpty &&
+    wasOpen(election, since) &&
+    wasOpen(stepOf(run, 'accept-loss') ?? restore, now)
+  ) {
     reasons.push('RecreatedEmpty');
     if (!isRebuilding) reasons.push('OutdatedDataLead');
   }
@@ -137,13 +143,63 @@ function openActions(
   return open;
 }
 
+/** Whether a step stops or starts a replica. */
+function touches(
+  run: RepairRun,
+  action: RepairAction,
+  effects: Effect[],
+  { ordinal, pod }: IdentitySlot,
+): boolean {
+  if (effects.some(it => 'ordinals' in it && it.ordinals.includes(ordinal)))
+    return true;
+  if (action.type !== 'change-set' || action.isPaced) return false;
+  // Once the StatefulSet has changed, its effects no longer list the new pods.
+  if ('replicas' in action.change)
+    return ordinal >= (run.plan.nextOrdinal ?? Infinity);
+  return (
+    !pod ||
+    Date.parse(pod.creationTimestamp ?? '') >=
+      Date.parse(run.approvedAt) - 1_000
+  );
+}
+
+/** The servers that join on their own once a recovered cluster has a leader. */
+function rejoining(
+  run: RepairRun,
+  { inputs, slots, set }: AssessContext,
+  replaced: ReadonlySet<number>,
+): number[] | undefined {
+  const hadLoss =
+    inputs.raft?.lost ||
+    DATA_LOST.includes(inputs.previous?.verdict.reason ?? '') ||
+    isLossAccepted({ at: run.approvedAt }, { statefulSet: set });
+  if (
+    run.request.repair !== 'quorum' &&
+    !(hadLoss && stepOf(run, 'restore-backup'))
+  )
+    return undefined;
+  const electedAt = stepOf(run, 'await')?.endedAt;
+  return slots.flatMap(({ ordinal, name, pod }) => {
+    const isUntouched =
+      !electedAt &&
+      !replaced.has(ordinal) &&
+      run.plan.survivors.some(it => it.name === name);
+    const isLostAgain =
+      electedAt &&
+      (!pod ||
+        pod.deletionTimestamp ||
+        Date.parse(pod.creationTimestamp ?? '') > Date.parse(electedAt));
+    return isUntouched || isLostAgain ? [] : ordinal;
+  });
+}
+
 /** Derives what to expect from the effects that the steps declare. */
 export function expectedEffects(
   run: RepairRun,
   assessment: Assessment,
   context: AssessContext,
 ): ExpectedEffects {
-  const { view, inputs } = assessment;
+  const { view, inputs, replicas } = assessment;
   const reasons = new Set<FailureMode>([
     ...RETURNING,
     ...outageReasons(run, assessment),
@@ -151,80 +207,73 @@ export function expectedEffects(
   const replaced = new Set<number>();
   const swapped = new Set<number>();
   const open = openActions(run, context, Infinity);
-  const recent = openActions(run, context, Date.parse(inputs.now) - SETTLE_MS);
-  const settling = new Set<number>();
-  const isRecovery =
-    run.request.repair === 'quorum' || run.request.repair === 'restore';
+  const recent = openActions(run, context, context.now - SETTLE_MS);
+  let stopped = 0;
   for (const action of recent) {
+    const isOpen = open.includes(action);
+    const effects = effectsOf(action, context);
     for (const reason of OTHER_EFFECTS[action.type] ?? []) reasons.add(reason);
-    for (const effect of effectsOf(action, context)) {
-      for (const { ordinal, name, pod } of context.slots) {
-        // Once the StatefulSet has changed, its effects no longer list the new pods.
-        const isNew =
-          action.type === 'change-set' &&
-          !action.isPaced &&
-          !(
-            Date.parse(pod?.creationTimestamp ?? '') <
-            Date.parse(run.approvedAt) - 1_000
-          );
-        if (
-          isNew ||
-          ('ordinals' in effect && effect.ordinals.includes(ordinal))
-        ) {
-          if (open.includes(action)) replaced.add(ordinal);
-          // A pod that the runner saw recover may not have been probed here yet.
-          else if (pod && isReady(pod) && !pod.deletionTimestamp)
-            settling.add(ordinal);
-        }
-        if (
-          open.includes(action) &&
-          'claim' in effect &&
-          (effect.claim.endsWith(`-${name}`) ||
-            pod?.volumes.some(it => it.claimName === effect.claim))
-        )
-          swapped.add(ordinal);
-      }
+    for (const it of isOpen ? effects : [])
+      if (it.type === 'stops-pods')
+        stopped += it.isRolling ? 1 : it.ordinals.length;
+    for (const slot of context.slots) {
+      const { ordinal, name, pod } = slot;
+      // A pod that the runner saw recover may not have been probed here yet.
+      const isSettling = pod && isReady(pod) && !pod.deletionTimestamp;
+      if ((isOpen || isSettling) && touches(run, action, effects, slot))
+        replaced.add(ordinal);
+      const isOwn = (claim: string) =>
+        claim.endsWith(`-${name}`) ||
+        pod?.volumes.some(it => it.claimName === claim);
+      if (isOpen && effects.some(it => 'claim' in it && isOwn(it.claim)))
+        swapped.add(ordinal);
     }
   }
-  const { voters = view.set.replicas, needed = Math.floor(voters / 2) + 1 } =
-    view.quorum ?? {};
-  if (replaced.size > voters - needed && view.verdict.state === 'healing')
+  const {
+    voters = view.set.replicas,
+    needed = Math.floor(voters / 2) + 1,
+    leader,
+  } = view.quorum ?? {};
+  if (stopped > voters - needed && view.verdict.state === 'healing')
     reasons.add('QuorumAway');
-  for (const ordinal of settling) replaced.add(ordinal);
-  // The plan replaces the pods of a resize that requires it.
-  if (stepOf(run, 'expand-claims')?.startedAt) reasons.add('VolumeResizing');
-  if (reasons.has('VolumeResizing') && stepOf(run, 'delete-pods'))
-    reasons.add('VolumeResizePending');
+  if (stepOf(run, 'expand-claims')?.startedAt) {
+    reasons.add('VolumeResizing');
+    if (stepOf(run, 'delete-pods')) reasons.add('VolumeResizePending');
+  }
   // The controller cannot update a pod that predates its PVC template.
   if (
     run.request.repair === 'add-storage' &&
-    assessment.replicas.every(it => it.mode !== 'RolloutStuck')
+    replicas.every(it => it.mode !== 'RolloutStuck')
   )
     reasons.add('RolloutStuck');
 
-  // The servers of a recovered cluster join on their own.
-  if (isRecovery) {
-    const recoveredAt = Date.parse(stepOf(run, 'await')?.endedAt ?? inputs.now);
-    for (const { ordinal, pod } of context.slots) {
-      const isLostAgain =
-        !wasOpen(stepOf(run, 'await'), inputs.now, 0) &&
-        (!pod ||
-          pod.deletionTimestamp ||
-          Date.parse(pod.creationTimestamp ?? '') > recoveredAt);
-      if (isLostAgain) replaced.delete(ordinal);
-      else replaced.add(ordinal);
-    }
-  }
-  const isLeaderMoving =
-    replaced.size > 0 ||
-    open.some(
+  const joining = rejoining(run, context, replaced);
+  const movesLeader =
+    joining !== undefined ||
+    recent.some(
       it => it.type === 'transfer-leader' || it.type === 'recreate-set',
     );
-  const lastedMs =
-    Date.parse(inputs.now) - Date.parse(view.verdict.since ?? inputs.now);
-  if (isLeaderMoving && lastedMs <= EXPECTED_DURATIONS.election)
-    reasons.add('Electing').add('ViewsDisagree');
-  return { reasons, replaced, swapped, isLeaderMoving };
+  const isLeaderMoving = movesLeader || replaced.size > 0;
+  if (
+    isLeaderMoving &&
+    context.now - Date.parse(view.verdict.since ?? '') <=
+      EXPECTED_DURATIONS.election
+  ) {
+    reasons.add('ViewsDisagree');
+    // No plan announces an election for the restart of a follower, so pagers must hear of it.
+    const keepsLeader = context.slots.some(
+      it =>
+        it.name === inputs.outageClock?.leader?.name &&
+        !replaced.has(it.ordinal),
+    );
+    if (movesLeader || leader || !keepsLeader) reasons.add('Electing');
+  }
+  return {
+    reasons,
+    replaced: joining ? new Set(joining) : replaced,
+    swapped,
+    isLeaderMoving,
+  };
 }
 
 /** Whether the run explains a replica's status. */

@@ -12,6 +12,7 @@ import { offerRepairs } from '../offerRepairs';
 import { planRepair } from '../planRepair';
 import { startedChanges } from '../transitions/progress';
 import { offerVolumeOperations } from '../volumes/offerVolumeOperations';
+import { repeatOf } from './unfinished';
 
 /** The operation that answers a reason of an app or a replica. */
 const REMEDIES = new Map<string, RepairKind>([
@@ -82,9 +83,12 @@ export function withWaysForward(
     path: string[],
   ): RepairRequest[] => {
     if (outcome !== 'fail' || path.length > MAX_DEPTH) return [];
-    const remedies = BY_STATUS.includes(guard)
-      ? view.verdict.next?.requests ?? []
-      : [];
+    const { requests = [] } = view.verdict.next ?? {};
+    // Finishing and rolling back are alternatives: neither resolves a refusal of the other.
+    const isAlternative =
+      view.operation && requests.some(it => path.includes(keyOf(it)));
+    const remedies =
+      BY_STATUS.includes(guard) && !isAlternative ? requests : [];
     return distinct([...next, ...remedies]).filter(candidate => {
       if (path.includes(keyOf(candidate))) return false;
       // These plans require a backup or the app's objects, which only the backend reads.
@@ -133,5 +137,7 @@ export function suggestAfterRun(
     view.operation?.id !== run.id &&
     (['restart', 'add-storage', 'restore-volumes'].includes(repair) ||
       startedChanges(run).length === 0);
-  return canRepeat ? [run.request] : view.verdict.next?.requests ?? [];
+  return canRepeat
+    ? [repeatOf(run.request)]
+    : view.verdict.next?.requests ?? [];
 }

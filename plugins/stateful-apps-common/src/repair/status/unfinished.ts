@@ -21,6 +21,13 @@ function finishing({ request }: RepairRun): RepairRequest {
     : { repair: 'restart' };
 }
 
+/** A request to run again. Each restore decides anew whether to skip its safety backup. */
+export function repeatOf(request: RepairRequest): RepairRequest {
+  if (request.repair !== 'restore') return request;
+  const { safetyBackup: _skipped, ...repeated } = request;
+  return repeated;
+}
+
 function pausedRollout(
   run: RepairRun,
   { inputs, view }: Assessment,
@@ -133,19 +140,22 @@ function partialRestore(
   if (
     request.repair !== 'restore' ||
     !write?.startedAt ||
-    write.outcome === 'done' ||
-    isLossAccepted({ at: write.startedAt }, inputs)
+    run.steps.every(it => it.outcome && it.outcome !== 'failed') ||
+    isLossAccepted({ at: run.endedAt ?? write.startedAt }, inputs)
   )
     return undefined;
   return {
-    sentence: 'The data may be restored only in part.',
+    sentence:
+      write.outcome === 'done'
+        ? 'The data was written, but its checks and cleanup did not finish.'
+        : 'The data may be restored only in part.',
     next: {
       sentence: `Restore again${
         safetyBackup ? ', or undo the restore with its safety backup' : ''
       }. To keep the data as it is, run the command.`,
       command: acceptLossCommand(inputs.statefulSet),
       requests: [
-        request,
+        repeatOf(request),
         ...(safetyBackup ? [{ ...request, backup: safetyBackup }] : []),
       ],
     },

@@ -182,3 +182,37 @@ it('estimates the time until a lost server votes again', () => {
   const { since, by } = status(inputs).verdict.next;
   expect(Date.parse(by) - Date.parse(since)).toBeGreaterThan(80_000);
 });
+
+it('does not take the loss of an old pod for the effect of a scale-up', () => {
+  const { inputs } = APPS['nginx on PVCs']();
+  const latest = runAt(inputs, { repair: 'scale', replicas: 3 }, 'await');
+  inputs.statefulSet.replicas = 3;
+  expect(status(inputs, { latest }).verdict.reason).toBe('OperationRunning');
+  inputs.pods.shift();
+  expect(status(inputs, { latest }).verdict.sentence).toMatch(/^web-0: /);
+});
+
+it('keeps a half-written restore until one covers its keys', () => {
+  const inputs = loadFixture('consul-no-volume');
+  const restore = (prefix, state, outcome) => ({
+    state,
+    setUid: inputs.statefulSet.uid,
+    endedAt: before(inputs, 1),
+    request: { repair: 'restore', backup: 'b', prefix },
+    plan: { steps: [{ action: { type: 'restore-keys' } }] },
+    steps: [{ startedAt: before(inputs, 2), outcome, notes: [] }],
+  });
+  const after = prefix =>
+    status(
+      inputs,
+      selectRuns([
+        restore(prefix, 'done', 'done'),
+        restore('a/', 'needs-person', 'failed'),
+      ]),
+    ).verdict.reason;
+  expect(['b/', 'a/', undefined].map(after)).toEqual([
+    'OperationUnfinished',
+    'Healthy',
+    'Healthy',
+  ]);
+});

@@ -34,6 +34,9 @@ import { blockedClients, findLeftover, Leftover } from './unfinished';
 const join = (...sentences: Array<string | undefined>): string =>
   sentences.filter(Boolean).join(' ');
 
+/** Pagers know an outage by these reasons, although their state is `healing`. */
+const FAILING_WRITES: readonly string[] = ['QuorumAway', 'Electing'];
+
 function operationView(
   run: RepairRun,
   state: OperationView['state'],
@@ -76,10 +79,10 @@ function findFault(
   const isExpected =
     expected.reasons.has(verdict.reason) ||
     (verdict.reason.startsWith('Volume') &&
+      faults.every(it => it.reason !== verdict.reason) &&
       replicas.some(it => it.mode === verdict.reason));
-  // Pagers know failing writes by these reasons, and another fault may be their cause.
-  const isOutage =
-    faults.length > 0 && ['QuorumAway', 'Electing'].includes(verdict.reason);
+  // Another fault may be the cause of an outage that the run could also explain.
+  const isOutage = faults.length > 0 && FAILING_WRITES.includes(verdict.reason);
   if (!isExpected || isOutage) return verdict;
   return faults.find(
     fault => !faults.some(it => isWorse(it.state, fault.state)),
@@ -135,7 +138,11 @@ function duringRun(
     ],
   };
   let verdict: AppVerdict;
-  if (stall && fault?.state !== 'needs-person') {
+  if (
+    stall &&
+    fault?.state !== 'needs-person' &&
+    !FAILING_WRITES.includes(fault?.reason ?? '')
+  ) {
     verdict = {
       ...own,
       state: 'needs-person',
@@ -198,7 +205,12 @@ function withLeftover(
   );
   const isFault =
     verdict.state === 'needs-person' ||
-    ['Unreadable', 'ApiServerSlow', 'QuorumAway'].includes(verdict.reason);
+    [
+      'Unreadable',
+      'ApiServerSlow',
+      'QuorumUnknown',
+      ...FAILING_WRITES,
+    ].includes(verdict.reason);
   // Any other fault comes first, because it would refuse the leftover's operations.
   const isCaused =
     run?.request.repair === 'quorum' || verdict.reason === 'RolloutStuck';
@@ -209,7 +221,9 @@ function withLeftover(
       ? {
           ...verdict,
           sentence: join(verdict.sentence, sentence),
-          ...(isCaused && { next: leftover.next }),
+          ...(isCaused && {
+            next: { command: verdict.next?.command, ...leftover.next },
+          }),
         }
       : {
           state: 'needs-person',
