@@ -34,6 +34,23 @@ const token = (AccessorID, Description) => [
 ];
 
 describe('the changes besides keys', () => {
+  it("omits the servers' nodes, but not their other services or the clients", async () => {
+    const node = (Node, ID, ...services) =>
+      nodeRecords({ Node, ID, Address: '10.0.0.1' }, { services });
+    const { records } = await compare(
+      [...node('consul-0', 'a', 'consul'), ...node('consul-3', 'b', 'consul')],
+      [
+        ...node('consul-0', 'c', 'consul'),
+        ...node('consul-1', 'd', 'consul', 'web'),
+        ...node('client', 'e'),
+      ],
+    );
+    expect(records.flatMap(it => it.items)).toEqual([
+      { name: 'web on consul-1 at 10.0.0.1:80', change: 'removed' },
+      { name: 'client at 10.0.0.1', change: 'removed' },
+    ]);
+  });
+
   it('names every type of a real snapshot, and none of its secrets', async () => {
     const file = join(__dirname, 'snapshot/__fixtures__/consul-1.14.11.tgz');
     const empty = await buildSnapshot([]);
@@ -53,7 +70,7 @@ describe('the changes besides keys', () => {
       authMethods: ['example'],
       bindingRules: ['example: role reader'],
       services: ['web on external at 192.0.2.1:80'],
-      nodes: ['external at 192.0.2.1', 'server-0 at 127.0.0.1'],
+      nodes: ['external at 192.0.2.1'],
       sessions: ['lock on server-0', 'lock2 on server-0'],
       configEntries: expect.arrayContaining(['service-defaults/web']),
       autopilot: [],

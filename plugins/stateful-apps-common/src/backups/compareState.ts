@@ -57,6 +57,12 @@ export function compareState(
   };
 }
 
+/** A restore keeps the running servers, and the leader registers them again. */
+function isServerNode(name: string, states: SnapshotState[]): boolean {
+  const nodes = states.flatMap(({ catalog }) => catalog.get(name) ?? []);
+  return nodes.length > 0 && nodes.every(({ isServer }) => isServer);
+}
+
 function compareType(
   type: string,
   backup: SnapshotState,
@@ -68,6 +74,7 @@ function compareType(
   const named = { ...totals };
   const items: NonNullable<RecordChanges['items']> = [];
   for (const [id, change] of changes(saved, current)) {
+    if (type === 'nodes' && isServerNode(id, [backup, live])) continue;
     totals[change] += 1;
     const { name } = saved.get(id) ?? current.get(id);
     if (name && named[change]++ < MAX_NAMES) items.push({ name, change });

@@ -26,7 +26,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsKeyChanges' },
 );
 
-/** What a restore would change: its warnings, the other records and the keys. */
+/** What a restore would change: its warnings, the keys and the other records. */
 export function KeyChanges(props: {
   diff: BackupDiff;
   firstRows: number;
@@ -74,7 +74,6 @@ export function KeyChanges(props: {
   return (
     <>
       {diff.changes && <RestoreWarnings warnings={diff.changes.warnings} />}
-      {diff.changes && <RecordTable changes={diff.changes} />}
       <div className={shared.row}>
         <p role="status" className={shared.text}>
           {t('backups.diff.totals', {
@@ -120,6 +119,7 @@ export function KeyChanges(props: {
           })}
         </p>
       )}
+      {diff.changes && <RecordTable changes={diff.changes} />}
     </>
   );
 }

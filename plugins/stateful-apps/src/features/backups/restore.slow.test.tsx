@@ -104,7 +104,7 @@ describe('a restore', () => {
     expect(backend.approvals[0]).not.toHaveProperty('acceptsForeignBackup');
   });
 
-  it('leads with its warnings, and names the records', async () => {
+  it('leads with its warnings and the keys, and names the records', async () => {
     show('/?repair=restore&backup=old');
     const warning = await screen.findByText('Access that returns: 5');
     await click('Show more (2 left)');
@@ -112,6 +112,9 @@ describe('a restore', () => {
       'token ctoken <d>and 1 more',
     );
     expect(screen.getByText('shop on node-1')).toBeVisible();
+    expect(screen.getByRole('dialog')).toHaveTextContent(
+      /Access that returns.*Keys after a restore.*Other records/,
+    );
   });
 
   it('says why it shows only counts', async () => {
