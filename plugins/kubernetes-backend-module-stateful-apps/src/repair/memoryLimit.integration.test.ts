@@ -76,6 +76,20 @@ describe('a server with a memory limit', () => {
     expect(JSON.parse((await run('read-memory')).stdout)).toEqual(memory);
   });
 
+  it.each([
+    ['consul.runtime.alloc_bytes', '700'],
+    ['custom.consul-0.runtime.alloc_bytes', '700'],
+    ['consul.runtime.sys_bytes', 'null'],
+  ])('reads its heap from the gauge %s as %s', async (Name, stdout) => {
+    const { answer } = rig.upstream;
+    rig.upstream.answer = (request, response) =>
+      request.url!.endsWith('/v1/agent/metrics')
+        ? response.end(JSON.stringify({ Gauges: [{ Name, Value: 700 }] }))
+        : answer(request, response);
+    expect(await run('read-heap')).toMatchObject({ exitCode: 0, stdout });
+    expect(cliRuns).toBe(0);
+  });
+
   it('is checked, saved and restored without the CLI', async () => {
     expect(await run('read-restore-facts')).toMatchObject({ exitCode: 0 });
     const { body } = await rig.stack.get(snapshot());

@@ -79,6 +79,8 @@ export interface BackupTaker {
       trigger: BackupTrigger;
       createdBy?: string;
       signal?: AbortSignal;
+      /** Called once if a peer change delays the snapshot. */
+      onWait?: () => Promise<void>;
     },
   ): Promise<BackupManifest>;
 }

@@ -59,7 +59,12 @@ export interface BackupManifest {
     nodeIds?: string[];
   };
   /** The snapshot as Consul wrote it. */
-  snapshot: { bytes: number; sha256: string };
+  snapshot: {
+    bytes: number;
+    sha256: string;
+    /** The size of the unpacked state. Absent in backups from 0.3.0 and earlier. */
+    stateBytes?: number;
+  };
   /** The stored file, and the age recipient (public key) that it is encrypted to. */
   file: { bytes: number; sha256: string; recipient: string };
   /** Absent if the records could not be counted. */

@@ -106,6 +106,7 @@ export const NO_TOKEN = 2;
  *   `raft/peers.json`.
  * - `read-memory`: prints JSON: the container's `limitBytes` and `usedBytes`
  *   without the page cache, or `"unlimited"` or `"unknown"`.
+ * - `read-heap`: prints the bytes that Consul has allocated on its heap, or `null`.
  * - `read-disk`: prints `df -Pk` for the data's disk, then `du -sk` for the data.
  * - `write-marker`: writes a marker key, which requires a quorum. `read-marker`
  *   fails unless both a leader with a quorum and this server have the value.
@@ -159,6 +160,7 @@ export type ServerCommand =
       fence: number;
     }
   | { command: 'read-memory' }
+  | { command: 'read-heap' }
   | { command: 'read-disk' }
   | { command: 'read-pid' }
   | { command: 'read-version' }

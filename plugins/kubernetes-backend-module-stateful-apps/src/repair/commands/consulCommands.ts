@@ -14,6 +14,7 @@ import { destroySessions } from '../../consul/destroySessions';
 import { digestRecords } from '../../consul/digests';
 import { countKeys } from '../../consul/keys';
 import { markerOf, markerPath, readMarker } from '../../consul/markers';
+import { readHeap } from '../../consul/readHeap';
 import { checkKeys, readKeyLimits, writeKeys } from '../../consul/writeKeys';
 import { accessConfigKey } from '../consulRoute';
 import {
@@ -101,6 +102,7 @@ export const CONSUL_COMMANDS = {
     credential: 'snapshot',
     api: writeKeys,
   },
+  'read-heap': { schema: z.object({}), api: api => readHeap(api) },
   'read-key-limits': { schema: z.object({}), api: api => readKeyLimits(api) },
   'check-keys': {
     schema: z.object({ keys: z.array(key).min(1).max(MAX_OPERATIONS) }),

@@ -88,7 +88,11 @@ export class DefaultBackupRepository implements BackupRepository {
           edition: backup.consul.edition ?? summary.edition,
           datacenter: backup.consul.datacenter ?? summary.datacenter,
         },
-        snapshot: { bytes: summary.bytes, sha256: summary.sha256 },
+        snapshot: {
+          bytes: summary.bytes,
+          sha256: summary.sha256,
+          stateBytes: summary.stateBytes,
+        },
         file,
         counts: summary.counts,
         afterLossAt: backup.afterLossAt,

@@ -49,7 +49,11 @@ describe.each(databases.eachSupportedId())('backup repository, %p', id => {
       format: 1,
       createdBy: 'user:default/guest',
       consul: { ...NEW_BACKUP.consul, index: 7, term: 2 },
-      snapshot: { bytes: bytes.length, sha256: sha256(bytes) },
+      snapshot: {
+        bytes: bytes.length,
+        sha256: sha256(bytes),
+        stateBytes: expect.any(Number),
+      },
       file: { bytes: stored.length, sha256: sha256(stored) },
       counts: { keys: 3 },
     });

@@ -1,6 +1,11 @@
-import { whyMemoryIsShort } from '@stateful-apps/backstage-plugin-common';
+import {
+  RepairRun,
+  ServerMemory,
+  whyMemoryIsShort,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   GatewayError,
+  RepairGateway,
   RepairTarget,
 } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
@@ -9,6 +14,16 @@ type Memory =
   | { limitBytes: number; usedBytes: number }
   | 'unlimited'
   | 'unknown';
+
+interface Reader {
+  gateway: Pick<RepairGateway, 'run'>;
+  signal: AbortSignal;
+}
+
+/** A plan with this risk cannot be approved without accepting it. */
+export function acceptsLowMemory({ plan }: RepairRun): boolean {
+  return plan.risks?.some(({ code }) => code === 'LowMemory') ?? false;
+}
 
 /**
  * Checks that each server can grow by this much within its memory limit. A
@@ -22,47 +37,74 @@ export async function requireMemory(
   servers: readonly RepairTarget[],
   growthBytes: number,
 ): Promise<string> {
-  const found = await Promise.all(
-    servers.map(async server => ({
-      pod: server.pod,
-      memory: await readMemory(context, server),
-    })),
-  );
-  const limited = found.flatMap(({ pod, memory }) =>
-    typeof memory === 'object' ? { pod, ...memory } : [],
-  );
-  const refusal = whyMemoryIsShort(limited, growthBytes);
-  if (refusal) throw new Error(refusal);
+  const { run, signal } = context;
+  const { limited, unknown } = await readMemory(context, servers, growthBytes);
+  signal.throwIfAborted();
   const need = `Each server needs about ${Math.ceil(
     growthBytes / 1024 ** 2,
   )} MiB of free memory`;
-  const unknown = found.filter(({ memory }) => memory === 'unknown');
+  const short = whyMemoryIsShort(limited, growthBytes);
+  if (short?.mayFit && acceptsLowMemory(run)) {
+    return `${need}, which its limit may not allow. This risk was accepted.`;
+  }
+  if (short) {
+    throw new Error(
+      short.mayFit && run.request.repair === 'restore'
+        ? `${short.sentence} To accept this risk instead, start the restore again.`
+        : short.sentence,
+    );
+  }
   if (unknown.length > 0) {
-    return `${need}, which could not be checked for ${unknown
-      .map(({ pod }) => pod)
-      .join(', ')}.`;
+    return `${need}, which could not be checked for ${unknown.join(', ')}.`;
   }
   return limited.length > 0
     ? `${need}, which its limit allows.`
     : `${need} on its node, and has no memory limit.`;
 }
 
-async function readMemory(
-  { gateway, signal }: ActionContext,
+/** The memory of the servers that have a limit, and the names of those that do not report it. */
+export async function readMemory(
+  reader: Reader,
+  servers: readonly RepairTarget[],
+  growthBytes: number,
+): Promise<{ limited: ServerMemory[]; unknown: string[] }> {
+  const found = await Promise.all(
+    servers.map(async server => {
+      const memory = await query<Memory>(reader, server, 'read-memory');
+      if (typeof memory !== 'object') return memory ?? 'unknown';
+      const usage = { pod: server.pod, ...memory };
+      return whyMemoryIsShort([usage], growthBytes)
+        ? {
+            ...usage,
+            heapBytes: await query<number>(reader, server, 'read-heap'),
+          }
+        : usage;
+    }),
+  );
+  return {
+    limited: found.filter(it => typeof it === 'object'),
+    unknown: servers
+      .filter((_, at) => found[at] === 'unknown')
+      .map(({ pod }) => pod),
+  };
+}
+
+async function query<T>(
+  { gateway, signal }: Reader,
   server: RepairTarget,
-): Promise<Memory> {
+  command: 'read-memory' | 'read-heap',
+): Promise<T | undefined> {
   try {
-    const { stdout } = await gateway.run(
-      server,
-      { command: 'read-memory' },
-      { signal },
-    );
-    return JSON.parse(stdout);
+    const { stdout } = await gateway.run(server, { command }, { signal });
+    return JSON.parse(stdout) ?? undefined;
   } catch (error) {
-    signal.throwIfAborted();
     // The server may be down, or the gateway too old for this command.
-    if (error instanceof GatewayError || error instanceof SyntaxError)
-      return 'unknown';
+    if (
+      signal.aborted ||
+      error instanceof GatewayError ||
+      error instanceof SyntaxError
+    )
+      return undefined;
     throw error;
   }
 }

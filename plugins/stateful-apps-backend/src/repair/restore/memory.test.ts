@@ -84,6 +84,13 @@ describe('the memory for a restore', () => {
     expect(restore.live).not.toBe(restore.backup);
   });
 
+  it('must fit beside the heap even if the risk is accepted', async () => {
+    const restore = restoreWith(195);
+    restore.run.plan.risks = [{ code: 'LowMemory' }];
+    restore.answers['read-heap'] = () => 194 * MIB;
+    await expect(restore.perform(CHECK)).rejects.toThrow('(heap: 194 MiB)');
+  });
+
   it('is not exhausted a second time', async () => {
     const restore = restoreWith(20, []);
     const { now, pods } = restore.inputs;

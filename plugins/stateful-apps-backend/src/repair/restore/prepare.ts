@@ -1,15 +1,18 @@
 import {
   memoryToRestore,
   memoryToWrite,
+  RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { BadBackupFileError } from '../../backups/repository/BackupFiles';
 import { InvalidSnapshotError } from '../../backups/snapshot/archive';
-import { ActionHandler } from '../actions/ActionContext';
+import { PEER_CHANGE_NOTE } from '../../gateway/snapshotRefusal';
+import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { requireMemory } from '../actions/requireMemory';
 import { checkRestorePath } from '../actions/restorePath';
 import { retryFor } from '../actions/retryFor';
 import { currentServers } from '../actions/servers';
 import { LockLostError } from '../journal/RepairJournal';
+import { notesOf } from '../journal/restricted';
 import {
   errorSentence,
   openBackup,
@@ -46,12 +49,8 @@ export const checkRestore: ActionHandler<'check-restore'> = async (
 
   if (keys !== undefined || prefix !== undefined) {
     const { plan, sizes } = await checkKeys(context, backup, { keys, prefix });
-    const memory = await requireMemory(
-      context,
-      currentServers(context),
-      memoryToWrite(sizes),
-    );
-    return `The backup is intact, and Consul can accept every change. Keys to write: ${plan.writes.size}, to delete: ${plan.deletes.size}, locked and left alone: ${plan.held.length}. ${memory}`;
+    await checkMemory(context, memoryToWrite(sizes));
+    return `The backup is intact, and Consul can accept every change. Keys to write: ${plan.writes.size}, to delete: ${plan.deletes.size}, locked and left alone: ${plan.held.length}.`;
   }
   // Consul holds the archive and the unpacked state in temporary files.
   const snapshotBytes = summary.bytes + (summary.stateBytes ?? 0);
@@ -66,15 +65,28 @@ export const checkRestore: ActionHandler<'check-restore'> = async (
         (await backup.digest()).records.tokens.has(accessorId),
     }),
   );
-  const memoryBytes = memoryToRestore(summary) + tmpfsBytes;
-  const memory = await requireMemory(
-    context,
-    currentServers(context),
-    memoryBytes,
-  );
-  await context.note(memory, { restricted: { memoryBytes } });
+  await checkMemory(context, memoryToRestore(summary) + tmpfsBytes);
   return 'The backup is intact, and Consul can accept it.';
 };
+
+/** Records the need even if the check fails, because the next plan uses it. */
+async function checkMemory(
+  context: ActionContext,
+  memoryBytes: number,
+): Promise<void> {
+  await context.note("Checking the servers' memory.", {
+    restricted: { memoryBytes },
+  });
+  await context.note(
+    await requireMemory(context, currentServers(context), memoryBytes),
+  );
+}
+
+/** The memory that `checkRestore` has found each server to need, in bytes. */
+export function measuredMemory(run: RepairRun): number | undefined {
+  return notesOf(run).findLast(it => it.restricted?.memoryBytes)?.restricted
+    ?.memoryBytes;
+}
 
 /** Backs up the current data, so that the restore can be undone. */
 export const takeSafetyBackup: ActionHandler<'safety-backup'> = async (
@@ -87,6 +99,7 @@ export const takeSafetyBackup: ActionHandler<'safety-backup'> = async (
       trigger: 'safety',
       createdBy: run.approvedBy,
       signal,
+      onWait: () => context.note(PEER_CHANGE_NOTE),
     });
     await context.note(`The safety backup is ${id}.`, {
       code: 'safety-backup-taken',

@@ -8,13 +8,13 @@ import { readKeys } from '../../backups/snapshot/contents';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { ActionUndoneError } from '../actions/errors';
-import { requireMemory } from '../actions/requireMemory';
+import { acceptsLowMemory, requireMemory } from '../actions/requireMemory';
 import { restoreThrough } from '../actions/restorePath';
 import { retryFor } from '../actions/retryFor';
 import { currentServers } from '../actions/servers';
 import { writeKeys } from '../actions/writeKeys';
 import { LockLostError } from '../journal/RepairJournal';
-import { JournalNote, notesOf } from '../journal/restricted';
+import { JournalNote } from '../journal/restricted';
 import {
   digestLive,
   errorSentence,
@@ -25,6 +25,7 @@ import {
   openBackup,
   pickServer,
 } from './backupSource';
+import { measuredMemory } from './prepare';
 import { sessionDigest } from './report';
 
 /**
@@ -99,8 +100,9 @@ export const restoreBackup: ActionHandler<'restore-backup'> = async (
 
 /** Repeats the precheck, because the snapshots since then took memory too. */
 async function checkMemory(context: ActionContext): Promise<void> {
-  const bytes = notesOf(context.run).findLast(it => it.restricted?.memoryBytes)
-    ?.restricted?.memoryBytes;
+  // The heap now includes their garbage, so it cannot overrule an accepted risk.
+  if (acceptsLowMemory(context.run)) return;
+  const bytes = measuredMemory(context.run);
   if (bytes) await requireMemory(context, currentServers(context), bytes);
 }
 

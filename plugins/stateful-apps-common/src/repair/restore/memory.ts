@@ -1,4 +1,11 @@
-import { AppInputs, SnapshotCounts } from '../../model';
+import {
+  AppInputs,
+  GuardResult,
+  RepairPlan,
+  SnapshotCounts,
+} from '../../model';
+import { showPodsCommand } from '../commands';
+import { planWithoutSteps } from '../planWithoutSteps';
 
 const MIB = 1024 ** 2;
 
@@ -50,33 +57,94 @@ export function memoryToWrite(sizes: readonly number[]): number {
   );
 }
 
-/** The refusal of a restore that would take a server past its memory limit. @internal */
-export function whyMemoryIsShort(
-  servers: ReadonlyArray<{
-    pod: string;
-    limitBytes: number;
-    usedBytes: number;
-  }>,
-  growthBytes: number,
-): string | undefined {
+/** The memory of a server that has a limit. @internal */
+export interface ServerMemory {
+  pod: string;
+  limitBytes: number;
+  /** Resident memory, which includes free heap that Go reuses. */
+  usedBytes: number;
+  /** The allocated heap, if Consul reports it. */
+  heapBytes?: number;
+}
+
+const mib = (bytes: number): number => Math.ceil(bytes / MIB);
+
+function withReserve(growthBytes: number): number {
   // A few keys are no more than any client writes, so they need no full reserve.
   const reserve = Math.min(growthBytes, RESERVE_BYTES);
   // A tenth covers the CLI, which restores only into servers with ample memory.
-  const needed = growthBytes + Math.max(reserve, growthBytes / 10);
+  return growthBytes + Math.max(reserve, growthBytes / 10);
+}
+
+/**
+ * Why a restore can take a server past its memory limit. With `mayFit`, the
+ * outcome depends on when Go collects garbage.
+ *
+ * @internal
+ */
+export function whyMemoryIsShort(
+  servers: readonly ServerMemory[],
+  growthBytes: number,
+): { sentence: string; mayFit: boolean } | undefined {
+  const needed = withReserve(growthBytes);
   const short = servers.filter(it => it.usedBytes + needed > it.limitBytes);
   if (short.length === 0) return undefined;
-  const mib = (bytes: number) => Math.ceil(bytes / MIB);
-  const usage = short.map(
-    it => `${it.pod} uses ${mib(it.usedBytes)} of ${mib(it.limitBytes)} MiB`,
+  const mayFit = short.every(
+    it => (it.heapBytes ?? 0) + needed <= it.limitBytes,
   );
+  const usage = short.map(({ pod, usedBytes, limitBytes, heapBytes }) => {
+    const heap = heapBytes ? ` (heap: ${mib(heapBytes)} MiB)` : '';
+    return `${pod} uses ${mib(usedBytes)} of ${mib(limitBytes)} MiB${heap}`;
+  });
   // Twice the need leaves room to undo the restore.
   const peak = Math.max(...short.map(it => it.usedBytes)) + 2 * needed;
   const limit = Math.ceil(mib(peak) / 64) * 64;
-  return `The restore needs about ${mib(
-    needed,
-  )} MiB of free memory on each server, but ${usage.join(
-    ', ',
-  )}. Servers could be OOM-killed. Raise resources.limits.memory to ${limit}Mi or more (Helm chart: server.resources).`;
+  const sentence = [
+    `The restore needs about ${mib(
+      needed,
+    )} MiB of free memory on each server, but ${usage.join(', ')}.`,
+    ...(mayFit ? ['It fits only if Consul reuses enough of that memory.'] : []),
+    'Servers could be OOM-killed, which can cost the quorum.',
+    `Raise resources.limits.memory to ${limit}Mi or more (Helm chart: server.resources).`,
+  ].join(' ');
+  return { sentence, mayFit };
+}
+
+/** Refuses the plan of a restore that cannot fit in memory, or adds the risk that it may not. @internal */
+export function withMemoryCheck(
+  plan: RepairPlan,
+  inputs: AppInputs,
+  servers: readonly ServerMemory[],
+  growthBytes: number,
+): RepairPlan {
+  if (servers.length === 0) return plan;
+  const short = whyMemoryIsShort(servers, growthBytes);
+  if (short?.mayFit) {
+    const { sentence } = short;
+    return {
+      ...plan,
+      risks: [
+        ...(plan.risks ?? []),
+        { code: 'LowMemory', sentence, isRequired: true },
+      ],
+    };
+  }
+  const names = servers.map(({ pod }) => pod).join(', ');
+  const guard: GuardResult = {
+    guard: 'EnoughMemory',
+    outcome: short ? 'fail' : 'pass',
+    sentence:
+      short?.sentence ??
+      `The restore needs about ${mib(
+        withReserve(growthBytes),
+      )} MiB of memory, which is free on ${names}.`,
+    evidence: [],
+    command: showPodsCommand(inputs.statefulSet),
+  };
+  const guards = [...plan.guards, guard];
+  return short
+    ? { ...planWithoutSteps(inputs, guards), backup: plan.backup }
+    : { ...plan, guards };
 }
 
 /** The pods whose server has run out of memory since a timestamp. @internal */

@@ -23,6 +23,7 @@ export class ScriptedRestore {
   readonly run: any = {
     id: 'run',
     ref: this.inputs.ref,
+    request: { repair: 'restore', backup: 'b' },
     plan: { steps: [] },
     steps: [],
   };
