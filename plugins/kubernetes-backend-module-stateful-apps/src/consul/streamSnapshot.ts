@@ -99,7 +99,7 @@ async function explainRefusal(
   if (response.statusCode === 429 || TRANSIENT.test(reason)) {
     return new GatewayError(
       'throttled',
-      `${pod} cannot take a snapshot now (${reason}). A backup requires a leader, and a write since the Raft peers last changed. Wait or write any key, and try again.`,
+      `${pod} cannot take a snapshot now (${reason}). A backup requires a leader, and up to a minute without a change of the Raft peers. Try again when the app is healthy.`,
     );
   }
   if (TEMP_FILE.test(reason)) {

@@ -159,6 +159,11 @@ describe('the backups API', () => {
       'failed to create snapshot file: open /tmp/snapshot1: read-only file system',
       /read-only file system.*temp directory.*TMPDIR/,
     ],
+    [
+      500,
+      'wait until the configuration entry at 9',
+      /change of the Raft peers/,
+    ],
     [403, 'Permission denied', /Set snapshotToken of course\/consul/],
     [500, 'No cluster leader', /requires a leader/],
   ])('explains the refusal %s %s', async (status, text, message) => {

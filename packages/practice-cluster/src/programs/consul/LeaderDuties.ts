@@ -11,7 +11,9 @@ import { Raft } from './raft/Raft';
 const LOGGER = 'agent.server';
 const RECONCILE_MS = 60_000;
 /**
- * The leader verifies the log's checksum once a minute, with a dedicated entry.
+ * Once a minute, the leader writes an entry that changes no data. It stands for
+ * the log's checksum and for the barrier, which ends Raft's refusal of snapshots
+ * after a peer change.
  */
 const CHECKPOINT_MS = 60_000;
 

@@ -31,6 +31,7 @@ const INTERRUPTED =
   'The Backstage backend stopped during the backup. Earlier backups are unchanged.';
 
 type TakeOptions = Parameters<BackupTaker['take']>[1];
+type Caller = Pick<TakeOptions, 'onWait'> & { signal: AbortSignal };
 
 /** A run that this backend replica executes. */
 export interface StartedRun {
@@ -90,7 +91,7 @@ export class BackupRunner implements BackupTaker {
   /** Starts a numbered attempt, unless another backend replica has claimed it. */
   async attempt(
     ref: AppRef,
-    { trigger, createdBy, signal }: TakeOptions,
+    { trigger, createdBy, signal, onWait }: TakeOptions,
     claim: Pick<StoredRun, 'occasion' | 'attempt'>,
   ): Promise<StartedRun | undefined> {
     const { settings, apps, runs, clock } = this.options;
@@ -107,7 +108,7 @@ export class BackupRunner implements BackupTaker {
       startedAt: isoTime(clock),
     });
     if (!run) return undefined;
-    const outcome = this.#execute(run, record, signal).finally(() =>
+    const outcome = this.#execute(run, record, { signal, onWait }).finally(() =>
       this.#active.delete(run.id),
     );
     this.#active.set(run.id, outcome);
@@ -169,7 +170,7 @@ export class BackupRunner implements BackupTaker {
   async #execute(
     run: StoredRun,
     record: AppRecord,
-    cancel?: AbortSignal,
+    { signal: cancel, onWait }: Partial<Caller>,
   ): StartedRun['outcome'] {
     const done = new AbortController();
     const signal = AbortSignal.any(
@@ -178,7 +179,7 @@ export class BackupRunner implements BackupTaker {
     const stopBeating = this.#beat(run);
     let result: Result;
     try {
-      result = { backup: await this.#audited(run, record, signal) };
+      result = { backup: await this.#audited(run, record, { signal, onWait }) };
     } catch (error) {
       result = { error: toError(signal.aborted ? signal.reason : error) };
       this.#warn(run.ref, 'take a backup')(result.error);
@@ -203,7 +204,7 @@ export class BackupRunner implements BackupTaker {
   async #audited(
     run: StoredRun,
     record: AppRecord,
-    signal: AbortSignal,
+    caller: Caller,
   ): Promise<BackupManifest> {
     const { ref, id, trigger, createdBy } = run;
     const event = await this.options.auditor.createEvent({
@@ -219,7 +220,7 @@ export class BackupRunner implements BackupTaker {
     });
     let backup: BackupManifest;
     try {
-      backup = await this.#save(run, record, signal);
+      backup = await this.#save(run, record, caller);
     } catch (error) {
       await event.fail({ error: toError(error) });
       throw error;
@@ -231,7 +232,7 @@ export class BackupRunner implements BackupTaker {
   async #save(
     { ref, setUid, trigger, createdBy }: StoredRun,
     record: AppRecord,
-    signal: AbortSignal,
+    { signal, onWait }: Caller,
   ): Promise<BackupManifest> {
     const { snapshots, repository, ownersOf } = this.options;
     const stale = trigger === 'quorum-lost';
@@ -245,7 +246,11 @@ export class BackupRunner implements BackupTaker {
     if (owners.length === 0 && usesCatalog) {
       owners = earlier.find(it => it.setUid === setUid)?.owners ?? [];
     }
-    const { head, bytes } = await snapshots.open(ref, { stale, signal });
+    const { head, bytes } = await snapshots.open(ref, {
+      stale,
+      signal,
+      onWait,
+    });
     const source = await this.#describe(
       { ref, setUid },
       { ...head, isStale: stale },

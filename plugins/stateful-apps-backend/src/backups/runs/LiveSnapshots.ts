@@ -6,12 +6,18 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { BackupGateway, OpenSnapshot } from '../../gateway/BackupGatewayClient';
+import {
+  isPeerChangeRefusal,
+  PEER_CHANGE_MS,
+} from '../../gateway/snapshotRefusal';
 import { Clock, sleep } from '../../lib/clock';
 import { probeTargets } from '../../probe/probeTargets';
 import { AppLookup } from '../../state/AppLookup';
 
-/** Consul refuses snapshots briefly during an election or a Raft configuration change. */
+/** Consul refuses snapshots briefly during an election. */
 const RETRY_DELAYS_MS = [500, 1000, 2000, 4000];
+
+const PEER_CHANGE_PAUSE_MS = 2_000;
 
 /** Failures of one server, after which another server may still answer. */
 const OF_ONE_SERVER: ReadonlySet<string> = new Set([
@@ -36,8 +42,36 @@ export class LiveSnapshots {
   /**
    * Opens a snapshot from the leader, or with `stale` from the most up-to-date
    * survivor. Abort `signal` when done.
+   *
+   * @param options.onWait - Called once if a peer change delays the snapshot.
    */
   async open(
+    ref: AppRef,
+    options: {
+      stale: boolean;
+      signal: AbortSignal;
+      onWait?: () => Promise<void>;
+    },
+  ): Promise<OpenSnapshot> {
+    const { clock } = this.options;
+    const { stale, signal, onWait } = options;
+    let refusedAt: number | undefined;
+    for (;;) {
+      try {
+        return await this.#openFromAny(ref, { stale, signal });
+      } catch (error) {
+        // Without a leader, nothing ends the refusal.
+        if (stale || !isPeerChangeRefusal(error)) throw error;
+        if (refusedAt === undefined) await onWait?.();
+        refusedAt ??= clock.elapsed();
+        if (clock.elapsed() - refusedAt >= PEER_CHANGE_MS) throw error;
+      }
+      await sleep(clock, PEER_CHANGE_PAUSE_MS, signal);
+      signal.throwIfAborted();
+    }
+  }
+
+  async #openFromAny(
     ref: AppRef,
     options: { stale: boolean; signal: AbortSignal },
   ): Promise<OpenSnapshot> {
@@ -52,6 +86,8 @@ export class LiveSnapshots {
           const isOfOne =
             error instanceof GatewayError && OF_ONE_SERVER.has(error.reason);
           if (!isOfOne) throw error;
+          // The other servers would forward the request to the same leader.
+          if (!options.stale && isPeerChangeRefusal(error)) throw error;
           errors.push(error);
         }
       }

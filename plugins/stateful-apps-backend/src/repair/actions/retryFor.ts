@@ -1,4 +1,9 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import {
+  isPeerChangeRefusal,
+  PEER_CHANGE_MS,
+  PEER_CHANGE_NOTE,
+} from '../../gateway/snapshotRefusal';
 import { sleep } from '../../lib/clock';
 import { LockLostError } from '../journal/RepairJournal';
 import { ActionContext } from './ActionContext';
@@ -6,15 +11,17 @@ import { ActionContext } from './ActionContext';
 const PAUSE_MS = 1_000;
 
 /**
- * Retries until `limitMs` has passed, then throws the last error.
+ * Retries until `limitMs` has passed, then throws the last error. Consul's
+ * refusal of snapshots after a peer change is waited out, whatever the limit.
  */
 export async function retryFor<T>(
-  { clock, signal }: ActionContext,
+  { clock, signal, note }: ActionContext,
   limitMs: number,
   attempt: () => Promise<T>,
   pauseMs = PAUSE_MS,
 ): Promise<T> {
   const since = clock.elapsed();
+  let refusedAt: number | undefined;
   for (;;) {
     try {
       return await attempt();
@@ -24,7 +31,13 @@ export async function retryFor<T>(
       // A size limit refuses every attempt.
       if (error instanceof GatewayError && error.reason === 'too-large')
         throw error;
-      if (clock.elapsed() - since >= limitMs) throw error;
+      let deadline = since + limitMs;
+      if (isPeerChangeRefusal(error)) {
+        if (refusedAt === undefined) await note(PEER_CHANGE_NOTE);
+        refusedAt ??= clock.elapsed();
+        deadline = Math.max(deadline, refusedAt + PEER_CHANGE_MS);
+      }
+      if (clock.elapsed() >= deadline) throw error;
     }
     await sleep(clock, pauseMs, signal);
   }

@@ -11,6 +11,11 @@ const ACTIONS: RepairAction[] = [
   { type: 'delete-claim', claim: 'data-consul-1', claimUid: 'claim' },
 ];
 
+const PEERS_CHANGED = new GatewayError(
+  'invalid',
+  'Error saving snapshot: Unexpected response code: 500 (Raft error when taking snapshot: cannot take snapshot now, wait until the configuration entry at 9 has been applied (have applied 8))',
+);
+
 jest.setTimeout(60_000);
 
 describe('deleting the data of a server', () => {
@@ -36,10 +41,10 @@ describe('deleting the data of a server', () => {
   }
 
   /** Makes the snapshot request fail with this error. */
-  function refuse(error: Error) {
+  function refuse(error: Error, forMs = Infinity) {
     const save = rig.gateway.save.bind(rig.gateway);
     rig.gateway.save = async function* refusing(target, content) {
-      if (content === 'snapshot') throw error;
+      if (content === 'snapshot' && rig.clock.elapsed() < forMs) throw error;
       yield* save(target, content);
     };
   }
@@ -64,6 +69,27 @@ describe('deleting the data of a server', () => {
         expect.stringMatching(/^Saved and read back: consul-0-data\.tar\.gz, /),
         expect.stringMatching(/^Saved the data of consul-0 in /),
       ],
+    });
+  });
+
+  it('waits a minute for a snapshot after a peer change', async () => {
+    refuse(PEERS_CHANGED, 62_000);
+    expect((await ended()).told).toEqual([
+      expect.stringMatching(/^Waiting for Consul/),
+      expect.stringMatching(/^Saved and read back: consul-0\.snap, /),
+      expect.stringMatching(/^Saved a snapshot/),
+    ]);
+  });
+
+  it('stops, and copies no files, if that refusal lasts', async () => {
+    refuse(PEERS_CHANGED);
+    expect(await ended()).toEqual({
+      outcome: 'failed',
+      told: [
+        expect.stringMatching(/^Waiting for Consul/),
+        expect.stringMatching(/^Consul still takes no snapshot/),
+      ],
+      changes: [],
     });
   });
 

@@ -7,6 +7,7 @@ import {
   RepairTarget,
   ServerContent,
 } from '@stateful-apps/backstage-plugin-node';
+import { isPeerChangeRefusal } from '../../gateway/snapshotRefusal';
 import { runAll } from '../../lib/async';
 import { checkArchive } from '../backup/archive';
 import { ActionContext, ActionHandler } from './ActionContext';
@@ -15,6 +16,7 @@ import {
   requireDiskSpace,
   requireSpaceForBackup,
 } from './diskSpace';
+import { retryFor } from './retryFor';
 import { consulApiOf, runInServer, targetOf } from './servers';
 
 /** The names of the files that a repair saves for a server. */
@@ -163,12 +165,21 @@ export const saveSnapshot: ActionHandler<'save-snapshot'> = async (
     await readDiskSpace(context, target),
   );
   try {
-    await saveVerified(
-      context,
-      { target, content: 'snapshot' },
-      { name, expected: 'snapshot' },
+    // Only a refusal after a peer change is retried.
+    await retryFor(context, 0, () =>
+      saveVerified(
+        context,
+        { target, content: 'snapshot' },
+        { name, expected: 'snapshot' },
+      ),
     );
   } catch (error) {
+    if (isPeerChangeRefusal(error)) {
+      throw new Error(
+        'Consul still takes no snapshot, because its Raft peers have just changed. Try again when all servers are voters.',
+        { cause: error },
+      );
+    }
     if (!(error instanceof GatewayError && error.reason === 'invalid')) {
       throw error;
     }
