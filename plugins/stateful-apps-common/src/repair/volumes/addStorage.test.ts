@@ -1,5 +1,7 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
+import { AppObjects } from '../../advise/__testUtils__/AppObjects';
 import { ANNOTATION_UPDATE_STRATEGY } from '../../annotations';
+import { withTemplate } from '../../forecast/__testUtils__/withTemplate';
 import { AppInputs, ClaimFacts, RepairPlan } from '../../model';
 import { planRepair } from '../planRepair';
 
@@ -49,8 +51,7 @@ describe('add-storage', () => {
   });
 
   it('says once what happens to writes', () => {
-    const inputs = consul();
-    inputs.statefulSet.app.consul.leavesOnTerminate = true;
+    const inputs = withTemplate(consul(), AppObjects.load('course-2'));
     const { why, guards } = planRepair(inputs, ADD)!;
     const text = [why, ...guards.map(it => it.sentence)].join(' ');
     expect(text.match(/Writes \w+/g)).toEqual(['Writes pause']);
