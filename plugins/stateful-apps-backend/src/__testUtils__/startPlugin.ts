@@ -23,13 +23,6 @@ import { statefulAppsPlugin } from '../plugin';
 import { FakeCreateGateway } from './FakeCreateGateway';
 import { ManualClock } from './ManualClock';
 
-async function isLoaded(appUrl: string): Promise<boolean> {
-  const response = await fetch(appUrl);
-  if (response.status !== 200) return false;
-  const { notLive = [] }: Partial<AppView> = await response.json();
-  return notLive.every(({ state }) => state !== 'loading');
-}
-
 /** The real plugin with a test's gateway. */
 export async function startPlugin(options: {
   gateway: Gateway;
@@ -79,9 +72,17 @@ export async function startPlugin(options: {
      * because the first lists take real time.
      */
     async ready(path: string): Promise<void> {
-      while (!(await isLoaded(`${url}${path}`))) {
+      for (;;) {
+        const response = await fetch(`${url}${path}`);
+        const { notLive = [] }: Partial<AppView> = response.ok
+          ? await response.json()
+          : {};
+        const isLoading = notLive.some(({ state }) => state === 'loading');
+        if (response.ok && !isLoading) return;
         await new Promise(resolve => setTimeout(resolve, 10));
-        if (clock instanceof ManualClock) await clock.advance(1);
+        // An app that is already served is reassessed only after a pause.
+        if (clock instanceof ManualClock)
+          await clock.advance(isLoading ? 20 : 1);
       }
     },
     stop: () => backend.stop(),
