@@ -218,8 +218,7 @@ test('a created app is changed on its tab, and then deleted', async ({
   await expect(dialog).toContainText('Deleted; no PVCs kept.');
   // The result outlasts the app's place in the entity's list.
   await page.waitForResponse(
-    async it =>
-      it.url().includes('/apps?') && (await it.json()).items?.length === 0,
+    async it => it.url().includes('/apps?') && !(await it.json()).items?.length,
   );
   await dialog.getByRole('button', { name: 'Close' }).click();
   await expect(page.getByText('The StatefulSet was deleted.')).toBeVisible(

@@ -38,7 +38,11 @@ test('what happens if we lose a pod, two, three', async ({
   await test.step('two: the last server has the data, and action is required', async () => {
     await lose('consul-1', 'consul-2');
     await expect(board.reason('QuorumLost')).toBeVisible(NOTICED);
-    await expect(board.root).toContainText(/consul-0 has .*data/);
+    await expect(board.root).toContainText('Do not delete or restart consul-0');
+    await expect(board.identities().first()).toContainText(
+      'It has the only copy of the data.',
+      NOTICED,
+    );
     await expect(board.cell('Pod', 2)).toContainText('Running, ready', NOTICED);
     await expect(board.cell('Member', 2)).toContainText('not in Raft', NOTICED);
     await expect(board.cell('Member', 0)).not.toContainText('leader,', NOTICED);

@@ -146,7 +146,7 @@ export function PlanDetails(props: {
           </>
         )}
         <GuideLinks text={model.headline} />
-        {model.warning && (
+        {model.warning && !isByHand && (
           <div className={classes.warning}>{model.warning}</div>
         )}
         {plan.notes && (
