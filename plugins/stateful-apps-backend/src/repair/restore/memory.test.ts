@@ -84,11 +84,28 @@ describe('the memory for a restore', () => {
     expect(restore.live).not.toBe(restore.backup);
   });
 
-  it('must fit beside the heap even if the risk is accepted', async () => {
-    const restore = restoreWith(195);
-    restore.run.plan.risks = [{ code: 'LowMemory' }];
-    restore.answers['read-heap'] = () => 194 * MIB;
-    await expect(restore.perform(CHECK)).rejects.toThrow('(heap: 194 MiB)');
+  describe('with an accepted risk', () => {
+    function check(heapMiB: () => number) {
+      const restore = restoreWith(195);
+      restore.run.plan.risks = [{ code: 'LowMemory' }];
+      restore.answers['read-memory'] = () => ({
+        limitBytes: 200 * MIB,
+        usedBytes: 195 * MIB,
+      });
+      restore.answers['read-heap'] = () => heapMiB() * MIB;
+      return restore.perform(CHECK);
+    }
+
+    it('must still fit beside the heap', async () => {
+      await expect(check(() => 194)).rejects.toThrow('(heap: 194 MiB)');
+    });
+
+    it('may be freed by a garbage collection', async () => {
+      let reads = 0;
+      expect(await check(() => (reads++ < 30 ? 194 : 100))).toContain(
+        'Consul can accept it',
+      );
+    });
   });
 
   it('is not exhausted a second time', async () => {

@@ -7,7 +7,7 @@ import { BadBackupFileError } from '../../backups/repository/BackupFiles';
 import { InvalidSnapshotError } from '../../backups/snapshot/archive';
 import { PEER_CHANGE_NOTE } from '../../gateway/snapshotRefusal';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
-import { requireMemory } from '../actions/requireMemory';
+import { acceptsLowMemory, requireMemory } from '../actions/requireMemory';
 import { checkRestorePath } from '../actions/restorePath';
 import { retryFor } from '../actions/retryFor';
 import { currentServers } from '../actions/servers';
@@ -23,6 +23,11 @@ import { checkKeys } from './checkKeys';
 
 /** Covers a server that restarts during the check, without delaying a refusal for long. */
 const CHECK_RETRY_MS = 5_000;
+
+/** Consul updates its metrics at this interval. */
+const METRICS_MS = 10_000;
+/** Go collects garbage at least every two minutes. */
+const COLLECTION_MS = 120_000 + METRICS_MS;
 
 /** Proves, without changing anything, that the file is intact and that Consul can take it. */
 export const checkRestore: ActionHandler<'check-restore'> = async (
@@ -77,9 +82,14 @@ async function checkMemory(
   await context.note("Checking the servers' memory.", {
     restricted: { memoryBytes },
   });
-  await context.note(
-    await requireMemory(context, currentServers(context), memoryBytes),
+  // Garbage in the heap must not overrule an accepted risk.
+  const result = await retryFor(
+    context,
+    acceptsLowMemory(context.run) ? COLLECTION_MS : 0,
+    () => requireMemory(context, currentServers(context), memoryBytes),
+    METRICS_MS,
   );
+  await context.note(result);
 }
 
 /** The memory that `checkRestore` has found each server to need, in bytes. */
