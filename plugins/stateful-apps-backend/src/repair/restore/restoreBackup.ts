@@ -8,7 +8,7 @@ import { readKeys } from '../../backups/snapshot/contents';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { ActionUndoneError } from '../actions/errors';
-import { acceptsLowMemory, requireMemory } from '../actions/requireMemory';
+import { requireMemory } from '../actions/requireMemory';
 import { restoreThrough } from '../actions/restorePath';
 import { retryFor } from '../actions/retryFor';
 import { currentServers } from '../actions/servers';
@@ -100,8 +100,6 @@ export const restoreBackup: ActionHandler<'restore-backup'> = async (
 
 /** Repeats the precheck, because the snapshots since then took memory too. */
 async function checkMemory(context: ActionContext): Promise<void> {
-  // The heap now includes their garbage, so it cannot overrule an accepted risk.
-  if (acceptsLowMemory(context.run)) return;
   const bytes = measuredMemory(context.run);
   if (bytes) await requireMemory(context, currentServers(context), bytes);
 }
