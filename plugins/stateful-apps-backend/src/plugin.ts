@@ -16,6 +16,7 @@ import { actionsRegistryServiceRef } from './actions/actionsRegistry';
 import { registerActions } from './actions/registerActions';
 import { createRouter } from './apps/router';
 import { createAccessRouter } from './auth/router';
+import { SnapshotOwners } from './auth/SnapshotOwners';
 import { createBackups } from './backups/createBackups';
 import { createBackupRouter } from './backups/router';
 import { BackupRuns } from './backups/runs/BackupRuns';
@@ -176,6 +177,14 @@ export const statefulAppsPlugin = createBackendPlugin({
           store,
           backups: backupStatuses,
         });
+        const createSettings = readCreateSettings(deps.config);
+        const access = createAppAccess({
+          ...deps,
+          store,
+          knex,
+          settings: createSettings,
+        });
+        const snapshotOwners = new SnapshotOwners({ ...deps, ...access, knex });
         const clusters = new FleetController({
           fleet,
           gateway,
@@ -187,6 +196,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           repairs: ref => traces.of(ref),
           runs,
           recreations: new Recreations(knex),
+          inheritance: snapshotOwners,
           backups: backupStatuses,
           providers,
           onProbe: metrics.countProbe,
@@ -195,13 +205,6 @@ export const statefulAppsPlugin = createBackendPlugin({
         });
         const settings = readRepairSettings(deps.config, {
           isDatabaseInMemory: await isInMemory(knex),
-        });
-        const createSettings = readCreateSettings(deps.config);
-        const access = createAppAccess({
-          ...deps,
-          store,
-          knex,
-          settings: createSettings,
         });
         const backups = await createBackups({
           ...deps,
@@ -338,7 +341,12 @@ export const statefulAppsPlugin = createBackendPlugin({
           createRouter({ httpAuth, service, shutdown: shutdown.signal }),
         );
         httpRouter.use(createTrendsRouter({ httpAuth, trends }));
-        const leftovers = new LeftoversService({ ...deps, ...access, fleet });
+        const leftovers = new LeftoversService({
+          ...deps,
+          ...access,
+          fleet,
+          snapshotOwners,
+        });
         httpRouter.use(createLeftoversRouter({ httpAuth, leftovers }));
         httpRouter.use(createAccessRouter({ httpAuth, ...access }));
         httpRouter.use(createSetupRouter({ ...deps, ...access, checker }));

@@ -79,8 +79,8 @@ export const ANNOTATION_MACHINES_OFF = 'stateful-apps.io/machines-off';
 export const ANNOTATION_SOURCE_PAUSED = 'stateful-apps.io/source-paused';
 
 /**
- * On a StatefulSet, as an annotation: free text that names the tool that takes
- * Consul snapshots, if it is not a container in the pods.
+ * On a StatefulSet, as an annotation: free text that names the tool that backs
+ * up the app, if the plugin cannot detect it.
  *
  * @public
  */

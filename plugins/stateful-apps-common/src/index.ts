@@ -486,3 +486,9 @@ export {
   suggestForStatus,
   withWaysForward,
 } from './repair/status/suggestions';
+/** @internal */
+export { namedClaims } from './assess/volumes/sharedVolumes';
+/** @internal */
+export { isOfEarlierApp, setNameOf } from './assess/volumes/snapshots';
+/** @internal */
+export { hasSingleCopy } from './advise/advise';

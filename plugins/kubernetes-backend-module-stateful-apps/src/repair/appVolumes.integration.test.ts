@@ -1,3 +1,8 @@
+import { planRepair } from '@stateful-apps/backstage-plugin-common';
+import {
+  loadFixture,
+  withSnapshots,
+} from '@stateful-apps/backstage-plugin-common/testUtils';
 import { RepairHarness } from '../__testUtils__/RepairHarness';
 
 jest.setTimeout(60_000);
@@ -19,7 +24,13 @@ const OBJECTS = {
   db: {
     spec: {
       selector: { matchLabels: { app: 'db' } },
-      template: { spec: {} },
+      template: {
+        spec: {
+          volumes: [
+            { name: 'files', persistentVolumeClaim: { claimName: 'files' } },
+          ],
+        },
+      },
       volumeClaimTemplates: [{ metadata: { name: 'data' } }],
     },
   },
@@ -84,6 +95,18 @@ const finalize = (...finalizers) => [
   { metadata: { resourceVersion: '1', finalizers } },
 ];
 
+function stage(claimName, container = {}) {
+  const { steps } = planRepair(
+    withSnapshots(loadFixture('web-two-identities')),
+    { repair: 'restore-volumes', snapshot: 'first' },
+  );
+  const pod = steps[0].action.swaps[0].stagingPod;
+  Object.assign(pod.metadata, { name: STAGED, namespace: 'course' });
+  Object.assign(pod.spec.containers[0], container);
+  pod.spec.volumes[0].persistentVolumeClaim = { claimName };
+  return ['PUT', `pods/${STAGED}`, pod];
+}
+
 let rig;
 beforeAll(async () => {
   rig = await RepairHarness.start();
@@ -110,6 +133,8 @@ async function isWritten([method, path, body], query = 'app=db') {
 
 it.each([
   ['a snapshot of its PVC', take('data-db-0')],
+  ['a snapshot of the PVC that its pod template names', take('files')],
+  ['a staging pod', stage(STAGED)],
   ['the deletion of its snapshot', ['DELETE', 'volumesnapshots/own']],
   ["a PVC from another tool's snapshot", create(from('velero'))],
   ['a PVC for its volume', create({ volumeName: 'pv-own' })],
@@ -136,6 +161,11 @@ it.each([
   ['reserving for another namespace', reserve('pv-own', { namespace: 'lab' })],
   ['reserving for another replica', reserve('pv-own', { name: 'data-db-1' })],
   ['removing another finalizer', finalize()],
+  ['a snapshot of a PVC that it does not name', take('uploads')],
+  ["a pod on another app's PVC", stage('data-vault-0-staged-v1')],
+  ["a pod on a replica's PVC", stage('data-db-0')],
+  ['a pod with a command', stage(STAGED, { command: ['sh'] })],
+  ['a pod with a hook', stage(STAGED, { lifecycle: {} })],
 ])('refuses %s', async (_, request) => {
   expect(await isWritten(request)).toBe(false);
 });

@@ -1,8 +1,11 @@
 import { InputError } from '@backstage/errors';
 import {
+  namedClaims,
+  originOfClaim,
   parseAsideClaim,
   projectObject,
   SNAPSHOT_KEYS,
+  STAGING_COMMAND,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   RepairResource,
@@ -54,11 +57,75 @@ const newClaim = z.object({
 
 const finalizers = z.array(z.string());
 
-const claimPatch = z.strictObject({
-  metadata: z.union([
-    z.strictObject({ labels: texts }),
-    z.strictObject({ resourceVersion: z.string(), finalizers }),
-  ]),
+const claimPatch = z.union([
+  z.strictObject({
+    metadata: z.strictObject({
+      labels: texts,
+      annotations: z
+        .record(
+          z.string().refine(key => !key.includes('kubernetes.io/')),
+          z.string(),
+        )
+        .optional(),
+      managedFields: z.array(z.looseObject({})).optional(),
+    }),
+  }),
+  z.strictObject({
+    metadata: z.strictObject({ resourceVersion: z.string(), finalizers }),
+  }),
+  z.strictObject({
+    spec: z.strictObject({ volumeAttributesClassName: z.string() }),
+  }),
+]);
+
+const anyObject = z.looseObject({});
+
+/** It mounts PVCs, so it must be unable to run anything: no other command, no probe, no hook, and no mount over its command. */
+const stagingPod = z.object({
+  metadata: z.object({
+    labels: z.strictObject({ [SNAPSHOT_KEYS.staging]: z.string() }),
+  }),
+  spec: z.strictObject({
+    nodeSelector: texts,
+    tolerations: z.array(anyObject).optional(),
+    schedulerName: z.string().optional(),
+    affinity: anyObject,
+    automountServiceAccountToken: z.literal(false),
+    terminationGracePeriodSeconds: z.number(),
+    containers: z.tuple([
+      z.strictObject({
+        name: z.string(),
+        image: z.string(),
+        imagePullPolicy: z.literal('Never'),
+        command: z.tuple([z.literal(STAGING_COMMAND)]),
+        resources: anyObject,
+        securityContext: z.looseObject({
+          allowPrivilegeEscalation: z.literal(false),
+        }),
+        volumeMounts: z.array(
+          z.strictObject({
+            name: z.string(),
+            mountPath: z.string().regex(/^\/volume-\d+$/),
+            readOnly: z.literal(true),
+          }),
+        ),
+        volumeDevices: z.array(anyObject),
+      }),
+    ]),
+    volumes: z
+      .array(
+        z.strictObject({
+          name: z.string(),
+          persistentVolumeClaim: z.strictObject({
+            claimName: parameterSchemas.objectName.refine(name =>
+              parseAsideClaim(name)?.set.startsWith('staged-'),
+            ),
+          }),
+        }),
+      )
+      .min(1)
+      .max(64),
+  }),
 });
 
 /** `claimRef` has no namespace, so the volume stays in its own. */
@@ -73,11 +140,6 @@ const volumePatch = z.strictObject({
     }),
   }),
 });
-
-/** The replica's PVC that a name stands for, also if a restore has set it aside. */
-function replicaClaimOf(name = ''): string {
-  return parseAsideClaim(name)?.claim ?? name;
-}
 
 function foreignFinalizers(object: unknown): string | undefined {
   const { data } = z
@@ -103,6 +165,10 @@ async function claimsTouchedBy(
     return volume?.claim?.namespace === namespace ? volume : undefined;
   };
   switch (`${verb} ${resource}`) {
+    case 'create pods':
+      return requireOnly(stagingPod, body, 'staging pod').spec.volumes.map(
+        it => it.persistentVolumeClaim.claimName,
+      );
     case 'create volumesnapshots':
       return [
         requireOnly(newSnapshot, body, 'VolumeSnapshot').spec.source
@@ -127,9 +193,9 @@ async function claimsTouchedBy(
       ];
     }
     case 'patch persistentvolumeclaims': {
-      const { metadata } = requireOnly(claimPatch, body, 'patch of a PVC');
+      const patch = requireOnly(claimPatch, body, 'patch of a PVC');
       const keepsOthers =
-        !('finalizers' in metadata) ||
+        !('metadata' in patch && 'finalizers' in patch.metadata) ||
         foreignFinalizers(body) ===
           foreignFinalizers(await read(resource, name));
       return [keepsOthers ? name : undefined];
@@ -151,38 +217,62 @@ async function claimsTouchedBy(
   }
 }
 
+/** Whether a write only binds a volume again, which moves no data to a PVC of another origin. */
+function isRebinding({ resource, body }: AppWrite): boolean {
+  const { volumeName, dataSourceRef } =
+    newClaim.safeParse(body).data?.spec ?? {};
+  return (
+    resource === 'persistentvolumes' || Boolean(volumeName && !dataSourceRef)
+  );
+}
+
+async function isOwnClaim(
+  claim: string,
+  write: AppWrite,
+  read: Read,
+): Promise<boolean> {
+  const { app, resource } = write;
+  if (!claim) return false;
+  const set = projectObject('statefulsets', await read('statefulsets', app));
+  const stem = /^(.+)-\d+$/.exec(claim)?.[1];
+  // A restore must be able to clean up after its StatefulSet was deleted.
+  if (!set)
+    return (
+      resource.startsWith('persistentvolume') &&
+      (stem ? stem.endsWith(`-${app}`) : isRebinding(write))
+    );
+  if (namedClaims(set).includes(claim)) return true;
+  if (!set.claimTemplates.some(it => `${it.name}-${app}` === stem))
+    return false;
+  // `data-a-b-0` fits both template `data` of `a-b` and template `data-a` of `b`.
+  const labels =
+    projectObject(
+      'persistentvolumeclaims',
+      await read('persistentvolumeclaims', claim),
+    )?.labels ?? {};
+  return Object.entries(set.matchLabels).every(
+    ([key, value]) => (labels[key] ?? value) === value,
+  );
+}
+
 /**
  * Throws `InputError` unless the snapshot, the PersistentVolume and the PVC of a
- * write all belong to one PVC of one replica of the app. It trusts only the cluster.
+ * write all belong to one PVC of the app. A staging pod may mount several. It trusts
+ * only the cluster.
  */
 export async function requireOwnVolume(
   write: AppWrite,
   read: Read,
 ): Promise<void> {
   const { app, verb, resource, name } = write;
-  const [claim, ...others] = (await claimsTouchedBy(write, read)).map(
-    replicaClaimOf,
+  const claims = new Set(
+    (await claimsTouchedBy(write, read)).map(originOfClaim),
   );
-  const set = projectObject('statefulsets', await read('statefulsets', app));
-  const stem = /^(.+)-\d+$/.exec(claim)?.[1];
-  // A restore must be able to clean up after its StatefulSet was deleted.
-  const isOwn = set
-    ? set.claimTemplates.some(it => `${it.name}-${app}` === stem)
-    : resource !== 'volumesnapshots' && stem?.endsWith(`-${app}`);
-  if (isOwn && others.every(it => it === claim)) {
-    // `data-a-b-0` fits both template `data` of `a-b` and template `data-a` of `b`.
-    const labels =
-      projectObject(
-        'persistentvolumeclaims',
-        await read('persistentvolumeclaims', claim),
-      )?.labels ?? {};
-    if (
-      Object.entries(set?.matchLabels ?? {}).every(
-        ([key, value]) => (labels[key] ?? value) === value,
-      )
-    )
-      return;
-  }
+  const owned = await Promise.all(
+    [...claims].map(it => isOwnClaim(it, write, read)),
+  );
+  if (owned.every(Boolean) && (claims.size === 1 || resource === 'pods'))
+    return;
   throw new InputError(
     `The gateway does not ${verb} ${resource} ${name}: the change reaches beyond one volume of StatefulSet ${app}, or to what another tool owns.`,
   );

@@ -143,7 +143,7 @@ export async function objectWrite(
   const body = await readJsonBody(request, response);
   if (verb === 'create') {
     checkObject(body, ref);
-    if (ref.resource.name === 'pods') checkRescuePod(body);
+    if (ref.resource.name === 'pods' && !ref.app) checkRescuePod(body);
     if (ref.resource.name === 'persistentvolumeclaims' && !ref.app) {
       requireOnly(emptyClaim, body, 'PVC');
     }

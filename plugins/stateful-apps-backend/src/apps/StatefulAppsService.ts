@@ -51,6 +51,8 @@ export interface ListAppsRequest {
   entityRef?: string;
   /** Only apps for which `isDataAtRisk` is true. */
   dataAtRisk?: boolean;
+  /** Only apps with `hasSingleCopy`. */
+  singleCopy?: boolean;
   /** Only apps for which `hasNoRecentBackup` is true. */
   noRecentBackup?: boolean;
   /** Default: `state`. */

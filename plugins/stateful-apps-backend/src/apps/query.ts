@@ -51,6 +51,7 @@ export function matchesQuery(
   if (!isOneOf(ref.cluster, query.clusters)) return false;
   if (!isOneOf(ref.namespace, query.namespaces)) return false;
   if (!isOneOf(kind, query.kinds)) return false;
+  if (query.singleCopy && !summary.hasSingleCopy) return false;
   if (query.dataAtRisk && !isDataAtRisk(summary)) return false;
   if (query.noRecentBackup && !hasNoRecentBackup(summary, nowMs)) return false;
   if (!query.search) return true;

@@ -83,6 +83,7 @@ export function createRouter(options: {
         search: query.search,
         entityRef: query.entityRef,
         dataAtRisk: query.dataAtRisk,
+        singleCopy: query.singleCopy,
         noRecentBackup: query.noRecentBackup,
         sort: query.sort,
         order: query.order,

@@ -30,6 +30,7 @@ import {
 import { Clock } from '../lib/clock';
 import { AppStore } from '../state/AppStore';
 import { InputsSource } from '../state/sources';
+import { snapshotsNamedAfter } from '../state/unclaimed';
 import { FleetWatcher, WatchedCluster } from '../watch/types';
 import {
   AppCreationService,
@@ -183,10 +184,14 @@ export class DefaultAppCreationService implements AppCreationService {
   ): Promise<DeleteAppResult> {
     this.#requireEnabledNamespace(request.ref);
     const gateway = this.#gateway;
+    const store = this.#watched(request.ref.cluster)?.watcher?.store;
+    const snapshots = store && snapshotsNamedAfter(store, request.ref);
     return this.#exclusively(request.ref, dryRun, () =>
-      deleteApp({ gateway, request, dryRun, signal }).catch(error => {
-        throw toReadError(error, request.ref);
-      }),
+      deleteApp({ gateway, request, snapshots, dryRun, signal }).catch(
+        error => {
+          throw toReadError(error, request.ref);
+        },
+      ),
     );
   }
 

@@ -28,10 +28,12 @@ const RETRY_HINT =
 export async function deleteApp(options: {
   gateway: CreateGateway;
   request: DeleteAppRequest;
+  /** The names of the app's VolumeSnapshots, which are never deleted with it. */
+  snapshots?: string[];
   dryRun: boolean;
   signal?: AbortSignal;
 }): Promise<DeleteAppResult> {
-  const { gateway, request, dryRun, signal } = options;
+  const { gateway, request, dryRun, signal, snapshots = [] } = options;
   const { ref } = request;
   const found = await findObjects(gateway, ref, signal);
   if (found.length === 0) throw appNotFound(ref);
@@ -50,13 +52,23 @@ export async function deleteApp(options: {
       return { dryRun, outcome: 'failed', changes, failure };
     }
   }
-  const loss = describeLoss(found, request);
+  for (const name of snapshots) {
+    const object = {
+      apiVersion: 'snapshot.storage.k8s.io/v1',
+      kind: 'VolumeSnapshot',
+      namespace: ref.namespace,
+      name,
+    };
+    changes.push({ object, change: 'kept', diff: [] });
+  }
+  const loss = describeLoss(found, request, snapshots.length > 0);
   return { dryRun, outcome: 'done', changes, ...(loss && { loss }) };
 }
 
 function describeLoss(
   found: FoundObject[],
   { ref, deleteClaims, deleteSecrets }: DeleteAppRequest,
+  hasSnapshots: boolean,
 ): string | undefined {
   const all = (resource: FoundObject['resource']) =>
     found.filter(it => it.resource === resource);
@@ -70,6 +82,8 @@ function describeLoss(
       ? `Deleting ${ref.name} destroys all its data, because it has no PVCs.`
       : undefined;
   }
+  if (deleteClaims && hasSnapshots)
+    return `Deleting ${ref.name} destroys the data on the PVCs ${names}. Its VolumeSnapshots are kept, but some storage drivers lose them with their volume.`;
   if (deleteClaims)
     return `Deleting ${ref.name} destroys all its data, on the PVCs ${names}.`;
   if (names)

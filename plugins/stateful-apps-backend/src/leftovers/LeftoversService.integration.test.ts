@@ -11,14 +11,20 @@ function list(
     state?: string;
     mounted?: string;
     mayRead?: boolean;
+    snapshots?: object[];
   } = {},
 ) {
   const { hasSet, state = 'live', mounted, mayRead = true } = world;
   const sets = hasSet ? [statefulSet] : [];
   const watcher = {
     freshness: () => [{ resource: 'statefulsets', state }],
+    watchSnapshots: () => {},
     store: {
-      all: (resource: string) => (resource === 'statefulsets' ? sets : claims),
+      all: (resource: string) =>
+        ({ statefulsets: sets, volumesnapshots: world.snapshots ?? [] }[
+          resource
+        ] ?? claims),
+      snapshotsOf: () => [],
       claimsNamedAfter: () => claims,
       find: () => undefined,
     },
@@ -39,7 +45,16 @@ function list(
     gateway: {
       list: async () => ({ items: [job], metadata: { resourceVersion: '1' } }),
     },
-    authorizer: { matcher: async () => () => mayRead },
+    authorizer: {
+      matcher:
+        async () =>
+        ({ owners }) =>
+          mayRead || owners.includes('shop'),
+    },
+    snapshotOwners: {
+      recordsIn: async () =>
+        new Map([['own', { name: ref.name, owners: ['shop'] }]]),
+    },
     owners: { ofLeftovers: async () => [] },
     auditor: mockServices.auditor.mock({
       createEvent: async () => ({
@@ -77,4 +92,23 @@ describe('the PVCs of deleted StatefulSets', () => {
       problems: [expect.stringMatching(/statefulsets are not current/)],
     });
   });
+});
+
+it('lists the snapshots of a deleted app, and to an owner only the recorded ones', async () => {
+  const snapshots = ['own', 'unrecorded'].map(name => ({
+    name,
+    uid: name,
+    namespace: ref.namespace,
+    claim: 'www-web-0',
+  }));
+  expect((await list({ snapshots })).items).toMatchObject([
+    { ref, snapshots: [{ name: 'own' }, { name: 'unrecorded' }] },
+  ]);
+  expect((await list({ snapshots, mayRead: false })).items).toMatchObject([
+    {
+      claims: [],
+      snapshots: [{ name: 'own' }],
+      command: expect.stringMatching(/volumesnapshot own$/),
+    },
+  ]);
 });

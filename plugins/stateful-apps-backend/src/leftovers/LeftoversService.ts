@@ -10,6 +10,7 @@ import {
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { CallOptions } from '../apps/StatefulAppsService';
 import { CallAuditor } from '../auth/CallAuditor';
+import { SnapshotOwners } from '../auth/SnapshotOwners';
 import { AppAccess } from '../createServices';
 import { Clock } from '../lib/clock';
 import { findUnclaimed, UnclaimedGroup } from '../state/unclaimed';
@@ -24,7 +25,7 @@ const MAX_MESSAGE_LENGTH = 300;
 type Filter = Partial<AppRef>;
 type Matcher = Awaited<ReturnType<AppAccess['authorizer']['matcher']>>;
 
-/** Lists the PVCs of deleted StatefulSets to callers who could read those apps. */
+/** Lists the PVCs and VolumeSnapshots of deleted StatefulSets to callers who could read those apps. */
 export class LeftoversService {
   readonly #audit: CallAuditor;
   readonly #mounted = new Map<
@@ -35,6 +36,7 @@ export class LeftoversService {
   constructor(
     private readonly options: Pick<AppAccess, 'authorizer' | 'owners'> & {
       fleet: Pick<FleetWatcher, 'clusters'>;
+      snapshotOwners: Pick<SnapshotOwners, 'recordsIn'>;
       gateway: Gateway;
       auditor: AuditorService;
       auth: AuthService;
@@ -57,7 +59,7 @@ export class LeftoversService {
     filter: Filter,
     { credentials }: CallOptions,
   ): Promise<LeftoverClaimsView> {
-    const { fleet, authorizer } = this.options;
+    const { fleet, authorizer, snapshotOwners } = this.options;
     const mayRead = await authorizer.matcher(
       statefulAppsAppReadPermission,
       credentials,
@@ -67,10 +69,20 @@ export class LeftoversService {
     const namespaces = new Set<string>();
     for (const [cluster, { watcher }] of fleet.clusters()) {
       if (!watcher || cluster !== (filter.cluster ?? cluster)) continue;
-      for (const group of findUnclaimed(watcher.store, filter)) {
+      watcher.watchSnapshots();
+      const records = await snapshotOwners.recordsIn(cluster, filter.namespace);
+      for (const group of findUnclaimed(watcher.store, filter, records)) {
         const { namespace, name } = group;
         const ref = { cluster, namespace, name };
-        if (!(await this.#isReadable(ref, group, mayRead))) continue;
+        const isOwn = ({ uid }: { uid: string }) =>
+          mayRead({ ref, owners: records.get(uid)?.owners ?? [] });
+        const snapshots = group.snapshots.filter(isOwn);
+        const readable =
+          group.claims.length > 0 &&
+          (await this.#isReadable(ref, group, mayRead))
+            ? group.claims
+            : group.claims.filter(isOwn);
+        if (readable.length + snapshots.length === 0) continue;
         if (namespaces.add(`${cluster}/${namespace}`).size > MAX_NAMESPACES) {
           problems.add(
             `Only ${MAX_NAMESPACES} namespaces were checked. Filter by namespace to see the others.`,
@@ -80,11 +92,14 @@ export class LeftoversService {
         try {
           requireLive(watcher, namespace);
           const mounted = await this.#mountedIn(ref);
-          const claims = group.claims.filter(it => !mounted.has(it.name));
-          if (claims.length === 0) continue;
+          const claims = readable.filter(it => !mounted.has(it.name));
+          if (claims.length + snapshots.length === 0) continue;
           view.items.push(
-            describeDeletedSet(ref, claims, volume =>
-              watcher.store.find('persistentvolumes', volume),
+            describeDeletedSet(
+              ref,
+              claims,
+              volume => watcher.store.find('persistentvolumes', volume),
+              snapshots,
             ),
           );
         } catch (error) {

@@ -47,6 +47,7 @@ export const listQuerySchema = z
     search: z.string().max(100).optional(),
     entityRef: z.string().min(1).max(400).optional(),
     dataAtRisk: flag,
+    singleCopy: flag,
     noRecentBackup: flag,
     sort: z.enum(APP_SORT_KEYS).optional(),
     order: z.enum(['asc', 'desc']).optional(),

@@ -2,6 +2,9 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   AppInputs,
   AppRef,
+  parseAsideClaim,
+  RepairKind,
+  RepairPlan,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Knex } from 'knex';
@@ -11,11 +14,19 @@ import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 /** Another replica may have run a repair since the last read. */
 const READ_AGAIN_MS = 15_000;
 
-type Trace = Pick<AppInputs, 'savedAt' | 'leftOut'>;
+/** The operations after which a replica starts on an empty PVC, if their plan states a loss. */
+const DISCARDING: RepairKind[] = [
+  'recreate-claim',
+  'delete-claim',
+  'scale',
+  'update',
+];
+
+type Trace = Pick<AppInputs, 'savedAt' | 'leftOut' | 'discarded'>;
 
 /**
- * Caches each app's newest repair backup and excluded servers, so that callers
- * never wait for the database.
+ * Caches each app's newest repair backup, excluded servers and discarded data,
+ * so that callers never wait for the database.
  */
 export class RepairTraces {
   readonly #knex: Knex;
@@ -77,6 +88,32 @@ export class RepairTraces {
       const { leftOut = [], ...trace } = known.get(app) ?? {};
       known.set(app, { ...trace, leftOut: [...leftOut, ...nodeIds] });
     }
+    await this.#addDiscarded(known);
     this.#known = known;
+  }
+
+  async #addDiscarded(known: Map<string, Trace>): Promise<void> {
+    const rows = await this.#knex('repairs')
+      .whereNot('state', 'stopped')
+      .where(query => {
+        for (const repair of DISCARDING)
+          query.orWhere('request', 'like', `%"repair":"${repair}"%`);
+      })
+      .where('plan', 'like', '%"loss":%')
+      .select('cluster', 'namespace', 'name', 'request', 'plan', 'approved_at');
+    for (const { request, plan, approved_at: at, ...ref } of rows) {
+      // A replaced volume is not the replica's data.
+      if (parseAsideClaim(JSON.parse(request).claim ?? '')) continue;
+      const { replicas = [] } = (JSON.parse(plan) as RepairPlan).loss ?? {};
+      const { discarded = [], ...trace } =
+        known.get(stringifyAppRef(ref)) ?? {};
+      known.set(stringifyAppRef(ref), {
+        ...trace,
+        discarded: [
+          ...discarded,
+          ...replicas.map(replica => ({ replica, at })),
+        ],
+      });
+    }
   }
 }

@@ -43,6 +43,11 @@ paths:
           allowReserved: true
           description: If true, only apps whose data is lost with a container, pod or node, or whose storage is unknown.
           schema: { type: boolean, default: false }
+        - name: singleCopy
+          in: query
+          allowReserved: true
+          description: If true, only apps with hasSingleCopy.
+          schema: { type: boolean, default: false }
         - name: noRecentBackup
           in: query
           allowReserved: true
@@ -991,7 +996,7 @@ paths:
   /leftover-claims:
     get:
       operationId: ListLeftoverClaims
-      summary: The PVCs of deleted StatefulSets that no pod mounts
+      summary: The PVCs of deleted StatefulSets that no pod mounts, and their VolumeSnapshots
       description: >-
         Lists only apps that the caller could read. The name of a StatefulSet is
         inferred from the names and labels of its PVCs.
@@ -1368,6 +1373,9 @@ components:
           type: string
         canLose: { $ref: '#/components/schemas/Count' }
         storage: { $ref: '#/components/schemas/Survival' }
+        hasSingleCopy:
+          description: Some data is on one replica only, and has no known snapshot or backup.
+          const: true
         snapshotAt:
           description: When the newest ready VolumeSnapshot was taken. It is not a verified backup.
           type: string
@@ -1484,9 +1492,12 @@ components:
               set:
                 description: Omitted if another tool took it.
                 type: string
+              scheduledSet:
+                description: The name of its set, if snapscheduler took it.
+                type: string
               deletionPolicy: { type: string }
               isForeign:
-                description: It is from an earlier app of the same name.
+                description: It is from an earlier app of the same name, and not known to have the same owner.
                 const: true
         omitted: { $ref: '#/components/schemas/Count' }
         unavailable:
@@ -1841,6 +1852,9 @@ components:
           type: array
           minItems: 1
           items: { $ref: '#/components/schemas/MemberView' }
+        hasSingleCopy:
+          description: Some data is on one replica only, and has no known snapshot or backup.
+          const: true
         snapshots: { $ref: '#/components/schemas/SnapshotsView' }
         leftoverClaims:
           description: PVCs of ordinals that no longer exist, and those that a restore set aside. Omitted if empty.
@@ -1894,6 +1908,7 @@ components:
       description: The code of a recommendation, stable across versions.
       enum:
         - ManagedBySource
+        - VolumeLost
         - CertificateExpires
         - NoPersistence
         - SharedVolume
@@ -1914,6 +1929,7 @@ components:
         - RetentionDeletesData
         - MinQuorumZero
         - NoBackup
+        - SingleCopy
         - VolumeSizeDrift
         - ServiceNotHeadless
         - NoIndexPage
@@ -1951,6 +1967,10 @@ components:
           description: Shell commands that apply the fix. They expect the patch, if any, in advice.yaml.
           type: array
           items: { type: string }
+        requests:
+          description: The operations that apply the fix, best first.
+          type: array
+          items: { $ref: '#/components/schemas/RepairRequest' }
         isDismissed:
           description: Set if stateful-apps.io/dismissed-recommendations names its code.
           enum: [true]
@@ -2238,11 +2258,23 @@ components:
                       required: [name]
                       properties:
                         name: { type: string }
+              snapshots:
+                description: The newest 100 VolumeSnapshots, newest first.
+                type: array
+                items:
+                  type: object
+                  additionalProperties: false
+                  required: [name, claim]
+                  properties:
+                    name: { type: string }
+                    claim: { type: string }
+                    takenAt: { type: string }
+                    bytes: { type: number }
               warning:
                 description: What deleting the PVCs destroys.
                 type: string
               command:
-                description: Deletes the PVCs.
+                description: Deletes the PVCs or, if there are none, the listed snapshots.
                 type: string
         problems:
           description: Why the list may be incomplete.
@@ -2456,6 +2488,9 @@ components:
                   - ConsulDowngrade
                   - PartialRestore
                   - RestoredFilesChanged
+                  - DisruptionBudgetExceeded
+                  - OrderedStart
+                  - AttributesClassDiffers
               sentence: { type: string }
               isRequired:
                 description: Set if even an approval without acceptsRisks is refused.

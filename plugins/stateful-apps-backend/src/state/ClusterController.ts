@@ -8,6 +8,7 @@ import {
   completedSet,
   countAdvice,
   FailureMode,
+  hasSingleCopy,
   OutageClock,
   PodFacts,
   StatefulSetFacts,
@@ -34,7 +35,12 @@ import { gatherInputs } from './gatherInputs';
 import { goneReason } from './goneReason';
 import { Recreations } from './Recreations';
 import { SetOrigins } from './SetOrigins';
-import { BackupLookup, RepairLookup, RunLookup } from './sources';
+import {
+  BackupLookup,
+  InheritanceLookup,
+  RepairLookup,
+  RunLookup,
+} from './sources';
 import { Observation, StatusPublisher } from './StatusPublisher';
 import { unassessedView } from './unassessedView';
 import { withoutProbeFix } from './withoutProbeFix';
@@ -71,6 +77,7 @@ export class ClusterController {
   readonly #repairs: RepairLookup;
   readonly #origins: SetOrigins;
   readonly #backups?: BackupLookup;
+  readonly #inheritance?: InheritanceLookup;
   readonly #clock: Clock;
   readonly #queue: SlicedQueue;
   readonly #logger: LoggerService;
@@ -96,6 +103,7 @@ export class ClusterController {
     runs?: RunLookup;
     recreations?: Recreations;
     backups?: BackupLookup;
+    inheritance?: InheritanceLookup;
     clock: Clock;
     queue: SlicedQueue;
     logger: LoggerService;
@@ -117,6 +125,7 @@ export class ClusterController {
       onLoaded: uid => this.touch([uid]),
     });
     this.#backups = options.backups;
+    this.#inheritance = options.inheritance;
     this.#clock = options.clock;
     this.#queue = options.queue;
     this.#logger = options.logger;
@@ -197,7 +206,10 @@ export class ClusterController {
    * them as deleted.
    */
   stop(): void {
-    for (const app of this.#tracked.values()) app.end();
+    for (const app of this.#tracked.values()) {
+      app.end();
+      this.#inheritance?.forget(app.ref);
+    }
     this.prober.stop();
     this.#origins.stop();
     this.#publisher.stop();
@@ -264,6 +276,7 @@ export class ClusterController {
     const key = stringifyAppRef(ref);
     if (this.#trackedByName.get(key) !== app) return;
     this.#trackedByName.delete(key);
+    this.#inheritance?.forget(ref);
     this.#publisher.remove(
       ref,
       reason ?? goneReason(this.#watcher, ref),
@@ -311,7 +324,7 @@ export class ClusterController {
     { ignoreReconnects = false } = {},
   ): AppInputs {
     const backups = this.#backups?.of(ref, set);
-    return gatherInputs(set, {
+    const inputs = gatherInputs(set, {
       ref,
       store: this.#watcher.store,
       freshness: this.#watcher.freshness({
@@ -338,6 +351,11 @@ export class ClusterController {
       previous: this.#publisher.previous(ref),
       entityRefs: entityRefsOf(set),
     });
+    return (
+      this.#inheritance?.complete(inputs, this.#watcher.store, () =>
+        this.requeue(ref),
+      ) ?? inputs
+    );
   }
 
   #observationOf(app: AssessmentScheduler, set: StatefulSetFacts): Observation {
@@ -368,7 +386,8 @@ export class ClusterController {
       view: {
         ...view,
         ...(inputs.probingOff && { probingOff: inputs.probingOff }),
-        advice: countAdvice(inputs),
+        advice: countAdvice({ ...inputs, history: observed.history }),
+        ...(hasSingleCopy(inputs) && { hasSingleCopy: true }),
         ...(inputs.backups?.status && { backup: inputs.backups.status }),
       },
     };

@@ -34,11 +34,12 @@ import { Recreations } from './Recreations';
 import {
   BackupLookup,
   ClusterDirectory,
+  InheritanceLookup,
   InputsSource,
   RepairLookup,
   RunLookup,
 } from './sources';
-import { findUnclaimed } from './unclaimed';
+import { findUnclaimed, snapshotsNamedAfter } from './unclaimed';
 
 /** Enough for a running probe and the next one to time out. */
 const FULL_PROBE_WAIT_MS = 8_000;
@@ -59,6 +60,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
   readonly #runs?: RunLookup;
   readonly #recreations?: Recreations;
   readonly #backups?: BackupLookup;
+  readonly #inheritance?: InheritanceLookup;
   readonly #providers: readonly MemberParser[];
   readonly #onProbe?: (cluster: string, probe: Probe) => void;
   readonly #clock: Clock;
@@ -80,6 +82,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     runs?: RunLookup;
     recreations?: Recreations;
     backups?: BackupLookup;
+    inheritance?: InheritanceLookup;
     providers?: readonly MemberParser[];
     /** Called with every probe that was not cancelled. */
     onProbe?: (cluster: string, probe: Probe) => void;
@@ -97,6 +100,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     this.#runs = options.runs;
     this.#recreations = options.recreations;
     this.#backups = options.backups;
+    this.#inheritance = options.inheritance;
     this.#providers = options.providers ?? [];
     this.#onProbe = options.onProbe;
     this.#clock = options.clock;
@@ -135,6 +139,11 @@ export class FleetController implements ClusterDirectory, InputsSource {
     const store = this.#fleet.clusters().get(ref.cluster)?.watcher?.store;
     const [group] = store ? findUnclaimed(store, ref) : [];
     return group?.claims.map(({ name }) => name).sort() ?? [];
+  }
+
+  snapshotsLeftBy(ref: AppRef): string[] {
+    const store = this.#fleet.clusters().get(ref.cluster)?.watcher?.store;
+    return store ? snapshotsNamedAfter(store, ref) : [];
   }
 
   isPending(ref: AppRef): boolean {
@@ -308,6 +317,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
       runs: this.#runs,
       recreations: this.#recreations,
       backups: this.#backups,
+      inheritance: this.#inheritance,
       clock,
       queue: this.#queue,
       logger,

@@ -8,6 +8,7 @@ import {
   matchesLabels,
   MemberProbe,
   NodeFacts,
+  parseAsideClaim,
   PersistentVolumeFacts,
   PodFacts,
   ProviderProbe,
@@ -50,6 +51,7 @@ export interface AppSources {
     | 'outageClock'
     | 'savedAt'
     | 'leftOut'
+    | 'discarded'
     | 'backups'
   >;
   previous?: AppView;
@@ -264,6 +266,10 @@ function eventsOf(
     ...store.eventsOf(set.uid),
     ...pods.flatMap(pod => store.eventsAbout('Pod', namespace, pod.name)),
     ...claims.flatMap(claim => store.eventsOf(claim.uid)),
+    // The staging pod of a restore has the name of its PVC.
+    ...claims.flatMap(({ name }) =>
+      parseAsideClaim(name) ? store.eventsAbout('Pod', namespace, name) : [],
+    ),
   ];
   return events
     .map(event => ({ event, at: event.lastTimestamp ?? '' }))

@@ -5,6 +5,7 @@ import {
   ClusterStatusView,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
+import { ClusterStore } from '../watch/types';
 
 /** Gives assessments the state of an app's backups without waiting for the database. */
 export interface BackupLookup {
@@ -22,10 +23,21 @@ export interface RunLookup {
   subscribe(listener: (ref: AppRef) => void): () => void;
 }
 
+/** Tells assessments which snapshots an app takes over from an earlier one, without waiting for the database. */
+export interface InheritanceLookup {
+  /** @param onChange - Called when the result may be another. */
+  complete(
+    inputs: AppInputs,
+    store: ClusterStore,
+    onChange: () => void,
+  ): AppInputs;
+  forget(ref: AppRef): void;
+}
+
 /** Returns what an app's repairs left behind. Empty until that is loaded. */
 export type RepairLookup = (
   ref: AppRef,
-) => Pick<AppInputs, 'savedAt' | 'leftOut'>;
+) => Pick<AppInputs, 'savedAt' | 'leftOut' | 'discarded'>;
 
 /** Provides an app's current inputs for results that are computed on demand. */
 export interface InputsSource {

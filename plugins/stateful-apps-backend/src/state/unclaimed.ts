@@ -1,39 +1,95 @@
 import {
+  AppRef,
   ClaimFacts,
   setNameOfClaim,
+  VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import { ClusterStore } from '../watch/types';
 
-/** PVCs whose names point to a StatefulSet that does not exist. */
+/** PVCs and VolumeSnapshots whose names point to a StatefulSet that does not exist. */
 export interface UnclaimedGroup {
   namespace: string;
   name: string;
   claims: ClaimFacts[];
+  snapshots: VolumeSnapshotFacts[];
 }
 
-/** Groups such PVCs by StatefulSet. A pod that the watch leaves out may still mount them. */
+/**
+ * Groups them by StatefulSet. A pod that the watch leaves out may still mount the PVCs.
+ *
+ * @param records - The apps that objects were seen to belong to, by UID.
+ */
 export function findUnclaimed(
   store: ClusterStore,
   filter: { namespace?: string; name?: string },
+  records?: ReadonlyMap<string, { name: string }>,
 ): UnclaimedGroup[] {
   const isWanted = ({ namespace }: { namespace?: string }) =>
     (filter.namespace ?? namespace) === namespace;
   const claimed = new Set(
     [...store.all('statefulsets')]
       .filter(isWanted)
-      .flatMap(set => store.claimsNamedAfter(set)),
+      .flatMap(set => [
+        ...store.claimsNamedAfter(set),
+        ...store.snapshotsOf(set),
+      ]),
   );
   const groups = new Map<string, UnclaimedGroup>();
-  for (const claim of store.all('persistentvolumeclaims')) {
-    const { namespace = '', deletionTimestamp } = claim;
-    if (!isWanted(claim) || claimed.has(claim) || deletionTimestamp) continue;
-    const name = setNameOfClaim(claim, filter.name);
-    if (!name || name !== (filter.name ?? name)) continue;
-    if (store.find('statefulsets', name, namespace)) continue;
+  const groupOf = (
+    object: ClaimFacts | VolumeSnapshotFacts,
+    infer: () => string | undefined,
+  ) => {
+    const { uid, namespace = '', deletionTimestamp } = object;
+    if (!isWanted(object) || claimed.has(object) || deletionTimestamp)
+      return undefined;
+    const name = records?.get(uid)?.name ?? infer();
+    if (
+      !name ||
+      name !== (filter.name ?? name) ||
+      store.find('statefulsets', name, namespace)
+    )
+      return undefined;
     const key = `${namespace}/${name}`;
-    const group = groups.get(key) ?? { namespace, name, claims: [] };
-    group.claims.push(claim);
+    const group = groups.get(key) ?? {
+      namespace,
+      name,
+      claims: [],
+      snapshots: [],
+    };
     groups.set(key, group);
+    return group;
+  };
+  for (const claim of store.all('persistentvolumeclaims'))
+    groupOf(claim, () => setNameOfClaim(claim, filter.name))?.claims.push(
+      claim,
+    );
+  for (const snapshot of store.all('volumesnapshots')) {
+    const { claim: name = '', namespace, revision } = snapshot;
+    // A revision is named after its StatefulSet. A PVC that is gone has no labels to go by.
+    groupOf(
+      snapshot,
+      () =>
+        revision?.replace(/-[^-]+$/, '') ??
+        setNameOfClaim(
+          store.find('persistentvolumeclaims', name, namespace) ?? {
+            name,
+            labels: { app: filter.name ?? '' },
+          },
+          filter.name,
+        ),
+    )?.snapshots.push(snapshot);
   }
   return [...groups.values()];
+}
+
+/** The names of an app's VolumeSnapshots, whether or not its StatefulSet still exists. */
+export function snapshotsNamedAfter(
+  store: ClusterStore,
+  ref: AppRef,
+): string[] {
+  const set = store.find('statefulsets', ref.name, ref.namespace);
+  const found = set
+    ? store.snapshotsOf(set)
+    : findUnclaimed(store, ref)[0]?.snapshots ?? [];
+  return found.flatMap(it => (it.deletionTimestamp ? [] : it.name)).sort();
 }

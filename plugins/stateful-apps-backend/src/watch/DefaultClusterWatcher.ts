@@ -193,6 +193,10 @@ export class DefaultClusterWatcher implements ClusterWatcher {
     return this.#snapshots.of(set);
   }
 
+  watchSnapshots(): void {
+    this.#snapshots.start();
+  }
+
   answeredAt(): string {
     return toInstant(this.#healthCheck.answeredAt);
   }

@@ -1,5 +1,6 @@
 import {
   grantFix,
+  namedClaims,
   ResourceName,
   SnapshotInputs,
   StatefulSetFacts,
@@ -31,9 +32,10 @@ export class SnapshotWatches {
 
   constructor(private readonly options: Options) {}
 
-  /** The first app with a PVC template starts the watches. */
+  /** The first app with a PVC starts the watches. */
   of(set: StatefulSetFacts): SnapshotInputs | undefined {
-    if (set.claimTemplates.length === 0) return undefined;
+    if (set.claimTemplates.length + namedClaims(set).length === 0)
+      return undefined;
     const { store } = this.options;
     const { namespace = '' } = set;
     const state = this.#stateOf('volumesnapshots', namespace);
@@ -45,6 +47,11 @@ export class SnapshotWatches {
       items: store.snapshotsOf(set),
       ...(hasClasses && { classes: [...store.all('volumesnapshotclasses')] }),
     };
+  }
+
+  /** Starts the watch on VolumeSnapshots, which can outlive the last app. */
+  start(): void {
+    this.#stateOf('volumesnapshots');
   }
 
   /** Resolves once the watches have ended. */

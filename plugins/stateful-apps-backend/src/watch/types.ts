@@ -65,16 +65,12 @@ export interface ClusterStore {
   /**
    * PVCs named after the StatefulSet's volumeClaimTemplates, with any ordinal.
    */
-  claimsNamedAfter(
-    set: Pick<StatefulSetFacts, 'namespace' | 'name' | 'claimTemplates'>,
-  ): ClaimFacts[];
+  claimsNamedAfter(set: StatefulSetFacts): ClaimFacts[];
   /**
    * The PersistentVolumes of such PVCs, including those retained after a PVC
    * was deleted.
    */
-  volumesNamedAfter(
-    set: Pick<StatefulSetFacts, 'namespace' | 'name' | 'claimTemplates'>,
-  ): PersistentVolumeFacts[];
+  volumesNamedAfter(set: StatefulSetFacts): PersistentVolumeFacts[];
   /** The VolumeSnapshots of such PVCs. */
   snapshotsOf(set: StatefulSetFacts): VolumeSnapshotFacts[];
   attachmentsOf(persistentVolumeName: string): VolumeAttachmentFacts[];
@@ -155,6 +151,8 @@ export interface ClusterWatcher {
   samplePods(query: PodQuery): Promise<PodFacts[]>;
   /** An app's VolumeSnapshots, once they have been read. */
   snapshots(set: StatefulSetFacts): SnapshotInputs | undefined;
+  /** Fills the store with VolumeSnapshots even if no app has a PVC. */
+  watchSnapshots(): void;
   /** When the API server was last known to respond, ISO 8601. */
   answeredAt(): string;
   counters(resource: ResourceName): Readonly<WatchCounters>;

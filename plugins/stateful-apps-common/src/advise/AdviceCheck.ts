@@ -42,6 +42,8 @@ export type AdviceFinding = Omit<
   AdviceItem,
   'reason' | 'where' | 'patch' | 'commands'
 > & {
+  /** Default: the object of the patch, or its source. */
+  where?: string;
   patch?: PatchPlan;
   /** Commands that have to succeed before the patch is applied. */
   preconditions?: string[];

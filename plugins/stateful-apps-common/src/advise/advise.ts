@@ -8,6 +8,7 @@ import {
 import { AssessContext } from '../assess/context';
 import { createContext } from '../assess/createContext';
 import { findSource } from '../assess/findSource';
+import { singleCopies } from '../assess/volumes/copies';
 import { splitNames } from '../lib/text';
 import { listFirst } from '../lib/format';
 import {
@@ -35,6 +36,8 @@ import { retentionDeletesData, sharedVolume } from './checks/claimTraps';
 import { managedBySource } from './checks/managedBySource';
 import { noPersistence } from './checks/noPersistence';
 import { serviceNotHeadless } from './checks/serviceNotHeadless';
+import { singleCopy } from './checks/singleCopy';
+import { volumeLost } from './checks/volumeLost';
 import { volumeSizeDrift } from './checks/volumeSizeDrift';
 import { noIndexPage, samePage } from './checks/web';
 import { certificateExpires } from './consul/certificateExpires';
@@ -98,6 +101,7 @@ function createAdviceCase(inputs: AppInputs): AdviceCase {
 /** All checks. Findings of equal severity keep this order. @internal */
 export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   managedBySource,
+  volumeLost,
   certificateExpires,
   noPersistence,
   sharedVolume,
@@ -118,6 +122,7 @@ export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   retentionDeletesData,
   minQuorumZero,
   noBackup,
+  singleCopy,
   volumeSizeDrift,
   serviceNotHeadless,
   noIndexPage,
@@ -182,6 +187,11 @@ export function countAdvice(inputs: AppInputs): AdviceCounts {
   return counts;
 }
 
+/** Whether any of the app's data has no known second copy. @internal */
+export function hasSingleCopy(inputs: AppInputs): boolean {
+  return singleCopies(createContext(inputs)).length > 0;
+}
+
 function whereOf({ source, object }: AdviceCase, patch?: PatchPlan): string {
   if (source?.isInferred) {
     return `In ${describeSource(
@@ -213,7 +223,7 @@ function toItem(
   finding: ReturnType<typeof runChecks>['findings'][number],
 ): AdviceItem {
   const { patch, preconditions = [], commands, ...rest } = finding;
-  const item: AdviceItem = { ...rest, where: whereOf(subject, patch) };
+  const item: AdviceItem = { where: whereOf(subject, patch), ...rest };
   if (!patch) return commands ? { ...item, commands } : item;
   const { body, ...target } = patch;
   item.patch = {

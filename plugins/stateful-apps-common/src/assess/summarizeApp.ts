@@ -37,6 +37,7 @@ export function summarizeApp(view: AppView): AppSummary {
     ...(usedPercent !== undefined && { usedPercent }),
     identities: encodeIdentityStates(identities),
     ...(entityRefs.length > 0 && { entityRefs }),
+    ...(view.hasSingleCopy && { hasSingleCopy: true }),
     ...(view.backup && { backup: view.backup }),
     ...(view.snapshots?.newestAt && { snapshotAt: view.snapshots.newestAt }),
   };

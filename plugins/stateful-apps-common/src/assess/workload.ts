@@ -45,6 +45,11 @@ export function apparentQuorum(
   };
 }
 
+/** Whether the replicas of an app other than Consul vote, or seem to. @internal */
+export function formsQuorum(set: StatefulSetFacts): boolean {
+  return Boolean(set.app.provider ?? apparentQuorum(set));
+}
+
 /** The setting by which a PodDisruptionBudget allows no disruption even if all pods are ready. @internal */
 export function permanentLimit(
   { minAvailable = '0', maxUnavailable, expectedPods }: DisruptionBudgetFacts,

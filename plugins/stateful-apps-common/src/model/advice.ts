@@ -1,5 +1,6 @@
 import { Evidence } from './health';
 import { ObjectRef } from './ref';
+import { RepairRequest } from './repairRequest';
 
 /** How much is at risk if a recommendation is not applied. @public */
 export type AdviceSeverity = 'high' | 'medium' | 'low';
@@ -18,6 +19,7 @@ export const ADVICE_SEVERITIES: readonly AdviceSeverity[] = [
  */
 export const ADVICE_REASONS = [
   'ManagedBySource',
+  'VolumeLost',
   'CertificateExpires',
   'NoPersistence',
   'SharedVolume',
@@ -38,6 +40,7 @@ export const ADVICE_REASONS = [
   'RetentionDeletesData',
   'MinQuorumZero',
   'NoBackup',
+  'SingleCopy',
   'VolumeSizeDrift',
   'ServiceNotHeadless',
   'NoIndexPage',
@@ -89,6 +92,8 @@ export interface AdviceItem {
    * succeeded. They expect the patch's YAML in `advice.yaml`.
    */
   commands?: string[];
+  /** The operations that apply the fix, best first. */
+  requests?: RepairRequest[];
   /** Set if `stateful-apps.io/dismissed-recommendations` names its code. */
   isDismissed?: true;
 }

@@ -1,5 +1,6 @@
 import { DetectedApp } from './detected';
 import { LabelRequirement } from './labels';
+import { SchedulingFacts } from './scheduling';
 import { FieldManagers, WorkloadTraits } from './workload';
 
 /**
@@ -131,6 +132,8 @@ export interface StatefulSetFacts extends ObjectFacts {
    * checked.
    */
   separation?: SeparationFacts;
+  /** Absent if the pod template sets none of it. */
+  scheduling?: SchedulingFacts;
   /** Names of the volumes that init containers mount. Absent if there are none. */
   initVolumes?: string[];
   /**
@@ -238,6 +241,12 @@ export interface ClaimFacts extends ObjectFacts {
   labels: Readonly<Record<string, string>>;
   /** Only this plugin's annotations. Absent if there are none. */
   annotations?: Readonly<Record<string, string>>;
+  /** The annotations of Helm, Argo CD, Flux, kapp and kpt. Absent if there are none. */
+  ownerAnnotations?: Readonly<Record<string, string>>;
+  /** Set if its volume was filled from a snapshot or another source. */
+  hasDataSource?: true;
+  /** Absent for a file system. */
+  volumeMode?: 'Block';
   owner?: OwnerFacts;
   phase: 'Pending' | 'Bound' | 'Lost' | 'Unknown';
   /**

@@ -46,6 +46,8 @@ export interface AppSummary {
   backup?: BackupStatus;
   /** When the app's newest usable VolumeSnapshot was taken. */
   snapshotAt?: string;
+  /** As in {@link AppView}. */
+  hasSingleCopy?: true;
 }
 
 /** The connection status of one cluster. @public */

@@ -29,6 +29,7 @@ export * from './resources';
 export * from './restoreChanges';
 export * from './serverViews';
 export * from './setup';
+export * from './scheduling';
 export * from './snapshots';
 export * from './timeline';
 export * from './trends';

@@ -206,7 +206,7 @@ export interface AppInputs {
   autoscalers?: AutoscalerFacts[];
   /**
    * The pods of any workload that mount the PVCs of a request, or why they are
-   * unknown. Set only to plan `delete-claim`, `rescue-claim` and `restore-volumes`.
+   * unknown. Set only to plan `delete-claim`, `rescue-claim` and snapshot operations.
    */
   claimUsers?: Array<{ pod: string; claim: string }> | { unknown: string };
   /** All PVCs of the namespace, and the unbound PersistentVolumes. Set only to plan `add-storage`. */
@@ -270,6 +270,8 @@ export interface AppInputs {
    * from the current log.
    */
   leftOut?: readonly string[];
+  /** The replicas whose data an approved operation gave up, with the time of the approval. */
+  discarded?: ReadonlyArray<{ replica: string; at: string }>;
   /** Absent unless this plugin's backups are enabled for the app. */
   backups?: {
     /** Absent until it has been read from the database. */
@@ -285,7 +287,7 @@ export interface AppInputs {
    * first assessment.
    */
   previous?: SeenBefore;
-  /** Absent until they have been read, and for an app without PVC templates. */
+  /** Absent until they have been read, and for an app without PVCs. */
   snapshots?: SnapshotInputs;
 }
 

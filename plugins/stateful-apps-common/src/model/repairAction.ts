@@ -232,6 +232,8 @@ export type RepairAction =
         | 'swap-volumes'
         | 'settle-volumes';
       swaps: VolumeSwap[];
+      /** For `swap-volumes`: the replica count that the plan saw. */
+      replicas?: number;
     }
   | {
       type: 'await';

@@ -279,7 +279,7 @@ export const OPERATIONS: Readonly<Record<OperationKind, OperationDefinition>> =
       optional: ['ordinal', 'name'],
       needsNewerRole: true,
       permissions: [],
-      facts: [],
+      facts: ['claimUsers'],
       transitions: 'snapshot',
     },
     'delete-snapshot': {

@@ -18,6 +18,9 @@ export const REPAIR_RISKS = {
   ConsulDowngrade: { isLoss: true },
   PartialRestore: { isLoss: false },
   RestoredFilesChanged: { isLoss: false },
+  DisruptionBudgetExceeded: { isLoss: true },
+  OrderedStart: { isLoss: false },
+  AttributesClassDiffers: { isLoss: false },
 } as const;
 
 /** The code of a risk, stable across versions. @public */

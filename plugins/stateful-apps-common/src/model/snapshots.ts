@@ -1,4 +1,4 @@
-import { ObjectFacts } from './facts';
+import { ClaimFacts, ObjectFacts } from './facts';
 
 /** @public */
 export interface VolumeSnapshotFacts extends ObjectFacts {
@@ -14,6 +14,14 @@ export interface VolumeSnapshotFacts extends ObjectFacts {
   set?: string;
   /** Only if this plugin took it: the UID of its app. */
   appUid?: string;
+  /** Only if snapscheduler took it: the schedule and time that one run's snapshots share. */
+  scheduledSet?: string;
+  /** Set once the storage has fixed its content, which can be hours before it is ready. */
+  isCut?: true;
+  /** Only if this plugin took it: the revision of the pod template. */
+  revision?: string;
+  /** Only if this plugin took it, of a PVC that the pod template names: that PVC as it was. */
+  savedClaim?: ClaimFacts;
 }
 
 /** @public */
@@ -30,6 +38,10 @@ export interface SnapshotInputs {
   classes?: VolumeSnapshotClassFacts[];
   /** Why the VolumeSnapshots cannot be read, in one sentence with its fix. */
   unreadable?: string;
+  /** The UIDs of the snapshots and replaced PVCs that an earlier app of this name and owner left. */
+  inherited?: string[];
+  /** The VolumeSnapshot that a request names, if it is not among `items`. Set only for plans. */
+  requested?: VolumeSnapshotFacts;
 }
 
 /** One VolumeSnapshot. It is crash-consistent, and not a verified backup. @public */
@@ -43,8 +55,10 @@ export interface SnapshotView {
   error?: string;
   /** Absent if another tool took it. */
   set?: string;
+  /** The name of its set, if snapscheduler took it. */
+  scheduledSet?: string;
   deletionPolicy?: string;
-  /** Set if it is from an earlier app of the same name. */
+  /** Set if it is from an earlier app of the same name, and not known to have the same owner. */
   isForeign?: true;
 }
 
@@ -65,17 +79,32 @@ export interface SnapshotsView {
 /** The replacement of one PVC's volume. @public */
 export interface VolumeSwap {
   pod: string;
+  /** For a PVC that the pod template names: all pods that mount it. */
+  sharedBy?: string[];
+  /** The UIDs of pods that are force-deleted, because their hosts are confirmed to be off. */
+  lostPodUids?: string[];
+  /** The UIDs of scheduled pods whose PVC is missing, and which must restart to mount the new one. */
+  stalePodUids?: string[];
   claim: string;
+  /** Empty if the PVC is missing or waits for its first volume, so that none is deleted. */
   claimUid: string;
   /** The labels that the new PVC gets back. */
   labels: Record<string, string>;
-  /** The PersistentVolume that is replaced, and its reclaim policy. */
+  /** For a PVC that the pod template names: what its manifest must find again. */
+  manifest?: { annotations: Record<string, string>; size?: string };
+  /** The VolumeAttributesClass that the PVC gets back, because its template has another or none. */
+  attributesClass?: string;
+  /** The PersistentVolume that is replaced, and its reclaim policy. Empty if there is none to keep. */
   volume: string;
   policy: string;
   /** The PVC that holds the incoming volume until the swap. */
   source: string;
   /** The manifest that creates `source` from a snapshot. Absent if it exists. */
   staging?: object;
+  /** The pod that places and mounts the new volumes of a replica. Set on its first swap. */
+  stagingPod?: { metadata: { name: string } };
+  /** The node for the new volume if the staging pods cannot be created. */
+  fallbackNode?: string;
   /** The PVC that keeps the replaced volume. */
   kept: string;
   /** Only for a created app, whose deletion finds its PVCs by their labels. */
@@ -96,8 +125,16 @@ export function parseAsideClaim(
   name: string,
 ): { claim: string; set: string } | undefined {
   const [, claim, set] =
-    /^(.+-\d+)-((?:replaced|staged)-v[0-9a-z]+)$/.exec(name) ?? [];
+    /^(.+-\d+)-((?:replaced|staged)-v[0-9a-z]+)$/.exec(name) ??
+    // Without an ordinal, a short ID is more likely a user's version number.
+    /^(.+)-((?:replaced|staged)-v[0-9a-z]{6})$/.exec(name) ??
+    [];
   return claim ? { claim, set } : undefined;
+}
+
+/** The replica's PVC that a name stands for, also if a restore has set it aside. @internal */
+export function originOfClaim(name = ''): string {
+  return parseAsideClaim(name)?.claim ?? name;
 }
 
 /** The metadata that snapshots and restores write. @internal */
@@ -105,8 +142,44 @@ export const SNAPSHOT_KEYS = {
   /** An annotation of the VolumeSnapshots that this plugin takes. */
   set: 'stateful-apps.io/snapshot-set',
   appUid: 'stateful-apps.io/app-uid',
+  revision: 'stateful-apps.io/revision',
+  claim: 'stateful-apps.io/claim',
+  /** The only label of a staging pod. */
+  staging: 'stateful-apps.io/staging',
+  /** Tells a provisioner where the first pod will run. The scheduler usually sets it. */
+  selectedNode: 'volume.kubernetes.io/selected-node',
   /** Keeps the StatefulSet from creating a pod until all restored pods have stopped. */
   finalizer: 'stateful-apps.io/restore',
   /** An annotation of the StatefulSet, whose change ends the controller's backoff. */
   restored: 'stateful-apps.io/restored',
 } as const;
+
+/** The pods that stop for a swap. @internal */
+export function podsOfSwap({ pod, sharedBy }: VolumeSwap): string[] {
+  return sharedBy ?? [pod];
+}
+
+/** The command of a staging pod. No runtime can execute it, so the volumes are mounted and nothing runs. @internal */
+export const STAGING_COMMAND = '/dev/null';
+
+/**
+ * The `managedFields` of a recreated PVC. Owning more would make the next
+ * server-side apply of its manifest conflict, and so would an empty list.
+ *
+ * @internal
+ */
+export const BINDING_ONLY = [
+  {
+    manager: 'stateful-apps',
+    operation: 'Update',
+    apiVersion: 'v1',
+    fieldsType: 'FieldsV1',
+    fieldsV1: { 'f:spec': { 'f:volumeName': {} } },
+  },
+];
+
+/** Whether a finalizer must keep pods from starting until all have stopped. A PVC that all of them mount does that itself. @internal */
+export function needsFinalizer(swaps: readonly VolumeSwap[]): boolean {
+  const deleted = swaps.filter(it => it.claimUid);
+  return deleted.length > 1 && !deleted.some(it => it.sharedBy);
+}

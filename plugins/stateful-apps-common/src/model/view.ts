@@ -372,6 +372,8 @@ export interface AppView {
   /** Absent unless backups are enabled for the app. */
   backup?: BackupStatus;
   snapshots?: SnapshotsView;
+  /** Set if some data is on one replica only, and has no known snapshot or backup. */
+  hasSingleCopy?: true;
 }
 
 /** An entry of `GET /apps/{cluster}/{namespace}/{name}/history`. @public */

@@ -26,7 +26,8 @@ export const fleetMessages = {
   },
   dataAtRisk: 'Data at risk',
   dataAtRiskHelp:
-    'The data is lost with a container, pod or node, or its durability is unknown.',
+    'Some data has only one known copy: no other replica, snapshot or backup has it.',
+  noneKnown: 'None known',
   noRecentBackup: 'No recent backup',
   noRecentBackupHelp:
     'No verified backup in the last 25 hours, or backups are failing, overdue or not enabled.',

@@ -143,13 +143,15 @@ export interface NewClaim {
   name: string;
   labels?: Record<string, string>;
   annotations?: Record<string, string>;
+  /** Default: the size of the volume. */
+  size?: string;
 }
 
 /** Creates a PVC that can bind only to this volume. */
 export async function createClaimFor(
   context: ActionContext,
   { metadata, spec }: VolumeObject,
-  claim: NewClaim,
+  { size, ...claim }: NewClaim,
   dryRun = false,
 ): Promise<void> {
   const { gateway, run, signal } = context;
@@ -171,7 +173,7 @@ export async function createClaimFor(
         storageClassName,
         volumeAttributesClassName,
         volumeMode,
-        resources: { requests: spec.capacity },
+        resources: { requests: size ? { storage: size } : spec.capacity },
       },
     },
     { signal, dryRun },

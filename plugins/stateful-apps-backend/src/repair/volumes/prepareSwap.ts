@@ -5,7 +5,7 @@ import { retryFor } from '../actions/retryFor';
 import { notesOf } from '../journal/restricted';
 import { createClaimFor, readVolume, reserve, retain } from './binding';
 import { keepTrying } from './keepTrying';
-import { appObjectRef, readClaim } from './objects';
+import { readClaim } from './objects';
 
 const QUOTA_MS = 20_000;
 
@@ -17,59 +17,35 @@ export function incomingOf(
   return notesOf(run).findLast(it => it.incoming?.claim === claim)?.incoming;
 }
 
-/** Provisions the volumes, and journals their names and reclaim policies before any of them is changed. */
-export const stageVolumes: ActionHandler<'stage-volumes'> = async (
-  { swaps },
-  context,
-) => {
-  const { gateway, signal, note } = context;
-  for (const { source, staging } of swaps) {
-    if (!staging || (await readClaim(context, source))) continue;
-    await gateway.createObject(
-      appObjectRef(context, 'persistentvolumeclaims', source),
-      staging,
-      { signal },
+/** Frees the incoming volume from its PVC, and reserves it for the replica's. */
+export async function handOver(
+  context: ActionContext,
+  swap: VolumeSwap,
+): Promise<void> {
+  const { volume } = incomingOf(context, swap)!;
+  await retain(context, volume);
+  const source = await readClaim(context, swap.source);
+  if (source?.spec.volumeName === volume) {
+    await deleteIfExists(
+      context,
+      { resource: 'persistentvolumeclaims', name: swap.source },
+      { uid: source.metadata.uid },
     );
   }
-  for (const [index, swap] of swaps.entries()) {
-    if (incomingOf(context, swap)) continue;
-    const { source, claim } = swap;
-    const volume = await keepTrying(context, async () => {
-      const { spec, status, metadata } =
-        (await readClaim(context, source)) ?? {};
-      if (status?.phase === 'Bound' && spec?.volumeName) return spec.volumeName;
-      const event = context
-        .inputs()
-        ?.events.findLast(
-          it => it.involved.uid === metadata?.uid && it.type === 'Warning',
-        );
-      throw new Error(
-        `PVC ${source} has no volume yet.${
-          event ? ` Its last warning is "${event.message}".` : ''
-        }`,
-      );
-    });
-    const { persistentVolumeReclaimPolicy: policy = 'Retain' } = (
-      await readVolume(context, volume)
-    ).spec;
-    await note(
-      `The data for PVC ${claim} is on PersistentVolume ${volume}, whose reclaim policy is ${policy}. To continue manually, set volume${index}=${volume} policy${index}=${policy}`,
-      { incoming: { claim, volume, policy } },
-    );
-  }
-  return 'Each volume is ready.';
-};
+  await reserve(context, volume, swap.claim, { name: swap.source });
+}
 
 /** Admission rules must allow what follows the point of no return. */
 async function rehearseDeletions(
   context: ActionContext,
   { claim, claimUid, pod }: VolumeSwap,
 ): Promise<void> {
-  await deleteIfExists(
-    context,
-    { resource: 'persistentvolumeclaims', name: claim },
-    { uid: claimUid, dryRun: true },
-  );
+  if (claimUid)
+    await deleteIfExists(
+      context,
+      { resource: 'persistentvolumeclaims', name: claim },
+      { uid: claimUid, dryRun: true },
+    );
   const { uid } = (await readPod(context, pod))?.metadata ?? {};
   if (uid)
     await deleteIfExists(
@@ -83,6 +59,7 @@ async function rehearseCreation(
   context: ActionContext,
   { volume, kept, keptMetadata }: VolumeSwap,
 ): Promise<void> {
+  if (!volume) return;
   const claim = { ...keptMetadata, name: kept };
   await createClaimFor(context, await readVolume(context, volume), claim, true);
 }
@@ -102,17 +79,9 @@ export const reserveVolumes: ActionHandler<'reserve-volumes'> = async (
   for (const swap of swaps) {
     const { volume } = incomingOf(context, swap)!;
     await keepTrying(context, async () => {
-      await retain(context, swap.volume);
-      await retain(context, volume);
-      const source = await readClaim(context, swap.source);
-      if (source?.spec.volumeName === volume) {
-        await deleteIfExists(
-          context,
-          { resource: 'persistentvolumeclaims', name: swap.source },
-          { uid: source.metadata.uid },
-        );
-      }
-      await reserve(context, volume, swap.claim, { name: swap.source });
+      if (swap.volume) await retain(context, swap.volume);
+      // A PVC without a volume would bind at once, so its turn comes after the point of no return.
+      await (swap.claimUid ? handOver(context, swap) : retain(context, volume));
     });
   }
   for (const swap of swaps) {

@@ -74,3 +74,17 @@ it.each([
     );
   },
 );
+
+it("reserve-volume leaves another PVC's volume alone", async () => {
+  const action = {
+    type: 'reserve-volume',
+    ...target,
+    claim: 'www-web-0',
+    claimUid: 'old',
+  } as const;
+  expect(await perform(action, { policy: 'Delete', claimUid: 'new' })).toEqual({
+    outcome: 'failed',
+    persistentVolumeReclaimPolicy: 'Delete',
+    claimRef: { name: target.claim, uid: 'new' },
+  });
+});

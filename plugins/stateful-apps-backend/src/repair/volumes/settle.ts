@@ -1,8 +1,12 @@
 import {
+  BINDING_ONLY,
+  isForwardOnly,
   SNAPSHOT_KEYS,
   VolumeSwap,
 } from '@stateful-apps/backstage-plugin-common';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
+import { isOutcomeUnknown } from '../actions/errors';
 import { deleteIfExists, objectRef } from '../actions/pods';
 import {
   NewClaim,
@@ -12,8 +16,9 @@ import {
   setPolicyIfBound,
 } from './binding';
 import { keepTrying } from './keepTrying';
-import { readClaim, readObject } from './objects';
+import { appObjectRef, readClaim, readObject } from './objects';
 import { incomingOf } from './prepareSwap';
+import { removeStagingPod } from './stageVolumes';
 import { isNotFound, oldClaim, patchClaim, setFinalizer } from './swap';
 
 /**
@@ -24,20 +29,47 @@ async function bindIncoming(
   context: ActionContext,
   swap: VolumeSwap,
 ): Promise<void> {
-  const { claim: name, labels, pod } = swap;
+  const { claim: name, pod, manifest } = swap;
   const set = await readObject<{
     spec: { volumeClaimTemplates?: Array<{ metadata: NewClaim }> };
   }>(context, 'statefulsets', context.run.ref.name);
-  const { annotations } =
-    set?.spec.volumeClaimTemplates?.find(
-      it => `${it.metadata.name}-${pod}` === name,
-    )?.metadata ?? {};
+  const template = set?.spec.volumeClaimTemplates?.find(
+    it => `${it.metadata.name}-${pod}` === name,
+  )?.metadata;
+  const labels = { ...template?.labels, ...swap.labels };
   await rebind(context, incomingOf(context, swap)!, {
     name,
     labels,
-    annotations,
+    annotations: template?.annotations,
+    ...manifest,
   });
-  await patchClaim(context, name, { labels });
+  if (!manifest) await patchClaim(context, name, { labels });
+  else if (set)
+    await patchClaim(context, name, {
+      labels,
+      annotations: manifest.annotations,
+      managedFields: BINDING_ONLY,
+    });
+}
+
+/** @returns what is left to an operator. The data is back, so a refusal does not fail the restore. */
+async function reapplyAttributes(
+  context: ActionContext,
+  { claim, attributesClass }: VolumeSwap,
+): Promise<string> {
+  if (!attributesClass) return '';
+  try {
+    await context.gateway.patchObject(
+      appObjectRef(context, 'persistentvolumeclaims', claim),
+      { spec: { volumeAttributesClassName: attributesClass } },
+      { signal: context.signal },
+    );
+    return '';
+  } catch (error) {
+    if (!(error instanceof GatewayError) || isOutcomeUnknown(error))
+      throw error;
+    return ` Set the volumeAttributesClassName of PVC ${claim} to ${attributesClass} yourself, because that was refused: ${error.message}`;
+  }
 }
 
 /** Returns the incoming volume to its PVC, and deletes both if this restore created them. */
@@ -50,6 +82,8 @@ async function revert(context: ActionContext, swap: VolumeSwap): Promise<void> {
       await rebind(context, incoming, { ...swap.keptMetadata, name });
     return;
   }
+  if (!(await removeStagingPod(context, swap)))
+    throw new Error(`Waiting for pod ${name} to stop.`);
   const volume =
     incoming?.volume ?? (await readClaim(context, name))?.spec.volumeName;
   const found =
@@ -69,12 +103,9 @@ async function revert(context: ActionContext, swap: VolumeSwap): Promise<void> {
 }
 
 /** Ends the controller's backoff, which grew while the PVCs were Terminating. */
-async function wakeController(
-  context: ActionContext,
-  { claimUid }: VolumeSwap,
-): Promise<void> {
+async function wakeController(context: ActionContext): Promise<void> {
   const { gateway, run, signal } = context;
-  const annotations = { [SNAPSHOT_KEYS.restored]: claimUid };
+  const annotations = { [SNAPSHOT_KEYS.restored]: run.id };
   await gateway
     .patchObject(
       objectRef(context, 'statefulsets', run.ref.name),
@@ -95,7 +126,10 @@ async function settle(
 ): Promise<Outcome> {
   const { volume, claim, claimUid, policy } = swap;
   const old = await oldClaim(context, swap);
-  const incoming = !old && incomingOf(context, swap);
+  const incoming =
+    !old &&
+    (claimUid || isForwardOnly(context.run)) &&
+    incomingOf(context, swap);
   if (
     incoming &&
     (await readVolume(context, incoming.volume)).spec.claimRef?.name === claim
@@ -104,9 +138,10 @@ async function settle(
     return 'swapped';
   }
   // Without a reservation, the successor of a Terminating PVC would be empty.
-  if (old?.deletionTimestamp)
+  if (volume && old?.deletionTimestamp)
     await reserve(context, volume, claim, { uid: claimUid });
   await revert(context, swap);
+  if (!volume) return isForwardOnly(context.run) ? 'deleted' : 'reverted';
   if (!old || old.deletionTimestamp) return 'deleted';
   await setPolicyIfBound(context, volume, claim, policy);
   return 'reverted';
@@ -143,21 +178,26 @@ export const settleVolumes: ActionHandler<'settle-volumes'> = async (
   const outcomes = await forEachSwap(context, swaps, it => settle(context, it));
   const swapped = swaps.filter(it => outcomes.get(it) === 'swapped');
   if (swapped.length > 0)
-    await keepTrying(context, () => wakeController(context, swaps[0]));
-  await forEachSwap(context, swapped, it =>
+    await keepTrying(context, () => wakeController(context));
+  const kept = swapped.filter(it => it.volume);
+  await forEachSwap(context, kept, it =>
     rebind(context, it, { ...it.keptMetadata, name: it.kept }),
   );
   const deleted = swaps.find(it => outcomes.get(it) === 'deleted');
   if (deleted) {
     throw new Error(
-      `PVC ${deleted.claim} was deleted, and did not get the restored volume. Its volume was ${deleted.volume}, with the reclaim policy ${deleted.policy}. If the PVC is still Terminating, run rescue-claim.`,
+      !deleted.volume
+        ? `PVC ${deleted.claim} did not get the restored volume. Plan the restore again.`
+        : `PVC ${deleted.claim} was deleted, and did not get the restored volume. Its volume was ${deleted.volume}, with the reclaim policy ${deleted.policy}. If the PVC is still Terminating, run rescue-claim.`,
     );
   }
   if (swapped.length === 0)
     return 'No volume was replaced, and the preparations were reverted.';
-  const names = (key: 'claim' | 'kept') =>
-    swapped.map(it => it[key]).join(', ');
-  return `Restored: ${names('claim')}. The earlier data is on PVC ${names(
-    'kept',
-  )}.`;
+  let result = `Restored: ${swapped.map(it => it.claim).join(', ')}.`;
+  if (kept.length > 0)
+    result += ` The earlier data is on PVC ${kept
+      .map(it => it.kept)
+      .join(', ')}.`;
+  for (const swap of swapped) result += await reapplyAttributes(context, swap);
+  return result;
 };

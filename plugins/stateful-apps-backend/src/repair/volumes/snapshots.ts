@@ -6,6 +6,9 @@ import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { keepTrying } from './keepTrying';
 import { appObjectRef, readObject } from './objects';
 
+/** Most drivers are ready within this time. A cloud driver can upload for hours. */
+const READY_MS = 10_000;
+
 async function readSnapshot(
   context: ActionContext,
   name: string,
@@ -16,7 +19,7 @@ async function readSnapshot(
   );
 }
 
-/** Creates the snapshots close together, and waits until they are ready. */
+/** Creates the snapshots close together, and waits until their content is fixed. */
 export const takeSnapshots: ActionHandler<'take-snapshots'> = async (
   { manifests, sync },
   context,
@@ -49,10 +52,16 @@ export const takeSnapshots: ActionHandler<'take-snapshots'> = async (
     );
   }
   const names = manifests.map(({ metadata }) => metadata.name);
+  const since = context.clock.elapsed();
+  const uploading: string[] = [];
   for (const name of names) {
     await keepTrying(context, async () => {
-      const { isReady, error } = (await readSnapshot(context, name)) ?? {};
-      if (!isReady)
+      const { isReady, isCut, error } =
+        (await readSnapshot(context, name)) ?? {};
+      if (isReady) return;
+      if (isCut && !error && context.clock.elapsed() - since >= READY_MS)
+        uploading.push(name);
+      else
         throw new Error(
           `VolumeSnapshot ${name} is not ready yet.${
             error ? ` The driver reports: "${error}".` : ''
@@ -60,7 +69,11 @@ export const takeSnapshots: ActionHandler<'take-snapshots'> = async (
         );
     });
   }
-  return `Ready to use: ${names.join(', ')}.`;
+  return uploading.length > 0
+    ? `The snapshots are taken, so writes can resume. The storage is still copying ${uploading.join(
+        ', ',
+      )}, which you can restore once the Volumes sub-tab shows it as ready.`
+    : `Ready to use: ${names.join(', ')}.`;
 };
 
 export const deleteSnapshots: ActionHandler<'delete-snapshots'> = async (

@@ -1,5 +1,7 @@
 import {
   appUidOf,
+  needsFinalizer,
+  podsOfSwap,
   projectObject,
   SNAPSHOT_KEYS,
   VolumeSwap,
@@ -11,7 +13,7 @@ import { deleteIfExists, readPod } from '../actions/pods';
 import { readVolume } from './binding';
 import { keepTrying } from './keepTrying';
 import { appObjectRef, ObjectMeta, readClaim, readObject } from './objects';
-import { incomingOf } from './prepareSwap';
+import { handOver, incomingOf } from './prepareSwap';
 
 const CLAIMS = 'persistentvolumeclaims';
 
@@ -59,17 +61,23 @@ async function isPrepared(
   context: ActionContext,
   swap: VolumeSwap,
 ): Promise<boolean> {
+  // A PVC that had no volume to retain may have got one since.
+  if (
+    !swap.volume &&
+    (await readClaim(context, swap.claim))?.status?.phase === 'Bound'
+  )
+    return false;
   try {
     const volumes = await Promise.all(
-      [swap.volume, incomingOf(context, swap)!.volume].map(name =>
-        readVolume(context, name),
-      ),
+      [swap.volume, incomingOf(context, swap)!.volume]
+        .filter(Boolean)
+        .map(name => readVolume(context, name)),
     );
     return volumes.every(
       ({ metadata, spec }) =>
         !metadata.deletionTimestamp &&
         spec.persistentVolumeReclaimPolicy === 'Retain' &&
-        spec.claimRef?.name === swap.claim,
+        spec.claimRef?.name === (swap.claimUid ? swap.claim : swap.source),
     );
   } catch (error) {
     if (isNotFound(error)) return false;
@@ -101,17 +109,38 @@ async function requireSameSet(context: ActionContext): Promise<void> {
 async function stopHolder(
   context: ActionContext,
   swap: VolumeSwap,
+  name: string,
 ): Promise<boolean> {
   // Read first: if the old PVC exists afterwards, this pod is not on the new one.
-  const { metadata } = (await readPod(context, swap.pod)) ?? {};
-  if (!metadata || !(await oldClaim(context, swap))) return false;
-  if (!metadata.deletionTimestamp)
+  const pod = await readPod(context, name);
+  // The StatefulSet does not wait for a PVC that the pod template names, but the scheduler does.
+  if (!pod || (swap.sharedBy && !pod.spec.nodeName)) return false;
+  const { uid, deletionTimestamp } = pod.metadata;
+  if (!swap.stalePodUids?.includes(uid) && !(await oldClaim(context, swap)))
+    return false;
+  const isLost =
+    swap.lostPodUids?.includes(uid) &&
+    !context
+      .inputs()
+      ?.nodes.some(it => it.name === pod.spec.nodeName && it.ready === 'True');
+  if (isLost || !deletionTimestamp)
     await deleteIfExists(
       context,
-      { resource: 'pods', name: swap.pod },
-      { uid: metadata.uid },
+      { resource: 'pods', name },
+      { uid, ...(isLost && { gracePeriodSeconds: 0 }) },
     );
   return true;
+}
+
+/** Whether the PVC that a swap deletes first is still there. */
+async function isUntouched(
+  context: ActionContext,
+  swap: VolumeSwap,
+): Promise<boolean> {
+  const metadata = swap.claimUid
+    ? await oldClaim(context, swap)
+    : (await readClaim(context, swap.source))?.metadata;
+  return metadata !== undefined && !metadata.deletionTimestamp;
 }
 
 /** Deletes the old PVCs and their pods. With several PVCs, a finalizer keeps any pod from starting until all have stopped. */
@@ -119,10 +148,10 @@ export const swapVolumes: ActionHandler<'swap-volumes'> = async (
   { swaps },
   context,
 ) => {
-  const claims = await Promise.all(swaps.map(it => oldClaim(context, it)));
-  const left = swaps.filter(
-    (_, index) => claims[index] && !claims[index].deletionTimestamp,
+  const untouched = await Promise.all(
+    swaps.map(it => isUntouched(context, it)),
   );
+  const left = swaps.filter((_, index) => untouched[index]);
   if (left.length === swaps.length) await requireSameSet(context);
   for (const swap of left) {
     if (await isPrepared(context, swap)) continue;
@@ -132,9 +161,10 @@ export const swapVolumes: ActionHandler<'swap-volumes'> = async (
       : new Error(why);
   }
   await keepTrying(context, async () => {
-    for (const swap of swaps.length > 1 ? left : [])
+    for (const swap of swaps) if (!swap.claimUid) await handOver(context, swap);
+    for (const swap of needsFinalizer(swaps) ? left : [])
       await setFinalizer(context, swap, true);
-    for (const { claim, claimUid } of left)
+    for (const { claim, claimUid } of left.filter(it => it.claimUid))
       await deleteIfExists(
         context,
         { resource: CLAIMS, name: claim },
@@ -144,7 +174,8 @@ export const swapVolumes: ActionHandler<'swap-volumes'> = async (
   await keepTrying(context, async () => {
     const running = new Set<string>();
     for (const swap of swaps)
-      if (await stopHolder(context, swap)) running.add(swap.pod);
+      for (const pod of podsOfSwap(swap))
+        if (await stopHolder(context, swap, pod)) running.add(pod);
     if (running.size > 0)
       throw new Error(`Waiting for ${[...running].join(', ')} to stop.`);
     for (const swap of swaps) await setFinalizer(context, swap, false);

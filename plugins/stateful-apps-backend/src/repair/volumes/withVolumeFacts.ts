@@ -3,28 +3,50 @@ import {
   cleanText,
   findOperation,
   isForwardOnly,
+  namedClaims,
   RepairRequest,
   RepairRun,
+  StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { listClaimUsers } from '../../watch/listClaimUsers';
-import { FleetWatcher } from '../../watch/types';
+import { ClusterStore, FleetWatcher } from '../../watch/types';
 import { PlanInputs } from '../PlanInputs';
 
 const MAX_MESSAGE_LENGTH = 300;
 
 /** A running operation asks every second. No precheck needs the pods once its PVC is on the way out, or back. */
 function needsClaimUsers(
-  { claims }: AppInputs,
+  { claims, statefulSet }: AppInputs,
   request: RepairRequest,
   run: RepairRun | undefined,
 ): boolean {
   if (!findOperation(request.repair)?.facts.includes('claimUsers'))
     return false;
+  // A new snapshot disturbs no other pod, and only a PVC that the pod template names can be another workload's.
+  if (request.repair === 'snapshot-volumes')
+    return !run?.steps[0].startedAt && namedClaims(statefulSet).length > 0;
   if (!('claim' in request)) return !run || !isForwardOnly(run);
   const claim = claims.find(({ name }) => name === request.claim);
   const isRescue = request.repair === 'rescue-claim';
   return claim !== undefined && isRescue === Boolean(claim.deletionTimestamp);
+}
+
+/** A StatefulSet uses its PVCs even while it has no pods. */
+function otherSetsUsing(
+  store: ClusterStore,
+  set: StatefulSetFacts,
+): Array<{ pod: string; claim: string }> {
+  return namedClaims(set).flatMap(claim =>
+    [...store.all('statefulsets')]
+      .filter(
+        it =>
+          it.namespace === set.namespace &&
+          it.uid !== set.uid &&
+          store.claimsNamedAfter(it).some(({ name }) => name === claim),
+      )
+      .map(({ name }) => ({ pod: `template of StatefulSet ${name}`, claim })),
+  );
 }
 
 /** Adds what volume operations must know about objects outside the app. */
@@ -37,10 +59,15 @@ export function withVolumeFacts(
 ): PlanInputs {
   return {
     async addTo(known, request, run) {
-      const inputs = await source.addTo(known, request);
-      const { ref } = inputs;
+      let inputs = await source.addTo(known, request);
+      const { ref, snapshots, statefulSet } = inputs;
+      const store = fleet.clusters().get(ref.cluster)?.watcher?.store;
+      const requested =
+        'snapshot' in request &&
+        store?.find('volumesnapshots', request.snapshot, ref.namespace);
+      if (requested && snapshots?.items.every(it => it.uid !== requested.uid))
+        inputs = { ...inputs, snapshots: { ...snapshots, requested } };
       if (findOperation(request.repair)?.facts.includes('storage')) {
-        const store = fleet.clusters().get(ref.cluster)?.watcher?.store;
         if (!store) return inputs;
         const claims = [...store.all('persistentvolumeclaims')].filter(
           ({ namespace }) => namespace === ref.namespace,
@@ -51,9 +78,12 @@ export function withVolumeFacts(
         return { ...inputs, storage: { claims, available } };
       }
       if (!needsClaimUsers(inputs, request, run)) return inputs;
-      const claimUsers = await listClaimUsers(gateway, ref).catch(error => ({
-        unknown: cleanText(error.message, MAX_MESSAGE_LENGTH),
-      }));
+      const claimUsers = await listClaimUsers(gateway, ref).then(
+        pods => [...pods, ...(store ? otherSetsUsing(store, statefulSet) : [])],
+        error => ({
+          unknown: cleanText(error.message, MAX_MESSAGE_LENGTH),
+        }),
+      );
       return { ...inputs, claimUsers };
     },
   };

@@ -1,20 +1,40 @@
 import {
   ClaimFacts,
   FactsByResource,
+  namedClaims,
+  originOfClaim,
   PersistentVolumeFacts,
   PodFacts,
-  RESOURCES,
-  VolumeSnapshotFacts,
   ResourceName,
+  RESOURCES,
   StatefulSetFacts,
+  VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import { compact } from '../../lib/compact';
 import { ClusterStore } from '../types';
 import { EventLog } from './EventLog';
 import { claimPrefixesOf, objectKey } from './keys';
-import { StoreIndexes } from './StoreIndexes';
+import { Index, stemKey, StoreIndexes } from './StoreIndexes';
 
 type Facts = FactsByResource[ResourceName];
+
+/** The objects that belong to the PVCs of a StatefulSet's templates, or to those that its pod template names. */
+function ofClaims<T extends { uid: string }>(
+  set: StatefulSetFacts,
+  index: Index<T>,
+  claimOf: (object: T) => string | undefined,
+): T[] {
+  return [
+    ...new Set([
+      ...claimPrefixesOf(set).flatMap(stem => index.get(stem)),
+      ...namedClaims(set).flatMap(name =>
+        index
+          .get(stemKey(set.namespace, name))
+          .filter(it => originOfClaim(claimOf(it)) === name),
+      ),
+    ]),
+  ];
+}
 
 /** Holds facts and nothing else; `applyEvent` decides what goes in and out. */
 export class DefaultClusterStore implements ClusterStore {
@@ -75,26 +95,16 @@ export class DefaultClusterStore implements ClusterStore {
     return this.indexes.revisionsByOwner.get(statefulSetUid);
   }
 
-  claimsNamedAfter(
-    set: Pick<StatefulSetFacts, 'namespace' | 'name' | 'claimTemplates'>,
-  ): ClaimFacts[] {
-    return claimPrefixesOf(set).flatMap(stem =>
-      this.indexes.claimsByStem.get(stem),
-    );
+  claimsNamedAfter(set: StatefulSetFacts): ClaimFacts[] {
+    return ofClaims(set, this.indexes.claimsByStem, it => it.name);
   }
 
-  volumesNamedAfter(
-    set: Pick<StatefulSetFacts, 'namespace' | 'name' | 'claimTemplates'>,
-  ): PersistentVolumeFacts[] {
-    return claimPrefixesOf(set).flatMap(stem =>
-      this.indexes.volumesByClaimStem.get(stem),
-    );
+  volumesNamedAfter(set: StatefulSetFacts): PersistentVolumeFacts[] {
+    return ofClaims(set, this.indexes.volumesByClaimStem, it => it.claim?.name);
   }
 
   snapshotsOf(set: StatefulSetFacts): VolumeSnapshotFacts[] {
-    return claimPrefixesOf(set).flatMap(stem =>
-      this.indexes.snapshotsByClaimStem.get(stem),
-    );
+    return ofClaims(set, this.indexes.snapshotsByClaimStem, it => it.claim);
   }
 
   attachmentsOf(persistentVolumeName: string) {

@@ -5,6 +5,7 @@ import {
   EndpointSliceFacts,
   FactsByResource,
   LABEL_HELD,
+  originOfClaim,
   parseAsideClaim,
   PersistentVolumeFacts,
   PodFacts,
@@ -113,20 +114,15 @@ export class StoreIndexes {
     objectKey(set.namespace, set.serviceName),
   ]);
   readonly setsByClaimStem = new Index<StatefulSetFacts>(claimPrefixesOf);
-  readonly claimsByStem = new Index<ClaimFacts>(claim => {
-    const stem = claimStem(claim.name);
-    return stem ? [objectKey(claim.namespace, stem)] : [];
-  });
-  readonly volumesByClaimStem = new Index<PersistentVolumeFacts>(volume => {
-    const { namespace, name = '' } = volume.claim ?? {};
-    const stem = claimStem(name);
-    return stem ? [objectKey(namespace, stem)] : [];
-  });
+  readonly claimsByStem = new Index<ClaimFacts>(({ namespace, name }) => [
+    stemKey(namespace, name),
+  ]);
+  readonly volumesByClaimStem = new Index<PersistentVolumeFacts>(({ claim }) =>
+    claim ? [stemKey(claim.namespace, claim.name)] : [],
+  );
   readonly snapshotsByClaimStem = new Index<VolumeSnapshotFacts>(
-    ({ namespace, claim = '' }) => {
-      const stem = !parseAsideClaim(claim) && claimStem(claim);
-      return stem ? [objectKey(namespace, stem)] : [];
-    },
+    ({ namespace, claim }) =>
+      claim && !parseAsideClaim(claim) ? [stemKey(namespace, claim)] : [],
   );
   readonly volumesByHost = new Index<PersistentVolumeFacts>(
     volume => volume.pinnedToNodes ?? [],
@@ -222,5 +218,10 @@ function claimKeys(
 
 /** `data-consul` of `data-consul-0`, also if a restore has set that PVC aside. `undefined` without an ordinal. */
 export function claimStem(name: string): string | undefined {
-  return /^(.+)-\d+$/.exec(parseAsideClaim(name)?.claim ?? name)?.[1];
+  return /^(.+)-\d+$/.exec(originOfClaim(name))?.[1];
+}
+
+/** A PVC without an ordinal has a key of its own, which no stem can equal. */
+export function stemKey(namespace: string | undefined, claim: string): string {
+  return objectKey(namespace, claimStem(claim) ?? `=${originOfClaim(claim)}`);
 }

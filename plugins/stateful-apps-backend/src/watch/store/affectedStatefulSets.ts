@@ -1,6 +1,8 @@
 import {
   FactsByResource,
   NodeFacts,
+  originOfClaim,
+  parseAsideClaim,
   PodFacts,
   ResourceName,
   StatefulSetFacts,
@@ -142,6 +144,9 @@ function byClaim(
   return [
     ...ownersOf(podsByClaim.get(key)),
     ...uidsOf(setsByClaim.get(key)),
+    ...(parseAsideClaim(name)
+      ? uidsOf(setsByClaim.get(objectKey(namespace, originOfClaim(name))))
+      : []),
     ...uidsOf(setsByClaimStem.get(stem)),
   ];
 }

@@ -406,6 +406,7 @@ export interface components {
             sentence?: string;
             canLose?: components["schemas"]["Count"];
             storage: components["schemas"]["Survival"];
+            hasSingleCopy?: true;
             snapshotAt?: string;
             usedPercent?: components["schemas"]["Count"];
             identities: string;
@@ -463,6 +464,7 @@ export interface components {
                 bytes?: number;
                 error?: string;
                 set?: string;
+                scheduledSet?: string;
                 deletionPolicy?: string;
                 isForeign?: true;
             }[];
@@ -658,6 +660,7 @@ export interface components {
             certificateExpiresAt?: components["schemas"]["Instant"];
             identities: components["schemas"]["IdentityView"][];
             otherMembers?: components["schemas"]["MemberView"][];
+            hasSingleCopy?: true;
             snapshots?: components["schemas"]["SnapshotsView"];
             leftoverClaims?: components["schemas"]["ClaimView"][];
             settings?: components["schemas"]["DetectedSetting"][];
@@ -674,7 +677,7 @@ export interface components {
                 low: components["schemas"]["Count"];
             };
         };
-        AdviceReason: "ManagedBySource" | "CertificateExpires" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "NoReadinessProbe" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
+        AdviceReason: "ManagedBySource" | "VolumeLost" | "CertificateExpires" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "NoReadinessProbe" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "SingleCopy" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
         AdviceItem: {
             reason: components["schemas"]["AdviceReason"];
             severity: "high" | "medium" | "low";
@@ -690,6 +693,7 @@ export interface components {
                 remakes: boolean;
             };
             commands?: string[];
+            requests?: components["schemas"]["RepairRequest"][];
             isDismissed?: true;
         };
         AdviceView: {
@@ -788,6 +792,12 @@ export interface components {
                 claims: (components["schemas"]["ClaimView"] & {
                     name: string;
                 })[];
+                snapshots?: {
+                    name: string;
+                    claim: string;
+                    takenAt?: string;
+                    bytes?: number;
+                }[];
                 warning: string;
                 command: string;
             }[];
@@ -859,7 +869,7 @@ export interface components {
             }[];
             refusedBy?: components["schemas"]["RepairGuard"];
             risks?: {
-                code: "EmptyDirCleared" | "ContainerDataLost" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged";
+                code: "EmptyDirCleared" | "ContainerDataLost" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers";
                 sentence: string;
                 isRequired?: true;
             }[];
@@ -1496,6 +1506,7 @@ export interface operations {
                 search?: string;
                 entityRef?: string;
                 dataAtRisk?: boolean;
+                singleCopy?: boolean;
                 noRecentBackup?: boolean;
                 sort?: "state" | "name" | "cluster" | "namespace" | "kind" | "replicas" | "canLose" | "storage" | "usage" | "backup" | "changed";
                 order?: "asc" | "desc";

@@ -3,6 +3,7 @@ import { AssessContext } from '../context';
 import { explainClaim } from './explainClaim';
 import { explainResize } from './explainResize';
 import { pinnedNodes } from './nodeAffinity';
+import { namedClaims } from './sharedVolumes';
 
 /** @internal */
 export function claimView(
@@ -72,7 +73,8 @@ export function leftoverClaims(context: AssessContext): ClaimView[] {
     .filter(
       claim =>
         !used.has(claim.name) &&
-        isOfSet(parseAsideClaim(claim.name)?.claim ?? claim.name),
+        (isOfSet(parseAsideClaim(claim.name)?.claim ?? claim.name) ||
+          namedClaims(set).includes(parseAsideClaim(claim.name)?.claim ?? '')),
     )
     .map(claim => ({
       ...claimView(context, claim),

@@ -5,7 +5,9 @@ import {
   DeletedSetView,
   parseAsideClaim,
   PersistentVolumeFacts,
+  VolumeSnapshotFacts,
 } from '../../model';
+import { LISTED, newestFirst } from './snapshots';
 
 /** `<template>-<StatefulSet>-<ordinal>`. */
 const CLAIM_NAME = /^[^-]+-(.+)-(?:0|[1-9]\d{0,9})$/;
@@ -22,7 +24,7 @@ const BY_ORDINAL = new Intl.Collator('en', { numeric: true });
  * @internal
  */
 export function setNameOfClaim(
-  { name, labels, owner }: ClaimFacts,
+  { name, labels, owner }: Pick<ClaimFacts, 'name' | 'labels' | 'owner'>,
   expected?: string,
 ): string | undefined {
   const aside = parseAsideClaim(name);
@@ -38,12 +40,14 @@ export function setNameOfClaim(
   return names.find(it => it === expected || isLabelled(it)) ?? longest;
 }
 
-/** Describes the PVCs of one deleted StatefulSet, which no pod mounts. @internal */
+/** Describes the PVCs of one deleted StatefulSet, which no pod mounts, and its snapshots. @internal */
 export function describeDeletedSet(
   ref: AppRef,
   claims: readonly ClaimFacts[],
   volumeOf: (name: string) => PersistentVolumeFacts | undefined,
+  snapshots: readonly VolumeSnapshotFacts[] = [],
 ): DeletedSetView {
+  const listed = newestFirst(snapshots).slice(0, LISTED);
   const sorted = [...claims].sort((a, b) => BY_ORDINAL.compare(a.name, b.name));
   return {
     ref,
@@ -64,5 +68,19 @@ export function describeDeletedSet(
     command: shellCommand`kubectl -n ${ref.namespace} delete pvc ${sorted.map(
       it => it.name,
     )}`,
+    ...(listed.length > 0 && {
+      snapshots: listed.map(({ name, claim = '', takenAt, restoreBytes }) => ({
+        name,
+        claim,
+        takenAt,
+        bytes: restoreBytes,
+      })),
+    }),
+    ...(claims.length === 0 && {
+      warning: `These VolumeSnapshots may be the last copy of the data of ${ref.name}. Deleting them destroys it, unless their deletionPolicy is Retain.`,
+      command: shellCommand`kubectl -n ${
+        ref.namespace
+      } delete volumesnapshot ${listed.map(it => it.name)}`,
+    }),
   };
 }

@@ -11,13 +11,44 @@ import {
   VolumeSnapshotFacts,
 } from '../../model';
 import { AssessContext } from '../context';
+import { namedClaims } from './sharedVolumes';
 
-/** A schedule can keep thousands, and every view carries the list. */
-const LISTED = 100;
+/** A schedule can keep thousands, and every view carries the list. @internal */
+export const LISTED = 100;
 
 /** The ordinal in the name of a replica's PVC. @internal */
 export function ordinalOfClaim(name: string): number {
   return Number(name.slice(name.lastIndexOf('-') + 1));
+}
+
+/** The replica that a PVC belongs to. One that the pod template names counts as the first replica's. @internal */
+export function replicaOfClaim(set: StatefulSetFacts, name: string): number {
+  return namedClaims(set).includes(name)
+    ? set.startOrdinal
+    : ordinalOfClaim(name);
+}
+
+/** The PVCs that the pod template names, and that a container can write to. @internal */
+export function writableNamedClaims(set: StatefulSetFacts): string[] {
+  return [...new Set(namedClaims(set))].filter(claim =>
+    set.templateVolumes.some(({ name, claimName }) => {
+      const mounts = set.templateMounts.filter(it => it.volume === name);
+      // A block device has no mount.
+      return (
+        claimName === claim &&
+        (mounts.length === 0 || mounts.some(it => !it.readOnly))
+      );
+    }),
+  );
+}
+
+/** The name by which a request restores a snapshot together with its set. @internal */
+export function setNameOf({
+  set,
+  scheduledSet,
+  name,
+}: Pick<SnapshotView, 'set' | 'scheduledSet' | 'name'>): string {
+  return set ?? scheduledSet ?? name;
 }
 
 /** The ordinals that snapshots apply to. An app that is scaled to zero still has its PVCs. @internal */
@@ -25,12 +56,11 @@ export function snapshotOrdinals(
   identities: ReadonlyArray<Pick<IdentityView, 'role' | 'ordinal'>>,
   leftovers: readonly ClaimView[],
 ): number[] {
-  const ordinals =
-    identities.length > 0
-      ? identities.flatMap(it => (it.role === 'replica' ? it.ordinal : []))
-      : leftovers.flatMap(({ name }) =>
-          parseAsideClaim(name) ? [] : ordinalOfClaim(name),
-        );
+  const ordinals = identities.some(it => it.role === 'replica')
+    ? identities.flatMap(it => (it.role === 'replica' ? it.ordinal : []))
+    : leftovers.flatMap(({ name }) =>
+        parseAsideClaim(name) ? [] : ordinalOfClaim(name),
+      );
   return [...new Set(ordinals)];
 }
 
@@ -45,6 +75,35 @@ export function isOfEarlierApp(
   return appUid
     ? appUid !== appUidOf(set)
     : Date.parse(creationTimestamp) < Date.parse(set.creationTimestamp ?? '');
+}
+
+/** Whether a snapshot or a replaced volume is from an earlier app that is not known to have had this app's owners. @internal */
+export function isForeign(
+  { set, inputs }: AssessContext,
+  source: VolumeSnapshotFacts | ClaimFacts,
+): boolean {
+  return (
+    isOfEarlierApp(set, source) &&
+    !inputs.snapshots?.inherited?.includes(source.uid)
+  );
+}
+
+/** @internal */
+export function newestFirst(
+  items: readonly VolumeSnapshotFacts[],
+): VolumeSnapshotFacts[] {
+  return [...items].sort(
+    (a, b) =>
+      (b.takenAt ?? '').localeCompare(a.takenAt ?? '') ||
+      a.name.localeCompare(b.name),
+  );
+}
+
+/** The snapshots that the app's owner can restore now, newest first. @internal */
+export function usableSnapshots(context: AssessContext): VolumeSnapshotFacts[] {
+  return newestFirst(context.inputs.snapshots?.items ?? []).filter(
+    it => it.isReady && !it.deletionTimestamp && !isForeign(context, it),
+  );
 }
 
 /**
@@ -92,23 +151,25 @@ export function whyNeverRestored({
 }
 
 function snapshotView(
-  { set, inputs }: AssessContext,
+  context: AssessContext,
   facts: VolumeSnapshotFacts,
 ): SnapshotView {
+  const { set, inputs } = context;
   const { name, claim = '', takenAt, isReady, className } = facts;
   const state = isReady ? 'ready' : 'pending';
   return {
     name,
     claim,
-    ordinal: ordinalOfClaim(claim),
+    ordinal: replicaOfClaim(set, claim),
     state: facts.deletionTimestamp ? 'deleting' : state,
     takenAt,
     bytes: facts.restoreBytes,
     error: isReady ? undefined : facts.error,
     set: facts.set,
+    scheduledSet: facts.scheduledSet,
     deletionPolicy: inputs.snapshots?.classes?.find(it => it.name === className)
       ?.deletionPolicy,
-    ...(isOfEarlierApp(set, facts) && { isForeign: true }),
+    ...(isForeign(context, facts) && { isForeign: true }),
   };
 }
 
@@ -117,31 +178,30 @@ export function snapshotsView(
   context: AssessContext,
 ): SnapshotsView | undefined {
   const { set, inputs } = context;
-  if (!inputs.snapshots || set.claimTemplates.length === 0) return undefined;
+  const named = writableNamedClaims(set);
+  if (!inputs.snapshots || set.claimTemplates.length + named.length === 0)
+    return undefined;
   const { items, unreadable } = inputs.snapshots;
   if (set.app.kind === 'consul' && items.length === 0) return undefined;
-  const unavailable =
-    unreadable ??
-    context.slots
-      .flatMap(slot =>
-        set.claimTemplates.flatMap(
-          ({ name }) => context.claims.get(`${name}-${slot.name}`) ?? [],
-        ),
-      )
-      .map(claim => snapshotClassFor(context, claim).missing)
-      .find(Boolean);
-  const newest = [...items].sort(
-    (a, b) =>
-      (b.takenAt ?? '').localeCompare(a.takenAt ?? '') ||
-      a.name.localeCompare(b.name),
-  );
+  const names =
+    set.claimTemplates.length > 0
+      ? context.slots.flatMap(slot =>
+          set.claimTemplates.map(({ name }) => `${name}-${slot.name}`),
+        )
+      : named;
+  const missing = names
+    .flatMap(name => context.claims.get(name) ?? [])
+    .map(claim => snapshotClassFor(context, claim).missing);
+  // A set can leave out a PVC that the pod template names.
+  const isPossible = names === named && missing.includes(undefined);
+  const unavailable = unreadable ?? (!isPossible && missing.find(Boolean));
   return {
-    items: newest.slice(0, LISTED).map(it => snapshotView(context, it)),
+    items: newestFirst(items)
+      .slice(0, LISTED)
+      .map(it => snapshotView(context, it)),
     ...(items.length > LISTED && { omitted: items.length - LISTED }),
     ...(unavailable && { unavailable }),
-    newestAt: newest.find(
-      it => it.isReady && !it.deletionTimestamp && !isOfEarlierApp(set, it),
-    )?.takenAt,
+    newestAt: usableSnapshots(context)[0]?.takenAt,
     notRestored: whyNeverRestored(set),
   };
 }

@@ -45,7 +45,7 @@ function projectPodConditions(
  *
  * @internal
  */
-function projectTolerations(value: unknown): TolerationFacts[] {
+export function projectTolerations(value: unknown): TolerationFacts[] {
   const tolerations: TolerationFacts[] = [];
   for (const item of asList(value, 64)) {
     const toleration = asRecord(item);

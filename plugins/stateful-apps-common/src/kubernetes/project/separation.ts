@@ -1,7 +1,10 @@
 import { asList, asName, asRecord } from '../../lib/json';
 import { matchesLabels } from '../../lib/labels';
-import { SeparationFacts } from '../../model';
-import { projectNames, projectSelector } from './metadata';
+import { SchedulingFacts, SeparationFacts } from '../../model';
+import { parseQuantity } from '../parseQuantity';
+import { projectLabels, projectNames, projectSelector } from './metadata';
+
+const MAX_SCHEDULING_LENGTH = 32_768;
 
 /** The namespace and labels of a StatefulSet's pods. */
 interface OwnPods {
@@ -66,4 +69,47 @@ export function projectSeparation(
     add(term, { by: 'topologySpreadConstraints', required: strict });
   }
   return { rules, requiredTerms: required.length };
+}
+
+/** What a pod needs to be scheduled like those of a pod spec. @internal */
+export function projectScheduling(
+  podSpec: Record<string, unknown> | undefined,
+  pods: OwnPods,
+): SchedulingFacts | undefined {
+  const records = (list: unknown) =>
+    asList(list, 64)
+      .map(asRecord)
+      .filter(it => it !== undefined);
+  const required = (kind: string) =>
+    asRecord(asRecord(podSpec?.affinity)?.[kind])
+      ?.requiredDuringSchedulingIgnoredDuringExecution;
+  const requested = (resource: string) =>
+    records(podSpec?.containers).reduce((sum, { resources }) => {
+      const { requests, limits } = asRecord(resources) ?? {};
+      return (
+        sum +
+        (parseQuantity(
+          asRecord(requests)?.[resource] ?? asRecord(limits)?.[resource],
+        ) ?? 0)
+      );
+    }, 0);
+  const scheduler = asName(podSpec?.schedulerName, 253);
+  const entries = Object.entries({
+    nodeSelector: projectLabels(podSpec?.nodeSelector),
+    tolerations: records(podSpec?.tolerations),
+    nodeTerms: records(asRecord(required('nodeAffinity'))?.nodeSelectorTerms),
+    antiAffinityTerms: records(required('podAntiAffinity')),
+    affinityTerms: records(required('podAffinity')).filter(
+      it => !selectsOwn(it, pods),
+    ),
+    schedulerName: scheduler === 'default-scheduler' ? undefined : scheduler,
+    cpu: requested('cpu'),
+    memory: requested('memory'),
+  } satisfies SchedulingFacts).filter(([, value]) =>
+    typeof value === 'object' ? Object.keys(value).length > 0 : value,
+  );
+  return entries.length > 0 &&
+    JSON.stringify(entries).length <= MAX_SCHEDULING_LENGTH
+    ? Object.fromEntries(entries)
+    : undefined;
 }

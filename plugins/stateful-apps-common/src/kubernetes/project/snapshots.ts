@@ -1,11 +1,22 @@
 import { asName, asRecord, asText, asTimestamp } from '../../lib/json';
 import {
+  ClaimFacts,
   SNAPSHOT_KEYS,
   VolumeSnapshotClassFacts,
   VolumeSnapshotFacts,
 } from '../../model';
 import { projectMeta } from './metadata';
-import { projectBytes } from './storage';
+import { projectBytes, projectClaim } from './storage';
+
+function projectSavedClaim(text: unknown): ClaimFacts | undefined {
+  try {
+    return typeof text === 'string'
+      ? projectClaim(JSON.parse(text))
+      : undefined;
+  } catch {
+    return undefined;
+  }
+}
 
 /** Projects a VolumeSnapshot. @internal */
 export function projectVolumeSnapshot(
@@ -16,6 +27,12 @@ export function projectVolumeSnapshot(
   const spec = asRecord(meta.object.spec);
   const status = asRecord(meta.object.status);
   const annotations = asRecord(meta.metadata.annotations);
+  const [schedule, when] = ['schedule', 'when'].map(key =>
+    asName(
+      asRecord(meta.metadata.labels)?.[`snapscheduler.backube/${key}`],
+      63,
+    ),
+  );
   return {
     ...meta.facts,
     claim: asName(asRecord(spec?.source)?.persistentVolumeClaimName, 253),
@@ -26,6 +43,10 @@ export function projectVolumeSnapshot(
     error: asText(asRecord(status?.error)?.message, 256),
     set: asName(annotations?.[SNAPSHOT_KEYS.set], 63),
     appUid: asName(annotations?.[SNAPSHOT_KEYS.appUid], 128),
+    revision: asName(annotations?.[SNAPSHOT_KEYS.revision], 253),
+    savedClaim: projectSavedClaim(annotations?.[SNAPSHOT_KEYS.claim]),
+    ...(schedule && when && { scheduledSet: `${schedule}-${when}` }),
+    ...(asTimestamp(status?.creationTime) && { isCut: true }),
   };
 }
 

@@ -31,7 +31,7 @@ import {
   projectSelector,
 } from './metadata';
 import { projectMounts, projectVolumes } from './podVolumes';
-import { projectSeparation } from './separation';
+import { projectScheduling, projectSeparation } from './separation';
 import { projectBytes } from './storage';
 
 /** Projects one entry of `.spec.volumeClaimTemplates`. @internal */
@@ -225,6 +225,10 @@ export function projectStatefulSet(
       30,
     ),
     separation: projectSeparation(podSpec, {
+      namespace: meta.facts.namespace,
+      labels: templateLabels,
+    }),
+    scheduling: projectScheduling(podSpec, {
       namespace: meta.facts.namespace,
       labels: templateLabels,
     }),

@@ -57,6 +57,9 @@ function projectResize(raw: unknown): ClaimResizeFacts | undefined {
   return conditions.length > 0 ? { conditions } : undefined;
 }
 
+const OWNER_ANNOTATION =
+  /^(?:[^/]+\.)?(?:helm\.sh|argoproj\.io|fluxcd\.io|config\.k8s\.io)\/|^kapp\.k14s\.io\/(?!original)/;
+
 const PHASES = ['Pending', 'Bound', 'Lost'] as const;
 
 /** Projects a PersistentVolumeClaim. @internal */
@@ -77,6 +80,14 @@ export function projectClaim(raw: unknown): ClaimFacts | undefined {
     accept: key => key.startsWith('stateful-apps.io/'),
   });
   if (Object.keys(annotations).length > 0) facts.annotations = annotations;
+  const ofOwner = asTextMap(meta.metadata.annotations, {
+    entries: 16,
+    valueLength: 1024,
+    accept: key => OWNER_ANNOTATION.test(key),
+  });
+  if (Object.keys(ofOwner).length > 0) facts.ownerAnnotations = ofOwner;
+  if (spec?.dataSourceRef ?? spec?.dataSource) facts.hasDataSource = true;
+  if (spec?.volumeMode === 'Block') facts.volumeMode = 'Block';
   const owner = projectOwner(meta.metadata);
   if (owner) facts.owner = owner;
   const finalizers = projectFinalizers(meta.metadata);

@@ -18,6 +18,8 @@ export interface Round {
   isForced: boolean;
   /** Whether the StatefulSet controller replaces the pods in a rolling update. */
   isRolling: boolean;
+  /** Whether the pods return on restored volumes, which may be on other nodes. */
+  isRestore?: boolean;
   /** Whether only containers restart. */
   isInPlace: boolean;
   /** The new replica count. */
@@ -84,6 +86,7 @@ export function roundsOf(
         round.stopped = withSlots(context, round.stopped, effect.ordinals);
         round.isForced ||= effect.isForced ?? false;
         round.isRolling ||= effect.isRolling ?? false;
+        round.isRestore ||= effect.isRestore;
         break;
       case 'starts-pods':
         round.started = withSlots(context, round.started, effect.ordinals);

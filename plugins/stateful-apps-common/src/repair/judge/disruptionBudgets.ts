@@ -7,7 +7,12 @@ import { isUnpaced, permanentLimit } from '../../assess/workload';
 import { listFirst, listNames } from '../../lib/format';
 import { matchesLabels } from '../../lib/labels';
 import { shellCommand } from '../../lib/shell';
-import { DisruptionBudgetFacts, GuardResult, RepairStep } from '../../model';
+import {
+  DisruptionBudgetFacts,
+  GuardResult,
+  RepairRisk,
+  RepairStep,
+} from '../../model';
 import { Finding, isUp, JudgedApp, Round } from './Round';
 
 /** A PDB counts only ready pods, and a server that is down has nothing left to protect. */
@@ -34,6 +39,44 @@ function neededFrom(
   return replicas === undefined || isAbsolute ? covered : 0;
 }
 
+/** Restoring all replicas is an outage that the owner chooses, like scaling to zero. */
+function isPlannedOutage(
+  { context }: JudgedApp,
+  { isRestore, stopped }: Round,
+): boolean {
+  return (
+    isRestore === true &&
+    context.slots.every(
+      slot =>
+        slot.role !== 'replica' ||
+        stopped.some(it => it.ordinal === slot.ordinal),
+    )
+  );
+}
+
+/** The PDBs that a planned outage exceeds. @internal */
+export function disruptionBudgetRisk(
+  app: JudgedApp,
+  rounds: readonly Round[],
+): Omit<RepairRisk, 'code'> | undefined {
+  const slots = rounds
+    .flatMap(round => (isPlannedOutage(app, round) ? round.stopped : []))
+    .filter(slot => isProtected(app, slot));
+  const exceeded = app.context.inputs.disruptionBudgets.filter(
+    budget =>
+      slots.filter(slot => budgetsOf(app, slot).includes(budget)).length >
+      budget.disruptionsAllowed,
+  );
+  return exceeded.length > 0
+    ? {
+        sentence: `All replicas stop together, which PodDisruptionBudget ${listNames(
+          exceeded.map(it => it.name),
+        )} does not allow. The app is down until they are ready again. The PDB is not changed.`,
+        isRequired: true,
+      }
+    : undefined;
+}
+
 function whyRefused(app: JudgedApp, round: Round): string | undefined {
   const slots = round.stopped.filter(slot => isProtected(app, slot));
   for (const budget of app.context.inputs.disruptionBudgets) {
@@ -51,7 +94,7 @@ function whyRefused(app: JudgedApp, round: Round): string | undefined {
       return `PodDisruptionBudget ${budget.name} never allows a disruption (${limit}), even if all pods are ready. Change it to maxUnavailable: 1, or remove it.${chart}`;
     }
     if (round.keptClaims.length > 0 && needed > 1) {
-      return `PodDisruptionBudget ${budget.name} does not allow stopping ${needed} pods together. Relax it until the restore is done or, if the replicas are independent, restore them one by one.`;
+      return `PodDisruptionBudget ${budget.name} does not allow stopping ${needed} pods together. Choose a set that has all replicas or, if the replicas are independent, restore them one by one.`;
     }
     const hasUnready =
       app.context.slots.some(({ pod }) => !pod || !isReady(pod)) ||
@@ -89,7 +132,9 @@ export function checkDisruptionBudgets(
   allRounds: readonly Round[],
 ): Finding {
   const { context } = app;
-  const rounds = allRounds.filter(({ isForced }) => !isForced);
+  const rounds = allRounds.filter(
+    it => !it.isForced && !isPlannedOutage(app, it),
+  );
   const slots = rounds.flatMap(({ stopped }) =>
     stopped.filter(slot => isProtected(app, slot)),
   );

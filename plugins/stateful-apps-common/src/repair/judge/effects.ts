@@ -1,11 +1,11 @@
 import { AssessContext } from '../../assess/context';
-import { RepairAction } from '../../model';
+import { podsOfSwap, RepairAction } from '../../model';
 
 /**
  * What an action does to an app's pods and data.
  *
  * - `stops-pods`: running pods terminate. With `isRolling`, the StatefulSet
- * controller stops them.
+ * controller stops them. With `isRestore`, they return on other volumes.
  * - `starts-pods`: new pods start, from `revision` if the action changes the
  * pod template. With `isInPlace`, only containers restart.
  * - `sets-template`: all later pods start from `revision`, but none stops for it.
@@ -23,6 +23,7 @@ export type Effect =
       ordinals: number[];
       isForced?: boolean;
       isRolling?: boolean;
+      isRestore?: boolean;
     }
   | {
       type: 'starts-pods';
@@ -117,11 +118,17 @@ const EFFECTS: { [T in RepairAction['type']]: EffectsOf<T> } = {
     replacesPods ? [{ type: 'sets-template', revision: NEW_REVISION }] : [],
   'reserve-volumes': ({ swaps }) =>
     swaps.map(({ claim }) => ({ type: 'keeps-volume', claim })),
-  'swap-volumes': ({ swaps }, context) => [
-    ...swaps.map(({ claim }): Effect => ({ type: 'deletes-claim', claim })),
-    { type: 'stops-pods', ordinals: ordinalsOf(context, swaps) },
-    { type: 'starts-pods', ordinals: ordinalsOf(context, swaps) },
-  ],
+  'swap-volumes': ({ swaps }, context) => {
+    const ordinals = ordinalsOf(
+      context,
+      swaps.flatMap(podsOfSwap).map(pod => ({ pod })),
+    );
+    return [
+      ...swaps.map(({ claim }): Effect => ({ type: 'deletes-claim', claim })),
+      { type: 'stops-pods', ordinals, isRestore: true },
+      { type: 'starts-pods', ordinals },
+    ];
+  },
   'take-snapshots': none,
   'delete-snapshots': none,
   'stage-volumes': none,

@@ -1,12 +1,13 @@
 import { evidence } from '../../assess/checks/check';
 import { isDataInferred } from '../../assess/volumes/volumeViews';
+import { takesPods } from '../../assess/placement';
 import { isOpaque } from '../../assess/workload';
 import { answerQuestion, runQuestion } from '../../forecast/forecast';
 import { createForecastCase, ForecastCase } from '../../forecast/ForecastCase';
 import { Forecast, ForecastQuestion, GuardResult } from '../../model';
 import { listServersCommand } from '../operations/guards';
 import { OperationCase } from '../operations/OperationCase';
-import { withoutDoubtfulLosses } from './clearedVolumes';
+import { volumesClearedWith, withoutDoubtfulLosses } from './clearedVolumes';
 import { emptiedReplicas } from './copies';
 import {
   describeObstacles,
@@ -119,6 +120,22 @@ function withClaimsOf(subject: ForecastCase, round: Round): ForecastCase {
   return { ...rescued, context: { ...rescued.context, set, claims } };
 }
 
+/**
+ * Whether a restore brings a replica back or takes it to another node. A forecast
+ * would keep it on its old volume, so it applies only if data outside PVCs is at stake.
+ */
+function movesReplicas(app: ForecastCase, { stopped }: Round): boolean {
+  const up = stopped.filter(slot => isUp(app, slot));
+  const staying = up.filter(({ pod }) => {
+    const node = app.context.nodes.get(pod?.nodeName ?? '');
+    return node && takesPods(node);
+  });
+  return (
+    staying.length < stopped.length &&
+    !volumesClearedWith(app, up).some(it => it.holdsData)
+  );
+}
+
 function checkRound(
   subject: OperationCase,
   round: Round,
@@ -149,6 +166,7 @@ function checkRound(
   );
   if (isFree && !app.members) return undefined;
   const ordinals = stopped.map(({ ordinal }) => ordinal);
+  if (round.isRestore && movesReplicas(app, round)) return undefined;
   const atOnce = forecastGuard(app, { type: 'delete-pods', ordinals });
   // A rollback replaces only some pods. If they cannot all stop at once, a
   // rolling update may still pass.

@@ -1,3 +1,4 @@
+import { orderedStartWarning } from '../../assess/checks/identity/orderedStart';
 import { updatesAtOnce } from '../../assess/rollout';
 import { apparentQuorum, isOpaque } from '../../assess/workload';
 import { RepairRisk } from '../../model';
@@ -35,7 +36,11 @@ export function majorityRisk(
       return {
         sentence:
           replicas === 0
-            ? `${quorum.because}. All of them stop, and may need a manual recovery to form a majority again.`
+            ? `${
+                quorum.because
+              }. All of them stop, and may need a manual recovery to form a majority again. ${
+                orderedStartWarning(set) ?? ''
+              }`.trim()
             : `${quorum.because}. Scaling removes the majority. ${left} ${fix}`,
         isRequired: true,
       };

@@ -11,6 +11,7 @@ import {
   scratchHint,
   volumesClearedWith,
 } from './clearedVolumes';
+import { disruptionBudgetRisk } from './disruptionBudgets';
 import { downgradeRisk } from './downgrade';
 import { autoscalerRisk, fieldManagerRisk } from './fieldOwners';
 import { gossipKeyRisk } from './gossipKey';
@@ -164,7 +165,11 @@ const pendingRevision: RiskCheck = (subject, rounds) => {
 /** The other risks depend on the snapshot, so the plan of a restore derives them. */
 type JudgedRisk = Exclude<
   RepairRiskCode,
-  'LowMemory' | 'PartialRestore' | 'RestoredFilesChanged'
+  | 'LowMemory'
+  | 'PartialRestore'
+  | 'RestoredFilesChanged'
+  | 'OrderedStart'
+  | 'AttributesClassDiffers'
 >;
 
 const CHECKS: Record<JudgedRisk, RiskCheck> = {
@@ -178,6 +183,7 @@ const CHECKS: Record<JudgedRisk, RiskCheck> = {
   Autoscaled: autoscalerRisk,
   GossipKeyUnverified: gossipKeyRisk,
   ConsulDowngrade: downgradeRisk,
+  DisruptionBudgetExceeded: disruptionBudgetRisk,
 };
 
 /** Callers that predate `acceptsRisks` could neither clear such an app's emptyDir nor restart it under `OnDelete`. */

@@ -12,7 +12,10 @@ import { podOf } from './targets';
  * An unreachable node may still run the pod, so an operator must confirm that
  * its host is off.
  */
-function isOff({ context }: OperationCase, { uid, nodeName = '' }: PodFacts) {
+export function hostOffGuard(
+  { context }: OperationCase,
+  { uid, nodeName = '' }: PodFacts,
+): GuardResult {
   const command = shellCommand`kubectl get node ${nodeName}`;
   if (!isLive(context, 'nodes')) {
     return failedGuard(
@@ -111,7 +114,7 @@ export function planReleasePod(
   const canBecomeHealthy =
     !subject.consul?.quorumLost && !isAnotherHeld(subject, pod);
   return {
-    guards: [isOff(subject, pod)],
+    guards: [hostOffGuard(subject, pod)],
     why: `Kubernetes does not recreate ${name} until its node confirms that the pod has stopped, and ${nodeName} never will.`,
     ...(loss && { loss }),
     untouched: [

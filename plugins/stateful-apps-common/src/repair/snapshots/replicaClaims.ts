@@ -1,7 +1,10 @@
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { identityAt } from '../../assess/contextQueries';
 import { leftoverClaims } from '../../assess/volumes/claimViews';
-import { snapshotOrdinals } from '../../assess/volumes/snapshots';
+import {
+  snapshotOrdinals,
+  writableNamedClaims,
+} from '../../assess/volumes/snapshots';
 import { shellCommand } from '../../lib/shell';
 import {
   ClaimFacts,
@@ -10,13 +13,18 @@ import {
   VolumeSnapshotFacts,
 } from '../../model';
 import { OperationCase } from '../operations/OperationCase';
-import { storageGuard, unreadGuard } from '../volumes/claimGuards';
+import { mountedGuard, storageGuard } from '../volumes/claimGuards';
 
-/** A bound PVC of a replica, with the template that it comes from. */
+/** A PVC that a replica mounts, whether or not it exists. */
 export interface ReplicaClaim {
+  name: string;
+  /** The name of the pod's volume. */
+  volume: string;
+  /** The first replica that mounts it. */
   slot: IdentitySlot;
-  claim: ClaimFacts;
-  template: ClaimTemplateFacts;
+  claim?: ClaimFacts;
+  /** Absent if the pod template names the PVC, so that all replicas mount it. */
+  template?: ClaimTemplateFacts;
 }
 
 /** @returns the app's VolumeSnapshots, or an unknown precheck that says what is missing. */
@@ -33,59 +41,75 @@ export function knownSnapshots(
       );
 }
 
-/** The app's replicas or, if it is scaled to zero, those that left their PVCs. */
-export function replicasOf(context: AssessContext): IdentitySlot[] {
-  return snapshotOrdinals(context.slots, leftoverClaims(context)).map(ordinal =>
-    identityAt(context, ordinal),
-  );
+/**
+ * The app's replicas or, if it is scaled to zero, those that left their PVCs.
+ *
+ * @param known - Further ordinals that an app at zero is known to have had.
+ */
+export function replicasOf(
+  context: AssessContext,
+  known: readonly number[] = [],
+): IdentitySlot[] {
+  const { set, slots } = context;
+  const ordinals = snapshotOrdinals(slots, leftoverClaims(context));
+  if (set.replicas === 0) ordinals.push(...known);
+  if (ordinals.length === 0) ordinals.push(set.startOrdinal);
+  return [...new Set(ordinals)]
+    .sort((a, b) => a - b)
+    .map(ordinal => identityAt(context, ordinal));
 }
 
-/**
- * The PVCs of all replicas, or of one.
- *
- * @param only - The name of the only PVC to return.
- * @returns a failed precheck unless each is bound, and not being deleted.
- */
+/** The PVCs of these replicas, followed by those that the pod template names. */
 export function replicaClaims(
+  { set, claims }: AssessContext,
+  slots: readonly IdentitySlot[],
+): ReplicaClaim[] {
+  return [
+    ...slots.flatMap(slot =>
+      set.claimTemplates.map(template => ({
+        name: `${template.name}-${slot.name}`,
+        volume: template.name,
+        slot,
+        template,
+      })),
+    ),
+    ...writableNamedClaims(set).map(name => ({
+      name,
+      volume: set.templateVolumes.find(it => it.claimName === name)!.name,
+      slot: slots[0],
+    })),
+  ].map(it => ({ ...it, claim: claims.get(it.name) }));
+}
+
+/** Why a PVC that the pod template names is not this app's alone. */
+export function whyShared(
   subject: OperationCase,
-  ordinal: number | undefined,
-  only?: string,
-): ReplicaClaim[] | GuardResult {
-  const { set, claims } = subject.context;
-  const refuse = (why: string) => storageGuard(subject, 'fail', why);
-  if (set.claimTemplates.length === 0)
-    return refuse(
-      `${set.name} has no volumeClaimTemplates, so its replicas have no PVCs of their own.`,
-    );
-  const unread = unreadGuard(subject, 'persistentvolumeclaims');
-  if (unread) return unread;
-  const chosen = replicasOf(subject.context).filter(
-    it => (ordinal ?? it.ordinal) === it.ordinal,
-  );
-  if (chosen.length === 0)
-    return refuse(
-      `${set.name} has no replica${
-        ordinal === undefined ? 's' : ` ${ordinal}`
-      }. Scale it up first.`,
-    );
-  const found: ReplicaClaim[] = [];
-  for (const slot of chosen) {
-    for (const template of set.claimTemplates) {
-      const name = `${template.name}-${slot.name}`;
-      if (only && only !== name) continue;
-      const claim = claims.get(name);
-      if (claim?.deletionTimestamp)
-        return refuse(
-          `PVC ${name} is Terminating. Keep its data with rescue-claim first.`,
-        );
-      if (claim?.phase !== 'Bound')
-        return refuse(
-          `PVC ${name} has no volume. Wait until it is bound. If its volume is lost, block client traffic and run recreate-claim first, which starts the replica empty.`,
-        );
-      found.push({ slot, claim, template });
-    }
-  }
-  return found;
+  { name, template }: ReplicaClaim,
+): string | undefined {
+  const own = subject.context.slots.map(it => it.name);
+  return template ? undefined : mountedGuard(subject, [name], own)?.sentence;
+}
+
+/** Refuses a PVC that exists only as long as its pod. */
+export function terminatingGuard(
+  subject: OperationCase,
+  claims: readonly ReplicaClaim[],
+): GuardResult | undefined {
+  const found = claims.find(it => it.claim?.deletionTimestamp);
+  if (!found) return undefined;
+  const { name, template } = found;
+  return {
+    ...storageGuard(
+      subject,
+      'fail',
+      `PVC ${name} is Terminating. ${
+        template
+          ? 'Keep its data with rescue-claim first.'
+          : 'Copy its data out of the pod first. Deleting the pod then destroys that data, and you can restore a snapshot.'
+      }`,
+    ),
+    ...(template && { next: [{ repair: 'rescue-claim', claim: name }] }),
+  };
 }
 
 /** A command that creates an object from its manifest. */

@@ -1,64 +1,117 @@
 import { LABEL_MANAGED_BY, MANAGED_BY } from '../../annotations';
+import { orderedStartWarning } from '../../assess/checks/identity/orderedStart';
 import { AssessContext } from '../../assess/context';
-import { RepairRisk } from '../../model';
-import { replicasOf } from './replicaClaims';
-import { RestoreTarget } from './restoreSources';
+import { isOfEarlierApp } from '../../assess/volumes/snapshots';
+import { listNames } from '../../lib/format';
+import { RepairRisk, RepairRiskCode, VolumeSwap } from '../../model';
+import { ReplicaClaim } from './replicaClaims';
+import { RestoreScope } from './restoreScope';
+import { RestoreSource } from './restoreSources';
+
+/** How long after its StatefulSet the other objects of a manifest may appear. */
+const APPLY_MS = 10_000;
+
+type Sentences = Array<string | false | undefined>;
 
 /** Replicas or volumes that go back in time without the others. */
-export function partialRestoreRisk(
-  context: AssessContext,
-  targets: readonly RestoreTarget[],
-): RepairRisk[] {
-  const { set } = context;
+function partialRestore(
+  { set }: AssessContext,
+  { targets, untouched, lacking }: RestoreScope,
+): Sentences {
   const pods = new Set(targets.map(({ slot }) => slot.name));
   const areIndependent =
     set.app.kind === 'web' ||
     set.workload?.image?.replication === 'independent';
-  const sentence = [
-    pods.size < replicasOf(context).length &&
+  const names = (claims: readonly ReplicaClaim[]) =>
+    listNames(claims.map(it => it.name));
+  const empty = untouched.filter(
+    it =>
+      it.template &&
+      !it.claim?.volumeName &&
+      (set.replicas === 0 || lacking.includes(it)),
+  );
+  return [
+    lacking.length > 0 && `The set has no snapshot of PVC ${names(lacking)}.`,
+    empty.length > 0 &&
+      `PVC ${names(empty)} has no volume and is not restored, so ${listNames([
+        ...new Set(empty.map(it => it.slot.name)),
+      ])} starts empty.`,
+    untouched.some(it => it.template && !pods.has(it.slot.name)) &&
       !areIndependent &&
-      `Only ${[
-        ...pods,
-      ].join()} goes back in time. Unless the replicas are independent, it may corrupt the others or be overwritten by them.`,
-    targets.length < pods.size * set.claimTemplates.length &&
-      `Only PVC ${targets[0].claim.name} is restored, and may not match the replica's other volumes.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
-  return sentence
-    ? [{ code: 'PartialRestore', sentence, isRequired: true }]
-    : [];
+      `Only ${listNames([...pods])} ${
+        pods.size > 1 ? 'go' : 'goes'
+      } back in time. Unless the replicas are independent, the old data may corrupt the others or be overwritten by them.`,
+    untouched.some(it => !it.template || pods.has(it.slot.name)) &&
+      `Only PVC ${names(
+        targets,
+      )} is restored, and may not match the replica's other volumes.`,
+  ];
+}
+
+/** Whether the pods would start with another template or configuration than the data was saved with. */
+function hasChangedSince(
+  { set, inputs }: AssessContext,
+  { takenAt = '', snapshot, aside }: RestoreSource,
+): boolean {
+  // Applying a deleted app again recreates all its objects, which shows no change.
+  const since = isOfEarlierApp(set, snapshot ?? aside!)
+    ? Date.parse(set.creationTimestamp ?? '') + APPLY_MS
+    : Date.parse(takenAt);
+  const isNewer = (at = '') => Date.parse(at) > since;
+  const { updateRevision } = set.status;
+  const isOtherTemplate = snapshot?.revision
+    ? snapshot.revision !== updateRevision
+    : inputs.controllerRevisions.some(
+        it => it.name === updateRevision && isNewer(it.creationTimestamp),
+      );
+  return (
+    isOtherTemplate ||
+    (inputs.podStart?.objects ?? []).some(it => isNewer(it.changedAt))
+  );
 }
 
 /** What writes to the restored files when the pod starts. */
-export function startupRisk(
-  { set, inputs }: AssessContext,
-  targets: readonly RestoreTarget[],
-): RepairRisk[] {
-  const takenAt = Math.min(
-    ...targets.map(it => Date.parse(it.source.takenAt ?? '')),
-  );
-  const isNewer = (at = '') => Date.parse(at) > takenAt;
-  const isRewritten = targets.some(it =>
-    set.initVolumes?.includes(it.template.name),
-  );
+function changedFiles(
+  context: AssessContext,
+  { targets }: RestoreScope,
+): Sentences {
+  const { set } = context;
+  const isRewritten = targets.some(it => set.initVolumes?.includes(it.volume));
   // A created nginx rewrites its pages only if their source has changed.
   const isCreated = set.labels[LABEL_MANAGED_BY] === MANAGED_BY;
-  const hasChanged =
-    inputs.controllerRevisions.some(
-      it =>
-        it.name === set.status.updateRevision && isNewer(it.creationTimestamp),
-    ) || inputs.podStart?.objects.some(it => isNewer(it.changedAt));
-  const sentence = [
+  const hasChanged = targets.some(it => hasChangedSince(context, it.source));
+  return [
     isRewritten &&
       (!isCreated || hasChanged) &&
       'An init container mounts the volume, and may overwrite the restored files when the pod starts.',
     hasChanged &&
       'The pod template or its configuration has changed since the data was saved, so the app may migrate or replace it again. If that change did the damage, roll it back first.',
-  ]
-    .filter(Boolean)
-    .join(' ');
-  return sentence
-    ? [{ code: 'RestoredFilesChanged', sentence, isRequired: true }]
-    : [];
+  ];
+}
+
+/** The risks that depend on the snapshots. All are required. */
+export function restoreRisks(
+  context: AssessContext,
+  scope: RestoreScope,
+  swaps: readonly VolumeSwap[],
+): RepairRisk[] {
+  const tuned = swaps.filter(it => it.attributesClass);
+  const found: Array<[RepairRiskCode, Sentences]> = [
+    ['PartialRestore', partialRestore(context, scope)],
+    ['RestoredFilesChanged', changedFiles(context, scope)],
+    ['OrderedStart', [scope.isQuorum && orderedStartWarning(context.set)]],
+    [
+      'AttributesClassDiffers',
+      [
+        tuned.length > 0 &&
+          `The PVC template lacks the VolumeAttributesClass of PVC ${listNames(
+            tuned.map(it => `${it.claim} (${it.attributesClass})`),
+          )}. The restored volume starts without it, and gets it back afterwards. The replaced volume does not fit the template, so Undo is refused: take a snapshot first to keep a way back.`,
+      ],
+    ],
+  ];
+  return found.flatMap(([code, sentences]) => {
+    const sentence = sentences.filter(Boolean).join(' ');
+    return sentence ? { code, sentence, isRequired: true } : [];
+  });
 }

@@ -68,7 +68,13 @@ describe('the plan', () => {
   it.each([
     ['CSI driver', () => (app.storageClasses[0].provisioner = 'local')],
     ['not ready to use', () => (app.snapshots.items[1].isReady = false)],
-    ['no snapshot of PVC data-db-2', () => app.snapshots.items.pop()],
+    [
+      'no snapshot of PVC data-db-2',
+      () => {
+        use({ env: PEERS });
+        app.snapshots.items.pop();
+      },
+    ],
     ['rescue-claim', () => (app.claims[1].deletionTimestamp = app.now)],
     ['would keep PVC data-db-1', () => (app.claims[1].finalizers = ['a/b'])],
     ['would keep pod db-1', () => (app.pods[1].finalizers = ['a/b'])],
@@ -77,7 +83,7 @@ describe('the plan', () => {
       () => (app.claimUsers = [{ pod: 'job', claim: 'data-db-1' }]),
     ],
     ['unknown which pods', () => (app.claimUsers = { unknown: 'Forbidden.' })],
-    ['Node node-1', () => (app.nodes[1].ready = 'Unknown')],
+    ['may still be running on node-1', () => (app.nodes[1].ready = 'Unknown')],
     [
       'could not be kept',
       () => (app.persistentVolumes[1].deletionTimestamp = app.now),
@@ -96,7 +102,10 @@ describe('the plan', () => {
     ],
     [
       'PodDisruptionBudget db',
-      () => use({ others: [budget({ maxUnavailable: 1 }, 1)] }),
+      () => {
+        use({ others: [budget({ maxUnavailable: 1 }, 1)] });
+        app.snapshots.items.pop();
+      },
     ],
     [
       "Consul's backups",
@@ -277,6 +286,24 @@ describe('the run', () => {
       step: SETTLE,
       why: expect.stringContaining('pod job'),
     });
+  });
+
+  it('is done only on the restored volumes, also in a recreated StatefulSet', () => {
+    const run = runAt(SETTLE + 1);
+    run.steps[STAGE].notes.push({
+      incoming: { claim: 'data-db-0', volume: 'restored' },
+    });
+    app.statefulSet.uid = 'recreated';
+    pass(2);
+    expect(nextMove(run, app).state).toBe('needs-person');
+    app.claims[0].volumeName = 'restored';
+    expect(nextMove(run, app).move).toBe('pass');
+  });
+
+  it('stops if the app is scaled up before the swap', () => {
+    const run = runAt(SWAP);
+    app.statefulSet.replicas = 4;
+    expect(nextMove(run, app).why).toBe('The StatefulSet was scaled.');
   });
 
   it('waits for a slow driver until the deadline', () => {

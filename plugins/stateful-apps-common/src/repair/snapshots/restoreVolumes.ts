@@ -1,170 +1,120 @@
-import { LABEL_MANAGED_BY, MANAGED_BY } from '../../annotations';
 import { AssessContext } from '../../assess/context';
+import { isUnavailable } from '../../assess/volumes/lostData';
+import { whyNeverRestored } from '../../assess/volumes/snapshots';
+import { listFirst } from '../../lib/format';
 import {
-  ordinalOfClaim,
-  whyNeverRestored,
-} from '../../assess/volumes/snapshots';
-import { apparentQuorum } from '../../assess/workload';
-import { findPlacement } from '../../forecast/placement';
-import { listFirst, listNames } from '../../lib/format';
-import { GuardResult, parseAsideClaim, VolumeSwap } from '../../model';
+  LossStatement,
+  parseAsideClaim,
+  podsOfSwap,
+  VolumeSwap,
+} from '../../model';
 import { noOtherActorGuard } from '../operations/guards';
 import { OperationCase, OperationResult } from '../operations/OperationCase';
 import { awaitHealthyStep } from '../operations/steps';
 import { storageGuard, unreadGuard } from '../volumes/claimGuards';
-import { knownSnapshots, replicaClaims, replicasOf } from './replicaClaims';
-import { partialRestoreRisk, startupRisk } from './restoreRisks';
+import { planSwaps } from './planSwaps';
+import { terminatingGuard } from './replicaClaims';
+import { restoreRisks } from './restoreRisks';
 import {
-  noSuchSnapshot,
-  restoreSources,
-  RestoreTarget,
-  whyUnusable,
-} from './restoreSources';
+  incompleteQuorumGuard,
+  RestoreScope,
+  restoreScope,
+} from './restoreScope';
+import { lastKnownClaim, RestoreTarget, whyUnusable } from './restoreSources';
 import { findSwapBlocker } from './swapBlockers';
 import { swapSteps } from './swapSteps';
-
-/** Pairs each PVC with its source. A set must cover every PVC of the chosen replicas. */
-function targetsOf(
-  subject: OperationCase,
-  request: { snapshot: string; ordinal?: number },
-): RestoreTarget[] | GuardResult {
-  const { snapshot: name } = request;
-  const all = restoreSources(subject.context);
-  const single = all.find(it => it.name === name);
-  const sources = single ? [single] : all.filter(it => it.set === name);
-  const known = knownSnapshots(subject);
-  if ('guard' in known && !sources[0]?.aside) return known;
-  if (sources.length === 0) return noSuchSnapshot(subject, name);
-  const ordinals = [
-    ...new Set(sources.map(it => ordinalOfClaim(it.claim))),
-  ].sort((a, b) => a - b);
-  const covered = listNames(
-    ordinals.map(it => `${subject.context.set.name}-${it}`),
-  );
-  // An undo covers exactly what its restore replaced.
-  const isExact = single || sources[0].aside;
-  const {
-    ordinal = isExact && ordinals.length === 1 ? ordinals[0] : undefined,
-  } = request;
-  if (ordinal !== undefined && !ordinals.includes(ordinal)) {
-    return storageGuard(
-      subject,
-      'fail',
-      `${name} has the data of ${covered}. You cannot restore it on another replica.`,
-    );
-  }
-  const claims = replicaClaims(
-    subject,
-    ordinal,
-    isExact && sources.length === 1 ? sources[0].claim : undefined,
-  );
-  if ('guard' in claims) return claims;
-  const targets: RestoreTarget[] = [];
-  for (const each of claims) {
-    const source = sources.find(it => it.claim === each.claim.name);
-    if (!source)
-      return storageGuard(
-        subject,
-        'fail',
-        `The set ${name} has no snapshot of PVC ${each.claim.name}. Choose a complete set, or one replica with ordinal.`,
-      );
-    targets.push({ ...each, source });
-  }
-  return targets;
-}
 
 /** Why the replica's next PVC could bind to another volume than the restored one. */
 function whyBoundElsewhere(
   { inputs }: AssessContext,
-  { claim, template }: RestoreTarget,
+  { name, template }: RestoreTarget,
 ): string | undefined {
-  if (template.volumeName)
+  if (template?.volumeName)
     return `The PVC template ${template.name} names PersistentVolume ${template.volumeName}, so it binds to no other. Copy the files from a restored PVC instead.`;
   const rival = inputs.persistentVolumes.find(
-    it => it.claim?.name === claim.name && !it.claim.uid,
+    it => it.claim?.name === name && !it.claim.uid,
   );
   return (
     rival &&
-    `PersistentVolume ${rival.name} is reserved for PVC ${claim.name}, which could bind to it. Point its claimRef at another name first.`
+    `PersistentVolume ${rival.name} is reserved for PVC ${name}, which could bind to it. Point its claimRef at another name first.`
   );
 }
 
-/** A volume that does not fit the PVC template is ignored, and the pod would start empty. */
-function stagingClaim(
+function notesOf(
   context: AssessContext,
-  { slot, claim, template, source }: RestoreTarget,
-  name: string,
-): object {
-  const place = findPlacement(context, slot.ordinal, {
-    pods: new Map(),
-    closed: new Set(),
-  });
-  const bytes = Math.max(
-    template.requestedBytes ?? 0,
-    claim.actualBytes ?? 0,
-    source.snapshot?.restoreBytes ?? 0,
+  { targets, unused, isQuorum }: RestoreScope,
+  swaps: readonly VolumeSwap[],
+): string[] {
+  const kept = swaps.filter(it => it.volume);
+  const note = (names: string[], sentence: (list: string) => string) =>
+    names.length > 0 ? [sentence(listFirst([...new Set(names)]))] : [];
+  const canUndo =
+    !swaps.some(it => it.attributesClass) &&
+    !(isQuorum && kept.length < swaps.length) &&
+    !kept.some(it => isUnavailable(context, it.claim));
+  return [
+    ...note(
+      kept.map(it => it.kept),
+      list =>
+        `The current data is kept on PVC ${list}.${
+          canUndo
+            ? ` To undo the restore, restore ${
+                parseAsideClaim(kept[0].kept)?.set
+              }.`
+            : ''
+        }`,
+    ),
+    ...note(
+      swaps.flatMap(it => (it.volume ? [] : it.claim)),
+      list =>
+        `PVC ${list} has no volume now, so there is none to keep for an undo.`,
+    ),
+    ...note(
+      targets.flatMap(it => (it.template || lastKnownClaim(it) ? [] : it.name)),
+      list =>
+        `The manifest of PVC ${list} is unknown, so it is created as ReadWriteOnce and without labels. To keep them, scale to 0 and apply that manifest first.`,
+    ),
+    ...note(
+      swaps.flatMap(it => (it.staging && !it.fallbackNode ? it.pod : [])),
+      list =>
+        `No node is known to fit ${list}. The restore waits up to 30 minutes for the scheduler to find one, and stops no pod until then.`,
+    ),
+    ...note(
+      targets.flatMap(({ slot }) => (slot.role === 'replica' ? [] : slot.name)),
+      list => `Scale up afterwards to start ${list} on the restored data.`,
+    ),
+    ...unused,
+  ];
+}
+
+function lossOf(
+  { targets }: RestoreScope,
+  snapshot: string,
+  replicas: string[],
+): LossStatement | undefined {
+  const hasForeign = targets.some(it => it.source.isForeign);
+  // A volume stays mounted after its PVC or PersistentVolume is gone.
+  const mounted = targets.filter(
+    it => it.claim?.phase !== 'Bound' && it.slot.pod?.phase === 'Running',
   );
-  return {
-    apiVersion: 'v1',
-    kind: 'PersistentVolumeClaim',
-    metadata: {
-      name,
-      namespace: claim.namespace,
-      // With its node, the PVC is provisioned without a pod, and in the same zone.
-      ...(place.found === 'yes' && {
-        annotations: { 'volume.kubernetes.io/selected-node': place.node },
-      }),
-    },
-    spec: {
-      storageClassName: claim.storageClassName,
-      accessModes: template.accessModes,
-      volumeMode: template.volumeMode,
-      volumeAttributesClassName: template.volumeAttributesClassName,
-      resources: { requests: { storage: exactSize(bytes) } },
-      dataSourceRef: {
-        apiGroup: 'snapshot.storage.k8s.io',
-        kind: 'VolumeSnapshot',
-        name: source.name,
-      },
-    },
-  };
-}
-
-function exactSize(bytes: number): string {
-  return bytes % 2 ** 20 === 0 ? `${bytes / 2 ** 20}Mi` : String(bytes);
-}
-
-function swapsOf(
-  context: AssessContext,
-  targets: readonly RestoreTarget[],
-): VolumeSwap[] {
-  // Each restore replaces the PVC, so its UID names this restore.
-  const id = `v${targets[0].claim.uid.replace(/[^0-9a-z]/g, '').slice(0, 6)}`;
-  return targets.map(target => {
-    const { name, uid, labels, annotations, volumeName = '' } = target.claim;
-    const source = target.source.aside?.name ?? `${name}-staged-${id}`;
-    return {
-      pod: target.slot.name,
-      claim: name,
-      claimUid: uid,
-      labels: { ...labels },
-      volume: volumeName,
-      policy:
-        context.persistentVolumes.get(volumeName)?.reclaimPolicy ?? 'Retain',
-      source,
-      ...(target.source.snapshot && {
-        staging: stagingClaim(context, target, source),
-      }),
-      kept: `${name}-replaced-${id}`,
-      // Argo CD would prune a PVC with a chart's labels.
-      ...(labels[LABEL_MANAGED_BY] === MANAGED_BY && {
-        keptMetadata: {
-          labels: { ...labels },
-          annotations: { ...annotations },
-        },
-      }),
-    };
-  });
+  const sentence = [
+    hasForeign &&
+      `${snapshot} is from an earlier app of this name, whose data takes the place of this app's.`,
+    mounted.length > 0 &&
+      `The volume of PVC ${listFirst(
+        mounted.map(it => it.name),
+      )} cannot be kept, but its pod may still have the data mounted. Copy out what you need first.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+  return sentence
+    ? {
+        sentence,
+        atLeast: 0,
+        replicas,
+        ...(hasForeign && { isForeignBackup: true }),
+      }
+    : undefined;
 }
 
 /** A rollback after a migration waits for a pod that cannot start on the migrated data, and only the restore ends that. */
@@ -188,34 +138,43 @@ export function planRestoreVolumes(
   const refuse = (why: string) => storageGuard(subject, 'fail', why);
   const never = whyNeverRestored(set);
   if (never) return refuse(never);
-  const targets = targetsOf(subject, request);
-  if ('guard' in targets) return targets;
-  const pods = [...new Set(targets.map(({ slot }) => slot.name))];
-  const isPartial = pods.length < replicasOf(context).length;
-  if (isPartial && (apparentQuorum(set) || set.app.provider)) {
-    return refuse(
-      `The replicas form a quorum, and ${pods[0]} alone would forget its votes and acknowledged writes. Restore all replicas from one set, or resync the member with the app's own tools.`,
-    );
-  }
-  const unread =
+  const scope = restoreScope(subject, request);
+  if ('guard' in scope) return scope;
+  const { targets } = scope;
+  const refusal =
+    unreadGuard(subject, 'persistentvolumeclaims') ??
+    terminatingGuard(subject, targets) ??
+    incompleteQuorumGuard(subject, scope) ??
     unreadGuard(subject, 'persistentvolumes') ??
     unreadGuard(subject, 'storageclasses');
-  if (unread) return unread;
+  if (refusal) return refusal;
   const unusable = targets
-    .map(
-      it =>
-        whyUnusable(context, it, it.source) ?? whyBoundElsewhere(context, it),
-    )
+    .map(it => whyUnusable(context, it) ?? whyBoundElsewhere(context, it))
     .find(Boolean);
   if (unusable) return refuse(unusable);
-  const swaps = swapsOf(context, targets);
+  const swaps = planSwaps(context, scope);
+  const pods = [...new Set(swaps.flatMap(it => [it.pod, ...podsOfSwap(it)]))];
+  const isPartial = scope.replicas.some(it => !pods.includes(it.name));
+  const tied = scope.untouched.find(
+    ({ slot, template, claim }) =>
+      template &&
+      claim?.volumeName &&
+      swaps.some(it => it.pod === slot.name && it.staging && !it.fallbackNode),
+  );
+  if (tied)
+    return refuse(
+      `No node can run ${tied.slot.name} with PVC ${tied.name}, which is not restored. Restore a set that has all its PVCs, or make that volume's node available.`,
+    );
   const taken = swaps
     .flatMap(it => (it.staging ? [it.source, it.kept] : it.kept))
     .find(name => context.claims.has(name));
   if (taken)
-    return refuse(
-      `PVC ${taken} is left from an earlier restore. Remove it with delete-claim first.`,
-    );
+    return {
+      ...refuse(
+        `PVC ${taken} is left from an earlier restore. Remove it with delete-claim first.`,
+      ),
+      next: [{ repair: 'delete-claim', claim: taken }],
+    };
   const { takenAt } = targets[0].source;
   return {
     guards: [
@@ -233,23 +192,9 @@ export function planRestoreVolumes(
     why: `The data of ${listFirst(pods)} is replaced with that of ${
       request.snapshot
     }${takenAt ? `, from ${takenAt}` : ''}.`,
-    risks: [
-      ...partialRestoreRisk(context, targets),
-      ...startupRisk(context, targets),
-    ],
-    notes: [
-      `The current data is kept on PVC ${listFirst(
-        swaps.map(it => it.kept),
-      )}. To undo the restore, restore ${parseAsideClaim(swaps[0].kept)?.set}.`,
-    ],
-    ...(targets.some(it => it.source.isForeign) && {
-      loss: {
-        sentence: `${request.snapshot} is from an earlier app of this name, whose data takes the place of this app's.`,
-        atLeast: 0,
-        replicas: pods,
-        isForeignBackup: true,
-      },
-    }),
+    risks: restoreRisks(context, scope, swaps),
+    notes: notesOf(context, scope, swaps),
+    loss: lossOf(scope, request.snapshot, pods),
     untouched: [
       "the StatefulSet's spec",
       'the snapshots',

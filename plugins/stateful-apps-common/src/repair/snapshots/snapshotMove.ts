@@ -10,6 +10,7 @@ import {
 import { judgePlan } from '../judge/judgePlan';
 import { createOperationCase } from '../operations/OperationCase';
 import { abortHalfway, isAborting } from '../transitions/abort';
+import { awaitNext } from '../transitions/awaitNext';
 import { requireOperator } from '../transitions/instructions';
 import { hasTimedOut, isForwardOnly } from '../transitions/progress';
 import { unreadGuard } from '../volumes/claimGuards';
@@ -24,7 +25,7 @@ const OBSTACLE_MS = 60_000;
 /** The plan's own changes would refuse a new plan, so its steps are judged again instead. */
 function whyNotSwap(
   { plan, setUid }: RepairRun,
-  swaps: VolumeSwap[],
+  { swaps, replicas }: { swaps: VolumeSwap[]; replicas?: number },
   inputs: AppInputs | undefined,
 ): string | undefined {
   if (!inputs) return 'The app is not visible.';
@@ -33,6 +34,8 @@ function whyNotSwap(
     return 'The StatefulSet was deleted.';
   if (statefulSet.status.updateRevision !== plan.revision)
     return 'The pod template was changed.';
+  if (statefulSet.replicas !== (replicas ?? statefulSet.replicas))
+    return 'The StatefulSet was scaled.';
   const subject = createOperationCase(inputs);
   const { guards, risks } = judgePlan(subject, plan.steps);
   const refusal =
@@ -90,6 +93,44 @@ function stop(
 }
 
 /**
+ * Ready pods count only on the restored volumes. The StatefulSet may be another by
+ * then, because the way out of an `OrderedReady` deadlock recreates it.
+ */
+function awaitRestored(
+  run: RepairRun,
+  step: number,
+  inputs: AppInputs,
+  workedMs: number,
+): RepairMove | undefined {
+  const astray = run.steps
+    .flatMap(it => it.notes)
+    .flatMap(it => it.incoming ?? [])
+    .find(
+      ({ claim, volume }) =>
+        !inputs.claims.some(
+          it =>
+            it.name === claim &&
+            it.volumeName === volume &&
+            !it.deletionTimestamp,
+        ),
+    );
+  if (astray) {
+    const why = `PVC ${astray.claim} is not seen on its restored volume ${astray.volume}.`;
+    return hasTimedOut(run, step, inputs, OBSTACLE_MS, workedMs)
+      ? {
+          move: 'end',
+          state: 'needs-person',
+          why: `${why} If it was deleted, restore it again.`,
+        }
+      : { move: 'wait', step, why };
+  }
+  const next =
+    appUidOf(inputs.statefulSet) !== run.setUid &&
+    awaitNext(run, step, inputs, workedMs);
+  return typeof next === 'object' ? next : undefined;
+}
+
+/**
  * The next move of a started snapshot operation. Its actions read the cluster
  * themselves, so a swap finishes even while the app is not visible.
  *
@@ -104,10 +145,12 @@ export function snapshotMove(
   const { action } = run.plan.steps[step];
   if (
     findOperation(run.request.repair)?.transitions !== 'snapshot' ||
-    !run.steps[0].startedAt ||
-    action?.type === 'await'
+    !run.steps[0].startedAt
   )
     return undefined;
+  if (action?.type === 'await') {
+    return inputs && awaitRestored(run, step, inputs, workedMs);
+  }
   const failure = failureOf(run.steps[step], inputs, workedMs);
   if (isForwardOnly(run))
     return failure ? requireOperator(run, step, failure) : { move: 'do', step };
@@ -117,7 +160,7 @@ export function snapshotMove(
     failure;
   if (why) return stop(run, why, inputs, workedMs);
   const obstacle =
-    action?.type === 'swap-volumes' && whyNotSwap(run, action.swaps, inputs);
+    action?.type === 'swap-volumes' && whyNotSwap(run, action, inputs);
   if (!obstacle) return { move: 'do', step };
   const isLasting = inputs
     ? hasTimedOut(run, step, inputs, OBSTACLE_MS, workedMs)

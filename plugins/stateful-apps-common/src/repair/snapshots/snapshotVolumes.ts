@@ -1,5 +1,7 @@
+import { snapshotOfLostData } from '../../assess/volumes/lostData';
 import {
-  isOfEarlierApp,
+  isForeign,
+  setNameOf,
   snapshotClassFor,
   whyNeverRestored,
 } from '../../assess/volumes/snapshots';
@@ -7,18 +9,23 @@ import { appUidOf } from '../../lib/appUid';
 import { listFirst } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import {
+  ClaimFacts,
+  GuardResult,
   parseAsideClaim,
   PodPin,
   SNAPSHOT_KEYS,
   VolumeSnapshotFacts,
 } from '../../model';
 import { OperationCase, OperationResult } from '../operations/OperationCase';
-import { storageGuard } from '../volumes/claimGuards';
+import { storageGuard, unreadGuard } from '../volumes/claimGuards';
 import {
   createCommand,
   knownSnapshots,
   ReplicaClaim,
   replicaClaims,
+  replicasOf,
+  terminatingGuard,
+  whyShared,
 } from './replicaClaims';
 import { noSuchSnapshot } from './restoreSources';
 
@@ -27,7 +34,7 @@ function freeSetName(
   now: string,
   existing: readonly VolumeSnapshotFacts[],
 ): string {
-  const taken = new Set(existing.map(({ set }) => set));
+  const taken = new Set(existing.map(setNameOf));
   const day = now.slice(0, 10);
   let name = day;
   for (let count = 2; taken.has(name); count += 1) name = `${day}-${count}`;
@@ -38,10 +45,10 @@ function freeSetName(
 function mountsToSync(
   claims: readonly ReplicaClaim[],
 ): Array<PodPin & { container: string; dataPath: string }> {
-  return claims.flatMap(({ slot: { pod }, template }) => {
+  return claims.flatMap(({ slot: { pod }, volume: name }) => {
     const mount = pod?.mounts.find(
       ({ volume, container }) =>
-        volume === template.name &&
+        volume === name &&
         pod.containers.some(
           it => it.name === container && it.state === 'running',
         ),
@@ -57,6 +64,64 @@ function mountsToSync(
   });
 }
 
+/** The bound PVCs of all replicas or of one, and why any that the pod template names is left out. */
+function claimsToSave(
+  subject: OperationCase,
+  ordinal: number | undefined,
+):
+  | { claims: Array<ReplicaClaim & { claim: ClaimFacts }>; skipped: string[] }
+  | GuardResult {
+  const { context } = subject;
+  const refuse = (why: string) => storageGuard(subject, 'fail', why);
+  const slots = replicasOf(context).filter(
+    it => (ordinal ?? it.ordinal) === it.ordinal,
+  );
+  if (slots.length === 0)
+    return refuse(`${context.set.name} has no replica ${ordinal}.`);
+  const all = replicaClaims(context, slots);
+  const refusal =
+    unreadGuard(subject, 'persistentvolumeclaims') ??
+    terminatingGuard(subject, all);
+  if (refusal) return refusal;
+  const claims = [];
+  const skipped = [];
+  for (const each of all) {
+    const { name, claim, template } = each;
+    if (claim?.phase !== 'Bound')
+      return refuse(
+        `PVC ${name} has no volume, so there is nothing to save. Wait until it is bound, or choose another replica.`,
+      );
+    const why =
+      !template &&
+      (whyShared(subject, each) ?? snapshotClassFor(context, claim).missing);
+    if (why) skipped.push(`PVC ${name} gets no snapshot. ${why}`);
+    else claims.push({ ...each, claim });
+  }
+  return claims.length > 0
+    ? { claims, skipped }
+    : refuse(skipped[0] ?? `The pods of ${context.set.name} write to no PVC.`);
+}
+
+/** No template describes a PVC that the pod template names, so its snapshot does. */
+function describeClaim(claim: ClaimFacts): string {
+  const { name, namespace, uid, labels, ownerAnnotations: annotations } = claim;
+  const {
+    storageClassName,
+    accessModes,
+    volumeMode,
+    requestedBytes: storage,
+  } = claim;
+  return JSON.stringify({
+    metadata: { name, namespace, uid, labels, annotations },
+    spec: {
+      storageClassName,
+      accessModes,
+      volumeMode,
+      resources: { requests: { storage: storage?.toString() } },
+    },
+  });
+}
+
 /** Takes a VolumeSnapshot of each PVC, as one set. It changes no pod, so it also runs on a broken app. */
 export function planSnapshotVolumes(
   subject: OperationCase,
@@ -65,8 +130,9 @@ export function planSnapshotVolumes(
   const { context } = subject;
   const { set, inputs } = context;
   const { namespace } = set;
-  const claims = replicaClaims(subject, request.ordinal);
-  if ('guard' in claims) return claims;
+  const chosen = claimsToSave(subject, request.ordinal);
+  if ('guard' in chosen) return chosen;
+  const { claims, skipped } = chosen;
   const existing = knownSnapshots(subject);
   if ('guard' in existing) return existing;
   const classes = claims.map(({ claim }) => snapshotClassFor(context, claim));
@@ -82,7 +148,9 @@ export function planSnapshotVolumes(
   const names = claims.map(({ claim }) => `${claim.name}-${name}`);
   if (
     parseAsideClaim(names[0]) ||
-    existing.some(it => it.set === name || [name, ...names].includes(it.name))
+    existing.some(
+      it => setNameOf(it) === name || [name, ...names].includes(it.name),
+    )
   ) {
     return storageGuard(
       subject,
@@ -91,7 +159,7 @@ export function planSnapshotVolumes(
     );
   }
   // No labels and no owner: Argo CD would prune a snapshot with the app's labels.
-  const manifests = claims.map(({ claim }, index) => ({
+  const manifests = claims.map(({ claim, template, slot }, index) => ({
     apiVersion: 'snapshot.storage.k8s.io/v1',
     kind: 'VolumeSnapshot',
     metadata: {
@@ -100,6 +168,10 @@ export function planSnapshotVolumes(
       annotations: {
         [SNAPSHOT_KEYS.set]: name,
         [SNAPSHOT_KEYS.appUid]: appUidOf(set),
+        ...(slot.pod?.revision && {
+          [SNAPSHOT_KEYS.revision]: slot.pod.revision,
+        }),
+        ...(!template && { [SNAPSHOT_KEYS.claim]: describeClaim(claim) }),
       },
     },
     spec: {
@@ -122,6 +194,7 @@ export function planSnapshotVolumes(
     ],
     why: `The set ${name} gets one VolumeSnapshot per PVC.`,
     notes: [
+      ...skipped,
       'Each snapshot is crash-consistent on its own, like a disk after a power cut. It is not a verified backup.',
       classes.some(it => it.found?.deletionPolicy === 'Delete') &&
         'The deletionPolicy is Delete: deleting the namespace deletes the snapshots too.',
@@ -139,10 +212,10 @@ export function planSnapshotVolumes(
               shellCommand`(kubectl -n ${namespace} exec ${pod} -c ${container} -- sync -f ${dataPath} || true)`,
           ),
           ...manifests.map(createCommand),
-          shellCommand`kubectl -n ${namespace} wait volumesnapshot ${names} ${'--for=jsonpath={.status.readyToUse}=true'} --timeout=30m`,
+          shellCommand`kubectl -n ${namespace} wait volumesnapshot ${names} ${'--for=jsonpath={.status.creationTime}'} --timeout=30m`,
         ],
         expects:
-          'Each VolumeSnapshot is ready to use. An error in its status can be transient.',
+          'Each VolumeSnapshot has a creationTime, so writes can resume. It can be restored once it is ready to use. An error in its status can be transient.',
         action: { type: 'take-snapshots', manifests, sync },
       },
     ],
@@ -154,11 +227,12 @@ export function planDeleteSnapshot(
   subject: OperationCase,
   name: string,
 ): OperationResult {
-  const { set, claims } = subject.context;
+  const { context } = subject;
+  const { set } = context;
   const all = knownSnapshots(subject);
   if ('guard' in all) return all;
   const found = all
-    .filter(it => it.name === name || it.set === name)
+    .filter(it => it.name === name || setNameOf(it) === name)
     .sort((a, b) => a.name.localeCompare(b.name));
   if (found.length === 0) return noSuchSnapshot(subject, name);
   if (found.some(it => !it.set)) {
@@ -169,9 +243,11 @@ export function planDeleteSnapshot(
     );
   }
   const names = found.map(it => it.name);
-  const isForeign = found.some(it => isOfEarlierApp(set, it));
+  const hasForeign = found.some(it => isForeign(context, it));
   const isLastCopy = found.some(
-    ({ claim = '' }) => claims.get(claim)?.phase !== 'Bound',
+    it =>
+      snapshotOfLostData(context, it.claim ?? '') === it ||
+      (!it.isReady && context.claims.get(it.claim ?? '')?.phase !== 'Bound'),
   );
   return {
     guards: [
@@ -185,15 +261,15 @@ export function planDeleteSnapshot(
     notes: [
       'A deleted snapshot cannot be restored. Under the deletionPolicy Retain, its VolumeSnapshotContent stays for an administrator to remove.',
     ],
-    ...((isForeign || isLastCopy) && {
+    ...((hasForeign || isLastCopy) && {
       loss: {
         sentence: `${
-          isForeign
+          hasForeign
             ? 'The snapshot is from an earlier app of this name'
-            : 'The PVC of the snapshot is gone'
+            : 'The volume of the snapshot is gone or unreachable'
         }, so it may be the last copy of its data.`,
         atLeast: 0,
-        ...(isForeign && { isForeignBackup: true }),
+        ...(hasForeign && { isForeignBackup: true }),
       },
     }),
     untouched: ['the StatefulSet, its pods and its PVCs'],

@@ -1,16 +1,53 @@
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { isReady } from '../../assess/identityState';
 import { listNames } from '../../lib/format';
-import { GuardResult, VolumeSwap } from '../../model';
+import { shellCommand } from '../../lib/shell';
+import { GuardResult, podsOfSwap, VolumeSwap } from '../../model';
 import { OperationCase } from '../operations/OperationCase';
+import { hostOffGuard } from '../operations/releasePod';
 import { mountedGuard, storageGuard } from '../volumes/claimGuards';
-import { replicasOf } from './replicaClaims';
+
+/** The snapshot controller holds a PVC while any of its snapshots is not ready, even one that has failed. */
+function unreadySnapshotGuard(
+  subject: OperationCase,
+  { claim }: VolumeSwap,
+): GuardResult | undefined {
+  const { claims, inputs, set } = subject.context;
+  const found = inputs.snapshots?.items.find(
+    it => it.claim === claim && !it.isReady,
+  );
+  if (
+    !found ||
+    !claims
+      .get(claim)
+      ?.finalizers?.some(it => it.startsWith('snapshot.storage.kubernetes.io/'))
+  )
+    return undefined;
+  const { name, error } = found;
+  return {
+    ...storageGuard(
+      subject,
+      'fail',
+      `VolumeSnapshot ${name} is not ready${
+        error ? ` ("${error}")` : ''
+      }, and keeps PVC ${claim} from being replaced. Wait for it, or delete it with ${
+        found.set ? 'delete-snapshot' : 'kubectl delete volumesnapshot'
+      } if you do not need it.`,
+      shellCommand`kubectl -n ${set.namespace} describe volumesnapshot ${name}`,
+    ),
+    ...(found.set && { next: [{ repair: 'delete-snapshot', snapshot: name }] }),
+  };
+}
 
 function claimBlocker(
   { claims, persistentVolumes }: AssessContext,
   swap: VolumeSwap,
 ): string | undefined {
   const claim = claims.get(swap.claim);
+  if (!swap.claimUid)
+    return claim?.volumeName || claim?.deletionTimestamp
+      ? `PVC ${swap.claim} was bound or deleted meanwhile. Plan the restore again.`
+      : undefined;
   if (claim?.uid !== swap.claimUid || claim.deletionTimestamp)
     return `PVC ${swap.claim} was deleted.`;
   const held = [claim, !swap.staging && claims.get(swap.source)].find(
@@ -21,7 +58,11 @@ function claimBlocker(
       held.name
     } from being replaced. Wait until a running snapshot is ready, or have the finalizer's owner remove it.`;
   }
-  const volume = persistentVolumes.get(swap.volume);
+  const volume = persistentVolumes.get(claim.volumeName ?? '');
+  if (!swap.volume)
+    return volume && (volume.claim?.uid ?? claim.uid) === claim.uid
+      ? `PVC ${swap.claim} is getting PersistentVolume ${volume.name}. Plan the restore once it is bound.`
+      : undefined;
   return !volume || volume.deletionTimestamp
     ? `PersistentVolume ${swap.volume} is being deleted, so it could not be kept. Copy its data out, and give the replica a new PVC first.`
     : undefined;
@@ -29,7 +70,8 @@ function claimBlocker(
 
 function podBlocker(
   { nodes }: AssessContext,
-  { name, pod, foreignPod }: IdentitySlot,
+  { name, pod, foreignPod, role }: IdentitySlot,
+  lostUids: readonly string[],
 ): string | undefined {
   if (foreignPod)
     return `Pod ${name} does not belong to the StatefulSet. Delete it first.`;
@@ -37,8 +79,14 @@ function podBlocker(
     return `The finalizer ${listNames(
       pod.finalizers,
     )} would keep pod ${name}, and with it the PVC. Have its owner remove it.`;
-  return pod?.nodeName && nodes.get(pod.nodeName)?.ready !== 'True'
-    ? `Node ${pod.nodeName} is not known to be ready, so pod ${name} may never stop. Bring the node back, or use release-pod first.`
+  if (!pod?.nodeName) return undefined;
+  const isLost = nodes.get(pod.nodeName)?.ready !== 'True';
+  if (isLost !== lostUids.includes(pod.uid))
+    return `Node ${pod.nodeName} of pod ${name} is ${
+      isLost ? 'no longer ready' : 'ready again'
+    }. Plan the restore again.`;
+  return role === 'condemned' && !isLost
+    ? `The StatefulSet was scaled down. Wait until pod ${name} is gone.`
     : undefined;
 }
 
@@ -47,12 +95,16 @@ function orderBlocker(
   { set, slots }: AssessContext,
   stopped: readonly IdentitySlot[],
 ): string | undefined {
+  const last = stopped.at(-1);
+  if (!last) return undefined;
   const lower = slots.find(
-    ({ ordinal, pod }) =>
-      ordinal < stopped[0].ordinal && (!pod || !isReady(pod)),
+    it =>
+      it.ordinal < last.ordinal &&
+      !stopped.includes(it) &&
+      (!it.pod || !isReady(it.pod)),
   );
   return lower && set.podManagementPolicy === 'OrderedReady'
-    ? `${stopped[0].name} would not be recreated while ${lower.name} is not ready (OrderedReady). Fix ${lower.name} first, or restore all replicas.`
+    ? `${last.name} would not be recreated while ${lower.name} is not ready (OrderedReady). Fix ${lower.name} first, or restore all replicas.`
     : undefined;
 }
 
@@ -65,20 +117,29 @@ export function findSwapBlocker(
   swaps: readonly VolumeSwap[],
 ): GuardResult | undefined {
   const { context } = subject;
-  const pods = new Set(swaps.map(({ pod }) => pod));
-  const slots = replicasOf(context).filter(it => pods.has(it.name));
-  if (slots.length < pods.size)
-    return storageGuard(subject, 'fail', 'The StatefulSet was scaled down.');
+  const pods = new Set(swaps.flatMap(podsOfSwap));
+  const slots = context.slots.filter(it => pods.has(it.name));
+  const lostUids = swaps.flatMap(it => it.lostPodUids ?? []);
+  const unready = swaps
+    .map(it => unreadySnapshotGuard(subject, it))
+    .find(Boolean);
+  if (unready) return unready;
   const why = [
     ...swaps.map(swap => claimBlocker(context, swap)),
-    ...slots.map(slot => podBlocker(context, slot)),
+    ...slots.map(slot => podBlocker(context, slot, lostUids)),
     orderBlocker(context, slots),
   ].find(Boolean);
   if (why) return storageGuard(subject, 'fail', why);
+  const unconfirmed = slots
+    .flatMap(({ pod }) =>
+      pod && lostUids.includes(pod.uid) ? hostOffGuard(subject, pod) : [],
+    )
+    .find(it => it.outcome !== 'pass');
+  if (unconfirmed) return unconfirmed;
   const mounted = swaps
     .map(
       it =>
-        mountedGuard(subject, [it.claim], it.pod) ??
+        mountedGuard(subject, [it.claim], podsOfSwap(it)) ??
         mountedGuard(subject, [it.source]),
     )
     .find(Boolean);

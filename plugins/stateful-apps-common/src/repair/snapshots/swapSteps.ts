@@ -1,7 +1,14 @@
 import { AssessContext } from '../../assess/context';
 import { listFirst } from '../../lib/format';
 import { quote, shellCommand } from '../../lib/shell';
-import { RepairStep, SNAPSHOT_KEYS, VolumeSwap } from '../../model';
+import {
+  BINDING_ONLY,
+  needsFinalizer,
+  podsOfSwap,
+  RepairStep,
+  SNAPSHOT_KEYS,
+  VolumeSwap,
+} from '../../model';
 import { createCommand } from './replicaClaims';
 
 const RETAIN = { persistentVolumeReclaimPolicy: 'Retain' };
@@ -48,20 +55,80 @@ function keptClaim(
       storageClassName,
       volumeAttributesClassName,
       accessModes: claims.get(swap.claim)?.accessModes,
-      volumeMode: set.claimTemplates.find(
-        it => `${it.name}-${swap.pod}` === swap.claim,
-      )?.volumeMode,
+      volumeMode: claims.get(swap.claim)?.volumeMode,
       resources: { requests: { storage: String(capacityBytes) } },
     },
   };
 }
 
-function swapStep({ set }: AssessContext, swaps: VolumeSwap[]): RepairStep {
+/** Frees the incoming volume, and reserves it for the replica's PVC. One that is waiting takes it at once. */
+function handOver(
+  kubectl: string,
+  { source, claim, claimUid }: VolumeSwap,
+  index: number,
+): string[] {
+  return [
+    `${kubectl} delete pvc ${quote(source)}`,
+    ...reserve(incoming(index), claim).slice(0, claimUid ? undefined : -1),
+  ];
+}
+
+/** Nothing recreates the PVC of a replica without a pod, or one that the pod template names. */
+function createIfMissing(
+  kubectl: string,
+  { claim, labels, manifest }: VolumeSwap,
+  index: number,
+): string {
+  const fields = ['accessModes', 'volumeMode', 'volumeAttributesClassName'];
+  const spec = [
+    'spec:',
+    'volumeName: {.metadata.name}',
+    'storageClassName: "{.spec.storageClassName}"',
+    ...fields.map(it => `${it}: {.spec.${it}}`),
+    'resources:',
+    ' requests:',
+    `  storage: "${manifest?.size ?? '{.spec.capacity.storage}'}"`,
+  ].join('{"\\n"} ');
+  const head = [
+    'apiVersion: v1',
+    'kind: PersistentVolumeClaim',
+    `metadata: ${JSON.stringify({
+      name: claim,
+      labels,
+      annotations: manifest?.annotations,
+    })}`,
+  ];
+  const exists = `${kubectl} get pvc ${quote(claim)}`;
+  return `{ ${exists} || { printf '%s\\n' ${head
+    .map(it => quote(it))
+    .join(' ')}; kubectl get pv ${incoming(index)} -o ${quote(
+    `jsonpath=${spec}`,
+  )}; } | ${kubectl} create -f - || ${exists}; }`;
+}
+
+function swapStep(
+  { set, slots }: AssessContext,
+  swaps: VolumeSwap[],
+): RepairStep {
   const kubectl = shellCommand`kubectl -n ${set.namespace}`;
-  const claims = swaps.map(it => it.claim);
-  const pods = [...new Set(swaps.map(it => it.pod))];
+  const claims = swaps.flatMap(it => (it.claimUid ? it.claim : []));
+  const vacant = swaps.flatMap(it => (it.claimUid ? [] : it.claim));
+  const podsWith = (key: 'lostPodUids' | 'stalePodUids') =>
+    slots.flatMap(({ pod }) =>
+      pod && swaps.some(it => it[key]?.includes(pod.uid)) ? pod.name : [],
+    );
+  const holders = [
+    ...new Set(swaps.filter(it => it.claimUid).flatMap(podsOfSwap)),
+  ];
+  const lost = podsWith('lostPodUids');
+  const pods = [...new Set([...holders, ...podsWith('stalePodUids')])].filter(
+    it => !lost.includes(it),
+  );
+  const ifAny = (names: string[], text: string) =>
+    names.length > 0 ? [text] : [];
+  const isHeld = needsFinalizer(swaps);
   const finalizers = (key: string) =>
-    swaps.length > 1
+    isHeld
       ? [
           kubectl +
             shellCommand` patch pvc ${claims} -p ${JSON.stringify({
@@ -70,98 +137,153 @@ function swapStep({ set }: AssessContext, swaps: VolumeSwap[]): RepairStep {
         ]
       : [];
   const state = `-o 'jsonpath={.spec.persistentVolumeReclaimPolicy}/{.status.phase}'`;
-  const checks = swaps.flatMap(({ volume }, index) => [
-    `[ "$(kubectl get pv ${quote(volume)} ${state})" = Retain/Bound ]`,
-    `[ "$(kubectl get pv ${incoming(index)} ${state})" = Retain/Available ]`,
+  const checks = swaps.flatMap(({ volume, claimUid }, index) => [
+    ...(volume
+      ? [`[ "$(kubectl get pv ${quote(volume)} ${state})" = Retain/Bound ]`]
+      : []),
+    `[ "$(kubectl get pv ${incoming(index)} ${state})" = Retain/${
+      claimUid ? 'Available' : 'Bound'
+    } ]`,
   ]);
+  const deleted = [
+    ...ifAny(claims, `PVC ${listFirst(claims)}`),
+    ...ifAny(pods, `pod ${listFirst(pods)}`),
+  ];
   return {
-    sentence: `Delete PVC ${listFirst(claims)} and pod ${listFirst(
-      pods,
-    )}. Their volumes are retained.`,
+    sentence: [
+      ...ifAny(vacant, `Reserve the new volume for PVC ${listFirst(vacant)}.`),
+      ...ifAny(deleted, `Delete ${deleted.join(' and ')}.`),
+      ...ifAny(lost, `Force-delete pod ${listFirst(lost)}, whose host is off.`),
+      ...(swaps.some(it => it.volume) ? ['Their volumes are retained.'] : []),
+    ].join(' '),
     commands: [
       [
         ...checks,
+        ...swaps.flatMap((it, index) =>
+          it.claimUid ? [] : handOver(kubectl, it, index),
+        ),
         ...finalizers('finalizers'),
-        kubectl + shellCommand` delete pvc ${claims} --wait=false`,
-        kubectl + shellCommand` delete pod ${pods} --ignore-not-found`,
+        ...ifAny(
+          claims,
+          kubectl + shellCommand` delete pvc ${claims} --wait=false`,
+        ),
+        ...ifAny(
+          lost,
+          kubectl +
+            shellCommand` delete pod ${lost} --ignore-not-found --force --grace-period=0`,
+        ),
+        ...ifAny(
+          pods,
+          kubectl + shellCommand` delete pod ${pods} --ignore-not-found`,
+        ),
       ].join(' && '),
+
       ...finalizers('$deleteFromPrimitiveList/finalizers').map(
         it =>
-          `pods=$(${kubectl}${shellCommand` get pod ${pods}`} --ignore-not-found -o name) && [ -z "$pods" ] && ${it}`,
+          `pods=$(${kubectl}${shellCommand` get pod ${holders}`} --ignore-not-found -o name) && [ -z "$pods" ] && ${it}`,
       ),
       kubectl +
-        shellCommand` annotate statefulset ${
-          set.name
-        } --overwrite ${`${SNAPSHOT_KEYS.restored}=${swaps[0].claimUid}`}`,
+        shellCommand` annotate statefulset ${set.name} --overwrite ${`${
+          SNAPSHOT_KEYS.restored
+        }=${swaps[0].claimUid || swaps[0].source}`}`,
     ],
-    expects:
-      swaps.length > 1
-        ? `No pod starts until the second command removes the finalizer ${SNAPSHOT_KEYS.finalizer}. If no backend finishes this step, run its commands yourself.`
-        : 'The new PVC binds to the reserved volume.',
+    expects: isHeld
+      ? `No pod starts until the second command removes the finalizer ${SNAPSHOT_KEYS.finalizer}. If no backend finishes this step, run its commands yourself.`
+      : 'The new PVC binds to the reserved volume.',
     isPointOfNoReturn: true,
-    action: { type: 'swap-volumes', swaps },
+    action: { type: 'swap-volumes', swaps, replicas: set.replicas },
   };
 }
 
 /** Each volume is reserved before its PVC is deleted, because the StatefulSet recreates the PVC at once. */
 export function swapSteps(
   context: AssessContext,
-  swaps: VolumeSwap[],
+  planned: VolumeSwap[],
 ): RepairStep[] {
+  // Only the first step needs the manifests of the pods.
+  const swaps = planned.map(({ stagingPod: _, ...swap }) => swap);
+  const pods = planned.flatMap(it => it.stagingPod ?? []);
+  const podNames = pods.map(it => it.metadata.name);
+  const kept = swaps.flatMap(it => (it.volume ? it.kept : []));
   const kubectl = shellCommand`kubectl -n ${context.set.namespace}`;
   const sources = listFirst(swaps.map(it => it.source));
   return [
     {
       sentence: swaps[0].staging
-        ? `Restore each snapshot into a new volume, with the temporary PVC ${sources}.`
+        ? `Restore each snapshot into a new volume, with the temporary PVC ${sources}. Mount it in a temporary pod that runs nothing.`
         : `Find the volume of PVC ${sources}.`,
-      commands: swaps.flatMap(({ staging, source }, index) => [
-        ...(staging ? [createCommand(staging)] : []),
-        `${kubectl} wait pvc ${quote(
-          source,
-        )} '--for=jsonpath={.status.phase}=Bound' --timeout=30m`,
-        `volume${index}=$(${kubectl} get pvc ${quote(
-          source,
-        )} -o 'jsonpath={.spec.volumeName}')`,
-        `policy${index}=$(kubectl get pv ${incoming(
-          index,
-        )} -o 'jsonpath={.spec.persistentVolumeReclaimPolicy}')`,
-      ]),
+      commands: [
+        ...[...swaps.flatMap(it => it.staging ?? []), ...pods].map(
+          createCommand,
+        ),
+        ...(pods.length > 0
+          ? [
+              kubectl +
+                shellCommand` wait pod ${podNames} --for=condition=PodReadyToStartContainers --timeout=30m`,
+              kubectl +
+                shellCommand` delete pod ${podNames} --ignore-not-found`,
+            ]
+          : []),
+        ...swaps.flatMap(({ source }, index) => [
+          `${kubectl} wait pvc ${quote(
+            source,
+          )} '--for=jsonpath={.status.phase}=Bound' --timeout=30m`,
+          `volume${index}=$(${kubectl} get pvc ${quote(
+            source,
+          )} -o 'jsonpath={.spec.volumeName}')`,
+          `policy${index}=$(kubectl get pv ${incoming(
+            index,
+          )} -o 'jsonpath={.spec.persistentVolumeReclaimPolicy}')`,
+        ]),
+      ],
       expects: 'Each PVC is Bound. Run the next steps in the same shell.',
-      action: { type: 'stage-volumes', swaps },
+      action: { type: 'stage-volumes', swaps: planned },
     },
     {
       sentence:
         "Set the old and the new volumes to Retain, and reserve each new one for its replica's next PVC.",
-      commands: swaps.map(({ volume, source, claim }, index) =>
+      commands: swaps.map((swap, index) =>
         [
-          patchVolume(`${quote(volume)} ${incoming(index)}`, RETAIN),
-          `${kubectl} delete pvc ${quote(source)}`,
-          ...reserve(incoming(index), claim),
+          patchVolume(
+            `${swap.volume && quote(swap.volume)} ${incoming(index)}`.trim(),
+            RETAIN,
+          ),
+          ...(swap.claimUid ? handOver(kubectl, swap, index) : []),
         ].join(' && '),
       ),
       expects:
-        'Each new volume is Available. The pods still run on the old ones.',
+        'Each new volume that replaces another is Available. The pods still run on the old ones.',
       action: { type: 'reserve-volumes', swaps },
     },
     swapStep(context, swaps),
     {
-      sentence: `Check that each PVC has its new volume, keep the old one as PVC ${listFirst(
-        swaps.map(it => it.kept),
-      )}, and restore the reclaim policies.`,
+      sentence: `Check that each PVC has its new volume, ${
+        kept.length > 0 ? `keep the old one as PVC ${listFirst(kept)}, ` : ''
+      }and restore the reclaim policies.`,
       commands: swaps.map((swap, index) =>
         [
+          ...(swap.volume ? reserve(quote(swap.volume), swap.kept) : []),
+          createIfMissing(kubectl, swap, index),
           awaitPhase(incoming(index), 'Bound'),
           kubectl +
             shellCommand` patch pvc ${swap.claim} -p ${JSON.stringify({
-              metadata: { labels: swap.labels },
+              metadata: {
+                labels: swap.labels,
+                managedFields: swap.manifest && BINDING_ONLY,
+              },
+              spec: swap.attributesClass && {
+                volumeAttributesClassName: swap.attributesClass,
+              },
             })}`,
-          ...reserve(quote(swap.volume), swap.kept),
-          createCommand(keptClaim(context, swap)),
-          awaitPhase(quote(swap.volume), 'Bound'),
-          patchVolume(quote(swap.volume), {
-            persistentVolumeReclaimPolicy: swap.policy,
-          }),
+          ...(swap.volume
+            ? [
+                createCommand(keptClaim(context, swap)),
+                awaitPhase(quote(swap.volume), 'Bound'),
+                patchVolume(quote(swap.volume), {
+                  persistentVolumeReclaimPolicy: swap.policy,
+                }),
+              ]
+            : []),
           `kubectl patch pv ${incoming(
             index,
           )} -p "spec: {persistentVolumeReclaimPolicy: \${policy${index}:?}}"`,

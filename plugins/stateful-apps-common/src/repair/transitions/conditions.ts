@@ -14,7 +14,7 @@ import {
 import { AssessContext } from '../../assess/context';
 import { createContext } from '../../assess/createContext';
 import { isAvailable } from '../../assess/identityState';
-import { ConsulProbe, RepairRun } from '../../model';
+import { ConsulProbe, podsOfSwap, RepairRun } from '../../model';
 import { Condition } from './Condition';
 import { leadsWithoutData } from './leadsWithoutData';
 import { pendingMembers } from './members';
@@ -49,7 +49,7 @@ export function isAwaited(
     return plan.steps.some(
       ({ action }) =>
         action?.type === 'swap-volumes' &&
-        action.swaps.some(it => it.pod === name),
+        action.swaps.some(it => podsOfSwap(it).includes(name)),
     );
   }
   return 'claim' in request

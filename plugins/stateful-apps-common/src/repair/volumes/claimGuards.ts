@@ -1,11 +1,12 @@
 import { isLive, unknownReason } from '../../assess/contextQueries';
 import { didYouMean } from '../../input/text';
-import { listNames } from '../../lib/format';
+import { listFirst, listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import {
   ClaimFacts,
   ClaimTemplateFacts,
   GuardResult,
+  parseAsideClaim,
   PersistentVolumeFacts,
 } from '../../model';
 import { failedGuard, OperationCase } from '../operations/OperationCase';
@@ -57,12 +58,12 @@ export function claimOf(
 /**
  * A precheck that does not pass if a pod mounts one of these PVCs, or may.
  *
- * @param except - A pod that is expected to.
+ * @param except - The pods that are expected to.
  */
 export function mountedGuard(
   subject: OperationCase,
   claims: readonly string[],
-  except?: string,
+  except: string | readonly string[] = [],
 ): GuardResult | undefined {
   const { pods, claimUsers = [], ref } = subject.context.inputs;
   const describe = shellCommand`kubectl -n ${ref.namespace} describe pvc ${claims}`;
@@ -77,7 +78,7 @@ export function mountedGuard(
     ),
     ...claimUsers.flatMap(it => (claims.includes(it.claim) ? it.pod : [])),
   ]);
-  if (except) users.delete(except);
+  for (const pod of [except].flat()) users.delete(pod);
   if (users.size === 0) return undefined;
   const sentence = `PVC ${names} is in use by pod ${listNames(
     [...users].sort(),
@@ -106,4 +107,34 @@ export function whyVolumeDoesNotFit(
       }) differs from that of the PVC template (${
         wanted ?? 'none'
       }), so the next PVC would get an empty volume.`;
+}
+
+/** vSphere's driver refuses to expand or delete a volume that has snapshots. */
+export function blockingSnapshotNotes(
+  { context: { inputs, persistentVolumes } }: OperationCase,
+  claims: readonly ClaimFacts[],
+  verb: 'expand' | 'delete',
+): string[] {
+  const names = claims.flatMap(
+    ({ name, volumeName = '', creationTimestamp = '' }) => {
+      const volume = persistentVolumes.get(volumeName);
+      if (volume?.driver !== 'csi.vsphere.vmware.com') return [];
+      const origin = parseAsideClaim(name)?.claim;
+      return (inputs.snapshots?.items ?? [])
+        .filter(
+          ({ claim, takenAt = '' }) =>
+            takenAt >= (volume.creationTimestamp ?? '') &&
+            (claim === name ||
+              (claim === origin && takenAt <= creationTimestamp)),
+        )
+        .map(it => it.name);
+    },
+  );
+  return names.length > 0
+    ? [
+        `vSphere cannot ${verb} a volume that has snapshots. Delete VolumeSnapshot ${listFirst(
+          names.sort(),
+        )} first.`,
+      ]
+    : [];
 }

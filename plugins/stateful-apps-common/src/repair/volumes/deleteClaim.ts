@@ -1,12 +1,17 @@
 import { AssessContext } from '../../assess/context';
 import { leftoverClaims } from '../../assess/volumes/claimViews';
-import { ordinalOfClaim } from '../../assess/volumes/snapshots';
+import { replicaOfClaim } from '../../assess/volumes/snapshots';
 import { outlivesClaim } from '../../assess/volumes/survival';
 import { listFirst } from '../../lib/format';
 import { ClaimFacts, parseAsideClaim } from '../../model';
 import { OperationCase, OperationResult } from '../operations/OperationCase';
 import { deleteClaimStep } from '../operations/steps';
-import { claimOf, mountedGuard, storageGuard } from './claimGuards';
+import {
+  blockingSnapshotNotes,
+  claimOf,
+  mountedGuard,
+  storageGuard,
+} from './claimGuards';
 
 function snapshotWarning(
   { inputs }: AssessContext,
@@ -82,8 +87,9 @@ export function planDeleteClaim(
         .filter(Boolean)
         .join(' '),
       atLeast: 0,
-      replicas: [`${set.name}-${ordinalOfClaim(aside?.claim ?? name)}`],
+      replicas: [`${set.name}-${replicaOfClaim(set, aside?.claim ?? name)}`],
     },
+    notes: blockingSnapshotNotes(subject, [claim], 'delete'),
     untouched: ['the StatefulSet and its pods', 'all other PVCs'],
     steps: () => [deleteClaimStep(claim, `Delete PVC ${name} and its data.`)],
   };

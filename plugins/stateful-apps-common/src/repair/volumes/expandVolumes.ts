@@ -7,7 +7,11 @@ import { listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import { ClaimFacts, GuardResult, RepairStep } from '../../model';
 import { OperationCase, OperationResult } from '../operations/OperationCase';
-import { storageGuard, unreadGuard } from './claimGuards';
+import {
+  blockingSnapshotNotes,
+  storageGuard,
+  unreadGuard,
+} from './claimGuards';
 import { resizeFailure } from './conditions';
 
 /** The names of the replicas' PVCs, by the template or pod volume that they come from. */
@@ -228,6 +232,7 @@ export function planExpandVolumes(
         ? ` The PVC template is immutable, so new replicas still get its size.${sync}`
         : ''
     }`,
+    notes: blockingSnapshotNotes(subject, smaller, 'expand'),
     untouched: [
       'the StatefulSet and its pods',
       ...(skipped.length > 0

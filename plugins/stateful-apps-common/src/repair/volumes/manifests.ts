@@ -3,10 +3,12 @@ import {
   ANNOTATION_RECREATION,
   ANNOTATION_UPDATE_STRATEGY,
 } from '../../annotations';
-import { AddedStorage, StatefulSetFacts, UpdateStrategy } from '../../model';
-
-/** Tells a provisioner where the first pod will run. The scheduler usually sets it. */
-const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
+import {
+  AddedStorage,
+  SNAPSHOT_KEYS,
+  StatefulSetFacts,
+  UpdateStrategy,
+} from '../../model';
 
 /** The new entry of `volumeClaimTemplates`. */
 export function claimTemplateOf(storage: AddedStorage) {
@@ -42,7 +44,7 @@ export function preparedClaim(
       annotations: {
         ...storage.annotations,
         [ANNOTATION_PREPARED_FOR]: set.uid,
-        ...(node && { [SELECTED_NODE]: node }),
+        ...(node && { [SNAPSHOT_KEYS.selectedNode]: node }),
       },
     },
   };

@@ -1,4 +1,4 @@
-import { snapshotOrdinals } from '../../assess/volumes/snapshots';
+import { setNameOf, snapshotOrdinals } from '../../assess/volumes/snapshots';
 import { sizeText } from '../../assess/volumes/wording';
 import { AppView, RepairRequest, VolumeView } from '../../model';
 
@@ -30,11 +30,11 @@ function expansions({ identities }: AppView): RepairRequest[] {
   }));
 }
 
-/** Each set is offered once per replica, and once for all if it covers several. */
+/** Each set is offered once per replica, and once for all unless it covers exactly one. */
 function restores(snapshot: string, ordinals: number[]): RepairRequest[] {
   const all = { repair: 'restore-volumes', snapshot } as const;
   const each = ordinals.map(ordinal => ({ ...all, ordinal }));
-  return ordinals.length > 1 ? [...each, all] : each;
+  return ordinals.length === 1 ? each : [...each, all];
 }
 
 function snapshotOperations({
@@ -50,14 +50,16 @@ function snapshotOperations({
     for (const ordinal of ordinals.length > 1 ? ordinals : [])
       offers.push({ repair: 'snapshot-volumes', ordinal });
   }
-  for (const snapshot of new Set(items.map(it => it.set ?? it.name))) {
-    const own = items.filter(it => (it.set ?? it.name) === snapshot);
-    const covered = ordinals.filter(
-      ordinal =>
-        !notRestored &&
-        own.some(it => it.ordinal === ordinal && it.state === 'ready'),
-    );
-    offers.push(...restores(snapshot, covered));
+  for (const snapshot of new Set(items.map(setNameOf))) {
+    const own = items.filter(it => setNameOf(it) === snapshot);
+    const covered = [
+      ...new Set(
+        own.flatMap(it =>
+          !notRestored && it.state === 'ready' ? it.ordinal : [],
+        ),
+      ),
+    ].sort((a, b) => a - b);
+    if (covered.length > 0) offers.push(...restores(snapshot, covered));
     if (own.some(it => it.set && it.state !== 'deleting'))
       offers.push({ repair: 'delete-snapshot', snapshot });
   }

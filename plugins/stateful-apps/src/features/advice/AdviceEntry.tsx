@@ -9,7 +9,7 @@ import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { GuideLinks } from '../manual/GuideLinks';
 import { isRemedyFor } from '../repair/model/remedies';
-import { OfferButtons } from '../repair/OfferButtons';
+import { NextButtons, OfferButtons } from '../repair/OfferButtons';
 import { AdviceEntryModel } from './model';
 
 const useStyles = makeStyles(
@@ -76,6 +76,7 @@ export function AdviceEntry(props: { entry: AdviceEntryModel }) {
         <dt>{t('advice.code')}</dt>
         <dd>{props.entry.key}</dd>
       </dl>
+      <NextButtons requests={props.entry.requests} />
       <OfferButtons matches={it => isRemedyFor(props.entry.key, it)} />
       <div>
         <Collapsible

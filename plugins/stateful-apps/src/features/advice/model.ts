@@ -35,6 +35,7 @@ export interface AdviceEntryModel {
   patch?: { hint: string; remakes: boolean; yaml: string };
   /** The commands, joined into one script. */
   commands?: string;
+  requests?: AdviceItem['requests'];
 }
 
 const TONES: Record<AdviceSeverity, Tone> = {
@@ -74,6 +75,7 @@ export function adviceModel(
     remedy: visibleText(item.remedy),
     where: visibleText(item.where),
     evidence: evidenceRows(item.evidence, asOf),
+    requests: item.requests,
     ...(item.patch && { patch: patchModel(item.patch, t) }),
     ...(item.commands && { commands: commandBlock(item.commands) }),
   }));

@@ -125,7 +125,7 @@ describe('the fleet page', () => {
     expect(asked()).toEqual({
       sort: 'backup',
       order: 'desc',
-      dataAtRisk: 'true',
+      singleCopy: 'true',
       noRecentBackup: 'true',
       limit: '50',
     });

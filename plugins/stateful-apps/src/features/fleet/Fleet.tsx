@@ -163,7 +163,7 @@ export function Fleet() {
                 kind: undefined,
                 state: undefined,
                 search: undefined,
-                dataAtRisk: undefined,
+                singleCopy: undefined,
                 noRecentBackup: undefined,
               })
             }

@@ -129,12 +129,17 @@ export function FleetFilterBar(props: {
         }
       />
       <div className={classes.risks}>
-        {(['dataAtRisk', 'noRecentBackup'] as const).map(name => (
+        {(
+          [
+            ['singleCopy', 'dataAtRisk'],
+            ['noRecentBackup', 'noRecentBackup'],
+          ] as const
+        ).map(([name, text]) => (
           <FormControlLabel
             key={name}
-            title={t(`fleet.${name}Help`)}
+            title={t(`fleet.${text}Help`)}
             label={
-              <Typography variant="body2">{t(`fleet.${name}`)}</Typography>
+              <Typography variant="body2">{t(`fleet.${text}`)}</Typography>
             }
             control={
               <Checkbox

@@ -84,6 +84,7 @@ export function matchesFleetQuery(
     (query.kind ?? kind) === kind &&
     (query.state ?? state) === state &&
     (!query.dataAtRisk || isDataAtRisk(row)) &&
+    (!query.singleCopy || row.hasSingleCopy === true) &&
     (!query.noRecentBackup || hasNoRecentBackup(row, now)) &&
     text.includes((query.search ?? '').toLowerCase())
   );

@@ -2,7 +2,6 @@ import {
   ANNOTATION_STATEFULSET,
   AppSummary,
   BackupStatus,
-  isDataAtRisk,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
 import { stateAppearance, survivalText, Tone } from '../../model/appearance';
@@ -70,7 +69,7 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
     identities: summary.identities,
     canLose: loss,
     storage: survivalText(summary.storage, t),
-    storageTone: isDataAtRisk(summary) ? 'warn' : 'plain',
+    storageTone: summary.hasSingleCopy ? 'warn' : 'plain',
     usage:
       usedPercent === undefined ? t('fleet.notChanged') : `${usedPercent}%`,
     usageTone: (usedPercent ?? 0) >= 100 * NEARLY_FULL ? 'warn' : 'plain',
@@ -83,6 +82,9 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
     changedAt: summary.changedAt,
     backup: summary.backup,
     snapshotAt: summary.snapshotAt,
-    noBackup: t(kind === 'consul' ? 'fleet.noBackups' : 'fleet.notChanged'),
+    noBackup:
+      kind === 'consul'
+        ? t('fleet.noBackups')
+        : t(summary.hasSingleCopy ? 'fleet.noneKnown' : 'fleet.notChanged'),
   };
 }

@@ -16,7 +16,7 @@ export type FleetFilters = Pick<
   | 'kind'
   | 'state'
   | 'search'
-  | 'dataAtRisk'
+  | 'singleCopy'
   | 'noRecentBackup'
   | 'sort'
   | 'order'
@@ -50,7 +50,7 @@ export function useFleetFilters(): [
         | HealthState
         | undefined,
       search: parameters.get('search') || undefined,
-      dataAtRisk: parameters.get('dataAtRisk') === 'true' || undefined,
+      singleCopy: parameters.get('dataAtRisk') === 'true' || undefined,
       noRecentBackup: parameters.get('noRecentBackup') === 'true' || undefined,
       sort: APP_SORT_KEYS.find(key => key === parameters.get('sort')),
       order: (['asc', 'desc'] as const).find(
@@ -63,7 +63,9 @@ export function useFleetFilters(): [
     setParameters(
       previous => {
         const next = new URLSearchParams(previous);
-        for (const [name, value] of Object.entries(change)) {
+        for (const [key, value] of Object.entries(change)) {
+          // The page's URL is named after the checkbox, and people have bookmarked it.
+          const name = key === 'singleCopy' ? 'dataAtRisk' : key;
           if (value) next.set(name, String(value));
           else next.delete(name);
         }

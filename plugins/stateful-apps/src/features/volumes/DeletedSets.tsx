@@ -9,11 +9,14 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import useAsync from 'react-use/esm/useAsync';
 import { statefulAppsApiRef } from '../../api';
+import { Age } from '../../components/Age';
 import { Collapsible } from '../../components/Collapsible';
 import { CopyBlock } from '../../components/Copy';
 import { Section } from '../../components/Section';
+import { SmallTable } from '../../components/SmallTable';
 import { useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
+import { formatBytes } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { ClaimTable } from './ClaimTable';
 
@@ -28,7 +31,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsDeletedSets' },
 );
 
-/** The PVCs of deleted StatefulSets. Renders nothing if there are none. */
+/** The PVCs and VolumeSnapshots of deleted StatefulSets. Renders nothing if there are none. */
 export function DeletedSets({ filter }: { filter: Partial<AppRef> }) {
   const { cluster, namespace, name } = filter;
   const t = useText();
@@ -66,7 +69,36 @@ function DeletedSet({ item }: { item: DeletedSetView }) {
       <Typography component="h3" variant="subtitle2" className={classes.name}>
         {app}
       </Typography>
-      <ClaimTable label={app} claims={item.claims} />
+      {item.claims.length > 0 && (
+        <ClaimTable label={app} claims={item.claims} />
+      )}
+      {item.snapshots && (
+        <>
+          <SmallTable
+            label={t('volumes.deleted.snapshots', { app })}
+            columns={[
+              t('volumes.snapshots.name'),
+              t('volumes.volume'),
+              t('volumes.age'),
+              t('volumes.size'),
+            ]}
+            rows={item.snapshots.map(
+              ({ name, claim, takenAt = '', bytes }) => ({
+                key: name,
+                cells: [
+                  visibleText(name),
+                  visibleText(claim),
+                  <Age instant={takenAt} />,
+                  bytes ? formatBytes(bytes) : '–',
+                ],
+              }),
+            )}
+          />
+          <Typography variant="body2" className={classes.warning}>
+            {t('volumes.deleted.restore')}
+          </Typography>
+        </>
+      )}
       <Collapsible
         show={t('volumes.deleted.show')}
         hide={t('volumes.deleted.hide')}
@@ -75,7 +107,11 @@ function DeletedSet({ item }: { item: DeletedSetView }) {
           {visibleText(item.warning)}
         </Alert>
         <CopyBlock
-          title={t('volumes.deleted.command')}
+          title={t(
+            item.claims.length > 0
+              ? 'volumes.deleted.command'
+              : 'volumes.deleted.snapshotsCommand',
+          )}
           text={item.command}
           copyLabel={t('diagnosis.copyCommand')}
         />

@@ -2,6 +2,7 @@ import Typography from '@material-ui/core/Typography';
 import {
   AppView,
   ClaimView,
+  setNameOf,
   SnapshotView,
 } from '@stateful-apps/backstage-plugin-common';
 import { Age } from '../../components/Age';
@@ -32,7 +33,8 @@ function stateText(
 
 /** A set's own operations are offered once, in its first row. */
 function SnapshotActions(props: { snapshot: SnapshotView; isFirst: boolean }) {
-  const { name, set = name, ordinal } = props.snapshot;
+  const { ordinal } = props.snapshot;
+  const set = setNameOf(props.snapshot);
   const t = useText();
   const restore = (label: string, only?: number) => (
     <OfferButtons
@@ -96,7 +98,9 @@ export function Snapshots({ view }: { view: AppView }) {
               visibleText(item.deletionPolicy ?? t('volumes.unknown')),
               <SnapshotActions
                 snapshot={item}
-                isFirst={items.find(it => it.set === item.set) === item}
+                isFirst={
+                  items.find(it => setNameOf(it) === setNameOf(item)) === item
+                }
               />,
             ],
           }))}
@@ -133,7 +137,11 @@ export function ReplacedVolumes({ claims }: { claims: ClaimView[] }) {
             />
             {claims.find(it => it.replacedIn === replacedIn)?.name === name && (
               <OfferButtons
-                label={t('volumes.replaced.undoAll')}
+                label={t(
+                  claims.filter(it => it.replacedIn === replacedIn).length > 1
+                    ? 'volumes.replaced.undoAll'
+                    : 'volumes.replaced.undo',
+                )}
                 matches={it =>
                   it.repair === 'restore-volumes' &&
                   it.snapshot === replacedIn &&

@@ -50,11 +50,15 @@ export const volumesMessages = {
     undoAll: 'Undo all',
   },
   deleted: {
-    title: 'PVCs of deleted StatefulSets',
+    title: 'PVCs and snapshots of deleted StatefulSets',
     description: 'They keep their data and their storage. No pod mounts them.',
     show: 'Show how to delete them',
     hide: 'Hide how to delete them',
     command: 'Delete the PVCs and their data',
+    snapshots: 'Snapshots of {{app}}',
+    snapshotsCommand: 'Delete the snapshots and their data',
+    restore:
+      'To restore a snapshot, create the app again with the same name and owner, and open its Volumes sub-tab. With 0 replicas, it does not start empty first.',
   },
   retention: 'PVC retention policy',
   whenScaled: {

@@ -17,6 +17,7 @@ import { checkPage } from './checkPage';
 import { checkContainers } from './containers';
 import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
 import { checkNode } from './node';
+import { withOrderedStart } from './orderedStart';
 import {
   checkCondemned,
   checkMissing,
@@ -34,6 +35,7 @@ import {
   checkClaimTerminating,
   checkMounts,
   checkVolumeTerminating,
+  withSnapshotOffer,
 } from './storage';
 import { checkVolumeSpace, withFullVolume } from './volumeSpace';
 
@@ -185,6 +187,9 @@ export function assessIdentity(item: IdentityCase): IdentityVerdict {
   if (found.state === 'healthy') return found;
   const { context, slot } = item;
   const since = seenSince(context, [found.reason], slot.ordinal);
-  const explained = withCause(item, { since, ...found });
+  const explained = withCause(
+    item,
+    withOrderedStart(item, withSnapshotOffer(item, { since, ...found })),
+  );
   return withRollout(item, withFullVolume(item, explained, found.sentence));
 }

@@ -2,13 +2,17 @@ import { shellCommand } from '../../../lib/shell';
 import { stalledProgress } from '../../consul/checks/memberState';
 import { isLive, timeSince } from '../../contextQueries';
 import { remainingCopies } from '../../deletionCost';
+import { isReady } from '../../identityState';
 import { THRESHOLDS } from '../../thresholds';
+import { dataClaims, replicates } from '../../volumes/copies';
 import { explainClaim } from '../../volumes/explainClaim';
+import { isUnavailable, restoreRequest } from '../../volumes/lostData';
 import { namedClaims } from '../../volumes/sharedVolumes';
+import { usableSnapshots, whyNeverRestored } from '../../volumes/snapshots';
 import { outlivesClaim } from '../../volumes/survival';
 import { evidence } from '../check';
 import { operatorStep } from '../nextStep';
-import { IdentityCheck } from './IdentityCheck';
+import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
 import { KubernetesReason } from './ReplicaReason';
 
 /** The fix for an unbound PVC, by reason. */
@@ -158,3 +162,45 @@ export const checkMounts: IdentityCheck = ({ context, slot }) => {
     ],
   };
 };
+
+/** Offers the snapshot of a volume that is lost, or whose node or zone is, unless other replicas still serve the data. @internal */
+export function withSnapshotOffer(
+  { context, slot }: IdentityCase,
+  verdict: IdentityVerdict,
+): IdentityVerdict {
+  const { set, slots, claims, persistentVolumes } = context;
+  const { mode, next } = verdict;
+  if (
+    !next ||
+    !['VolumeUnavailable', 'TerminatingStuck'].includes(mode) ||
+    whyNeverRestored(set)
+  )
+    return verdict;
+  if (
+    replicates(set) &&
+    slots.filter(({ pod }) => pod && isReady(pod)).length > set.replicas / 2
+  )
+    return verdict;
+  const lost = dataClaims(context, slot).filter(name => {
+    const volume = persistentVolumes.get(claims.get(name)?.volumeName ?? '');
+    return (
+      isUnavailable(context, name) ||
+      (volume?.pinnedToZones && !volume.pinnedToNodes && !slot.pod?.nodeName)
+    );
+  });
+  const snapshot = usableSnapshots(context).find(it =>
+    lost.includes(it.claim ?? ''),
+  );
+  if (!snapshot) return verdict;
+  return {
+    ...verdict,
+    next: {
+      ...next,
+      sentence: `If the volume does not return, restore VolumeSnapshot ${snapshot.name} from ${snapshot.takenAt} onto a new one. Otherwise: ${next.sentence}`,
+      requests: [
+        restoreRequest(context, snapshot, [slot.ordinal]),
+        ...(next.requests ?? []),
+      ],
+    },
+  };
+}

@@ -1,0 +1,282 @@
+import { nextMove, planRepair } from '@stateful-apps/backstage-plugin-common';
+import {
+  loadFixture,
+  withSnapshots,
+} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { approvedRun } from '../../__testUtils__/approvedRun';
+import { FakeStorage } from '../../__testUtils__/FakeStorage';
+import { KillableProcess } from '../../__testUtils__/KillableProcess';
+import { RepairHarness } from '../../__testUtils__/RepairHarness';
+
+jest.setTimeout(200_000);
+
+const CLAIMS = 'persistentvolumeclaims';
+const VOLUMES = 'persistentvolumes';
+const [STAGE, RESERVE, SWAP, SETTLE] = [0, 1, 2, 3];
+const UNCHANGED = ['www-web-0 current', 'www-web-1 current'];
+const WITHOUT_SECOND = [
+  'www-web-0 saved',
+  'www-web-0-replaced current',
+  'www-web-1 saved',
+];
+const RESTORED = [...WITHOUT_SECOND, 'www-web-1-replaced current'];
+
+const fresh = () => withSnapshots(loadFixture('web-two-identities'));
+const inputs = fresh();
+let rig;
+let cluster;
+let id;
+
+beforeAll(async () => {
+  rig = await RepairHarness.open(inputs);
+});
+afterAll(() => rig.close());
+
+async function approve(damage = () => {}, repair = 'restore-volumes') {
+  Object.assign(inputs, fresh());
+  damage();
+  rig.reset();
+  cluster = new FakeStorage(inputs);
+  rig.gateway = cluster;
+  const request = { repair, snapshot: 'first' };
+  const plan = planRepair(inputs, request);
+  // The in-memory cluster starts no pods to wait for.
+  plan.steps = plan.steps.filter(it => it.action.type !== 'await');
+  ({ id } = await rig.journal.add(approvedRun(inputs, { plan, request })));
+}
+
+/** Runs to the end. `meddle` acts just before a step's first attempt. */
+async function finish(step = -1, meddle = () => {}, isCancelled = _ => false) {
+  const backend = rig.start({
+    decide: (run, ...rest) => {
+      const move = nextMove({ ...run, isCancelled: isCancelled(run) }, ...rest);
+      if (move.step === step && !run.steps[step].startedAt) meddle();
+      return move;
+    },
+  });
+  const run = await rig.ended(id);
+  await rig.stop(backend);
+  return run;
+}
+
+/** Each volume's PVC and data, followed by anything that a restore must not leave behind. */
+function contents() {
+  cluster.reconcile();
+  return [
+    ...cluster
+      .all(VOLUMES)
+      .map(({ spec, status, data }) =>
+        `${spec.claimRef.name.replace(/-v\w+$/, '')} ${data} ${status.phase} ${
+          spec.persistentVolumeReclaimPolicy
+        }`.replace(' Bound Delete', ''),
+      )
+      .sort(),
+    ...cluster.all(CLAIMS).flatMap(it => it.metadata.finalizers ?? []),
+    ...cluster
+      .all('pods')
+      .flatMap(it => (it.metadata.labels ? it.metadata.name : [])),
+  ];
+}
+const second = () => inputs.claims.find(it => it.name === 'www-web-1');
+const volumeWith = data => cluster.all(VOLUMES).find(it => it.data === data);
+const hasStoppedPods = () =>
+  cluster.changes.some(it => /^delete pods web/.test(it));
+function loseSecondAtZero() {
+  inputs.statefulSet.replicas = 0;
+  Object.assign(inputs, {
+    pods: [],
+    claims: inputs.claims.filter(it => it !== second()),
+  });
+}
+function refuse(method, matches) {
+  const original = cluster[method].bind(cluster);
+  cluster[method] = async (ref, ...rest) => {
+    if (matches(ref)) throw new GatewayError('forbidden', 'denied by a rule');
+    return original(ref, ...rest);
+  };
+}
+
+describe.each([
+  ['bound', () => {}, RESTORED],
+  ['missing', loseSecondAtZero, WITHOUT_SECOND],
+  [
+    'lost',
+    () => Object.assign(second(), { phase: 'Lost', volumeName: 'gone' }),
+    WITHOUT_SECOND,
+  ],
+  [
+    'pending',
+    () => Object.assign(second(), { phase: 'Pending', volumeName: undefined }),
+    WITHOUT_SECOND,
+  ],
+])('with a PVC that is %s', (_, damage, restored) => {
+  it('restores every volume, although each backend dies early', async () => {
+    await approve(damage);
+    let deaths = 0;
+    for (; !(await rig.hasEnded(id)); deaths += 1) {
+      const life = new KillableProcess(10 + 3 * deaths);
+      const backend = rig.start({ life, decide: nextMove });
+      await rig.until(async () => life.isOver || (await rig.hasEnded(id)));
+      await rig.stop(backend);
+    }
+    expect(deaths).toBeGreaterThan(8);
+    expect((await rig.ended(id)).state).toBe('done');
+    expect(contents()).toEqual(restored);
+    expect(cluster.all('pods')).toEqual([]);
+  });
+
+  it.each([STAGE, RESERVE, SWAP])(
+    'leaves no trace if cancelled in the step with index %d',
+    async step => {
+      await approve(damage);
+      const before = contents();
+      cluster.isCopied = step !== STAGE;
+      const { state } = await finish(undefined, undefined, run =>
+        Boolean(run.steps[step].startedAt),
+      );
+      expect([state, contents()]).toEqual(
+        step < SWAP ? ['stopped', before] : ['done', restored],
+      );
+    },
+  );
+});
+
+it('stops no replica until the new volumes are mounted', async () => {
+  await approve();
+  cluster.isCopied = false;
+  const { steps } = await finish(
+    undefined,
+    undefined,
+    () => rig.clock.elapsed() > 60_000,
+  );
+  expect(steps[STAGE].notes.at(-1).text).toContain('has not mounted');
+  expect(hasStoppedPods()).toBe(false);
+});
+
+it('places the volumes itself if it may create no pod', async () => {
+  await approve(loseSecondAtZero);
+  refuse('createObject', it => it.resource === 'pods');
+  let nodes;
+  const { steps } = await finish(RESERVE, () => {
+    nodes = cluster
+      .all(CLAIMS)
+      .flatMap(it => Object.values(it.metadata.annotations ?? {}));
+  });
+  expect(nodes).toHaveLength(2);
+  expect(steps[STAGE].notes[0].text).toMatch(/not mounted beforehand.*denied/);
+  expect(contents()).toEqual(WITHOUT_SECOND);
+});
+
+it('stops at once without a pod and without a node', async () => {
+  await approve(() => {
+    loseSecondAtZero();
+    inputs.nodes = [];
+  });
+  refuse('createObject', it => it.resource === 'pods');
+  expect((await finish()).why).toContain('No node fits web-0');
+  expect(contents()).toEqual(['www-web-0 current']);
+});
+
+it('force-deletes a pod whose host is confirmed off', async () => {
+  await approve(() => {
+    const node = inputs.nodes.find(it => it.name === inputs.pods[0].nodeName);
+    node.ready = 'Unknown';
+    inputs.statefulSet.annotations = {
+      'stateful-apps.io/machines-off': `${node.name}@${node.readySince} by anna`,
+    };
+  });
+  cluster.get('pods', inputs.pods[0].name).isUnreachable = true;
+  await finish();
+  expect(contents()).toEqual(RESTORED);
+});
+
+it('reapplies the attributes class', async () => {
+  await approve(() => {
+    for (const it of inputs.persistentVolumes)
+      it.volumeAttributesClassName = 'fast';
+  });
+  await finish();
+  expect(cluster.get(CLAIMS, 'www-web-0').spec.volumeAttributesClassName).toBe(
+    'fast',
+  );
+});
+
+it.each([
+  [
+    'an old volume is no longer retained',
+    SWAP,
+    () => (volumeWith('current').spec.persistentVolumeReclaimPolicy = 'Delete'),
+  ],
+  [
+    'a new volume is gone',
+    SWAP,
+    () => cluster.remove(VOLUMES, volumeWith('saved').metadata.name),
+  ],
+  [
+    'the StatefulSet is another',
+    SWAP,
+    () => (cluster.get('statefulsets', 'web').metadata.uid = 'other'),
+  ],
+  [
+    'a rule protects the pods',
+    RESERVE,
+    () => refuse('deleteObject', it => it.name === 'web-1'),
+  ],
+  [
+    'a rule forbids the PVC of the old volume',
+    RESERVE,
+    () => refuse('createObject', it => it.name.includes('replaced')),
+  ],
+])('deletes no PVC and no pod if %s', async (_, step, meddle) => {
+  await approve();
+  expect((await finish(step, meddle)).state).toBe('stopped');
+  expect([contents(), hasStoppedPods()]).toEqual([UNCHANGED, false]);
+});
+
+it('is not done if a missing PVC has come back empty', async () => {
+  await approve(loseSecondAtZero);
+  const { state } = await finish(SWAP, () => {
+    cluster.add(CLAIMS, 'www-web-1', { spec: {} });
+    cluster.provision(cluster.get(CLAIMS, 'www-web-1'), 'empty');
+  });
+  expect([state, contents()]).toEqual([
+    'stopped',
+    ['www-web-0 current', 'www-web-1 empty'],
+  ]);
+});
+
+it('binds the PVC that a sync creates midway', async () => {
+  await approve();
+  await finish(SETTLE, () => cluster.add(CLAIMS, 'www-web-1', { spec: {} }));
+  expect(contents()).toEqual(RESTORED);
+});
+
+it('reserves the old volume of a PVC that is deleted during a rollback', async () => {
+  await approve();
+  const { state, why } = await finish(
+    SETTLE,
+    () =>
+      (cluster.get(CLAIMS, 'www-web-1').metadata.deletionTimestamp =
+        inputs.now),
+    run => Boolean(run.steps[RESERVE].outcome),
+  );
+  expect([state, why]).toEqual([
+    'needs-person',
+    expect.stringContaining('rescue-claim'),
+  ]);
+  expect(contents()).toEqual([
+    'www-web-0 current',
+    expect.stringMatching(/^www-web-1 current \w+ Retain/),
+  ]);
+});
+
+it('deletes only the snapshots that the plan saw', async () => {
+  await approve(undefined, 'delete-snapshot');
+  cluster.add('volumesnapshots', 'www-web-0-first', {});
+  cluster.add('volumesnapshots', 'www-web-1-first', {}, 'newer');
+  expect((await finish()).state).toBe('done');
+  expect(cluster.all('volumesnapshots')).toMatchObject([
+    { metadata: { uid: 'newer' } },
+  ]);
+});

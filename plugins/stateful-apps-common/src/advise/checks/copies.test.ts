@@ -1,0 +1,142 @@
+import {
+  annotated,
+  chartApp,
+  PEERS,
+  refusalOf,
+} from '../../__testUtils__/chartApp';
+import { loadFixture } from '../../testUtils';
+import { withSnapshots } from '../../repair/__testUtils__/withSnapshots';
+import { planRepair } from '../../repair/planRepair';
+import { advise, hasSingleCopy } from '../advise';
+
+const SAVED = '2026-11-21T00:00:00Z';
+const LOST = '2026-11-22T00:00:00Z';
+
+let app;
+const find = reason => advise(app).items.find(it => it.reason === reason);
+
+describe('VolumeLost', () => {
+  function lose(options, ordinals = [0]) {
+    app = withSnapshots(chartApp(options));
+    for (const snapshot of app.snapshots.items) snapshot.takenAt = SAVED;
+    for (const ordinal of ordinals)
+      app.claims[ordinal].creationTimestamp = LOST;
+  }
+  beforeEach(() => lose());
+
+  it('offers the last snapshot from before the loss, whose deletion is a loss', () => {
+    app.snapshots.items.push({
+      ...app.snapshots.items[0],
+      name: 'a',
+      set: 'empty',
+      takenAt: app.now,
+    });
+    const { severity, requests } = find('VolumeLost');
+    expect([severity, requests]).toEqual([
+      'high',
+      [{ repair: 'restore-volumes', snapshot: 'first' }],
+    ]);
+    expect(refusalOf(planRepair(app, requests[0]))).toBe('');
+    const lossOf = snapshot =>
+      planRepair(app, { repair: 'delete-snapshot', snapshot }).loss;
+    expect(lossOf('first').sentence).toContain('last copy');
+    expect(lossOf('empty')).toBeUndefined();
+  });
+
+  it('comes before an app at zero starts empty', () => {
+    app.statefulSet.replicas = 0;
+    Object.assign(app, { pods: [], claims: [] });
+    expect(find('VolumeLost').remedy).toContain('before you scale up');
+  });
+
+  it('goes by the recorded PVC if there is no snapshot', () => {
+    app.snapshots.items = [];
+    expect(find('VolumeLost')).toBeUndefined();
+    app.history = [
+      {
+        ordinal: 0,
+        at: LOST,
+        from: { claimUids: { data: 'old' } },
+        to: { claimUids: { data: 'data-db-0' } },
+      },
+    ];
+    expect(find('VolumeLost').remedy).toContain('your own backup');
+  });
+
+  it.each([
+    ['a restore or a rescue', () => (app.claims[0].uid = 'rebound')],
+    ['a restore by another tool', () => (app.claims[0].hasDataSource = true)],
+    [
+      'an approved loss',
+      () => (app.discarded = [{ replica: 'db-0', at: LOST }]),
+    ],
+    ['replication', () => lose({ replicas: 3, env: PEERS })],
+    ["another owner's app", () => (app.snapshots.items[0].appUid = 'earlier')],
+  ])('is silent after %s', (_, change) => {
+    change();
+    expect(find('VolumeLost')).toBeUndefined();
+  });
+
+  it.each([
+    [
+      'all members of a quorum',
+      () => lose({ replicas: 3, env: PEERS }, [0, 1, 2]),
+    ],
+    ['one shard', () => lose({ replicas: 3 }, [1])],
+    [
+      'newer data than an operation gave up',
+      () => (app.discarded = [{ replica: 'db-0', at: '2026-11-20T12:00:00Z' }]),
+    ],
+  ])('leads to a plan after the loss of %s', (_, change) => {
+    change();
+    expect(refusalOf(planRepair(app, find('VolumeLost').requests[0]))).toBe('');
+  });
+});
+
+describe('SingleCopy', () => {
+  function use(options, saved = 0) {
+    app = withSnapshots(chartApp(options));
+    app.snapshots.items.length = saved;
+  }
+
+  it.each([
+    ['one replica', {}, 0, true],
+    ['one replica with a snapshot', {}, 1, false],
+    ['shards of which one has a snapshot', { replicas: 2 }, 1, true],
+    ['a quorum', { replicas: 3, env: PEERS }, 0, false],
+    [
+      'a quorum on the disks of one node',
+      { replicas: 3, env: PEERS, nodeOf: () => 0 },
+      0,
+      true,
+    ],
+    [
+      'a named backup tool',
+      { metadata: annotated('snapshots', 'velero') },
+      0,
+      false,
+    ],
+  ])('counts like the fleet page: %s', (_, options, saved, expected) => {
+    use(options, saved);
+    expect([Boolean(find('SingleCopy')), hasSingleCopy(app)]).toEqual([
+      expected,
+      expected,
+    ]);
+  });
+
+  it('does not flag Consul on three nodes', () => {
+    expect(hasSingleCopy(loadFixture('consul-persistent-healthy'))).toBe(false);
+  });
+
+  it('offers a snapshot and a schedule only if the storage supports them', () => {
+    use();
+    const { requests, patch } = find('SingleCopy');
+    expect(refusalOf(planRepair(app, requests[0]))).toBe('');
+    expect(patch.yaml).toMatch(
+      /SnapshotSchedule.*app: db.*snapshotClassName: snap/s,
+    );
+    app.snapshots.classes = [];
+    expect(find('SingleCopy')).not.toHaveProperty('patch');
+    expect(find('SingleCopy')).not.toHaveProperty('requests');
+  });
+});

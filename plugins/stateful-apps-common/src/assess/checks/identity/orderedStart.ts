@@ -1,0 +1,82 @@
+import { listFirst } from '../../../lib/format';
+import { quote, recreateCommand, shellCommand } from '../../../lib/shell';
+import { StatefulSetFacts } from '../../../model';
+import { timeSince } from '../../contextQueries';
+import { isReady } from '../../identityState';
+import { formsQuorum } from '../../workload';
+import { operatorStep } from '../nextStep';
+import { IdentityCase, IdentityVerdict } from './IdentityCheck';
+
+/** A member that starts alone is usually ready within this time. */
+const START_MS = 60_000;
+
+const WAITING: readonly string[] = [
+  'NotReady',
+  'CrashLoopBackOff',
+  'ContainerFails',
+];
+
+/** The warning before all pods of a quorum stop. @internal */
+export function orderedStartWarning(set: StatefulSetFacts): string | undefined {
+  return set.podManagementPolicy === 'OrderedReady'
+    ? `With podManagementPolicy OrderedReady, no other pod starts until ${set.name}-${set.startOrdinal} is ready. If it waits for its peers, the app stays down until you run the commands that its status then shows.`
+    : undefined;
+}
+
+/**
+ * The policy is immutable, so the StatefulSet is recreated twice around its pods.
+ * It gets its policy and field managers back even if the pods do not appear.
+ */
+function startTogetherCommand({
+  name,
+  namespace,
+  replicas,
+}: StatefulSetFacts): string {
+  const on = (verb: string) =>
+    shellCommand`kubectl -n ${namespace} ${verb} statefulset ${name}`;
+  const [ordered, parallel] = [`${name}-ordered.yaml`, `${name}-parallel.yaml`];
+  return [
+    `managers=$(${on(
+      'get',
+    )} --show-managed-fields -o 'jsonpath={.metadata.managedFields}')`,
+    `${on('get')} -o yaml > ${quote(ordered)}`,
+    shellCommand`kubectl patch --local -f ${ordered} -p ${'{"spec":{"podManagementPolicy":"Parallel"}}'} -o yaml > ${parallel}`,
+    recreateCommand('StatefulSet', parallel),
+    `{ ${on(
+      'wait',
+    )} '--for=jsonpath={.status.replicas}=${replicas}' --timeout=2m || true; }`,
+    recreateCommand('StatefulSet', ordered),
+    `${on('patch')} --type=merge -p "metadata: {managedFields: $managers}"`,
+  ].join(' && ');
+}
+
+/** Names the deadlock in which a member waits for peers that `OrderedReady` creates only after it. @internal */
+export function withOrderedStart(
+  { context, slot: { pod } }: IdentityCase,
+  verdict: IdentityVerdict,
+): IdentityVerdict {
+  const { set, slots } = context;
+  if (
+    set.podManagementPolicy !== 'OrderedReady' ||
+    !formsQuorum(set) ||
+    pod?.phase !== 'Running' ||
+    isReady(pod) ||
+    ![verdict.mode, verdict.reason].some(it => WAITING.includes(it)) ||
+    (timeSince(context, pod.startTime ?? pod.creationTimestamp) ?? 0) < START_MS
+  )
+    return verdict;
+  const absent = slots.filter(it => it.role === 'replica' && !it.pod);
+  if (absent.length < set.replicas / 2) return verdict;
+  return {
+    ...verdict,
+    sentence: `${
+      verdict.sentence
+    } It may be waiting for a majority, but OrderedReady creates ${listFirst(
+      absent.map(it => it.name),
+    )} only once it is ready.`,
+    next: operatorStep(
+      `If the log of ${pod.name} shows that it waits for its peers, start them with this command. It recreates the StatefulSet with podManagementPolicy Parallel, and then as it was. Pods and PVCs are kept. Pause any GitOps sync first.`,
+      startTogetherCommand(set),
+    ),
+  };
+}

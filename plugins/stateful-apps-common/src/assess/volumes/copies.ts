@@ -1,0 +1,68 @@
+import { ANNOTATION_SNAPSHOTS } from '../../annotations';
+import { StatefulSetFacts, VolumeView } from '../../model';
+import { AssessContext, IdentitySlot } from '../context';
+import { formsQuorum } from '../workload';
+import { usableSnapshots } from './snapshots';
+import { volumeViews } from './volumeViews';
+
+/** Whether the app copies its data between replicas, as far as its kind, image or peer list shows. @internal */
+export function replicates(set: StatefulSetFacts): boolean {
+  return (
+    set.app.kind === 'consul' ||
+    formsQuorum(set) ||
+    set.workload?.image?.replication === 'follower'
+  );
+}
+
+/** The volumes that hold a replica's data, or may. */
+function dataVolumes(context: AssessContext, slot: IdentitySlot): VolumeView[] {
+  return volumeViews(context, slot).filter(
+    it => it.holdsData || it.content === 'maybe-data',
+  );
+}
+
+/** The names of the PVCs that hold a replica's data. @internal */
+export function dataClaims(
+  context: AssessContext,
+  slot: IdentitySlot,
+): string[] {
+  const { set } = context;
+  return dataVolumes(context, slot).flatMap(({ name, source }) => {
+    if (source !== 'persistentVolumeClaim') return [];
+    return set.claimTemplates.some(it => it.name === name)
+      ? `${name}-${slot.name}`
+      : set.templateVolumes.find(it => it.name === name)?.claimName ?? [];
+  });
+}
+
+/** Replicas on the disks of one node, or on one PVC, are one copy. */
+function countCopies(context: AssessContext): number {
+  const places = context.slots.map(slot => {
+    const [volume] = dataVolumes(context, slot);
+    return volume?.survival === 'survives-pod'
+      ? dataClaims(context, slot)[0] ?? volume.name
+      : volume?.claim?.pinnedTo?.[0] ?? slot.pod?.nodeName ?? slot.name;
+  });
+  // A follower's primary is another StatefulSet.
+  return (
+    new Set(places).size +
+    Number(context.set.workload?.image?.replication === 'follower')
+  );
+}
+
+/** The replicas whose data has no known second copy: no other replica, snapshot or backup. @internal */
+export function singleCopies(context: AssessContext): IdentitySlot[] {
+  const { set, inputs, slots } = context;
+  const hasBackup =
+    set.annotations[ANNOTATION_SNAPSHOTS] ||
+    set.app.consul?.snapshotAgent ||
+    inputs.backups?.status?.lastAt;
+  if (hasBackup || (replicates(set) && countCopies(context) > 1)) return [];
+  const saved = new Set(usableSnapshots(context).map(it => it.claim));
+  return slots.filter(slot => {
+    const claims = dataClaims(context, slot);
+    return claims.length > 0
+      ? claims.some(it => !saved.has(it))
+      : dataVolumes(context, slot).length > 0;
+  });
+}

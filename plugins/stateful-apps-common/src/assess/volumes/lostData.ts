@@ -1,0 +1,66 @@
+import { ClaimFacts, RepairRequest, VolumeSnapshotFacts } from '../../model';
+import { AssessContext } from '../context';
+import { isLive } from '../contextQueries';
+import { formsQuorum } from '../workload';
+import { pinnedNodes } from './nodeAffinity';
+import { namedClaims } from './sharedVolumes';
+import { setNameOf, usableSnapshots } from './snapshots';
+
+/** Whether a PVC got a new, empty volume. A restored or rescued volume is older than its PVC. @internal */
+export function startedEmpty(
+  { persistentVolumes }: AssessContext,
+  { uid, volumeName = '', hasDataSource, creationTimestamp = '' }: ClaimFacts,
+): boolean {
+  const volume = persistentVolumes.get(volumeName);
+  return (
+    !hasDataSource &&
+    (volumeName.endsWith(uid) ||
+      Date.parse(volume?.creationTimestamp ?? '') >
+        Date.parse(creationTimestamp))
+  );
+}
+
+/** Whether a PVC has no volume, or one that is only on nodes that are gone or not ready. @internal */
+export function isUnavailable(context: AssessContext, name: string): boolean {
+  const claim = context.claims.get(name);
+  if (claim?.phase !== 'Bound') return true;
+  const volume = context.persistentVolumes.get(claim.volumeName ?? '');
+  const nodes =
+    volume && isLive(context, 'nodes')
+      ? pinnedNodes(context, volume)
+      : undefined;
+  return nodes?.every(it => context.nodes.get(it)?.ready !== 'True') ?? false;
+}
+
+/** The newest snapshot of data that a PVC no longer has. A schedule goes on to save the empty volume, so it need not be the newest of all. @internal */
+export function snapshotOfLostData(
+  context: AssessContext,
+  name: string,
+): VolumeSnapshotFacts | undefined {
+  const claim = context.claims.get(name);
+  const own = usableSnapshots(context).filter(it => it.claim === name);
+  if (!claim || isUnavailable(context, name)) return own[0];
+  return startedEmpty(context, claim)
+    ? own.find(
+        ({ takenAt = '' }) =>
+          Date.parse(takenAt) < Date.parse(claim.creationTimestamp ?? ''),
+      )
+    : undefined;
+}
+
+/** The request that brings back these replicas' data. A quorum goes back in time only as a whole. @internal */
+export function restoreRequest(
+  { set }: AssessContext,
+  snapshot: VolumeSnapshotFacts,
+  ordinals: readonly number[],
+): RepairRequest {
+  const isOne =
+    new Set(ordinals).size === 1 && set.replicas > 1 && !formsQuorum(set);
+  if (isOne && namedClaims(set).includes(snapshot.claim ?? ''))
+    return { repair: 'restore-volumes', snapshot: snapshot.name };
+  return {
+    repair: 'restore-volumes',
+    snapshot: setNameOf(snapshot),
+    ...(isOne && { ordinal: ordinals[0] }),
+  };
+}
