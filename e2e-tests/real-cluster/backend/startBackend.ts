@@ -40,6 +40,10 @@ export interface BackendOptions {
   repaired?: string[];
   backedUp?: string[];
   useAppSecrets?: boolean;
+  /** Limits the guest to the permissions of an app's owner. */
+  isGuestPlainOwner?: boolean;
+  /** Where SQLite's files outlive the backend. */
+  databaseDirectory?: string;
 }
 
 /** The stop function of each started backend. */

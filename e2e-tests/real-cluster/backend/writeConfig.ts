@@ -40,6 +40,8 @@ export async function writeConfig(
     backedUp: string[];
     backupStore: BackupStore;
     useAppSecrets?: boolean;
+    isGuestPlainOwner?: boolean;
+    databaseDirectory?: string;
     /**
      * Connection string of a PostgreSQL database, which backends can share.
      * Default: SQLite.
@@ -81,7 +83,10 @@ export async function writeConfig(
         ? { client: 'pg', connection: settings.database }
         : {
             client: 'better-sqlite3',
-            connection: { directory: join(directory, 'database') },
+            connection: {
+              directory:
+                settings.databaseDirectory ?? join(directory, 'database'),
+            },
           },
       // Offers the backend's own actions to templates.
       actions: { pluginSources: ['stateful-apps'] },
@@ -125,6 +130,9 @@ export async function writeConfig(
       ],
     },
     statefulApps: {
+      ...(settings.isGuestPlainOwner && {
+        access: { adminGroups: ['group:default/platform'] },
+      }),
       clusters: [
         {
           name: CLUSTER,

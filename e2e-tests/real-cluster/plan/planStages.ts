@@ -1,4 +1,5 @@
 import { appsChanged } from '../change/appsChanged';
+import { disastersSurvived } from '../disasters/disastersSurvived';
 import { APPS, AppUnderTest, CONSUL_OF_FIVE } from '../AppUnderTest';
 import { plainRestored, securedRestored } from '../backups/backupsRestored';
 import { appSecrets } from '../create/appSecrets';
@@ -138,6 +139,13 @@ const CHANGES: PlannedStage = {
   steps: [appsChanged],
 };
 
+const DISASTERS: PlannedStage = {
+  name: 'disasters',
+  when: 'alone',
+  apps: [],
+  steps: [disastersSurvived],
+};
+
 const REBUILDS = together('rebuilds', [rebuildCases]);
 
 /**
@@ -273,6 +281,7 @@ export function planStages(
 ): PlannedStage[] {
   // Too long for every smoke run, but `--stages` can select them without `--full`.
   const onRequest = [
+    DISASTERS,
     CHANGES,
     BACKUPS,
     RESTRICTED,

@@ -1,6 +1,7 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { consulRequest } from '../__testUtils__/createRequests';
 import { startCreationService } from '../__testUtils__/startCreationService';
+import { deleteApp } from './deleteApp';
 
 const OURS = {
   'app.kubernetes.io/managed-by': 'stateful-apps',
@@ -37,6 +38,19 @@ describe('deleting apps', () => {
   });
 
   afterEach(() => creator.stop());
+
+  it('lists VolumeSnapshots as kept', async () => {
+    const result = await deleteApp({
+      gateway: creator.cluster,
+      request: { ref: consulRequest().ref, ...ALL },
+      snapshots: ['data-consul-0-first'],
+      dryRun: true,
+    });
+    expect(changed(result, 'kept')).toEqual([
+      'VolumeSnapshot data-consul-0-first',
+    ]);
+    expect(result.loss).toContain('VolumeSnapshots are kept');
+  });
 
   function standing(): string[] {
     return [...creator.cluster.objects.keys()].sort();

@@ -178,7 +178,7 @@ export function planRestoreVolumes(
   const { takenAt } = targets[0].source;
   return {
     guards: [
-      findSwapBlocker(subject, swaps) ??
+      findSwapBlocker(subject, swaps, targets[0].source.set) ??
         storageGuard(
           subject,
           'pass',

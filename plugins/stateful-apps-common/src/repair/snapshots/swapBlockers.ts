@@ -111,10 +111,13 @@ function orderBlocker(
 /**
  * What would keep an old PVC from going, or a pod from returning. It is checked
  * for the plan, and again just before the point of no return.
+ *
+ * @param snapshot - The set to suggest for all replicas.
  */
 export function findSwapBlocker(
   subject: OperationCase,
   swaps: readonly VolumeSwap[],
+  snapshot?: string,
 ): GuardResult | undefined {
   const { context } = subject;
   const pods = new Set(swaps.flatMap(podsOfSwap));
@@ -127,9 +130,14 @@ export function findSwapBlocker(
   const why = [
     ...swaps.map(swap => claimBlocker(context, swap)),
     ...slots.map(slot => podBlocker(context, slot, lostUids)),
-    orderBlocker(context, slots),
   ].find(Boolean);
   if (why) return storageGuard(subject, 'fail', why);
+  const order = orderBlocker(context, slots);
+  if (order)
+    return {
+      ...storageGuard(subject, 'fail', order),
+      ...(snapshot && { next: [{ repair: 'restore-volumes', snapshot }] }),
+    };
   const unconfirmed = slots
     .flatMap(({ pod }) =>
       pod && lostUids.includes(pod.uid) ? hostOffGuard(subject, pod) : [],

@@ -280,10 +280,12 @@ export function expectedEffects(
 export function explainsReplica(
   { reasons, replaced, swapped, isLeaderMoving }: ExpectedEffects,
   ordinal: number,
-  { reason, mode }: IdentityVerdict,
+  { reason, mode, next }: IdentityVerdict,
 ): boolean {
   // The replica serves, and only `minReadySeconds` has not passed.
   if (reason === 'NotAvailable') return true;
+  // A pod that may wait for its peers has a command, without which the run may never end.
+  if (reason === 'NotReady' && next?.command) return false;
   if (SYMPTOMS.has(reason)) return isLeaderMoving;
   if (reason === 'ClaimTerminating' || reason === 'ClaimLost')
     return swapped.has(ordinal);

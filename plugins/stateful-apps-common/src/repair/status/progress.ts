@@ -48,9 +48,12 @@ export function describeData(run: RepairRun): string {
     'restore-snapshot',
     'restore-backup',
     'restore-keys',
-    'swap-volumes',
+    'settle-volumes',
   );
-  if (restore?.outcome === 'done') return 'The data is restored.';
+  // `settle-volumes` also rolls back, and then no swap has run.
+  const swap = stepOf(run, 'swap-volumes') ?? restore;
+  if (restore?.outcome === 'done' && swap?.outcome === 'done')
+    return 'The data is restored.';
   if (run.request.repair !== 'quorum')
     return restore ? 'The data is not restored yet.' : '';
   const copy = stepOf(run, 'prove-copy') ?? stepOf(run, 'save-data');

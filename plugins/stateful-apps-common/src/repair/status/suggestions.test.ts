@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { FIXTURE_NAMES, loadFixture } from '../../__fixtures__';
+import { budget, chartApp, PEERS } from '../../__testUtils__/chartApp';
 import { assessWithClock } from '../../assess/assessApp';
 import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
@@ -54,6 +55,45 @@ function deadEnds(inputs, hasSecondFault = false) {
 describe('a suggested plan passes, waits, or leads to one that does', () => {
   it.each(FIXTURE_NAMES)('in %s', name => {
     expect(deadEnds(loadFixture(name))).toEqual([]);
+  });
+
+  it('with any loss of volumes and snapshots', () => {
+    const losses = {
+      claim: (app, at) => app.claims.splice(at, 1),
+      volume: (app, at) =>
+        Object.assign(app.claims[at] ?? {}, {
+          phase: 'Lost',
+          volumeName: 'gone',
+        }),
+      node: (app, at) => Object.assign(app.nodes[at], { ready: 'Unknown' }),
+      snapshot: (app, at) => app.snapshots.items.splice(at, 1),
+      replicas: app => {
+        app.statefulSet.replicas = 0;
+        app.pods = [];
+      },
+    };
+    fc.assert(
+      fc.property(
+        fc.constantFrom({}, PEERS),
+        fc.constantFrom('Parallel', 'OrderedReady'),
+        fc.array(fc.tuple(fc.constantFrom(...Object.keys(losses)), fc.nat(2)), {
+          maxLength: 3,
+        }),
+        (env, podManagementPolicy, chosen) => {
+          const app = withSnapshots(
+            chartApp({
+              replicas: 3,
+              env,
+              spec: { podManagementPolicy },
+              others: [budget({ maxUnavailable: 1 }, 1)],
+            }),
+          );
+          for (const [loss, at] of chosen) losses[loss](app, at);
+          expect(deadEnds(app, chosen.length > 1)).toEqual([]);
+        },
+      ),
+      { numRuns: 100 },
+    );
   });
 
   it('with any hazards', () => {

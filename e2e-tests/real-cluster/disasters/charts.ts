@@ -1,0 +1,402 @@
+import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import assert from 'node:assert/strict';
+import { appPath } from '../backend/appPath';
+import { eventually } from '../settle';
+import { OwnedApp } from './OwnedApp';
+
+const labels = { app: 'db' };
+const selector = { matchLabels: labels };
+const CLAIM = {
+  storageClassName: 'expandable',
+  accessModes: ['ReadWriteOnce'],
+  resources: { requests: { storage: '64Mi' } },
+};
+const PEERS = { env: [{ name: 'PEERS', value: 'db-0.db,db-1.db,db-2.db' }] };
+const PDB = {
+  apiVersion: 'policy/v1',
+  kind: 'PodDisruptionBudget',
+  metadata: { name: 'db' },
+  spec: { maxUnavailable: 1, selector },
+};
+const DELETING = {
+  persistentVolumeClaimRetentionPolicy: {
+    whenDeleted: 'Delete',
+    whenScaled: 'Delete',
+  },
+};
+const RESTORE = { repair: 'restore-volumes', snapshot: 'first' } as const;
+const SERVE = 'exec httpd -f -p 8080';
+
+function chart(
+  spec: object,
+  container: object = {},
+  pod: object = {},
+): object[] {
+  return [
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'db' },
+      spec: {
+        clusterIP: 'None',
+        publishNotReadyAddresses: true,
+        selector: labels,
+      },
+    },
+    {
+      apiVersion: 'apps/v1',
+      kind: 'StatefulSet',
+      metadata: { name: 'db' },
+      spec: {
+        serviceName: 'db',
+        replicas: 3,
+        podManagementPolicy: 'Parallel',
+        selector,
+        template: {
+          metadata: { labels },
+          spec: {
+            terminationGracePeriodSeconds: 1,
+            containers: [
+              {
+                name: 'db',
+                image: 'busybox',
+                command: ['sh', '-c', SERVE],
+                readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 3 },
+                volumeMounts: [{ name: 'data', mountPath: '/data' }],
+                ...container,
+              },
+            ],
+            ...pod,
+          },
+        },
+        volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: CLAIM }],
+        ...spec,
+      },
+    },
+  ];
+}
+
+async function inEachPod(app: OwnedApp, script: string): Promise<void> {
+  await app.ready();
+  await eventually(
+    60_000,
+    async () => {
+      for (const pod of (
+        await app.kubectl('get', 'pods', '-l=app=db', '-o=name')
+      ).split('\n'))
+        await app.kubectl('exec', pod, '--', 'sh', '-c', script);
+    },
+    3_000,
+  );
+}
+const write = (app: OwnedApp, text: string) =>
+  inEachPod(app, `echo ${text} $HOSTNAME >/data/file; sync -f /data`);
+const assertHas = (app: OwnedApp, text: string) =>
+  inEachPod(app, `grep -x "${text} $HOSTNAME" /data/file`);
+
+function saved(app: OwnedApp, objects: object[]): Promise<void> {
+  return app.step('a snapshot is taken', async () => {
+    await app.apply(objects);
+    await write(app, 'saved');
+    await app.operate({ repair: 'snapshot-volumes', name: 'first' });
+    await write(app, 'later');
+  });
+}
+
+async function undo(app: OwnedApp): Promise<RepairRequest> {
+  const { leftoverClaims } = await eventually(30_000, () => app.view());
+  return { ...RESTORE, snapshot: leftoverClaims[0].replacedIn! };
+}
+
+async function restoreByCommands(app: OwnedApp): Promise<void> {
+  const { steps } = await eventually(
+    60_000,
+    async () => {
+      const plan = await app.plan(RESTORE);
+      assert.deepEqual(
+        plan.guards.filter(it => it.outcome !== 'pass'),
+        [],
+      );
+      return plan;
+    },
+    2_000,
+  );
+  // `set -e` ignores a failure inside an && list.
+  await app.run.kubectl.script(
+    steps.flatMap(it => it.commands).join(' &&\n'),
+    300_000,
+  );
+  await app.assertNoTrace();
+}
+
+/** A quorum under a PDB, with the snapshots of one run of snapscheduler. */
+export async function scheduledQuorum(app: OwnedApp): Promise<void> {
+  await app.step('all members are restored', async () => {
+    await app.apply([PDB, ...chart({}, PEERS)]);
+    await write(app, 'saved');
+    await app.apply(
+      [0, 1, 2].map(it => ({
+        apiVersion: 'snapshot.storage.k8s.io/v1',
+        kind: 'VolumeSnapshot',
+        metadata: {
+          name: `data-db-${it}-hourly-202601010400`,
+          labels: {
+            'snapscheduler.backube/schedule': 'hourly',
+            'snapscheduler.backube/when': '202601010400',
+          },
+        },
+        spec: { source: { persistentVolumeClaimName: `data-db-${it}` } },
+      })),
+    );
+    await app.kubectl(
+      'wait',
+      'volumesnapshot',
+      '--all',
+      '--for=jsonpath={.status.readyToUse}=true',
+      '--timeout=2m',
+    );
+    await write(app, 'later');
+    const { guards } = await app.plan({
+      ...RESTORE,
+      snapshot: 'data-db-1-hourly-202601010400',
+    });
+    await app.operate(guards[0].next![0]);
+    await assertHas(app, 'saved');
+  });
+  await app.step(
+    'the restore is undone, and the PDB is unchanged',
+    async () => {
+      await app.operate(await undo(app));
+      await assertHas(app, 'later');
+      assert.equal(
+        await app.kubectl(
+          'get',
+          'pdb/db',
+          '-o=jsonpath={.metadata.generation}',
+        ),
+        '1',
+      );
+    },
+  );
+}
+
+/** A member with data starts only once a peer exists, which `OrderedReady` prevents. */
+export async function orderedQuorum(app: OwnedApp): Promise<void> {
+  // DNS remembers the old peer for 30 seconds.
+  const wait =
+    'test ! -e /data/file || { sleep 35; until nslookup db-1.$(hostname -d) | grep -q ^Name; do sleep 3; done; }';
+  const ordered = (more = {}) =>
+    chart(
+      { podManagementPolicy: 'OrderedReady', ...more },
+      { ...PEERS, command: ['sh', '-c', `${wait}; ${SERVE}`] },
+    );
+  const restore = async (request: RepairRequest) => {
+    await app.start(request);
+    const command = await eventually(
+      300_000,
+      async () => {
+        const { sentence, next } = (await app.view()).verdict;
+        assert.match(sentence, /waiting for a majority/);
+        return next!.command!;
+      },
+      3_000,
+    );
+    await app.run.kubectl.script(
+      `cd "$(mktemp -d)" && ${command} && rm -r "$PWD"`,
+      300_000,
+    );
+  };
+  await saved(app, ordered());
+  await app.step("the status's command ends the deadlock", async () => {
+    await restore(RESTORE);
+    await assertHas(app, 'saved');
+  });
+  await app.step(
+    'the restore is undone, and the manifest still applies',
+    async () => {
+      await restore(await undo(app));
+      await assertHas(app, 'later');
+      await app.apply(ordered({ replicas: 2 }));
+      await app.assertNoTrace();
+    },
+  );
+}
+
+/** Three replicas with required anti-affinity, of which neither a pod nor a PVC is left. */
+export async function keptApart(app: OwnedApp): Promise<void> {
+  const apart = (replicas: number) =>
+    chart(
+      { replicas, ...DELETING },
+      {},
+      {
+        affinity: {
+          podAntiAffinity: {
+            requiredDuringSchedulingIgnoredDuringExecution: [
+              {
+                topologyKey: 'kubernetes.io/hostname',
+                labelSelector: selector,
+              },
+            ],
+          },
+        },
+      },
+    );
+  const enforce = (level: string) =>
+    app.kubectl(
+      'label',
+      '--overwrite',
+      'namespace',
+      app.ref.namespace,
+      `pod-security.kubernetes.io/enforce=${level}`,
+    );
+  const toZero = async () => {
+    await app.apply(apart(0));
+    await eventually(
+      90_000,
+      async () =>
+        assert.equal(await app.kubectl('get', 'pods,pvc', '-o=name'), ''),
+      2_000,
+    );
+  };
+  await saved(app, apart(3));
+  await app.step(
+    'the scheduler places the volumes, under Pod Security restricted',
+    async () => {
+      await app.kubectl('delete', 'statefulset/db', '--cascade=foreground');
+      await toZero();
+      await enforce('restricted');
+      assert.doesNotMatch(
+        await app.operate(await app.recommended('VolumeLost')),
+        /not mounted beforehand/,
+      );
+      await enforce('privileged');
+      await app.apply(apart(3));
+      await assertHas(app, 'saved');
+    },
+  );
+  await app.step('the printed commands restore missing PVCs', async () => {
+    await toZero();
+    await restoreByCommands(app);
+    await app.apply(apart(3));
+    await assertHas(app, 'saved');
+  });
+  await app.step('a full pod quota does not stop a restore', async () => {
+    await write(app, 'later');
+    await app.kubectl('create', 'quota', 'pods', '--hard=pods=3');
+    assert.match(await app.operate(RESTORE), /exceeded quota/);
+    await assertHas(app, 'saved');
+  });
+}
+
+/** A PVC that the pod template names, and that Helm owns. */
+export async function namedClaim(app: OwnedApp): Promise<void> {
+  const release = (version: string) => [
+    {
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: {
+        name: 'files',
+        labels: { version },
+        annotations: { 'meta.helm.sh/release-name': 'db' },
+      },
+      spec: CLAIM,
+    },
+    ...chart(
+      { replicas: 1, volumeClaimTemplates: undefined },
+      {},
+      {
+        volumes: [
+          { name: 'data', persistentVolumeClaim: { claimName: 'files' } },
+        ],
+      },
+    ),
+  ];
+  let version = 1;
+  const check = (name: string, text: string, restore: () => Promise<unknown>) =>
+    app.step(name, async () => {
+      await restore();
+      await assertHas(app, text);
+      assert.match(
+        await app.kubectl(
+          'get',
+          'pvc/files',
+          '-o=jsonpath={.metadata.annotations}{.metadata.labels}',
+        ),
+        /release-name.*version/,
+      );
+      await app.apply(release(`v${++version}`));
+    });
+  await saved(app, release('v1'));
+  await check('it is restored, and a new release applies', 'saved', () =>
+    app.operate(RESTORE),
+  );
+  await check('the restore is undone', 'later', async () =>
+    app.operate(await undo(app)),
+  );
+  await check('the printed commands restore it', 'saved', () =>
+    restoreByCommands(app),
+  );
+  await check('it is restored after its deletion', 'saved', async () => {
+    await app.kubectl('delete', 'pvc/files', 'pod/db-0');
+    await app.operate(await app.recommended('VolumeLost'));
+  });
+}
+
+/** An app at zero that lacks one PVC is restored, and the run is disturbed in each step. */
+function disturbed(
+  app: OwnedApp,
+  name: string,
+  disturb: () => Promise<string | void>,
+): Promise<void> {
+  return app.step(name, async () => {
+    await app.apply(chart({ replicas: 0 }));
+    await app.kubectl('delete', 'pvc/data-db-1');
+    const result = await disturb();
+    await app.assertNoTrace();
+    await app.apply(chart({ replicas: 2 }));
+    await assertHas(app, 'saved');
+    return result;
+  });
+}
+
+export async function cancelled(app: OwnedApp): Promise<void> {
+  await saved(app, chart({ replicas: 2 }));
+  await disturbed(
+    app,
+    'a cancellation in each step leaves no trace',
+    async () => {
+      for (const [step, state] of [
+        'stopped',
+        'stopped',
+        'done',
+        'done',
+      ].entries()) {
+        const id = await app.start(RESTORE);
+        await app.reached(id, step);
+        await app.backend.api.post(
+          `${appPath(app.ref)}/repairs/${id}/cancel`,
+          {},
+        );
+        const run = await app.reached(id);
+        assert.equal(run.state, state, run.why);
+        await app.assertNoTrace();
+      }
+    },
+  );
+}
+
+export async function killed(app: OwnedApp): Promise<void> {
+  await saved(app, chart({ replicas: 2 }));
+  await disturbed(app, 'the backend is killed in each step', async () => {
+    const id = await app.start(RESTORE);
+    const open = [];
+    for (const step of [0, 1, 2, 3]) {
+      const { steps } = await app.reached(id, step);
+      await app.backend.crash();
+      open.push(steps.findIndex(it => !it.outcome) + 1);
+    }
+    const { state, why } = await app.reached(id);
+    assert.equal(state, 'done', why);
+    return `killed in steps ${open.join(', ')}`;
+  });
+}

@@ -1,0 +1,86 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { manifest, readRbac } from '../cluster/manifest';
+import { Run } from '../Run';
+import {
+  cancelled,
+  keptApart,
+  killed,
+  namedClaim,
+  orderedQuorum,
+  scheduledQuorum,
+} from './charts';
+import { OwnedApp, OwnersBackend } from './OwnedApp';
+import { nodeLost, rowsRestored } from './postgres';
+
+/** The stories of a round run together. Those that stop the backend or a node run alone. */
+const ROUNDS: Array<Record<string, (app: OwnedApp) => Promise<void>>> = [
+  {
+    postgres: rowsRestored,
+    scheduled: scheduledQuorum,
+    ordered: orderedQuorum,
+    apart: keptApart,
+    named: namedClaim,
+    cancelled,
+  },
+  { killed },
+  { node: nodeLost },
+];
+
+/** Loses volumes and restores them as a plain owner. `DISASTER_STORIES` selects some stories, separated by commas. */
+export async function disastersSurvived(run: Run): Promise<void> {
+  const { kubectl, checkout, prefix } = run;
+  const stories =
+    process.env.DISASTER_STORIES?.split(',') ?? ROUNDS.flatMap(Object.keys);
+  const repaired = stories.map(story => `${prefix}-${story}`);
+  for (const namespace of repaired) {
+    await kubectl.run(['create', 'namespace', namespace]);
+    await run.allowRepairing(namespace);
+  }
+  await kubectl.apply(
+    manifest(
+      await readRbac(checkout, 'volumes.yaml', {
+        'namespace: backstage': `namespace: ${prefix}-accounts`,
+        'stateful-apps-repair': `${prefix}-repair`,
+      }),
+    ),
+  );
+  const databaseDirectory = await mkdtemp(join(tmpdir(), `${prefix}-`));
+  const start = () =>
+    run.startBackend({
+      name: 'disasters',
+      repaired,
+      databaseDirectory,
+      isGuestPlainOwner: true,
+    });
+  let current = await start();
+  const backend: OwnersBackend = {
+    api: await current.api.forGuest(),
+    async crash() {
+      process.kill(current.pid, 'SIGKILL');
+      current = await start();
+      backend.api = await current.api.forGuest();
+    },
+  };
+  try {
+    for (const round of ROUNDS)
+      await Promise.all(
+        stories
+          .filter(it => it in round)
+          .map(async story => {
+            const app = new OwnedApp(run, backend, story);
+            await round[story](app);
+            await app.kubectl(
+              'delete',
+              'namespace',
+              app.ref.namespace,
+              '--wait=false',
+            );
+          }),
+      );
+  } finally {
+    await current.stop();
+    await rm(databaseDirectory, { recursive: true });
+  }
+}
