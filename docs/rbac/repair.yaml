@@ -44,7 +44,8 @@ rules:
   # Checks a pod's UID, deletes pods for a restart or rebuild, and creates the
   # rescue pod that verifies a copy of the data. The rescue pod gets only an
   # image and emptyDir volumes, and nothing from the namespace. A dry run of a
-  # pod's creation checks quotas and admission rules before a restart.
+  # pod's creation checks quotas and admission rules before a restart. A volume
+  # restore mounts each new volume in a pod that runs nothing.
   - apiGroups: ['']
     resources: [pods]
     verbs: [get, create, delete]
