@@ -120,7 +120,7 @@ export class FakeStorage extends FakeRepairGateway {
       metadata: { name, deletionTimestamp, finalizers },
     } of this.all(CLAIMS)) {
       const isUsed = pods.some(({ spec }) =>
-        spec.volumes.some(it => it.persistentVolumeClaim.claimName === name),
+        spec.volumes?.some(it => it.persistentVolumeClaim.claimName === name),
       );
       if (deletionTimestamp && !finalizers?.length && !isUsed)
         this.remove(CLAIMS, name);
@@ -129,7 +129,11 @@ export class FakeStorage extends FakeRepairGateway {
       const { claimRef, persistentVolumeReclaimPolicy: policy } = volume.spec;
       const { name } = volume.metadata;
       const claim = this.get(CLAIMS, claimRef.name);
-      if (claim && (claim.spec.volumeName ?? name) === name)
+      if (
+        claim &&
+        claim.status?.phase !== 'Bound' &&
+        (claim.spec.volumeName ?? name) === name
+      )
         claimRef.uid ??= claim.metadata.uid;
       if (!claimRef.uid) volume.status = { phase: 'Available' };
       else if (claimRef.uid === claim?.metadata.uid) {

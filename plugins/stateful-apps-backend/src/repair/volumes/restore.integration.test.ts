@@ -111,19 +111,18 @@ describe.each([
     WITHOUT_SECOND,
   ],
 ])('with a PVC that is %s', (_, damage, restored) => {
-  it('restores every volume, although each backend dies early', async () => {
-    await approve(damage);
-    let deaths = 0;
-    for (; !(await rig.hasEnded(id)); deaths += 1) {
-      const life = new KillableProcess(10 + 3 * deaths);
+  it('restores every volume, also if the backend dies on the way', async () => {
+    for (let call = 10, hasDied = true; hasDied; call += 17) {
+      await approve(damage);
+      const life = new KillableProcess(call);
       const backend = rig.start({ life, decide: nextMove });
       await rig.until(async () => life.isOver || (await rig.hasEnded(id)));
-      await rig.stop(backend);
+      hasDied = life.isOver;
+      if (!hasDied) await rig.stop(backend);
+      expect((await finish()).why).toMatch(/^Restored PVC/);
+      expect(contents()).toEqual(restored);
+      expect(cluster.all('pods')).toEqual([]);
     }
-    expect(deaths).toBeGreaterThan(8);
-    expect((await rig.ended(id)).state).toBe('done');
-    expect(contents()).toEqual(restored);
-    expect(cluster.all('pods')).toEqual([]);
   });
 
   it.each([STAGE, RESERVE, SWAP])(

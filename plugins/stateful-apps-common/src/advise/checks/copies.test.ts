@@ -65,6 +65,13 @@ describe('VolumeLost', () => {
 
   it.each([
     ['a restore or a rescue', () => (app.claims[0].uid = 'rebound')],
+    [
+      'a restore into a waiting PVC',
+      () => {
+        app.claims[0].uid = 'waiting';
+        app.persistentVolumes[0].creationTimestamp = app.now;
+      },
+    ],
     ['a restore by another tool', () => (app.claims[0].hasDataSource = true)],
     [
       'an approved loss',

@@ -76,6 +76,7 @@ function findLoss(context: AssessContext, name: string): Loss | undefined {
 function findLosses(context: AssessContext): Loss[] {
   const { set, slots } = context;
   const snapshots = usableSnapshots(context);
+  if (snapshots.length + context.inputs.history.length === 0) return [];
   const names =
     set.replicas > 0
       ? slots.flatMap(slot =>

@@ -43,11 +43,12 @@ function countCopies(context: AssessContext): number {
       ? dataClaims(context, slot)[0] ?? volume.name
       : volume?.claim?.pinnedTo?.[0] ?? slot.pod?.nodeName ?? slot.name;
   });
-  // A follower's primary is another StatefulSet.
-  return (
-    new Set(places).size +
-    Number(context.set.workload?.image?.replication === 'follower')
-  );
+  // A follower's primary is in another StatefulSet, and other Consul servers can be.
+  const { set, inputs, slots } = context;
+  const hasOutside =
+    set.workload?.image?.replication === 'follower' ||
+    (inputs.raft?.servers?.length ?? 0) > slots.length;
+  return new Set(places).size + Number(hasOutside);
 }
 
 /** The replicas whose data has no known second copy: no other replica, snapshot or backup. @internal */

@@ -6,17 +6,17 @@ import { pinnedNodes } from './nodeAffinity';
 import { namedClaims } from './sharedVolumes';
 import { setNameOf, usableSnapshots } from './snapshots';
 
-/** Whether a PVC got a new, empty volume. A restored or rescued volume is older than its PVC. @internal */
+/** Whether a PVC got a new, empty volume. A restored or rescued volume was provisioned for another PVC. @internal */
 export function startedEmpty(
   { persistentVolumes }: AssessContext,
   { uid, volumeName = '', hasDataSource, creationTimestamp = '' }: ClaimFacts,
 ): boolean {
+  if (hasDataSource) return false;
+  // Provisioners usually name a volume after the UID of its first PVC.
+  if (volumeName.startsWith('pvc-')) return volumeName.endsWith(uid);
   const volume = persistentVolumes.get(volumeName);
   return (
-    !hasDataSource &&
-    (volumeName.endsWith(uid) ||
-      Date.parse(volume?.creationTimestamp ?? '') >
-        Date.parse(creationTimestamp))
+    Date.parse(volume?.creationTimestamp ?? '') >= Date.parse(creationTimestamp)
   );
 }
 
