@@ -217,15 +217,6 @@ async function claimsTouchedBy(
   }
 }
 
-/** Whether a write only binds a volume again, which moves no data to a PVC of another origin. */
-function isRebinding({ resource, body }: AppWrite): boolean {
-  const { volumeName, dataSourceRef } =
-    newClaim.safeParse(body).data?.spec ?? {};
-  return (
-    resource === 'persistentvolumes' || Boolean(volumeName && !dataSourceRef)
-  );
-}
-
 async function isOwnClaim(
   claim: string,
   write: AppWrite,
@@ -239,7 +230,7 @@ async function isOwnClaim(
   if (!set)
     return (
       resource.startsWith('persistentvolume') &&
-      (stem ? stem.endsWith(`-${app}`) : isRebinding(write))
+      stem?.endsWith(`-${app}`) === true
     );
   if (namedClaims(set).includes(claim)) return true;
   if (!set.claimTemplates.some(it => `${it.name}-${app}` === stem))

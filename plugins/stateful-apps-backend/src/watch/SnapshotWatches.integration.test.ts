@@ -7,6 +7,7 @@ const set = {
   name: 'web',
   namespace: 'course',
   claimTemplates: [{ name: 'www' }],
+  templateVolumes: [{ name: 'files', claimName: 'files-1' }],
 };
 
 let rig;
@@ -23,6 +24,8 @@ it("lists only the snapshots of the app's PVCs", async () => {
     ['course', 'www-web-0'],
     ['course', 'www-web-2-0'],
     ['lab', 'www-web-1'],
+    ['course', 'files-1'],
+    ['course', 'files-2'],
   ]) {
     rig.api.put('volumesnapshots', {
       metadata: { name, namespace, uid: name },
@@ -31,7 +34,10 @@ it("lists only the snapshots of the app's PVCs", async () => {
   }
   await rig.watchLive();
   await eventually(() => snapshots()?.classes !== undefined, 'the classes');
-  expect(snapshots().items.map(it => it.name)).toEqual(['www-web-0']);
+  expect(snapshots().items.map(it => it.name)).toEqual([
+    'www-web-0',
+    'files-1',
+  ]);
 });
 
 it.each([

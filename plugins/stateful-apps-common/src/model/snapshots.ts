@@ -183,3 +183,21 @@ export function needsFinalizer(swaps: readonly VolumeSwap[]): boolean {
   const deleted = swaps.filter(it => it.claimUid);
   return deleted.length > 1 && !deleted.some(it => it.sharedBy);
 }
+
+/**
+ * When each PVC without a volume gets its new one. Its pod then starts, so that
+ * waits until the other pods have stopped. It comes first only if the pod is
+ * deleted too, because the StatefulSet would then create an empty PVC.
+ *
+ * @internal
+ */
+export function handOverOrder(
+  swaps: readonly VolumeSwap[],
+): Record<'first' | 'last', VolumeSwap[]> {
+  const stopped = swaps.filter(it => it.claimUid).flatMap(podsOfSwap);
+  const vacant = swaps.filter(it => !it.claimUid);
+  const first = vacant.filter(
+    it => it.stalePodUids?.length || stopped.includes(it.pod),
+  );
+  return { first, last: vacant.filter(it => !first.includes(it)) };
+}

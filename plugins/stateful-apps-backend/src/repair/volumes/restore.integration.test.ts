@@ -245,6 +245,28 @@ it('is not done if a missing PVC has come back empty', async () => {
   ]);
 });
 
+it('binds a waiting PVC only after the other pods have stopped, and settles those if it came back empty', async () => {
+  await approve(() => {
+    Object.assign(second(), { phase: 'Pending', volumeName: undefined });
+    inputs.pods = inputs.pods.filter(it => it.name === 'web-0');
+  });
+  refuse('deleteObject', ({ name }) => {
+    if (
+      name === 'web-0' &&
+      cluster.get(CLAIMS, 'www-web-0').metadata.deletionTimestamp
+    )
+      cluster.provision(cluster.get(CLAIMS, 'www-web-1'), 'empty');
+    return false;
+  });
+  expect((await finish()).why).toContain(
+    'www-web-1 did not get the restored volume',
+  );
+  expect(contents()).toEqual([
+    ...WITHOUT_SECOND.slice(0, 2),
+    'www-web-1 empty',
+  ]);
+});
+
 it('binds the PVC that a sync creates midway', async () => {
   await approve();
   await finish(SETTLE, () => cluster.add(CLAIMS, 'www-web-1', { spec: {} }));

@@ -130,8 +130,11 @@ async function settle(
     !old &&
     (claimUid || isForwardOnly(context.run)) &&
     incomingOf(context, swap);
+  // A PVC that came before the reservation, or that does not fit it, has another volume.
+  const bound = (await readClaim(context, claim))?.spec.volumeName;
   if (
     incoming &&
+    (bound ?? incoming.volume) === incoming.volume &&
     (await readVolume(context, incoming.volume)).spec.claimRef?.name === claim
   ) {
     await bindIncoming(context, swap);

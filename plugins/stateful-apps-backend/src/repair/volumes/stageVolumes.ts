@@ -15,6 +15,7 @@ import { incomingOf } from './prepareSwap';
 
 /** How long a staging pod may be unschedulable beside its replica, whose node may simply be full. */
 const SCHEDULE_MS = 30_000;
+const NO_ROOM = /Insufficient|Too many pods|max volume count/;
 
 type StagingClaim = {
   metadata: { annotations?: object };
@@ -129,6 +130,7 @@ async function requireStaged(
   if (!volume) throw new Error(`PVC ${source} has no volume yet.${quoted}`);
   const isCrowdedOut =
     (staging as StagingClaim | undefined)?.metadata.annotations &&
+    NO_ROOM.test(unscheduled?.message ?? '') &&
     context.clock.now() - Date.parse(unscheduled?.lastTransitionTime ?? '') >
       SCHEDULE_MS;
   if (!pod || pod.phase === 'Failed' || isCrowdedOut)

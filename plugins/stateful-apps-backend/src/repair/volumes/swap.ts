@@ -1,5 +1,6 @@
 import {
   appUidOf,
+  handOverOrder,
   needsFinalizer,
   podsOfSwap,
   projectObject,
@@ -154,6 +155,8 @@ export const swapVolumes: ActionHandler<'swap-volumes'> = async (
   const left = swaps.filter((_, index) => untouched[index]);
   if (left.length === swaps.length) await requireSameSet(context);
   for (const swap of left) {
+    // Once a PVC is deleted, the swap must finish. The next step reports a vacant PVC that got another volume.
+    if (!swap.claimUid && left.length < swaps.length) continue;
     if (await isPrepared(context, swap)) continue;
     const why = `A volume of PVC ${swap.claim} is no longer retained or reserved.`;
     throw left.length === swaps.length
@@ -161,7 +164,8 @@ export const swapVolumes: ActionHandler<'swap-volumes'> = async (
       : new Error(why);
   }
   await keepTrying(context, async () => {
-    for (const swap of swaps) if (!swap.claimUid) await handOver(context, swap);
+    for (const swap of handOverOrder(swaps).first)
+      await handOver(context, swap);
     for (const swap of needsFinalizer(swaps) ? left : [])
       await setFinalizer(context, swap, true);
     for (const { claim, claimUid } of left.filter(it => it.claimUid))
@@ -178,6 +182,7 @@ export const swapVolumes: ActionHandler<'swap-volumes'> = async (
         if (await stopHolder(context, swap, pod)) running.add(pod);
     if (running.size > 0)
       throw new Error(`Waiting for ${[...running].join(', ')} to stop.`);
+    for (const swap of handOverOrder(swaps).last) await handOver(context, swap);
     for (const swap of swaps) await setFinalizer(context, swap, false);
     for (const swap of swaps) {
       if (await oldClaim(context, swap))

@@ -10,6 +10,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { listClaimUsers } from '../../watch/listClaimUsers';
+import { claimStem } from '../../watch/store/StoreIndexes';
 import { ClusterStore, FleetWatcher } from '../../watch/types';
 import { PlanInputs } from '../PlanInputs';
 
@@ -43,7 +44,10 @@ function otherSetsUsing(
         it =>
           it.namespace === set.namespace &&
           it.uid !== set.uid &&
-          store.claimsNamedAfter(it).some(({ name }) => name === claim),
+          (namedClaims(it).includes(claim) ||
+            it.claimTemplates.some(
+              ({ name }) => `${name}-${it.name}` === claimStem(claim),
+            )),
       )
       .map(({ name }) => ({ pod: `template of StatefulSet ${name}`, claim })),
   );

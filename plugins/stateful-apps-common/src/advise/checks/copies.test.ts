@@ -43,6 +43,22 @@ describe('VolumeLost', () => {
     expect(lossOf('empty')).toBeUndefined();
   });
 
+  it('gives each shard the snapshot from before its own loss', () => {
+    lose({ replicas: 3 });
+    app.claims[1].creationTimestamp = app.now;
+    app.snapshots.items.push(
+      ...app.snapshots.items.map(it => ({
+        ...it,
+        set: 'second',
+        takenAt: LOST,
+      })),
+    );
+    expect(find('VolumeLost').requests).toMatchObject([
+      { snapshot: 'first', ordinal: 0 },
+      { snapshot: 'second', ordinal: 1 },
+    ]);
+  });
+
   it('comes before an app at zero starts empty', () => {
     app.statefulSet.replicas = 0;
     Object.assign(app, { pods: [], claims: [] });

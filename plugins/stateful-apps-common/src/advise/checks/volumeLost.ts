@@ -5,13 +5,15 @@ import { isLive } from '../../assess/contextQueries';
 import { dataClaims, replicates } from '../../assess/volumes/copies';
 import { restoreRequest, startedEmpty } from '../../assess/volumes/lostData';
 import {
+  newestFirst,
   replicaOfClaim,
   setNameOf,
   usableSnapshots,
   whyNeverRestored,
 } from '../../assess/volumes/snapshots';
+import { formsQuorum } from '../../assess/workload';
 import { listFirst, wholeSeconds } from '../../lib/format';
-import { ClaimFacts, VolumeSnapshotFacts } from '../../model';
+import { ClaimFacts, RepairRequest, VolumeSnapshotFacts } from '../../model';
 import { AdviceCheck } from '../AdviceCheck';
 
 /** Without a snapshot there is nothing to restore, so the loss is reported only this long. */
@@ -19,6 +21,8 @@ const REPORTED_MS = 7 * 24 * 3_600_000;
 
 /** Replicas that were emptied this close together had no time to copy from each other. */
 const RESYNC_MS = 10 * 60_000;
+
+const SHOWN = 4;
 
 interface Loss {
   name: string;
@@ -103,6 +107,28 @@ function findLosses(context: AssessContext): Loss[] {
   return hasSource ? [] : losses;
 }
 
+/** Each replica gets its own snapshot, because a later set has the empty volumes of earlier losses. */
+function restores(
+  context: AssessContext,
+  saved: readonly VolumeSnapshotFacts[],
+): RepairRequest[] {
+  const [oldest] = saved;
+  const together = usableSnapshots(context).filter(
+    it => setNameOf(it) === setNameOf(oldest),
+  );
+  if (
+    formsQuorum(context.set) ||
+    (together.length === saved.length &&
+      together.every(it => saved.includes(it)))
+  )
+    return [restoreRequest(context, oldest, true)];
+  const ordinals = saved.map(it => replicaOfClaim(context.set, it.claim ?? ''));
+  return saved
+    .filter((_, index) => ordinals.indexOf(ordinals[index]) === index)
+    .slice(0, SHOWN)
+    .map(it => restoreRequest(context, it));
+}
+
 /** A replica's PVC is gone or was replaced by an empty one, which its pod's readiness does not show. Consul's status reports that itself. @internal */
 export const volumeLost: AdviceCheck = {
   reason: 'VolumeLost',
@@ -116,9 +142,10 @@ export const volumeLost: AdviceCheck = {
         losses.flatMap(it => (Boolean(it.claim) === exists ? it.name : [])),
       ),
     );
-    const snapshot = whyNeverRestored(set)
-      ? undefined
-      : losses.find(it => it.snapshot)?.snapshot;
+    const saved = whyNeverRestored(set)
+      ? []
+      : newestFirst(losses.flatMap(it => it.snapshot ?? [])).reverse();
+    const snapshot = saved.at(0);
     return {
       severity: 'high',
       sentence: [
@@ -141,7 +168,7 @@ export const volumeLost: AdviceCheck = {
       }list VolumeLost in the annotation ${ANNOTATION_DISMISSED_RECOMMENDATIONS}.`,
       where: "In the app's volumes. Its manifest does not change.",
       evidence: losses
-        .slice(0, 4)
+        .slice(0, SHOWN)
         .map(({ name, claim }) =>
           evidence(
             `PersistentVolumeClaim/${name}`,
@@ -150,13 +177,7 @@ export const volumeLost: AdviceCheck = {
           ),
         ),
       ...(snapshot && {
-        requests: [
-          restoreRequest(
-            context,
-            snapshot,
-            losses.map(it => it.ordinal),
-          ),
-        ],
+        requests: restores(context, saved),
       }),
     };
   },

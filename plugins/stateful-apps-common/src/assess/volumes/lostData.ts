@@ -4,7 +4,7 @@ import { isLive } from '../contextQueries';
 import { formsQuorum } from '../workload';
 import { pinnedNodes } from './nodeAffinity';
 import { namedClaims } from './sharedVolumes';
-import { setNameOf, usableSnapshots } from './snapshots';
+import { ordinalOfClaim, setNameOf, usableSnapshots } from './snapshots';
 
 /** Whether a PVC got a new, empty volume. A restored or rescued volume was provisioned for another PVC. @internal */
 export function startedEmpty(
@@ -48,19 +48,25 @@ export function snapshotOfLostData(
     : undefined;
 }
 
-/** The request that brings back these replicas' data. A quorum goes back in time only as a whole. @internal */
+/**
+ * The request that restores a snapshot's replica. A quorum goes back in time only as a whole.
+ *
+ * @param isWhole - Whether to restore the rest of its set too.
+ * @internal
+ */
 export function restoreRequest(
   { set }: AssessContext,
   snapshot: VolumeSnapshotFacts,
-  ordinals: readonly number[],
+  isWhole = set.replicas === 1,
 ): RepairRequest {
-  const isOne =
-    new Set(ordinals).size === 1 && set.replicas > 1 && !formsQuorum(set);
-  if (isOne && namedClaims(set).includes(snapshot.claim ?? ''))
-    return { repair: 'restore-volumes', snapshot: snapshot.name };
-  return {
+  const { name, claim = '' } = snapshot;
+  const all = {
     repair: 'restore-volumes',
     snapshot: setNameOf(snapshot),
-    ...(isOne && { ordinal: ordinals[0] }),
-  };
+  } as const;
+  if (isWhole || formsQuorum({ ...set, replicas: Math.max(set.replicas, 2) }))
+    return all;
+  return namedClaims(set).includes(claim)
+    ? { ...all, snapshot: name }
+    : { ...all, ordinal: ordinalOfClaim(claim) };
 }

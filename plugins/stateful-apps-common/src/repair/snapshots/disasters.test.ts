@@ -160,6 +160,19 @@ describe('a set that does not match the replicas', () => {
     );
   });
 
+  it.each([1, 2])(
+    'names replica %d, which has neither a PVC nor a snapshot',
+    ordinal => {
+      scaleTo(0);
+      app.incarnations = { 2: { goneAt: app.now, claimUids: {} } };
+      app.claims.splice(ordinal, 1);
+      app.snapshots.items.splice(ordinal, 1);
+      expect(risk('PartialRestore').sentence).toMatch(
+        new RegExp(`db-${ordinal}.* starts empty`),
+      );
+    },
+  );
+
   it('names what it lacks', () => {
     app.snapshots.items.pop();
     expect(risk('PartialRestore')).toMatchObject({
@@ -315,6 +328,16 @@ describe('a PVC that the pod template names', () => {
     app.claimUsers = [{ pod: 'export', claim: 'files' }];
     expect(refusalOf(take())).toContain('in use by pod export');
     expect(refusal().sentence).toContain('in use by pod export');
+  });
+
+  it('is left out of a restore only as a risk, and blocks no other snapshot', () => {
+    use({ ...NAMED, spec: {}, claims: { wal: '/wal' } });
+    app.claimUsers = { unknown: 'Forbidden.' };
+    expect(refusal().outcome).toBe('unknown');
+    app.claimUsers = [{ pod: 'export', claim: 'files' }];
+    expect(risk('PartialRestore').sentence).toContain('Only PVC wal-db-0');
+    app.claims.pop();
+    expect(take().steps[0].action.manifests).toHaveLength(1);
   });
 
   it('stops all replicas', () => {

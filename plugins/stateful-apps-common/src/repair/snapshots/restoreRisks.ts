@@ -1,7 +1,7 @@
 import { LABEL_MANAGED_BY, MANAGED_BY } from '../../annotations';
 import { orderedStartWarning } from '../../assess/checks/identity/orderedStart';
 import { AssessContext } from '../../assess/context';
-import { isOfEarlierApp } from '../../assess/volumes/snapshots';
+import { isOfEarlierApp, replicaOfClaim } from '../../assess/volumes/snapshots';
 import { listNames } from '../../lib/format';
 import { RepairRisk, RepairRiskCode, VolumeSwap } from '../../model';
 import { ReplicaClaim } from './replicaClaims';
@@ -13,11 +13,35 @@ const APPLY_MS = 10_000;
 
 type Sentences = Array<string | false | undefined>;
 
+/** Further replicas that an app at zero is known to have had, and of which no PVC is left. */
+function forgottenReplicas(
+  { set, inputs }: AssessContext,
+  { replicas, targets }: RestoreScope,
+): string[] {
+  if (set.replicas > 0 || set.claimTemplates.length === 0) return [];
+  const savedAt = Date.parse(targets[0].source.takenAt ?? '');
+  const ordinals = [
+    ...(inputs.snapshots?.items ?? []).map(it =>
+      replicaOfClaim(set, it.claim ?? ''),
+    ),
+    ...Object.entries(inputs.incarnations ?? {}).flatMap(
+      ([ordinal, { goneAt = '' }]) =>
+        Date.parse(goneAt) < savedAt ? [] : Number(ordinal),
+    ),
+  ];
+  return [...new Set(ordinals)]
+    .filter(it => it > replicas.at(-1)!.ordinal)
+    .map(it => `${set.name}-${it}`);
+}
+
 /** Replicas or volumes that go back in time without the others. */
 function partialRestore(
-  { set }: AssessContext,
-  { targets, untouched, lacking }: RestoreScope,
+  context: AssessContext,
+  scope: RestoreScope,
 ): Sentences {
+  const { set } = context;
+  const { targets, untouched, lacking } = scope;
+  const forgotten = forgottenReplicas(context, scope);
   const pods = new Set(targets.map(({ slot }) => slot.name));
   const areIndependent =
     set.app.kind === 'web' ||
@@ -32,6 +56,10 @@ function partialRestore(
   );
   return [
     lacking.length > 0 && `The set has no snapshot of PVC ${names(lacking)}.`,
+    forgotten.length > 0 &&
+      `The set lacks ${listNames(
+        forgotten,
+      )}, which starts empty if you scale up that far.`,
     empty.length > 0 &&
       `PVC ${names(empty)} has no volume and is not restored, so ${listNames([
         ...new Set(empty.map(it => it.slot.name)),

@@ -11,7 +11,7 @@ import { formsQuorum } from '../../assess/workload';
 import { listFirst, listNames } from '../../lib/format';
 import { GuardResult } from '../../model';
 import { OperationCase } from '../operations/OperationCase';
-import { storageGuard } from '../volumes/claimGuards';
+import { mountedGuard, storageGuard } from '../volumes/claimGuards';
 import {
   createCommand,
   knownSnapshots,
@@ -27,6 +27,9 @@ import {
   RestoreTarget,
 } from './restoreSources';
 import { stagingClaim } from './staging';
+
+/** The name of a PVC can end in any number. */
+const MAX_REPLICAS = 1000;
 
 /** What a restore covers, and what it leaves out. */
 export interface RestoreScope {
@@ -48,17 +51,21 @@ function knownReplicas(
   sources: readonly RestoreSource[],
 ): IdentitySlot[] {
   const { set } = context;
-  const peers = Array.from(
-    { length: Math.max(set.workload?.peers ?? 0, 1) },
-    (_, index) => set.startOrdinal + index,
-  );
   const siblings = restoreSources(context).filter(
     it => it.set && it.set === sources[0].set,
   );
-  return replicasOf(context, [
-    ...peers,
-    ...[...sources, ...siblings].map(it => replicaOfClaim(set, it.claim)),
-  ]);
+  const { ordinal: highest } = replicasOf(
+    context,
+    [...sources, ...siblings].map(it => replicaOfClaim(set, it.claim)),
+  ).at(-1)!;
+  const length = Math.min(
+    Math.max(set.workload?.peers ?? 0, highest - set.startOrdinal + 1),
+    MAX_REPLICAS,
+  );
+  return replicasOf(
+    context,
+    Array.from({ length }, (_, index) => set.startOrdinal + index),
+  );
 }
 
 /** Pairs each snapshot of the request with its PVC, whether or not that PVC exists. */
@@ -96,6 +103,14 @@ export function restoreScope(
     context,
     ordinal === undefined ? replicas : [identityAt(context, ordinal)],
   );
+  const unknown = chosen
+    .map(it =>
+      !it.template && sources.some(({ claim }) => claim === it.name)
+        ? mountedGuard(subject, [it.name])
+        : undefined,
+    )
+    .find(it => it?.outcome === 'unknown');
+  if (unknown) return unknown;
   const isOneOfMany =
     ordinal !== undefined &&
     !single &&
@@ -125,6 +140,7 @@ export function restoreScope(
     it =>
       !targets.some(target => target.name === it.name) &&
       (it.template ||
+        sources.some(({ claim }) => claim === it.name) ||
         !(
           whyShared(subject, it) ??
           (it.claim && snapshotClassFor(context, it.claim).missing)

@@ -17,7 +17,11 @@ import {
   VolumeSnapshotFacts,
 } from '../../model';
 import { OperationCase, OperationResult } from '../operations/OperationCase';
-import { storageGuard, unreadGuard } from '../volumes/claimGuards';
+import {
+  mountedGuard,
+  storageGuard,
+  unreadGuard,
+} from '../volumes/claimGuards';
 import {
   createCommand,
   knownSnapshots,
@@ -81,12 +85,24 @@ function claimsToSave(
   const all = replicaClaims(context, slots);
   const refusal =
     unreadGuard(subject, 'persistentvolumeclaims') ??
-    terminatingGuard(subject, all);
+    terminatingGuard(
+      subject,
+      all.filter(it => it.template),
+    ) ??
+    all
+      .map(it => (it.template ? undefined : mountedGuard(subject, [it.name])))
+      .find(it => it?.outcome === 'unknown');
   if (refusal) return refusal;
   const claims = [];
   const skipped = [];
   for (const each of all) {
     const { name, claim, template } = each;
+    if (!template && (claim?.phase !== 'Bound' || claim.deletionTimestamp)) {
+      skipped.push(
+        `PVC ${name} gets no snapshot, because it has no volume or is Terminating.`,
+      );
+      continue;
+    }
     if (claim?.phase !== 'Bound')
       return refuse(
         `PVC ${name} has no volume, so there is nothing to save. Wait until it is bound, or choose another replica.`,

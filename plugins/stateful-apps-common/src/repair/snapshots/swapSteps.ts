@@ -3,6 +3,7 @@ import { listFirst } from '../../lib/format';
 import { quote, shellCommand } from '../../lib/shell';
 import {
   BINDING_ONLY,
+  handOverOrder,
   needsFinalizer,
   podsOfSwap,
   RepairStep,
@@ -126,6 +127,10 @@ function swapStep(
   );
   const ifAny = (names: string[], text: string) =>
     names.length > 0 ? [text] : [];
+  const handOvers = (when: 'first' | 'last') =>
+    handOverOrder(swaps)[when].flatMap(it =>
+      handOver(kubectl, it, swaps.indexOf(it)),
+    );
   const isHeld = needsFinalizer(swaps);
   const finalizers = (key: string) =>
     isHeld
@@ -159,9 +164,7 @@ function swapStep(
     commands: [
       [
         ...checks,
-        ...swaps.flatMap((it, index) =>
-          it.claimUid ? [] : handOver(kubectl, it, index),
-        ),
+        ...handOvers('first'),
         ...finalizers('finalizers'),
         ...ifAny(
           claims,
@@ -176,6 +179,7 @@ function swapStep(
           pods,
           kubectl + shellCommand` delete pod ${pods} --ignore-not-found`,
         ),
+        ...handOvers('last'),
       ].join(' && '),
 
       ...finalizers('$deleteFromPrimitiveList/finalizers').map(

@@ -87,6 +87,7 @@ describe('volume operations', () => {
     backend.leftovers.items.push({
       ref: { cluster: 'one', namespace: 'shop', name: 'store' },
       claims: [{ name: 'data-store-0', phase: 'Bound' }],
+      snapshots: [{ name: 'nightly', claim: 'data-store-0' }],
       warning: 'The last copy.',
       command: 'kubectl delete pvc data-store-0',
     });
@@ -94,7 +95,7 @@ describe('volume operations', () => {
     renderWithBackend(<DeletedSets filter={{}} />, {});
     await user.click(await screen.findByText('Show how to delete them'));
     expect(document.body).toHaveTextContent(
-      /The last copy.*kubectl delete pvc/,
+      /nightly.*same name and owner.*The last copy.*kubectl delete pvc/,
     );
   });
 });

@@ -197,10 +197,7 @@ export function withSnapshotOffer(
     next: {
       ...next,
       sentence: `If the volume does not return, restore VolumeSnapshot ${snapshot.name} from ${snapshot.takenAt} onto a new one. Otherwise: ${next.sentence}`,
-      requests: [
-        restoreRequest(context, snapshot, [slot.ordinal]),
-        ...(next.requests ?? []),
-      ],
+      requests: [restoreRequest(context, snapshot), ...(next.requests ?? [])],
     },
   };
 }
