@@ -44,6 +44,8 @@ export interface BackendOptions {
   isGuestPlainOwner?: boolean;
   /** Where SQLite's files outlive the backend. */
   databaseDirectory?: string;
+  /** The only clusters to watch. Default: all. */
+  watched?: string[];
 }
 
 /** The stop function of each started backend. */

@@ -42,6 +42,7 @@ export async function writeConfig(
     useAppSecrets?: boolean;
     isGuestPlainOwner?: boolean;
     databaseDirectory?: string;
+    watched?: string[];
     /**
      * Connection string of a PostgreSQL database, which backends can share.
      * Default: SQLite.
@@ -130,6 +131,9 @@ export async function writeConfig(
       ],
     },
     statefulApps: {
+      ...(settings.watched && {
+        watch: { clusters: settings.watched.map(name => ({ name })) },
+      }),
       ...(settings.isGuestPlainOwner && {
         access: { adminGroups: ['group:default/platform'] },
       }),

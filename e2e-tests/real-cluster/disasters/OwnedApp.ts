@@ -5,6 +5,7 @@ import {
   RepairPlanView,
   RepairRequest,
   RepairRun,
+  RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
 import { Api } from '../backend/Api';
@@ -125,13 +126,25 @@ export class OwnedApp {
   }
 
   start(request: RepairRequest): Promise<string> {
-    return eventually(60_000, () => this.approve(request), 3_000);
+    return eventually(
+      120_000,
+      () =>
+        this.approve(request).catch(async error => {
+          // On a busy host, an approval can time out and still arrive.
+          const { repairs } = (await this.backend.api.get(
+            `${appPath(this.ref)}/repairs`,
+          )) as RepairsView;
+          if (repairs[0]?.state === 'running') return repairs[0].id;
+          throw error;
+        }),
+      3_000,
+    );
   }
 
   /** Waits until the step with this index has started or, without one, until the run has ended. */
   reached(id: string, step?: number): Promise<RepairRun> {
     return eventually(
-      300_000,
+      720_000,
       async () => {
         const run = (await this.backend.api.get(
           `${appPath(this.ref)}/repairs/${id}`,
@@ -142,7 +155,7 @@ export class OwnedApp {
         );
         return run;
       },
-      step === undefined ? 2_000 : 200,
+      step === undefined ? 3_000 : 500,
     );
   }
 

@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { CLUSTER } from '../backend/settings';
 import { manifest, readRbac } from '../cluster/manifest';
 import { Run } from '../Run';
 import {
@@ -53,6 +54,7 @@ export async function disastersSurvived(run: Run): Promise<void> {
       repaired,
       databaseDirectory,
       isGuestPlainOwner: true,
+      watched: [CLUSTER],
     });
   let current = await start();
   const backend: OwnersBackend = {
