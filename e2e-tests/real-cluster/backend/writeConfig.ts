@@ -40,6 +40,9 @@ export async function writeConfig(
     backedUp: string[];
     backupStore: BackupStore;
     useAppSecrets?: boolean;
+    isGuestPlainOwner?: boolean;
+    databaseDirectory?: string;
+    watched?: string[];
     /**
      * Connection string of a PostgreSQL database, which backends can share.
      * Default: SQLite.
@@ -81,7 +84,10 @@ export async function writeConfig(
         ? { client: 'pg', connection: settings.database }
         : {
             client: 'better-sqlite3',
-            connection: { directory: join(directory, 'database') },
+            connection: {
+              directory:
+                settings.databaseDirectory ?? join(directory, 'database'),
+            },
           },
       // Offers the backend's own actions to templates.
       actions: { pluginSources: ['stateful-apps'] },
@@ -125,6 +131,12 @@ export async function writeConfig(
       ],
     },
     statefulApps: {
+      ...(settings.watched && {
+        watch: { clusters: settings.watched.map(name => ({ name })) },
+      }),
+      ...(settings.isGuestPlainOwner && {
+        access: { adminGroups: ['group:default/platform'] },
+      }),
       clusters: [
         {
           name: CLUSTER,
