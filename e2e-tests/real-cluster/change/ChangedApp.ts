@@ -141,7 +141,7 @@ export class ChangedApp {
     expected: RepairRun['state'] = 'done',
   ): Promise<string> {
     const { id } = await eventually(
-      120_000,
+      240_000,
       async () => {
         const plan = await this.post<RepairPlanView>('repair-plan', request);
         return this.post<RepairRun>('repairs', {
@@ -150,6 +150,7 @@ export class ChangedApp {
           expiresAt: plan.expiresAt,
           name: 'app',
           acceptsLoss: true,
+          acceptsStaleSurvivor: true,
           reason: 'A test of changes',
         });
       },

@@ -1,6 +1,6 @@
 import { Run } from '../Run';
 import { ChangedApp } from './ChangedApp';
-import { failedAndRolledBack } from './interrupted';
+import { failedAndRolledBack, lostAndRecovered } from './interrupted';
 import {
   fromEarlierRelease,
   repositoryCorrected,
@@ -35,6 +35,7 @@ const STORIES: Record<string, (app: ChangedApp) => Promise<void>> = {
   resized,
   gossip: rotatedAndShrunk,
   corrected,
+  course: lostAndRecovered,
   'rolled-back': failedAndRolledBack,
   'upgrade-pvc': app => upgraded(app, { backupSchedule: '6h' }),
   'upgrade-bare': app => upgraded(app, { preset: 'course' }),

@@ -1,4 +1,9 @@
+import {
+  BackupsView,
+  RepairRequest,
+} from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
+import { appPath } from '../backend/appPath';
 import { eventually } from '../settle';
 import { ChangedApp } from './ChangedApp';
 
@@ -30,4 +35,40 @@ export async function failedAndRolledBack(app: ChangedApp): Promise<void> {
     assert.equal(await app.sh(2, 'consul kv get before'), 'kept');
     return `${sentence} ${next.sentence}`;
   });
+}
+
+/** The course on one app: the loss of two servers and of all three, and the move onto PVCs. */
+export async function lostAndRecovered(app: ChangedApp): Promise<void> {
+  const lose = async (reason: string, ...pods: string[]) => {
+    await app.kubectl('delete', 'pod', ...pods, '--force', '--grace-period=0');
+    await eventually(180_000, async () =>
+      assert.equal((await app.run.api.app(app.ref)).verdict.reason, reason),
+    );
+  };
+  const recover = async (request: RepairRequest) => {
+    await app.operate(request);
+    assert.equal(await app.sh(2, 'consul kv get before'), 'kept');
+  };
+  await app.step('two servers are lost, and repaired', async () => {
+    await app.create(app.consul({ preset: 'course' }));
+    await app.sh(0, 'consul kv put before kept');
+    await lose('QuorumLost', 'app-1', 'app-2');
+    await recover({ repair: 'quorum' });
+  });
+  await app.step('all servers are lost, and restored', async () => {
+    const api = await app.run.api.forGuest();
+    const backups = () =>
+      api.get(`${appPath(app.ref)}/backups`) as Promise<BackupsView>;
+    await eventually(120_000, async () =>
+      assert((await backups()).items.length > 0),
+    );
+    await lose('RecreatedEmpty', 'app-0', 'app-1', 'app-2');
+    await recover({
+      repair: 'restore',
+      backup: (await backups()).recovery!.backupId,
+    });
+  });
+  await app.step('the servers move onto PVCs', () =>
+    recover({ repair: 'add-storage', size: '1Gi' }),
+  );
 }
