@@ -50,7 +50,7 @@ describe('backups around a loss', () => {
     const good = await stage.backUp();
     await stage.killPods(0, 1, 2);
     const { verdict } = await stage.verdict('RecreatedEmpty');
-    expect(verdict.next?.sentence).toContain('has a backup from before');
+    expect(verdict.next?.sentence).toContain('the last backup from before');
 
     await stage.put('new', 'data');
     await stage.backUp();

@@ -171,9 +171,7 @@ export function recoveryOffer(
       `Newer backups with keys exist, up to ${skipped.createdAt}. They follow the unresolved data loss of ${skipped.afterLossAt}; check them before you restore this one.`,
     );
   }
-  if (isRecreated) {
-    sentences.push('A restore also replaces all data in the new cluster.');
-  }
+
   return { backupId: backup.id, lostAt, message: sentences.join(' ') };
 }
 

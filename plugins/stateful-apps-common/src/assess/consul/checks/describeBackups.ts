@@ -27,9 +27,7 @@ export function describeBackups(context: AssessContext): string {
   }
   const oldestAt = inputs.backups?.oldestAt;
   if (oldestAt && oldestAt <= (inputs.raft?.lost?.at ?? inputs.now)) {
-    sentences.unshift(
-      'The Backups section of the Stateful tab has a backup from before the loss.',
-    );
+    return 'The Stateful tab offers the last backup from before the loss.';
   }
   if (savedAt && savedAt !== 'never') {
     const age = ageOf(timeSince(context, savedAt) ?? 0);
