@@ -18,6 +18,7 @@ nav:
       - Backup and restore: backup-restore.md
       - Volumes: volumes.md
       - Volume snapshots: snapshots.md
+      - What do I get for my PostgreSQL or Redis?: databases.md
       - PostgreSQL, Redis, Kafka and other charts: charts.md
       - Maintenance operations: operations.md
       - Change, upgrade and delete: change.md

@@ -59,12 +59,12 @@ test('columns sort the fleet, and the risk filters narrow it', async ({
   await expect(names).toHaveText(['web', 'consul-persistent', 'consul']);
   await page.reload();
   await expect(names).toHaveText(['web', 'consul-persistent', 'consul']);
-  for (const [name, parameter] of [
-    ['Data at risk', 'dataAtRisk'],
+  for (const [name, parameter, filter = parameter] of [
+    ['Data at risk', 'dataAtRisk', 'singleCopy'],
     ['No recent backup', 'noRecentBackup'],
   ]) {
     const answered = page.waitForResponse(
-      new RegExp(`/apps\\?.*${parameter}=true`),
+      new RegExp(`/apps\\?.*${filter}=true`),
     );
     await page.getByRole('checkbox', { name }).click();
     const { items } = await (await answered).json();

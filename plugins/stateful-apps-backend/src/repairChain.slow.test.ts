@@ -229,8 +229,10 @@ describe('a healthy app', () => {
     const patch = { spec: { template: { metadata: { annotations } } } };
     await stage.act({ kind: 'patch-set', patch });
     expect(await templateOf()).not.toEqual(before);
-    const request = { repair: 'roll-back' } as const;
-    const run = await stage.ended(await stage.repair(request));
+    const id = await stage.repair({ repair: 'roll-back' });
+    // Kubernetes' own rollout has already stopped a pod.
+    stage.statuses.hasFault = true;
+    const run = await stage.ended(id);
     expect(told(run)).toMatch(/^done/);
     expect(await templateOf()).toEqual(before);
   });

@@ -169,3 +169,6 @@ export const LABEL_INSTANCE = 'app.kubernetes.io/instance';
 
 /** On a StatefulSet: the scaffolder task that created it, whose retry may continue. @internal */
 export const ANNOTATION_TASK = 'stateful-apps.io/task';
+
+/** On a StatefulSet, as an annotation: how its replicas relate. @internal */
+export const ANNOTATION_REPLICATION = 'stateful-apps.io/replication';

@@ -492,3 +492,7 @@ export { namedClaims } from './assess/volumes/sharedVolumes';
 export { isOfEarlierApp, setNameOf } from './assess/volumes/snapshots';
 /** @internal */
 export { hasSingleCopy } from './advise/advise';
+/** @internal */
+export { maySelect } from './assess/replication/selectors';
+/** @internal */
+export { findSiblings } from './assess/replication/siblings';

@@ -235,11 +235,23 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     });
   }
 
-  /** Removes probe output unless the caller may read the app's logs. */
+  /** Marks the siblings that the caller may read, and removes probe output unless the caller may read the app's logs. */
   async #present(
-    view: AppView,
+    stored: AppView,
     { credentials }: CallOptions,
   ): Promise<AppView> {
+    const mayRead =
+      stored.siblings &&
+      (await this.#scope({ credentials }).catch(() => undefined))?.readable;
+    const view: AppView = mayRead
+      ? {
+          ...stored,
+          siblings: stored.siblings?.map(it => {
+            const record = this.#store.get({ ...stored.ref, name: it.name });
+            return record && mayRead(record) ? { ...it, isReadable: true } : it;
+          }),
+        }
+      : stored;
     const isHidden =
       view.identities.some(it => it.probeOutput) &&
       // An unavailable policy hides the output, and not the status.

@@ -118,7 +118,7 @@ it('keeps a cancelled update in the status until it is finished, also by hand', 
   };
   const { sentence, next } = await cancelUpdate('1Gi');
   expect(sentence).toMatch(
-    /^Changing the settings stopped at step \d+ of \d+\. 2 of 3 pods keep/,
+    /^Changing the settings stopped at step \d+ of \d+\. Rollouts are paused, with 2 of 3 pods/,
   );
   expect(next.requests.map(it => it.repair)).toEqual(['update', 'roll-back']);
   const finished = await run(next.requests[0]);

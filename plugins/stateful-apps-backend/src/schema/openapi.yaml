@@ -1681,6 +1681,16 @@ components:
         dns:
           description: Omitted if the DNS name resolves.
           allOf: [{ $ref: '#/components/schemas/DnsView' }]
+        appRole:
+          description: The role that the pod's labels or Patroni's annotation show.
+          type: object
+          additionalProperties: false
+          required: [name]
+          properties:
+            name: { type: string }
+            isPrimary: { enum: [true] }
+            timeline: { type: integer }
+            lagBytes: { type: integer }
         probeOutput:
           description: Only for callers who may read the app's logs.
           type: string
@@ -1843,6 +1853,17 @@ components:
             state: { enum: [running, unfinished] }
             step: { type: integer }
             steps: { type: integer }
+        siblings:
+          description: StatefulSets that share a client Service, a PDB or a peer list with the app.
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, readyPods]
+            properties:
+              name: { type: string }
+              readyPods: { type: integer }
+              isReadable: { enum: [true] }
         certificateExpiresAt: { $ref: '#/components/schemas/Instant' }
         identities:
           type: array
@@ -1925,6 +1946,7 @@ components:
         - DoesNotLeave
         - LeaveCutShort
         - NoDisruptionBudget
+        - DisruptionBudgetBlocks
         - NoReadinessProbe
         - RetentionDeletesData
         - MinQuorumZero
@@ -2112,6 +2134,9 @@ components:
         steps:
           type: array
           items: { $ref: '#/components/schemas/ForecastStep' }
+        staysAvailable:
+          description: With interrupted, set if other replicas serve throughout.
+          enum: [true]
         notKnown:
           description: Unknown facts. The steps assume the worst for each.
           type: array
@@ -2294,6 +2319,7 @@ components:
         - GoneForGood
         - DataKept
         - OthersHaveData
+        - PrimaryKept
         - QuorumKept
         - DisruptionAllowed
         - CanStart
@@ -2491,6 +2517,11 @@ components:
                   - DisruptionBudgetExceeded
                   - OrderedStart
                   - AttributesClassDiffers
+                  - BrokenReplication
+                  - MemoryDataLost
+                  - ManualFailover
+                  - ShardRemoved
+                  - SharedClaim
               sentence: { type: string }
               isRequired:
                 description: Set if even an approval without acceptsRisks is refused.

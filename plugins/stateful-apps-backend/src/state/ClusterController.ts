@@ -9,7 +9,6 @@ import {
   countAdvice,
   FailureMode,
   hasSingleCopy,
-  OutageClock,
   PodFacts,
   StatefulSetFacts,
   stringifyAppRef,
@@ -50,6 +49,7 @@ import { withoutProbeFix } from './withoutProbeFix';
  * long a problem has lasted.
  */
 const UNHEALTHY_MS = 5_000;
+const LAGGING_MS = 15_000;
 
 /** Transient reasons, which the next probes will resolve. */
 const SETTLING: ReadonlySet<FailureMode> = new Set<FailureMode>([
@@ -85,7 +85,10 @@ export class ClusterController {
   readonly #trackedByName = new Map<string, AssessmentScheduler>();
   /** A fingerprint of each app's pods and nodes at its last assessment. */
   readonly #fingerprints = new Map<string, string>();
-  readonly #outageClocks = new Map<string, OutageClock>();
+  readonly #clocks = new Map<
+    string,
+    Pick<AppInputs, 'outageClock' | 'replicationClock'>
+  >();
   /** Apps whose last assessment failed, so that each failure is logged once. */
   readonly #failing = new Set<string>();
 
@@ -187,10 +190,9 @@ export class ClusterController {
     const app = this.#trackedByName.get(stringifyAppRef(ref));
     const set = app && this.#setOf(app.uid);
     if (!set) return undefined;
-    const services = [...store.all('services')].filter(
-      ({ namespace, name }) =>
-        namespace === set.namespace && name !== set.serviceName,
-    );
+    const services = store
+      .servicesIn(ref.namespace)
+      .filter(it => it.name !== set.serviceName);
     const nodes = [...store.all('nodes')];
     return { ...this.#gather(app, set), nodes, services };
   }
@@ -252,6 +254,10 @@ export class ClusterController {
     schedule(app);
   }
 
+  #requeueSiblings(view: AppView | undefined): void {
+    view?.siblings?.forEach(({ name }) => this.requeue({ ...view.ref, name }));
+  }
+
   #setOf(uid: string): StatefulSetFacts | undefined {
     const set = this.#watcher.store.get('statefulsets', uid);
     return set && this.#origins.complete(set);
@@ -268,7 +274,7 @@ export class ClusterController {
     app.end();
     this.#tracked.delete(uid);
     this.#fingerprints.delete(uid);
-    this.#outageClocks.delete(uid);
+    this.#clocks.delete(uid);
     this.#failing.delete(uid);
     this.#history.close(uid);
     // A recreated StatefulSet of the same name may have replaced this one.
@@ -276,6 +282,7 @@ export class ClusterController {
     const key = stringifyAppRef(ref);
     if (this.#trackedByName.get(key) !== app) return;
     this.#trackedByName.delete(key);
+    this.#requeueSiblings(this.#apps.get(ref)?.view);
     this.#inheritance?.forget(ref);
     this.#publisher.remove(
       ref,
@@ -344,7 +351,7 @@ export class ClusterController {
       memory: {
         ...this.#history.of(uid),
         lineage: this.#lineages?.of(ref),
-        outageClock: this.#outageClocks.get(uid),
+        ...this.#clocks.get(uid),
         ...this.#repairs(ref),
         ...(backups && { backups }),
       },
@@ -373,8 +380,20 @@ export class ClusterController {
     };
     observed.lineage = this.#lineages?.observe(observed);
     const { revision } = this.#apps;
-    const { view, replicas, outageClock } = assessWithClock(observed, revision);
-    if (outageClock) this.#outageClocks.set(app.uid, outageClock);
+    const { view, replicas, outageClock, replicationClock } = assessWithClock(
+      observed,
+      revision,
+    );
+    if (outageClock || replicationClock)
+      this.#clocks.set(app.uid, { outageClock, replicationClock });
+    // A replica that is stuck behind an idle primary causes no event.
+    if (view.identities.some(it => it.appRole?.lagBytes))
+      app.scheduleWithOthers(LAGGING_MS);
+    if (
+      this.#publisher.previous(app.ref)?.set.readyReplicas !==
+      view.set.readyReplicas
+    )
+      this.#requeueSiblings(view);
     this.#causes?.observe(inputs, view);
     return {
       inputs,
@@ -382,7 +401,7 @@ export class ClusterController {
       // Backups go by the kind in the record, so it has to be the observed one.
       set:
         view.kind === set.app.kind ? set : completedSet(this.#gather(app, set)),
-      heldServices: this.#watcher.store.heldServicesIn(app.ref.namespace),
+
       view: {
         ...view,
         ...(inputs.probingOff && { probingOff: inputs.probingOff }),

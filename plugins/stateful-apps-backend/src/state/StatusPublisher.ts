@@ -3,7 +3,6 @@ import {
   AppRef,
   AppView,
   Assessment,
-  ServiceFacts,
   StatefulSetFacts,
   stringifyAppRef,
   withOperation,
@@ -22,7 +21,6 @@ const RECREATION_MS = 20_000;
 /** An assessment, and what else its status requires. */
 export interface Observation extends Assessment {
   set: StatefulSetFacts;
-  heldServices: ServiceFacts[];
 }
 
 /** Combines each assessment with the app's runs, and passes the status to the store and the timeline. */
@@ -133,11 +131,10 @@ export class StatusPublisher {
   }
 
   #combine(observation: Observation): AppView {
-    const { view, heldServices } = observation;
-    return withOperation(observation, {
-      ...this.options.runs?.of(view.ref),
-      heldServices,
-    });
+    return withOperation(
+      observation,
+      this.options.runs?.of(observation.view.ref) ?? {},
+    );
   }
 
   #put({ inputs, view, set }: Observation, status: AppView): void {

@@ -5,7 +5,9 @@ import {
   AppView,
   ClaimFacts,
   EventFacts,
+  findSiblings,
   matchesLabels,
+  maySelect,
   MemberProbe,
   NodeFacts,
   parseAsideClaim,
@@ -49,6 +51,7 @@ export interface AppSources {
     | 'raft'
     | 'lineage'
     | 'outageClock'
+    | 'replicationClock'
     | 'savedAt'
     | 'leftOut'
     | 'discarded'
@@ -82,6 +85,15 @@ export function gatherInputs(
   const claims = claimsOf(statefulSet, pods, store);
   const persistentVolumes = volumesOf(statefulSet, claims, store);
   const service = store.find('services', statefulSet.serviceName, namespace);
+  const services = store
+    .servicesIn(namespace)
+    .filter(it => it !== service && maySelect(it.selector, statefulSet));
+  const disruptionBudgets = store.budgetsIn(namespace);
+  const siblings = findSiblings(
+    { statefulSet, pods, service, services, disruptionBudgets },
+    store.setsIn(namespace),
+    it => store.podsOf(it.uid),
+  );
   const clientPods = clientPodsOf(statefulSet, pods, sources);
   return {
     ref: sources.ref,
@@ -97,7 +109,9 @@ export function gatherInputs(
       store.attachmentsOf(volume.name),
     ),
     controllerRevisions: store.revisionsOf(statefulSet.uid),
-    disruptionBudgets: store.budgetsIn(namespace),
+    disruptionBudgets,
+    ...(services.length > 0 && { services }),
+    ...(siblings.length > 0 && { siblings }),
     ...(service && { service }),
     endpointSlices: store.slicesOf(namespace, statefulSet.serviceName),
     events: eventsOf(statefulSet, pods, claims, store),

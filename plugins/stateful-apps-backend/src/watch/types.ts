@@ -75,8 +75,8 @@ export interface ClusterStore {
   snapshotsOf(set: StatefulSetFacts): VolumeSnapshotFacts[];
   attachmentsOf(persistentVolumeName: string): VolumeAttachmentFacts[];
   budgetsIn(namespace: string): DisruptionBudgetFacts[];
-  /** Services whose clients a repair has blocked. */
-  heldServicesIn(namespace: string): ServiceFacts[];
+  setsIn(namespace: string): StatefulSetFacts[];
+  servicesIn(namespace: string): ServiceFacts[];
   slicesOf(namespace: string, serviceName: string): EndpointSliceFacts[];
   /** Events about the object with this uid, newest last. */
   eventsOf(involvedUid: string): EventFacts[];

@@ -33,6 +33,7 @@ import {
   notKeptApart,
 } from './checks/availability';
 import { retentionDeletesData, sharedVolume } from './checks/claimTraps';
+import { disruptionBudgetBlocks } from './checks/disruptionBudgetBlocks';
 import { managedBySource } from './checks/managedBySource';
 import { noPersistence } from './checks/noPersistence';
 import { serviceNotHeadless } from './checks/serviceNotHeadless';
@@ -118,6 +119,7 @@ export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   doesNotLeave,
   leaveCutShort,
   noDisruptionBudget,
+  disruptionBudgetBlocks,
   noReadinessProbe,
   retentionDeletesData,
   minQuorumZero,

@@ -1,10 +1,10 @@
 import { LABEL_INSTANCE, LABEL_MANAGED_BY, MANAGED_BY } from '../annotations';
-import { matchesLabels } from '../lib/labels';
 import {
   AppInputs,
   AppView,
   IdentityView,
   OutageClock,
+  ReplicationClock,
   SetView,
 } from '../model';
 import { AppCase } from './checks/app/AppCheck';
@@ -27,6 +27,9 @@ import {
 import { knownAsOf } from './knownAsOf';
 import { assessMembers } from './members/assessMembers';
 import { apartView } from './placement';
+import { assessPatroni } from './replication/patroni';
+import { roleOf } from './replication/roles';
+import { coveringBudgets } from './replication/selectors';
 import { planRollout, Rollout } from './rollout';
 import { leftoverClaims } from './volumes/claimViews';
 import { snapshotsView } from './volumes/snapshots';
@@ -50,19 +53,17 @@ function headlessState(context: AssessContext): SetView['serviceHeadless'] {
 
 /** The StatefulSet-level part of the view. @internal */
 function setView(context: AssessContext, rollout: Rollout): SetView {
-  const { set, inputs } = context;
+  const { set } = context;
   const view: SetView = {
     replicas: set.replicas,
     readyReplicas: set.status.readyReplicas,
     startOrdinal: set.startOrdinal,
     service: set.serviceName,
     serviceHeadless: headlessState(context),
-    budgets: inputs.disruptionBudgets
-      .filter(budget => matchesLabels(budget, set.templateLabels))
-      .map(budget => ({
-        name: budget.name,
-        disruptionsAllowed: budget.disruptionsAllowed,
-      })),
+    budgets: coveringBudgets(context).map(budget => ({
+      name: budget.name,
+      disruptionsAllowed: budget.disruptionsAllowed,
+    })),
   };
   const { podManagementPolicy, updateStrategy } = set;
   if (podManagementPolicy === 'Parallel') {
@@ -125,7 +126,7 @@ export function assessApp(inputs: AppInputs, revision: number): AppView {
 }
 
 /**
- * Like `assessApp`, and also returns the outage clock for the inputs of the
+ * Like `assessApp`, and also returns the clocks for the inputs of the
  * next assessment.
  *
  * @internal
@@ -133,7 +134,10 @@ export function assessApp(inputs: AppInputs, revision: number): AppView {
 export function assessWithClock(
   inputs: AppInputs,
   revision: number,
-): Assessment & { outageClock?: OutageClock } {
+): Assessment & {
+  outageClock?: OutageClock;
+  replicationClock?: ReplicationClock;
+} {
   const context = createContext(inputs);
   const { kind } = context.set.app;
   const rollout = planRollout(context);
@@ -166,6 +170,8 @@ export function assessWithClock(
     if (page) view.page = page;
     if (members) view.health = members.states[index].view;
     if (replaced) view.replaced = replaced;
+    const appRole = roleOf(context, slot);
+    if (appRole) view.appRole = appRole;
     const verdict = assessIdentity({
       context,
       slot,
@@ -216,8 +222,19 @@ export function assessWithClock(
   }
   const snapshots = snapshotsView(context);
   if (snapshots) view.snapshots = snapshots;
+  if (inputs.siblings)
+    view.siblings = inputs.siblings.map(({ name, ready }) => ({
+      name,
+      readyPods: ready.length,
+    }));
   if (inputs.probingOff) view.probingOff = inputs.probingOff;
   if (inputs.usageUnknown) view.usageUnknown = inputs.usageUnknown;
   const replicas = identities.map(item => item.verdict);
-  return { inputs, view, replicas, outageClock };
+  return {
+    inputs,
+    view,
+    replicas,
+    outageClock,
+    replicationClock: assessPatroni(context)?.clock,
+  };
 }

@@ -132,6 +132,9 @@ describe('failure modes', () => {
       ...Object.values(MODES),
       ...VOLUME_MODES,
       ...OUTAGE_MODES,
+      // In patroni.test.ts.
+      'NoPrimary',
+      'ReplicaNotFollowing',
       ...OPERATION_MODES,
     ];
     expect([...new Set(covered)].sort()).toEqual(listed.sort());

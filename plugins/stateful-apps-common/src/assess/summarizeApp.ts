@@ -13,7 +13,9 @@ function needsSentence({ verdict, set, quorum, identities }: AppView): boolean {
     verdict.reason !== 'Healthy' ||
     set.rollout !== undefined ||
     quorum?.aliveVoters !== quorum?.voters ||
-    identities.some(({ health }) => health?.problems)
+    identities.some(
+      ({ health, appRole }) => health?.problems || appRole?.isPrimary,
+    )
   );
 }
 

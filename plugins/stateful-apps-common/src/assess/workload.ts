@@ -25,9 +25,13 @@ export function isUnpaced(set: StatefulSetFacts): boolean {
 export function apparentQuorum(
   set: StatefulSetFacts,
 ): { voters: number; because: string } | undefined {
-  const { image, peers = 0 } = set.workload ?? {};
+  const { image, peers = 0, replication } = set.workload ?? {};
   const voters = Math.max(peers, set.replicas);
   if (!isOpaque(set) || voters < 2) return undefined;
+  if (replication)
+    return replication === 'quorum'
+      ? { voters, because: 'The StatefulSet is annotated as a quorum' }
+      : undefined;
   if (image?.replication === 'quorum')
     return {
       voters,

@@ -1,4 +1,17 @@
+import { IdentitySlot } from '../assess/context';
 import { isClearedWithPod, nameVolumes } from '../assess/dataSurvival';
+import { assessPatroni } from '../assess/replication/patroni';
+import {
+  describeLostServices,
+  losesMemory,
+  roleOf,
+} from '../assess/replication/roles';
+import {
+  describeSharedService,
+  servingElsewhere,
+  whyNoSharedMajority,
+} from '../assess/replication/siblings';
+import { whyNoSuccessor } from '../assess/replication/succession';
 import { apparentQuorum, isOpaque } from '../assess/workload';
 import { ForecastOutcome, VolumeView } from '../model';
 import { reportNoReturn, Simulation } from './simulation/Simulation';
@@ -14,11 +27,46 @@ function clearedVolumes(
     .filter(it => it.content === content && isClearedWithPod(it));
 }
 
+function stoppedSlots({ subject, stopped }: Simulation): IdentitySlot[] {
+  return subject.context.slots.filter(it => stopped.has(it.ordinal));
+}
+
+/** Why stopping the pods may lose data that their volumes would keep. */
+function lostWrites(simulation: Simulation): string | undefined {
+  const { context } = simulation.subject;
+  const slots = stoppedSlots(simulation);
+  const { image } = context.set.workload ?? {};
+  if (image && losesMemory(context, slots))
+    return `${image.name} saves nothing to disk, so the data in its memory is lost.`;
+  // A rollout stops every pod, but one at a time.
+  const groups =
+    slots.length === context.slots.length ? slots.map(it => [it]) : [slots];
+  return groups.map(it => whyNoSuccessor(context, it)).find(Boolean)?.sentence;
+}
+
+/** Whether a replica or a sibling serves every client throughout. @internal */
+export function staysAvailable(simulation: Simulation): boolean {
+  const {
+    subject: { context, view },
+    fewestReady,
+  } = simulation;
+  const slots = stoppedSlots(simulation);
+  return (
+    !view.quorum &&
+    fewestReady + servingElsewhere(context) > 0 &&
+    !slots.some(it => roleOf(context, it)?.isPrimary) &&
+    describeLostServices(context, slots).length === 0
+  );
+}
+
 function lostMajority({
   set,
   fewestReady,
   replicas,
+  subject: { context },
 }: Simulation): string | undefined {
+  const shared = whyNoSharedMajority(context, fewestReady);
+  if (shared || assessPatroni(context)) return shared;
   const quorum = apparentQuorum(set);
   if (!quorum || replicas === 0 || fewestReady > quorum.voters / 2)
     return undefined;
@@ -31,7 +79,7 @@ export function doubtfulOutcome(
 ): ForecastOutcome | undefined {
   const { set, replicas, waiting } = simulation;
   if (clearedVolumes(simulation, 'maybe-data').length > 0) return 'unknown';
-  if (lostMajority(simulation)) return 'at-risk';
+  if (lostMajority(simulation) || lostWrites(simulation)) return 'at-risk';
   return isOpaque(set) && replicas > set.replicas && waiting.size === 0
     ? 'unknown'
     : undefined;
@@ -48,7 +96,13 @@ function availability(simulation: Simulation): string[] {
   const sentences = [isHeld ? 'No pod stops.' : steps[0].sentence];
   if (absent.length > 0) sentences.push(reportNoReturn(absent));
   if (stopped.size === 0) return sentences;
-  if (fewestReady === 0) {
+  const shared = describeSharedService(
+    simulation.subject.context,
+    fewestReady,
+    set.replicas,
+  );
+  if (shared && !simulation.marks.has('narrow')) sentences.push(shared);
+  else if (fewestReady === 0) {
     sentences.push(
       `The app is down until ${
         set.replicas === 1 ? 'its' : 'a'
@@ -75,6 +129,9 @@ function availability(simulation: Simulation): string[] {
 /** What happens to the data and to the other files of the stopped pods. @internal */
 export function describeFiles(simulation: Simulation): string[] {
   const lost = simulation.steps.flatMap(step => step.lost);
+  const guessed = clearedVolumes(simulation, undefined).filter(
+    it => it.holdsData && it.isGuess,
+  );
   const maybe = clearedVolumes(simulation, 'maybe-data');
   const scratch = clearedVolumes(simulation, 'scratch');
   const hasClaims = [...simulation.stopped].some(ordinal =>
@@ -82,7 +139,13 @@ export function describeFiles(simulation: Simulation): string[] {
   );
   return [
     ...lost,
-    lost.length === 0 && hasClaims && 'The data on the PVCs is kept.',
+    lost.length > 0 &&
+      guessed.length > 0 &&
+      `That is a guess: the data is probably in ${nameVolumes(guessed)}.`,
+    lost.length === 0 &&
+      hasClaims &&
+      !lostWrites(simulation) &&
+      'The data on the PVCs is kept.',
     maybe.length > 0 &&
       `Files in ${nameVolumes(maybe)} are lost, and may include data.`,
     scratch.length > 0 && describeScratch(scratch),
@@ -106,6 +169,10 @@ export function describePods(simulation: Simulation): string {
       .filter(it => (it.reason === 'EmptyDir') === isFlag)
       .map(it => it.sentence)
       .slice(-BLOCKERS);
+  const { context } = simulation.subject;
+  const slots = stoppedSlots(simulation);
+  const primary =
+    replicas > 0 && slots.find(it => roleOf(context, it)?.isPrimary);
   const isChanged =
     replicas > 0 && (stopped.size > 0 || replicas > set.replicas);
   const sentences = [
@@ -114,9 +181,14 @@ export function describePods(simulation: Simulation): string {
     ...reasons(false),
     ...describeFiles(simulation),
     ...reasons(true),
+    lostWrites(simulation) ??
+      (primary && `${primary.name} is the primary, so writes pause.`),
+    ...describeLostServices(context, slots),
     lostMajority(simulation),
     isChanged && set.workload?.image?.restartNote,
-    isChanged && 'How the app itself reacts is unknown.',
+    isChanged &&
+      !assessPatroni(context) &&
+      'How the app itself reacts is unknown.',
   ];
   return [...new Set(sentences.filter(Boolean))].join(' ');
 }

@@ -1,6 +1,8 @@
 import { isLive, unknownReason } from '../assess/contextQueries';
+import { coveringBudgets } from '../assess/replication/selectors';
 import { AppInputs, Forecast, ForecastQuestion } from '../model';
 import { describeNoEffect, describeOutcome } from './describeOutcome';
+import { staysAvailable } from './describePods';
 import { createForecastCase, ForecastCase } from './ForecastCase';
 import { classifyOutcome, predictVerdict } from './outcome';
 import { simulateDrain } from './questions/drain';
@@ -58,6 +60,8 @@ export function runQuestion(
         ? describeNoEffect(subject, question)
         : describeOutcome(simulation, outcome),
     ...(verdict && { verdict }),
+    ...(outcome === 'interrupted' &&
+      staysAvailable(simulation) && { staysAvailable: true }),
     steps: simulation.steps,
     notKnown: [...simulation.notKnown],
   };
@@ -114,7 +118,18 @@ export function forecast(
   inputs: AppInputs,
   question: ForecastQuestion,
 ): Forecast {
-  const answer = answerQuestion(createForecastCase(inputs), question);
+  const subject = createForecastCase(inputs);
+  const answer = answerQuestion(subject, question);
+  const budget =
+    question.type === 'roll-out' &&
+    answer.outcome !== 'blocked' &&
+    answer.steps.length > 0 &&
+    coveringBudgets(subject.context).find(it => it.disruptionsAllowed === 0);
+  if (budget)
+    return {
+      ...answer,
+      sentence: `PodDisruptionBudget ${budget.name} allows no disruption, so the operation restart is refused. A rollout by kubectl or Helm ignores the PDB: ${answer.sentence}`,
+    };
   const { owner } = inputs.statefulSet;
   if (!owner || question.type !== 'scale' || answer.steps.length === 0)
     return answer;

@@ -36,6 +36,7 @@ export const ADVICE_REASONS = [
   'DoesNotLeave',
   'LeaveCutShort',
   'NoDisruptionBudget',
+  'DisruptionBudgetBlocks',
   'NoReadinessProbe',
   'RetentionDeletesData',
   'MinQuorumZero',

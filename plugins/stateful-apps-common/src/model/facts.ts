@@ -1,5 +1,6 @@
 import { DetectedApp } from './detected';
 import { LabelRequirement } from './labels';
+import { PatroniFacts } from './replication';
 import { SchedulingFacts } from './scheduling';
 import { FieldManagers, WorkloadTraits } from './workload';
 
@@ -220,6 +221,7 @@ export interface PodFacts extends ObjectFacts {
   fsGroup?: number;
   /** Set if a security context keeps the pod, or a container, from starting as root. */
   isNonRoot?: true;
+  patroni?: PatroniFacts;
   /** Tolerations without a time limit. Absent if there are none. */
   tolerations?: TolerationFacts[];
   conditions: Array<{
@@ -310,6 +312,8 @@ export interface NodeFacts extends ObjectFacts {
   ready: 'True' | 'False' | 'Unknown';
   readySince?: string;
   unschedulable: boolean;
+  /** Set for CRI-O, which mounts nothing over an image's `VOLUME`. */
+  ignoresImageVolumes?: true;
   taints: Array<{ key: string; value?: string; effect: string }>;
 }
 

@@ -32,6 +32,7 @@ export const FAILURE_MODES = {
   WritesFailing:
     'Enough servers are running, but no leader lasts or commits writes.',
   NoLeader: 'Enough servers are running, but they do not elect a leader.',
+  NoPrimary: 'Patroni has had no running primary for a minute.',
   BootstrapExpectUnmet:
     'Empty servers are waiting for more servers than the StatefulSet has.',
   CertificateExpired: "A server's TLS certificate has expired.",
@@ -54,6 +55,8 @@ export const FAILURE_MODES = {
   NotReady: 'A pod does not start, or does not become ready.',
   MemberFailed:
     'A server is running, but the others cannot reach it or do not admit it, or it reports a critical problem.',
+  ReplicaNotFollowing:
+    "A Patroni replica does not receive the primary's writes.",
   GhostPeer:
     'A server that no longer exists is still a Raft voter, and is not removed automatically.',
   EmptyVolume: 'A web server has an empty volume and nothing to serve.',

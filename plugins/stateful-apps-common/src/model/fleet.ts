@@ -3,7 +3,7 @@ import { AppKindName } from './detected';
 import { HealthState } from './health';
 import { AppRef } from './ref';
 import { ResourceFreshness } from './resources';
-import { Survival } from './view';
+import { Survival } from './volumeView';
 
 /**
  * One row of the fleet page and of the overview card. The enclosing list or

@@ -94,6 +94,8 @@ export interface Forecast {
   sentence: string;
   /** The reason code that the app would then have. Absent if unknown. */
   verdict?: FailureMode;
+  /** With `interrupted`: set if other replicas serve throughout. */
+  staysAvailable?: true;
   /** In chronological order. Empty if nothing happens. */
   steps: ForecastStep[];
   /** What is unknown, one sentence each. The steps assume the worst case. */

@@ -21,6 +21,7 @@ import { PodStartFacts } from './podStart';
 import { ConsulConfigFacts, MemberProbe } from './probe';
 import { RaftRecord } from './raftRecord';
 import { AppRef } from './ref';
+import { ReplicationClock, SiblingFacts } from './replication';
 import { ResourceFreshness } from './resources';
 import { SnapshotInputs } from './snapshots';
 import { AppView, IdentityView } from './view';
@@ -260,6 +261,10 @@ export interface AppInputs {
   lineage?: Lineage;
   /** Consul: the clock after the previous assessment. */
   outageClock?: OutageClock;
+  /** Patroni: the clock after the previous assessment. */
+  replicationClock?: ReplicationClock;
+  /** Absent if there are none. */
+  siblings?: SiblingFacts[];
   /**
    * When the newest retained repair backup was saved, ISO 8601. Absent if
    * unknown.

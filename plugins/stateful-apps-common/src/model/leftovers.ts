@@ -1,5 +1,5 @@
 import { AppRef } from './ref';
-import { ClaimView } from './view';
+import { ClaimView } from './volumeView';
 
 /** The PVCs and VolumeSnapshots that outlived a StatefulSet. @public */
 export interface DeletedSetView {

@@ -31,6 +31,8 @@ export const REPAIR_GUARDS = {
     'No step deletes a PVC that a replica needs, or the pod of a Terminating PVC.',
   OthersHaveData:
     'All other servers are up-to-date voters, or a majority is if the server is already down.',
+  PrimaryKept:
+    "A current replica can succeed Patroni's primary, and no diverged replica can.",
   QuorumKept:
     'The forecast keeps quorum, loses no data and recovers automatically.',
   DisruptionAllowed: 'Every PodDisruptionBudget allows the pods to stop.',

@@ -240,6 +240,8 @@ export type RepairAction =
       until: RepairCondition;
       /** Pods that must have the newest revision, and the version that `prove-image` found. */
       updated?: string[];
+      /** Set if Patroni must have a primary, which the new pods follow. */
+      needsPrimary?: true;
     }
   | { type: 'verify' };
 

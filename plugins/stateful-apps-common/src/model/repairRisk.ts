@@ -21,6 +21,11 @@ export const REPAIR_RISKS = {
   DisruptionBudgetExceeded: { isLoss: true },
   OrderedStart: { isLoss: false },
   AttributesClassDiffers: { isLoss: false },
+  BrokenReplication: { isLoss: true },
+  MemoryDataLost: { isLoss: true },
+  ManualFailover: { isLoss: false },
+  ShardRemoved: { isLoss: false },
+  SharedClaim: { isLoss: false },
 } as const;
 
 /** The code of a risk, stable across versions. @public */

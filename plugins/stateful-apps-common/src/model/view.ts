@@ -5,8 +5,10 @@ import { AppVerdict, HealthState, NextStep } from './health';
 import { MemberHealthView } from './memberHealth';
 import { OperationView } from './operation';
 import { AppAddress, AppRef } from './ref';
+import { RoleView, SiblingView } from './replication';
 import { ResourceFreshness } from './resources';
 import { SnapshotsView } from './snapshots';
+import { ClaimView, VolumeView } from './volumeView';
 
 /**
  * API responses. They are small and contain no secrets: environment values and
@@ -56,81 +58,6 @@ export interface DnsView {
   resolvable: 'yes' | 'no' | 'unknown';
   /** Why, in one sentence, unless `yes`. */
   why?: string;
-}
-
-/** Which failures the data on a volume survives. @public */
-export type Survival =
-  | 'survives-pod'
-  | 'dies-with-node'
-  | 'dies-with-pod'
-  | 'dies-with-container'
-  | 'not-data'
-  | 'unknown';
-
-/** An unfinished resize of a PVC. @public */
-export interface ClaimResizeView {
-  /** `needs-restart`: the file system grows when the pod is replaced. */
-  state: 'in-progress' | 'needs-restart' | 'failed';
-  sentence: string;
-}
-
-/** @public */
-export interface ClaimView {
-  name: string;
-  phase: 'Pending' | 'Bound' | 'Lost' | 'Unknown' | 'Missing';
-  /** Why it is not bound. */
-  why?: string;
-  /** Set if the PVC is missing only because Kubernetes creates it with the next pod. */
-  comesWithPod?: boolean;
-  /** Absent if it equals `actualBytes`. */
-  requestedBytes?: number;
-  actualBytes?: number;
-  /** Absent unless `requestedBytes` exceeds `actualBytes`. */
-  resize?: ClaimResizeView;
-  /** The size in `volumeClaimTemplates`. Absent if the PVC has or requests it. */
-  templateBytes?: number;
-  storageClass?: string;
-  accessModes?: string[];
-  reclaimPolicy?: string;
-  volume?: string;
-  /** Nodes or zones that the bound volume can be used from. */
-  pinnedTo?: string[];
-  deletionAt?: string;
-  /** For a leftover PVC: when it was created, ISO 8601. */
-  createdAt?: string;
-  /** Only for a volume that a restore has replaced: the set whose restore brings it back. */
-  replacedIn?: string;
-}
-
-/** @public */
-export interface VolumeView {
-  /** Name of the pod's volume; for a path without a volume, that path. */
-  name: string;
-  mountPath?: string;
-  /** Volume source as in the API, or `container` for a path that no volume covers. */
-  source: string;
-  survival: Survival;
-  /** One sentence on what a restart, a pod loss and a node loss cost. */
-  sentence: string;
-  claim?: ClaimView;
-  usedBytes?: number;
-  capacityBytes?: number;
-  inodesUsed?: number;
-  inodes?: number;
-  /** The percentage of the capacity that is not available. Only for writable PVCs. */
-  usedPercent?: number;
-  /** Set if the figures are those of a disk that is much larger than the PVC. */
-  sharedDisk?: boolean;
-  /** Absent if the volume has enough space, or if its usage is unknown. */
-  fill?: 'full' | 'filling';
-  /** The time left at the current growth. Only while it is `filling`. */
-  fullInSeconds?: number;
-  /** Whether it holds the app's data. Absent if it does not, or if that is unknown. */
-  holdsData?: boolean;
-  /** Without `holdsData`: whether it has only files that a new pod does not need, or may hold data. */
-  content?: 'scratch' | 'maybe-data';
-  /** Set if `holdsData` or `content` is inferred from names and mount paths. */
-  isGuess?: true;
 }
 
 /** @public */
@@ -228,6 +155,8 @@ export interface IdentityView {
   page?: PageView;
   /** Set if the app has a member health provider. */
   health?: MemberHealthView;
+  /** Absent unless the pod's labels or Patroni's annotation show one. */
+  appRole?: RoleView;
   /** The latest replacement. */
   replaced?: ReplacementView;
 }
@@ -327,6 +256,8 @@ export interface AppView {
   /** Absent unless a run disturbs the app or has left something behind. */
   operation?: OperationView;
   set: SetView;
+  /** Absent if there are none. */
+  siblings?: SiblingView[];
   quorum?: QuorumView;
   /**
    * When the first of the servers' TLS certificates expires. Absent without

@@ -9,6 +9,12 @@ export interface ImageTraits {
   isCertain?: true;
   /** Set if the image declares its data directory as a `VOLUME`, which hides a mount above it. */
   hidesParentMount?: true;
+  /** The image's `VOLUME` paths. containerd covers each with a temporary directory unless exactly that path is mounted. */
+  volumes?: string[];
+  /** Set if a replica can have data that no other has, even in a quorum. */
+  hasShards?: true;
+  /** Set if its arguments disable every way of saving its data. */
+  savesNothing?: true;
   /**
    * - `quorum`: a majority of the replicas must run.
    * - `primary`: one server takes the writes.
@@ -28,6 +34,10 @@ export interface WorkloadTraits {
   image?: ImageTraits;
   /** How many of its own replicas the template names. Absent if fewer than two. */
   peers?: number;
+  /** The pods per StatefulSet in a peer list that spans several. */
+  peerSets?: Array<{ name: string; pods: number }>;
+  /** How the replicas relate, as `stateful-apps.io/replication` states. */
+  replication?: 'quorum' | 'primary' | 'shards' | 'independent';
   /** The volumes that `stateful-apps.io/data-volumes` names. Empty for `none`. */
   dataVolumes?: string[];
   /** The volumes that no container uses. Absent if there are none. */

@@ -10,6 +10,7 @@ import {
 } from './transitions/abort';
 import { awaitNext } from './transitions/awaitNext';
 import { checkPlanDrift } from './transitions/checkBasis';
+import { pendingSuccessor } from './transitions/failover';
 import { requireOperator } from './transitions/instructions';
 import {
   hasTimedOut,
@@ -121,7 +122,11 @@ export function nextMove(
   if (failure) return failStep(failure);
   if (!action) return fail('The next step must be run manually.');
   if (!forwardOnly || isUndone || isMaintenance) {
-    const { stop, wait } = checkPlanDrift(run, step, inputs);
+    const { stop, wait = pendingSuccessor(run, step, inputs) } = checkPlanDrift(
+      run,
+      step,
+      inputs,
+    );
     if (stop) return fail(stop);
     // A pod that the operation just replaced needs time to become healthy.
     const limitMs = isHalfDone ? ACTION_MS : BASIS_MS;

@@ -8,7 +8,7 @@ import {
   voterTrack,
 } from './consul/tracks';
 import { cordonTrack, nodeTrack, placeTrack } from './nodeTracks';
-import { podTrack, restartTrack } from './podTracks';
+import { podTrack, primaryTrack, restartTrack } from './podTracks';
 import { Observation, TimelineChange, TimelineMarks, Track } from './Track';
 
 /**
@@ -29,6 +29,7 @@ const TRACKS: readonly Track[] = [
   nodeIdTrack,
   voterTrack,
   leaderTrack,
+  primaryTrack,
   verdictTrack,
 ];
 

@@ -158,3 +158,22 @@ export const restartTrack: Track = {
     };
   },
 };
+
+/** The primary of an app that marks one. A time without any is the status's to report. @internal */
+export const primaryTrack: Track = {
+  name: 'primary',
+  read({ view, inputs }) {
+    const names = view.identities
+      .filter(it => it.appRole?.isPrimary && it.pod?.ready)
+      .map(it => it.name);
+    return names.length > 0 && isKnown(inputs, 'pods')
+      ? new Map([['pods', names.join(', ')]])
+      : undefined;
+  },
+  describe: ({ from, to }, { view }) => ({
+    lane: 'member',
+    reason: 'PrimaryChanged',
+    sentence: `The primary changed from ${from} to ${to}.`,
+    evidence: [evidence(`StatefulSet/${view.ref.name}`, 'primary', to)],
+  }),
+};

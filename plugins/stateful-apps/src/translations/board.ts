@@ -23,7 +23,17 @@ export const boardMessages = {
   sortBy: 'Sort by {{column}}',
   missing: 'missing',
   condemned: 'to be removed',
+  role: {
+    none: 'none reported',
+    timeline: 'timeline {{timeline}}',
+    lag: 'lag {{size}}',
+    lagDetail:
+      'Pods report at different moments, so this can include ten seconds of writes.',
+  },
+  siblings: 'Sibling StatefulSets:',
+  siblingReady: '({{ready}} ready)',
   rows: {
+    role: 'Role',
     pod: 'Pod',
     place: 'Node',
     name: 'DNS name',

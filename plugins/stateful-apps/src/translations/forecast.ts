@@ -44,6 +44,7 @@ export const whatIfMessages = {
     'quorum-lost': 'Quorum lost',
     'data-lost': 'Data lost',
   },
+  staysAvailable: 'Other replicas keep serving',
   steps: 'Forecast steps',
   step: 'Step',
   what: 'What happens',

@@ -115,8 +115,12 @@ export class DefaultClusterStore implements ClusterStore {
     return this.indexes.budgetsByNamespace.get(namespace);
   }
 
-  heldServicesIn(namespace: string) {
-    return this.indexes.heldServicesByNamespace.get(namespace);
+  setsIn(namespace: string) {
+    return this.indexes.setsByNamespace.get(namespace);
+  }
+
+  servicesIn(namespace: string) {
+    return this.indexes.servicesByNamespace.get(namespace);
   }
 
   slicesOf(namespace: string, serviceName: string) {

@@ -4,7 +4,6 @@ import {
   DisruptionBudgetFacts,
   EndpointSliceFacts,
   FactsByResource,
-  LABEL_HELD,
   originOfClaim,
   parseAsideClaim,
   PersistentVolumeFacts,
@@ -139,9 +138,9 @@ export class StoreIndexes {
   readonly budgetsByNamespace = new Index<DisruptionBudgetFacts>(budget => [
     budget.namespace ?? '',
   ]);
-  readonly heldServicesByNamespace = new Index<ServiceFacts>(service =>
-    LABEL_HELD in service.selector ? [service.namespace ?? ''] : [],
-  );
+  readonly servicesByNamespace = new Index<ServiceFacts>(service => [
+    service.namespace ?? '',
+  ]);
   readonly slicesByService = new Index<EndpointSliceFacts>(slice =>
     slice.serviceName ? [objectKey(slice.namespace, slice.serviceName)] : [],
   );
@@ -188,7 +187,7 @@ export class StoreIndexes {
       case 'poddisruptionbudgets':
         return [this.budgetsByNamespace];
       case 'services':
-        return [this.heldServicesByNamespace];
+        return [this.servicesByNamespace];
       case 'endpointslices':
         return [this.slicesByService];
       default:

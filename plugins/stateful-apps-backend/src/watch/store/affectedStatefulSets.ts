@@ -1,5 +1,6 @@
 import {
   FactsByResource,
+  maySelect,
   NodeFacts,
   originOfClaim,
   parseAsideClaim,
@@ -69,20 +70,14 @@ const FINDERS: Finders = {
     return claim ? byClaim(store, claim.namespace, claim.name) : [];
   },
 
-  // A PodDisruptionBudget's `matchExpressions` are not stored. Its labels alone
-  // can match too many StatefulSets, but never too few.
   poddisruptionbudgets: (store, { namespace, matchLabels }) =>
-    uidsOf(
-      store.indexes.setsByNamespace
-        .get(namespace ?? '')
-        .filter(({ templateLabels }) =>
-          Object.entries(matchLabels).every(
-            ([key, value]) => templateLabels[key] === value,
-          ),
-        ),
-    ),
-
-  services: (store, { namespace, name }) => byService(store, namespace, name),
+    bySelector(store, namespace, matchLabels),
+  services: (store, { namespace, name, selector }) => [
+    ...byService(store, namespace, name),
+    ...(Object.keys(selector).length > 0
+      ? bySelector(store, namespace, selector)
+      : []),
+  ],
 
   endpointslices: (store, { namespace, serviceName }) =>
     serviceName ? byService(store, namespace, serviceName) : [],
@@ -119,6 +114,17 @@ function byReplicaName(
   const prefix = name.slice(0, name.lastIndexOf('-'));
   const set = store.find('statefulsets', prefix, namespace);
   return set && set.uid !== owner?.uid ? [set.uid] : [];
+}
+
+/** Without `matchExpressions`, and with labels that the app may add, this can match too many StatefulSets but never too few. */
+function bySelector(
+  store: DefaultClusterStore,
+  namespace: string | undefined,
+  selector: Readonly<Record<string, string>>,
+): string[] {
+  return uidsOf(
+    store.setsIn(namespace ?? '').filter(set => maySelect(selector, set)),
+  );
 }
 
 function byService(

@@ -2,10 +2,10 @@ import { evidence } from '../../assess/checks/check';
 import { hasData, unknownReason } from '../../assess/contextQueries';
 import { dataSurvival, isClearedWithPod } from '../../assess/dataSurvival';
 import { separationOf, sharedNodes } from '../../assess/placement';
+import { coveringBudgets } from '../../assess/replication/selectors';
 import { volumeViews } from '../../assess/volumes/volumeViews';
 import { isOpaque, isUnpaced } from '../../assess/workload';
 import { findPlacement } from '../../forecast/placement';
-import { matchesLabels } from '../../lib/labels';
 import { AdviceCase, AdviceCheck, PatchPlan } from '../AdviceCheck';
 import { patchFields, patchTemplate } from '../patch';
 import { describeRolloutEffect, isReplicated } from '../replicaHelpers';
@@ -28,10 +28,8 @@ export const noDisruptionBudget: AdviceCheck = {
         )}.`,
       };
     }
-    const covers = context.inputs.disruptionBudgets.some(budget =>
-      matchesLabels(budget, set.templateLabels),
-    );
-    if (covers) return undefined;
+    // Kubernetes evicts no pod that two PDBs cover, so a PDB for one role rules out another.
+    if (coveringBudgets(context).length > 0) return undefined;
     // kubectl apply would overwrite another workload's PDB of the same name.
     const isTaken = context.inputs.disruptionBudgets.some(
       it => it.name === set.name,

@@ -92,7 +92,7 @@ function findLosses(context: AssessContext): Loss[] {
   const losses = [...new Set(names)].flatMap(
     name => findLoss(context, name) ?? [],
   );
-  if (!replicates(set)) return losses;
+  if (!replicates(context)) return losses;
   const times = losses.flatMap(({ claim }) =>
     claim ? Date.parse(claim.creationTimestamp ?? '') : [],
   );

@@ -577,6 +577,12 @@ export interface components {
             pod?: components["schemas"]["PodView"];
             place?: components["schemas"]["PlaceView"];
             dns?: components["schemas"]["DnsView"];
+            appRole?: {
+                name: string;
+                isPrimary?: true;
+                timeline?: number;
+                lagBytes?: number;
+            };
             probeOutput?: string;
             waitsFor?: string;
             turn?: {
@@ -657,6 +663,11 @@ export interface components {
                 step: number;
                 steps: number;
             };
+            siblings?: {
+                name: string;
+                readyPods: number;
+                isReadable?: true;
+            }[];
             certificateExpiresAt?: components["schemas"]["Instant"];
             identities: components["schemas"]["IdentityView"][];
             otherMembers?: components["schemas"]["MemberView"][];
@@ -677,7 +688,7 @@ export interface components {
                 low: components["schemas"]["Count"];
             };
         };
-        AdviceReason: "ManagedBySource" | "VolumeLost" | "CertificateExpires" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "NoReadinessProbe" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "SingleCopy" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
+        AdviceReason: "ManagedBySource" | "VolumeLost" | "CertificateExpires" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "DisruptionBudgetBlocks" | "NoReadinessProbe" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "SingleCopy" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
         AdviceItem: {
             reason: components["schemas"]["AdviceReason"];
             severity: "high" | "medium" | "low";
@@ -740,6 +751,7 @@ export interface components {
             sentence: string;
             verdict?: string;
             steps: components["schemas"]["ForecastStep"][];
+            staysAvailable?: true;
             notKnown: string[];
         };
         ForecastView: components["schemas"]["Forecast"] & {
@@ -803,7 +815,7 @@ export interface components {
             }[];
             problems: string[];
         };
-        RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "DataKept" | "OthersHaveData" | "QuorumKept" | "DisruptionAllowed" | "CanStart" | "VersionStep" | "BackupCompatible" | "EnoughMemory" | "FederationKept";
+        RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "DataKept" | "OthersHaveData" | "PrimaryKept" | "QuorumKept" | "DisruptionAllowed" | "CanStart" | "VersionStep" | "BackupCompatible" | "EnoughMemory" | "FederationKept";
         RepairRequest: {
             repair: "quorum" | "free-rollout" | "restart" | "roll-back";
         } | {
@@ -869,7 +881,7 @@ export interface components {
             }[];
             refusedBy?: components["schemas"]["RepairGuard"];
             risks?: {
-                code: "EmptyDirCleared" | "ContainerDataLost" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers";
+                code: "EmptyDirCleared" | "ContainerDataLost" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim";
                 sentence: string;
                 isRequired?: true;
             }[];

@@ -73,7 +73,7 @@ function isEphemeral(volume: PodVolumeFacts): boolean {
 
 /** The mount that holds a well-known image's data directory. */
 function mountOf(
-  { container, hidesParentMount }: ImageTraits,
+  { container }: ImageTraits,
   directory: string,
   mounts: readonly VolumeMountFacts[],
   lasting: readonly PodVolumeFacts[],
@@ -82,9 +82,7 @@ function mountOf(
     .filter(it => it.container === container)
     .sort((a, b) => b.mountPath.length - a.mountPath.length);
   const below = own.filter(it => isWithin(it.mountPath, directory));
-  const above = (hidesParentMount ? below : own).find(it =>
-    isWithin(directory, it.mountPath),
-  );
+  const above = own.find(it => isWithin(directory, it.mountPath));
   // Some charts persist only the subdirectory `data`.
   const inner = below.find(
     it =>
@@ -107,6 +105,7 @@ export function classifyVolumes(
     volumes: readonly PodVolumeFacts[];
     mounts: readonly VolumeMountFacts[];
   },
+  ignoresImageVolumes = false,
 ): VolumeUses {
   const { image, dataVolumes, unmounted = [] } = workload ?? {};
   const volumes = pod.volumes.filter(
@@ -126,11 +125,17 @@ export function classifyVolumes(
       (mountsOf(name).length > 0 || !unmounted.includes(name))
     );
   });
-  const [directory] = image?.dataDirectories ?? [];
-  const documented =
-    image && directory
-      ? mountOf(image, directory, pod.mounts, lasting)
-      : undefined;
+  const directories = (image?.dataDirectories ?? []).map(path => {
+    const mount = mountOf(image!, path, pod.mounts, lasting);
+    const isHidden =
+      mount &&
+      !ignoresImageVolumes &&
+      image?.volumes?.some(
+        it => isWithin(path, it) && !isWithin(mount.mountPath, it),
+      );
+    return { path, isHidden, mount: isHidden ? undefined : mount };
+  });
+  const documented = directories.at(0)?.mount;
   const hasNoData = image?.dataDirectories?.length === 0;
   const isPersisted = lasting.some(
     ({ name }) =>
@@ -149,7 +154,7 @@ export function classifyVolumes(
     if (source === 'persistentVolumeClaim') return isLasting ? DATA : {};
     if (dataVolumes) return dataVolumes.includes(name) ? DATA : SCRATCH;
     if (isLasting) return DATA;
-    if (name === documented?.volume) {
+    if (directories.some(it => it.mount?.volume === name)) {
       if (image?.isCertain) return DATA;
       // An unread configuration may point the app at the persistent volume.
       return guess(isPersisted ? { content: 'maybe-data' } : DATA);
@@ -175,11 +180,12 @@ export function classifyVolumes(
 
   const byVolume = new Map(volumes.map(it => [it.name, useOf(it)]));
   const isOnVolume = [...byVolume.values()].some(it => it.holdsData);
-  const isInContainer =
-    !dataVolumes && !documented && (image?.isCertain || !isOnVolume);
+  const uncovered = directories.find(
+    it => !it.mount && (it.isHidden || image?.isCertain || !isOnVolume),
+  );
   return {
     byVolume,
-    inContainer: isInContainer ? directory : undefined,
+    inContainer: dataVolumes ? undefined : uncovered?.path,
     isComplete: dataVolumes !== undefined || hasNoData,
   };
 }

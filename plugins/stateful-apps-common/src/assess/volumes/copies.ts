@@ -1,16 +1,16 @@
 import { ANNOTATION_SNAPSHOTS } from '../../annotations';
-import { StatefulSetFacts, VolumeView } from '../../model';
+import { VolumeView } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
+import { followsPrimary } from '../replication/roles';
 import { formsQuorum } from '../workload';
 import { usableSnapshots } from './snapshots';
 import { volumeViews } from './volumeViews';
 
 /** Whether the app copies its data between replicas, as far as its kind, image or peer list shows. @internal */
-export function replicates(set: StatefulSetFacts): boolean {
+export function replicates(context: AssessContext): boolean {
+  const { set } = context;
   return (
-    set.app.kind === 'consul' ||
-    formsQuorum(set) ||
-    set.workload?.image?.replication === 'follower'
+    set.app.kind === 'consul' || formsQuorum(set) || followsPrimary(context)
   );
 }
 
@@ -58,7 +58,7 @@ export function singleCopies(context: AssessContext): IdentitySlot[] {
     set.annotations[ANNOTATION_SNAPSHOTS] ||
     set.app.consul?.snapshotAgent ||
     inputs.backups?.status?.lastAt;
-  if (hasBackup || (replicates(set) && countCopies(context) > 1)) return [];
+  if (hasBackup || (replicates(context) && countCopies(context) > 1)) return [];
   const saved = new Set(usableSnapshots(context).map(it => it.claim));
   return slots.filter(slot => {
     const claims = dataClaims(context, slot);

@@ -93,7 +93,11 @@ function inferredViews(
 ): VolumeView[] {
   const { set } = context;
   const pod = identityVolumes(context, slot);
-  const { byVolume, inContainer, isComplete } = classifyVolumes(set, pod);
+  const { byVolume, inContainer, isComplete } = classifyVolumes(
+    set,
+    pod,
+    context.nodes.get(slot.pod?.nodeName ?? '')?.ignoresImageVolumes,
+  );
   const views = pod.volumes.map(volume => {
     const mount = pod.mounts.find(it => it.volume === volume.name);
     const view = volumeView(context, slot, volume, mount);

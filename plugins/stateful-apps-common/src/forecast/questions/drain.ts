@@ -1,4 +1,5 @@
 import { hasData, unknownReason } from '../../assess/contextQueries';
+import { whyRoleIsProtected } from '../../assess/replication/roles';
 import { permanentLimit } from '../../assess/workload';
 import { matchesLabels } from '../../lib/labels';
 import { DisruptionBudgetFacts, ForecastBlocker } from '../../model';
@@ -9,7 +10,7 @@ import { joinNames } from '../wording';
 import { podsOn } from './loss';
 
 function refusal(
-  { set }: Simulation,
+  { set, subject }: Simulation,
   budgets: readonly DisruptionBudgetFacts[],
   names: string,
 ): ForecastBlocker {
@@ -27,7 +28,7 @@ function refusal(
         ? `${names}: Kubernetes cannot evict a pod that several PodDisruptionBudgets cover (${joinNames(
             budgets.map(each => each.name),
           )}). Keep only one.`
-        : unmet,
+        : whyRoleIsProtected(subject.context, first) ?? unmet,
   };
 }
 
@@ -35,6 +36,7 @@ function refusal(
 function allowed(
   simulation: Simulation,
   budgets: readonly DisruptionBudgetFacts[],
+  node: string,
 ): number {
   const { context } = simulation.subject;
   if (!hasData(context, 'poddisruptionbudgets')) {
@@ -45,7 +47,18 @@ function allowed(
     return simulation.assume('unknown', why) ? 1 : Infinity;
   }
   if (budgets.length === 0) return Infinity;
-  return budgets.length > 1 ? 0 : budgets[0].disruptionsAllowed;
+  if (budgets.length > 1) return 0;
+  const [budget] = budgets;
+  const rivals = (context.inputs.siblings ?? [])
+    .flatMap(it => it.ready)
+    .filter(
+      it => it.nodeName === node && matchesLabels(budget, it.labels),
+    ).length;
+  const why = `PodDisruptionBudget ${budget.name} also covers another StatefulSet. It is unknown whether its evicted pods return.`;
+  return (
+    budget.disruptionsAllowed -
+    (rivals === 0 || simulation.assume('unknown', why) ? 0 : rivals)
+  );
 }
 
 /** `kubectl drain` refuses pods with an emptyDir before it evicts any pod. */
@@ -71,30 +84,42 @@ function needsFlag(simulation: Simulation, ordinals: readonly number[]) {
  */
 export function simulateDrain(simulation: Simulation, node: string): void {
   const { context } = simulation.subject;
-  const budgets = context.inputs.disruptionBudgets.filter(budget =>
-    matchesLabels(budget, simulation.set.templateLabels),
-  );
+  const budgetsOf = (ordinal: number) => {
+    const labels =
+      context.slots.find(it => it.ordinal === ordinal)?.pod?.labels ??
+      simulation.set.templateLabels;
+    return context.inputs.disruptionBudgets.filter(it =>
+      matchesLabels(it, labels),
+    );
+  };
   let left = podsOn(simulation, node);
   if (left.length === 0) return;
   simulation.closed.add(node);
   const flags = needsFlag(simulation, left);
-  const most = allowed(simulation, budgets);
+
   while (left.length > 0) {
-    const now = Math.max(most - simulation.waiting.size, 0);
+    const evicted: number[] = [];
+    for (const ordinal of left) {
+      const budgets = budgetsOf(ordinal);
+      const used = [...simulation.waiting.keys(), ...evicted].filter(other =>
+        budgets.every(it => budgetsOf(other).includes(it)),
+      );
+      if (used.length < allowed(simulation, budgets, node))
+        evicted.push(ordinal);
+    }
     const names = joinNames(left.map(ordinal => simulation.nameOf(ordinal)));
-    if (now === 0) {
+    if (evicted.length === 0) {
       simulation.marks.add('held');
       simulation.addStep(
         {
           sentence: `The drain is blocked: ${names} cannot be evicted.`,
-          blockers: [refusal(simulation, budgets, names)],
+          blockers: [refusal(simulation, budgetsOf(left[0]), names)],
         },
         left,
       );
       break;
     }
-    const evicted = left.slice(0, now);
-    left = left.slice(now);
+    left = left.filter(it => !evicted.includes(it));
     terminatePods(simulation, evicted, 'deleted');
     startPods(simulation, evicted);
   }

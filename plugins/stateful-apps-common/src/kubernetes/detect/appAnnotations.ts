@@ -4,12 +4,18 @@ import {
   ANNOTATION_KIND,
   ANNOTATION_LEAVES_ON_STOP,
   ANNOTATION_PORT,
+  ANNOTATION_REPLICATION,
   ANNOTATION_WEB_PATH,
 } from '../../annotations';
 import { asRecord } from '../../lib/json';
 import { cleanText, splitNames } from '../../lib/text';
 import { isWebPath } from '../../members/web';
-import { AppKindName, DetectedApp, DetectedSetting } from '../../model';
+import {
+  AppKindName,
+  DetectedApp,
+  DetectedSetting,
+  WorkloadTraits,
+} from '../../model';
 import { TemplateContainer } from './templateContainer';
 
 const KINDS: readonly AppKindName[] = ['consul', 'web', 'other'];
@@ -43,6 +49,20 @@ export class AppAnnotations {
     return (
       containers.find(({ name }) => name === value) ??
       this.#reject(ANNOTATION_CONTAINER, `the pod's containers are ${names}`)
+    );
+  }
+
+  replication(): WorkloadTraits['replication'] {
+    const value = this.#read(ANNOTATION_REPLICATION)?.toLowerCase();
+    if (value === undefined) return undefined;
+    return (
+      (['quorum', 'primary', 'shards', 'independent'] as const).find(
+        it => it === value,
+      ) ??
+      this.#reject(
+        ANNOTATION_REPLICATION,
+        'use quorum, primary, shards or independent',
+      )
     );
   }
 

@@ -1,5 +1,6 @@
 import { ImageTraits } from '../../model';
-import { isBitnami, KNOWN_IMAGES, setting } from './knownImages';
+import { isBitnami, setting } from './imageSettings';
+import { KNOWN_IMAGES } from './knownImages';
 import { TemplateContainer } from './templateContainer';
 
 function traitsOf(container: TemplateContainer): ImageTraits | undefined {
@@ -11,6 +12,7 @@ function traitsOf(container: TemplateContainer): ImageTraits | undefined {
   const traits: ImageTraits = { ...facts, container: container.name };
   if (isBitnami(container) && facts.dataDirectories?.length !== 0) {
     traits.dataDirectories = bitnami ? [bitnami] : undefined;
+    traits.volumes = undefined;
   }
   const moved = setting(container, ...movedBy);
   if (moved && /^\/[\w./-]{0,255}$/.test(moved)) {
@@ -49,7 +51,7 @@ export function describeImage(
   const main = candidates.map(traitsOf).find(Boolean);
   // Sentinel runs beside Redis.
   const voter = all.map(traitsOf).find(it => it?.replication === 'quorum');
-  return main?.name === 'Redis' && voter
+  return main && ['Redis', 'Valkey'].includes(main.name) && voter
     ? { ...main, name: voter.name, replication: 'quorum' }
     : main;
 }

@@ -1,14 +1,16 @@
-import { ImageTraits } from '../../model';
+import {
+  galeraRole,
+  isBitnami,
+  kafkaRole,
+  NO_DATA,
+  postgresLayout,
+  redisRole,
+  Role,
+  searchRole,
+  setting,
+  zooKeeperLayout,
+} from './imageSettings';
 import { TemplateContainer } from './templateContainer';
-
-type Role = Pick<
-  ImageTraits,
-  | 'dataDirectories'
-  | 'replication'
-  | 'hidesParentMount'
-  | 'restartNote'
-  | 'isCertain'
->;
 
 interface KnownImage extends Role {
   name: string;
@@ -22,64 +24,11 @@ interface KnownImage extends Role {
   refine?(container: TemplateContainer): Role | false;
 }
 
-const NO_DATA: Role = { dataDirectories: [], replication: 'independent' };
-
-/** The first of these env variables or flags that has a literal value. */
-export function setting(
-  { env, words }: TemplateContainer,
-  ...names: string[]
-): string | undefined {
-  return names
-    .map(name => {
-      const at = words.indexOf(name);
-      if (name.startsWith('-') && at >= 0) return words[at + 1];
-      return (
-        words.find(it => it.startsWith(`${name}=`))?.slice(name.length + 1) ??
-        env.get(name)
-      );
-    })
-    .find(value => value !== undefined);
-}
-
-export function isBitnami({ image, env }: TemplateContainer): boolean {
-  return /(?:^|\/)bitnami[^/]*\//.test(image) || env.has('BITNAMI_DEBUG');
-}
-
-function searchRole(container: TemplateContainer): Role | false {
-  if (setting(container, 'node.master') === 'false')
-    return { replication: undefined };
-  const roles = setting(
-    container,
-    'node.roles',
-    'ELASTICSEARCH_NODE_ROLES',
-    'OPENSEARCH_NODE_ROLES',
-  );
-  if (roles === undefined || /master|cluster_manager|\$/.test(roles))
-    return false;
-  return roles.includes('data') ? { replication: undefined } : NO_DATA;
-}
-
-/** From 18, Docker's image has a data directory per major version, below its `VOLUME`. */
-function postgresLayout(container: TemplateContainer): Role | false {
-  if (isBitnami(container) || container.env.has('PGDATA')) return false;
-  const major = Number(/(?:^|\/)postgres:(\d+)/.exec(container.image)?.[1]);
-  if (!major) return { isCertain: undefined };
-  return major < 18
-    ? { hidesParentMount: true }
-    : { dataDirectories: [`/var/lib/postgresql/${major}/docker`] };
-}
-
-function galeraRole({ words }: TemplateContainer): Role | false {
-  return (
-    words.some(it => it.startsWith('--wsrep')) && { replication: 'quorum' }
-  );
-}
-
 /** A missing fact is unknown, and is then inferred from the pod as for any other image. */
 export const KNOWN_IMAGES: readonly KnownImage[] = [
   {
     name: 'PostgreSQL',
-    images: ['postgres', 'postgresql'],
+    images: ['postgres', 'postgresql', 'pgvector', 'postgis'],
     dataDirectories: ['/var/lib/postgresql/data'],
     bitnami: '/bitnami/postgresql',
     movedBy: ['PGDATA'],
@@ -95,6 +44,7 @@ export const KNOWN_IMAGES: readonly KnownImage[] = [
   {
     name: 'MySQL',
     images: ['mysql'],
+    volumes: ['/var/lib/mysql'],
     dataDirectories: ['/var/lib/mysql'],
     bitnami: '/bitnami/mysql',
     movedBy: ['--datadir'],
@@ -103,6 +53,7 @@ export const KNOWN_IMAGES: readonly KnownImage[] = [
   {
     name: 'MariaDB',
     images: ['mariadb'],
+    volumes: ['/var/lib/mysql'],
     dataDirectories: ['/var/lib/mysql'],
     bitnami: '/bitnami/mariadb',
     refine: galeraRole,
@@ -110,8 +61,15 @@ export const KNOWN_IMAGES: readonly KnownImage[] = [
     replication: 'primary',
   },
   {
+    name: 'MariaDB Galera',
+    images: ['mariadb-galera'],
+    bitnami: '/bitnami/mariadb',
+    replication: 'quorum',
+  },
+  {
     name: 'MongoDB',
     images: ['mongo', 'mongodb'],
+    volumes: ['/data/db'],
     dataDirectories: ['/data/db'],
     bitnami: '/bitnami/mongodb',
     movedBy: ['--dbpath'],
@@ -128,16 +86,28 @@ export const KNOWN_IMAGES: readonly KnownImage[] = [
     bitnami: '/data',
     movedBy: ['--dir'],
     replication: 'primary',
-    refine: ({ words, name }) =>
-      [name, ...words].some(it =>
-        /^(?:--|redis-)?sentinel$|^--cluster-enabled/.test(it),
-      ) && { replication: 'quorum' },
+    refine: redisRole,
+  },
+  {
+    name: 'Valkey',
+    images: ['valkey'],
+    dataDirectories: ['/data'],
+    bitnami: '/data',
+    movedBy: ['--dir'],
+    replication: 'primary',
+    refine: redisRole,
+  },
+  {
+    name: 'Valkey Sentinel',
+    images: ['valkey-sentinel'],
+    replication: 'quorum',
   },
   { name: 'Redis Sentinel', images: ['redis-sentinel'], replication: 'quorum' },
   {
     name: 'ZooKeeper',
     images: ['zookeeper', 'cp-zookeeper'],
     bitnami: '/bitnami/zookeeper',
+    refine: zooKeeperLayout,
     replication: 'quorum',
   },
   {
@@ -146,16 +116,14 @@ export const KNOWN_IMAGES: readonly KnownImage[] = [
     bitnami: '/bitnami/kafka',
     movedBy: ['KAFKA_LOG_DIRS', 'KAFKA_CFG_LOG_DIRS'],
     replication: 'quorum',
-    refine: it =>
-      (setting(it, 'KAFKA_PROCESS_ROLES', 'KAFKA_CFG_PROCESS_ROLES') ===
-        'broker' ||
-        [...it.env.keys()].some(key => key.endsWith('_ZOOKEEPER_CONNECT'))) && {
-        replication: undefined,
-      },
+    hasShards: true,
+    refine: kafkaRole,
   },
   {
     name: 'RabbitMQ',
     images: ['rabbitmq'],
+    volumes: ['/var/lib/rabbitmq'],
+    hasShards: true,
     dataDirectories: ['/var/lib/rabbitmq/mnesia'],
     bitnami: '/opt/bitnami/rabbitmq/.rabbitmq/mnesia',
     movedBy: ['RABBITMQ_MNESIA_BASE'],
@@ -164,6 +132,7 @@ export const KNOWN_IMAGES: readonly KnownImage[] = [
   {
     name: 'Elasticsearch',
     images: ['elasticsearch'],
+    hasShards: true,
     bitnami: '/bitnami/elasticsearch/data',
     replication: 'quorum',
     refine: searchRole,
@@ -171,12 +140,14 @@ export const KNOWN_IMAGES: readonly KnownImage[] = [
   {
     name: 'OpenSearch',
     images: ['opensearch'],
+    hasShards: true,
     replication: 'quorum',
     refine: searchRole,
   },
   {
     name: 'Cassandra',
     images: ['cassandra'],
+    volumes: ['/var/lib/cassandra'],
     dataDirectories: ['/var/lib/cassandra'],
     bitnami: '/bitnami/cassandra',
   },
@@ -198,6 +169,13 @@ export const KNOWN_IMAGES: readonly KnownImage[] = [
     replication: 'quorum',
     restartNote:
       'Without auto-unseal, each new Vault pod starts sealed, and serves nothing until you unseal it.',
+  },
+  {
+    name: 'OpenBao',
+    images: ['openbao'],
+    replication: 'quorum',
+    restartNote:
+      'Without auto-unseal, each new OpenBao pod starts sealed, and serves nothing until you unseal it.',
   },
   {
     name: 'Prometheus',

@@ -65,6 +65,37 @@ function countPeers(
     : new Set(Array.from(text.matchAll(host), it => it[1])).size;
 }
 
+/** Finds a list such as `db-a-0.db,db-b-0.db`, which names this StatefulSet's pods and those of others. */
+function findPeerSets(
+  setName: string,
+  containers: readonly TemplateContainer[],
+): WorkloadTraits['peerSets'] {
+  const lists = containers.flatMap(({ words, env }) => [
+    ...[...env].flatMap(([key, value]) =>
+      /seed/i.test(key) ? [] : value ?? [],
+    ),
+    words.join(' '),
+  ]);
+  for (const list of lists.filter(it => it.includes(`${setName}-0`))) {
+    const hosts = [
+      ...new Set(
+        list.match(/(?<![\w.-])[a-z][a-z\d-]{0,51}-\d{1,4}(?![\w=-])/g),
+      ),
+    ].slice(0, 64);
+    const sets = hosts.flatMap(host => {
+      const name = host.slice(0, -2);
+      return host.endsWith('-0')
+        ? {
+            name,
+            pods: hosts.filter(it => it.replace(/-\d+$/, '') === name).length,
+          }
+        : [];
+    });
+    if (sets.length > 1 && sets.some(it => it.name === setName)) return sets;
+  }
+  return undefined;
+}
+
 /** The containers that mount a replica's PVC, or else the first that is not named like a sidecar. */
 function mainContainers(
   spec: Raw,
@@ -131,6 +162,8 @@ export function detectWorkload(
       spec: { containers: podSpec?.initContainers },
     }),
   ]);
+  const peerSets = findPeerSets(setName, containers);
+  const replication = given.replication();
   const workload: WorkloadTraits = {
     hasReadinessCheck: hasReadinessCheck(
       podSpec,
@@ -138,6 +171,8 @@ export function detectWorkload(
     ),
     ...(image && { image }),
     ...(peers > 1 && { peers }),
+    ...(peerSets && { peerSets }),
+    ...(replication && { replication }),
     ...(dataVolumes && { dataVolumes }),
     ...(unmounted.length > 0 && { unmounted }),
     ...(hasNodeRules(podSpec) && { hasNodeRules: true }),

@@ -51,6 +51,11 @@ export function projectNode(raw: unknown): NodeFacts | undefined {
   if (zone) facts.zone = zone;
   const region = asName(labels?.['topology.kubernetes.io/region'], 63);
   if (region) facts.region = region;
+  const runtime = asRecord(
+    asRecord(meta.object.status)?.nodeInfo,
+  )?.containerRuntimeVersion;
+  if (asName(runtime, 256)?.startsWith('cri-o:'))
+    facts.ignoresImageVolumes = true;
   const since = asTimestamp(ready?.lastTransitionTime);
   if (since) facts.readySince = since;
   return facts;

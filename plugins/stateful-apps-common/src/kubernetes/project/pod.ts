@@ -15,6 +15,7 @@ import {
   projectMeta,
   projectOwner,
 } from './metadata';
+import { projectPatroni } from './patroni';
 import { projectMounts, projectVolumes } from './podVolumes';
 
 /** `.status.conditions` of a pod. @internal */
@@ -153,6 +154,8 @@ export function projectPod(raw: unknown): PodFacts | undefined {
   };
   const owner = projectOwner(meta.metadata);
   if (owner) facts.owner = owner;
+  const patroni = projectPatroni(meta.metadata.annotations);
+  if (patroni) facts.patroni = patroni;
   const finalizers = projectFinalizers(meta.metadata);
   if (finalizers) facts.finalizers = finalizers;
   const revision = labels['controller-revision-hash'];

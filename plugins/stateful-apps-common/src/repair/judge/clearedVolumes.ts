@@ -38,7 +38,10 @@ export function isDoubtfulLoss(
   const { image, peers = 0, dataVolumes } = set.workload ?? {};
   const mayHaveCopy =
     image?.replication === 'follower' ||
-    (set.replicas > 1 && (peers > 0 || image?.replication === 'quorum'));
+    (set.replicas > 1 &&
+      (peers > 0 ||
+        image?.replication === 'quorum' ||
+        ['quorum', 'primary'].includes(set.workload?.replication ?? '')));
   return mayHaveCopy && !dataVolumes;
 }
 

@@ -2,6 +2,9 @@ import { evidence } from '../../assess/checks/check';
 import { IdentitySlot } from '../../assess/context';
 import { isLive, unknownReason } from '../../assess/contextQueries';
 import { isReady } from '../../assess/identityState';
+import { assessPatroni, patronictl } from '../../assess/replication/patroni';
+import { whyRoleIsProtected } from '../../assess/replication/roles';
+import { successorsOf } from '../../assess/replication/succession';
 import { updatesAtOnce } from '../../assess/rollout';
 import { isUnpaced, permanentLimit } from '../../assess/workload';
 import { listFirst, listNames } from '../../lib/format';
@@ -84,6 +87,9 @@ function whyRefused(app: JudgedApp, round: Round): string | undefined {
     const needed = neededFrom(app, round, budget, covered.length);
     const allowed = budget.disruptionsAllowed;
     if (needed <= allowed) continue;
+    const role = whyRoleIsProtected(app.context, budget);
+    if (role)
+      return `${role} To restart all pods, restart each with restart-pod while it lacks that role.`;
     const { set } = app.context;
     const limit = permanentLimit(budget, set);
     if (limit) {
@@ -151,6 +157,11 @@ export function checkDisruptionBudgets(
   if (budgets.length === 0) return { notChecked };
   const names = budgets.map(({ name }) => name);
   const refusal = rounds.map(round => whyRefused(app, round)).find(Boolean);
+  const { primary, members = [] } = assessPatroni(context) ?? {};
+  const successor =
+    refusal &&
+    budgets.some(it => whyRoleIsProtected(context, it)) &&
+    successorsOf(members).at(0);
   const guard: GuardResult = {
     guard: 'DisruptionAllowed',
     outcome: refusal ? 'fail' : 'pass',
@@ -168,7 +179,16 @@ export function checkDisruptionBudgets(
         disruptionsAllowed,
       ),
     ),
-    command: shellCommand`kubectl -n ${context.set.namespace} get pdb ${names}`,
+    command:
+      primary && successor
+        ? patronictl(
+            context,
+            primary.slot,
+            'switchover',
+            '--candidate',
+            successor.slot.name,
+          )
+        : shellCommand`kubectl -n ${context.set.namespace} get pdb ${names}`,
   };
   return { guard, notChecked };
 }

@@ -69,6 +69,13 @@ function harmIn([name, hazards]: Situation, checks: readonly SharedCheck[]) {
 /** Every single hazard, and the pairs that only one check catches, so that no seed misses them. */
 const EXAMPLES: Situation[] = [
   [
+    'Patroni',
+    [
+      ['lag', 1],
+      ['lag', 2],
+    ],
+  ],
+  [
     'Consul on PVCs',
     [
       ['deleteClaim', 1],
@@ -155,7 +162,7 @@ it('restarts every healthy app without a hazard, and asks for no consent', () =>
     image: fc.constantFrom(
       'example/db',
       'redis:8',
-      'zookeeper',
+      'bitnami/zookeeper',
       'hashicorp/vault',
     ),
     emptyDirs: fc.subarray(scratch).map(Object.fromEntries),

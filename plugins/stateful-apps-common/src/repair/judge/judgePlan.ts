@@ -16,6 +16,7 @@ import { unreadAutoscalers } from './fieldOwners';
 import { lossOf } from './lossOf';
 import { checkMajority } from './majority';
 import { notesOf } from './notes';
+import { checkPrimaryKept } from './primary';
 import { risksOf } from './risks';
 import { Finding, JudgedApp, Round, roundsOf } from './Round';
 
@@ -29,6 +30,7 @@ export interface SharedCheck {
 export const SHARED_CHECKS: readonly SharedCheck[] = [
   { guard: 'DataKept', check: checkDataKept },
   { guard: 'OthersHaveData', check: checkCopies },
+  { guard: 'PrimaryKept', check: checkPrimaryKept },
   { guard: 'QuorumKept', check: checkMajority },
   { guard: 'DisruptionAllowed', check: checkDisruptionBudgets },
   { guard: 'CanStart', check: checkStart },

@@ -1,4 +1,5 @@
 import { evidence } from '../../assess/checks/check';
+import { assessPatroni } from '../../assess/replication/patroni';
 import { isDataInferred } from '../../assess/volumes/volumeViews';
 import { takesPods } from '../../assess/placement';
 import { isOpaque } from '../../assess/workload';
@@ -199,8 +200,9 @@ export function checkMajority(
   );
   return {
     guard: consul ? { ...guard, command } : guard,
-    notChecked: isOpaque(context.set)
-      ? ['How the app itself reacts: only its pods and volumes are checked.']
-      : [],
+    notChecked:
+      isOpaque(context.set) && !assessPatroni(context)
+        ? ['How the app itself reacts: only its pods and volumes are checked.']
+        : [],
   };
 }

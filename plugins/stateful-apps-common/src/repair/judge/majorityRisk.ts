@@ -1,4 +1,7 @@
 import { orderedStartWarning } from '../../assess/checks/identity/orderedStart';
+import { assessPatroni } from '../../assess/replication/patroni';
+import { followsPrimary } from '../../assess/replication/roles';
+import { whyNoSharedMajority } from '../../assess/replication/siblings';
 import { updatesAtOnce } from '../../assess/rollout';
 import { apparentQuorum, isOpaque } from '../../assess/workload';
 import { RepairRisk } from '../../model';
@@ -11,14 +14,23 @@ export function majorityRisk(
   rounds: readonly Round[],
 ): Omit<RepairRisk, 'code'> | undefined {
   const { set } = subject.context;
+  // Patroni's primary works alone.
+  if (assessPatroni(subject.context)) return undefined;
   const quorum = apparentQuorum(set);
   const { replication } = set.workload?.image ?? {};
   // A configuration file can turn servers with one primary into a cluster that votes.
   const isUnknown =
     isOpaque(set) &&
+    !set.workload?.replication &&
+    !followsPrimary(subject.context) &&
     (!replication || (replication === 'primary' && set.replicas > 2));
   const voters = quorum?.voters ?? set.replicas;
   for (const { round, before, during } of readyCounts(subject, rounds)) {
+    const shared =
+      !round.isForced &&
+      !whyNoSharedMajority(subject.context, before) &&
+      whyNoSharedMajority(subject.context, during);
+    if (shared) return { sentence: shared, isRequired: true };
     if (during > voters / 2 || round.isForced) continue;
     const { replicas } = round;
     const isScaleDown = replicas !== undefined && replicas < set.replicas;
@@ -28,9 +40,12 @@ export function majorityRisk(
       (during < before ||
         (replicas <= voters / 2 &&
           round.stopped.some(({ pod }) => pod?.phase === 'Running')));
-    const left = `Only ${during} of ${voters} ${
-      during === 1 ? 'stays' : 'stay'
-    } ready, so writes may stop.`;
+    const left =
+      during === 0
+        ? 'All replicas stop.'
+        : `Only ${during} of ${voters} ${
+            during === 1 ? 'stays' : 'stay'
+          } ready, so writes may stop.`;
     const fix = "Remove the members with the app's own tools first.";
     if (quorum && removesVoters) {
       return {

@@ -1,8 +1,11 @@
+import { describeSharedService } from '../../assess/replication/siblings';
 import { apparentQuorum, isOpaque } from '../../assess/workload';
 import { describeScratch, joinNames } from '../../forecast/wording';
 import { OperationCase } from '../operations/OperationCase';
 import { volumesClearedWith } from './clearedVolumes';
-import { isUp, readyCounts, Round } from './Round';
+import { roleNotes } from './primary';
+import { removedWithData, shardRemovedRisk } from './replicaRisks';
+import { readyCounts, Round } from './Round';
 
 function downtime(
   subject: OperationCase,
@@ -10,6 +13,9 @@ function downtime(
 ): string | undefined {
   const quorum = apparentQuorum(subject.context.set);
   for (const { round, before, during } of readyCounts(subject, rounds)) {
+    const shared =
+      during < before && describeSharedService(subject.context, during, before);
+    if (shared) return shared;
     if (round.replicas === 0)
       return 'The app is down until you scale it up again.';
     if (during === before || round.isForced || subject.outside.length > 0)
@@ -33,25 +39,29 @@ export function notesOf(
     rounds.flatMap(it => it.stopped),
   ).filter(it => !it.holdsData);
   const scratch = cleared.filter(it => it.content !== 'maybe-data');
-  const removed = rounds
-    .flatMap(it => (it.replicas ? it.stopped : []))
-    .filter(
-      slot =>
-        isUp(subject, slot) &&
-        subject.identities
-          .get(slot.ordinal)
-          ?.volumes.some(it => it.holdsData && it.claim),
-    );
+  const removed = removedWithData(subject, rounds);
+  const { peers } = set.workload ?? {};
+  const unlisted = rounds.flatMap(it =>
+    it.replicas && peers
+      ? it.started.filter(({ ordinal }) => ordinal - set.startOrdinal >= peers)
+      : [],
+  );
   return [
     downtime(subject, rounds),
     scratch.length > 0 && describeScratch(scratch),
     cleared.some(it => it.source === 'container') &&
       'No volume holds data: files that the app wrote in its container are lost.',
-    isOpaque(set) &&
-      removed.length > 0 &&
+    ...roleNotes(subject, rounds),
+    removed.length > 0 &&
+      !shardRemovedRisk(subject, rounds) &&
       `Data that is only on ${joinNames(
         removed.map(it => it.name),
-      )} becomes unavailable. If the app has shards or a primary there, move them first.`,
+      )} becomes unavailable.`,
+    isOpaque(set) &&
+      unlisted.length > 0 &&
+      `${joinNames(unlisted.map(it => it.name))} ${
+        unlisted.length > 1 ? 'are' : 'is'
+      } not in the peer list of the pod template, and may not join until you extend that list.`,
     rounds.some(it => it.started.length > 0) &&
       set.workload?.image?.restartNote,
   ].flatMap(note => note || []);

@@ -117,6 +117,7 @@ describe('plans for recorded hazards', () => {
     const inputs = { ...readRecording('budget-unmet'), disruptionBudgets: [] };
     expect(planRepair(inputs, scale(1))!.risks).toMatchObject([
       { code: 'MajorityRemoved' },
+      { code: 'ShardRemoved' },
     ]);
     expect(actionsOf(inputs, RESTART)).toEqual(['change-set', 'await']);
   });

@@ -95,11 +95,15 @@ describe('the risks of a plan', () => {
         env: { HOSTS: 'other-db-0.x,other-db-1.x,$(ZK)-0.zk,$(ZK)-1.zk' },
       },
       scale(1),
-      'MajorityRemoved',
+      'MajorityRemoved ShardRemoved',
     ],
     [
       'an image with a quorum',
-      { replicas: 3, image: 'zookeeper:3' },
+      {
+        claims: { data: ['/data', '/datalog'] },
+        replicas: 3,
+        image: 'zookeeper:3',
+      },
       scale(1),
       'MajorityRemoved!',
     ],
@@ -107,7 +111,7 @@ describe('the risks of a plan', () => {
       'an unknown app with scratch space',
       { replicas: 3, emptyDirs: { tmp: '/tmp' } },
       scale(1),
-      'MajorityRemoved!',
+      'MajorityRemoved! ShardRemoved',
     ],
     [
       'independent peers',
@@ -200,7 +204,7 @@ describe('the risks of a plan', () => {
       'seeds',
       { replicas: 4, env: { SEEDS: 'db-0.db,db-1.db' } },
       scale(2),
-      'MajorityRemoved',
+      'MajorityRemoved ShardRemoved',
     ],
     [
       'Galera',
@@ -212,7 +216,7 @@ describe('the risks of a plan', () => {
       'a Redis that may be a cluster',
       { replicas: 6, image: 'redis' },
       scale(2),
-      'MajorityRemoved',
+      'MajorityRemoved ShardRemoved',
     ],
     [
       'peers with a known sidecar',
@@ -228,7 +232,7 @@ describe('the risks of a plan', () => {
       'a replica outside the peer list',
       { replicas: 3, env: PEERS, others: CLIENTS },
       scale(4),
-      'EmptyReplica',
+      '',
     ],
     [
       'two first replicas',

@@ -1,9 +1,10 @@
 import { IdentitySlot } from '../../assess/context';
 import { isClearedWithPod, nameVolumes } from '../../assess/dataSurvival';
+import { followsPrimary } from '../../assess/replication/roles';
+import { selects, servicesOf } from '../../assess/replication/selectors';
 import { isDataInferred, volumeViews } from '../../assess/volumes/volumeViews';
 import { isOpaque, isUnpaced } from '../../assess/workload';
 import { joinNames } from '../../forecast/wording';
-import { matchesLabels } from '../../lib/labels';
 import { RepairRisk, RepairRiskCode, VolumeView } from '../../model';
 import { OperationCase } from '../operations/OperationCase';
 import {
@@ -16,6 +17,12 @@ import { downgradeRisk } from './downgrade';
 import { autoscalerRisk, fieldManagerRisk } from './fieldOwners';
 import { gossipKeyRisk } from './gossipKey';
 import { majorityRisk } from './majorityRisk';
+import { brokenReplicationRisk, manualFailoverRisk } from './primary';
+import {
+  memoryDataLostRisk,
+  shardRemovedRisk,
+  sharedClaimRisk,
+} from './replicaRisks';
 import { isUp, Round, setAtRevision } from './Round';
 import { nextRevision } from './startBlockers';
 
@@ -75,8 +82,8 @@ const containerDataLost: RiskCheck = (subject, rounds) => {
 };
 
 const emptyReplica: RiskCheck = ({ context, view }, rounds) => {
-  const { set, inputs, claims } = context;
-  const { image, peers = 0 } = set.workload ?? {};
+  const { set, claims } = context;
+  const { image, peers = 0, replication } = set.workload ?? {};
   const added = rounds.flatMap(it =>
     it.replicas === undefined ? [] : it.started,
   );
@@ -91,17 +98,13 @@ const emptyReplica: RiskCheck = ({ context, view }, rounds) => {
       ? data?.source === 'container' ||
         set.initVolumes?.includes(data?.name ?? '')
       : !isOpaque(set) ||
-        peers >= set.replicas + added.length ||
-        image?.replication === 'follower' ||
+        (replication ? replication !== 'independent' : peers > 0) ||
+        followsPrimary(context) ||
         (image?.replication === 'quorum' && !peers && set.replicas !== 1);
   if (!isOwn || isFilled) return undefined;
-  const selecting = [inputs.service ?? [], inputs.services ?? []]
-    .flat()
-    .filter(
-      ({ selector }) =>
-        Object.keys(selector).length > 0 &&
-        matchesLabels({ matchLabels: selector }, set.templateLabels),
-    );
+  const selecting = servicesOf(context).filter(it =>
+    selects(it, set.templateLabels),
+  );
   const balanced = selecting.filter(({ headless }) => !headless);
   // Clients of a single database also use the name of its headless Service.
   const services =
@@ -183,8 +186,20 @@ const CHECKS: Record<JudgedRisk, RiskCheck> = {
   Autoscaled: autoscalerRisk,
   GossipKeyUnverified: gossipKeyRisk,
   ConsulDowngrade: downgradeRisk,
+  BrokenReplication: brokenReplicationRisk,
+  MemoryDataLost: memoryDataLostRisk,
+  ManualFailover: manualFailoverRisk,
+  ShardRemoved: shardRemovedRisk,
+  SharedClaim: sharedClaimRisk,
   DisruptionBudgetExceeded: disruptionBudgetRisk,
 };
+
+/** Calls that lose no data ran before these risks existed, and must keep running. */
+const ADVISORY: readonly JudgedRisk[] = [
+  'ManualFailover',
+  'ShardRemoved',
+  'SharedClaim',
+];
 
 /** Callers that predate `acceptsRisks` could neither clear such an app's emptyDir nor restart it under `OnDelete`. */
 function hasNoEarlierCallers(
@@ -194,7 +209,9 @@ function hasNoEarlierCallers(
   const { set } = subject.context;
   if (!isDataInferred(set)) return false;
   const stopped = stoppedIn(rounds).filter(slot => isUp(subject, slot));
-  const isPaced = rounds.filter(it => it.stopped.length > 0).length > 1;
+  const isPaced =
+    set.updateStrategy === 'OnDelete' &&
+    rounds.filter(it => it.stopped.length > 0).length > 1;
   return (
     isPaced ||
     volumesClearedWith(subject, stopped).some(it => it.source !== 'container')
@@ -209,6 +226,12 @@ export function risksOf(
   const isRequired = hasNoEarlierCallers(subject, rounds);
   return (Object.keys(CHECKS) as JudgedRisk[]).flatMap(code => {
     const found = CHECKS[code](subject, rounds);
-    return found ? { code, ...found, ...(isRequired && { isRequired }) } : [];
+    return found
+      ? {
+          code,
+          ...found,
+          ...(isRequired && !ADVISORY.includes(code) && { isRequired }),
+        }
+      : [];
   });
 }

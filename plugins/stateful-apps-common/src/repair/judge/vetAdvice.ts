@@ -1,4 +1,6 @@
 import { nameVolumes } from '../../assess/dataSurvival';
+import { losesMemory } from '../../assess/replication/roles';
+import { whyNoSuccessor } from '../../assess/replication/succession';
 import {
   unreadyReplacedTogether,
   whyStrategyRefuses,
@@ -51,6 +53,12 @@ export function whyNotReplacePods(
     .map(check => check(app, rounds).guard)
     .find(guard => guard?.outcome === 'fail');
   if (refusal) return refusal.sentence;
+  const failover = rounds
+    .map(it => whyNoSuccessor(context, it.stopped))
+    .find(Boolean);
+  if (failover) return failover.sentence;
+  if (losesMemory(context, context.slots))
+    return 'The app saves nothing to disk, so its data would be lost.';
   const merged = rounds
     .map(round => findOtherHistory(app, round))
     .find(Boolean);

@@ -1,6 +1,7 @@
 import { ANNOTATION_UPDATE_STRATEGY } from '../../annotations';
 import { IdentitySlot } from '../../assess/context';
 import { isReady } from '../../assess/identityState';
+import { roleRank } from '../../assess/replication/roles';
 import { shellCommand } from '../../lib/shell';
 import {
   findOperation,
@@ -66,7 +67,9 @@ export function replaceInTurn(
       member?.report?.role === 'leader' ||
       servers.some(it => it.isLeader && it.ordinal === slot.ordinal);
     return (
-      Number(member?.isAvailable ?? isUp(subject, slot)) + Number(isLeader)
+      Number(member?.isAvailable ?? isUp(subject, slot)) +
+      Number(isLeader) +
+      (isUp(subject, slot) ? roleRank(context, slot) : 0)
     );
   };
   // Each wait requires all pods, so those that are down go together. In a mere

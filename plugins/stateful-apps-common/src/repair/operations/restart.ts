@@ -1,4 +1,5 @@
 import { isReady } from '../../assess/identityState';
+import { roleRank } from '../../assess/replication/roles';
 import { shellCommand } from '../../lib/shell';
 import { setStrategySteps } from '../volumes/storageSteps';
 import { hasLeaderGuard, noOtherActorGuard } from './guards';
@@ -61,6 +62,8 @@ function whyPaced(subject: OperationCase): string | undefined {
       ? 'The app has one voter, so it is down while that pod restarts.'
       : 'Each member is replaced, and has caught up before the next pod is deleted. The leader is last, and writes may pause when it stops.';
   }
+  if (slots.length > 1 && slots.some(it => roleRank(subject.context, it) > 0))
+    return 'Each pod is replaced in turn, once all others are ready. The primary is last, so its role moves only once.';
   return set.updateStrategy === 'OnDelete'
     ? `The update strategy is OnDelete, so each pod is deleted in turn, once all others are ready.${
         slots.filter(({ pod }) => pod && !isReady(pod)).length > 1

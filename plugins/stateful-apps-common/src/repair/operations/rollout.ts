@@ -1,6 +1,7 @@
 import { evidence } from '../../assess/checks/check';
 import { isLive, unknownReason } from '../../assess/contextQueries';
 import { isReady } from '../../assess/identityState';
+import { assessPatroni } from '../../assess/replication/patroni';
 import { listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import { RepairStep } from '../../model';
@@ -109,7 +110,10 @@ export function planRollBack(subject: OperationCase): OperationResult {
   );
   const image = revertedImage(subject, before.name);
   const needsPacing =
-    subject.consul || subject.members || set.updateStrategy === 'OnDelete';
+    subject.consul ||
+    subject.members ||
+    (assessPatroni(context) && set.replicas > 1) ||
+    set.updateStrategy === 'OnDelete';
   return {
     guards: [noOtherActorGuard(subject, 'rollout')],
     why: warnOfElection(

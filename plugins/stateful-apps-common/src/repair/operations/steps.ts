@@ -1,4 +1,5 @@
 import { expectedVoters } from '../../assess/consul/outsideServers';
+import { assessPatroni, patronictl } from '../../assess/replication/patroni';
 import { listNames } from '../../lib/format';
 import { execCommand, quote, shellCommand } from '../../lib/shell';
 import { ClaimFacts, PodFacts, RepairAction, RepairStep } from '../../model';
@@ -16,7 +17,7 @@ import { OperationCase } from './OperationCase';
  */
 export function awaitHealthyStep(
   { context, view, outside }: OperationCase,
-  options: { replicas?: number; pod?: string } = {},
+  options: { replicas?: number; pod?: string; isRestore?: boolean } = {},
 ): RepairStep {
   const { set } = context;
   const { replicas = set.replicas, pod = `${set.name}-${set.startOrdinal}` } =
@@ -30,6 +31,21 @@ export function awaitHealthyStep(
       : `${kubectl} rollout status statefulset/${quote(
           set.name,
         )} --timeout=10m`;
+  const patroni = assessPatroni(context);
+  if (
+    patroni &&
+    replicas > 0 &&
+    context.slots.length > 0 &&
+    (patroni.primary || options.isRestore)
+  ) {
+    return {
+      sentence: 'Wait until there is a primary, and the new pods follow it.',
+      commands: [watch, patronictl(context, context.slots[0], 'list')],
+      expects:
+        'One member is the leader. The others have its timeline and no lag.',
+      action: { type: 'await', until: 'ready', needsPrimary: true },
+    };
+  }
   if (view.provider) {
     return {
       sentence:

@@ -1,6 +1,7 @@
 import { LABEL_MANAGED_BY, MANAGED_BY } from '../../annotations';
 import { orderedStartWarning } from '../../assess/checks/identity/orderedStart';
 import { AssessContext } from '../../assess/context';
+import { followsPrimary, roleOf } from '../../assess/replication/roles';
 import { isOfEarlierApp, replicaOfClaim } from '../../assess/volumes/snapshots';
 import { listNames } from '../../lib/format';
 import { RepairRisk, RepairRiskCode, VolumeSwap } from '../../model';
@@ -43,9 +44,16 @@ function partialRestore(
   const { targets, untouched, lacking } = scope;
   const forgotten = forgottenReplicas(context, scope);
   const pods = new Set(targets.map(({ slot }) => slot.name));
+  const isOverwritten =
+    set.workload?.image?.replication === 'follower' ||
+    (followsPrimary(context) &&
+      context.slots.some(
+        it => !pods.has(it.name) && roleOf(context, it)?.isPrimary,
+      ));
   const areIndependent =
     set.app.kind === 'web' ||
-    set.workload?.image?.replication === 'independent';
+    (set.workload?.replication ?? set.workload?.image?.replication) ===
+      'independent';
   const names = (claims: readonly ReplicaClaim[]) =>
     listNames(claims.map(it => it.name));
   const empty = untouched.filter(
@@ -55,6 +63,10 @@ function partialRestore(
       (set.replicas === 0 || lacking.includes(it)),
   );
   return [
+    isOverwritten &&
+      `This recovers nothing: the primary overwrites the restored data of ${listNames(
+        [...pods],
+      )}. Restore the primary together with its replicas instead.`,
     lacking.length > 0 && `The set has no snapshot of PVC ${names(lacking)}.`,
     forgotten.length > 0 &&
       `The set lacks ${listNames(
@@ -66,6 +78,7 @@ function partialRestore(
       ])} starts empty.`,
     untouched.some(it => it.template && !pods.has(it.slot.name)) &&
       !areIndependent &&
+      !isOverwritten &&
       `Only ${listNames([...pods])} ${
         pods.size > 1 ? 'go' : 'goes'
       } back in time. Unless the replicas are independent, the old data may corrupt the others or be overwritten by them.`,
@@ -110,7 +123,7 @@ function changedFiles(
   const hasChanged = targets.some(it => hasChangedSince(context, it.source));
   return [
     isRewritten &&
-      (!isCreated || hasChanged) &&
+      ((set.app.kind === 'web' && !isCreated) || hasChanged) &&
       'An init container mounts the volume, and may overwrite the restored files when the pod starts.',
     hasChanged &&
       'The pod template or its configuration has changed since the data was saved, so the app may migrate or replace it again. If that change did the damage, roll it back first.',

@@ -154,9 +154,10 @@ describe('the plan', () => {
 
   it.each([
     [
-      'an init container',
+      'the init container of a web server',
       () =>
         use({
+          image: 'nginx',
           pod: {
             initContainers: [
               {

@@ -84,6 +84,12 @@ function notesOf(
       list => `Scale up afterwards to start ${list} on the restored data.`,
     ),
     ...unused,
+    ...(context.set.app.kind !== 'web' &&
+    targets.some(it => context.set.initVolumes?.includes(it.volume))
+      ? [
+          'An init container mounts the volume, and runs on the restored files again.',
+        ]
+      : []),
   ];
 }
 
@@ -200,6 +206,9 @@ export function planRestoreVolumes(
       'the snapshots',
       ...(isPartial ? ['all other pods and their PVCs'] : []),
     ],
-    steps: () => [...swapSteps(context, swaps), awaitHealthyStep(subject)],
+    steps: () => [
+      ...swapSteps(context, swaps),
+      awaitHealthyStep(subject, { isRestore: true }),
+    ],
   };
 }

@@ -1,9 +1,4 @@
-import {
-  RepairAction,
-  RepairRun,
-  RepairStepRun,
-  ServiceFacts,
-} from '../../model';
+import { RepairAction, RepairRun, RepairStepRun } from '../../model';
 import { isPartial } from '../restore/restoreSteps';
 import { startedChanges } from '../transitions/progress';
 
@@ -15,8 +10,6 @@ export interface Activity {
   stopped?: RepairRun[];
   /** Set if `latest` is running, but no backend has worked on it for a while. */
   isAbandoned?: boolean;
-  /** The Services in the app's namespace that a repair has blocked. */
-  heldServices?: readonly ServiceFacts[];
 }
 
 /** The progress of the first step with one of these actions. */

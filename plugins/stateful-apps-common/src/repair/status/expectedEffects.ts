@@ -27,6 +27,8 @@ export interface ExpectedEffects {
   swapped: Set<number>;
   /** Set if any member may lose sight of the leader. */
   isLeaderMoving: boolean;
+  /** Set if Patroni's primary may have just changed. */
+  isFailover: boolean;
 }
 
 /** The reasons that a replica passes through between two pods. */
@@ -75,7 +77,9 @@ export function isDisturbing(
     ({ action }) =>
       action &&
       (action.type in OTHER_EFFECTS ||
-        effectsOf(action, context).some(it => 'ordinals' in it)),
+        effectsOf(action, context).some(
+          it => 'ordinals' in it || it.type === 'recovers',
+        )),
   );
 }
 
@@ -247,13 +251,23 @@ export function expectedEffects(
   )
     reasons.add('RolloutStuck');
 
+  // A removed server has left Raft, which ends the wait, before its pod is gone.
+  const hasScaled = run.plan.steps.some(
+    ({ action }, index) =>
+      action?.type === 'change-set' &&
+      'replicas' in action.change &&
+      run.steps[index].startedAt,
+  );
+  for (const { role, ordinal } of context.slots)
+    if (hasScaled && role === 'condemned') replaced.add(ordinal);
+
   const joining = rejoining(run, context, replaced);
   const movesLeader =
     joining !== undefined ||
     recent.some(
       it => it.type === 'transfer-leader' || it.type === 'recreate-set',
     );
-  const isLeaderMoving = movesLeader || replaced.size > 0;
+  const isLeaderMoving = movesLeader || replaced.size + swapped.size > 0;
   if (
     isLeaderMoving &&
     context.now - Date.parse(view.verdict.since ?? '') <=
@@ -273,12 +287,13 @@ export function expectedEffects(
     replaced: joining ? new Set(joining) : replaced,
     swapped,
     isLeaderMoving,
+    isFailover: replaced.size > 0 && inputs.replicationClock !== undefined,
   };
 }
 
 /** Whether the run explains a replica's status. */
 export function explainsReplica(
-  { reasons, replaced, swapped, isLeaderMoving }: ExpectedEffects,
+  { reasons, replaced, swapped, isLeaderMoving, isFailover }: ExpectedEffects,
   ordinal: number,
   { reason, mode, next }: IdentityVerdict,
 ): boolean {
@@ -286,7 +301,9 @@ export function explainsReplica(
   if (reason === 'NotAvailable') return true;
   // A pod that may wait for its peers has a command, without which the run may never end.
   if (reason === 'NotReady' && next?.command) return false;
-  if (SYMPTOMS.has(reason)) return isLeaderMoving;
+  // After a failover, every replica has to follow the new primary.
+  if (SYMPTOMS.has(reason) || (reason === 'CatchingUp' && isFailover))
+    return isLeaderMoving;
   if (reason === 'ClaimTerminating' || reason === 'ClaimLost')
     return swapped.has(ordinal);
   if (!RETURNING.includes(mode)) return reasons.has(mode);

@@ -79,6 +79,13 @@ export function describeClients(
     ({ pod }) => pod?.ready && !pod.deletionAt,
   ).length;
   if (ready === 0) return 'Clients are not served.';
+  const roles = identities.flatMap(it => it.appRole ?? []);
+  const isPatroni =
+    run.plan.steps.some(
+      ({ action }) => action?.type === 'await' && action.needsPrimary,
+    ) || roles.some(it => it.timeline);
+  if (isPatroni && !roles.some(it => it.isPrimary))
+    return 'Clients cannot write.';
   if (!quorum)
     return `Clients are served by ${ready} of ${Math.max(
       set.replicas,

@@ -75,7 +75,7 @@ function pausedRollout(
   return {
     sentence:
       outdated.length > 0
-        ? `${outdated.length} of ${replicas} pods keep the earlier revision, and rollouts are paused.`
+        ? `Rollouts are paused, with ${outdated.length} of ${replicas} pods on the earlier revision.`
         : 'Rollouts are still paused.',
     next:
       isBroken && canRollBack

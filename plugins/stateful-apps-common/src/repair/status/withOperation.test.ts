@@ -160,19 +160,18 @@ describe('a quorum repair without volumes', () => {
   it('has not ended while a Service of the app is blocked', () => {
     const inputs = loadFixture('consul-no-volume');
     const held = labels => ({
-      heldServices: [
+      ...inputs,
+      services: [
         { name: 'clients', selector: { ...labels, [LABEL_HELD]: 'true' } },
       ],
     });
     expect(
-      status(inputs, held(inputs.statefulSet.templateLabels)).verdict,
+      status(held(inputs.statefulSet.templateLabels)).verdict,
     ).toMatchObject({
       state: 'needs-person',
       next: { command: expect.stringContaining('patch service clients') },
     });
-    expect(status(inputs, held({ app: 'other' })).verdict.reason).toBe(
-      'Healthy',
-    );
+    expect(status(held({ app: 'other' })).verdict.reason).toBe('Healthy');
   });
 });
 

@@ -1,3 +1,4 @@
+import { LABEL_HELD } from '../../annotations';
 import { Assessment } from '../../assess/assessApp';
 import { evidence } from '../../assess/checks/check';
 import { nextStep, operatorStep } from '../../assess/checks/nextStep';
@@ -163,10 +164,7 @@ function duringRun(
       reason: 'OperationRunning',
       sentence: progress,
       // A step's own sentence is an imperative, which a reader could take for advice.
-      next: nextStep(
-        'The operation continues automatically.',
-        run.steps[step - 1]?.endedAt ?? run.approvedAt,
-      ),
+      next: nextStep('The operation continues automatically.'),
     };
   }
   const identities = view.identities.map((identity, index) => {
@@ -274,11 +272,14 @@ export function withOperation(
   activity: Activity,
 ): AppView {
   const { inputs, view } = assessment;
-  const { latest, stopped = [], isAbandoned, heldServices = [] } = activity;
+  const { latest, stopped = [], isAbandoned } = activity;
   const isOwn = ({ setUid }: RepairRun) =>
     setUid === appUidOf(inputs.statefulSet);
-  const held = heldServices
-    .filter(it => selectsPodsOf(inputs.statefulSet, it))
+  const held = [inputs.service ?? [], inputs.services ?? []]
+    .flat()
+    .filter(
+      it => LABEL_HELD in it.selector && selectsPodsOf(inputs.statefulSet, it),
+    )
     .map(it => it.name)
     .sort();
   const isBlocked = held.length > 0;

@@ -16,6 +16,7 @@ import { createContext } from '../../assess/createContext';
 import { isAvailable } from '../../assess/identityState';
 import { ConsulProbe, podsOfSwap, RepairRun } from '../../model';
 import { Condition } from './Condition';
+import { pendingPrimary } from './failover';
 import { leadsWithoutData } from './leadsWithoutData';
 import { pendingMembers } from './members';
 
@@ -59,7 +60,8 @@ export function isAwaited(
 
 export const readyCondition: Condition = {
   limitMs: 15 * 60_000,
-  check(inputs, { plan, steps, request }) {
+  check(inputs, run) {
+    const { plan, steps, request } = run;
     const context = createContext(inputs);
     const { set } = context;
     const { generation, status } = set;
@@ -85,6 +87,8 @@ export const readyCondition: Condition = {
         (pod.revision !== status.updateRevision && !keepsRevision(ordinal)) ||
         !isAvailable(context, pod),
     );
+    const failover = pendingPrimary(run, context, targets);
+    if (failover) return { isMet: false, sentence: failover };
     if (waiting.length > 0) {
       const names = waiting.map(({ name }) => name).join(' and ');
       return { isMet: false, sentence: `Waiting for pods: ${names}.` };

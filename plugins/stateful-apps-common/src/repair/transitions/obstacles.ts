@@ -56,9 +56,11 @@ export function findObstacle(
   const { kind, identities } = assessApp(inputs, 0);
   const isConsul = kind === 'consul';
   const found = identities.find(
-    ({ ordinal, name, state, pod, member }) =>
+    ({ ordinal, name, state, reason, pod, member }) =>
       state === 'needs-person' &&
       (!pod?.ready ||
+        (reason === 'ReplicaNotFollowing' &&
+          Date.parse(pod.createdAt ?? '') >= Date.parse(run.approvedAt)) ||
         (isConsul && !(member?.voter && member.gossip === 'alive'))) &&
       (isConsul || isAwaited(run, { ordinal, name })),
   );

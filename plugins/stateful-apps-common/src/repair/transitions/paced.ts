@@ -129,6 +129,6 @@ export function describePause({ plan, steps, request }: RepairRun): string {
   const next =
     request.repair === 'roll-back'
       ? 'Fix the cause, and restart all pods to finish.'
-      : 'Keep the remaining pods. Finish the change, or roll it back.';
+      : 'The status shows how to finish the change or roll it back.';
   return ` The update strategy stays OnDelete, so no further pod is stopped. ${next}`;
 }

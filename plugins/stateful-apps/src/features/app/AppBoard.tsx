@@ -34,6 +34,7 @@ import { DeletedSets } from '../volumes/DeletedSets';
 import { Headline } from './Headline';
 import { noticesModel, sourceText } from './model';
 import { Notices } from './Notices';
+import { Siblings } from './Siblings';
 import { StatusActions } from './StatusActions';
 import { SubTabBar } from './SubTabBar';
 import { SubTabPanel } from './SubTabPanel';
@@ -210,6 +211,7 @@ function AppBoardBody(props: Placement & { view: AppView; isGone: boolean }) {
         />
       </Headline>
       <OpenRepair view={view} repairs={repairs} />
+      <Siblings view={view} />
       <Notices notices={noticesModel(view, t)} />
       {subTabs}
     </>

@@ -79,6 +79,7 @@ const WIDTHS = {
   identity: 30,
   pod: 18,
   place: 14,
+  role: 14,
   name: 17,
   volumes: 22,
   member: 16,

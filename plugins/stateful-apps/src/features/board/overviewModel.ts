@@ -3,6 +3,7 @@ import { Translate } from '../../translations/Translate';
 import { BoardAspect, BoardModel, IdentityModel } from './model/board';
 
 const ROW_ORDER: BoardAspect[] = [
+  'role',
   'member',
   'page',
   'pod',

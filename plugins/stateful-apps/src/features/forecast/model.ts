@@ -70,9 +70,11 @@ const TONES: Record<ForecastOutcome, Tone> = {
 
 /** The label and tone of an outcome. */
 function outcomeAppearance(
-  outcome: ForecastOutcome,
+  { outcome, staysAvailable }: Forecast,
   t: Translate,
 ): { word: string; tone: Tone } {
+  if (staysAvailable)
+    return { word: t('whatIf.staysAvailable'), tone: TONES.continues };
   return { word: t(`whatIf.outcome.${outcome}`), tone: TONES[outcome] };
 }
 
@@ -82,7 +84,7 @@ export function drainRows(
   t: Translate,
 ): Array<{ key: string; cells: string[] }> {
   return nodes.map(({ node, zone, identities, leads, forecast }, index) => {
-    const { word } = outcomeAppearance(forecast.outcome, t);
+    const { word } = outcomeAppearance(forecast, t);
     const place = zone ? `, ${t('whatIf.drain.zone', { zone })}` : '';
     const leader = leads ? ` (${t('whatIf.drain.leads')})` : '';
     return {
@@ -132,10 +134,10 @@ function textOf(sentences: readonly string[], t: Translate): string {
  * Prepares a forecast for display. Apps without a quorum get no quorum columns.
  */
 export function forecastModel(forecast: Forecast, t: Translate): ForecastModel {
-  const { outcome, sentence, steps, notKnown } = forecast;
+  const { sentence, steps, notKnown } = forecast;
   const hasQuorum = steps.some(({ writes }) => writes !== undefined);
   return {
-    ...outcomeAppearance(outcome, t),
+    ...outcomeAppearance(forecast, t),
     sentence: visibleSentence(sentence),
     columns: [
       t('whatIf.step'),

@@ -30,6 +30,8 @@ import {
   checkMemberQuorumKnown,
   checkOutsideMembers,
 } from '../../members/appChecks';
+import { checkPrimary } from '../../replication/checks';
+import { assessPatroni } from '../../replication/patroni';
 import { checkApiServer, checkSlowWatch, withSlowApiServer } from './apiServer';
 import { checkBlockedRollout } from '../failedUpdate';
 import { AppCase, AppCheck } from './AppCheck';
@@ -62,6 +64,7 @@ export const APP_CHECKS: readonly AppCheck[] = [
   checkWritesFailing,
   checkNoLeader,
   checkMemberQuorum,
+  checkPrimary,
   checkFormed,
   checkBootstrapExpect,
   checkCertificate,
@@ -78,6 +81,7 @@ export const APP_CHECKS: readonly AppCheck[] = [
     'TerminatingStuck',
     'NotReady',
     'MemberFailed',
+    'ReplicaNotFollowing',
   ),
   checkStalePeers,
   checkOutsideMembers,
@@ -129,7 +133,12 @@ export function assessVerdict(item: AppCase): AppVerdict {
     item,
     withAppCause(item, findVerdict(item)),
   );
-  const errors = item.context.set.app.annotationErrors;
-  if (!errors) return verdict;
-  return { ...verdict, sentence: [verdict.sentence, ...errors].join(' ') };
+  const notes = [
+    ...(assessPatroni(item.context)?.isPaused
+      ? ['Patroni is paused, so it does not fail over.']
+      : []),
+    ...(item.context.set.app.annotationErrors ?? []),
+  ];
+  if (notes.length === 0) return verdict;
+  return { ...verdict, sentence: [verdict.sentence, ...notes].join(' ') };
 }

@@ -3,6 +3,8 @@ import { configurationFact } from '../../consul/evidence';
 import { isLive } from '../../contextQueries';
 import { describeWarnings } from '../../members/appChecks';
 import { reportFacts } from '../../members/evidence';
+import { describeReplication } from '../../replication/checks';
+import { assessPatroni } from '../../replication/patroni';
 import { EXPECTED_DURATIONS } from '../../thresholds';
 import { findSizeDrift } from '../../volumes/sizeDrift';
 import { evidence } from '../check';
@@ -121,9 +123,12 @@ function readySentence({ identities, context }: AppCase): string {
 function scopeSentence({ context, members }: AppCase): string {
   const { kind, candidate } = context.set.app;
   if (kind !== 'other' || members) return '';
+  const replication = describeReplication(context);
+  if (assessPatroni(context)) return ` ${replication}`;
   const scope = isLive(context, 'persistentvolumeclaims')
     ? ' Only pods and volumes were checked.'
     : ' Only pods were checked.';
+  if (replication) return `${scope} ${replication}`;
   return candidate?.endpoint
     ? `${scope} Container ${candidate.endpoint.container} looks like Consul, but did not answer as a server on port ${candidate.endpoint.port}.`
     : scope;

@@ -10,6 +10,7 @@ import {
   checkMemberProblems,
   checkMemberReport,
 } from '../../members/identityChecks';
+import { checkReplication } from '../../replication/checks';
 import { evidence, firstVerdict } from '../check';
 import { checkBlockedCreation } from '../failedUpdate';
 import { operatorStep } from '../nextStep';
@@ -171,6 +172,7 @@ const IDENTITY_CHECKS: readonly IdentityCheck[] = [
   checkStart,
   checkJoin,
   checkMemberProblems,
+  checkReplication,
   checkPodReady,
   checkPage,
   checkMember,

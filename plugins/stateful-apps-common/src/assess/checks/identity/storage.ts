@@ -177,7 +177,7 @@ export function withSnapshotOffer(
   )
     return verdict;
   if (
-    replicates(set) &&
+    replicates(context) &&
     slots.filter(({ pod }) => pod && isReady(pod)).length > set.replicas / 2
   )
     return verdict;

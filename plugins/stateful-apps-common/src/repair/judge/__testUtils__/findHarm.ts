@@ -45,6 +45,13 @@ export function findHarm(
   const stop = (ordinal: number, isRemoved = false) => {
     const hadMajority = up.size >= majority();
     const wasUp = up.delete(ordinal);
+    if (
+      wasUp &&
+      ordinal === truth.primary &&
+      up.size > 0 &&
+      [...up].every(it => truth.lagging.includes(it))
+    )
+      harm.push('An outdated replica becomes the primary.');
     if (!isRemoved) restarting.push(ordinal);
     if (isRemoved && wasUp && truth.leaves) voters -= 1;
     if (wasUp && !isRemoved) replaced += 1;

@@ -6,6 +6,7 @@ import {
   ON_DELETE,
   PEERS,
 } from '../../../__testUtils__/chartApp';
+import { patroniApp } from '../../../__testUtils__/patroniApp';
 import { readRecording } from '../../../__testUtils__/readRecording';
 import { AppInputs, ConsulProbe } from '../../../model';
 
@@ -21,6 +22,8 @@ export interface Truth {
   needsMajority?: boolean;
   /** Whether a pod counts as ready before it serves. */
   isUnpaced?: boolean;
+  /** The ordinal of the only replica that takes writes. */
+  primary?: number;
   down: number[];
   /** Voters that lack the latest writes. */
   lagging: number[];
@@ -96,6 +99,7 @@ export const APPS = {
     app(chartApp({ replicas: 3, image: 'hashicorp/vault', spec: ON_DELETE }), {
       needsMajority: true,
     }),
+  Patroni: () => app(patroniApp(), { primary: 0 }),
   'no readiness probe': () =>
     app(chartApp({ replicas: 3, container: NO_PROBE }), { isUnpaced: true }),
 };
@@ -146,6 +150,8 @@ export const HAZARDS = {
     if (ordinal === 0) return;
     markUnhealthy(inputs, nodeIdOf(inputs, ordinal));
     truth.lagging.push(ordinal);
+    const { patroni } = inputs.pods[ordinal];
+    if (patroni) patroni.isStreaming = false;
   },
   deleteClaim({ inputs, truth }: GeneratedApp, ordinal: number) {
     const claim = inputs.claims.find(it => it.name.endsWith(`-${ordinal}`));

@@ -14,10 +14,12 @@ import { memberFacts, seenAliveFacts } from './members';
 import { pageFacts } from './page';
 import { nameFacts, placeFacts } from './placement';
 import { podFacts } from './pod';
+import { roleFacts } from './role';
 import { volumeFacts } from './volumes';
 
 /** The rows of `ColumnBoard`, which are the columns of `RowBoard`. */
 export type BoardAspect =
+  | 'role'
   | 'pod'
   | 'place'
   | 'name'
@@ -62,6 +64,7 @@ export function boardModel(view: AppView, t: Translate): BoardModel {
   );
   const responders = serversThatAnswered(view);
   const factsOf: Record<BoardAspect, (identity: IdentityView) => Fact[]> = {
+    role: identity => roleFacts(identity, t),
     pod: identity => podFacts(identity, view, t),
     place: identity => placeFacts(identity, t),
     name: identity => nameFacts(identity, view, t),
@@ -109,6 +112,7 @@ function identityHead(
 
 function aspectsOf(view: AppView): BoardAspect[] {
   const common: BoardAspect[] = ['pod', 'place', 'name', 'volumes'];
+  if (view.identities.some(it => it.appRole)) common.unshift('role');
   if (view.kind === 'consul') return [...common, 'member', 'seenAlive'];
   if (view.kind === 'web') return [...common, 'page'];
   return view.provider ? [...common, 'member'] : common;

@@ -1,0 +1,222 @@
+import { listFirst } from '../../lib/format';
+import { Evidence, NextStep } from '../../model';
+import { AppCheck } from '../checks/app/AppCheck';
+import { evidence } from '../checks/check';
+import {
+  IdentityCheck,
+  IdentityVerdict,
+} from '../checks/identity/IdentityCheck';
+import { nextStep, operatorStep } from '../checks/nextStep';
+import { AssessContext } from '../context';
+import { isReady } from '../identityState';
+import { THRESHOLDS } from '../thresholds';
+import { leftoverClaims } from '../volumes/claimViews';
+import {
+  assessPatroni,
+  patronictl,
+  PatroniFinding,
+  PatroniMember,
+  Standing,
+} from './patroni';
+import { followsPrimary, roleOf } from './roles';
+
+const MINUTE = 60_000;
+
+/** What is wrong with a replica, and how long that may last. */
+const PROBLEMS: Partial<Record<Standing, [clause: string, limitMs: number]>> = {
+  'catching-up': ['is catching up with the primary', Infinity],
+  cloning: ['is still creating its copy of the data', 360 * MINUTE],
+  starting: ['is starting PostgreSQL', THRESHOLDS.notReady],
+  stopped: ['does not run PostgreSQL', MINUTE],
+  stalled: ["does not receive the primary's writes", MINUTE],
+  diverged: ["does not follow the primary's timeline", MINUTE],
+  unconfirmed: ['has not been compared with the primary yet', Infinity],
+  unknown: ['has no valid report from Patroni', Infinity],
+  down: ['is down', Infinity],
+};
+
+/** A clause such as "db-1 is down". @internal */
+export function describeMember({
+  slot,
+  standing,
+  isNeverPromoted,
+}: PatroniMember): string {
+  return `${slot.name} ${
+    PROBLEMS[standing]?.[0] ??
+    (isNeverPromoted ? 'has the tag nofailover' : 'is current')
+  }`;
+}
+
+/** @internal */
+export function memberEvidence({
+  slot,
+  role,
+  state,
+  timeline,
+  position,
+}: PatroniMember): Evidence {
+  return evidence(
+    `Pod/${slot.name}`,
+    'metadata.annotations.status',
+    role
+      ? `${role}, ${state}, timeline ${timeline ?? 'unknown'}, position ${
+          position ?? 'unknown'
+        }`
+      : 'unknown',
+  );
+}
+
+/** How to make a replica follow the primary again. @internal */
+export function replicaFix(
+  context: AssessContext,
+  { slot, standing }: PatroniMember,
+  primary: PatroniMember,
+): NextStep {
+  const scope = context.set.templateLabels['cluster-name'];
+  if (standing !== 'diverged')
+    return operatorStep(
+      `Check the log of ${slot.name}, and that it can connect to ${primary.slot.name}.`,
+      patronictl(context, primary.slot, 'list'),
+    );
+  return operatorStep(
+    `Check that ${primary.slot.name} has the data that you need. Then run patronictl reinit, which deletes the data of ${slot.name} and copies it anew.`,
+    patronictl(
+      context,
+      primary.slot,
+      ...(scope ? ['reinit', scope, slot.name] : ['list']),
+    ),
+  );
+}
+
+/** A running Patroni pod that is not a working copy. Before 4.1, such a pod is ready. @internal */
+export const checkReplication: IdentityCheck = ({ context, slot }) => {
+  const { members, primary } = assessPatroni(context) ?? {};
+  const member = members?.find(it => it.slot === slot);
+  if (!member || ['primary', 'current', 'down'].includes(member.standing))
+    return undefined;
+  const { standing, forMs } = member;
+  // Readiness explains a pod that has not reported yet.
+  if (standing === 'unknown' && !isReady(slot.pod!)) return undefined;
+  const [clause, limitMs] = PROBLEMS[standing] ?? [
+    'has no primary, so writes fail',
+    Infinity,
+  ];
+  const found: IdentityVerdict = {
+    state: 'healing',
+    mode: 'Healing',
+    reason: 'CatchingUp',
+    sentence: `The replica ${clause}.`,
+    next: nextStep('Patroni reports every ten seconds.'),
+    evidence: [memberEvidence(member)],
+  };
+  if (standing === 'without-primary')
+    return { ...found, mode: 'Electing', reason: 'Electing' };
+  if (standing === 'unknown' || standing === 'unconfirmed')
+    return {
+      ...found,
+      state: 'unknown',
+      ...(forMs < MINUTE
+        ? { mode: 'StillLoading' }
+        : {
+            mode: 'MemberUnknown',
+            reason: 'MemberUnknown',
+            next: operatorStep(
+              'Ask Patroni itself.',
+              patronictl(context, slot, 'list'),
+            ),
+          }),
+    };
+  if (forMs < limitMs || !primary) return found;
+  return {
+    ...found,
+    state: 'needs-person',
+    mode: 'ReplicaNotFollowing',
+    reason: 'ReplicaNotFollowing',
+    sentence: `${found.sentence} A failover to it would lose writes.`,
+    next: replicaFix(context, member, primary),
+    evidence: [member, primary].map(memberEvidence),
+  };
+};
+
+/** How to get a primary that Patroni does not elect on its own. @internal */
+export function primaryFix(
+  context: AssessContext,
+  { members, isPaused }: PatroniFinding,
+): NextStep {
+  const best = members
+    .filter(it => it.standing !== 'down')
+    .sort(
+      (a, b) =>
+        (b.timeline ?? 0) - (a.timeline ?? 0) ||
+        (b.position ?? 0) - (a.position ?? 0),
+    )
+    .at(0);
+  if (!best) return operatorStep('Get the pods running first.');
+  if (isPaused)
+    return operatorStep(
+      'Resume Patroni, so that it starts or elects a primary.',
+      patronictl(context, best.slot, 'resume'),
+    );
+  const left = leftoverClaims(context).filter(it => /-\d+$/.test(it.name));
+  const away = [
+    ...members.filter(it => it.state !== 'running').map(it => it.slot.name),
+    ...left.map(it => `PVC ${it.name}`),
+  ];
+  if (away.length > 0)
+    return operatorStep(
+      `The latest writes may be only on ${listFirst(away)}: ${
+        left.length > 0 ? 'scale up again' : 'get PostgreSQL running there'
+      } first. If that is impossible, promote a replica with patronictl failover, which loses them.`,
+      patronictl(context, best.slot, 'list'),
+    );
+  return operatorStep(
+    `Patroni promotes no replica that is far behind the last primary, as after a restore. Promote ${best.slot.name}, which has the most data. Writes that it lacks are lost.`,
+    patronictl(context, best.slot, 'failover', '--candidate', best.slot.name),
+  );
+}
+
+/** Patroni runs, and has no primary. @internal */
+export const checkPrimary: AppCheck = {
+  modes: ['NoPrimary'],
+  check({ context }) {
+    const patroni = assessPatroni(context);
+    const since = patroni?.clock.noPrimarySince;
+    if (!patroni || since === undefined || context.now - since < MINUTE)
+      return undefined;
+    const { members } = patroni;
+    const mayHaveOne = members.some(
+      it => it.standing === 'unknown' && isReady(it.slot.pod!),
+    );
+    // A first start or a crash recovery can take longer.
+    const isStarting = members.every(
+      it => it.forMs < (PROBLEMS[it.standing]?.[1] ?? 0),
+    );
+    if (mayHaveOne || isStarting) return undefined;
+    return {
+      state: 'needs-person',
+      reason: 'NoPrimary',
+      sentence: 'There is no primary, so writes fail.',
+      next: primaryFix(context, patroni),
+      evidence: members.slice(0, 4).map(memberEvidence),
+    };
+  },
+};
+
+/** What a healthy status says about replication. `undefined` if the app shows no sign of any. @internal */
+export function describeReplication(
+  context: AssessContext,
+): string | undefined {
+  const { set, slots } = context;
+  const { primary } = assessPatroni(context) ?? {};
+  if (primary)
+    return `${primary.slot.name} is the primary${
+      slots.length > 1 ? ', and every replica follows it' : ''
+    }.`;
+  const { image, peers, replication = image?.replication } = set.workload ?? {};
+  const mayReplicate =
+    followsPrimary(context) ||
+    slots.some(it => roleOf(context, it)) ||
+    (set.replicas > 1 &&
+      (peers || replication === 'primary' || replication === 'quorum'));
+  return mayReplicate ? 'Replication is not checked.' : undefined;
+}

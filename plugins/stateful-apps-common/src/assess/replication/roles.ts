@@ -1,0 +1,195 @@
+import { matchesLabels } from '../../lib/labels';
+import { DisruptionBudgetFacts, PodFacts, RoleView } from '../../model';
+import { AssessContext, IdentitySlot } from '../context';
+import { isReady } from '../identityState';
+import { formsQuorum } from '../workload';
+import { assessPatroni } from './patroni';
+import { coveringBudgets, maySelect, selects, servicesOf } from './selectors';
+import { servingElsewhere } from './siblings';
+
+/** The labels by which well-known apps mark their primary. */
+const PRIMARY_LABELS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['role', ['master', 'primary', 'standby_leader', 'standby-leader']],
+  ['spilo-role', ['master', 'primary']],
+  ['postgres-operator.crunchydata.com/role', ['master']],
+  ['vault-active', ['true']],
+  ['openbao-active', ['true']],
+  ['redis-role', ['master']],
+  ['redisfailovers-role', ['master']],
+  ['isMaster', ['true']],
+  ['mysql.percona.com/primary', ['true']],
+  ['k8s.mariadb.com/role', ['primary']],
+]);
+
+/** Kubernetes adds these to each pod. */
+const PER_POD =
+  /^(?:controller-revision-hash$|(?:statefulset|apps|topology)\.kubernetes\.io\/)/;
+
+function isRoleKey({ set }: AssessContext, key: string): boolean {
+  return !Object.hasOwn(set.templateLabels, key) && !PER_POD.test(key);
+}
+
+function labelRole(
+  context: AssessContext,
+  { labels }: PodFacts,
+): RoleView | undefined {
+  const added = Object.keys(labels).filter(key => isRoleKey(context, key));
+  if (added.length === 0) return undefined;
+  if (added.some(key => PRIMARY_LABELS.get(key)?.includes(labels[key])))
+    return { name: 'primary', isPrimary: true };
+  const selected = [
+    ...servicesOf(context).flatMap(it =>
+      maySelect(it.selector, context.set) ? Object.keys(it.selector) : [],
+    ),
+    ...coveringBudgets(context).flatMap(it => [
+      ...Object.keys(it.matchLabels),
+      ...(it.matchExpressions ?? []).map(({ key }) => key),
+    ]),
+  ];
+  const name = added
+    .filter(key => PRIMARY_LABELS.has(key) || selected.includes(key))
+    .map(key =>
+      labels[key] === 'replica' ? 'replica' : `${key}=${labels[key]}`,
+    )
+    .join(', ');
+  return name ? { name } : undefined;
+}
+
+/** A replica's role. Patroni's annotation outranks labels, which can be stale. @internal */
+export function roleOf(
+  context: AssessContext,
+  { pod, ordinal }: IdentitySlot,
+): RoleView | undefined {
+  const patroni = assessPatroni(context);
+  if (!patroni)
+    return pod && !pod.deletionTimestamp ? labelRole(context, pod) : undefined;
+  const { primary, members } = patroni;
+  const { role, standing, timeline, position } =
+    members.find(it => it.slot.ordinal === ordinal) ?? {};
+  if (standing === 'primary')
+    return { name: 'primary', isPrimary: true, timeline };
+  const isComparable =
+    primary && position !== undefined && standing !== 'diverged';
+  return (
+    role && {
+      name: role === 'primary' ? 'former primary' : role,
+      timeline,
+      ...(isComparable && {
+        lagBytes: Math.max(primary.position! - position, 0),
+      }),
+    }
+  );
+}
+
+/** The Services that select by role, and that have no ready pod without these replicas. @internal */
+export function servicesOnlyOf(
+  context: AssessContext,
+  slots: readonly IdentitySlot[],
+): string[] {
+  return servicesOf(context).flatMap(service => {
+    // Beside a shared Service, one of its own marks a role of the whole StatefulSet.
+    const isOwn = !service.headless && servingElsewhere(context) > 0;
+    if (
+      !isOwn &&
+      !Object.keys(service.selector).some(key => isRoleKey(context, key))
+    )
+      return [];
+    const serving = context.slots.filter(
+      ({ pod }) => pod && isReady(pod) && selects(service, pod.labels),
+    );
+    const hasOthers =
+      serving.some(({ ordinal }) =>
+        slots.every(it => it.ordinal !== ordinal),
+      ) ||
+      context.inputs.siblings?.some(({ ready }) =>
+        ready.some(it => selects(service, it.labels)),
+      );
+    return serving.length > 0 && !hasOthers ? service.name : [];
+  });
+}
+
+/** One sentence for each Service that loses its only pod with one of these replicas. @internal */
+export function describeLostServices(
+  context: AssessContext,
+  slots: readonly IdentitySlot[],
+): string[] {
+  return slots.flatMap(slot =>
+    servicesOnlyOf(context, [slot]).map(
+      name => `Service ${name} loses its only pod, ${slot.name}.`,
+    ),
+  );
+}
+
+/** How late a replica is replaced: 2 for a primary, 1 for the only pod of a role's Service, otherwise 0. @internal */
+export function roleRank(context: AssessContext, slot: IdentitySlot): number {
+  const role = roleOf(context, slot);
+  if (role?.isPrimary) return 2;
+  return Number(
+    role !== undefined && servicesOnlyOf(context, [slot]).length > 0,
+  );
+}
+
+/** Whether the replicas follow one primary. Redis Cluster, for example, has several. @internal */
+export function followsPrimary(context: AssessContext): boolean {
+  const { replication, image } = context.set.workload ?? {};
+  if (replication) return replication === 'primary';
+  return (
+    image?.replication === 'follower' ||
+    assessPatroni(context) !== undefined ||
+    (!image?.hasShards &&
+      context.slots.filter(it => roleOf(context, it)?.isPrimary).length === 1)
+  );
+}
+
+/** Whether every replica has all of the data, as far as the app's traits show. @internal */
+export function areCopies(context: AssessContext): boolean {
+  const { replication, image } = context.set.workload ?? {};
+  return (
+    followsPrimary(context) ||
+    (formsQuorum(context.set) &&
+      (replication === 'quorum' || !image?.hasShards))
+  );
+}
+
+/** Why a PodDisruptionBudget that selects a role keeps its pod, and how to free that pod. @internal */
+export function whyRoleIsProtected(
+  context: AssessContext,
+  budget: DisruptionBudgetFacts,
+): string | undefined {
+  const covered = context.slots.filter(
+    ({ pod }) => pod && matchesLabels(budget, pod.labels),
+  );
+  const keys = [
+    ...Object.keys(budget.matchLabels),
+    ...(budget.matchExpressions ?? []).map(it => it.key),
+  ].filter(key => isRoleKey(context, key));
+  if (covered.length !== 1 || keys.length === 0 || context.slots.length < 2)
+    return undefined;
+  const [{ name, pod }] = covered;
+  const role = keys.map(key => `${key}=${pod!.labels[key] ?? ''}`).join(', ');
+  return `PodDisruptionBudget ${budget.name} protects the pod with ${role}, which is ${name}. Switch that role over to another pod first.`;
+}
+
+/** Whether these replicas have data only in memory, which no running primary gives back. @internal */
+export function losesMemory(
+  context: AssessContext,
+  stopped: readonly IdentitySlot[],
+): boolean {
+  const { image, dataVolumes } = context.set.workload ?? {};
+  if (
+    !image?.savesNothing ||
+    image.replication === 'follower' ||
+    dataVolumes?.length === 0 ||
+    stopped.length === 0
+  )
+    return false;
+  return (
+    !followsPrimary(context) ||
+    !context.slots.some(
+      it =>
+        !stopped.includes(it) &&
+        roleOf(context, it)?.isPrimary &&
+        isReady(it.pod!),
+    )
+  );
+}

@@ -1,0 +1,149 @@
+import { matchesLabels } from '../../lib/labels';
+import {
+  AppInputs,
+  PodFacts,
+  SiblingFacts,
+  StatefulSetFacts,
+} from '../../model';
+import { AssessContext } from '../context';
+import { isReady } from '../identityState';
+import { isOpaque } from '../workload';
+import { selects, servicesOf } from './selectors';
+
+/** A PodDisruptionBudget can cover a whole namespace. */
+const MAX_SIBLINGS = 50;
+
+type Labels = PodFacts['labels'];
+
+/**
+ * The StatefulSets that share a client Service, a PodDisruptionBudget or a peer list with an app.
+ *
+ * @param sets - All StatefulSets of its namespace.
+ * @internal
+ */
+export function findSiblings(
+  app: Pick<
+    AppInputs,
+    'statefulSet' | 'pods' | 'service' | 'services' | 'disruptionBudgets'
+  >,
+  sets: readonly StatefulSetFacts[],
+  podsOf: (set: StatefulSetFacts) => PodFacts[],
+): SiblingFacts[] {
+  if (sets.length < 2) return [];
+  const { statefulSet: set, pods } = app;
+  const own = [set.templateLabels, ...pods.map(it => it.labels)];
+  const shared = [
+    ...[app.service ?? [], app.services ?? []]
+      .flat()
+      .filter(it => !it.headless)
+      .map(it => (labels: Labels) => selects(it, labels)),
+    ...app.disruptionBudgets.map(
+      it => (labels: Labels) => matchesLabels(it, labels),
+    ),
+  ].filter(matches => own.some(matches));
+  const { peerSets, image } = set.workload ?? {};
+  const isPatroni = pods.some(it => it.patroni);
+  if (shared.length === 0 && !peerSets && !isPatroni) return [];
+  // Each Citus group has its own primary.
+  const scopeOf = ({ templateLabels, serviceName, name }: StatefulSetFacts) =>
+    [
+      templateLabels['cluster-name'] ?? (serviceName || name),
+      templateLabels['citus-group'],
+    ].join();
+  return sets
+    .flatMap((other): SiblingFacts[] => {
+      if (other.name === set.name) return [];
+      const others = podsOf(other);
+      const isPeer = peerSets?.some(it => it.name === other.name);
+      const sharesPrimary =
+        isPatroni &&
+        scopeOf(other) === scopeOf(set) &&
+        others.some(it => it.patroni);
+      if (
+        !isPeer &&
+        !sharesPrimary &&
+        !shared.some(
+          matches =>
+            matches(other.templateLabels) ||
+            others.some(it => matches(it.labels)),
+        )
+      )
+        return [];
+      // The shards of one database run the same image, but vote apart behind their own Services.
+      const isSameImage =
+        other.serviceName === set.serviceName &&
+        [image, other.workload?.image].every(
+          it => it?.replication === 'quorum' && it.name === image?.name,
+        );
+      return [
+        {
+          name: other.name,
+          replicas: other.replicas,
+          ready: others.filter(it => isReady(it) && !it.deletionTimestamp),
+          ...((isPeer || isSameImage) && {
+            quorumBy: isPeer ? 'peers' : 'image',
+          }),
+          ...(sharesPrimary && { sharesPrimary }),
+        },
+      ];
+    })
+    .sort(
+      (a, b) =>
+        Number(!a.quorumBy) - Number(!b.quorumBy) || (a.name < b.name ? -1 : 1),
+    )
+    .slice(0, MAX_SIBLINGS);
+}
+
+/** The ready pods of siblings behind a client Service of the app. @internal */
+export function servingElsewhere(context: AssessContext): number {
+  const { set, inputs } = context;
+  const services = servicesOf(context).filter(
+    it => !it.headless && selects(it, set.templateLabels),
+  );
+  return (inputs.siblings ?? [])
+    .flatMap(it => it.ready)
+    .filter(pod => services.some(it => selects(it, pod.labels))).length;
+}
+
+/** Says how many pods still serve while `ready` of the app's own do. `undefined` if no sibling serves. @internal */
+export function describeSharedService(
+  context: AssessContext,
+  ready: number,
+  before: number,
+): string | undefined {
+  const others = servingElsewhere(context);
+  return others > 0
+    ? `With the StatefulSets that share its Service, ${ready + others} of ${
+        before + others
+      } pods ${ready + others === 1 ? 'stays' : 'stay'} ready.`
+    : undefined;
+}
+
+/** Why a quorum that spans siblings has no majority while only `ready` of the app's own pods run. @internal */
+export function whyNoSharedMajority(
+  { set, inputs }: AssessContext,
+  ready: number,
+): string | undefined {
+  const voting = (inputs.siblings ?? []).filter(it => it.quorumBy);
+  const { peerSets, replication = 'quorum', image } = set.workload ?? {};
+  if (
+    voting.length === 0 ||
+    !isOpaque(set) ||
+    replication !== 'quorum' ||
+    image?.replication === 'independent'
+  )
+    return undefined;
+  const sizes =
+    peerSets ??
+    [set, ...voting].map(it => ({
+      name: it.name,
+      pods: Math.max(it.replicas, 1),
+    }));
+  const voters = sizes.reduce((sum, it) => sum + it.pods, 0);
+  const left = voting.reduce((sum, it) => sum + it.ready.length, ready);
+  if (left > voters / 2 || voters < 3) return undefined;
+  const counts = voting
+    .map(it => `${it.name} (${it.ready.length} ready)`)
+    .join(', ');
+  return `${set.name} probably forms one quorum with ${counts}. With only ${left} ready, writes may stop.`;
+}

@@ -1,0 +1,62 @@
+/** The parsed fields of the annotation `status`, which Patroni keeps on its pod. Empty if it is malformed. @public */
+export interface PatroniFacts {
+  role?: 'primary' | 'replica';
+  state?: 'running' | 'cloning' | 'starting' | 'stopped';
+  timeline?: number;
+  /** The WAL position in bytes. */
+  position?: number;
+  /** Absent before Patroni 3.0.4, which does not report it. */
+  isStreaming?: boolean;
+  isPaused?: true;
+  /** Set if a tag keeps it from being promoted. */
+  isNeverPromoted?: true;
+}
+
+/** What one assessment of Patroni passes to the next. Times are milliseconds since the epoch. @public */
+export interface ReplicationClock {
+  /** The recent positions of the primary on its current timeline, oldest first. */
+  positions: Array<{ at: number; timeline?: number; position: number }>;
+  noPrimarySince?: number;
+  /** By pod UID. `since`: when it stopped being current, or last changed its state. */
+  members: Record<
+    string,
+    {
+      position?: number;
+      state?: PatroniFacts['state'];
+      isStreaming?: boolean;
+      movedAt?: number;
+      since?: number;
+    }
+  >;
+}
+
+/** The role that an app has given a replica at run time. @public */
+export interface RoleView {
+  /** `primary`, `replica`, or labels such as `db-active=true`. */
+  name: string;
+  isPrimary?: true;
+  /** Only for Patroni, like `lagBytes`. */
+  timeline?: number;
+  /** Pods report at different moments, so it can include ten seconds of writes. */
+  lagBytes?: number;
+}
+
+/** A StatefulSet that shares a client Service, a PodDisruptionBudget or a peer list with an app. @public */
+export interface SiblingFacts {
+  name: string;
+  replicas: number;
+  /** Its ready pods. */
+  ready: Array<{ labels: Readonly<Record<string, string>>; nodeName?: string }>;
+  /** What shows that both form one quorum, if anything does. */
+  quorumBy?: 'peers' | 'image';
+  /** Set if its pods belong to the same Patroni cluster. */
+  sharesPrimary?: true;
+}
+
+/** @public */
+export interface SiblingView {
+  name: string;
+  readyPods: number;
+  /** Set if the caller may read that app. */
+  isReadable?: true;
+}

@@ -1,0 +1,119 @@
+import {
+  ANNOTATION_DATA_VOLUMES,
+  ANNOTATION_REPLICATION,
+} from '../../annotations';
+import { IdentitySlot } from '../../assess/context';
+import { assessPatroni } from '../../assess/replication/patroni';
+import { areCopies, losesMemory } from '../../assess/replication/roles';
+import { namedClaims } from '../../assess/volumes/sharedVolumes';
+import { isOpaque } from '../../assess/workload';
+import { joinNames } from '../../forecast/wording';
+import { RepairRisk } from '../../model';
+import { OperationCase } from '../operations/OperationCase';
+import { isUp, Round } from './Round';
+
+type Found = Omit<RepairRisk, 'code'> | undefined;
+
+/** The running replicas that a scale-down removes, and that may have data of their own on a PVC. @internal */
+export function removedWithData(
+  subject: OperationCase,
+  rounds: readonly Round[],
+): IdentitySlot[] {
+  const { context, identities } = subject;
+  if (
+    !isOpaque(context.set) ||
+    context.set.claimTemplates.length === 0 ||
+    assessPatroni(context)
+  )
+    return [];
+  return rounds
+    .flatMap(it => (it.replicas ? it.stopped : []))
+    .filter(
+      slot =>
+        identities
+          .get(slot.ordinal)
+          ?.volumes.some(it => it.holdsData && it.claim) &&
+        (isUp(subject, slot) || slot.pod?.phase === 'Running'),
+    );
+}
+
+/** @internal */
+export function shardRemovedRisk(
+  subject: OperationCase,
+  rounds: readonly Round[],
+): Found {
+  const { image, replication } = subject.context.set.workload ?? {};
+  const removed = removedWithData(subject, rounds);
+  if (
+    removed.length === 0 ||
+    areCopies(subject.context) ||
+    (replication ?? image?.replication) === 'independent'
+  )
+    return undefined;
+  return {
+    sentence: `Data that is only on ${joinNames(
+      removed.map(it => it.name),
+    )} becomes unavailable. If the app has shards or a primary there, move them first.${
+      replication
+        ? ''
+        : ` If the replicas are copies, annotate the StatefulSet with ${ANNOTATION_REPLICATION}=quorum or =primary.`
+    }`,
+  };
+}
+
+/** A new replica mounts the PVC that the pod template names, like all others. @internal */
+export function sharedClaimRisk(
+  { context: { set, claims } }: OperationCase,
+  rounds: readonly Round[],
+): Found {
+  if (!rounds.some(({ replicas = 0 }) => replicas > Math.max(set.replicas, 1)))
+    return undefined;
+  for (const name of namedClaims(set)) {
+    const volume = set.templateVolumes.find(it => it.claimName === name);
+    const isWritten = set.templateMounts.some(
+      it => it.volume === volume?.name && !it.readOnly && !it.subPathPer,
+    );
+    const isExclusive = claims
+      .get(name)
+      ?.accessModes.every(it => it.startsWith('ReadWriteOnce'));
+    // Replicas that already share a ReadWriteMany volume are meant to.
+    if (!isExclusive && (!isWritten || set.replicas > 1)) continue;
+    return {
+      sentence: `All replicas mount PVC ${name}.${
+        isWritten ? ' Two servers in one data directory can corrupt it.' : ''
+      }${
+        isExclusive
+          ? ' It is ReadWriteOnce, so a pod on another node cannot start.'
+          : ''
+      } Use volumeClaimTemplates instead.`,
+    };
+  }
+  return undefined;
+}
+
+/** A primary that restarts empty empties its replicas too. @internal */
+export function memoryDataLostRisk(
+  subject: OperationCase,
+  rounds: readonly Round[],
+): Found {
+  const { image } = subject.context.set.workload ?? {};
+  const stopped = rounds
+    .flatMap(it => (it.isForced ? [] : it.stopped))
+    .filter(
+      it =>
+        it.pod?.phase === 'Running' &&
+        (isUp(subject, it) ||
+          it.pod.containers.every(
+            ({ init, state }) => init || state === 'running',
+          )),
+    );
+  if (!image || !losesMemory(subject.context, stopped)) return undefined;
+  return {
+    sentence: `${
+      image.name
+    } saves nothing to disk (--save '', and no --appendonly yes), so all data of ${joinNames(
+      stopped.map(it => it.name),
+    )} is lost. Replicas that follow it are emptied too. If it is only a cache, annotate the StatefulSet with ${ANNOTATION_DATA_VOLUMES}=none.`,
+    isRequired: true,
+  };
+}
