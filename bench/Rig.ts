@@ -119,6 +119,14 @@ export class Rig {
     return this.apiServer.call('setReady', [app, ordinal, ready]);
   }
 
+  reportPosition(
+    app: number,
+    ordinal: number,
+    position: number,
+  ): Promise<void> {
+    return this.apiServer.call('reportPosition', [app, ordinal, position]);
+  }
+
   setDelay(ms: number): Promise<void> {
     return this.apiServer.call('setDelay', ms);
   }

@@ -19,6 +19,7 @@ import {
 import { measureFailing } from './measures/failing';
 import { measureBaselineLoad, measureLoad } from './measures/load';
 import { measureOtherPods } from './measures/otherPods';
+import { measurePatroni } from './measures/patroni';
 import { measureSlowApiServer } from './measures/slowApiServer';
 import { Measure, Options, parseOptions } from './options';
 import { toCsv, toText } from './results/format';
@@ -127,6 +128,7 @@ async function main(): Promise<number> {
   }
   await run.measure('slow', () => measureSlowApiServer(options));
   await run.measure('other-pods', () => measureOtherPods(options));
+  await run.measure('patroni', () => measurePatroni(options));
   await run.measure('scale', async () =>
     measureScale(options, await run.heapWithOneApp()),
   );

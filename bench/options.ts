@@ -8,6 +8,7 @@ const MEASURES = [
   'failing',
   'slow',
   'other-pods',
+  'patroni',
   'scale',
   'bundle',
 ] as const;

@@ -5,12 +5,34 @@ import { writeHeapSnapshot } from 'node:v8';
 import { createBackend } from '@backstage/backend-defaults';
 import {
   coreServices,
+  createBackendModule,
   createServiceFactory,
 } from '@backstage/backend-plugin-api';
 import { ConfigReader } from '@backstage/config';
 import { freePort } from '../../scripts/lib/ports.mjs';
 import { handleCalls } from '../processes/handleCalls';
 import { BackendSettings, configFor } from './config';
+
+/** The plugin's database writes, except those of the trends and of Backstage's own tables. */
+let writes = 0;
+
+const writeCounter = createBackendModule({
+  pluginId: 'stateful-apps',
+  moduleId: 'write-counter',
+  register: env =>
+    env.registerInit({
+      deps: { database: coreServices.database },
+      async init({ database }) {
+        (await database.getClient()).on('query', ({ sql }: { sql: string }) => {
+          if (
+            /^(insert|update|delete)/.test(sql) &&
+            !/trend_hours|backstage_/.test(sql)
+          )
+            writes += 1;
+        });
+      },
+    }),
+});
 
 /** Starts a Backstage backend and returns its URL. */
 async function start(settings: BackendSettings): Promise<string> {
@@ -26,6 +48,7 @@ async function start(settings: BackendSettings): Promise<string> {
   backend.add(import('@backstage/plugin-catalog-backend'));
   backend.add(import('@backstage/plugin-kubernetes-backend'));
   if (settings.side === 'plugin') {
+    backend.add(writeCounter);
     backend.add(import('@stateful-apps/backstage-plugin-backend'));
     backend.add(
       import('@stateful-apps/backstage-plugin-kubernetes-backend-module'),
@@ -42,6 +65,7 @@ const inspector = new Session();
 
 handleCalls({
   start,
+  databaseWrites: () => writes,
   cpuSeconds: () => {
     const { user, system } = process.cpuUsage();
     return (user + system) / 1e6;

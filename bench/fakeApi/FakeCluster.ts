@@ -88,6 +88,30 @@ export class FakeCluster {
     });
   }
 
+  /** Annotates a pod of an app other than Consul, as Patroni 4 would. Pod 0 is the primary. */
+  reportPosition(app: number, ordinal: number, position: number): void {
+    const role =
+      ordinal === 0
+        ? { role: 'primary' }
+        : { role: 'replica', replication_state: 'streaming' };
+    const status = JSON.stringify({
+      ...role,
+      state: 'running',
+      version: '4.1.0',
+      timeline: 1,
+      xlog_location: position,
+    });
+    this.tables
+      .get('pods')!
+      .update(
+        `${namespaceOf(app)}/database-${ordinal}`,
+        ++this.version,
+        pod => {
+          pod.metadata.annotations = { status };
+        },
+      );
+  }
+
   /** All servers of the app keep responding, but lose their leader and turn unready. */
   loseLeader(app: number): void {
     this.leaderless.add(namespaceOf(app));

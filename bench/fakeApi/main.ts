@@ -14,6 +14,8 @@ handleCalls({
   reset: () => server.traffic.reset(),
   counts: () => server.traffic.counts,
   setReady: (args: [number, number, boolean]) => cluster.setReady(...args),
+  reportPosition: (args: [number, number, number]) =>
+    cluster.reportPosition(...args),
   setDelay: (ms: number) => {
     server.delayMs = ms;
   },
