@@ -4,12 +4,7 @@ import {
   AppRef,
   appUidOf,
   AppView,
-  assessWithClock,
-  completedSet,
-  countAdvice,
   FailureMode,
-  hasSingleCopy,
-  PodFacts,
   StatefulSetFacts,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
@@ -20,17 +15,14 @@ import { Clock } from '../lib/clock';
 import { SlicedQueue } from '../lib/SlicedQueue';
 import { CauseReader } from '../probe/CauseReader';
 import { MemberProber } from '../probe/MemberProber';
-import { probeTargets } from '../probe/probeTargets';
 import { UsageReader } from '../probe/UsageReader';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import { ClusterWatcher } from '../watch/types';
+import { AppAssessor } from './AppAssessor';
 import { AppStore } from './AppStore';
 import { AssessmentScheduler } from './AssessmentScheduler';
 import { hasEssentials } from './clusterStatus';
 import { entityRefsOf } from './entityRefsOf';
-import { fingerprintOf } from './fingerprintOf';
-import { freshnessFor } from './freshnessFor';
-import { gatherInputs } from './gatherInputs';
 import { goneReason } from './goneReason';
 import { Recreations } from './Recreations';
 import { SetOrigins } from './SetOrigins';
@@ -40,16 +32,14 @@ import {
   RepairLookup,
   RunLookup,
 } from './sources';
-import { Observation, StatusPublisher } from './StatusPublisher';
+import { StatusPublisher } from './StatusPublisher';
 import { unassessedView } from './unassessedView';
-import { withoutProbeFix } from './withoutProbeFix';
 
 /**
  * Unhealthy apps are reassessed this often, because their status depends on how
  * long a problem has lasted.
  */
 const UNHEALTHY_MS = 5_000;
-const LAGGING_MS = 15_000;
 
 /** Transient reasons, which the next probes will resolve. */
 const SETTLING: ReadonlySet<FailureMode> = new Set<FailureMode>([
@@ -69,26 +59,17 @@ export class ClusterController {
   readonly #watcher: ClusterWatcher;
   readonly #apps: AppStore;
   readonly #history: HistoryRecorder;
-  readonly #lineages?: Lineages;
   readonly #publisher: StatusPublisher;
   readonly prober: MemberProber;
   readonly #usage: UsageReader;
   readonly #causes?: CauseReader;
-  readonly #repairs: RepairLookup;
   readonly #origins: SetOrigins;
-  readonly #backups?: BackupLookup;
-  readonly #inheritance?: InheritanceLookup;
   readonly #clock: Clock;
   readonly #queue: SlicedQueue;
   readonly #logger: LoggerService;
   readonly #tracked = new Map<string, AssessmentScheduler>();
   readonly #trackedByName = new Map<string, AssessmentScheduler>();
-  /** A fingerprint of each app's pods and nodes at its last assessment. */
-  readonly #fingerprints = new Map<string, string>();
-  readonly #clocks = new Map<
-    string,
-    Pick<AppInputs, 'outageClock' | 'replicationClock'>
-  >();
+  readonly #assessor: AppAssessor;
   /** Apps whose last assessment failed, so that each failure is logged once. */
   readonly #failing = new Set<string>();
 
@@ -115,20 +96,23 @@ export class ClusterController {
     this.#watcher = options.watcher;
     this.#apps = options.apps;
     this.#history = options.history;
-    this.#lineages = options.lineages;
     this.#publisher = new StatusPublisher(options);
     this.prober = options.prober((ref, delayMs) => this.requeue(ref, delayMs));
     this.#usage = options.usage(ref =>
       this.#trackedByName.get(stringifyAppRef(ref))?.scheduleWithOthers(),
     );
     this.#causes = options.causes?.(ref => this.requeue(ref));
-    this.#repairs = options.repairs;
     this.#origins = new SetOrigins({
       ...options,
       onLoaded: uid => this.touch([uid]),
     });
-    this.#backups = options.backups;
-    this.#inheritance = options.inheritance;
+    this.#assessor = new AppAssessor({
+      ...options,
+      publisher: this.#publisher,
+      prober: this.prober,
+      usage: this.#usage,
+      causes: this.#causes,
+    });
     this.#clock = options.clock;
     this.#queue = options.queue;
     this.#logger = options.logger;
@@ -194,7 +178,7 @@ export class ClusterController {
       .servicesIn(ref.namespace)
       .filter(it => it.name !== set.serviceName);
     const nodes = [...store.all('nodes')];
-    return { ...this.#gather(app, set), nodes, services };
+    return { ...this.#assessor.gather(app, set), nodes, services };
   }
 
   /** Removes all apps, because the cluster is no longer watched. */
@@ -273,8 +257,7 @@ export class ClusterController {
     if (!app) return;
     app.end();
     this.#tracked.delete(uid);
-    this.#fingerprints.delete(uid);
-    this.#clocks.delete(uid);
+    this.#assessor.forget(uid);
     this.#failing.delete(uid);
     this.#history.close(uid);
     // A recreated StatefulSet of the same name may have replaced this one.
@@ -305,8 +288,13 @@ export class ClusterController {
     }
     let view: AppView;
     try {
-      const observation = this.#observationOf(app, set);
+      const observation = this.#assessor.assess(app, set);
       view = observation.view;
+      if (
+        this.#publisher.previous(ref)?.set.readyReplicas !==
+        view.set.readyReplicas
+      )
+        this.#requeueSiblings(view);
       this.#publisher.publish(observation);
       if (this.#failing.delete(uid)) {
         const name = stringifyAppRef(ref);
@@ -323,93 +311,6 @@ export class ClusterController {
     // If probes stall, the status must expire with the probes that it rests on.
     else app.scheduleWithOthers(this.prober.nextExpiryMs(ref));
     if (SETTLING.has(reason)) this.prober.keepFast(ref);
-  }
-
-  #gather(
-    { ref, uid }: AssessmentScheduler,
-    set: StatefulSetFacts,
-    { ignoreReconnects = false } = {},
-  ): AppInputs {
-    const backups = this.#backups?.of(ref, set);
-    const inputs = gatherInputs(set, {
-      ref,
-      store: this.#watcher.store,
-      freshness: this.#watcher.freshness({
-        namespace: ref.namespace,
-        ignoreReconnects,
-      }),
-      clock: this.#clock,
-      probes: this.prober.probes(ref),
-      probingOff: this.prober.probingOff(ref),
-      apiServerSpeed: this.prober.apiServerSpeed,
-      causes: this.#causes?.of(ref),
-      snapshots: this.#watcher.snapshots(set),
-      clientsAmong: pods => this.prober.clientsAmong(pods),
-      usageOf: objects => this.#usage.usageOf(ref, objects),
-      usageUnknown: this.#usage.unknown(ref),
-      isUsagePending: this.#usage.isPending(ref),
-      memory: {
-        ...this.#history.of(uid),
-        lineage: this.#lineages?.of(ref),
-        ...this.#clocks.get(uid),
-        ...this.#repairs(ref),
-        ...(backups && { backups }),
-      },
-      previous: this.#publisher.previous(ref),
-      entityRefs: entityRefsOf(set),
-    });
-    return (
-      this.#inheritance?.complete(inputs, this.#watcher.store, () =>
-        this.requeue(ref),
-      ) ?? inputs
-    );
-  }
-
-  #observationOf(app: AssessmentScheduler, set: StatefulSetFacts): Observation {
-    const inputs = this.#gather(app, set, { ignoreReconnects: true });
-    // Repairs rely on the history, so it records only what open watches show.
-    const freshness = freshnessFor(
-      this.#watcher.freshness({ namespace: app.ref.namespace }),
-      { set, pods: inputs.pods, claims: inputs.claims },
-    );
-    this.#observe(app, set, inputs.pods);
-    this.#usage.track(app.ref, inputs);
-    const observed = {
-      ...withoutProbeFix(inputs),
-      ...this.#history.observe({ ...inputs, freshness }),
-    };
-    observed.lineage = this.#lineages?.observe(observed);
-    const { revision } = this.#apps;
-    const { view, replicas, outageClock, replicationClock } = assessWithClock(
-      observed,
-      revision,
-    );
-    if (outageClock || replicationClock)
-      this.#clocks.set(app.uid, { outageClock, replicationClock });
-    // A replica that is stuck behind an idle primary causes no event.
-    if (view.identities.some(it => it.appRole?.lagBytes))
-      app.scheduleWithOthers(LAGGING_MS);
-    if (
-      this.#publisher.previous(app.ref)?.set.readyReplicas !==
-      view.set.readyReplicas
-    )
-      this.#requeueSiblings(view);
-    this.#causes?.observe(inputs, view);
-    return {
-      inputs,
-      replicas,
-      // Backups go by the kind in the record, so it has to be the observed one.
-      set:
-        view.kind === set.app.kind ? set : completedSet(this.#gather(app, set)),
-
-      view: {
-        ...view,
-        ...(inputs.probingOff && { probingOff: inputs.probingOff }),
-        advice: countAdvice({ ...inputs, history: observed.history }),
-        ...(hasSingleCopy(inputs) && { hasSingleCopy: true }),
-        ...(inputs.backups?.status && { backup: inputs.backups.status }),
-      },
-    };
   }
 
   /** Replaces the last view, which may wrongly say that the app is healthy. */
@@ -431,21 +332,5 @@ export class ClusterController {
       entityRefs: entityRefsOf(set),
     };
     return unassessedView(ref, set, sources, this.#apps.revision);
-  }
-
-  /** Passes the current pods to the prober, and speeds up probes after a change. */
-  #observe(
-    app: AssessmentScheduler,
-    set: StatefulSetFacts,
-    pods: PodFacts[],
-  ): void {
-    const { ref, uid } = app;
-    this.prober.setTargets(ref, probeTargets(ref, set, pods));
-    // An app without an endpoint is never probed, so it needs no fingerprint.
-    if (!(set.app.candidate ?? set.app).endpoint) return;
-    const fingerprint = fingerprintOf(pods, this.#watcher.store);
-    const last = this.#fingerprints.get(uid);
-    this.#fingerprints.set(uid, fingerprint);
-    if (last !== undefined && last !== fingerprint) this.prober.speedUp(ref);
   }
 }

@@ -1,0 +1,161 @@
+import {
+  AppInputs,
+  assessWithClock,
+  completedSet,
+  countAdvice,
+  hasSingleCopy,
+  PodFacts,
+  StatefulSetFacts,
+} from '@stateful-apps/backstage-plugin-common';
+import { HistoryRecorder } from '../history/HistoryRecorder';
+import { Lineages } from '../history/Lineages';
+import { Clock } from '../lib/clock';
+import { CauseReader } from '../probe/CauseReader';
+import { MemberProber } from '../probe/MemberProber';
+import { probeTargets } from '../probe/probeTargets';
+import { UsageReader } from '../probe/UsageReader';
+import { ClusterWatcher } from '../watch/types';
+import { AppStore } from './AppStore';
+import { AssessmentScheduler } from './AssessmentScheduler';
+import { entityRefsOf } from './entityRefsOf';
+import { fingerprintOf } from './fingerprintOf';
+import { freshnessFor } from './freshnessFor';
+import { gatherInputs } from './gatherInputs';
+import { BackupLookup, InheritanceLookup, RepairLookup } from './sources';
+import { Observation, StatusPublisher } from './StatusPublisher';
+import { withoutProbeFix } from './withoutProbeFix';
+
+const LAGGING_MS = 15_000;
+
+/** Gathers the inputs of one cluster's apps, and keeps what each assessment passes to the next. */
+export class AppAssessor {
+  /** A fingerprint of each app's pods and nodes at its last assessment. */
+  readonly #fingerprints = new Map<string, string>();
+  readonly #clocks = new Map<
+    string,
+    Pick<AppInputs, 'outageClock' | 'replicationClock'>
+  >();
+
+  constructor(
+    private readonly sources: {
+      watcher: ClusterWatcher;
+      apps: AppStore;
+      history: HistoryRecorder;
+      lineages?: Lineages;
+      publisher: StatusPublisher;
+      prober: MemberProber;
+      usage: UsageReader;
+      causes?: CauseReader;
+      repairs: RepairLookup;
+      backups?: BackupLookup;
+      inheritance?: InheritanceLookup;
+      clock: Clock;
+    },
+  ) {}
+
+  forget(uid: string): void {
+    this.#fingerprints.delete(uid);
+    this.#clocks.delete(uid);
+  }
+
+  gather(
+    { ref, uid }: AssessmentScheduler,
+    set: StatefulSetFacts,
+    { ignoreReconnects = false } = {},
+  ): AppInputs {
+    const backups = this.sources.backups?.of(ref, set);
+    const inputs = gatherInputs(set, {
+      ref,
+      store: this.sources.watcher.store,
+      freshness: this.sources.watcher.freshness({
+        namespace: ref.namespace,
+        ignoreReconnects,
+      }),
+      clock: this.sources.clock,
+      probes: this.sources.prober.probes(ref),
+      probingOff: this.sources.prober.probingOff(ref),
+      apiServerSpeed: this.sources.prober.apiServerSpeed,
+      causes: this.sources.causes?.of(ref),
+      snapshots: this.sources.watcher.snapshots(set),
+      clientsAmong: pods => this.sources.prober.clientsAmong(pods),
+      usageOf: objects => this.sources.usage.usageOf(ref, objects),
+      usageUnknown: this.sources.usage.unknown(ref),
+      isUsagePending: this.sources.usage.isPending(ref),
+      memory: {
+        ...this.sources.history.of(uid),
+        lineage: this.sources.lineages?.of(ref),
+        ...this.#clocks.get(uid),
+        ...this.sources.repairs(ref),
+        ...(backups && { backups }),
+      },
+      previous: this.sources.publisher.previous(ref),
+      entityRefs: entityRefsOf(set),
+    });
+    return (
+      this.sources.inheritance?.complete(
+        inputs,
+        this.sources.watcher.store,
+        () => this.requeue(ref),
+      ) ?? inputs
+    );
+  }
+
+  assess(app: AssessmentScheduler, set: StatefulSetFacts): Observation {
+    const inputs = this.gather(app, set, { ignoreReconnects: true });
+    // Repairs rely on the history, so it records only what open watches show.
+    const freshness = freshnessFor(
+      this.sources.watcher.freshness({ namespace: app.ref.namespace }),
+      { set, pods: inputs.pods, claims: inputs.claims },
+    );
+    this.#observe(app, set, inputs.pods);
+    this.sources.usage.track(app.ref, inputs);
+    const observed = {
+      ...withoutProbeFix(inputs),
+      ...this.sources.history.observe({ ...inputs, freshness }),
+    };
+    observed.lineage = this.sources.lineages?.observe(observed);
+    const { revision } = this.sources.apps;
+    const { view, replicas, outageClock, replicationClock } = assessWithClock(
+      observed,
+      revision,
+    );
+    if (outageClock || replicationClock)
+      this.#clocks.set(app.uid, { outageClock, replicationClock });
+    // A replica that is stuck behind an idle primary causes no event.
+    if (view.identities.some(it => it.appRole?.lagBytes))
+      app.scheduleWithOthers(LAGGING_MS);
+    this.sources.causes?.observe(inputs, view);
+    return {
+      inputs,
+      replicas,
+      // Backups go by the kind in the record, so it has to be the observed one.
+      set:
+        view.kind === set.app.kind ? set : completedSet(this.gather(app, set)),
+
+      view: {
+        ...view,
+        ...(inputs.probingOff && { probingOff: inputs.probingOff }),
+        advice: countAdvice({ ...inputs, history: observed.history }),
+        ...(hasSingleCopy(inputs) && { hasSingleCopy: true }),
+        ...(inputs.backups?.status && { backup: inputs.backups.status }),
+      },
+    };
+  }
+
+  /** Passes the current pods to the prober, and speeds up probes after a change. */
+  #observe(
+    app: AssessmentScheduler,
+    set: StatefulSetFacts,
+    pods: PodFacts[],
+  ): void {
+    const { ref, uid } = app;
+    this.sources.prober.setTargets(ref, probeTargets(ref, set, pods));
+    // An app without an endpoint is never probed, so it needs no fingerprint.
+    if (!(set.app.candidate ?? set.app).endpoint) return;
+    const fingerprint = fingerprintOf(pods, this.sources.watcher.store);
+    const last = this.#fingerprints.get(uid);
+    this.#fingerprints.set(uid, fingerprint);
+    if (last !== undefined && last !== fingerprint)
+      this.sources.prober.speedUp(ref);
+  }
+}
