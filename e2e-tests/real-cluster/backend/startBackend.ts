@@ -144,7 +144,7 @@ export async function startBackend(
   stops.push(stop);
   const api = new Api(`http://127.0.0.1:${port}`, token);
   try {
-    await eventually(120_000, async () => {
+    await eventually(300_000, async () => {
       if (child.exitCode !== null) {
         throw new Final(
           new Error(`The backend ended with code ${child.exitCode}.`),

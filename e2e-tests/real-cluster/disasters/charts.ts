@@ -1,6 +1,5 @@
 import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
-import { appPath } from '../backend/appPath';
 import { eventually } from '../settle';
 import { OwnedApp } from './OwnedApp';
 
@@ -24,10 +23,13 @@ const DELETING = {
     whenScaled: 'Delete',
   },
 };
-const RESTORE = { repair: 'restore-volumes', snapshot: 'first' } as const;
+export const RESTORE = {
+  repair: 'restore-volumes',
+  snapshot: 'first',
+} as const;
 const SERVE = 'exec httpd -f -p 8080';
 
-function chart(
+export function chart(
   spec: object,
   container: object = {},
   pod: object = {},
@@ -91,10 +93,10 @@ async function inEachPod(app: OwnedApp, script: string): Promise<void> {
 }
 const write = (app: OwnedApp, text: string) =>
   inEachPod(app, `echo ${text} $HOSTNAME >/data/file; sync -f /data`);
-const assertHas = (app: OwnedApp, text: string) =>
+export const assertHas = (app: OwnedApp, text: string) =>
   inEachPod(app, `grep -x "${text} $HOSTNAME" /data/file`);
 
-function saved(app: OwnedApp, objects: object[]): Promise<void> {
+export function saved(app: OwnedApp, objects: object[]): Promise<void> {
   return app.step('a snapshot is taken', async () => {
     await app.apply(objects);
     await write(app, 'saved');
@@ -339,64 +341,5 @@ export async function namedClaim(app: OwnedApp): Promise<void> {
   await check('it is restored after its deletion', 'saved', async () => {
     await app.kubectl('delete', 'pvc/files', 'pod/db-0');
     await app.operate(await app.recommended('VolumeLost'));
-  });
-}
-
-/** An app at zero that lacks one PVC is restored, and the run is disturbed in each step. */
-function disturbed(
-  app: OwnedApp,
-  name: string,
-  disturb: () => Promise<string | void>,
-): Promise<void> {
-  return app.step(name, async () => {
-    await app.apply(chart({ replicas: 0 }));
-    await app.kubectl('delete', 'pvc/data-db-1');
-    const result = await disturb();
-    await app.assertNoTrace();
-    await app.apply(chart({ replicas: 2 }));
-    await assertHas(app, 'saved');
-    return result;
-  });
-}
-
-export async function cancelled(app: OwnedApp): Promise<void> {
-  await saved(app, chart({ replicas: 2 }));
-  await disturbed(
-    app,
-    'a cancellation in each step leaves no trace',
-    async () => {
-      for (const [step, state] of [
-        'stopped',
-        'stopped',
-        'done',
-        'done',
-      ].entries()) {
-        const id = await app.start(RESTORE);
-        await app.reached(id, step);
-        await app.backend.api.post(
-          `${appPath(app.ref)}/repairs/${id}/cancel`,
-          {},
-        );
-        const run = await app.reached(id);
-        assert.equal(run.state, state, run.why);
-        await app.assertNoTrace();
-      }
-    },
-  );
-}
-
-export async function killed(app: OwnedApp): Promise<void> {
-  await saved(app, chart({ replicas: 2 }));
-  await disturbed(app, 'the backend is killed in each step', async () => {
-    const id = await app.start(RESTORE);
-    const open = [];
-    for (const step of [0, 1, 2, 3]) {
-      const { steps } = await app.reached(id, step);
-      await app.backend.crash();
-      open.push(steps.findIndex(it => !it.outcome) + 1);
-    }
-    const { state, why } = await app.reached(id);
-    assert.equal(state, 'done', why);
-    return `killed in steps ${open.join(', ')}`;
   });
 }

@@ -5,13 +5,12 @@ import { CLUSTER } from '../backend/settings';
 import { manifest, readRbac } from '../cluster/manifest';
 import { Run } from '../Run';
 import {
-  cancelled,
   keptApart,
-  killed,
   namedClaim,
   orderedQuorum,
   scheduledQuorum,
 } from './charts';
+import { cancelled, killed } from './interruptions';
 import { OwnedApp, OwnersBackend } from './OwnedApp';
 import { nodeLost, rowsRestored } from './postgres';
 
