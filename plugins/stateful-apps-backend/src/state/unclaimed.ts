@@ -64,6 +64,8 @@ export function findUnclaimed(
       claim,
     );
   for (const snapshot of store.all('volumesnapshots')) {
+    // A snapshot that failed is no copy of the data.
+    if (snapshot.error && !snapshot.isReady) continue;
     const { claim: name = '', namespace, revision } = snapshot;
     // A revision is named after its StatefulSet. A PVC that is gone has no labels to go by.
     groupOf(

@@ -69,7 +69,7 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
     identities: summary.identities,
     canLose: loss,
     storage: survivalText(summary.storage, t),
-    storageTone: summary.hasSingleCopy ? 'warn' : 'plain',
+    storageTone: isDataAtRisk(summary) ? 'warn' : 'plain',
     usage:
       usedPercent === undefined ? t('fleet.notChanged') : `${usedPercent}%`,
     usageTone: (usedPercent ?? 0) >= 100 * NEARLY_FULL ? 'warn' : 'plain',
