@@ -163,9 +163,7 @@ export const volumeLost: AdviceCheck = {
               set.replicas === 0 ? ' before you scale up' : ''
             }.`
           : 'No snapshot can bring it back here. Restore the data from your own backup.'
-      } If you do not need that data, or the app has copied it back, ${
-        snapshot ? 'delete its snapshots or ' : ''
-      }list VolumeLost in the annotation ${ANNOTATION_DISMISSED_RECOMMENDATIONS}.`,
+      } If you do not need that data, or the app has copied it back, list VolumeLost in the annotation ${ANNOTATION_DISMISSED_RECOMMENDATIONS}.`,
       where: "In the app's volumes. Its manifest does not change.",
       evidence: losses
         .slice(0, SHOWN)

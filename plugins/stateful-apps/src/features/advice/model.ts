@@ -6,7 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { Tone } from '../../model/appearance';
 import { evidenceRows } from '../../model/Fact';
-import { commandBlock, visibleText } from '../../model/text';
+import { commandBlock, visibleSentence, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 
 /**
@@ -70,7 +70,7 @@ export function adviceModel(
     key: item.reason,
     tone: TONES[item.severity],
     word: t(`advice.severity.${item.severity}`),
-    sentence: visibleText(item.sentence),
+    sentence: visibleSentence(item.sentence),
     risk: visibleText(item.risk),
     remedy: visibleText(item.remedy),
     where: visibleText(item.where),

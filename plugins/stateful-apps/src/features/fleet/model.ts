@@ -2,6 +2,7 @@ import {
   ANNOTATION_STATEFULSET,
   AppSummary,
   BackupStatus,
+  isDataAtRisk,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
 import { stateAppearance, survivalText, Tone } from '../../model/appearance';
