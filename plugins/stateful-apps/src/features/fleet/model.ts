@@ -2,6 +2,7 @@ import {
   ANNOTATION_STATEFULSET,
   AppSummary,
   BackupStatus,
+  isDataAtRisk,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
 import { stateAppearance, survivalText, Tone } from '../../model/appearance';
@@ -69,7 +70,7 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
     identities: summary.identities,
     canLose: loss,
     storage: survivalText(summary.storage, t),
-    storageTone: summary.hasSingleCopy ? 'warn' : 'plain',
+    storageTone: isDataAtRisk(summary) ? 'warn' : 'plain',
     usage:
       usedPercent === undefined ? t('fleet.notChanged') : `${usedPercent}%`,
     usageTone: (usedPercent ?? 0) >= 100 * NEARLY_FULL ? 'warn' : 'plain',
