@@ -29,7 +29,8 @@ describe('an idle Consul whose Raft peers have just changed', () => {
     await stage.pass(5_000);
     await stage.verdict('Healthy');
     const { text } = await stage.ask('consul-0', '/v1/snapshot');
-    expect(text).toContain('wait until the configuration entry');
+    if (!text.includes('wait until the configuration entry'))
+      throw new Error('Consul did not refuse the snapshot.');
   });
   afterEach(() => stage.stop());
 

@@ -101,10 +101,9 @@ describe.each(['quorum', 'restore', ...Object.keys(OPERATIONS)])(
       'snapshot.download',
     ])('without %s', async denied => {
       const repairs = service(name => name.endsWith(denied));
+      const namesIt = expect.stringContaining(denied);
       const expected = base =>
-        [base, ...(FURTHER[repair] ?? [])].includes(denied)
-          ? expect.stringContaining(denied)
-          : '';
+        [base, ...(FURTHER[repair] ?? [])].includes(denied) ? namesIt : '';
       expect(await refusal(repairs.plan(ref, request, call))).toEqual(
         expected('app.read'),
       );

@@ -49,6 +49,7 @@ export class AppAssessor {
       repairs: RepairLookup;
       backups?: BackupLookup;
       inheritance?: InheritanceLookup;
+      requeue(ref: AssessmentScheduler['ref']): void;
       clock: Clock;
     },
   ) {}
@@ -95,7 +96,7 @@ export class AppAssessor {
       this.sources.inheritance?.complete(
         inputs,
         this.sources.watcher.store,
-        () => this.requeue(ref),
+        () => this.sources.requeue(ref),
       ) ?? inputs
     );
   }

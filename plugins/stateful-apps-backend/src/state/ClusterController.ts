@@ -70,6 +70,7 @@ export class ClusterController {
   readonly #tracked = new Map<string, AssessmentScheduler>();
   readonly #trackedByName = new Map<string, AssessmentScheduler>();
   readonly #assessor: AppAssessor;
+  readonly #inheritance?: InheritanceLookup;
   /** Apps whose last assessment failed, so that each failure is logged once. */
   readonly #failing = new Set<string>();
 
@@ -112,7 +113,9 @@ export class ClusterController {
       prober: this.prober,
       usage: this.#usage,
       causes: this.#causes,
+      requeue: ref => this.requeue(ref),
     });
+    this.#inheritance = options.inheritance;
     this.#clock = options.clock;
     this.#queue = options.queue;
     this.#logger = options.logger;

@@ -39,7 +39,8 @@ export function describeResult(run: RepairRun): string {
       );
       // A snapshot can start without its plan being shown, so the result repeats the plan's caveats.
       return [
-        `${length === 1 ? '1 snapshot is' : `${length} snapshots are`} ready.`,
+        `${length === 1 ? '1 snapshot is' : `${length} snapshots are`} taken.`,
+        'Writes can resume. A restore is possible once the state is Ready.',
         ...(plan.notes ?? []),
       ].join(' ');
     }

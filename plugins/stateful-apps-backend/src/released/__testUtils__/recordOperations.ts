@@ -196,6 +196,7 @@ it('records the operations that f9bda465 added', async () => {
   store = stage.world.store;
   await stage.backends[0].stop();
   const snapshotRuns = await runSnapshotOperations();
+  expect(snapshotRuns).not.toEqual([]);
   await stage.addBackend();
   await stage.verdict('Healthy');
 

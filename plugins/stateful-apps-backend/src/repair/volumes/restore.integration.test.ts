@@ -112,11 +112,12 @@ describe.each([
   ],
 ])('with a PVC that is %s', (_, damage, restored) => {
   it('restores every volume, also if the backend dies on the way', async () => {
+    const hasEnded = () => rig.hasEnded(id);
     for (let call = 10, hasDied = true; hasDied; call += 17) {
       await approve(damage);
       const life = new KillableProcess(call);
       const backend = rig.start({ life, decide: nextMove });
-      await rig.until(async () => life.isOver || (await rig.hasEnded(id)));
+      await rig.until(async () => life.isOver || (await hasEnded()));
       hasDied = life.isOver;
       if (!hasDied) await rig.stop(backend);
       expect((await finish()).why).toMatch(/^Restored PVC/);

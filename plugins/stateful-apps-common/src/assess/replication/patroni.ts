@@ -79,7 +79,7 @@ function readMember(
     (nodes.get(pod.nodeName ?? '')?.ready ?? 'True') !== 'True'
   )
     return { slot, standing: 'down', forMs: 0 };
-  const { role, state, position } = pod.patroni ?? {};
+  const { state, position } = pod.patroni ?? {};
   // A restarted container inherits the annotation of its predecessor, until it reports.
   const { movedAt = 0 } = inputs.replicationClock?.members[pod.uid] ?? {};
   const hasReported =

@@ -81,9 +81,11 @@ describe('EntityStateful', () => {
     await board();
     await openTab('Config');
     const settings = screen.getByRole('table', { name: 'Settings' });
-    within(settings).getByRole('row', {
-      name: 'data-dir /consul/data arguments',
-    });
+    expect(
+      within(settings).getByRole('row', {
+        name: 'data-dir /consul/data arguments',
+      }),
+    ).toBeInTheDocument();
     await expectNoViolations(container);
   });
 
