@@ -87,7 +87,7 @@ const inputSchema = z
       .max(32)
       .optional()
       .describe(
-        "The codes of the plan's risks that the template accepts, such as FieldManaged. It cannot accept a loss of data or of a majority",
+        "The codes of the plan's risks that the template accepts, such as FieldManaged. It cannot accept a loss of data, the loss of a majority, or an outage that a PDB forbids",
       ),
     ...reasonShape,
   })

@@ -107,7 +107,7 @@ function requireAcceptedRisks(
   const open = loss ?? due.find(({ code }) => !accepted?.includes(code));
   if (!open) return;
   const fix = loss
-    ? 'A template cannot accept a loss of data or of a majority. Review'
+    ? 'A template cannot accept a loss of data, the loss of a majority, or an outage that a PDB forbids. Review'
     : `List ${risks
         .map(it => it.code)
         .join(', ')} in acceptsRisks of stateful-apps:operation, or review`;

@@ -73,6 +73,7 @@ export class RepairHarness {
     options: {
       life?: KillableProcess;
       decide?: RepairDependencies['decide'];
+      createdApps?: RepairDependencies['createdApps'];
       isSeen?: () => boolean;
       probeInFull?: () => Promise<void>;
     } = {},

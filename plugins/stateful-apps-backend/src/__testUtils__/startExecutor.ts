@@ -29,6 +29,7 @@ export function startExecutor(options: {
   logger?: LoggerService;
   auditor?: AuditorService;
   decide?: RepairDependencies['decide'];
+  createdApps?: RepairDependencies['createdApps'];
 }) {
   const { knex, clock, inputs, isSeen = () => true } = options;
   const { life = new KillableProcess() } = options;
@@ -55,6 +56,7 @@ export function startExecutor(options: {
     clock,
     logger,
     decide: options.decide ?? inOrder,
+    createdApps: options.createdApps,
   });
   executor.start();
   return { executor, life, told, audited, logger };

@@ -5,7 +5,7 @@ describe('reading logs with a restricted service token', () => {
   const getLogs = (permissionNames: string[]) =>
     new AuthorizedStatefulAppsService({
       inner: { getLogs: async () => 'the logs' },
-      authorizer: { require: async () => {} },
+      authorizer: { refusalOf: async () => undefined },
       auth: mockServices.auth(),
       isPolicyAsked: true,
     } as any).getLogs(

@@ -60,7 +60,10 @@ describe('changing an existing Consul cluster', () => {
       crypto: webcrypto as Crypto,
       clock: { now: () => Date.parse('2026-11-22T09:00:00Z') },
       store: {
-        get: () => ({ view: makeView({ state }) } as AppRecord),
+        get: () => {
+          const view = makeView({ state });
+          return { view, assessed: view } as AppRecord;
+        },
       },
       catalog: catalogServiceMock(),
       auth: mockServices.auth(),

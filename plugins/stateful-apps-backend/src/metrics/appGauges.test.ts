@@ -12,7 +12,7 @@ function toleranceOf(state, leader?: string, app: object = { kind: 'consul' }) {
   };
   const gauges = appGauges({
     fleet: { clusters: () => new Map([[view.ref.cluster, { watcher }]]) },
-    store: { records: () => [{ view }] },
+    store: { records: () => [{ view, assessed: view }] },
     clock: { now: () => Date.parse(NOW) },
   } as any);
   return gauges.find(it => it.name.endsWith('tolerance'))!.read()[0]?.[0];

@@ -1,7 +1,9 @@
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { webcrypto, X509Certificate } from 'node:crypto';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { pinOf, RESCUE_POD } from '../../__testUtils__/repairPlans';
 import { buildSnapshot, keyRecord } from '../../__testUtils__/snapshots';
+import { createAuthority } from '../../create/certificates/authority';
 
 jest.setTimeout(60_000);
 
@@ -15,12 +17,10 @@ beforeAll(async () => {
   rig = await RepairHarness.open(inputs);
 });
 beforeEach(() => {
-  rig
-    .reset()
-    .objects.set(SET, {
-      metadata: { uid: 'set', generation: 2 },
-      spec: { template: { spec: { containers: [{ name: 'consul' }] } } },
-    });
+  rig.reset().objects.set(SET, {
+    metadata: { uid: 'set', generation: 2 },
+    spec: { template: { spec: { containers: [{ name: 'consul' }] } } },
+  });
 });
 afterAll(() => rig.close());
 
@@ -93,3 +93,45 @@ it.each([
   expect((await beforeStopping(action)).why).toContain(why);
   expect(rig.gateway.changes).toEqual([]);
 });
+
+it.each([
+  [
+    'still serves a certificate',
+    'failed',
+    { expiresAt: '2020-01-01T00:00:00Z' },
+  ],
+  [
+    'its certificate cannot be read',
+    'unfinished',
+    { error: 'Connection refused.' },
+  ],
+])(
+  'reloads the other servers, and reports of one: %s',
+  async (why, outcome, served) => {
+    const { certificate } = await createAuthority({
+      commonName: name,
+      namespace,
+      crypto: webcrypto,
+      now: rig.clock.now(),
+    });
+    const expiresAt = new X509Certificate(certificate).validTo;
+    const reloaded = new Set();
+    rig.gateway.answer = (command, pod) => {
+      if (command === 'reload-certificate') reloaded.add(pod);
+      return { exitCode: 0, stdout: '', stderr: '' };
+    };
+    const id = await rig.approve([{ type: 'reload-certificate' }]);
+    const backend = rig.start({
+      createdApps: {
+        storedCertificate: async () => certificate,
+        servedCertificate: async ({ pod }) =>
+          pod === server.pod ? served : { expiresAt },
+      },
+    });
+    const run = await rig.ended(id);
+    await rig.stop(backend);
+    expect(run.steps[0].outcome).toBe(outcome);
+    expect(JSON.stringify(run.steps[0].notes)).toContain(why);
+    expect(reloaded.size).toBe(3);
+  },
+);
