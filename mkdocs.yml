@@ -82,5 +82,6 @@ nav:
       - adr/0045-settings-are-read-from-the-app.md
       - adr/0046-steady-servers-get-short-probes.md
       - adr/0047-the-status-includes-the-run.md
+      - adr/0048-volume-restores-are-planned-from-snapshots.md
 plugins:
   - techdocs-core
