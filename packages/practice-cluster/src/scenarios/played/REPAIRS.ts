@@ -14,7 +14,8 @@ export const REPAIRS: readonly Scenario[] = [
     ],
     tells: [tell('QuorumLost', 10), tell('Healthy')],
     // The plan forms an empty cluster and restores the data into it.
-    may: ['AllLost', 'RecreatedEmpty'],
+    // Clients stay blocked until the operator has run its last command.
+    may: ['AllLost', 'RecreatedEmpty', 'OperationUnfinished'],
   },
   {
     name: 'two-lost-emptydir-repaired',
