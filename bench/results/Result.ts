@@ -30,9 +30,10 @@ export function ratioOf({ baseline, plugin }: Result): number | undefined {
 export function judge(result: Result): 'yes' | 'nearly' | 'no' | undefined {
   const { goal, plugin } = result;
   if (!goal) return undefined;
+  if ('atMost' in goal && plugin <= goal.atMost) return 'yes';
   const reached =
     'atMost' in goal
-      ? goal.atMost / Math.max(0, plugin)
+      ? goal.atMost / plugin
       : (ratioOf(result) ?? 0) / goal.ratioAtLeast;
   if (reached >= 1) return 'yes';
   return reached >= TOLERANCE ? 'nearly' : 'no';
