@@ -217,7 +217,7 @@ export class DefaultRepairService implements RepairService {
     );
   }
 
-  /** Assesses the app anew, because the stored status can predate the end of the run. */
+  /** Assesses the app again, because the stored status can predate the end of the run. */
   async #withNext(run: RepairRun): Promise<RepairRun> {
     if (run.state === 'running' || run.state === 'done') return run;
     const activity = selectRuns(await this.#journal.list(run.ref));

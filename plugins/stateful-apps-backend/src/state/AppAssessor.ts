@@ -1,5 +1,6 @@
 import {
   AppInputs,
+  AppRef,
   assessWithClock,
   completedSet,
   countAdvice,
@@ -49,7 +50,7 @@ export class AppAssessor {
       repairs: RepairLookup;
       backups?: BackupLookup;
       inheritance?: InheritanceLookup;
-      requeue(ref: AssessmentScheduler['ref']): void;
+      requeue(ref: AppRef): void;
       clock: Clock;
     },
   ) {}

@@ -79,7 +79,7 @@ export function replicaFix(
       patronictl(context, primary.slot, 'list'),
     );
   return operatorStep(
-    `Check that ${primary.slot.name} has the data that you need. Then run patronictl reinit, which deletes the data of ${slot.name} and copies it anew.`,
+    `Check that ${primary.slot.name} has the data that you need. Then run patronictl reinit, which deletes the data of ${slot.name} and copies it again.`,
     patronictl(
       context,
       primary.slot,

@@ -307,7 +307,7 @@ export function explainsReplica(
   if (reason === 'ClaimTerminating' || reason === 'ClaimLost')
     return swapped.has(ordinal);
   if (!RETURNING.includes(mode)) return reasons.has(mode);
-  // A recreated StatefulSet adopts its pods, and their servers are queried anew.
+  // A recreated StatefulSet adopts its pods, and their servers are queried again.
   const isAdopted =
     reasons.has('Deleting') &&
     (reason === 'PreviousOwner' || mode === 'StillLoading');

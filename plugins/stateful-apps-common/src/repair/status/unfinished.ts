@@ -21,7 +21,7 @@ function finishing({ request }: RepairRun): RepairRequest {
     : { repair: 'restart' };
 }
 
-/** A request to run again. Each restore decides anew whether to skip its safety backup. */
+/** A request to run again. Each restore decides for itself whether to skip its safety backup. */
 export function repeatOf(request: RepairRequest): RepairRequest {
   if (request.repair !== 'restore') return request;
   const { safetyBackup: _skipped, ...repeated } = request;
