@@ -71,8 +71,8 @@ spec:
         preset:
           title: Preset
           description: >-
-            Recommended: servers start in parallel, the readiness probe needs no
-            leader, and autopilot enforces min_quorum. Course: small and
+            Recommended: servers start in parallel, each is ready once it is a
+            voter, and autopilot enforces min_quorum. Course: small and
             unprotected, for training; servers start one at a time, without a
             probe. To match the course exactly, also choose no volume and disable
             gossip encryption.

@@ -1,3 +1,8 @@
+import {
+  courseProtected,
+  evicted,
+  restartedTogether,
+} from '../nodes/evictions';
 import { Run } from '../Run';
 import { ChangedApp } from './ChangedApp';
 import { failedAndRolledBack, lostAndRecovered } from './interrupted';
@@ -28,8 +33,10 @@ const SECOND = [
   'scale',
 ] as const;
 
+type Stories = Record<string, (app: ChangedApp) => Promise<void>>;
+
 /** The longest first. */
-const STORIES: Record<string, (app: ChangedApp) => Promise<void>> = {
+const STORIES: Stories = {
   'consul-a': app => changedInTurn(app, 'consul', [...FIRST]),
   'consul-b': app => changedInTurn(app, 'consul', [...SECOND]),
   resized,
@@ -52,10 +59,40 @@ const STORIES: Record<string, (app: ChangedApp) => Promise<void>> = {
 /** More Consul clusters than this starve each other on two cores. */
 const AT_ONCE = 5;
 
-/** Changes, upgrades and reruns apps. `CHANGE_STORIES` selects some stories, separated by commas. */
-export async function appsChanged(run: Run): Promise<void> {
-  const stories =
-    process.env.CHANGE_STORIES?.split(',') ?? Object.keys(STORIES);
+const EVICTIONS: Stories = {
+  'no-leave': app => evicted(app, { leave: { enabled: false } }),
+  leave: app => evicted(app, {}),
+  secured: app =>
+    restartedTogether(app, {
+      tls: true,
+      acls: true,
+      leave: { enabled: false },
+    }),
+  ordered: app =>
+    restartedTogether(app, {
+      podManagementPolicy: 'OrderedReady',
+      leave: { enabled: false },
+    }),
+  patched: courseProtected,
+};
+
+/** Changes, upgrades and reruns apps. */
+export function appsChanged(run: Run): Promise<void> {
+  return playStories(run, 'changes', STORIES);
+}
+
+/** Evicts Consul servers as a node upgrade does. */
+export function serversEvicted(run: Run): Promise<void> {
+  return playStories(run, 'evictions', EVICTIONS);
+}
+
+/** `CHANGE_STORIES` selects some stories, separated by commas. */
+async function playStories(
+  run: Run,
+  name: string,
+  all: Stories,
+): Promise<void> {
+  const stories = process.env.CHANGE_STORIES?.split(',') ?? Object.keys(all);
   const namespaces = stories.map(story => `${run.prefix}-${story}`);
   for (const namespace of namespaces) {
     await run.kubectl.run(['create', 'namespace', namespace]);
@@ -69,7 +106,7 @@ export async function appsChanged(run: Run): Promise<void> {
       await allow(namespace);
   }
   const { api, stop } = await run.startBackend({
-    name: 'changes',
+    name,
     namespaces,
     backedUp: namespaces,
     repaired: namespaces,
@@ -78,7 +115,7 @@ export async function appsChanged(run: Run): Promise<void> {
   const work = async () => {
     for (let story = stories.shift(); story; story = stories.shift()) {
       const app = new ChangedApp({ ...run, api }, story);
-      await STORIES[story](app);
+      await all[story](app);
       await app.kubectl(
         'delete',
         'namespace',

@@ -1,4 +1,4 @@
-import { appsChanged } from '../change/appsChanged';
+import { appsChanged, serversEvicted } from '../change/appsChanged';
 import { disastersSurvived } from '../disasters/disastersSurvived';
 import { APPS, AppUnderTest, CONSUL_OF_FIVE } from '../AppUnderTest';
 import { plainRestored, securedRestored } from '../backups/backupsRestored';
@@ -137,6 +137,13 @@ const CHANGES: PlannedStage = {
   when: 'alone',
   apps: [],
   steps: [appsChanged],
+};
+
+const EVICTIONS: PlannedStage = {
+  name: 'evictions',
+  when: 'alone',
+  apps: [],
+  steps: [serversEvicted],
 };
 
 const DISASTERS: PlannedStage = {
@@ -283,6 +290,7 @@ export function planStages(
   const onRequest = [
     DISASTERS,
     CHANGES,
+    EVICTIONS,
     BACKUPS,
     RESTRICTED,
     REBUILDS,
@@ -290,7 +298,7 @@ export function planStages(
     KUBELET_RESTARTED,
   ].filter(({ name }) => named.includes(name));
   return extent === 'full'
-    ? [...FIRST, ...FULL, ...scenarios]
+    ? [...FIRST, ...FULL, ...scenarios, CHANGES, EVICTIONS, DISASTERS]
     : [...FIRST, ...SMOKE_TOGETHER, ...scenarios, ...SMOKE_ALONE, ...onRequest];
 }
 

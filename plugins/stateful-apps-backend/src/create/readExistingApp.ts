@@ -30,9 +30,20 @@ export async function readExistingApp(
   const set = (await read('statefulsets', ref.name)) as
     | ExistingApp['set']
     | undefined;
-  if (set?.metadata.labels?.[LABEL_NAME] !== 'nginx') return set && { set };
+  if (!set) return undefined;
+  if (set.metadata.labels?.[LABEL_NAME] !== 'nginx') {
+    const service = (await read('services', ref.name)) as
+      | { spec?: { publishNotReadyAddresses?: boolean } }
+      | undefined;
+    return {
+      set,
+      publishNotReadyAddresses:
+        service && Boolean(service.spec?.publishNotReadyAddresses),
+    };
+  }
   const pages = (await read('configmaps', `${ref.name}-html`)) as
     | { data?: Record<string, string> }
     | undefined;
-  return { set, pages: pages?.data };
+  const hasBudget = Boolean(await read('poddisruptionbudgets', ref.name));
+  return { set, pages: pages?.data, hasBudget };
 }

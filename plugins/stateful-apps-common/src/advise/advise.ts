@@ -52,6 +52,7 @@ import {
 import { joinsOtherNamespace } from './consul/joinsOtherNamespace';
 import { doesNotLeave, leaveCannotWork, leaveCutShort } from './consul/leave';
 import { noBackup } from './consul/noBackup';
+import { readyBeforeVoting } from './consul/readyBeforeVoting';
 import { rollingRestartCommands } from './consul/rollingRestart';
 import {
   evenServers,
@@ -121,6 +122,7 @@ export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   noDisruptionBudget,
   disruptionBudgetBlocks,
   noReadinessProbe,
+  readyBeforeVoting,
   retentionDeletesData,
   minQuorumZero,
   noBackup,

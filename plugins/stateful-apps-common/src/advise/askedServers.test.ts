@@ -37,6 +37,8 @@ describe('servers that report their configuration', () => {
   ])('leave no check of %s skipped: %j', (manifest, config, expected) => {
     const { items, notChecked } = advise(askedInputs(manifest, config));
     expect(notChecked).toEqual([]);
-    expect(items.map(({ reason }) => reason).sort()).toEqual(expected.sort());
+    expect(items.map(({ reason }) => reason).sort()).toEqual(
+      [...expected, 'ReadyBeforeVoting'].sort(),
+    );
   });
 });

@@ -1,10 +1,11 @@
 import type {
+  Affinity,
   PersistentVolumeClaim,
   Service,
   ServicePort,
   Volume,
 } from 'kubernetes-types/core/v1';
-import { AppOptions, PersistenceOptions } from '../model';
+import { AppOptions, ConsulOptions, PersistenceOptions } from '../model';
 import { BuildContext } from './buildContext';
 import { KubernetesObject, SecretNeed, SecretObject } from './manifests';
 
@@ -125,4 +126,40 @@ export function buildPullSecrets({ imagePullSecrets = [] }: AppOptions): {
   return names.length > 0
     ? { imagePullSecrets: names.map(name => ({ name })) }
     : {};
+}
+
+/** Keeps an app's pods apart. @internal */
+export function buildAffinity(
+  { selector }: BuildContext,
+  { type, topologyKey }: ConsulOptions['antiAffinity'],
+): Affinity | undefined {
+  const term = { labelSelector: { matchLabels: selector }, topologyKey };
+  switch (type) {
+    case 'required':
+      return {
+        podAntiAffinity: {
+          requiredDuringSchedulingIgnoredDuringExecution: [term],
+        },
+      };
+    case 'preferred':
+      return {
+        podAntiAffinity: {
+          preferredDuringSchedulingIgnoredDuringExecution: [
+            { weight: 100, podAffinityTerm: term },
+          ],
+        },
+      };
+    default:
+      return undefined;
+  }
+}
+
+/** Lets a drain evict one pod at a time. @internal */
+export function buildBudget(context: BuildContext): KubernetesObject {
+  return {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: context.meta(context.name),
+    spec: { maxUnavailable: 1, selector: { matchLabels: context.selector } },
+  };
 }

@@ -2,6 +2,7 @@ import { leaveFailureReasons } from '../assess/consul/leave';
 import { AssessContext } from '../assess/context';
 import { dataSurvival, dataVolumesOf } from '../assess/dataSurvival';
 import { IdentityView, StatefulSetFacts } from '../model';
+import { TYPICAL_DURATIONS } from './typicalDurations';
 import { joinNames } from './wording';
 
 /** A boolean that may be unknown. @internal */
@@ -117,4 +118,23 @@ export function leavesGracefully(set: StatefulSetFacts): Tristate {
   const needsAddress =
     endpoint?.scheme === 'https' && preStop.httpsAddress !== 'yes';
   return needsToken || needsAddress ? 'unknown' : 'yes';
+}
+
+/** The time after which a replaced Consul server is usually a voter again. @internal */
+export function secondsToVote(set: StatefulSetFacts): number {
+  const { vote, rejoin } = TYPICAL_DURATIONS;
+  return (leavesGracefully(set) === 'yes' ? vote : rejoin)[1] + 10;
+}
+
+/** Whether a new pod is ready only once it has recovered. Nothing else makes a PodDisruptionBudget hold. @internal */
+export function isReadyWhenRecovered(set: StatefulSetFacts): boolean {
+  const { consul, provider } = set.app;
+  if (!consul)
+    return Boolean(
+      provider?.hasReadinessProbe ?? set.workload?.hasReadinessCheck,
+    );
+  return (
+    consul.waitsForVote !== undefined ||
+    (consul.readyDelaySeconds ?? 0) >= secondsToVote(set)
+  );
 }

@@ -38,6 +38,7 @@ export const ADVICE_REASONS = [
   'NoDisruptionBudget',
   'DisruptionBudgetBlocks',
   'NoReadinessProbe',
+  'ReadyBeforeVoting',
   'RetentionDeletesData',
   'MinQuorumZero',
   'NoBackup',

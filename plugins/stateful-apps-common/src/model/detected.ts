@@ -211,6 +211,13 @@ export interface ConsulTraits {
   }>;
   /** The readiness probe's command or request, if it fails without a leader. */
   readyBy?: string;
+  /**
+   * Set if a probe keeps a new server unready until it is a voter. With
+   * `unless-forming`, the first servers of a leaderless cluster pass too.
+   */
+  waitsForVote?: 'always' | 'unless-forming';
+  /** The longest initial delay of the startup and readiness probes. */
+  readyDelaySeconds?: number;
   /** The container that runs `consul snapshot agent`. */
   snapshotAgent?: string;
 }

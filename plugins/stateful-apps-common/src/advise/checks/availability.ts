@@ -202,7 +202,7 @@ export const notKeptApart: AdviceCheck = {
     const areApart =
       context.slots.every(({ pod }) => pod?.nodeName) &&
       sharedNodes(context.slots).length === 0;
-    if (rule && areApart && isOpaque(set)) return undefined;
+    if (rule && areApart && (isOpaque(set) || kind === 'web')) return undefined;
     const obstacle = whyNotSeparable(subject);
     const why = rule?.required
       ? 'fewer topology domains than pods'

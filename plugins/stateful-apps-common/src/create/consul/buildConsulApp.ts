@@ -1,6 +1,6 @@
 import { ConsulOptions, CreateAppRequest } from '../../model';
 import { BuildContext, buildContext } from '../buildContext';
-import { buildServices } from '../buildObjects';
+import { buildBudget, buildServices } from '../buildObjects';
 import { AppManifests, KubernetesObject } from '../manifests';
 import { servicePorts } from './layout';
 import { consulSecrets } from './secrets';
@@ -43,12 +43,7 @@ export function buildConsulApp(
 ): AppManifests {
   const { options } = request;
   const context = buildContext(request, 'consul');
-  const budget: KubernetesObject = {
-    apiVersion: 'policy/v1',
-    kind: 'PodDisruptionBudget',
-    metadata: context.meta(context.name),
-    spec: { maxUnavailable: 1, selector: { matchLabels: context.selector } },
-  };
+
   return {
     secrets: consulSecrets(context, options),
     objects: [
@@ -59,7 +54,7 @@ export function buildConsulApp(
         options.publishNotReadyAddresses,
       ),
       // The course manifest has no PodDisruptionBudget.
-      ...(options.preset === 'recommended' ? [budget] : []),
+      ...(options.preset === 'recommended' ? [buildBudget(context)] : []),
       buildConsulSet(context, options),
     ],
   };

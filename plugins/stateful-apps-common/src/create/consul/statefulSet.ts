@@ -1,12 +1,13 @@
 import type { StatefulSet } from 'kubernetes-types/apps/v1';
-import type { Affinity, Container, PodSpec } from 'kubernetes-types/core/v1';
+import type { Container, PodSpec } from 'kubernetes-types/core/v1';
 import {
   ANNOTATION_BACKUP_SCHEDULE,
   LABEL_GOSSIP_KEY,
 } from '../../annotations';
+import { voterProbe } from '../../members/consul/voterProbe';
 import { ConsulOptions } from '../../model';
 import { BuildContext } from '../buildContext';
-import { buildPullSecrets, buildVolume } from '../buildObjects';
+import { buildAffinity, buildPullSecrets, buildVolume } from '../buildObjects';
 import { KubernetesObject } from '../manifests';
 import { RESTRICTED_CONTAINER, restrictedPod } from '../podSecurity';
 import {
@@ -19,6 +20,27 @@ import { consulSecretVolumes, gossipSecret } from './secrets';
 
 /** Without it, Consul requires exactly one private IPv4 address. @internal */
 export const ADVERTISE_POD_IP = '-advertise=$(POD_IP)';
+
+/** The headless Service also finds servers that are not ready, which `provider=k8s` skips. @internal */
+export function joinByDns(name: string): string {
+  return `-retry-join=${name}.$(NAMESPACE).svc`;
+}
+
+/** Whether a server becomes ready only once it is a voter. @internal */
+export function waitsForVote({
+  preset,
+  readinessProbe,
+}: ConsulOptions): boolean {
+  return preset === 'recommended' && readinessProbe;
+}
+
+/** Whether servers that are not ready can form a cluster. */
+function formsUnready(options: ConsulOptions): boolean {
+  return (
+    options.podManagementPolicy === 'Parallel' &&
+    options.publishNotReadyAddresses
+  );
+}
 
 /** HCL fragments for the settings that Consul has no flag for. */
 function fragments(options: ConsulOptions): string[] {
@@ -54,6 +76,9 @@ function consulArgs(name: string, options: ConsulOptions): string[] {
     'agent',
     `-bootstrap-expect=${options.servers}`,
     `-retry-join=provider=k8s label_selector="app=${name}" namespace="$(NAMESPACE)"`,
+    ...(waitsForVote(options) && formsUnready(options)
+      ? [joinByDns(name)]
+      : []),
     '-client=0.0.0.0',
     `-data-dir=${CONSUL_PATHS.data}`,
     '-server',
@@ -75,31 +100,6 @@ function dataVolume({
   return persistence.type === 'none' && podSecurity === 'arbitrary-uid'
     ? { type: 'emptyDir' }
     : persistence;
-}
-
-function affinity(
-  { selector }: BuildContext,
-  { type, topologyKey }: ConsulOptions['antiAffinity'],
-): Affinity | undefined {
-  const term = { labelSelector: { matchLabels: selector }, topologyKey };
-  switch (type) {
-    case 'required':
-      return {
-        podAntiAffinity: {
-          requiredDuringSchedulingIgnoredDuringExecution: [term],
-        },
-      };
-    case 'preferred':
-      return {
-        podAntiAffinity: {
-          preferredDuringSchedulingIgnoredDuringExecution: [
-            { weight: 100, podAffinityTerm: term },
-          ],
-        },
-      };
-    default:
-      return undefined;
-  }
 }
 
 /**
@@ -165,6 +165,13 @@ function buildContainer(
     ...(Object.keys(options.resources).length > 0 && {
       resources: options.resources,
     }),
+    ...(waitsForVote(options) && {
+      startupProbe: voterProbe({
+        cli: 'consul',
+        ipVariable: 'POD_IP',
+        formsWith: formsUnready(options) ? undefined : options.servers,
+      }),
+    }),
     ...(options.readinessProbe && {
       readinessProbe: {
         // The server answers this itself, with 200 even without a leader.
@@ -195,7 +202,7 @@ export function buildConsulSet(
   context: BuildContext,
   options: ConsulOptions,
 ): KubernetesObject {
-  const apart = affinity(context, options.antiAffinity);
+  const apart = buildAffinity(context, options.antiAffinity);
   const data = buildVolume(
     context,
     'data',

@@ -4,7 +4,11 @@ import { asRecord } from '../../lib/json';
 import { AppOptions, CreateAppRequest, PersistenceOptions } from '../../model';
 import { buildApp } from '../buildApp';
 import { resolveClaim } from '../buildObjects';
-import { ADVERTISE_POD_IP } from '../consul/statefulSet';
+import {
+  ADVERTISE_POD_IP,
+  joinByDns,
+  waitsForVote,
+} from '../consul/statefulSet';
 import { DefaultImages, withDefaultImages } from '../defaultImages';
 import { AppManifests } from '../manifests';
 import { typedPage } from '../nginx/pages';
@@ -81,8 +85,11 @@ const EXPECT = '-bootstrap-expect=';
 /** Copies the parts of the pod template that no setting determines: those of an earlier release, or of an operation. */
 function keepHistory(wanted: SetObject, live: SetObject): void {
   const [container] = podSpecOf(wanted).containers;
-  const { args = [], volumeMounts = [] } =
-    byName(podSpecOf(live).containers, container.name) ?? {};
+  const {
+    args = [],
+    volumeMounts = [],
+    startupProbe,
+  } = byName(podSpecOf(live).containers, container.name) ?? {};
   // `add-storage` appends its mount, and another order would be another revision.
   const position = ({ name }: { name: string }) =>
     volumeMounts.findIndex(it => it.name === name);
@@ -95,10 +102,19 @@ function keepHistory(wanted: SetObject, live: SetObject): void {
     container.args = container.args.filter(arg => arg !== ADVERTISE_POD_IP);
     container.env = container.env?.filter(({ name }) => name !== 'POD_IP');
   }
+  const join = joinByDns(live.metadata.name);
+  if (!args.includes(join))
+    container.args &&= container.args.filter(arg => arg !== join);
+  if (container.startupProbe && startupProbe)
+    container.startupProbe = startupProbe;
+  else delete container.startupProbe;
   const init = byName(podSpecOf(wanted).initContainers, 'html');
   const liveInit = byName(podSpecOf(live).initContainers, 'html');
   if (!init || !liveInit) return;
   init.command = liveInit.command;
+  const { podAntiAffinity } = podSpecOf(live).affinity ?? {};
+  if (podAntiAffinity) podSpecOf(wanted).affinity = { podAntiAffinity };
+  else delete podSpecOf(wanted).affinity;
   keepChecksum(wanted, live);
 }
 
@@ -115,6 +131,16 @@ function keepChecksum(wanted: SetObject, live: SetObject): void {
   if (init.env.length === 0) delete init.env;
 }
 
+/** Whether the servers are from a release whose pods were ready before they voted. @internal */
+export function lacksVoterProbe(app: ExistingApp): boolean {
+  const options = readOptions(app);
+  return (
+    options?.kind === 'consul' &&
+    waitsForVote(options) &&
+    !byName(podSpecOf(app.set).containers, 'consul')?.startupProbe
+  );
+}
+
 /**
  * Whether a request changes a setting of the pods.
  *
@@ -128,6 +154,13 @@ export function changesPods(
 ): boolean {
   const options = readOptions(app);
   if (options?.kind !== request.options.kind) return true;
+  // This setting reaches the pods only through the voter probe.
+  if (
+    options.kind === 'consul' &&
+    request.options.kind === 'consul' &&
+    lacksVoterProbe(app)
+  )
+    options.publishNotReadyAddresses = request.options.publishNotReadyAddresses;
   const before = setOf(buildApp({ ...request, options }));
   const after = setOf(buildApp(request));
   keepChecksum(before, app.set);
@@ -158,6 +191,11 @@ export function fitManifests(
     };
   if (!app) return manifests;
   if (!replacesPods) keepHistory(set, app.set);
+  // The app may have its owner's PDB, and Kubernetes evicts no pod that two PDBs cover.
+  if (request.options.kind === 'nginx' && !app.hasBudget)
+    manifests.objects = manifests.objects.filter(
+      it => it.kind !== 'PodDisruptionBudget',
+    );
   for (const object of manifests.objects) {
     if (
       object.kind !== 'ConfigMap' ||

@@ -24,6 +24,10 @@ export interface ExistingApp {
   pages?: Record<string, string>;
   /** The StorageClasses of its PVCs. */
   storageClasses?: string[];
+  /** Consul: the setting of its governing Service. */
+  publishNotReadyAddresses?: boolean;
+  /** nginx: whether it has a PodDisruptionBudget from this plugin. */
+  hasBudget?: boolean;
 }
 
 /** @internal */
@@ -160,7 +164,11 @@ export function readOptions(app: ExistingApp): AppOptions | undefined {
     imagePullSecrets: pod.imagePullSecrets?.flatMap(({ name }) => name ?? []),
   };
   if (kind === 'consul')
-    return resolveConsulOptions({ ...shared, ...readConsul(set) });
+    return resolveConsulOptions({
+      ...shared,
+      ...readConsul(set),
+      publishNotReadyAddresses: app.publishNotReadyAddresses,
+    });
   return resolveNginxOptions({
     ...shared,
     replicas: set.spec?.replicas,

@@ -27,6 +27,7 @@ import {
   changesPods,
   fitManifests,
   fitRequest,
+  lacksVoterProbe,
   setOf,
 } from './fitToApp';
 import { byName, ExistingApp, podSpecOf, readOptions } from './readOptions';
@@ -210,7 +211,9 @@ export function resolveUpdate(
   const { objects, secrets } = fitManifests(
     request,
     app,
-    replaces ?? changesPods(request, app, !('html' in settings)),
+    replaces ??
+      (changesPods(request, app, !('html' in settings)) ||
+        ('readinessProbe' in settings && lacksVoterProbe(app))),
   );
   const manifests = {
     secrets,

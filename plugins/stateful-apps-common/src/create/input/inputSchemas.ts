@@ -69,7 +69,9 @@ export const consulInputSchema: z.ZodType<ConsulInput> = z
       .optional(),
     readinessProbe: z
       .boolean()
-      .describe('Adds a readiness probe that passes even without a leader.')
+      .describe(
+        'Adds a readiness probe that passes even without a leader. With the recommended preset, a new server is ready only once it is a voter.',
+      )
       .optional(),
     podManagementPolicy: z
       .enum(['OrderedReady', 'Parallel'])

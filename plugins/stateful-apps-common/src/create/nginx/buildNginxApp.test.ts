@@ -34,6 +34,7 @@ describe('buildNginxApp', () => {
       'ConfigMap/web-html',
       'Service/web',
       'Service/web-client',
+      'PodDisruptionBudget/web',
       'StatefulSet/web',
     ]);
     expect(secrets).toEqual([]);

@@ -3,7 +3,13 @@ import type { Container, PodSpec } from 'kubernetes-types/core/v1';
 import { ANNOTATION_SAME_PAGE } from '../../annotations';
 import { CreateAppRequest, NginxOptions } from '../../model';
 import { BuildContext, buildContext } from '../buildContext';
-import { buildPullSecrets, buildServices, buildVolume } from '../buildObjects';
+import {
+  buildAffinity,
+  buildBudget,
+  buildPullSecrets,
+  buildServices,
+  buildVolume,
+} from '../buildObjects';
 import { AppManifests, KubernetesObject } from '../manifests';
 import { HTML_VOLUMES, htmlContainer } from './htmlContainer';
 import { pagesOf } from './pages';
@@ -58,6 +64,11 @@ function buildSet(
     automountServiceAccountToken: false,
     terminationGracePeriodSeconds: 10,
     ...buildPullSecrets(options),
+    // Only preferred, so that all replicas also start on a single node.
+    affinity: buildAffinity(context, {
+      type: 'preferred',
+      topologyKey: 'kubernetes.io/hostname',
+    }),
     securityContext: { seccompProfile: { type: 'RuntimeDefault' } },
     initContainers: [htmlContainer(request)],
     containers: [buildContainer(options)],
@@ -109,6 +120,7 @@ export function buildNginxApp(
   const ports = { members: [SERVICE_PORT], clients: [SERVICE_PORT] };
   const objects: KubernetesObject[] = [
     ...buildServices(context, ports, false),
+    buildBudget(context),
     buildSet(context, request, pages && configMap),
   ];
   if (pages) {

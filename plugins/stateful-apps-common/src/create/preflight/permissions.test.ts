@@ -27,7 +27,12 @@ describe('listNeededRights', () => {
     }
     const web = listNeededRights(buildApp(nginx()), false);
     expect(new Set(web.map(({ resource }) => resource))).toEqual(
-      new Set(['configmaps', 'services', 'statefulsets']),
+      new Set([
+        'configmaps',
+        'poddisruptionbudgets',
+        'services',
+        'statefulsets',
+      ]),
     );
   });
 });

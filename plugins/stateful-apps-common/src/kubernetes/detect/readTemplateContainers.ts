@@ -88,8 +88,10 @@ function readProbe(
     asInteger(get?.port) ??
     readPorts(container.ports).find(it => it.name && it.name === get?.port)
       ?.port;
+  const initialDelaySeconds = asInteger(probe.initialDelaySeconds);
   return {
     words: commandWords(asRecord(probe.exec)?.command),
+    ...(initialDelaySeconds && { initialDelaySeconds }),
     ...(httpPath && { httpPath }),
     ...(httpPort && {
       httpPort,

@@ -49,6 +49,7 @@ export interface ProbeQuestion {
   /** The port of that request, with a name resolved to its number. */
   httpPort?: number;
   httpScheme?: 'http' | 'https';
+  initialDelaySeconds?: number;
 }
 
 /** A probe whose failure restarts the container. @public */

@@ -6,6 +6,7 @@ import { checkMember } from '../../consul/checks/member';
 import { withRejoinAge } from '../../consul/checks/rejoinAge';
 import { isLive, seenSince, unknownReason } from '../../contextQueries';
 import { podDeletionWarning } from '../../deletionCost';
+import { isReady } from '../../identityState';
 import {
   checkMemberProblems,
   checkMemberReport,
@@ -148,6 +149,17 @@ function withRollout(
   };
 }
 
+/** A server that is unready until it votes has its cause in Consul, and not in its probe. */
+const checkAwaitedVote: IdentityCheck = item => {
+  const { context, slot, consul } = item;
+  const hasAnswered = consul?.views.some(view => view.slot === slot);
+  return context.set.app.consul?.waitsForVote &&
+    hasAnswered &&
+    !isReady(slot.pod!)
+    ? checkMember(item)
+    : undefined;
+};
+
 /**
  * In order: what makes everything unknown, what keeps the pod from running,
  * what the app reports.
@@ -173,6 +185,7 @@ const IDENTITY_CHECKS: readonly IdentityCheck[] = [
   checkJoin,
   checkMemberProblems,
   checkReplication,
+  checkAwaitedVote,
   checkPodReady,
   checkPage,
   checkMember,

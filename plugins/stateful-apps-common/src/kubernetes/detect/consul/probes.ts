@@ -1,3 +1,4 @@
+import { VOTER_MARK } from '../../../members/consul/voterProbe';
 import { ConsulTraits } from '../../../model';
 import {
   baseName,
@@ -125,4 +126,31 @@ export function wrongPortProbes(
       : [{ probe: each.probe, port }];
   });
   return wrong.length > 0 ? { wrongPortProbes: wrong } : {};
+}
+
+/** What keeps a new server's pod from being ready at once. @internal */
+export function readinessTraits({
+  readinessProbe,
+  killingProbes,
+}: TemplateContainer): Pick<
+  ConsulTraits,
+  'waitsForVote' | 'readyDelaySeconds'
+> {
+  const probes = [
+    readinessProbe ?? [],
+    killingProbes.filter(it => it.probe === 'startupProbe'),
+  ].flat();
+  const script = probes
+    .map(it => it.words.join(' '))
+    .find(it => it.includes(VOTER_MARK));
+  const readyDelaySeconds = Math.max(
+    0,
+    ...probes.map(it => it.initialDelaySeconds ?? 0),
+  );
+  return {
+    ...(script && {
+      waitsForVote: script.includes(' members ') ? 'unless-forming' : 'always',
+    }),
+    ...(readyDelaySeconds > 0 && { readyDelaySeconds }),
+  };
 }

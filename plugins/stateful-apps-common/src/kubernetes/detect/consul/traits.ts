@@ -7,7 +7,7 @@ import {
 import { baseName, TemplateContainer } from '../templateContainer';
 import { ConsulConfig, hasToken } from './config';
 import { aclInHcl, hclFlag, readHcl } from './hcl';
-import { leaderDependentRequest } from './probes';
+import { leaderDependentRequest, readinessTraits } from './probes';
 
 const VALUE_LENGTH = 256;
 
@@ -152,6 +152,7 @@ export function consulTraits(options: {
       }),
     ),
     ...(readyBy && { readyBy }),
+    ...readinessTraits(container),
     ...(snapshotAgent && { snapshotAgent: snapshotAgent.name }),
   };
 }
