@@ -23,6 +23,7 @@ nav:
       - Maintenance operations: operations.md
       - Change, upgrade and delete: change.md
       - Forecasts: forecast.md
+      - Before a node upgrade: node-upgrade.md
       - Rotate certificates, keys and tokens: rotate.md
       - Upgrade and uninstall: upgrade.md
       - Troubleshooting: troubleshooting.md
@@ -83,5 +84,6 @@ nav:
       - adr/0046-steady-servers-get-short-probes.md
       - adr/0047-the-status-includes-the-run.md
       - adr/0048-volume-restores-are-planned-from-snapshots.md
+      - adr/0049-a-startup-probe-waits-for-the-vote.md
 plugins:
   - techdocs-core

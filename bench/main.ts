@@ -17,6 +17,7 @@ import {
   settledHeap,
 } from './measures/coldStart';
 import { measureFailing } from './measures/failing';
+import { measureForecast } from './measures/forecast';
 import { measureBaselineLoad, measureLoad } from './measures/load';
 import { measureOtherPods } from './measures/otherPods';
 import { measurePatroni } from './measures/patroni';
@@ -129,6 +130,7 @@ async function main(): Promise<number> {
   await run.measure('slow', () => measureSlowApiServer(options));
   await run.measure('other-pods', () => measureOtherPods(options));
   await run.measure('patroni', () => measurePatroni(options));
+  await run.measure('forecast', () => measureForecast(options));
   await run.measure('scale', async () =>
     measureScale(options, await run.heapWithOneApp()),
   );

@@ -9,6 +9,7 @@ const MEASURES = [
   'slow',
   'other-pods',
   'patroni',
+  'forecast',
   'scale',
   'bundle',
 ] as const;

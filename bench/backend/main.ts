@@ -60,7 +60,7 @@ async function start(settings: BackendSettings): Promise<string> {
 
 /** Each recorded delay includes this interval. */
 const DELAY_RESOLUTION_MS = 10;
-const delays = monitorEventLoopDelay({ resolution: DELAY_RESOLUTION_MS });
+let delays: ReturnType<typeof monitorEventLoopDelay>;
 const inspector = new Session();
 
 handleCalls({
@@ -74,7 +74,12 @@ handleCalls({
     globalThis.gc?.();
     return process.memoryUsage().heapUsed;
   },
-  monitorDelay: () => delays.enable(),
+  // A histogram that is enabled again would record its pause as a delay.
+  monitorDelay: () => {
+    delays = monitorEventLoopDelay({ resolution: DELAY_RESOLUTION_MS });
+    delays.enable();
+  },
+  longestDelayMs: () => Math.max(0, delays.max / 1e6 - DELAY_RESOLUTION_MS),
   delayP99Ms: () => {
     delays.disable();
     return Math.max(0, delays.percentile(99) / 1e6 - DELAY_RESOLUTION_MS);

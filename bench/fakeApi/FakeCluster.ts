@@ -11,6 +11,8 @@ export interface ClusterSize {
   consulApps: number;
   /** Pods of Deployments, in the same namespaces. */
   otherPods?: number;
+  /** Default: the three recorded nodes. */
+  nodes?: number;
 }
 
 /** Events expire after an hour, so only some workloads have any. */
@@ -30,7 +32,7 @@ export class FakeCluster {
   private readonly leaderless = new Set<string>();
   private version = 1000;
 
-  constructor({ apps, consulApps, otherPods = 0 }: ClusterSize) {
+  constructor({ apps, consulApps, otherPods = 0, nodes }: ClusterSize) {
     const { perApp, perCluster } = this.recorded;
     // Local volumes have no attachments, but the empty list is still watched.
     this.tables.set(
@@ -40,9 +42,15 @@ export class FakeCluster {
     const copies = Array.from({ length: apps }, (_, id) => ({
       id,
       namespace: namespaceOf(id),
+      nodes: nodes
+        ? [0, 1, 2].map(it => `host-${(id + it) % nodes}`)
+        : undefined,
     }));
     const hasEvents = ({ id }: Copy) => id < apps * SHARE_WITH_EVENTS;
-    this.add(perCluster, copies.slice(0, 1));
+    const { nodes: recordedNodes, ...others } = perCluster;
+    this.add(nodes ? others : perCluster, copies.slice(0, 1));
+    if (nodes)
+      this.add({ nodes: recordedNodes.slice(0, 1) }, copies.slice(0, nodes));
     this.add(perApp, copies.slice(0, consulApps), hasEvents);
     this.add(asGenericApp(perApp), copies.slice(consulApps), hasEvents);
 

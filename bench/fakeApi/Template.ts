@@ -5,6 +5,8 @@ export interface Copy {
   namespace: string;
   /** The name of the copy's Deployment, if it is one. */
   deployment?: string;
+  /** The names that replace the three recorded nodes. */
+  nodes?: string[];
 }
 
 export const DEPLOYMENT_PLACEHOLDER = 'web-00000';
@@ -16,7 +18,7 @@ const CONTAINER_ID_START = '(?<=containerd://)[0-9a-f]{8}';
 /** The recorded app was created in this minute. */
 const MINUTE_PLACEHOLDER = '2026-11-22T14:18';
 const PLACEHOLDERS = new RegExp(
-  `(${NAMESPACE_PLACEHOLDER}|${DEPLOYMENT_PLACEHOLDER}|${VERSION_PLACEHOLDER}|${MINUTE_PLACEHOLDER}|${UID_START}|${CONTAINER_ID_START})`,
+  `(${NAMESPACE_PLACEHOLDER}|${DEPLOYMENT_PLACEHOLDER}|${VERSION_PLACEHOLDER}|${MINUTE_PLACEHOLDER}|node-[123]|${UID_START}|${CONTAINER_ID_START})`,
 );
 
 /**
@@ -31,7 +33,10 @@ export class Template {
     this.parts = text.split(PLACEHOLDERS);
   }
 
-  render({ id, namespace, deployment }: Copy, resourceVersion = 0): string {
+  render(
+    { id, namespace, deployment, nodes }: Copy,
+    resourceVersion = 0,
+  ): string {
     const mask = Math.imul(id, 2654435761);
     const minute = new Date(Date.parse(`${MINUTE_PLACEHOLDER}Z`) - id * 60_000)
       .toISOString()
@@ -43,6 +48,8 @@ export class Template {
         if (part === DEPLOYMENT_PLACEHOLDER) return deployment;
         if (part === VERSION_PLACEHOLDER) return resourceVersion;
         if (part === MINUTE_PLACEHOLDER) return minute;
+        if (part.startsWith('node-'))
+          return nodes?.[Number(part.at(-1)) - 1] ?? part;
         const idStart = (parseInt(part, 16) ^ mask) >>> 0;
         return idStart.toString(16).padStart(8, '0');
       })

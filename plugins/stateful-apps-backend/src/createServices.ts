@@ -137,6 +137,7 @@ export function createService(options: {
     authorizer,
     inner: new DefaultStatefulAppsService({
       ...options,
+      ...options.access,
       apps,
       entities: new AppEntities(options),
     }),

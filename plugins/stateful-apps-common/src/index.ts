@@ -495,4 +495,15 @@ export { hasSingleCopy } from './advise/advise';
 /** @internal */
 export { maySelect } from './assess/replication/selectors';
 /** @internal */
-export { findSiblings } from './assess/replication/siblings';
+export { canMove, findSiblings } from './assess/replication/siblings';
+/** @internal */
+export {
+  countOutcomes,
+  describeCoverage,
+  forecastSortKey,
+  worseOutcome,
+} from './forecast/cluster';
+/** @internal */
+export { describeUnaffected, selectNodes } from './forecast/selectNodes';
+/** @internal */
+export { isReady } from './assess/identityState';

@@ -1,6 +1,7 @@
 import { explainApp } from '@stateful-apps/backstage-plugin-common';
 import { StatefulAppsService } from '../apps/StatefulAppsService';
 import { ActionsRegistryService } from './actionsRegistry';
+import { registerForecast } from './registerForecast';
 import { registerGetApp } from './registerGetApp';
 import { registerListApps } from './registerListApps';
 import { appRefShape, READ_ONLY_ATTRIBUTES } from './shared';
@@ -68,4 +69,5 @@ export function registerActions(
   registerListApps(registry, service);
   registerGetApp(registry, service);
   registerExplainApp(registry, service);
+  registerForecast(registry, service);
 }

@@ -6,6 +6,8 @@ import {
   AppRef,
   AppStreamMessage,
   AppView,
+  ClusterForecastRequest,
+  ClusterForecastView,
   DescribedEntitiesView,
   DrainOrderView,
   FleetStreamMessage,
@@ -13,11 +15,13 @@ import {
   HistoryView,
   LogStreamMessage,
   LogsView,
+  NodesView,
   ServerViewsView,
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   CallOptions,
+  ClusterRequest,
   ForecastRequest,
   ListAppsRequest,
   ListEntitiesRequest,
@@ -109,6 +113,29 @@ export class AuditedStatefulAppsService implements StatefulAppsService {
     const meta = { queryType: 'drain-order', app: { ...ref } };
     return this.#audit(meta, options, () =>
       this.#inner.getDrainOrder(ref, options),
+    );
+  }
+
+  async getClusterForecast(
+    request: ClusterForecastRequest & ClusterRequest,
+    options: CallOptions,
+  ): Promise<ClusterForecastView> {
+    const { cluster, type } = request;
+    return this.#audit(
+      { queryType: 'cluster-forecast', cluster, type },
+      options,
+      () => this.#inner.getClusterForecast(request, options),
+    );
+  }
+
+  async listNodes(
+    request: ClusterRequest,
+    options: CallOptions,
+  ): Promise<NodesView> {
+    return this.#audit(
+      { queryType: 'nodes', cluster: request.cluster },
+      options,
+      () => this.#inner.listNodes(request, options),
     );
   }
 

@@ -10,6 +10,8 @@ import {
   AppRef,
   AppStreamMessage,
   AppView,
+  ClusterForecastRequest,
+  ClusterForecastView,
   DescribedEntitiesView,
   DrainOrderView,
   FleetStreamMessage,
@@ -17,6 +19,7 @@ import {
   HistoryView,
   LogStreamMessage,
   LogsView,
+  NodesView,
   ServerViewsView,
   statefulAppsAppReadPermission,
   TimelineView,
@@ -32,6 +35,7 @@ import {
   AppFilter,
   CallOptions,
   ClusterFilter,
+  ClusterRequest,
   ForecastRequest,
   ListAppsRequest,
   ListEntitiesRequest,
@@ -170,6 +174,25 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
   ): Promise<DrainOrderView> {
     await this.#require(ref, options);
     return this.#inner.getDrainOrder(ref, options);
+  }
+
+  async getClusterForecast(
+    request: ClusterForecastRequest & ClusterRequest,
+    options: CallOptions,
+  ): Promise<ClusterForecastView> {
+    const { readable, mayKnow } = await this.#scope(options);
+    return this.#inner.getClusterForecast(
+      { ...request, readable, mayKnow },
+      options,
+    );
+  }
+
+  async listNodes(
+    request: ClusterRequest,
+    options: CallOptions,
+  ): Promise<NodesView> {
+    const { readable, mayKnow } = await this.#scope(options);
+    return this.#inner.listNodes({ ...request, readable, mayKnow }, options);
   }
 
   async listEntities(

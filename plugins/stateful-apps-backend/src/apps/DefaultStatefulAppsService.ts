@@ -1,3 +1,4 @@
+import { InputError } from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   AdviceView,
@@ -7,6 +8,8 @@ import {
   AppStreamMessage,
   appUidOf,
   AppView,
+  ClusterForecastRequest,
+  ClusterForecastView,
   compareServerViews,
   DescribedEntitiesView,
   drainOrder,
@@ -17,12 +20,15 @@ import {
   HistoryView,
   LogStreamMessage,
   LogsView,
+  NodesView,
   replacementView,
+  selectNodes,
   ServerViewsView,
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod';
-import { describedComponent } from '../auth/owners';
+import { AccessControl } from '../auth/AccessControl';
+import { AppOwners, describedComponent } from '../auth/owners';
 import { CreateSettings } from '../create/settings';
 import { HistoryStore } from '../history/HistoryStore';
 import { Clock, isoTime } from '../lib/clock';
@@ -35,6 +41,7 @@ import { ClusterDirectory } from '../state/sources';
 import { TimelineStore } from '../timeline/TimelineStore';
 import { FleetWatcher } from '../watch/types';
 import { AppEntities } from './AppEntities';
+import { ClusterForecasts } from './ClusterForecasts';
 import { isFleetComplete, selectForEntity } from './entitySelection';
 import {
   countStates,
@@ -46,6 +53,7 @@ import {
 } from './query';
 import {
   CallOptions,
+  ClusterRequest,
   ForecastRequest,
   ListAppsRequest,
   ListEntitiesRequest,
@@ -77,6 +85,9 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
   readonly #catalog: CatalogService;
   readonly #clock: Clock;
   readonly #settings: CreateSettings;
+  readonly #owners: AppOwners;
+  readonly #control: AccessControl;
+  readonly #forecasts: ClusterForecasts;
 
   constructor(options: {
     store: AppStore;
@@ -91,6 +102,8 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     catalog: CatalogService;
     clock: Clock;
     settings: CreateSettings;
+    owners: AppOwners;
+    control: AccessControl;
   }) {
     this.#store = options.store;
     this.#clusters = options.clusters;
@@ -104,6 +117,9 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     this.#catalog = options.catalog;
     this.#clock = options.clock;
     this.#settings = options.settings;
+    this.#owners = options.owners;
+    this.#control = options.control;
+    this.#forecasts = new ClusterForecasts(options);
   }
 
   async listApps(
@@ -133,17 +149,32 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       ? await selectForEntity(this.#catalog, credentials, entityRef, among)
       : { records: all, problems: [] };
     const now = this.#clock.now();
-    const matching = records.filter(it => matchesQuery(it, request, now));
+    const usesOwners = request.mine || request.owners || request.search;
+    if (usesOwners) await this.#owners.load(records);
+    const claims =
+      request.mine && (await this.#control.ownerClaims(credentials));
+    const matching = records.filter(it => {
+      const owners = usesOwners ? this.#owners.of(it) : [];
+      return (
+        (!claims || owners.some(owner => claims.includes(owner))) &&
+        matchesQuery(it, request, now, owners)
+      );
+    });
     const rows = states?.length
       ? matching.filter(({ summary }) => states.includes(summary.state))
       : matching;
     const { page, nextCursor } = pageOfRows(rows, request);
-    const entityRefs = await this.#entities.of(page, credentials);
+    const [entityRefs] = await Promise.all([
+      this.#entities.of(page, credentials),
+      usesOwners || this.#owners.load(page),
+    ]);
+    const owners = page.map(it => [...new Set(this.#owners.of(it))]);
     const allProblems = [...clusters.problems, ...problems];
     return {
       items: page.map(({ summary }, index) => ({
         ...summary,
         entityRefs: entityRefs[index].length ? entityRefs[index] : undefined,
+        owners: owners[index].length ? owners[index] : undefined,
       })),
       ...(nextCursor && { nextCursor }),
       total: rows.length,
@@ -223,6 +254,10 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
   async getForecast({ ref, question }: ForecastRequest): Promise<ForecastView> {
     const inputs = this.#apps.inputsOf(ref);
     const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
+    if (question.type === 'replace-nodes' || question.type === 'zone-outage') {
+      const { error } = selectNodes(inputs.nodes, question);
+      if (error && inputs.nodes.length > 0) throw new InputError(error);
+    }
     return { ...forecast(inputs, question), question, asOf };
   }
 
@@ -232,6 +267,16 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       ...drainOrder(inputs),
       asOf: this.#clusters.asOf(ref.cluster, ref.namespace),
     };
+  }
+
+  async getClusterForecast(
+    request: ClusterForecastRequest & ClusterRequest,
+  ): Promise<ClusterForecastView> {
+    return this.#forecasts.forecast(request);
+  }
+
+  async listNodes(request: ClusterRequest): Promise<NodesView> {
+    return this.#forecasts.listNodes(request);
   }
 
   async listEntities({

@@ -7,6 +7,8 @@ import {
   AppSortKey,
   AppStreamMessage,
   AppView,
+  ClusterForecastRequest,
+  ClusterForecastView,
   DescribedEntitiesView,
   DrainOrderView,
   FleetStreamMessage,
@@ -16,6 +18,7 @@ import {
   HistoryView,
   LogStreamMessage,
   LogsView,
+  NodesView,
   ServerViewsView,
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
@@ -45,7 +48,13 @@ export interface ListAppsRequest {
   namespaces?: string[];
   kinds?: AppKindName[];
   states?: HealthState[];
-  /** Part of a name, namespace, cluster or status message. Case-insensitive. */
+  /** Entity references, or names of users and groups, in lower case. */
+  owners?: string[];
+  /** Only the apps that the caller owns. */
+  mine?: boolean;
+  /** Only apps with a pod on one of these nodes. */
+  nodes?: string[];
+  /** Part of a name, namespace, cluster, node, owner or status message. Case-insensitive. */
   search?: string;
   /** Only the apps of this entity. */
   entityRef?: string;
@@ -69,6 +78,10 @@ export interface ListAppsRequest {
 export interface ListEntitiesRequest {
   readable?: AppFilter;
   mayKnow?: ClusterFilter;
+}
+
+export interface ClusterRequest extends ListEntitiesRequest {
+  cluster: string;
 }
 
 export interface TimelineRequest {
@@ -146,6 +159,14 @@ export interface StatefulAppsService {
   ): Promise<ForecastView>;
 
   getDrainOrder(ref: AppRef, options: CallOptions): Promise<DrainOrderView>;
+
+  /** Simulates a scenario for every app of a cluster. Changes nothing. */
+  getClusterForecast(
+    request: ClusterForecastRequest & ClusterRequest,
+    options: CallOptions,
+  ): Promise<ClusterForecastView>;
+
+  listNodes(request: ClusterRequest, options: CallOptions): Promise<NodesView>;
 
   /**
    * Streams the app's views, with heartbeats between them. A slow client skips

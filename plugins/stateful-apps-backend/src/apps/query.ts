@@ -46,6 +46,7 @@ export function matchesQuery(
   { view, summary }: AppRecord,
   query: ListAppsRequest,
   nowMs: number,
+  owners: readonly string[] = [],
 ): boolean {
   const { ref, kind, verdict } = view;
   if (!isOneOf(ref.cluster, query.clusters)) return false;
@@ -54,9 +55,34 @@ export function matchesQuery(
   if (query.singleCopy && !summary.hasSingleCopy) return false;
   if (query.dataAtRisk && !isDataAtRisk(summary)) return false;
   if (query.noRecentBackup && !hasNoRecentBackup(summary, nowMs)) return false;
+  if (
+    query.owners &&
+    !owners.flatMap(spellingsOf).some(it => isOneOf(it, query.owners))
+  )
+    return false;
+  if (!query.search && !query.nodes) return true;
+  const nodes = view.identities.flatMap(it => it.place?.node ?? []);
+  if (query.nodes && !nodes.some(it => isOneOf(it, query.nodes))) return false;
   if (!query.search) return true;
-  const text = `${stringifyAppRef(ref)} ${verdict.sentence}`;
+  // Otherwise, a search for the namespace `default` would match nearly every owner.
+  const ownerNames = query.search.includes(':')
+    ? owners.flatMap(spellingsOf)
+    : owners.map(it => it.split('/').at(-1));
+  const text = [
+    stringifyAppRef(ref),
+    verdict.sentence,
+    ...nodes,
+    ...ownerNames,
+  ].join(' ');
   return text.toLowerCase().includes(query.search.toLowerCase());
+}
+
+/** An entity reference can omit its kind and the default namespace. */
+function spellingsOf(entityRef: string): string[] {
+  return [entityRef, entityRef.replace(':default/', ':')].flatMap(it => [
+    it,
+    it.replace(/^.*:/, ''),
+  ]);
 }
 
 function isOneOf<T>(value: T, allowed: readonly T[] | undefined): boolean {

@@ -13,10 +13,12 @@ import { addRoute, jsonRoutes, sendJson } from '../lib/apiRoutes';
 import { sendEventStream, StreamSlots, untilClosed } from '../lib/eventStream';
 import { appRefFromPath, readQuery } from '../lib/http';
 import {
+  clusterForecastSchema,
   forecastQuestionSchema,
   listQuerySchema,
   logsQuerySchema,
   logStreamQuerySchema,
+  nodesQuerySchema,
   streamQuerySchema,
   timelineQuerySchema,
 } from '../lib/schemas';
@@ -80,6 +82,9 @@ export function createRouter(options: {
         namespaces: query.namespace,
         kinds: query.kind,
         states: query.state,
+        owners: query.owner,
+        mine: query.mine,
+        nodes: query.node,
         search: query.search,
         entityRef: query.entityRef,
         dataAtRisk: query.dataAtRisk,
@@ -93,6 +98,20 @@ export function createRouter(options: {
       caller,
     );
   });
+
+  json(
+    'POST /forecast',
+    (request, caller) =>
+      service.getClusterForecast(
+        readQuery(clusterForecastSchema, request.body),
+        caller,
+      ),
+    { maxBody: MAX_QUESTION },
+  );
+
+  json('GET /nodes', (request, caller) =>
+    service.listNodes(readQuery(nodesQuerySchema, request.query), caller),
+  );
 
   json('GET /entities', (_, caller) => service.listEntities({}, caller));
 

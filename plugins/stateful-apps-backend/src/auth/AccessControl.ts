@@ -122,6 +122,16 @@ export class AccessControl {
     };
   }
 
+  /** The owners that a caller acts as. A service owns nothing. */
+  async ownerClaims(credentials: BackstageCredentials): Promise<string[]> {
+    const { auth, userInfo } = this.options;
+    if (!auth.isPrincipal(credentials, 'user')) return [];
+    const { userEntityRef, ownershipEntityRefs } = await userInfo.getUserInfo(
+      credentials,
+    );
+    return [userEntityRef, ...ownershipEntityRefs].map(it => it.toLowerCase());
+  }
+
   /** A sentence to append to a refusal, because granting the permission in the policy may not be enough. */
   hint(permission: string): string {
     if (!this.#rules || permission === statefulAppsAppReadPermission.name)

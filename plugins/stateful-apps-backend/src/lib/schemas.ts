@@ -22,6 +22,14 @@ const name = z
 /** The Kubernetes plugin does not restrict cluster names. */
 const cluster = z.string().min(1).max(253);
 
+/** `kubectl get nodes -o name` prints the prefix. */
+const node = z
+  .string()
+  .trim()
+  .toLowerCase()
+  .transform(it => it.replace(/^nodes?\//, ''))
+  .pipe(name);
+
 const flag = z
   .enum(['true', 'false'])
   .default('false')
@@ -44,6 +52,9 @@ export const listQuerySchema = z
     namespace: several(namespace),
     kind: several(z.enum(['consul', 'web', 'other'])),
     state: several(z.enum(HEALTH_STATES)),
+    owner: several(z.string().trim().toLowerCase().min(1).max(400)),
+    mine: flag,
+    node: several(node),
     search: z.string().max(100).optional(),
     entityRef: z.string().min(1).max(400).optional(),
     dataAtRisk: flag,
@@ -72,12 +83,44 @@ const ordinals = z
   .min(1)
   .max(MAX_PODS);
 
+/** The scenarios that affect nodes, each with further fields. */
+function nodeQuestions<T extends z.ZodRawShape>(fields: T) {
+  return [
+    z.strictObject({ type: z.literal('lose-node'), node, ...fields }),
+    z.strictObject({ type: z.literal('drain-node'), node, ...fields }),
+    z.strictObject({
+      type: z.literal('replace-nodes'),
+      nodeSelector: z
+        .union([z.string(), z.record(z.string(), z.string())])
+        .optional(),
+      ...fields,
+    }),
+    z.strictObject({
+      type: z.literal('zone-outage'),
+      zone: z.string().trim().min(1).max(63),
+      ...fields,
+    }),
+  ] as const;
+}
+
+/** The body of a forecast request for a cluster. */
+export const clusterForecastSchema = z.discriminatedUnion(
+  'type',
+  nodeQuestions({
+    cluster: cluster.trim(),
+    limit: listQuerySchema.shape.limit,
+    cursor: listQuerySchema.shape.cursor,
+  }),
+);
+
+/** The query of the node list. */
+export const nodesQuerySchema = z.strictObject({ cluster });
+
 /** The body of a forecast request. */
 export const forecastQuestionSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('lose-pods'), ordinals }).strict(),
   z.object({ type: z.literal('delete-pods'), ordinals }).strict(),
-  z.object({ type: z.literal('lose-node'), node: name }).strict(),
-  z.object({ type: z.literal('drain-node'), node: name }).strict(),
+  ...nodeQuestions({}),
   z
     .object({
       type: z.literal('scale'),

@@ -43,6 +43,31 @@ paths:
           allowReserved: true
           description: If true, only apps whose data is lost with a container, pod or node, or whose storage is unknown.
           schema: { type: boolean, default: false }
+        - name: owner
+          in: query
+          allowReserved: true
+          description: Only apps of these owners, as entity references or names.
+          schema:
+            {
+              type: array,
+              maxItems: 50,
+              items: { type: string, minLength: 1, maxLength: 400 },
+            }
+        - name: mine
+          in: query
+          allowReserved: true
+          description: If true, only apps that the caller owns.
+          schema: { type: boolean, default: false }
+        - name: node
+          in: query
+          allowReserved: true
+          description: Only apps with a pod on one of these nodes.
+          schema:
+            {
+              type: array,
+              maxItems: 50,
+              items: { type: string, maxLength: 253, format: dns-subdomain },
+            }
         - name: singleCopy
           in: query
           allowReserved: true
@@ -810,6 +835,52 @@ paths:
         '404': { $ref: '#/components/responses/Error' }
         '409': { $ref: '#/components/responses/Error' }
 
+  /forecast:
+    post:
+      operationId: GetClusterForecast
+      summary: Forecasts a node scenario for every app of a cluster
+      description: Read-only. Covers the apps on which the caller has stateful-apps.app.read.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/ClusterForecastRequest' }
+      responses:
+        '200':
+          description: The outcomes, worst first
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/ClusterForecastView' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '413': { $ref: '#/components/responses/Error' }
+        '503': { $ref: '#/components/responses/Error' }
+
+  /nodes:
+    get:
+      operationId: ListNodes
+      summary: Lists a cluster's nodes with their replicas and the outcome of a drain
+      description: Covers the apps on which the caller has stateful-apps.app.read.
+      parameters:
+        - name: cluster
+          in: query
+          required: true
+          allowReserved: true
+          schema: { type: string, minLength: 1, maxLength: 253 }
+      responses:
+        '200':
+          description: The nodes by zone
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/NodesView' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '503': { $ref: '#/components/responses/Error' }
+
   /apps/{cluster}/{namespace}/{name}/forecast:
     parameters:
       - { $ref: '#/components/parameters/cluster' }
@@ -1359,6 +1430,7 @@ components:
       additionalProperties: false
       required: [id, kind, state, storage, identities]
       properties:
+        owners: { type: array, items: { type: string } }
         id:
           description: cluster/namespace/name
           type: string
@@ -1948,6 +2020,7 @@ components:
         - NoDisruptionBudget
         - DisruptionBudgetBlocks
         - NoReadinessProbe
+        - ReadyBeforeVoting
         - RetentionDeletesData
         - MinQuorumZero
         - NoBackup
@@ -2062,6 +2135,150 @@ components:
           required: [type]
           properties:
             type: { const: roll-out }
+        - type: object
+          additionalProperties: false
+          required: [type]
+          properties:
+            type: { const: replace-nodes }
+            nodeSelector: { $ref: '#/components/schemas/NodeSelector' }
+        - type: object
+          additionalProperties: false
+          required: [type, zone]
+          properties:
+            type: { const: zone-outage }
+            zone: { type: string, minLength: 1, maxLength: 63 }
+
+    NodeSelector:
+      description: A label selector as for kubectl -l, or a map of labels.
+      oneOf:
+        - { type: string }
+        - { type: object, additionalProperties: { type: string } }
+
+    ClusterForecastRequest:
+      oneOf:
+        - type: object
+          additionalProperties: false
+          required: [cluster, type, node]
+          properties:
+            type: { enum: [lose-node, drain-node] }
+            node: { type: string, maxLength: 253, format: dns-subdomain }
+            cluster: { type: string, minLength: 1, maxLength: 253 }
+            limit: { type: integer, minimum: 1, maximum: 200 }
+            cursor: { type: string, minLength: 1, maxLength: 2000 }
+        - type: object
+          additionalProperties: false
+          required: [cluster, type]
+          properties:
+            type: { const: replace-nodes }
+            nodeSelector: { $ref: '#/components/schemas/NodeSelector' }
+            cluster: { type: string, minLength: 1, maxLength: 253 }
+            limit: { type: integer, minimum: 1, maximum: 200 }
+            cursor: { type: string, minLength: 1, maxLength: 2000 }
+        - type: object
+          additionalProperties: false
+          required: [cluster, type, zone]
+          properties:
+            type: { const: zone-outage }
+            zone: { type: string, minLength: 1, maxLength: 63 }
+            cluster: { type: string, minLength: 1, maxLength: 253 }
+            limit: { type: integer, minimum: 1, maximum: 200 }
+            cursor: { type: string, minLength: 1, maxLength: 2000 }
+
+    ClusterForecastView:
+      type: object
+      additionalProperties: false
+      required:
+        [
+          outcome,
+          counts,
+          unhealthy,
+          total,
+          items,
+          partial,
+          problems,
+          notCovered,
+          asOf,
+        ]
+      properties:
+        outcome: { $ref: '#/components/schemas/ForecastOutcome' }
+        counts:
+          type: object
+          additionalProperties: false
+          required:
+            [
+              unaffected,
+              continues,
+              interrupted,
+              reduced,
+              at-risk,
+              blocked,
+              unknown,
+              quorum-lost,
+              data-lost,
+            ]
+          properties:
+            unaffected: { $ref: '#/components/schemas/Count' }
+            continues: { $ref: '#/components/schemas/Count' }
+            interrupted: { $ref: '#/components/schemas/Count' }
+            reduced: { $ref: '#/components/schemas/Count' }
+            at-risk: { $ref: '#/components/schemas/Count' }
+            blocked: { $ref: '#/components/schemas/Count' }
+            unknown: { $ref: '#/components/schemas/Count' }
+            quorum-lost: { $ref: '#/components/schemas/Count' }
+            data-lost: { $ref: '#/components/schemas/Count' }
+        unhealthy: { $ref: '#/components/schemas/Count' }
+        total: { $ref: '#/components/schemas/Count' }
+        items:
+          { type: array, items: { $ref: '#/components/schemas/AppForecast' } }
+        nextCursor: { type: string }
+        partial: { type: boolean }
+        problems: { type: array, items: { type: string } }
+        notCovered: { type: string }
+        asOf: { type: string, format: date-time }
+
+    AppForecast:
+      type: object
+      additionalProperties: false
+      required: [id, owners, state, outcome, sentence]
+      properties:
+        id: { type: string }
+        owners: { type: array, items: { type: string } }
+        state: { $ref: '#/components/schemas/HealthState' }
+        outcome: { $ref: '#/components/schemas/ForecastOutcome' }
+        sentence: { type: string }
+        staysAvailable: { const: true }
+
+    NodesView:
+      type: object
+      additionalProperties: false
+      required: [items, partial, problems, notCovered, asOf]
+      properties:
+        items:
+          { type: array, items: { $ref: '#/components/schemas/NodeSummary' } }
+        partial: { type: boolean }
+        problems: { type: array, items: { type: string } }
+        notCovered: { type: string }
+        asOf: { type: string, format: date-time }
+
+    NodeSummary:
+      type: object
+      additionalProperties: false
+      required: [name, replicas, drain]
+      properties:
+        name: { type: string }
+        zone: { type: string }
+        condition: { enum: [NotReady, SchedulingDisabled] }
+        drain: { $ref: '#/components/schemas/ForecastOutcome' }
+        replicas:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [app, name]
+            properties:
+              app: { type: string }
+              name: { type: string }
+              role: { enum: [leader, primary] }
 
     ForecastOutcome:
       description: From best to worst.

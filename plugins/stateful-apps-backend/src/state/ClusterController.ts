@@ -34,6 +34,7 @@ import {
 } from './sources';
 import { StatusPublisher } from './StatusPublisher';
 import { unassessedView } from './unassessedView';
+import { withWholeCluster } from './withWholeCluster';
 
 /**
  * Unhealthy apps are reassessed this often, because their status depends on how
@@ -176,12 +177,7 @@ export class ClusterController {
     const { store } = this.#watcher;
     const app = this.#trackedByName.get(stringifyAppRef(ref));
     const set = app && this.#setOf(app.uid);
-    if (!set) return undefined;
-    const services = store
-      .servicesIn(ref.namespace)
-      .filter(it => it.name !== set.serviceName);
-    const nodes = [...store.all('nodes')];
-    return { ...this.#assessor.gather(app, set), nodes, services };
+    return set && withWholeCluster(this.#assessor.gather(app, set), store);
   }
 
   /** Removes all apps, because the cluster is no longer watched. */

@@ -6,6 +6,7 @@ import { memberSentences } from './describeMembers';
 import { describeFiles, describePods } from './describePods';
 import { ForecastCase } from './ForecastCase';
 import { keepsData } from './replicaFacts';
+import { describeUnaffected } from './selectNodes';
 import { reportNoReturn, Simulation } from './simulation/Simulation';
 import { joinNames, pluralizeVerb } from './wording';
 
@@ -177,6 +178,25 @@ export function describeOutcome(
   return sentences.join(' ');
 }
 
+const HEADLINES: Partial<Record<ForecastOutcome, string>> = {
+  blocked: 'The node replacement is blocked.',
+  unknown: 'The outcome is unknown.',
+  'quorum-lost': 'Quorum can be lost, and does not recover automatically.',
+  'data-lost': 'Data can be lost permanently.',
+};
+
+/** Summarizes a scenario that names the causes of its outcome itself. @internal */
+export function describeCauses(
+  { subject }: Simulation,
+  outcome: ForecastOutcome,
+  causes: string[],
+): string {
+  const doubt = outcome === 'unknown' && subject.view.quorum?.sentence;
+  return [...new Set([HEADLINES[outcome], doubt, ...causes])]
+    .filter(Boolean)
+    .join(' ');
+}
+
 /** Why nothing would happen. @internal */
 export function describeNoEffect(
   { view, context }: ForecastCase,
@@ -192,8 +212,11 @@ export function describeNoEffect(
     case 'lose-node':
     case 'drain-node':
       return context.nodes.has(question.node)
-        ? `No pod of ${name} runs on ${question.node}.`
+        ? describeUnaffected(name, question)
         : `No pod of ${name} runs on ${question.node}, and no such node is known.`;
+    case 'replace-nodes':
+    case 'zone-outage':
+      return describeUnaffected(name, question);
     case 'scale':
       return `${name} already has ${view.set.replicas} ${
         view.set.replicas === 1 ? 'replica' : 'replicas'

@@ -27,7 +27,8 @@ function clearedVolumes(
     .filter(it => it.content === content && isClearedWithPod(it));
 }
 
-function stoppedSlots({ subject, stopped }: Simulation): IdentitySlot[] {
+/** @internal */
+export function stoppedSlots({ subject, stopped }: Simulation): IdentitySlot[] {
   return subject.context.slots.filter(it => stopped.has(it.ordinal));
 }
 
@@ -59,7 +60,8 @@ export function staysAvailable(simulation: Simulation): boolean {
   );
 }
 
-function lostMajority({
+/** Why an app whose quorum cannot be counted may have none. @internal */
+export function lostMajority({
   set,
   fewestReady,
   replicas,
@@ -83,6 +85,19 @@ export function doubtfulOutcome(
   return isOpaque(set) && replicas > set.replicas && waiting.size === 0
     ? 'unknown'
     : undefined;
+}
+
+/** What a failover means for writes, if the primary stops. @internal */
+export function describeFailover(simulation: Simulation): string | undefined {
+  const { context } = simulation.subject;
+  const primary =
+    simulation.replicas > 0
+      ? stoppedSlots(simulation).find(it => roleOf(context, it)?.isPrimary)
+      : undefined;
+  return (
+    lostWrites(simulation) ??
+    (primary && `${primary.name} is the primary, so writes pause.`)
+  );
 }
 
 /** Which pods stop or start, and whether any is left to serve. */
@@ -171,8 +186,7 @@ export function describePods(simulation: Simulation): string {
       .slice(-BLOCKERS);
   const { context } = simulation.subject;
   const slots = stoppedSlots(simulation);
-  const primary =
-    replicas > 0 && slots.find(it => roleOf(context, it)?.isPrimary);
+
   const isChanged =
     replicas > 0 && (stopped.size > 0 || replicas > set.replicas);
   const sentences = [
@@ -181,8 +195,7 @@ export function describePods(simulation: Simulation): string {
     ...reasons(false),
     ...describeFiles(simulation),
     ...reasons(true),
-    lostWrites(simulation) ??
-      (primary && `${primary.name} is the primary, so writes pause.`),
+    describeFailover(simulation),
     ...describeLostServices(context, slots),
     lostMajority(simulation),
     isChanged && set.workload?.image?.restartNote,

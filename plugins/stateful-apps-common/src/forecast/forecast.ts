@@ -1,18 +1,37 @@
 import { isLive, unknownReason } from '../assess/contextQueries';
 import { coveringBudgets } from '../assess/replication/selectors';
 import { AppInputs, Forecast, ForecastQuestion } from '../model';
-import { describeNoEffect, describeOutcome } from './describeOutcome';
+import {
+  describeCauses,
+  describeNoEffect,
+  describeOutcome,
+} from './describeOutcome';
 import { staysAvailable } from './describePods';
 import { createForecastCase, ForecastCase } from './ForecastCase';
 import { classifyOutcome, predictVerdict } from './outcome';
 import { simulateDrain } from './questions/drain';
 import { simulateNodeLoss, simulatePodLoss } from './questions/loss';
+import { simulateReplacement } from './questions/replaceNodes';
 import { simulateRollout } from './questions/rollOut';
 import { simulateScale } from './questions/scale';
+import { simulateZoneOutage } from './questions/zoneOutage';
+import { selectNodes } from './selectNodes';
 import { Simulation } from './simulation/Simulation';
 
-function simulate(simulation: Simulation, question: ForecastQuestion): void {
+/** @returns the causes of the outcome, if the final state does not show them. */
+function simulate(
+  simulation: Simulation,
+  question: ForecastQuestion,
+): string[] | undefined {
+  const { nodes } = simulation.subject.context.inputs;
   switch (question.type) {
+    case 'replace-nodes':
+      return simulateReplacement(
+        simulation,
+        selectNodes(nodes, question).names,
+      );
+    case 'zone-outage':
+      return simulateZoneOutage(simulation, selectNodes(nodes, question).names);
     case 'lose-pods':
       simulatePodLoss(simulation, question.ordinals, 'lost');
       break;
@@ -36,6 +55,7 @@ function simulate(simulation: Simulation, question: ForecastQuestion): void {
         `Unknown forecast scenario: ${JSON.stringify(question)}`,
       );
   }
+  return undefined;
 }
 
 /**
@@ -50,7 +70,7 @@ export function runQuestion(
   isOptimistic: boolean,
 ): Forecast {
   const simulation = new Simulation(subject, isOptimistic);
-  simulate(simulation, question);
+  const causes = simulate(simulation, question);
   const outcome = classifyOutcome(simulation);
   const verdict = predictVerdict(simulation, outcome);
   return {
@@ -58,7 +78,8 @@ export function runQuestion(
     sentence:
       outcome === 'unaffected'
         ? describeNoEffect(subject, question)
-        : describeOutcome(simulation, outcome),
+        : (causes && describeCauses(simulation, outcome, causes)) ||
+          describeOutcome(simulation, outcome),
     ...(verdict && { verdict }),
     ...(outcome === 'interrupted' &&
       staysAvailable(simulation) && { staysAvailable: true }),
@@ -67,11 +88,19 @@ export function runQuestion(
   };
 }
 
-/** A forecast needs live data for the StatefulSet and its pods. */
-function whyNoForecast({ context }: ForecastCase): string | undefined {
-  const unread = (['statefulsets', 'pods'] as const).find(
-    resource => !isLive(context, resource),
-  );
+/** A forecast needs live data for the StatefulSet and its pods, and for the nodes that it selects. */
+function whyNoForecast(
+  { context }: ForecastCase,
+  { type }: ForecastQuestion,
+): string | undefined {
+  const selectsNodes = type === 'replace-nodes' || type === 'zone-outage';
+  const unread = (
+    [
+      'statefulsets',
+      'pods',
+      ...(selectsNodes ? ['nodes' as const] : []),
+    ] as const
+  ).find(resource => !isLive(context, resource));
   return (
     unread && `The current state is unknown: ${unknownReason(context, unread)}.`
   );
@@ -87,7 +116,7 @@ export function answerQuestion(
   subject: ForecastCase,
   question: ForecastQuestion,
 ): Forecast {
-  const why = whyNoForecast(subject);
+  const why = whyNoForecast(subject, question);
   if (why) {
     return { outcome: 'unknown', sentence: why, steps: [], notKnown: [why] };
   }
@@ -104,6 +133,24 @@ export function answerQuestion(
   };
 }
 
+/** The pods of siblings on the same nodes stop too, so they neither serve nor vote. */
+function withoutLostSiblings(
+  inputs: AppInputs,
+  question: ForecastQuestion,
+): AppInputs {
+  if (
+    !inputs.siblings ||
+    (question.type !== 'zone-outage' && question.type !== 'lose-node')
+  )
+    return inputs;
+  const { names } = selectNodes(inputs.nodes, question);
+  const siblings = inputs.siblings.map(it => ({
+    ...it,
+    ready: it.ready.filter(pod => !names.has(pod.nodeName ?? '')),
+  }));
+  return { ...inputs, siblings };
+}
+
 /**
  * Predicts a scenario step by step: the quorum, what is lost and what blocks
  * progress. Uses the same rules as the assessment.
@@ -118,7 +165,7 @@ export function forecast(
   inputs: AppInputs,
   question: ForecastQuestion,
 ): Forecast {
-  const subject = createForecastCase(inputs);
+  const subject = createForecastCase(withoutLostSiblings(inputs, question));
   const answer = answerQuestion(subject, question);
   const budget =
     question.type === 'roll-out' &&

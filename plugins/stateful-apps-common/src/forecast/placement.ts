@@ -3,6 +3,7 @@ import { hasData, unknownReason } from '../assess/contextQueries';
 import { placeOf, takesPods } from '../assess/placement';
 import { identityVolumes } from '../assess/volumes/dataLocation';
 import { isPinnedTo } from '../assess/volumes/nodeAffinity';
+import { matchesLabels } from '../lib/labels';
 import {
   ForecastBlocker,
   NodeFacts,
@@ -29,6 +30,8 @@ interface Occupancy {
   /** The node of each pod, by ordinal. */
   pods: ReadonlyMap<number, string>;
   closed: ReadonlySet<string>;
+  /** Nodes that are new or back, and take their pods whatever their state is now. */
+  returned?: ReadonlySet<string>;
 }
 
 /** Whether a toleration matches a taint. @internal */
@@ -56,10 +59,12 @@ function schedulableNodes(
   const last = slots.findLast(({ pod }) => pod)?.pod;
   const tolerations = last?.tolerations ?? [];
   return inputs.nodes.filter(node => {
+    if (closed.has(node.name)) return false;
+    if (node.taints.length === 0) return takesPods(node);
     const taints = node.taints.filter(
       taint => !tolerations.some(each => tolerates(each, taint)),
     );
-    return !closed.has(node.name) && takesPods({ ...node, taints });
+    return takesPods({ ...node, taints });
   });
 }
 
@@ -92,6 +97,17 @@ function filterByVolumes(
     };
   }
   return able;
+}
+
+function isSelected(
+  { set }: AssessContext,
+  { name, labels }: NodeFacts,
+): boolean {
+  return (
+    set.workload?.nodeTerms?.some(matchExpressions =>
+      matchesLabels({ matchExpressions }, { ...labels, 'metadata.name': name }),
+    ) ?? true
+  );
 }
 
 type Rule = SeparationFacts['rules'][number];
@@ -183,21 +199,23 @@ function applySeparationRules(
 
 /**
  * Finds a schedulable node for a replica's next pod that can mount its volumes
- * and satisfies the separation rules. Ignores free CPU and memory, and node
- * selectors.
+ * and satisfies the separation rules. Ignores free CPU and memory.
  *
  * @internal
  */
 export function findPlacement(
   context: AssessContext,
   ordinal: number,
-  { pods, closed }: Occupancy,
+  { pods, closed, returned }: Occupancy,
 ): Placement {
   if (!hasData(context, 'nodes')) {
     return { found: 'unknown', why: unknownReason(context, 'nodes') };
   }
   const name = `${context.set.name}-${ordinal}`;
   const slot = { ordinal, name, role: 'replica' as const };
+  const home = context.slots.find(each => each.ordinal === ordinal)?.pod;
+  if (home?.nodeName && returned?.has(home.nodeName))
+    return { found: 'yes', node: home.nodeName };
   const open = schedulableNodes(context, closed);
   if (open.length === 0) {
     return {
@@ -210,7 +228,6 @@ export function findPlacement(
     };
   }
   // The current pod's node also fits the next pod, unless a newer template keeps it apart from a replica there.
-  const home = context.slots.find(each => each.ordinal === ordinal)?.pod;
   const again = open.find(node => node.name === home?.nodeName);
   const siblings = [...pods].flatMap(([other, node]) =>
     other === ordinal ? [] : [node],
@@ -224,7 +241,18 @@ export function findPlacement(
   if (again && !isShared) return { found: 'yes', node: again.name };
   const able = filterByVolumes(context, slot, open);
   if ('found' in able) return able;
-  const free = applySeparationRules(context, slot, able, siblings);
+  const selected = able.filter(node => isSelected(context, node));
+  if (selected.length === 0) {
+    return {
+      found: 'no',
+      blocker: {
+        reason: 'NoNode',
+        object: `StatefulSet/${context.set.name}`,
+        sentence: `No other schedulable node matches the node selector or node affinity of ${name}. The pod stays Pending.`,
+      },
+    };
+  }
+  const free = applySeparationRules(context, slot, selected, siblings);
   if ('found' in free) return free;
   const unused = free.find(node => !siblings.includes(node.name));
   return { found: 'yes', node: (unused ?? free[0]).name };

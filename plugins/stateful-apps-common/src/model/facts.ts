@@ -368,6 +368,8 @@ export interface DisruptionBudgetFacts extends ObjectFacts {
   disruptionsAllowed: number;
   /** The pods of all workloads that it covers. Absent if unknown. */
   expectedPods?: number;
+  /** Set if a running pod that is not ready cannot be evicted at the moment. */
+  holdsUnreadyPods?: true;
 }
 
 /** @public */

@@ -37,6 +37,8 @@ export interface AppSummary {
   identities: string;
   /** As in {@link AppView}. Absent if there are none. */
   entityRefs?: string[];
+  /** Entity references. Absent if there are none, and in the stream. */
+  owners?: string[];
   /**
    * When the state last changed, in whole seconds. Absent until a change is
    * observed.

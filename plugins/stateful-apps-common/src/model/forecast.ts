@@ -9,6 +9,10 @@ import { QuorumView } from './view';
  * - `delete-pods`: pods are deleted together, and terminate gracefully.
  * - `lose-node`: a host is lost permanently.
  * - `drain-node`: `kubectl drain`.
+ * - `replace-nodes`: each node is drained as soon as the PodDisruptionBudgets
+ *   allow, and replaced by a new one in its zone, without its local volumes.
+ *   `nodeSelector` is as for `kubectl -l`, or a map of labels. Default: all nodes.
+ * - `zone-outage`: a zone's nodes are unreachable, and return with their disks.
  * - `scale`: `kubectl scale`.
  * - `roll-out`: `kubectl rollout restart`.
  *
@@ -20,7 +24,15 @@ export type ForecastQuestion =
   | { type: 'lose-node'; node: string }
   | { type: 'drain-node'; node: string }
   | { type: 'scale'; replicas: number }
-  | { type: 'roll-out' };
+  | { type: 'roll-out' }
+  | { type: 'replace-nodes'; nodeSelector?: string | Record<string, string> }
+  | { type: 'zone-outage'; zone: string };
+
+/** A scenario that affects nodes, and so can be asked of a whole cluster. @public */
+export type NodeQuestion = Extract<
+  ForecastQuestion,
+  { type: 'drain-node' | 'lose-node' | 'replace-nodes' | 'zone-outage' }
+>;
 
 /**
  * The outcomes of a forecast, from best to worst, each with a description.

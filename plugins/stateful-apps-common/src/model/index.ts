@@ -37,3 +37,4 @@ export * from './trends';
 export * from './view';
 export * from './volumeView';
 export * from './workload';
+export * from './clusterForecast';

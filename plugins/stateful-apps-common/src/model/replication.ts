@@ -46,7 +46,12 @@ export interface SiblingFacts {
   name: string;
   replicas: number;
   /** Its ready pods. */
-  ready: Array<{ labels: Readonly<Record<string, string>>; nodeName?: string }>;
+  ready: Array<{
+    labels: Readonly<Record<string, string>>;
+    nodeName?: string;
+    /** Whether its next pod can run on another node. Absent if unknown. */
+    canMove?: boolean;
+  }>;
   /** What shows that both form one quorum, if anything does. */
   quorumBy?: 'peers' | 'image';
   /** Set if its pods belong to the same Patroni cluster. */

@@ -1,3 +1,5 @@
+import { LabelRequirement } from './labels';
+
 /** What the documentation of a well-known image states about the app. @public */
 export interface ImageTraits {
   /** The app's name, such as `PostgreSQL`. */
@@ -44,6 +46,8 @@ export interface WorkloadTraits {
   unmounted?: string[];
   /** Set if a node selector or a required affinity limits the pods' nodes. */
   hasNodeRules?: true;
+  /** The node selector and the required node affinity. A node must match one term. */
+  nodeTerms?: LabelRequirement[][];
 }
 
 /** Other writers of a StatefulSet's spec, from its `managedFields`. @public */

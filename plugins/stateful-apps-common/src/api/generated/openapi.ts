@@ -223,6 +223,16 @@ export interface paths {
         };
         post: operations["RehearseBackup"];
     };
+    "/forecast": {
+        parameters: {
+        };
+        post: operations["GetClusterForecast"];
+    };
+    "/nodes": {
+        parameters: {
+        };
+        get: operations["ListNodes"];
+    };
     "/apps/{cluster}/{namespace}/{name}/forecast": {
         parameters: {
             path: {
@@ -399,6 +409,7 @@ export interface components {
             isCreator?: true;
         };
         AppSummary: {
+            owners?: string[];
             id: string;
             kind: components["schemas"]["AppKindName"];
             provider?: string;
@@ -688,7 +699,7 @@ export interface components {
                 low: components["schemas"]["Count"];
             };
         };
-        AdviceReason: "ManagedBySource" | "VolumeLost" | "CertificateExpires" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "DisruptionBudgetBlocks" | "NoReadinessProbe" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "SingleCopy" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
+        AdviceReason: "ManagedBySource" | "VolumeLost" | "CertificateExpires" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "DisruptionBudgetBlocks" | "NoReadinessProbe" | "ReadyBeforeVoting" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "SingleCopy" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
         AdviceItem: {
             reason: components["schemas"]["AdviceReason"];
             severity: "high" | "medium" | "low";
@@ -731,6 +742,82 @@ export interface components {
             replicas: number;
         } | {
             type: "roll-out";
+        } | {
+            type: "replace-nodes";
+            nodeSelector?: components["schemas"]["NodeSelector"];
+        } | {
+            type: "zone-outage";
+            zone: string;
+        };
+        NodeSelector: string | {
+            [key: string]: string;
+        };
+        ClusterForecastRequest: {
+            type: "lose-node" | "drain-node";
+            node: string;
+            cluster: string;
+            limit?: number;
+            cursor?: string;
+        } | {
+            type: "replace-nodes";
+            nodeSelector?: components["schemas"]["NodeSelector"];
+            cluster: string;
+            limit?: number;
+            cursor?: string;
+        } | {
+            type: "zone-outage";
+            zone: string;
+            cluster: string;
+            limit?: number;
+            cursor?: string;
+        };
+        ClusterForecastView: {
+            outcome: components["schemas"]["ForecastOutcome"];
+            counts: {
+                unaffected: components["schemas"]["Count"];
+                continues: components["schemas"]["Count"];
+                interrupted: components["schemas"]["Count"];
+                reduced: components["schemas"]["Count"];
+                "at-risk": components["schemas"]["Count"];
+                blocked: components["schemas"]["Count"];
+                unknown: components["schemas"]["Count"];
+                "quorum-lost": components["schemas"]["Count"];
+                "data-lost": components["schemas"]["Count"];
+            };
+            unhealthy: components["schemas"]["Count"];
+            total: components["schemas"]["Count"];
+            items: components["schemas"]["AppForecast"][];
+            nextCursor?: string;
+            partial: boolean;
+            problems: string[];
+            notCovered: string;
+            asOf: string;
+        };
+        AppForecast: {
+            id: string;
+            owners: string[];
+            state: components["schemas"]["HealthState"];
+            outcome: components["schemas"]["ForecastOutcome"];
+            sentence: string;
+            staysAvailable?: true;
+        };
+        NodesView: {
+            items: components["schemas"]["NodeSummary"][];
+            partial: boolean;
+            problems: string[];
+            notCovered: string;
+            asOf: string;
+        };
+        NodeSummary: {
+            name: string;
+            zone?: string;
+            condition?: "NotReady" | "SchedulingDisabled";
+            drain: components["schemas"]["ForecastOutcome"];
+            replicas: {
+                app: string;
+                name: string;
+                role?: "leader" | "primary";
+            }[];
         };
         ForecastOutcome: "unaffected" | "continues" | "interrupted" | "reduced" | "at-risk" | "blocked" | "unknown" | "quorum-lost" | "data-lost";
         ForecastStep: {
@@ -1518,6 +1605,9 @@ export interface operations {
                 search?: string;
                 entityRef?: string;
                 dataAtRisk?: boolean;
+                owner?: string[];
+                mine?: boolean;
+                node?: string[];
                 singleCopy?: boolean;
                 noRecentBackup?: boolean;
                 sort?: "state" | "name" | "cluster" | "namespace" | "kind" | "replicas" | "canLose" | "storage" | "usage" | "backup" | "changed";
@@ -2184,6 +2274,53 @@ export interface operations {
             403: components["responses"]["Error"];
             404: components["responses"]["Error"];
             409: components["responses"]["Error"];
+        };
+    };
+    GetClusterForecast: {
+        parameters: {
+        };
+        requestBody: {
+            content: {
+                "application/json": Conforming<model.ClusterForecastRequest, components["schemas"]["ClusterForecastRequest"]>;
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.ClusterForecastView, components["schemas"]["ClusterForecastView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            413: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    ListNodes: {
+        parameters: {
+            query: {
+                cluster: string;
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.NodesView, components["schemas"]["NodesView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
         };
     };
     GetForecast: {

@@ -1,6 +1,7 @@
 import { matchesLabels } from '../../lib/labels';
 import {
   AppInputs,
+  PersistentVolumeFacts,
   PodFacts,
   SiblingFacts,
   StatefulSetFacts,
@@ -146,4 +147,17 @@ export function whyNoSharedMajority(
     .map(it => `${it.name} (${it.ready.length} ready)`)
     .join(', ');
   return `${set.name} probably forms one quorum with ${counts}. With only ${left} ready, writes may stop.`;
+}
+
+/** Whether an evicted pod with these volumes can run on another node. `undefined` if that depends on the other nodes. @internal */
+export function canMove(
+  { separation, workload }: StatefulSetFacts,
+  volumes: ReadonlyArray<PersistentVolumeFacts | undefined>,
+): boolean | undefined {
+  if (volumes.some(it => it?.pinnedToNodes?.length === 1)) return false;
+  const isBound =
+    workload?.hasNodeRules ||
+    separation?.rules.some(it => it.required) ||
+    volumes.some(it => !it || it.pinnedToZones || it.nodeSelectorTerms);
+  return isBound ? undefined : true;
 }

@@ -1,7 +1,10 @@
+import { assessPatroni } from '../../assess/replication/patroni';
+import { pinnedNodes } from '../../assess/volumes/nodeAffinity';
+import { claimSurvival } from '../../assess/volumes/survival';
 import { hasNoData } from '../consul/raftState';
 import { keepsData } from '../replicaFacts';
 import { terminatePods } from '../simulation/endPods';
-import { settle, Simulation } from '../simulation/Simulation';
+import { hasOtherCopy, settle, Simulation } from '../simulation/Simulation';
 import { startPods } from '../simulation/startPods';
 import { describeDataLoss, joinNames } from '../wording';
 
@@ -48,11 +51,63 @@ function lostWithNode(
     const why = `Unknown whether the data of ${view.name} survives the loss of its node.`;
     return !simulation.assume(keepsData(set, view, 'node'), why);
   });
-  if (emptied.length === 0 || simulation.members?.loseData(emptied)) return [];
+  if (emptied.length === 0 || hasOtherCopy(simulation, emptied)) return [];
   simulation.marks.add('emptied');
   return isConsul
     ? ['All Consul data: keys, services, sessions and tokens.']
     : [describeDataLoss(emptied.map(each => simulation.nameOf(each)))];
+}
+
+/**
+ * Loses the local volumes of replicas that have no pod on any node, as after a
+ * drain or at zero replicas.
+ *
+ * @returns the statement of the loss, if there is one.
+ * @internal
+ */
+export function loseIdleVolumes(
+  simulation: Simulation,
+  nodes: ReadonlySet<string>,
+): string | undefined {
+  const { context, view, members } = simulation.subject;
+  const idle = view.identities.filter(it => !it.pod || !it.place?.node);
+  const claims = context.inputs.claims
+    .filter(claim => {
+      const volume = context.persistentVolumes.get(claim.volumeName ?? '');
+      return (
+        (view.set.replicas === 0 ||
+          idle.some(it => claim.name.endsWith(`-${it.name}`))) &&
+        volume &&
+        claimSurvival(context, claim).survival === 'dies-with-node' &&
+        pinnedNodes(context, volume)?.every(it => nodes.has(it))
+      );
+    })
+    .map(({ name }) => name);
+  if (claims.length === 0) return undefined;
+
+  const isReplicated = simulation.isConsul || members || assessPatroni(context);
+  const sentence = `The data on PVC ${joinNames(
+    claims,
+  )} is lost with its node.`;
+  if (!isReplicated || simulation.ready.length === 0)
+    simulation.marks.add('emptied');
+  const owners = idle.filter(({ name }) =>
+    claims.some(it => it.endsWith(`-${name}`)),
+  );
+  const blockers = owners.map(({ name, ordinal }) => {
+    const blocker = {
+      reason: 'PinnedVolume' as const,
+      object: `Pod/${name}`,
+      sentence: `${name} stays Pending until its PVC is deleted.`,
+    };
+    simulation.waiting.set(ordinal, blocker);
+    return blocker;
+  });
+  simulation.addStep(
+    { sentence, lost: [sentence], blockers },
+    owners.map(it => it.ordinal),
+  );
+  return sentence;
 }
 
 /**
@@ -62,6 +117,7 @@ function lostWithNode(
  * @internal
  */
 export function simulateNodeLoss(simulation: Simulation, node: string): void {
+  loseIdleVolumes(simulation, new Set([node]));
   const ordinals = podsOn(simulation, node);
   if (ordinals.length === 0) return;
   simulation.closed.add(node);

@@ -7,6 +7,7 @@ import { isUnpaced } from '../../assess/workload';
 import { ForecastBlocker } from '../../model';
 import { advance } from '../consul/raftEvents';
 import { findPlacement } from '../placement';
+import { isReadyWhenRecovered } from '../replicaFacts';
 import { terminatePods } from '../simulation/endPods';
 import { settle, Simulation } from '../simulation/Simulation';
 import { startPods } from '../simulation/startPods';
@@ -57,7 +58,11 @@ function notReady({ set }: Simulation, ordinal: number): ForecastBlocker {
     reason: 'NotReady',
     object: `Pod/${name}`,
     sentence: set.app.consul
-      ? `${name} is ready only when there is a leader (its readiness probe: ${set.app.consul.readyBy}).`
+      ? `${name} is ready only when there is a leader (${
+          set.app.consul.readyBy
+            ? `its readiness probe: ${set.app.consul.readyBy}`
+            : 'its startup probe'
+        }).`
       : `${name} may not become ready without a quorum.`,
   };
 }
@@ -98,7 +103,9 @@ function replaceServers(
       hold(simulation, left, blocker);
       return;
     }
-    if (simulation.raft) {
+    if (simulation.raft && isReadyWhenRecovered(simulation.set)) {
+      simulation.raft = advance(simulation.raft, Infinity);
+    } else if (simulation.raft) {
       const { at } = simulation.raft;
       simulation.raft = advance(
         simulation.raft,

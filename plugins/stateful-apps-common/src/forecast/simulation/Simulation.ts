@@ -1,3 +1,4 @@
+import { assessPatroni } from '../../assess/replication/patroni';
 import {
   ForecastBlocker,
   ForecastStep,
@@ -45,6 +46,10 @@ export class Simulation {
   readonly pods = new Map<number, string>();
   /** Nodes that were cordoned or lost. */
   readonly closed = new Set<string>();
+  /** Nodes that were replaced, or are back after an outage. */
+  readonly returned = new Set<string>();
+  /** The replicas whose local volumes are gone. */
+  readonly withoutDisk = new Set<number>();
   /** What blocks each pod that cannot start, by ordinal. */
   readonly waiting = new Map<number, ForecastBlocker>();
   /** The ordinals of the pods that stop. */
@@ -183,4 +188,18 @@ export function settle(simulation: Simulation): void {
 export function reportNoReturn(names: readonly string[]): string {
   const verb = pluralizeVerb(names, 'stays', 'stay');
   return `${joinNames(names)} ${verb} down until you act.`;
+}
+
+/** Records that replicas lose their data, and returns whether a running replica is known to have it too. @internal */
+export function hasOtherCopy(
+  { members, pods, subject }: Simulation,
+  emptied: readonly number[],
+): boolean {
+  if (members) return members.loseData(emptied);
+  return (assessPatroni(subject.context)?.members ?? []).some(
+    ({ slot: { ordinal }, standing }) =>
+      ['primary', 'current'].includes(standing) &&
+      pods.has(ordinal) &&
+      !emptied.includes(ordinal),
+  );
 }

@@ -7,7 +7,7 @@ import { keepsData } from '../replicaFacts';
 import { TYPICAL_DURATIONS } from '../typicalDurations';
 import { describeDataLoss, joinNames, pluralizeVerb } from '../wording';
 import { placePods } from './placePods';
-import { reportNoReturn, Simulation } from './Simulation';
+import { hasOtherCopy, reportNoReturn, Simulation } from './Simulation';
 
 /**
  * No server with data is left or returning. Once `bootstrap-expect` empty
@@ -127,7 +127,10 @@ function withoutData(
     const identity = simulation.identity(ordinal);
     if (!identity) return false;
     // Data on a node's disk does not follow the pod to another node.
-    const loses = hasMoved(simulation, identity) ? 'node' : 'pod';
+    const loses =
+      simulation.withoutDisk.has(ordinal) || hasMoved(simulation, identity)
+        ? 'node'
+        : 'pod';
     return !simulation.assume(
       keepsData(simulation.set, identity, loses),
       `Unknown whether ${identity.name} keeps its data when its pod is replaced.`,
@@ -157,7 +160,8 @@ function lostWithOldPods(
  * elected, they never do.
  */
 function becomeReady({ raft, set }: Simulation): boolean {
-  const needsLeader = set.app.consul?.readyBy !== undefined;
+  const { readyBy, waitsForVote } = set.app.consul ?? {};
+  const needsLeader = readyBy !== undefined || waitsForVote === 'always';
   return !needsLeader || !raft || hasQuorum(advance(raft, Infinity));
 }
 
@@ -174,6 +178,22 @@ function rejoinMembers(
   if (!members) return;
   const isAdded = ordinals.some(ordinal => !simulation.identity(ordinal));
   if (isAdded) simulation.marks.add('grown');
+  const { addCommand, leavesOnStop } = set.app.provider ?? {};
+  // A member that is built to keep its volume does not add itself again.
+  const stranded = ordinals.filter(it => simulation.withoutDisk.has(it));
+  if (!keep && stranded.length > 0 && addCommand && !leavesOnStop) {
+    for (const ordinal of stranded) {
+      const name = simulation.nameOf(ordinal);
+      simulation.pods.delete(ordinal);
+      simulation.waiting.set(ordinal, {
+        reason: 'NotReady',
+        object: `Pod/${name}`,
+        sentence: `${name} cannot rejoin without its data until you remove the member and add it again.`,
+      });
+    }
+    members.rejoin(ordinals.filter(it => !stranded.includes(it)));
+    return;
+  }
   const doubt =
     (!keep && 'Unknown whether a member rejoins if it has lost its data.') ||
     (set.app.provider?.leavesOnStop &&
@@ -239,7 +259,7 @@ function startTogether(
     );
     if (simulation.raft)
       simulation.raft = startServers(simulation.raft, voting, keep);
-    const hasCopy = keep || simulation.members?.loseData(emptied);
+    const hasCopy = keep || hasOtherCopy(simulation, emptied);
     if (!hasCopy && !simulation.isConsul) simulation.marks.add('emptied');
     rejoinMembers(simulation, started, keep);
     const why = 'Unknown whether a member becomes ready without a quorum.';

@@ -1,5 +1,6 @@
 import { asList, asName, asRecord } from '../../lib/json';
 import { WorkloadTraits } from '../../model';
+import { requirementsOf } from '../project/persistentVolume';
 import { AppAnnotations } from './appAnnotations';
 import { describeImage } from './describeImage';
 import { readTemplateContainers } from './readTemplateContainers';
@@ -114,6 +115,23 @@ function mainContainers(
   return first ? [first] : containers.slice(0, 1);
 }
 
+function readNodeTerms(podSpec: Raw | undefined): WorkloadTraits['nodeTerms'] {
+  const { nodeAffinity } = asRecord(podSpec?.affinity) ?? {};
+  const required = asRecord(
+    asRecord(nodeAffinity)?.requiredDuringSchedulingIgnoredDuringExecution,
+  );
+  const selector = requirementsOf({
+    matchExpressions: Object.entries({
+      ...asRecord(podSpec?.nodeSelector),
+      ...(podSpec?.nodeName ? { 'metadata.name': podSpec.nodeName } : {}),
+    }).map(([key, value]) => ({ key, operator: 'In', values: [value] })),
+  });
+  const terms = records(required?.nodeSelectorTerms);
+  return terms.length > 0
+    ? terms.map(it => [...selector, ...requirementsOf(it)])
+    : [selector];
+}
+
 function hasNodeRules(podSpec: Raw | undefined): boolean {
   const { nodeAffinity, podAffinity } = asRecord(podSpec?.affinity) ?? {};
   return (
@@ -175,7 +193,10 @@ export function detectWorkload(
     ...(replication && { replication }),
     ...(dataVolumes && { dataVolumes }),
     ...(unmounted.length > 0 && { unmounted }),
-    ...(hasNodeRules(podSpec) && { hasNodeRules: true }),
+    ...(hasNodeRules(podSpec) && {
+      hasNodeRules: true,
+      nodeTerms: readNodeTerms(podSpec),
+    }),
   };
   return { workload, errors: given.errors };
 }

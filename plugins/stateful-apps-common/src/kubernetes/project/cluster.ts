@@ -121,6 +121,14 @@ export function projectDisruptionBudget(
   };
   const expectedPods = asCount(status?.expectedPods);
   if (expectedPods > 0) facts.expectedPods = expectedPods;
+  const desired = asCount(status?.desiredHealthy);
+  const isMet = desired > 0 && asCount(status?.currentHealthy) >= desired;
+  if (
+    !isMet &&
+    facts.disruptionsAllowed === 0 &&
+    spec?.unhealthyPodEvictionPolicy !== 'AlwaysAllow'
+  )
+    facts.holdsUnreadyPods = true;
   const minAvailable = asIntOrPercent(spec?.minAvailable);
   if (minAvailable) facts.minAvailable = minAvailable;
   const maxUnavailable = asIntOrPercent(spec?.maxUnavailable);

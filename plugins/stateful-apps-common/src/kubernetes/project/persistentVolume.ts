@@ -43,8 +43,8 @@ function allowedByAll(terms: unknown[], label: RegExp): string[] | undefined {
   return [...allowed];
 }
 
-/** `matchFields` can only name `metadata.name`, which is treated as one more label. */
-function requirementsOf(term: unknown): LabelRequirement[] {
+/** `matchFields` can only name `metadata.name`, which is treated as one more label. @internal */
+export function requirementsOf(term: unknown): LabelRequirement[] {
   const { matchExpressions, matchFields } = asRecord(term) ?? {};
   const all = [...asList(matchExpressions, 32), ...asList(matchFields, 32)];
   // `Gt` and `Lt` are dropped; they do not single out a node.

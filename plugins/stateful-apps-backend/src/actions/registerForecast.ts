@@ -1,0 +1,103 @@
+import { readQuery } from '../lib/http';
+import { ActionsRegistryService } from './actionsRegistry';
+import { FORECAST_OUTCOMES } from '@stateful-apps/backstage-plugin-common';
+import { StatefulAppsService } from '../apps/StatefulAppsService';
+import { clusterForecastSchema } from '../lib/schemas';
+import { appRefShape, READ_ONLY_ATTRIBUTES } from './shared';
+
+/** The action `forecast-stateful-apps`. */
+export function registerForecast(
+  registry: ActionsRegistryService,
+  service: StatefulAppsService,
+): void {
+  registry.register({
+    name: 'forecast-stateful-apps',
+    title: 'Forecast Stateful Apps',
+    description: `Forecasts what a node drain, a node loss, a node upgrade or a zone outage would do to each StatefulSet of one cluster, worst first. It changes nothing.
+
+## When to use
+
+- Before you drain a node or upgrade a node pool.
+- To find the apps that would not survive the loss of a zone, and their owners.
+
+An answer that is partial or unknown does not show that the change is safe.`,
+    attributes: READ_ONLY_ATTRIBUTES,
+    schema: {
+      input: z =>
+        z.object({
+          cluster: appRefShape(z).cluster,
+          type: z
+            .enum(['drain-node', 'lose-node', 'replace-nodes', 'zone-outage'])
+            .describe('The scenario'),
+          node: z
+            .string()
+            .optional()
+            .describe('Required for drain-node and lose-node'),
+          zone: z.string().optional().describe('Required for zone-outage'),
+          nodeSelector: z
+            .string()
+            .optional()
+            .describe(
+              'For replace-nodes: a label selector, as for kubectl -l. Default: all nodes',
+            ),
+          limit: z.coerce
+            .number()
+            .int()
+            .min(1)
+            .max(200)
+            .optional()
+            .describe('Maximum number of apps. Default: 50'),
+          cursor: z
+            .string()
+            .optional()
+            .describe('The nextCursor of the previous page'),
+        }),
+      output: z =>
+        z.object({
+          outcome: z
+            .string()
+            .describe(
+              `The worst outcome. From best to worst: ${Object.keys(
+                FORECAST_OUTCOMES,
+              ).join(', ')}`,
+            ),
+          counts: z
+            .record(z.string(), z.number())
+            .describe('Number of apps by outcome'),
+          unhealthy: z
+            .number()
+            .describe('Number of affected apps that are not healthy now'),
+          total: z.number(),
+          items: z.array(
+            z.object({
+              id: z.string().describe('cluster/namespace/name'),
+              owners: z.array(z.string()),
+              state: z.string(),
+              outcome: z.string(),
+              sentence: z.string(),
+            }),
+          ),
+          nextCursor: z.string().optional(),
+          partial: z.boolean(),
+          problems: z.array(z.string()).describe('Why the answer is partial'),
+          notCovered: z.string(),
+        }),
+    },
+    examples: [
+      {
+        title: 'Will the apps survive a node upgrade?',
+        input: { cluster: 'production', type: 'replace-nodes' },
+      },
+    ],
+    async action({ input, credentials }) {
+      // A template passes an empty string for a field that does not apply.
+      const given = Object.fromEntries(
+        Object.entries(input).filter(([, value]) => value),
+      );
+      const request = readQuery(clusterForecastSchema, given);
+      return {
+        output: await service.getClusterForecast(request, { credentials }),
+      };
+    },
+  });
+}

@@ -1,0 +1,244 @@
+import {
+  InputError,
+  NotFoundError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import {
+  AppForecast,
+  ClusterForecastRequest,
+  ClusterForecastView,
+  countOutcomes,
+  describeCoverage,
+  describeUnaffected,
+  drainOrder,
+  forecast,
+  forecastSortKey,
+  IdentityView,
+  NodeFacts,
+  NodeQuestion,
+  NodeSummary,
+  NodesView,
+  selectNodes,
+  worseOutcome,
+} from '@stateful-apps/backstage-plugin-common';
+import { z } from 'zod';
+import { AppOwners } from '../auth/owners';
+import { systemClock } from '../lib/clock';
+import { nextTurn } from '../lib/nextTurn';
+import { AppLookup } from '../state/AppLookup';
+import { AppRecord, AppStore } from '../state/AppStore';
+import { ClusterDirectory } from '../state/sources';
+import { ClusterStore, FleetWatcher } from '../watch/types';
+import { decodeCursor, encodeCursor } from './query';
+import { ClusterRequest } from './StatefulAppsService';
+
+/** The longest time between two turns of the event loop, apart from one app's forecast. */
+const SLICE_MS = 8;
+
+async function inSlices<T>(
+  items: readonly T[],
+  visit: (item: T) => void,
+): Promise<void> {
+  let since = systemClock.elapsed();
+  for (const item of items) {
+    visit(item);
+    if (systemClock.elapsed() - since < SLICE_MS) continue;
+    await nextTurn();
+    since = systemClock.elapsed();
+  }
+}
+
+/** A replica without a scheduled pod can still have a local volume on the nodes. */
+function isElsewhere(
+  { statefulSet }: AppRecord,
+  objects: ClusterStore,
+  nodes: ReadonlySet<string>,
+): boolean {
+  const pods = objects.podsOf(statefulSet.uid);
+  return (
+    pods.length >= Math.max(statefulSet.replicas, 1) &&
+    pods.every(it => it.nodeName && !nodes.has(it.nodeName))
+  );
+}
+
+function conditionOf({
+  ready,
+  unschedulable,
+}: NodeFacts): NodeSummary['condition'] {
+  if (ready !== 'True') return 'NotReady';
+  return unschedulable ? 'SchedulingDisabled' : undefined;
+}
+
+function roleOf({
+  member,
+  health,
+  appRole,
+}: Partial<IdentityView> = {}): NodeSummary['replicas'][number]['role'] {
+  if (appRole?.isPrimary) return 'primary';
+  return (member?.raft ?? health?.role) === 'leader' ? 'leader' : undefined;
+}
+
+/** Answers questions about a cluster's nodes from memory, with the forecast of each app. */
+export class ClusterForecasts {
+  constructor(
+    private readonly options: {
+      store: AppStore;
+      clusters: ClusterDirectory;
+      fleet: Pick<FleetWatcher, 'clusters'>;
+      apps: AppLookup;
+      owners: AppOwners;
+    },
+  ) {}
+
+  async forecast(
+    request: ClusterForecastRequest & ClusterRequest,
+  ): Promise<ClusterForecastView> {
+    const {
+      cluster,
+      readable,
+      mayKnow,
+      limit = 50,
+      cursor,
+      ...question
+    } = request;
+    const [after] = cursor ? decodeCursor(z.tuple([z.string()]), cursor) : [''];
+    const { records, objects, hasNodes, atBest, ...coverage } =
+      this.#open(request);
+    const { names, error } = selectNodes([...objects.all('nodes')], question);
+    if (error && hasNodes) throw new InputError(error);
+
+    const rows: Array<{
+      key: string;
+      record: AppRecord;
+      app: Omit<AppForecast, 'owners'>;
+    }> = [];
+    await inSlices(records, record => {
+      const { id, state } = record.summary;
+      const answer =
+        atBest === 'unaffected' && isElsewhere(record, objects, names)
+          ? {
+              outcome: atBest,
+              sentence: describeUnaffected(record.view.ref.name, question),
+            }
+          : this.#forecastApp(record, question);
+      const app = { id, state, ...answer };
+      rows.push({ key: forecastSortKey(app), record, app });
+    });
+
+    const rest = rows
+      .filter(it => it.key > after)
+      .sort((a, b) => (a.key < b.key ? -1 : 1));
+    const page = rest.slice(0, limit);
+    const { owners } = this.options;
+    await owners.load(page.map(it => it.record));
+    return {
+      ...countOutcomes(
+        rows.map(it => it.app),
+        atBest,
+      ),
+      ...coverage,
+      items: page.map(({ app, record }) => ({
+        ...app,
+        owners: [...new Set(owners.of(record))],
+      })),
+      ...(rest.length > limit && {
+        nextCursor: encodeCursor([page[limit - 1].key]),
+      }),
+    };
+  }
+
+  async listNodes(request: ClusterRequest): Promise<NodesView> {
+    const { records, objects, hasNodes, atBest, ...coverage } =
+      this.#open(request);
+    const nodes = new Map<string, NodeSummary>();
+    const summaryOf = (name: string): NodeSummary => {
+      const facts = objects.find('nodes', name);
+      const node = nodes.get(name) ?? {
+        name,
+        zone: facts?.zone,
+        condition: facts && conditionOf(facts),
+        replicas: [],
+        drain: atBest,
+      };
+      nodes.set(name, node);
+      return node;
+    };
+    // A caller with limited access sees only the nodes that the pages of their apps name.
+    if (request.mayKnow?.() ?? true)
+      for (const { name } of objects.all('nodes')) summaryOf(name);
+
+    await inSlices(records, ({ view, summary }) => {
+      const inputs = this.options.apps.findInputs(view.ref);
+      for (const step of inputs ? drainOrder(inputs).nodes : []) {
+        const node = summaryOf(step.node);
+        node.drain = worseOutcome(node.drain, step.forecast.outcome);
+        for (const name of step.identities)
+          node.replicas.push({
+            app: summary.id,
+            name,
+            role: roleOf(view.identities.find(it => it.name === name)),
+          });
+      }
+    });
+    const { compare } = new Intl.Collator('en', { numeric: true });
+    const items = [...nodes.values()].sort(
+      (a, b) => compare(a.zone ?? '', b.zone ?? '') || compare(a.name, b.name),
+    );
+    return { ...coverage, items };
+  }
+
+  #forecastApp(
+    { view }: AppRecord,
+    question: NodeQuestion,
+  ): Pick<AppForecast, 'outcome' | 'sentence' | 'staysAvailable'> {
+    const inputs = this.options.apps.findInputs(view.ref);
+    if (!inputs)
+      return {
+        outcome: 'unknown',
+        sentence: 'The app is reloading. Try again in a moment.',
+      };
+    const { outcome, sentence, staysAvailable } = forecast(inputs, question);
+    return { outcome, sentence, staysAvailable };
+  }
+
+  #open({ cluster, readable, mayKnow }: ClusterRequest): ReturnType<
+    typeof describeCoverage
+  > & {
+    records: AppRecord[];
+    objects: ClusterStore;
+    hasNodes: boolean;
+  } {
+    const { clusters, fleet, store } = this.options;
+    const status =
+      mayKnow?.(cluster) ?? true ? clusters.status(cluster) : undefined;
+    if (!status && (clusters.isLoading() || clusters.problems().length > 0))
+      throw new ServiceUnavailableError(
+        `Cluster ${cluster} is not known yet. Try again in a moment.`,
+      );
+    if (!status)
+      throw new NotFoundError(
+        `There is no cluster ${cluster}. The fleet page lists the watched clusters that you can access.`,
+      );
+    const objects = fleet.clusters().get(cluster)?.watcher?.store;
+    if (!objects)
+      throw new ServiceUnavailableError(
+        `Cannot read cluster ${cluster}: ${status.message}`,
+      );
+
+    const all = [...store.records()].filter(
+      it => it.view.ref.cluster === cluster,
+    );
+    const records = readable ? all.filter(readable) : all;
+    return {
+      records,
+      objects,
+      hasNodes: !status.notLive.some(it => it.resource === 'nodes'),
+      ...describeCoverage({
+        status,
+        isLoading: clusters.isLoading(cluster),
+        hasHiddenApps: records.length < all.length,
+        asOf: clusters.asOf(cluster),
+      }),
+    };
+  }
+}

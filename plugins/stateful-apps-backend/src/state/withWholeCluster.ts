@@ -1,0 +1,44 @@
+import {
+  AppInputs,
+  canMove,
+  isReady,
+  SiblingFacts,
+} from '@stateful-apps/backstage-plugin-common';
+import { ClusterStore } from '../watch/types';
+
+/** Adds what forecasts and plans read, and an assessment does not: all nodes and Services, and which pods of siblings can move. */
+export function withWholeCluster(
+  inputs: AppInputs,
+  store: ClusterStore,
+): AppInputs {
+  const { namespace } = inputs.ref;
+  const volumeOf = (claim: string) =>
+    store.find(
+      'persistentvolumes',
+      store.find('persistentvolumeclaims', claim, namespace)?.volumeName ?? '',
+    );
+  const siblings = inputs.siblings?.map((sibling): SiblingFacts => {
+    const set = store.find('statefulsets', sibling.name, namespace);
+    if (!set) return sibling;
+    const ready = store
+      .podsOf(set.uid)
+      .filter(it => isReady(it) && !it.deletionTimestamp)
+      .map(({ labels, nodeName, volumes }) => ({
+        labels,
+        nodeName,
+        canMove: canMove(
+          set,
+          volumes.flatMap(it => it.claimName ?? []).map(volumeOf),
+        ),
+      }));
+    return { ...sibling, ready };
+  });
+  return {
+    ...inputs,
+    nodes: [...store.all('nodes')],
+    services: store
+      .servicesIn(namespace)
+      .filter(it => it.name !== inputs.statefulSet.serviceName),
+    ...(siblings && { siblings }),
+  };
+}

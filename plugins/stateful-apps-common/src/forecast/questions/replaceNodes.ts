@@ -1,0 +1,190 @@
+import { describeFailover, describeFiles, lostMajority } from '../describePods';
+import { isReadyWhenRecovered, keepsData } from '../replicaFacts';
+import { terminatePods } from '../simulation/endPods';
+import { blockDrain, budgetsOf, evictable } from '../simulation/evictions';
+import { settle, Simulation } from '../simulation/Simulation';
+import { startPods } from '../simulation/startPods';
+import { joinNames, pluralizeVerb } from '../wording';
+import { loseIdleVolumes, podsOn } from './loss';
+
+/** The nodes with pods of the app. A node with several may block the upgrade, so the worst case has it last. */
+function inWorstOrder(
+  simulation: Simulation,
+  nodes: ReadonlySet<string>,
+): Array<{ node: string; ordinals: number[] }> {
+  const used = new Set(
+    simulation.subject.view.identities.flatMap(
+      it => (it.pod && it.place?.node) || [],
+    ),
+  );
+  return [...used]
+    .filter(node => nodes.has(node))
+    .map(node => ({ node, ordinals: podsOn(simulation, node) }))
+    .sort((a, b) => a.ordinals.length - b.ordinals.length);
+}
+
+/**
+ * Evicts each pod as early as possible, and starts it again only when a drain waits for it.
+ *
+ * @returns whether a node was drained before the pods of an earlier one had recovered.
+ */
+function drainInTurn(
+  simulation: Simulation,
+  nodes: ReadonlySet<string>,
+): boolean {
+  const { set, waiting, closed, returned, subject } = simulation;
+  const isPaced = isReadyWhenRecovered(set);
+  const recovered = subject.view.identities
+    .filter(it => it.state === 'healing' && !it.pod?.ready)
+    .map(it => it.ordinal);
+  let down: number[] = [];
+  let overlaps = false;
+  const restart = () => {
+    startPods(
+      simulation,
+      down.filter(it => simulation.identity(it)?.role === 'replica'),
+    );
+    settle(simulation);
+    down = [];
+  };
+
+  for (const { node, ordinals } of inWorstOrder(simulation, nodes)) {
+    closed.add(node);
+    let left = ordinals;
+    while (left.length > 0) {
+      // A pod that is ready before it has recovered holds no drain.
+      const unready = down.filter(it => isPaced || ordinals.includes(it));
+      const evicted = evictable(
+        simulation,
+        left,
+        [...waiting.keys(), ...unready],
+        recovered,
+      );
+      if (evicted.length > 0) {
+        overlaps ||=
+          down.some(it => !ordinals.includes(it)) ||
+          (!isPaced && left !== ordinals);
+        terminatePods(simulation, evicted, 'deleted');
+        down.push(...evicted);
+        left = left.filter(it => !evicted.includes(it));
+      } else if (down.length > 0) restart();
+      else break;
+    }
+    if (left.length > 0) {
+      if (!simulation.marks.has('held')) blockDrain(simulation, left);
+      continue;
+    }
+
+    closed.delete(node);
+    returned.add(node);
+    for (const ordinal of ordinals) {
+      const view = simulation.identity(ordinal)!;
+      if (keepsData(set, view, 'node') !== keepsData(set, view, 'pod'))
+        simulation.withoutDisk.add(ordinal);
+      if (waiting.delete(ordinal)) down.push(ordinal);
+    }
+    simulation.addStep({ sentence: `${node} is replaced.` }, ordinals);
+  }
+  if (down.length > 0) restart();
+  return overlaps;
+}
+
+/** Why several replicas can be down at once, with the fix. `undefined` if a PDB limits that. */
+function whyUnpaced(simulation: Simulation): string | undefined {
+  const { set, isConsul, stopped, fewestReady, steps } = simulation;
+  if ([...stopped].some(it => budgetsOf(simulation, it).length === 0))
+    return 'No PodDisruptionBudget makes the drains wait, so several replicas can be down at once.';
+  if (!isReadyWhenRecovered(set))
+    return `${
+      isConsul
+        ? 'A new server is ready before it is a voter'
+        : 'The pods have no readiness probe'
+    }, so the PodDisruptionBudget allows the next eviction too early.`;
+  const losesQuorum = steps.some(
+    ({ quorum }) => (quorum?.aliveVoters ?? 0) < (quorum?.needed ?? 0),
+  );
+  return fewestReady === 0 || losesQuorum
+    ? 'The PodDisruptionBudget allows too many evictions at once.'
+    : undefined;
+}
+
+/** What the app's clients get while nothing goes wrong. */
+function describeService({
+  subject,
+  marks,
+  fewestReady,
+  set,
+}: Simulation): string {
+  if (fewestReady === 0) return 'The app is down until a new pod is ready.';
+  if (!subject.view.quorum)
+    return `At least ${fewestReady} of ${set.replicas} replicas ${
+      fewestReady === 1 ? 'stays' : 'stay'
+    } ready.`;
+  return marks.has('stopped')
+    ? 'Writes pause and resume automatically.'
+    : 'Writes continue.';
+}
+
+/**
+ * Drains and replaces nodes, as a node pool upgrade does.
+ *
+ * @returns the causes of the outcome.
+ * @internal
+ */
+export function simulateReplacement(
+  simulation: Simulation,
+  nodes: ReadonlySet<string>,
+): string[] {
+  const { marks, waiting, stopped, set, subject } = simulation;
+  const idleLoss = loseIdleVolumes(simulation, nodes);
+  const unpaced = drainInTurn(simulation, nodes) && whyUnpaced(simulation);
+  const local = [...simulation.withoutDisk]
+    .sort((a, b) => a - b)
+    .map(it => simulation.identity(it)!)
+    .filter(
+      it =>
+        !simulation.assume(
+          keepsData(set, it, 'node'),
+          `Unknown whether ${it.name} keeps its data when its pod is replaced.`,
+        ),
+    );
+  // Some clusters delete the PVCs of a removed node, and nothing shows whether this one does.
+  const isPending = local.some(it => it.volumes.some(({ claim }) => claim));
+  if (unpaced || isPending) marks.add('narrow');
+
+  const isFine =
+    stopped.size > 0 &&
+    !(['narrow', 'held', 'emptied'] as const).some(it => marks.has(it));
+  const isLost = marks.has('emptied');
+  return [
+    idleLoss,
+    unpaced,
+    local.length > 0 &&
+      `${joinNames(local.map(it => it.name))} ${pluralizeVerb(
+        local,
+        'loses its local volume',
+        'lose their local volumes',
+      )}.`,
+    isPending &&
+      !isLost &&
+      `A pod without its volume stays Pending until its PVC is deleted${
+        waiting.size > 0 ? '' : ', and then resyncs'
+      }.`,
+    ...[...waiting.values()].slice(0, 1).map(it => it.sentence),
+    ...simulation.steps
+      .flatMap(it => it.blockers)
+      .filter(it => it.reason === 'DisruptionBudget')
+      .map(it => it.sentence),
+    marks.has('hurried') &&
+      !unpaced &&
+      'A server may be killed before it has left Consul. Set terminationGracePeriodSeconds: 30.',
+    isFine && describeService(simulation),
+    ...(subject.view.quorum
+      ? []
+      : [
+          !isLost && describeFailover(simulation),
+          !isLost && lostMajority(simulation),
+          ...(local.length > 0 ? [] : describeFiles(simulation)),
+        ]),
+  ].flatMap(sentence => sentence || []);
+}

@@ -1,0 +1,81 @@
+import { listFirst } from '../lib/format';
+import { matchesLabels, parseLabelSelector } from '../lib/labels';
+import { cleanText } from '../lib/text';
+import { NodeFacts, NodeQuestion } from '../model';
+
+/**
+ * The names of the nodes that a scenario affects, or why there are none.
+ *
+ * @internal
+ */
+export function selectNodes(
+  nodes: readonly NodeFacts[],
+  question: NodeQuestion,
+): { names: Set<string>; error?: string } {
+  const select = (
+    matches: (node: NodeFacts) => boolean,
+    error: () => string,
+  ) => {
+    const names = new Set(nodes.filter(matches).map(it => it.name));
+    return names.size > 0 ? { names } : { names, error: error() };
+  };
+  if (question.type === 'zone-outage') {
+    const { zone } = question;
+    return select(
+      it => it.zone?.toLowerCase() === zone.toLowerCase(),
+      () => {
+        const zones = [...new Set(nodes.flatMap(it => it.zone ?? []))].sort();
+        return `There is no zone ${cleanText(zone, 63)}. ${
+          zones.length > 0
+            ? `The zones are ${listFirst(zones)}.`
+            : 'No node has the label topology.kubernetes.io/zone.'
+        }`;
+      },
+    );
+  }
+  if (question.type !== 'replace-nodes')
+    return select(
+      it => it.name === question.node,
+      () =>
+        `There is no node ${question.node}. Check the name with kubectl get nodes.`,
+    );
+
+  const { nodeSelector = '' } = question;
+  const text =
+    typeof nodeSelector === 'string'
+      ? nodeSelector.trim()
+      : Object.entries(nodeSelector)
+          .map(it => it.join('='))
+          .join();
+  if (!text)
+    return select(
+      () => true,
+      () => 'The cluster has no nodes.',
+    );
+  const parsed = parseLabelSelector(text);
+  if ('error' in parsed)
+    return {
+      names: new Set(),
+      error: `nodeSelector ${cleanText(text, 200)}: ${parsed.error}`,
+    };
+  return select(
+    it =>
+      matchesLabels({ matchExpressions: parsed.requirements }, it.labels ?? {}),
+    () =>
+      `No node matches ${cleanText(
+        text,
+        200,
+      )}. Check the labels with kubectl get nodes --show-labels.`,
+  );
+}
+
+/** Why a scenario does not affect an app. @internal */
+export function describeUnaffected(
+  app: string,
+  question: NodeQuestion,
+): string {
+  if ('node' in question) return `No pod of ${app} runs on ${question.node}.`;
+  return question.type === 'zone-outage'
+    ? `No pod of ${app} runs in ${question.zone}.`
+    : `No pod of ${app} runs on these nodes.`;
+}

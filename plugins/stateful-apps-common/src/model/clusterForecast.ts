@@ -1,0 +1,70 @@
+import { Forecast, ForecastOutcome, NodeQuestion } from './forecast';
+import { HealthState } from './health';
+
+/** Body of `POST /forecast`. @public */
+export type ClusterForecastRequest = NodeQuestion & {
+  cluster: string;
+  /** Page size, 1 to 200. Default: 50. */
+  limit?: number;
+  /** The `nextCursor` of the previous page. */
+  cursor?: string;
+};
+
+/** How much of a cluster an answer covers. @public */
+export interface ClusterCoverage {
+  /** Whether StatefulSets may be missing, or their data may be outdated. */
+  partial: boolean;
+  /** Why the answer is partial, one sentence each. */
+  problems: string[];
+  /** What no answer covers. */
+  notCovered: string;
+  /** When the data was current, ISO 8601. */
+  asOf: string;
+}
+
+/** One app in the forecast for a cluster. @public */
+export interface AppForecast
+  extends Pick<Forecast, 'outcome' | 'sentence' | 'staysAvailable'> {
+  /** `cluster/namespace/name`. */
+  id: string;
+  /** Entity references. Empty if the app has no owner. */
+  owners: string[];
+  /** The app's state now. */
+  state: HealthState;
+}
+
+/** Response of `POST /forecast`. @public */
+export interface ClusterForecastView extends ClusterCoverage {
+  /** The worst outcome of any app. At best `unknown` if the cluster's data is outdated. */
+  outcome: ForecastOutcome;
+  /** The number of apps by outcome, across all pages. */
+  counts: Record<ForecastOutcome, number>;
+  /** The number of affected apps that are not healthy now. */
+  unhealthy: number;
+  total: number;
+  /** Worst first. */
+  items: AppForecast[];
+  nextCursor?: string;
+}
+
+/** A node with the replicas that it runs. @public */
+export interface NodeSummary {
+  name: string;
+  zone?: string;
+  /** Absent if the node is ready and schedulable. */
+  condition?: 'NotReady' | 'SchedulingDisabled';
+  replicas: Array<{
+    /** `cluster/namespace/name` of its app. */
+    app: string;
+    name: string;
+    role?: 'leader' | 'primary';
+  }>;
+  /** The worst outcome of draining it. */
+  drain: ForecastOutcome;
+}
+
+/** Response of `GET /nodes`. @public */
+export interface NodesView extends ClusterCoverage {
+  /** By zone, then by name. */
+  items: NodeSummary[];
+}
