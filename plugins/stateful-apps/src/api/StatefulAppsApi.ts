@@ -12,6 +12,8 @@ import {
   BackupRun,
   BackupsView,
   BackupView,
+  ClusterForecastRequest,
+  ClusterForecastView,
   CreateAppRequest,
   CreateOptionsView,
   DeleteAppResult,
@@ -23,6 +25,7 @@ import {
   LeftoverClaimsView,
   LogStreamMessage,
   LogsView,
+  NodesView,
   PreflightReport,
   Rehearsal,
   RepairApproval,
@@ -52,6 +55,12 @@ export interface AppListQuery {
   dataAtRisk?: boolean;
   /** Only apps with `hasSingleCopy`. */
   singleCopy?: boolean;
+  /** An entity reference, or the name of a user or group. */
+  owner?: string;
+  /** Only the apps that the user owns. */
+  mine?: boolean;
+  /** Only apps with a pod on this node. */
+  node?: string;
   /** Only apps for which `hasNoRecentBackup` is true. */
   noRecentBackup?: boolean;
   /** The column to sort by. Default: `state`. */
@@ -148,6 +157,15 @@ export interface StatefulAppsApi {
 
   /** Tests the installation now. If an implementation omits this, the fleet page does not link to the setup check. */
   checkSetup?(options?: RequestOptions): Promise<SetupView>;
+
+  /** A cluster's nodes with their replicas. If an implementation omits this or `getClusterForecast`, the fleet page has no Nodes view. */
+  listNodes?(cluster: string, options?: RequestOptions): Promise<NodesView>;
+
+  /** One page of the forecast for all apps of a cluster, worst first. */
+  getClusterForecast?(
+    request: ClusterForecastRequest,
+    options?: RequestOptions,
+  ): Promise<ClusterForecastView>;
 
   /** One page of the apps that the user may read, worst first. */
   listApps(query: AppListQuery, options?: RequestOptions): Promise<AppListView>;

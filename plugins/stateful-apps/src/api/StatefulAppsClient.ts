@@ -11,6 +11,8 @@ import {
   AppRef,
   AppStreamMessage,
   AppView,
+  ClusterForecastRequest,
+  ClusterForecastView,
   CreateAppRequest,
   CreateOptionsView,
   DeleteAppResult,
@@ -21,6 +23,7 @@ import {
   LeftoverClaimsView,
   LogStreamMessage,
   LogsView,
+  NodesView,
   PreflightReport,
   RepairApproval,
   RepairBackupsView,
@@ -150,6 +153,22 @@ export class StatefulAppsClient implements StatefulAppsApi {
     options?: RequestOptions,
   ): Promise<LeftoverClaimsView> {
     return this.#json('GET /leftover-claims', { query }, options);
+  }
+
+  /** {@inheritDoc StatefulAppsApi.listNodes} */
+  async listNodes(
+    cluster: string,
+    options?: RequestOptions,
+  ): Promise<NodesView> {
+    return this.#json('GET /nodes', { query: { cluster } }, options);
+  }
+
+  /** {@inheritDoc StatefulAppsApi.getClusterForecast} */
+  async getClusterForecast(
+    body: ClusterForecastRequest,
+    options?: RequestOptions,
+  ): Promise<ClusterForecastView> {
+    return this.#json('POST /forecast', { body }, options);
   }
 
   /** {@inheritDoc StatefulAppsApi.getAdvice} */

@@ -6,11 +6,9 @@ export function repairQuery(request: RepairRequest): URLSearchParams {
   for (const [name, value] of Object.entries(request)) {
     if (Array.isArray(value)) {
       for (const key of value) query.append('key', key);
-    } else if (
-      value !== undefined &&
-      value !== '' &&
-      typeof value !== 'object'
-    ) {
+    } else if (typeof value === 'object') {
+      if (Object.keys(value).length > 0) query.set(name, JSON.stringify(value));
+    } else if (value !== undefined && value !== '') {
       query.set(name, String(value));
     }
   }

@@ -24,6 +24,7 @@ export function AsyncContent<TValue extends { asOf: string }>(props: {
   of:
     | 'advice'
     | 'backups.diff'
+    | 'nodes'
     | 'repair'
     | 'serverViews'
     | 'timeline'

@@ -12,7 +12,7 @@ import { boardMessages } from './board';
 import { createMessages } from './create';
 import { diagnosisMessages } from './diagnosis';
 import { fleetMessages } from './fleet';
-import { whatIfMessages } from './forecast';
+import { nodesMessages, whatIfMessages } from './forecast';
 import { logsMessages } from './logs';
 import { placesMessages } from './placement';
 import { repairMessages } from './repair';
@@ -130,6 +130,7 @@ export const messages = {
   setup: setupMessages,
   places: placesMessages,
   whatIf: whatIfMessages,
+  nodes: nodesMessages,
   timeline: timelineMessages,
   history: historyMessages,
   trends: trendsMessages,

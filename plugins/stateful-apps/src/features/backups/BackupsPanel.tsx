@@ -19,6 +19,7 @@ import { BackupRuns } from './BackupRuns';
 import { BackupTable } from './BackupTable';
 import { CompareDialog } from './CompareDialog';
 import { MissingData } from './MissingData';
+import { SetSchedule } from './SetSchedule';
 import { BackupActions, useBackupActions } from './useBackupActions';
 import { useBackups } from './useBackups';
 import { useBackupStyles } from './useBackupStyles';
@@ -86,6 +87,7 @@ function EnabledBackups(props: {
       <MissingData app={view.ref} backups={backups} onCompare={setCompared} />
       <Problems backups={backups} />
       <Facts backups={backups} />
+      {!backups.schedule && <SetSchedule app={view.ref} />}
       <Toolbar backups={backups} actions={actions} />
       {actions.error && (
         <Alert className={shared.alert} severity="error">

@@ -17,6 +17,7 @@ import { FleetFilterBar } from './FleetFilterBar';
 import { FleetData } from './fleetData';
 import { FleetStrip } from './FleetStrip';
 import { FleetTable } from './FleetTable';
+import { FleetViews } from './FleetViews';
 import { useFleet } from './useFleet';
 import { UnknownFilter, useFleetFilters } from './useFleetFilters';
 
@@ -112,6 +113,7 @@ export function Fleet() {
     (shown !== undefined && suggestsSetupProblem(shown, isFiltered));
   return (
     <Content>
+      <FleetViews current="apps" cluster={filters.cluster} />
       <ContentHeader
         titleComponent={
           <FleetStrip
@@ -163,6 +165,9 @@ export function Fleet() {
                 kind: undefined,
                 state: undefined,
                 search: undefined,
+                owner: undefined,
+                mine: undefined,
+                node: undefined,
                 singleCopy: undefined,
                 noRecentBackup: undefined,
               })

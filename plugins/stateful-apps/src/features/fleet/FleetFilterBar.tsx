@@ -20,7 +20,7 @@ import { toneColor } from '../../components/useToneStyles';
 import { useTypedValue } from '../../hooks/useTypedValue';
 import { useText } from '../../hooks/useText';
 import { stateAppearance } from '../../model/appearance';
-import { FilterSelect, NamespaceFilter } from './filters';
+import { FilterSelect, TextFilter } from './filters';
 import { APP_KINDS, FleetFilters } from './useFleetFilters';
 
 const useStyles = makeStyles(
@@ -31,7 +31,11 @@ const useStyles = makeStyles(
       gap: theme.spacing(1.5),
       marginBottom: theme.spacing(2),
     },
-    risks: { display: 'flex', marginLeft: theme.spacing(0.5) },
+    risks: {
+      display: 'flex',
+      flexWrap: 'wrap',
+      marginLeft: theme.spacing(0.5),
+    },
     search: {
       flex: '1 1 180px',
       backgroundColor: theme.palette.background.paper,
@@ -101,10 +105,23 @@ export function FleetFilterBar(props: {
         }))}
         onChange={cluster => onChange({ cluster })}
       />
-      <NamespaceFilter
+      <TextFilter
+        name="namespace"
         value={filters.namespace}
         listed={namespaces}
         onChange={namespace => onChange({ namespace })}
+      />
+      <TextFilter
+        name="owner"
+        value={filters.owner}
+        listed={[...new Set(items.flatMap(it => it.owners ?? []))].sort()}
+        onChange={owner => onChange({ owner })}
+      />
+      <TextFilter
+        name="node"
+        value={filters.node}
+        listed={[]}
+        onChange={node => onChange({ node })}
       />
       <FilterSelect
         id="stateful-apps-kind"
@@ -131,6 +148,7 @@ export function FleetFilterBar(props: {
       <div className={classes.risks}>
         {(
           [
+            ['mine', 'mine'],
             ['singleCopy', 'dataAtRisk'],
             ['noRecentBackup', 'noRecentBackup'],
           ] as const

@@ -26,6 +26,7 @@ const COLUMNS: ReadonlyArray<{
     | 'storage'
     | 'usage'
     | 'backup'
+    | 'owner'
     | 'entity'
     | 'changed';
   key?: AppSortKey;
@@ -41,6 +42,7 @@ const COLUMNS: ReadonlyArray<{
   { id: 'cluster', key: 'cluster', width: 80 },
   { id: 'namespace', key: 'namespace', width: 100 },
   { id: 'kind', key: 'kind', width: 68 },
+  { id: 'owner', width: 96 },
   { id: 'entity', width: 88 },
   { id: 'changed', key: 'changed', width: 80 },
 ];
@@ -78,13 +80,13 @@ const useStyles = makeStyles(
         verticalAlign: 'bottom',
       },
       // Beside Backstage's sidebar, all columns fit only on a wide screen.
-      '@media (max-width: 1399px)': {
+      '@media (max-width: 1499px)': {
         [cellsOf('kind', 'changed')]: { display: 'none' },
       },
       '@media (max-width: 1099px)': {
-        [cellsOf('usage')]: { display: 'none' },
+        [cellsOf('usage', 'entity')]: { display: 'none' },
       },
-      '@media (max-width: 1249px)': {
+      '@media (max-width: 1349px)': {
         [cellsOf('cluster', 'namespace')]: { display: 'none' },
         '& tbody th::after': {
           content: 'attr(data-location)',

@@ -5,6 +5,7 @@ import classNames from 'classnames';
 import { Age } from '../../components/Age';
 import { ChangingText } from '../../components/ChangingText';
 import { CopyButton } from '../../components/Copy';
+import { Owners } from '../../components/Owners';
 import { ReplicaSquares } from '../../components/ReplicaSquares';
 import { ToneIcon } from '../../components/ToneIcon';
 import { useEntityLink } from '../../components/useEntityLink';
@@ -113,6 +114,9 @@ export function FleetTableRow(props: { row: FleetRow }) {
         {row.namespace}
       </td>
       <td>{row.kind}</td>
+      <td>
+        <Owners owners={row.owners} />
+      </td>
       <td>
         {row.entityRefs.map(ref => (
           <div key={ref}>

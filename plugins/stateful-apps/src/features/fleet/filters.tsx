@@ -65,26 +65,23 @@ export function FilterSelect(props: {
   );
 }
 
-const ID = 'stateful-apps-namespace';
+/** The backend's limits. */
+const MAX_LENGTH = { namespace: 63, node: 253, owner: 400 };
 
-/** The Kubernetes limit for a namespace name. */
-const MAX_LENGTH = 63;
-
-/**
- * The namespace filter. It takes free text, because the loaded rows may not
- * cover all namespaces.
- */
-export function NamespaceFilter(props: {
+/** A filter that takes free text, because the loaded rows may not have all values. */
+export function TextFilter(props: {
+  name: keyof typeof MAX_LENGTH;
   value: string | undefined;
-  /** Namespaces of the loaded rows. */
+  /** The values of the loaded rows. */
   listed: readonly string[];
   onChange: (value: string | undefined) => void;
 }) {
   const { value, listed, onChange } = props;
+  const id = `stateful-apps-${props.name}`;
   const classes = useFilterStyles();
   const t = useText();
   const { typed, setTyped, apply } = useTypedValue(value, onChange);
-  // Filtered rows have only one namespace, so keep the earlier suggestions.
+  // Filtered rows have only one value, so keep the earlier suggestions.
   const [known, setKnown] = useState(listed);
   if (!value && listed.join() !== known.join()) setKnown(listed);
   return (
@@ -93,11 +90,15 @@ export function NamespaceFilter(props: {
         size="small"
         variant="outlined"
         className={classes.root}
-        id={ID}
-        label={t('fleet.namespace')}
+        id={id}
+        label={t(`fleet.${props.name}`)}
         placeholder={t('fleet.any')}
         InputLabelProps={{ className: classes.label, shrink: true }}
-        inputProps={{ list: `${ID}-known`, maxLength: MAX_LENGTH }}
+        inputProps={{
+          list: `${id}-known`,
+          size: 10,
+          maxLength: MAX_LENGTH[props.name],
+        }}
         value={typed}
         onChange={({ target }) => {
           setTyped(target.value);
@@ -109,7 +110,7 @@ export function NamespaceFilter(props: {
           if (key === 'Enter') apply(typed.trim());
         }}
       />
-      <datalist id={`${ID}-known`}>
+      <datalist id={`${id}-known`}>
         {known.map(name => (
           <option key={name} value={name} />
         ))}

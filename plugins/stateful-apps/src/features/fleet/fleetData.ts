@@ -26,8 +26,8 @@ export interface FleetData extends AppListView {
 type Changes = Extract<FleetStreamMessage, { type: 'changes' }>;
 
 /**
- * Applies changes in place. Rows keep their entity refs, because the stream has
- * no catalog data.
+ * Applies changes in place. Rows keep their entities and owners, because the
+ * stream has no catalog data.
  */
 export function applyFleetChanges(
   data: FleetData,
@@ -46,8 +46,8 @@ export function applyFleetChanges(
       total -= 1;
       continue;
     }
-    const { entityRefs } = item;
-    const next = { ...(changed.get(item.id) ?? item), entityRefs };
+    const { entityRefs, owners } = item;
+    const next = { ...(changed.get(item.id) ?? item), entityRefs, owners };
     changed.delete(item.id);
     counts[item.state] -= 1;
     counts[next.state] += 1;
@@ -75,6 +75,8 @@ export function matchesFleetQuery(
   query: AppListQuery,
   now: number,
 ): boolean {
+  // A streamed row has neither owners nor nodes.
+  if (query.owner || query.mine || query.node) return false;
   const { id, kind, state, sentence = '' } = row;
   const { cluster, namespace } = parseAppId(id);
   const text = `${id} ${sentence}`.toLowerCase();

@@ -29,6 +29,7 @@ export interface FleetRow {
   usage: string;
   usageTone: Tone;
   entityRefs: string[];
+  owners?: string[];
   /** The path of the app's board below the fleet page. */
   boardPath: string;
   /**
@@ -80,6 +81,7 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
       .join('/'),
     claimLine:
       entityRefs.length === 0 ? `${ANNOTATION_STATEFULSET}: ${id}` : undefined,
+    owners: summary.owners,
     changedAt: summary.changedAt,
     backup: summary.backup,
     snapshotAt: summary.snapshotAt,

@@ -16,6 +16,9 @@ export type FleetFilters = Pick<
   | 'kind'
   | 'state'
   | 'search'
+  | 'owner'
+  | 'mine'
+  | 'node'
   | 'singleCopy'
   | 'noRecentBackup'
   | 'sort'
@@ -50,6 +53,9 @@ export function useFleetFilters(): [
         | HealthState
         | undefined,
       search: parameters.get('search') || undefined,
+      owner: parameters.get('owner') || undefined,
+      mine: parameters.get('mine') === 'true' || undefined,
+      node: parameters.get('node') || undefined,
       singleCopy: parameters.get('dataAtRisk') === 'true' || undefined,
       noRecentBackup: parameters.get('noRecentBackup') === 'true' || undefined,
       sort: APP_SORT_KEYS.find(key => key === parameters.get('sort')),

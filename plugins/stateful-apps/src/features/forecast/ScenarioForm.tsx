@@ -27,7 +27,7 @@ interface DetailsProps {
   onChange: (draft: QuestionDraft) => void;
 }
 
-/** The scenario's pods, node or replica count. */
+/** The scenario's pods, node, zone or replica count. */
 function ScenarioFields(props: DetailsProps) {
   switch (props.draft.type) {
     case 'lose-pods':
@@ -35,7 +35,9 @@ function ScenarioFields(props: DetailsProps) {
       return <Pods {...props} />;
     case 'lose-node':
     case 'drain-node':
-      return <Node {...props} />;
+      return <Place {...props} of="node" />;
+    case 'zone-outage':
+      return <Place {...props} of="zone" />;
     case 'scale':
       return <Replicas {...props} />;
     default:
@@ -76,20 +78,26 @@ function Pods({ view, draft, onChange }: DetailsProps) {
   );
 }
 
-function Node({ view, draft, onChange }: DetailsProps) {
+function Place({
+  view,
+  draft,
+  onChange,
+  of,
+}: DetailsProps & { of: 'node' | 'zone' }) {
   const t = useText();
   const id = useId();
-  const nodes = new Set(
-    view.identities.flatMap(({ place }) => place?.node ?? []),
+  const names = new Set(
+    view.identities.flatMap(({ place }) => place?.[of] ?? []),
   );
+  const none = t(of === 'node' ? 'whatIf.noNode' : 'whatIf.noZone');
   return (
     <ChoiceSelect
       id={id}
-      label={t('whatIf.node')}
-      value={nodes.has(draft.node) ? draft.node : undefined}
-      choices={[...nodes].sort().map(node => ({ value: node, label: node }))}
-      help={nodes.size === 0 ? t('whatIf.noNode') : ''}
-      onChange={node => onChange({ ...draft, node })}
+      label={t(`whatIf.${of}`)}
+      value={names.has(draft[of]) ? draft[of] : undefined}
+      choices={[...names].sort().map(name => ({ value: name, label: name }))}
+      help={names.size === 0 ? none : ''}
+      onChange={name => onChange({ ...draft, [of]: name })}
     />
   );
 }
@@ -120,6 +128,8 @@ const TYPES: ReadonlyArray<ForecastQuestion['type']> = [
   'delete-pods',
   'lose-node',
   'drain-node',
+  'replace-nodes',
+  'zone-outage',
   'scale',
   'roll-out',
 ];

@@ -18,6 +18,7 @@ export interface QuestionDraft {
   type: ForecastQuestion['type'];
   ordinals: readonly number[];
   node: string;
+  zone: string;
   /** As typed. */
   replicas: string;
 }
@@ -29,6 +30,7 @@ export function firstDraft({ identities, set }: AppView): QuestionDraft {
     type: 'lose-pods',
     ordinals: last ? [last.ordinal] : [],
     node: last?.place?.node ?? '',
+    zone: last?.place?.zone ?? '',
     replicas: String(Math.max(set.replicas - 1, 0)),
   };
 }
@@ -37,7 +39,7 @@ export function firstDraft({ identities, set }: AppView): QuestionDraft {
 export function draftQuestion(
   draft: QuestionDraft,
 ): ForecastQuestion | undefined {
-  const { type, ordinals, node, replicas } = draft;
+  const { type, ordinals, node, zone, replicas } = draft;
   switch (type) {
     case 'lose-pods':
     case 'delete-pods':
@@ -47,6 +49,8 @@ export function draftQuestion(
     case 'lose-node':
     case 'drain-node':
       return node ? { type, node } : undefined;
+    case 'zone-outage':
+      return zone ? { type, zone } : undefined;
     case 'scale':
       return /^\d{1,3}$/.test(replicas) && Number(replicas) <= MAX_REPLICAS
         ? { type, replicas: Number(replicas) }
@@ -69,8 +73,8 @@ const TONES: Record<ForecastOutcome, Tone> = {
 };
 
 /** The label and tone of an outcome. */
-function outcomeAppearance(
-  { outcome, staysAvailable }: Forecast,
+export function outcomeAppearance(
+  { outcome, staysAvailable }: Pick<Forecast, 'outcome' | 'staysAvailable'>,
   t: Translate,
 ): { word: string; tone: Tone } {
   if (staysAvailable)

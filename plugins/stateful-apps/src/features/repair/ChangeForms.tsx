@@ -110,17 +110,25 @@ export function SnapshotForm(
   );
 }
 
-/** The settings of an app, starting from their current values. */
-export function SettingsForm(props: FormProps & { current: AppOptions }) {
-  const { current } = props;
+/** The settings of an app, starting from their current values and the requested changes. */
+export function SettingsForm(
+  props: FormProps & {
+    current: AppOptions;
+    requested: Record<string, unknown>;
+  },
+) {
+  const { current, requested } = props;
   const classes = useStyles();
   const t = useText();
   const id = useId();
-  const [draft, setDraft] = useState(() => draftOf(current));
+  const [draft, setDraft] = useState(() => draftOf(current, requested));
   return (
     <ReviewForm
       {...props}
-      request={{ repair: 'update', settings: changedSettings(current, draft) }}
+      request={{
+        repair: 'update',
+        settings: changedSettings(current, draft, requested),
+      }}
     >
       <div className={classes.fields}>
         {settingFields(current, draft).map(field => (

@@ -147,7 +147,7 @@ export function PlanDialog(props: {
   onClose: () => void;
 }) {
   const { view, onAsk, onClose } = props;
-  // Settings are too large for the URL, which holds all other requests.
+  // Edited settings can be too large for the URL, which holds all other requests.
   const [update, setUpdate] = useState<RepairRequest>();
   const request =
     (props.request.repair === 'update' && update) || props.request;
@@ -169,7 +169,10 @@ export function PlanDialog(props: {
   const isUnedited =
     request.repair === 'update'
       ? // Without edits, there is a plan only if a paused rollout can be finished.
-        current && !update && plan?.refusedBy === 'Applies'
+        current &&
+        !update &&
+        Object.keys(request.settings).length === 0 &&
+        plan?.refusedBy === 'Applies'
       : plan?.refusedBy === 'Applies' && isCurrentValue(view, request);
   const [isInputValid, setInputValid] = useState(true);
   const hasForm =
@@ -230,6 +233,7 @@ export function PlanDialog(props: {
         )}
         {request.repair === 'update' && current && (
           <SettingsForm
+            requested={request.settings}
             current={current}
             onEdit={setInputValid}
             onAsk={setUpdate}

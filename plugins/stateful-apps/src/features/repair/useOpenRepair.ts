@@ -7,7 +7,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { useMemo } from 'react';
-import { useSearchParams } from 'react-router-dom';
+import { useLocation, useSearchParams } from 'react-router-dom';
 import { repairQuery } from '../../api/repairQuery';
 
 /** What the page has open: the plan for a request, or an approved repair. */
@@ -42,8 +42,7 @@ export function readOpenRepair(
   const read = (name: OperationParameter) => {
     const value = parameters.get(name) ?? '';
     const { type } = OPERATION_PARAMETERS[name];
-    // Pages do not fit into a URL, so the dialog keeps the settings.
-    if (type === 'object') return { [name]: {} };
+    if (type === 'object') return { [name]: readSettings(value) };
     return { [name]: type === 'count' ? parseInt(value, 10) : value };
   };
   return {
@@ -56,6 +55,16 @@ export function readOpenRepair(
       ),
     } as RepairRequest,
   };
+}
+
+/** A link that was cut off opens the form with the current settings. */
+function readSettings(json: string): object {
+  try {
+    const value = JSON.parse(json);
+    return value?.constructor === Object ? value : {};
+  } catch {
+    return {};
+  }
 }
 
 function readRestore(parameters: URLSearchParams): RepairRequest {
@@ -109,9 +118,16 @@ export function useOpenRepair(app: AppRef): {
 } {
   const [parameters, setParameters] = useSearchParams();
   const { cluster, namespace, name } = app;
+  // Long settings are in the fragment, which no web server limits.
+  const { hash } = useLocation();
   const open = useMemo(
-    () => readOpenRepair(parameters, { cluster, namespace, name }),
-    [parameters, cluster, namespace, name],
+    () =>
+      readOpenRepair(new URLSearchParams(`${parameters}&${hash.slice(1)}`), {
+        cluster,
+        namespace,
+        name,
+      }),
+    [parameters, hash, cluster, namespace, name],
   );
   return {
     open,

@@ -33,18 +33,29 @@ export type SettingsDraft = Record<Field, string> & {
   pages: Record<string, string>;
 };
 
-export function draftOf(options: AppOptions): SettingsDraft {
+/** The current settings, with the changes that a link requests. */
+export function draftOf(
+  options: AppOptions,
+  requested: Record<string, unknown> = {},
+): SettingsDraft {
   const texts = Object.fromEntries(
-    Object.entries(PATHS).map(([field, path]) => [
-      field,
-      String(readPath(options, path) ?? ''),
-    ]),
+    Object.entries(PATHS).map(([field, path]) => {
+      const value = readPath(requested, path);
+      return [
+        field,
+        String((value === undefined ? readPath(options, path) : value) ?? ''),
+      ];
+    }),
   ) as Record<Field, string>;
-  const pages =
-    options.kind === 'nginx' && options.html.source === 'inline'
-      ? options.html.pages
-      : {};
-  return { ...texts, podSecurity: options.podSecurity ?? 'default', pages };
+  const pages = Object.entries({
+    ...(readPath(options, 'html.pages') as object),
+    ...(readPath(requested, 'html.pages') as object),
+  }).filter((entry): entry is [string, string] => typeof entry[1] === 'string');
+  return {
+    ...texts,
+    podSecurity: texts.podSecurity || 'default',
+    pages: Object.fromEntries(pages),
+  };
 }
 
 /** The fields that apply to this app and to the chosen source of its pages. */
@@ -81,9 +92,15 @@ function valueOf(field: Field, text: string): unknown {
 export function changedSettings(
   options: AppOptions,
   draft: SettingsDraft,
+  requested: Record<string, unknown> = {},
 ): Record<string, unknown> {
   const before = draftOf(options);
-  const settings: Record<string, unknown> = {};
+  // A link can request settings that the form has no field for.
+  const settings = Object.fromEntries(
+    Object.entries(requested).filter(
+      ([name]) => !Object.values(PATHS).some(it => it.split('.')[0] === name),
+    ),
+  );
   const set = (path: string, value: unknown) => {
     const keys = path.split('.');
     let parent = settings;

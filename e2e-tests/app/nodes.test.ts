@@ -1,0 +1,62 @@
+import { expect, test } from './support/test';
+
+test('forecasts a node upgrade for all apps, and leads to the fix', async ({
+  open,
+  page,
+  expectAccessible,
+  picture,
+}) => {
+  await open('/stateful-apps');
+  await page.getByRole('link', { name: 'Nodes', exact: true }).click();
+  await expect(async () => {
+    await page.getByRole('button', { name: 'Refresh' }).click();
+    await expect(
+      page.getByRole('link', { name: /^consul-\d \(leader\)/ }),
+    ).toBeVisible({ timeout: 3000 });
+  }).toPass({ timeout: 60_000 });
+
+  await page.getByRole('button', { name: 'Drain this node? node-1' }).click();
+  await expect(
+    page.getByRole('table', { name: 'If node-1 is drained' }),
+  ).toContainText('course/consul');
+  await page
+    .getByRole('button', { name: /^Lose this zone/ })
+    .first()
+    .click();
+  await expect(
+    page.getByRole('table', { name: /is unreachable/ }),
+  ).toContainText('unreachable');
+
+  await page.getByRole('button', { name: 'Upgrade all nodes?' }).click();
+  await page.reload();
+  const row = page.getByRole('row').filter({
+    has: page.getByRole('link', { name: 'course/consul', exact: true }),
+  });
+  await expect(row).toContainText(/Data lost.*No PodDisruptionBudget/);
+  await expect(page.getByText(/Deployments .* not covered/)).toBeVisible();
+  await expectAccessible();
+  await picture('nodes');
+
+  await row.getByRole('link', { name: 'Recommendations' }).click();
+  await expect(
+    page.getByText('A new server is ready before it is a voter.'),
+  ).toBeVisible();
+});
+
+test('finds one of 500 nodes', async ({ open, page }) => {
+  await page.route('**/api/stateful-apps/nodes?*', async route => {
+    const response = await route.fetch();
+    const view = await response.json();
+    const items = Array.from({ length: 500 }, (_, index) => ({
+      ...view.items[0],
+      name: `host-${index}`,
+      zone: `zone-${index % 3}`,
+    }));
+    await route.fulfill({ response, json: { ...view, items } });
+  });
+  await open('/stateful-apps/nodes');
+  const drains = page.getByRole('button', { name: /^Drain this node/ });
+  await expect(drains).toHaveCount(60);
+  await page.getByLabel('Find a node or replica').fill('host-499');
+  await expect(drains).toHaveCount(1);
+});

@@ -1,0 +1,165 @@
+import { Link } from '@backstage/core-components';
+import { useApi } from '@backstage/core-plugin-api';
+import Button from '@material-ui/core/Button';
+import Paper from '@material-ui/core/Paper';
+import Typography from '@material-ui/core/Typography';
+import {
+  AppForecast,
+  FORECAST_OUTCOMES,
+  ForecastOutcome,
+  parseAppId,
+} from '@stateful-apps/backstage-plugin-common';
+import { useEffect, useId, useRef, useState } from 'react';
+import useAsyncRetry from 'react-use/esm/useAsyncRetry';
+import { statefulAppsApiRef } from '../../api';
+import { AsyncContent } from '../../components/AsyncContent';
+import { Owners } from '../../components/Owners';
+import { SmallTable } from '../../components/SmallTable';
+import { useText } from '../../hooks/useText';
+import { formatTime } from '../../model/format';
+import { visibleSentence, visibleText } from '../../model/text';
+import { boardPath, subjectOf, UrlQuestion } from './model';
+import { Outcome, PartialWarning, useNodesStyles } from './parts';
+
+const WORST_FIRST = Object.keys(
+  FORECAST_OUTCOMES,
+).reverse() as ForecastOutcome[];
+
+function AppTable({ label, apps }: { label: string; apps: AppForecast[] }) {
+  const t = useText();
+  if (apps.length === 0) return null;
+  return (
+    <SmallTable
+      label={label}
+      columns={[
+        t('fleet.columns.app'),
+        t('fleet.owner'),
+        t('nodes.outcome'),
+        t('whatIf.what'),
+        t('nodes.fix'),
+      ]}
+      rows={apps.map(app => {
+        const { namespace, name } = parseAppId(app.id);
+        const tab = app.state === 'healthy' ? 'recommendations' : 'overview';
+        return {
+          key: app.id,
+          cells: [
+            <Link to={boardPath(app.id)}>{`${namespace}/${name}`}</Link>,
+            <Owners owners={app.owners} />,
+            <Outcome {...app} />,
+            visibleSentence(app.sentence),
+            <Link to={`${boardPath(app.id)}?tab=${tab}`}>
+              {t(`nodes.fixes.${tab}`)}
+            </Link>,
+          ],
+        };
+      })}
+    />
+  );
+}
+
+/** The forecast for all apps of a cluster. Another question requires another key. */
+export function ClusterAnswer(props: {
+  cluster: string;
+  question: UrlQuestion;
+  onClose: () => void;
+}) {
+  const { cluster, question } = props;
+  const api = useApi(statefulAppsApiRef);
+  const classes = useNodesStyles();
+  const t = useText();
+  const id = useId();
+  const [page, setPage] = useState<{ cursor?: string; before: AppForecast[] }>({
+    before: [],
+  });
+  const { loading, ...answer } = useAsyncRetry(async () => {
+    const view = await api.getClusterForecast?.({
+      cluster,
+      ...question,
+      cursor: page.cursor,
+    });
+    // An app whose outcome has changed can be on two pages.
+    const before = page.before.filter(
+      old => !view?.items.some(it => it.id === old.id),
+    );
+    return view && { ...view, items: [...before, ...view.items] };
+  }, [api, page]);
+  // The button that asked can be far down the page.
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), []);
+
+  const name = subjectOf(question);
+  const title =
+    question.type === 'replace-nodes' && !name
+      ? t('nodes.allNodes')
+      : t(`nodes.question.${question.type}`, { name: visibleText(name ?? '') });
+  return (
+    <Paper
+      component="section"
+      variant="outlined"
+      aria-labelledby={id}
+      className={`${classes.section} ${classes.wideFourth}`}
+    >
+      <div className={classes.bar}>
+        <Typography
+          id={id}
+          ref={heading}
+          tabIndex={-1}
+          component="h2"
+          variant="h6"
+        >
+          {title}
+        </Typography>
+        <Button
+          size="small"
+          color="primary"
+          className={classes.button}
+          onClick={props.onClose}
+        >
+          {t('nodes.close')}
+        </Button>
+      </div>
+      <Typography variant="body2" gutterBottom>
+        {t(`whatIf.help.${question.type}`)}
+      </Typography>
+      <AsyncContent answer={{ ...answer, isLoading: loading }} of="whatIf">
+        {view => {
+          const affected = view.items.filter(it => it.outcome !== 'unaffected');
+          return (
+            <>
+              <div className={classes.bar}>
+                {WORST_FIRST.filter(
+                  it => view.counts[it] > 0 || it === view.outcome,
+                ).map(it => (
+                  <Outcome key={it} outcome={it} count={view.counts[it]} />
+                ))}
+                {view.unhealthy > 0 &&
+                  t('nodes.unhealthy', { count: view.unhealthy })}
+              </div>
+              <PartialWarning coverage={view} />
+              <AppTable label={title} apps={affected} />
+              {view.nextCursor &&
+                affected.length < view.total - view.counts.unaffected && (
+                  <Button
+                    size="small"
+                    color="primary"
+                    className={classes.button}
+                    disabled={loading}
+                    onClick={() =>
+                      setPage({ cursor: view.nextCursor, before: view.items })
+                    }
+                  >
+                    {t('fleet.more')}
+                  </Button>
+                )}
+              <Typography variant="caption" component="p">
+                {view.notCovered}{' '}
+                {t('whatIf.asOf', { time: formatTime(view.asOf) })}
+              </Typography>
+            </>
+          );
+        }}
+      </AsyncContent>
+    </Paper>
+  );
+}

@@ -1,0 +1,69 @@
+import { makeStyles } from '@material-ui/core/styles';
+import Alert from '@material-ui/lab/Alert';
+import {
+  ClusterCoverage,
+  Forecast,
+} from '@stateful-apps/backstage-plugin-common';
+import { ToneIcon } from '../../components/ToneIcon';
+import { useToneStyles } from '../../components/useToneStyles';
+import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
+import { outcomeAppearance } from '../forecast/model';
+
+/** Styles that the parts of the Nodes view share. */
+export const useNodesStyles = makeStyles(
+  theme => ({
+    bar: {
+      display: 'flex',
+      flexWrap: 'wrap',
+      alignItems: 'center',
+      gap: theme.spacing(1, 2),
+      marginBottom: theme.spacing(1),
+      '& h2': { overflowWrap: 'anywhere' },
+    },
+    section: {
+      margin: theme.spacing(2, 0),
+      padding: theme.spacing(2),
+      '& table': { minWidth: 720, tableLayout: 'fixed' },
+    },
+    wideSecond: { '& th:nth-child(2)': { width: '38%' } },
+    wideFourth: { '& th:nth-child(4)': { width: '38%' } },
+    list: {
+      display: 'flex',
+      flexWrap: 'wrap',
+      gap: theme.spacing(0, 1.5),
+      '& > *': { minHeight: 24 },
+    },
+    button: { textTransform: 'none' },
+    outcome: { display: 'inline-flex', gap: 4, fontWeight: 600 },
+    icon: { fontSize: '1.125rem', flex: 'none' },
+  }),
+  { name: 'StatefulAppsNodes' },
+);
+
+/** The icon and label of an outcome, optionally with a number of apps. */
+export function Outcome(
+  props: Pick<Forecast, 'outcome' | 'staysAvailable'> & { count?: number },
+) {
+  const classes = useNodesStyles();
+  const tones = useToneStyles();
+  const { word, tone } = outcomeAppearance(props, useText());
+  return (
+    <span className={`${classes.outcome} ${tones[tone]}`}>
+      <ToneIcon tone={tone} className={classes.icon} />
+      {props.count ? `${word}: ${props.count}` : word}
+    </span>
+  );
+}
+
+/** Warns if an answer is partial. */
+export function PartialWarning({ coverage }: { coverage: ClusterCoverage }) {
+  const t = useText();
+  if (!coverage.partial) return null;
+  return (
+    <Alert severity="warning">
+      {t('nodes.partial')}{' '}
+      {coverage.problems.map(it => visibleText(it)).join(' ')}
+    </Alert>
+  );
+}
