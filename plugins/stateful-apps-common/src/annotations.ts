@@ -125,6 +125,9 @@ export const ANNOTATION_RECREATION = 'stateful-apps.io/recreation';
 /** On a StatefulSet during `add-storage`: the `updateStrategy` to restore, as JSON. @internal */
 export const ANNOTATION_UPDATE_STRATEGY = 'stateful-apps.io/update-strategy';
 
+/** The field managers to which an operation returns a field when it ends, as JSON. @internal */
+export const ANNOTATION_FIELD_MANAGERS = 'stateful-apps.io/field-managers';
+
 /** On a PVC that `add-storage` created: the UID of the StatefulSet that did not mount it yet. @internal */
 export const ANNOTATION_PREPARED_FOR = 'stateful-apps.io/prepared-for';
 

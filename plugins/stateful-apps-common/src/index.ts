@@ -507,3 +507,16 @@ export {
 export { describeUnaffected, selectNodes } from './forecast/selectNodes';
 /** @internal */
 export { isReady } from './assess/identityState';
+/** @internal */
+export {
+  type BorrowedField,
+  type ManagedMeta,
+  recordManagers,
+  returnField,
+} from './repair/fieldManagers';
+/** @internal */
+export { configCheckSpec, readConfigCheck } from './repair/configCheck';
+/** @internal */
+export { classifyAdmission } from './kubernetes/admission';
+/** @internal */
+export { ANNOTATION_FIELD_MANAGERS } from './annotations';

@@ -337,6 +337,13 @@ export class ContainerSlot {
     return {
       exitCode: container.exitCode,
       reason: container.exitCode === 0 ? 'Completed' : 'Error',
+      ...(container.exitCode !== 0 &&
+        this.spec.terminationMessagePolicy === 'FallbackToLogsOnError' && {
+          message: container.log.lines
+            .map(it => it.text)
+            .join('\n')
+            .slice(-2048),
+        }),
       startedAt: at(container.startedAt),
       finishedAt: at(container.finishedAt),
       containerID: `containerd://${container.spec.id}`,

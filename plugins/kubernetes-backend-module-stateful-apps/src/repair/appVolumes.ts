@@ -13,6 +13,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
 import { parameterSchemas } from '../http/parameters';
+import { isConfigCheck, requireConfigCheckOf } from './configCheckPod';
 import { requireOnly } from './objectWrite';
 
 /** A write that snapshots or restores the volumes of one app. */
@@ -256,6 +257,10 @@ export async function requireOwnVolume(
   read: Read,
 ): Promise<void> {
   const { app, verb, resource, name } = write;
+  if (verb === 'create' && resource === 'pods' && isConfigCheck(write.body)) {
+    requireConfigCheckOf(await read('statefulsets', app), write.body);
+    return;
+  }
   const claims = new Set(
     (await claimsTouchedBy(write, read)).map(originOfClaim),
   );

@@ -1,4 +1,5 @@
 import {
+  classifyAdmission,
   PodStartFacts,
   RequiredObjectFacts,
 } from '@stateful-apps/backstage-plugin-common';
@@ -111,10 +112,6 @@ function podOf(setObject: unknown, revisionObject: unknown, revision: string) {
   };
 }
 
-/** Refusals of the repair credential or of the dry run, which the controller would not get. */
-const NOT_ABOUT_THE_POD =
-  /cannot create resource "pods"|does not support dry run/;
-
 async function dryRun(
   client: ApiServerClient,
   pods: UpstreamRequest,
@@ -139,14 +136,7 @@ async function dryRun(
     if (reason === 'conflict' && message.endsWith('already exists')) {
       return { outcome: 'admitted' };
     }
-    const isRejected =
-      ['forbidden', 'invalid'].includes(reason) ||
-      /failed calling webhook|denied the request/.test(message);
-    return {
-      outcome:
-        isRejected && !NOT_ABOUT_THE_POD.test(message) ? 'rejected' : 'unknown',
-      message,
-    };
+    return { outcome: classifyAdmission(message), message };
   }
 }
 

@@ -176,7 +176,7 @@ export class FakeRepairGateway implements RepairGateway {
     ) {
       throw new GatewayError('conflict', 'the object has been modified');
     }
-    if (ref.resource !== 'leases') {
+    if (ref.resource !== 'leases' && Object.keys(patch).length > 0) {
       this.changes.push(
         `patch ${ref.resource} ${ref.name} ${JSON.stringify(patch)}`,
       );

@@ -79,6 +79,7 @@ describe('the actions', () => {
       'stateful-apps:list-stateful-apps',
       'stateful-apps:get-stateful-app',
       'stateful-apps:explain-stateful-app',
+      'stateful-apps:forecast-stateful-apps',
     ]);
     for (const { attributes, description, schema } of body.actions) {
       expect(attributes).toEqual({

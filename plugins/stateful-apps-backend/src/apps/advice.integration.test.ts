@@ -67,6 +67,7 @@ describe('the recommendations', () => {
       ['high', 'NoPersistence'],
       ['high', 'NotKeptApart'],
       ['medium', 'NoDisruptionBudget'],
+      ['medium', 'ReadyBeforeVoting'],
       ['medium', 'NoBackup'],
       ['low', 'DoesNotLeave'],
       ['low', 'MinQuorumZero'],
@@ -87,9 +88,9 @@ describe('the recommendations', () => {
   });
 
   it('are counted in the view, which stays below 6 kB', async () => {
-    const body = await viewThatCounts(2);
+    const body = await viewThatCounts(3);
     expectDescribed(APP, 200, body);
-    expect(body.advice).toEqual({ high: 2, medium: 2, low: 2 });
+    expect(body.advice).toEqual({ high: 2, medium: 3, low: 2 });
     expect(JSON.stringify(body).length).toBeLessThan(6_000);
   });
 
@@ -101,8 +102,8 @@ describe('the recommendations', () => {
       spec: { maxUnavailable: 1, selector: { matchLabels: { app: 'consul' } } },
     });
     await until(all => !all.includes('NoDisruptionBudget'));
-    const { advice: counts } = await viewThatCounts(1);
-    expect(counts).toEqual({ high: 2, medium: 1, low: 2 });
+    const { advice: counts } = await viewThatCounts(2);
+    expect(counts).toEqual({ high: 2, medium: 2, low: 2 });
   });
 
   it('point to the source instead of giving commands if Argo CD manages the StatefulSet', async () => {

@@ -38,6 +38,7 @@ describe('the audit log', () => {
           'created ConfigMap course/web-html',
           'created Service course/web',
           'created Service course/web-client',
+          'created PodDisruptionBudget course/web',
           'created StatefulSet course/web',
         ],
       },

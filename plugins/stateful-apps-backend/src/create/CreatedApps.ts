@@ -18,6 +18,7 @@ import {
   PreflightCheckName,
   readOptions,
   RepairAction,
+  replicasOf,
   resolveUpdate,
   setOf,
 } from '@stateful-apps/backstage-plugin-common';
@@ -39,7 +40,7 @@ import { writeObject } from './write/writeObject';
 type Settings = Record<string, unknown>;
 
 /** The plan's own prechecks and the caller's permissions replace these checks of the preflight. */
-const SKIPPED_CHECKS: PreflightCheckName[] = ['change', 'entity', 'storage'];
+const SKIPPED_CHECKS: PreflightCheckName[] = ['change', 'entity'];
 
 /** What operations read and write with the create credential. The caller authorizes and locks. */
 export class CreatedApps {
@@ -112,7 +113,20 @@ export class CreatedApps {
     const findings = [
       ...assessPreflight(facts).findings,
       ...disallowedImages(facts, settings.allowedImages),
-    ].filter(it => !SKIPPED_CHECKS.includes(it.check));
+    ]
+      .filter(it => !SKIPPED_CHECKS.includes(it.check))
+      // Only new replicas need storage, and the plan has its own precheck for them.
+      .filter(
+        it =>
+          it.check !== 'storage' ||
+          replicasOf(request.options) > replicasOf(current),
+      )
+      .map(it =>
+        it.level === 'unknown' ||
+        (it.check === 'storage' && it.level === 'refusal')
+          ? { ...it, level: 'warning' }
+          : it,
+      );
     const sentences = (level: string) =>
       findings
         .filter(it => it.level === level)

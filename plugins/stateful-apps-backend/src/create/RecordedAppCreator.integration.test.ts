@@ -48,7 +48,7 @@ describe('creations and deletions', () => {
       expect.objectContaining({
         ...by,
         reason: 'AppCreated',
-        sentence: 'The app was created: 4 objects.',
+        sentence: 'The app was created: 5 objects.',
       }),
     ]);
   });

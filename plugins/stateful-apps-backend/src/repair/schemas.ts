@@ -70,10 +70,15 @@ const setName = z
   .trim()
   .toLowerCase()
   .max(63, 'must have at most 63 characters')
-  .regex(
-    /^[a-z0-9]+((-+|\.)[a-z0-9]+)*$/,
-    'must have only letters, digits, dots and dashes, such as before-upgrade',
-  );
+  .regex(/^[a-z0-9]+((-+|\.)[a-z0-9]+)*$/, {
+    error: ({ input }) =>
+      `must have only letters, digits, dots and dashes, such as ${
+        String(input)
+          .slice(0, 63)
+          .match(/[a-z0-9]+/g)
+          ?.join('-') ?? 'before-upgrade'
+      }`,
+  });
 
 /** The keys of a restore travel in the URL of its plan. */
 const MAX_KEYS = 100;
@@ -150,7 +155,11 @@ function requestSchema(count: z.ZodType<number>): z.ZodType<RepairRequest> {
 
 /** A repair request in a JSON body. */
 export const repairRequestSchema = requestSchema(
-  z.number().int().nonnegative(),
+  z.preprocess(
+    it =>
+      typeof it === 'string' && /^\d{1,10}$/.test(it.trim()) ? Number(it) : it,
+    z.number().int().nonnegative(),
+  ),
 );
 
 /** A repair request in the query of `GET …/repair-plan`. Default: `quorum`. */

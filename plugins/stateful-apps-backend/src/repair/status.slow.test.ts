@@ -80,14 +80,22 @@ it('reports an outage that a restart did not cause, with the reason that pagers 
   );
 });
 
-it('keeps the working pods after two mistyped images, and rolls back to them', async () => {
+it('keeps the working pods after two images that crash, and rolls back to them', async () => {
   stage = await RepairDriver.start('claim', 'app', {
     create: parseNginxInput(ref),
   });
-  await run({ repair: 'update', settings: { image: 'nginx:stabel' } });
+  const pods = await stage.pods();
+  expect(
+    await run({ repair: 'update', settings: { image: 'nginx:stabel' } }),
+  ).toMatchObject({
+    state: 'stopped',
+    why: expect.stringContaining('cannot be pulled'),
+  });
+  expect(await stage.pods()).toEqual(pods);
+  await run({ repair: 'update', settings: { image: 'busybox:latest' } });
   const failed = await run({
     repair: 'update',
-    settings: { image: 'nginx:stabl' },
+    settings: { image: 'alpine:latest' },
   });
   expect(failed.next).toEqual([{ repair: 'roll-back' }]);
   const { verdict, identities } = await view();

@@ -2739,6 +2739,7 @@ components:
                   - ManualFailover
                   - ShardRemoved
                   - SharedClaim
+                  - LicenseUnverified
               sentence: { type: string }
               isRequired:
                 description: Set if even an approval without acceptsRisks is refused.
@@ -3278,6 +3279,9 @@ components:
                   properties:
                     at: { $ref: '#/components/schemas/Instant' }
                     text: { type: string }
+                    output:
+                      description: What a container printed. Requires stateful-apps.diagnostics.read.
+                      type: string
                     code:
                       description: Set on notes that later decisions depend on, such as `peers-staged`. Unlike the text, a code does not change.
                       type: string

@@ -217,9 +217,16 @@ function describe(context: AssessContext): Omit<Rollout, 'waitsFor' | 'turns'> {
   }
   const movable = old.some(slot => slot.ordinal >= startOrdinal + partition);
   if (!movable) {
+    const readsConfigMap = context.set.templateVolumes.some(
+      it => it.source === 'configMap',
+    );
     return {
       moving: false,
-      sentence: `Rollout paused by partition ${partition}: ${keep}.`,
+      sentence: `Rollout paused by partition ${partition}: ${keep}.${
+        readsConfigMap
+          ? ' A partition does not hold ConfigMaps: a pod that restarts reads the new ones with its old image, and may crash.'
+          : ''
+      }`,
     };
   }
   const updated = context.slots.filter(

@@ -19,17 +19,19 @@ const STORED = [
   /(?:Exec|HTTP) lifecycle hook [^]*/,
 ];
 
-/** Copies JSON data without the probe and hook text that earlier releases stored in it. @internal */
+/** Copies JSON data without the `output` of notes, and without the probe and hook text that earlier releases stored in it. @internal */
 export function withoutStoredOutput<T extends object>(data: T): T {
   const json = JSON.stringify(data);
-  if (!/The kubelet last| probe | lifecycle hook /.test(json)) return data;
-  return JSON.parse(json, (_, value) =>
-    typeof value === 'string'
+  if (!/The kubelet last| probe | lifecycle hook |"output":/.test(json))
+    return data;
+  return JSON.parse(json, (key, value) => {
+    if (key === 'output') return undefined;
+    return typeof value === 'string'
       ? STORED.reduce(
           (text, quote) =>
             text.replace(quote, ' (The output requires the logs permission.)'),
           value,
         )
-      : value,
-  );
+      : value;
+  });
 }

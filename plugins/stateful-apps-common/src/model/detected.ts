@@ -218,6 +218,8 @@ export interface ConsulTraits {
   waitsForVote?: 'always' | 'unless-forming';
   /** The longest initial delay of the startup and readiness probes. */
   readyDelaySeconds?: number;
+  /** Set if the container does more than prepare files and start the agent, or may. */
+  hasOpaqueStart?: true;
   /** The container that runs `consul snapshot agent`. */
   snapshotAgent?: string;
 }

@@ -105,6 +105,8 @@ export interface UpdateStrategy {
  * - `reserve-volume`: sets a PersistentVolume to `Retain`, and reserves it for the
  *   next PVC with this name. `restore-reclaim` sets the policy back once that PVC
  *   is bound to it.
+ * - `check-image`: pulls the image in a temporary pod. With `withConfig`, it
+ *   also starts Consul there with the servers' configuration.
  * - `prove-image`: starts a scratch pod on the image, checks the step from these
  *   `versions` to its own, and restores the run's backup into it.
  * - `apply-settings`, `add-pages`, `renew-certificate`: write objects of an app that
@@ -197,6 +199,16 @@ export type RepairAction =
       rescuePod: string;
       image: string;
       versions: string[];
+      /** Default: those of the pod template. */
+      pullSecrets?: string[];
+    }
+  | {
+      type: 'check-image';
+      rescuePod: string;
+      container: string;
+      image: string;
+      withConfig?: true;
+      pullSecrets?: string[];
     }
   | {
       type: 'apply-settings';

@@ -26,6 +26,7 @@ export const REPAIR_RISKS = {
   ManualFailover: { isLoss: false },
   ShardRemoved: { isLoss: false },
   SharedClaim: { isLoss: false },
+  LicenseUnverified: { isLoss: false },
 } as const;
 
 /** The code of a risk, stable across versions. @public */

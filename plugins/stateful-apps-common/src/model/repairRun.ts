@@ -22,6 +22,8 @@ export interface RepairNote {
   at: string;
   /** For display only; the wording may change. */
   text: string;
+  /** What a container printed. Only callers who may read the app's logs get it. */
+  output?: string;
   /**
    * Set on notes that later decisions depend on.
    *

@@ -58,6 +58,11 @@ export interface FieldManagers {
   replicas?: string;
   /** Set if a HorizontalPodAutoscaler made the last change to the replica count. */
   isAutoscaled?: true;
+  /**
+   * Who has set the update strategy: `plugin` if an operation has left its fields
+   * to this plugin alone, and `source` if another writer has chosen `OnDelete`.
+   */
+  strategy?: 'plugin' | 'source';
 }
 
 /** A HorizontalPodAutoscaler that targets a StatefulSet. @public */

@@ -50,6 +50,7 @@ export const ACTION_TRAITS = {
   'reserve-volumes': { change: 'confirmed', acl: [] },
   'swap-volumes': { change: 'confirmed', acl: [] },
   'settle-volumes': { change: 'confirmed', acl: [] },
+  'check-image': { change: 'none', acl: [] },
   'prove-image': { change: 'none', acl: [] },
   'apply-settings': { change: 'observed', acl: [] },
   'add-pages': { change: 'confirmed', acl: [] },

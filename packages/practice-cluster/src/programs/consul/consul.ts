@@ -104,9 +104,19 @@ function ask(
 function startAgent(context: ProcessContext, args: readonly string[]): Process {
   try {
     const { pod, files } = context;
+    // No type of watch is simulated. Consul refuses one only after the rest of its configuration.
+    const watch = args.find(it => it.startsWith('-hcl=watches'));
     const read = () =>
-      loadAgentConfig(parseAgentFlags(args), pod.hostname, files);
+      loadAgentConfig(
+        parseAgentFlags(args.filter(it => it !== watch)),
+        pod.hostname,
+        files,
+      );
     const config = read();
+    if (watch)
+      throw new AgentConfigError(
+        `Unsupported watch type: ${watch.split('"')[1]}`,
+      );
     const agent = new Agent(config, context);
     return {
       signal: signal => {

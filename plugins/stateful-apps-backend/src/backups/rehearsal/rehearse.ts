@@ -34,7 +34,14 @@ export interface ScratchContext {
   /** The name of the Consul container, if it is known. */
   container?: string;
   /** Replaces the name, image or start script of the pod, to test another image than the app's. */
-  trial?: { name: string; image: string; start?: string };
+  trial?: {
+    name: string;
+    image: string;
+    start?: string;
+    pullSecrets?: string[];
+    /** Gets Consul's last words, which then stay out of the error. */
+    onOutput: (output: string) => Promise<void>;
+  };
   gateway: Pick<RepairGateway, 'getObject' | 'createObject' | 'save' | 'load'>;
   clock: Clock;
   signal: AbortSignal;
@@ -45,7 +52,7 @@ export interface RehearsalContext extends ScratchContext {
   repository: Pick<BackupRepository, 'read'>;
 }
 
-interface StatefulSet {
+export interface StatefulSet {
   spec: {
     template: PodObject;
     replicas?: number;
@@ -53,7 +60,7 @@ interface StatefulSet {
   };
 }
 
-interface ScratchPod {
+export interface ScratchPod {
   metadata: { uid: string };
   status?: {
     phase?: string;
@@ -171,7 +178,7 @@ export async function startScratchPod(
   const manifest = scratchPod(ref, {
     rehearsalId: id,
     template,
-    imagePullSecrets: await readPullSecrets(context, set),
+    imagePullSecrets: await readPullSecrets(context, set, trial?.pullSecrets),
     container: { name: container, image: trial?.image ?? image },
     datacenter,
     name: pod,
@@ -211,10 +218,12 @@ export async function startScratchPod(
  * Kubernetes gives a pod without pull secrets those of its ServiceAccount. The
  * scratch pod must not use that ServiceAccount, so it copies them from a server.
  */
-async function readPullSecrets(
-  { ref, gateway, signal }: ScratchContext,
+export async function readPullSecrets(
+  { ref, gateway, signal }: Pick<ScratchContext, 'ref' | 'gateway' | 'signal'>,
   { spec: { template, replicas = 1, ordinals } }: StatefulSet,
+  wanted?: string[],
 ): Promise<object[] | undefined> {
+  if (wanted) return wanted.map(name => ({ name }));
   const { imagePullSecrets } = template.spec;
   if (imagePullSecrets?.length) return imagePullSecrets;
   for (let position = 0; position < replicas; position++) {
@@ -239,8 +248,11 @@ async function readPod(context: ScratchContext): Promise<ScratchPod> {
   if (exit) {
     // The rest of the log is not shown: reading logs is a separate permission.
     const fatal = exit.message?.match(/^(panic:|==>) (?!Log data).*/gm)?.at(-1);
+    if (fatal) await context.trial?.onOutput(fatal);
     throw new PodEndedError(
-      `Consul exited with code ${exit.exitCode} (${fatal ?? exit.reason}).`,
+      `Consul exited with code ${exit.exitCode} (${
+        (!context.trial && fatal) || exit.reason
+      }).`,
     );
   }
   if (pod.status?.phase === 'Failed') {

@@ -3,6 +3,7 @@ import {
   AdmissionResult,
   AppManifests,
   AppRef,
+  classifyAdmission,
   KubernetesObject,
   StandingObject,
 } from '@stateful-apps/backstage-plugin-common';
@@ -15,13 +16,6 @@ import { desiredObject, KubeObject, readKubeObject } from '../write/objects';
 import { clusterErrorMessage } from './clusterReads';
 
 type StatefulSet = Extract<KubernetesObject, { kind: 'StatefulSet' }>;
-
-/** How admission plugins, policies and webhooks word a rejection. */
-const REJECTION = /is forbidden: |denied (the )?request/;
-
-/** RBAC, and a namespace that is not set up yet, use the same words. */
-const NOT_ADMISSION =
-  /cannot \w+ resource|error looking up service account|status unknown for quota/;
 
 /** Policies may forbid pods that have no controller. */
 const PLACEHOLDER_UID = '00000000-0000-4000-8000-000000000000';
@@ -65,7 +59,10 @@ export async function tryAdmission(
       const { warnings, object } = answer;
       return { outcome: 'admitted', warnings, hasUid: hasUid(object) };
     } catch (error) {
-      const outcome = isRejection(error) ? 'rejected' : 'unknown';
+      const outcome =
+        error instanceof GatewayError
+          ? classifyAdmission(error.message, !existing('ServiceAccount'))
+          : 'unknown';
       return { outcome, message: clusterErrorMessage(error) };
     }
   };
@@ -110,13 +107,5 @@ function hasUid(object: unknown): boolean {
   const spec = podSchema.safeParse(object).data?.spec;
   return [spec, spec?.containers[0]].some(
     part => part?.securityContext?.runAsUser !== undefined,
-  );
-}
-
-function isRejection(error: unknown): boolean {
-  return (
-    error instanceof GatewayError &&
-    REJECTION.test(error.message) &&
-    !NOT_ADMISSION.test(error.message)
   );
 }

@@ -1,11 +1,6 @@
-import {
-  ANNOTATION_UPDATE_STRATEGY,
-  MANAGED_BY,
-  pausePatch,
-} from '@stateful-apps/backstage-plugin-common';
+import { MANAGED_BY } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { isDeepStrictEqual } from 'node:util';
-import { requireInputs } from '../volumes/objects';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { objectRef } from './pods';
 import { retryFor } from './retryFor';
@@ -97,29 +92,6 @@ export const changeSet: ActionHandler<'change-set'> = async (
   });
   await retryFor(context, RETRY_MS, () => returnFieldsToApply(context));
   return `Started the rollback of StatefulSet ${name} to revision ${revision}.`;
-};
-
-/** Pauses Kubernetes' rollouts, or resumes them once all pods have the newest revision. */
-export const setStrategy: ActionHandler<'set-strategy'> = async (
-  { strategy, saved },
-  context,
-) => {
-  const { gateway, signal } = context;
-  const { name, uid } = requireInputs(context).statefulSet;
-  const { metadata, spec } = saved
-    ? pausePatch(saved)
-    : {
-        metadata: { annotations: { [ANNOTATION_UPDATE_STRATEGY]: null } },
-        spec: { updateStrategy: strategy },
-      };
-  await gateway.patchObject(
-    objectRef(context, 'statefulsets', name),
-    { metadata: { uid, ...metadata }, spec },
-    { signal },
-  );
-  return `StatefulSet ${name} has the update strategy ${strategy.type}${
-    saved ? '' : ' again'
-  }.`;
 };
 
 function union(a: Json = {}, b: Json = {}): Json {

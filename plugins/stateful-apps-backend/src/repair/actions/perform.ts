@@ -1,4 +1,5 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
+import { checkImage } from '../change/checkImage';
 import {
   addPages,
   applySettings,
@@ -22,7 +23,8 @@ import { stageVolumes } from '../volumes/stageVolumes';
 import { swapVolumes } from '../volumes/swap';
 import { takeBackup } from '../volumes/takeBackup';
 import { ActionContext, ActionHandler } from './ActionContext';
-import { changeSet, setStrategy } from './changeSet';
+import { blockClients, setStrategy, unblockClients } from './borrowedFields';
+import { changeSet } from './changeSet';
 import { cleanCatalog } from './cleanCatalog';
 import { deleteClaim, deletePods } from './deleteObjects';
 import { forceLeave, removePeer, transferLeader } from './operator';
@@ -31,7 +33,6 @@ import { recoverPeers } from './recoverPeers';
 import { removeRescue } from './rescuePod';
 import { restoreSnapshot } from './restoreSnapshot';
 import { saveData, saveSnapshot } from './saveData';
-import { blockClients, unblockClients } from './selectClients';
 import { verify } from './verify';
 import { verifyCopy } from './verifyCopy';
 
@@ -60,6 +61,7 @@ const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   'accept-loss': acceptLoss,
   'release-locks': releaseLocks,
   'reconcile-nodes': reconcileNodes,
+  'check-image': checkImage,
   'prove-image': proveImage,
   'apply-settings': applySettings,
   'add-pages': addPages,

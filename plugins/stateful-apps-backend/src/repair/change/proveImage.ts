@@ -35,17 +35,24 @@ async function findSnapshot(
   };
 }
 
-const prove: ActionHandler<'prove-image'> = async (
-  { server, rescuePod: name, image, versions },
-  context,
-) => {
-  const { run, note } = context;
-  // A pod from an earlier attempt is in an unknown state.
+/** A pod from an earlier attempt or test is in an unknown state. */
+export async function freePodName(
+  context: ActionContext,
+  name: string,
+): Promise<void> {
   await removeRescue({ type: 'remove-rescue', rescuePod: name }, context);
   await retryFor(context, REMOVE_MS, async () => {
     if (await readPod(context, name))
       throw new Error(`Pod ${name} still exists.`);
   });
+}
+
+const prove: ActionHandler<'prove-image'> = async (
+  { server, rescuePod: name, image, versions, pullSecrets },
+  context,
+) => {
+  const { run, note } = context;
+  await freePodName(context, name);
   // An Enterprise server does not start without a license, and the pod gets no Secret.
   const isEnterprise = versions.some(it => it.includes('+ent'));
   const scratch = {
@@ -53,7 +60,14 @@ const prove: ActionHandler<'prove-image'> = async (
     id: run.id,
     ref: run.ref,
     container: server.container,
-    trial: { name, image, ...(isEnterprise && { start: 'sleep 1800' }) },
+    trial: {
+      name,
+      image,
+      pullSecrets,
+      onOutput: (output: string) =>
+        note('Consul printed an error.', { output }),
+      ...(isEnterprise && { start: 'sleep 1800' }),
+    },
   };
   const probe = context.inputs()?.probes.get(server.podUid);
   const target = await startScratchPod(

@@ -1,3 +1,4 @@
+import { isAdmissionOutage } from '../../kubernetes/admission';
 import { AppOptions, PreflightFinding } from '../../model';
 import { grantFix } from '../../setup/grantFix';
 import { isUnprivileged } from '../consul/layout';
@@ -139,6 +140,26 @@ function allFindings(
   admission: AdmissionFacts,
 ): PreflightFinding[] {
   const { statefulSet, pod } = admission;
+  const [outage] = [pod, statefulSet].flatMap(it =>
+    it.outcome === 'rejected' && isAdmissionOutage(it.message)
+      ? it.message
+      : [],
+  );
+  // The controller retries, and such a request has always been allowed.
+  if (
+    outage &&
+    (statefulSet.outcome !== 'rejected' ||
+      isAdmissionOutage(statefulSet.message))
+  ) {
+    return [
+      finding(
+        'warning',
+        `The API server rejects new pods at the moment: ${outage}`,
+        'Fix that first: a pod that is replaced does not return until then.',
+      ),
+      ...inferredFindings(facts, admission),
+    ];
+  }
   if (statefulSet.outcome === 'rejected') {
     return [
       finding(

@@ -1,15 +1,19 @@
+import { describeSource } from '../../advise/source';
 import { ANNOTATION_TASK } from '../../annotations';
+import { findSource } from '../../assess/findSource';
 import { isReady } from '../../assess/identityState';
 import { appPagePath } from '../../entities/paths';
 import { projectObject } from '../../kubernetes/projectObject';
 import { listFirst } from '../../lib/format';
 import {
   versionInTag,
+  whyNewLicense,
   whyNotVersionStep,
 } from '../../members/consul/versionStep';
 import { AppOptions, NginxOptions, PreflightFinding } from '../../model';
 import { podsToCorrect } from '../../repair/judge/judgeRerun';
 import { isUnprivileged } from '../consul/layout';
+import { diffObject } from '../diff';
 import { canonical } from '../existing/fitToApp';
 import { readOptions, SetObject } from '../existing/readOptions';
 import { LABEL_NAME } from '../manifests';
@@ -127,7 +131,7 @@ function versionFindings(
   const sentence = running
     .map(from =>
       from && wanted
-        ? whyNotVersionStep(from, wanted)
+        ? whyNotVersionStep(from, wanted) ?? whyNewLicense(from, wanted)
         : 'A tag names no Consul version, so this may be a downgrade or skip releases.',
     )
     .find(Boolean);
@@ -178,7 +182,7 @@ function reuseFindings({
 }: PreflightFacts): PreflightFinding[] {
   const volume =
     options.kind === 'consul' ? options.persistence : options.volume;
-  if (volume.type !== 'claim' || !claims?.known) return [];
+  if (!claims?.known) return [];
   const left = claims.items.filter(
     it =>
       isNotTerminating(it) &&
@@ -186,6 +190,18 @@ function reuseFindings({
       it.labels[LABEL_NAME] === options.kind,
   );
   if (left.length === 0) return [];
+  if (volume.type !== 'claim') {
+    return [
+      {
+        check,
+        level: 'warning',
+        sentence: `The deleted app left the PVCs ${listFirst(
+          left.map(it => it.name).sort(),
+        )}. This request uses no PVCs, so the app starts without their data.`,
+        next: 'To use that data, request PVCs.',
+      },
+    ];
+  }
   if (options.kind === 'nginx') {
     return [
       {
@@ -208,6 +224,34 @@ function reuseFindings({
   ];
 }
 
+/** `update` refuses such a change. A rerun has always been able to make it. */
+function sourceFindings({ objects }: PreflightFacts): PreflightFinding[] {
+  const present = objects.flatMap(it => (it.state === 'present' ? it : []));
+  const set = projectObject(
+    'statefulsets',
+    present.find(it => it.object.kind === 'StatefulSet')?.found,
+  );
+  const source = set && findSource(set)?.source;
+  if (
+    !source ||
+    !present.some(
+      ({ found, tried }) =>
+        tried && 'after' in tried && diffObject(found, tried.after).length > 0,
+    )
+  )
+    return [];
+  return [
+    {
+      check,
+      level: 'warning',
+      sentence: `${describeSource(source)} manages this app, and its next ${
+        source.tool === 'Helm' ? 'upgrade' : 'sync'
+      } reverts this change.`,
+      next: 'Make the change in its source instead.',
+    },
+  ];
+}
+
 /** What a request changes about an existing app, or about the data of a deleted one. @internal */
 export function rerunFindings(facts: PreflightFacts): PreflightFinding[] {
   const {
@@ -225,6 +269,7 @@ export function rerunFindings(facts: PreflightFacts): PreflightFinding[] {
   return [
     ...exists,
     ...pages,
+    ...sourceFindings(facts),
     ...settingFindings(current, appliedOptions(facts)),
     ...versionFindings(facts, current),
   ];

@@ -33,6 +33,7 @@ import {
 import { projectMounts, projectVolumes } from './podVolumes';
 import { projectScheduling, projectSeparation } from './separation';
 import { projectBytes } from './storage';
+import { projectStrategyOwner } from './strategyOwner';
 
 /** Projects one entry of `.spec.volumeClaimTemplates`. @internal */
 function projectClaimTemplate(raw: unknown): ClaimTemplateFacts | undefined {
@@ -181,7 +182,11 @@ export function projectStatefulSet(
   const limit = asRecord(updateStrategy?.rollingUpdate)?.maxUnavailable;
   const maxUnavailable = asInteger(limit)?.toString() ?? asName(limit, 8);
   const strategy = asName(updateStrategy?.type, 63) ?? 'RollingUpdate';
-  const fieldManagers = projectFieldManagers(meta.metadata.managedFields);
+  const appliers = projectFieldManagers(meta.metadata.managedFields);
+  const strategyOwner = projectStrategyOwner(meta.metadata, updateStrategy);
+  const fieldManagers = strategyOwner
+    ? { ...appliers, strategy: strategyOwner }
+    : appliers;
   const { annotations } = meta.metadata;
   const app = detectApp(template, annotations, providers);
   const { workload, errors } = detectWorkload(

@@ -93,7 +93,15 @@ export function whyNotVersionStep(
       old.line + 2,
     )} first.`;
   }
-  return next.major > 1 && old.line === 21 && old.patch < 7
+  return next.isEnterprise && next.major > 1 && old.line === 21 && old.patch < 7
     ? `${step} is not supported. Upgrade to 1.21.7 or later first.`
+    : undefined;
+}
+
+/** Why a step requires another license, if it does. @internal */
+export function whyNewLicense(from: string, to: string): string | undefined {
+  const [old, next] = [parse(from), parse(to)];
+  return next.isEnterprise && old.major === 1 && next.major > 1
+    ? `Consul Enterprise ${to} exits on a license that HashiCorp issued, so the first server would not return. Install the license that its upgrade notes require first.`
     : undefined;
 }

@@ -133,6 +133,7 @@ const EFFECTS: { [T in RepairAction['type']]: EffectsOf<T> } = {
   'delete-snapshots': none,
   'stage-volumes': none,
   'settle-volumes': none,
+  'check-image': none,
   'prove-image': none,
   'add-pages': none,
   'renew-certificate': none,

@@ -4,6 +4,7 @@ import { isReady } from '../../assess/identityState';
 import { answerQuestion } from '../../forecast/forecast';
 import { createForecastCase } from '../../forecast/ForecastCase';
 import { AppInputs, RepairAction, StatefulSetFacts } from '../../model';
+import { noOtherActorGuard } from '../operations/guards';
 import { createOperationCase } from '../operations/OperationCase';
 import { judgePlan, SHARED_CHECKS } from './judgePlan';
 import { roundsOf } from './Round';
@@ -103,7 +104,7 @@ export function judgeRerun(
     rerun.replaces &&
     replicas >= set.replicas &&
     podsToCorrect(inputs).length > 0;
-  const { guards, risks, loss } = judgePlan(
+  const { guards, risks, loss, notes } = judgePlan(
     subject,
     actions.map(action => ({
       sentence: '',
@@ -130,6 +131,9 @@ export function judgeRerun(
   const warnings = risks
     .filter(it => it.code !== 'PendingRevision')
     .map(it => it.sentence);
+  warnings.push(...notes);
+  if (actions.length > 0 && !isCorrection)
+    guards.push(noOtherActorGuard(subject));
   for (const { guard, outcome, sentence } of guards) {
     if (outcome === 'pass') continue;
     const isLoss =

@@ -165,10 +165,11 @@ const pendingRevision: RiskCheck = (subject, rounds) => {
     : undefined;
 };
 
-/** The other risks depend on the snapshot, so the plan of a restore derives them. */
+/** The other risks depend on a snapshot or an image, so their operation derives them. */
 type JudgedRisk = Exclude<
   RepairRiskCode,
   | 'LowMemory'
+  | 'LicenseUnverified'
   | 'PartialRestore'
   | 'RestoredFilesChanged'
   | 'OrderedStart'

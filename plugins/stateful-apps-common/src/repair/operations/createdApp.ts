@@ -1,6 +1,8 @@
 import { ANNOTATION_UPDATE_STRATEGY } from '../../annotations';
+import { isReady } from '../../assess/identityState';
 import { reloadCommand } from '../../create/consul/secrets';
 import { replicasOf } from '../../create/existing/fitToApp';
+import { imagesOf } from '../../create/manifests';
 import {
   describeOverwrite,
   overwrittenReplicas,
@@ -13,7 +15,7 @@ import { warnOfElection } from './leadershipTransfer';
 import { failedGuard, OperationCase, OperationResult } from './OperationCase';
 import { downSlots, outdatedSlots, pacedRollout } from './pacedRollout';
 import { planScale } from './scale';
-import { prepareImage } from './upgrade';
+import { checkPodOf, prepareImage } from './upgrade';
 
 /** The facts about an app that this plugin created, or the precheck that fails without them. */
 function factsOf({
@@ -27,6 +29,40 @@ function factsOf({
     change?.refusal ??
       `${set.name} was not created by this plugin. Make the change where its manifests are kept.`,
   );
+}
+
+/** Pulls each image that no pod runs yet, before any pod stops for it. */
+function pullSteps(
+  { context: { set, inputs } }: OperationCase,
+  current: AppOptions,
+  wanted: AppOptions,
+): RepairStep[] {
+  const { rescuePod, removal } = checkPodOf(set);
+  const known = [
+    ...imagesOf(current),
+    ...inputs.pods.filter(isReady).flatMap(it => it.containers),
+  ].map(it => it.image);
+  const steps = imagesOf(wanted)
+    .filter(({ image }) => !known.includes(image))
+    .map(
+      ({ image }): RepairStep => ({
+        sentence: `Check that ${image} can be pulled, in the scratch pod ${rescuePod}.`,
+        commands: [
+          shellCommand`kubectl -n ${set.namespace} run ${rescuePod} --image=${image} --restart=Never --attach --rm --command -- true`,
+        ],
+        expects: 'The pod completes.',
+        action: {
+          type: 'check-image',
+          rescuePod,
+          container: wanted.kind,
+          image,
+          ...(wanted.imagePullSecrets && {
+            pullSecrets: wanted.imagePullSecrets,
+          }),
+        },
+      }),
+    );
+  return steps.length > 0 ? [...steps, removal] : [];
 }
 
 /**
@@ -73,7 +109,9 @@ export function planUpdate(
   const isUpgrade =
     wanted.image !== current.image &&
     (hasSilentServers || subject.servers.some(it => it.image !== wanted.image));
-  const image = isUpgrade ? prepareImage(subject, wanted.image) : undefined;
+  const image = isUpgrade
+    ? prepareImage(subject, wanted.image, wanted.imagePullSecrets)
+    : undefined;
   const apply: RepairStep = {
     sentence: `Apply the new settings: ${Object.keys(settings)
       .sort()
@@ -99,6 +137,7 @@ export function planUpdate(
   };
   return {
     notes: facts.warnings,
+    risks: image?.risks,
     guards: [
       ...(image?.guards ??
         (subject.consul && slots.length > 0 && down.length === 0
@@ -122,7 +161,7 @@ export function planUpdate(
     }),
     untouched: ['all other settings', 'the Services and Secrets'],
     steps: () => [
-      ...(image?.steps ?? []),
+      ...(image?.steps ?? pullSteps(subject, current, wanted)),
       ...(scale && replicas < set.replicas ? scale.steps() : []),
       ...(isRollout
         ? pacedRollout(scaled, update ? [apply] : [], slots)

@@ -21,7 +21,9 @@ export function isPaced({ request, plan }: RepairRun): boolean {
   return (
     findOperation(request.repair)?.transitions === 'paced' ||
     plan.steps.some(
-      ({ action }) => action?.type === 'change-set' && action.isPaced,
+      ({ action }) =>
+        (action?.type === 'change-set' && action.isPaced) ||
+        (action?.type === 'set-strategy' && action.saved),
     )
   );
 }
@@ -110,7 +112,7 @@ export function replaceInTurn(
 
 /** The merge patch that keeps Kubernetes from replacing pods, and saves the strategy for the last step to restore. @internal */
 export function pausePatch(saved: UpdateStrategy): {
-  metadata: object;
+  metadata: { annotations: object };
   spec: object;
 } {
   return {

@@ -1,11 +1,15 @@
 import { isReady } from '../../assess/identityState';
 import { roleRank } from '../../assess/replication/roles';
 import { shellCommand } from '../../lib/shell';
-import { setStrategySteps } from '../volumes/storageSteps';
+import {
+  hasLeftPartition,
+  isStrategyBorrowed,
+  setStrategySteps,
+} from '../volumes/storageSteps';
 import { hasLeaderGuard, noOtherActorGuard } from './guards';
 import { transferLeadershipSteps, warnOfElection } from './leadershipTransfer';
 import { failedGuard, OperationCase, OperationResult } from './OperationCase';
-import { replaceInTurn } from './pacedRollout';
+import { pacedRollout, replaceInTurn } from './pacedRollout';
 import { awaitHealthyStep, changeSetStep, deletePodsStep } from './steps';
 import { podToReplace } from './targets';
 
@@ -64,6 +68,8 @@ function whyPaced(subject: OperationCase): string | undefined {
   }
   if (slots.length > 1 && slots.some(it => roleRank(subject.context, it) > 0))
     return 'Each pod is replaced in turn, once all others are ready. The primary is last, so its role moves only once.';
+  if (hasLeftPartition(set))
+    return 'Each pod is replaced in turn, and the partition that an earlier operation left is then removed.';
   return set.updateStrategy === 'OnDelete'
     ? `The update strategy is OnDelete, so each pod is deleted in turn, once all others are ready.${
         slots.filter(({ pod }) => pod && !isReady(pod)).length > 1
@@ -87,7 +93,10 @@ export function planRestart(subject: OperationCase): OperationResult {
   if (why) {
     // All pods get the newest template, which finishes an interrupted operation.
     const resume =
-      context.set.updateStrategy === 'OnDelete'
+      isStrategyBorrowed(context.set) &&
+      (context.set.updateStrategy === 'OnDelete' ||
+        hasLeftPartition(context.set) ||
+        context.set.partition === 0)
         ? setStrategySteps(context.set)
         : [];
     return {
@@ -101,7 +110,10 @@ export function planRestart(subject: OperationCase): OperationResult {
           ? 'the pod template and the PVCs'
           : 'the StatefulSet and its PVCs',
       ],
-      steps: () => [...replaceInTurn(subject, slots), ...resume],
+      steps: () =>
+        hasLeftPartition(context.set)
+          ? pacedRollout(subject, [], slots)
+          : [...replaceInTurn(subject, slots), ...resume],
     };
   }
   return {

@@ -6,7 +6,12 @@ import { listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import { RepairStep } from '../../model';
 import { consulImage } from '../judge/downgrade';
-import { backupStep } from '../volumes/storageSteps';
+import {
+  backupStep,
+  hasLeftPartition,
+  isStrategyBorrowed,
+  setStrategySteps,
+} from '../volumes/storageSteps';
 import { noOtherActorGuard } from './guards';
 import { transferLeadershipSteps, warnOfElection } from './leadershipTransfer';
 import { failedGuard, OperationCase, OperationResult } from './OperationCase';
@@ -27,6 +32,21 @@ export function planFreeRollout(subject: OperationCase): OperationResult {
   const found = broken.map(pod =>
     evidence(`Pod/${pod.name}`, 'controller-revision-hash', pod.revision),
   );
+  const { set } = subject.context;
+  if (broken.length === 0 && isStrategyBorrowed(set)) {
+    if (outdatedSlots(subject).length > 0)
+      return failedGuard(
+        'Applies',
+        'Some pods have an earlier revision, which Kubernetes would replace unpaced. Restart all pods, or roll back.',
+        { next: [{ repair: 'restart' }, { repair: 'roll-back' }] },
+      );
+    return {
+      guards: [noOtherActorGuard(subject)],
+      why: 'An earlier operation still holds the update strategy. All pods have the current revision, so it goes back to the source.',
+      untouched: ['all pods', 'the pod template and the PVCs'],
+      steps: () => setStrategySteps(set),
+    };
+  }
   if (old.length === 0) {
     return broken.length > 0
       ? failedGuard(
@@ -113,13 +133,21 @@ export function planRollBack(subject: OperationCase): OperationResult {
     subject.consul ||
     subject.members ||
     (assessPatroni(context) && set.replicas > 1) ||
+    hasLeftPartition(set) ||
     set.updateStrategy === 'OnDelete';
   return {
     guards: [noOtherActorGuard(subject, 'rollout')],
     why: warnOfElection(
       subject,
       leaving,
-      `The pod template of revision ${before.revision} is restored.${image.sentence}`,
+      `The pod template of revision ${before.revision} is restored.${
+        image.sentence
+      }${
+        subject.source &&
+        set.templateVolumes.some(it => it.source === 'configMap')
+          ? ' Its ConfigMaps are not: revert them in the source first, if they have changed too.'
+          : ''
+      }`,
     ),
     untouched: [
       'the PVCs, ConfigMaps and Secrets',

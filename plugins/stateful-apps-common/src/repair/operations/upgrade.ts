@@ -6,9 +6,16 @@ import { shellCommand } from '../../lib/shell';
 import {
   resolveImage,
   versionInTag,
+  whyNewLicense,
   whyNotVersionStep,
 } from '../../members/consul/versionStep';
-import { AdviceSource, GuardResult, RepairStep } from '../../model';
+import {
+  AdviceSource,
+  GuardResult,
+  RepairRisk,
+  RepairStep,
+  StatefulSetFacts,
+} from '../../model';
 import { consulImage } from '../judge/downgrade';
 import { NEW_REVISION } from '../judge/effects';
 import { backupStep, usualStrategy } from '../volumes/storageSteps';
@@ -66,20 +73,44 @@ function runningVersions(subject: OperationCase): string[] {
   ].sort();
 }
 
+/** The tests of an image use this name in turn, so one step cleans up after any of them. @internal */
+export function checkPodOf({ name, namespace }: StatefulSetFacts): {
+  rescuePod: string;
+  removal: RepairStep;
+} {
+  const rescuePod = `${name
+    .slice(0, 48)
+    .replace(/[^a-z0-9]+/g, '-')}-upgrade-check`;
+  return {
+    rescuePod,
+    removal: {
+      sentence: `Delete the scratch pod ${rescuePod}.`,
+      commands: [
+        shellCommand`kubectl -n ${namespace} delete pod ${rescuePod} --ignore-not-found`,
+      ],
+      expects: 'No pod of the app has stopped so far.',
+      action: { type: 'remove-rescue', rescuePod },
+    },
+  };
+}
+
 /** The prechecks, the backup and the scratch pod that come before any server gets another image. @internal */
 export function prepareImage(
   subject: OperationCase,
   image: string,
-): { guards: GuardResult[]; steps: RepairStep[] } {
+  pullSecrets?: string[],
+): { guards: GuardResult[]; steps: RepairStep[]; risks?: RepairRisk[] } {
   const server = pickServer(subject);
   if ('guard' in server) return { guards: [server], steps: [] };
-  const { name, namespace } = subject.context.set;
-  const rescuePod = `${name
-    .slice(0, 48)
-    .replace(/[^a-z0-9]+/g, '-')}-upgrade-check`;
+  const { namespace, app } = subject.context.set;
+  const { rescuePod, removal } = checkPodOf(subject.context.set);
+  const license = runningVersions(subject)
+    .map(from => whyNewLicense(from, versionInTag(image) ?? ''))
+    .find(Boolean);
   const isEnterprise = versionInTag(image)?.endsWith('+ent');
   return {
     guards: [hasLeaderGuard(subject), versionGuard(subject, image)],
+    risks: license ? [{ code: 'LicenseUnverified', sentence: license }] : [],
     steps: [
       backupStep(subject, server),
       {
@@ -97,18 +128,50 @@ export function prepareImage(
           rescuePod,
           image,
           versions: runningVersions(subject),
+          ...(pullSecrets && { pullSecrets }),
         },
       },
       {
-        sentence: `Delete the scratch pod ${rescuePod}.`,
-        commands: [
-          shellCommand`kubectl -n ${namespace} delete pod ${rescuePod}`,
-        ],
-        expects: 'No server has stopped so far.',
-        action: { type: 'remove-rescue', rescuePod },
+        sentence: app.consul?.hasOpaqueStart
+          ? `Only validate the servers' configuration files with ${image}, in a new, empty pod. Their start script could contact the cluster, so it does not run, and a port conflict would go unnoticed.`
+          : `Start ${image} with the servers' configuration in a new, empty pod. It binds only loopback, and exits before it joins.`,
+        commands: [],
+        expects:
+          'Consul accepts the configuration. The member list does not change.',
+        action: {
+          type: 'check-image',
+          rescuePod,
+          container: server.pin.container,
+          image,
+          withConfig: true,
+          ...(pullSecrets && { pullSecrets }),
+        },
       },
+      removal,
     ],
   };
+}
+
+/** The version of HashiCorp's chart that ships each Consul 1.x. */
+const CHARTS: Record<number, string> = {
+  13: '0.49',
+  14: '1.0',
+  15: '1.1',
+  16: '1.2',
+  17: '1.3',
+  18: '1.4',
+  19: '1.5',
+  20: '1.6',
+  21: '1.8',
+  22: '1.9',
+};
+
+function chartFor(image: string): string {
+  const minor = Number(/^1\.(\d+)/.exec(versionInTag(image) ?? '')?.[1]);
+  const version = CHARTS[minor];
+  return version
+    ? `chart version ${version}`
+    : 'the chart version for this Consul';
 }
 
 /** The tool would revert a patched image, and so downgrade the servers. */
@@ -117,16 +180,18 @@ function setInSource(
   source: AdviceSource,
   image: string,
 ): GuardResult {
-  const chart = `server.image to ${image} and server.updatePartition to ${set.replicas}`;
-  const what =
-    source.tool === 'Helm'
-      ? `In HashiCorp's chart, set ${chart}, and run helm upgrade. In another chart, set the image and the update strategy OnDelete.`
-      : `In its source, set the image ${image} and the update strategy OnDelete. In HashiCorp's chart, set ${chart}.`;
+  const what = `In its source, set the image ${image} and spec.updateStrategy.rollingUpdate.partition: ${
+    set.replicas
+  }, and deploy that. In HashiCorp's chart, move to ${chartFor(
+    image,
+  )}, remove any server.image, and set global.image to ${image} and server.updatePartition to ${
+    set.replicas
+  }.`;
   return failedGuard(
     'NobodyElseActs',
     `${describeSource(
       source,
-    )} owns the image, and would revert a change made here. ${what} That stops no server. Then run this upgrade again, which replaces the servers in a safe order.`,
+    )} owns the image, and would revert a change made here. ${what} That stops no server. Then run this upgrade again, which replaces the servers in a safe order. Do that at once: a partition does not hold ConfigMaps. See dist-packages/docs/helm-gitops.md.`,
   );
 }
 
@@ -162,7 +227,7 @@ export function planUpgrade(
       `All servers already run ${image}. Enter another version.`,
     );
   }
-  const { guards, steps } = prepareImage(subject, image);
+  const { guards, steps, risks } = prepareImage(subject, image);
   const changesSet = !isSet || usualStrategy(set).type !== 'OnDelete';
   const isStuck = downSlots(subject, slots).length > 0;
   const others = noOtherActorGuard(
@@ -190,6 +255,7 @@ export function planUpgrade(
       slots.map(({ ordinal }) => ordinal),
       `The servers move to ${image} one at a time, the leader last. Each must vote and report the new version before the next stops.`,
     ),
+    risks,
     untouched: ['the PVCs', 'client agents, which you upgrade afterwards'],
     steps: () => [
       ...steps,

@@ -108,6 +108,7 @@ const TRANSFERS: ReadonlyArray<RepairAction['type']> = [
   'save-snapshot',
   'prove-copy',
   'prove-image',
+  'check-image',
   'take-backup',
   'safety-backup',
   'check-restore',

@@ -6,6 +6,8 @@ import { isLossAccepted } from '../../assess/consul/history/raftMarks';
 import { listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import { AppVerdict, DATA_LOST, RepairRequest, RepairRun } from '../../model';
+import { consulImage } from '../judge/downgrade';
+import { hasLeftPartition } from '../volumes/storageSteps';
 import { currentStep, stepOf } from './activity';
 
 /** A change that a run left behind, and the way to finish or revert it. */
@@ -54,7 +56,10 @@ function pausedRollout(
       Date.parse(it.creationTimestamp ?? '') <= Date.parse(run.endedAt ?? ''),
   );
   if (
-    !(ANNOTATION_UPDATE_STRATEGY in annotations) &&
+    !(
+      ANNOTATION_UPDATE_STRATEGY in annotations &&
+      inputs.statefulSet.fieldManagers?.strategy !== 'source'
+    ) &&
     !(outdated.length > 0 && isOwnTemplate)
   )
     return undefined;
@@ -96,6 +101,48 @@ function pausedRollout(
         updateStrategy,
       ),
     ],
+  };
+}
+
+/** A partition that the source can no longer remove, so its deployments replace no pod. */
+export function leftPartition({
+  inputs,
+  view,
+}: Assessment): Leftover | undefined {
+  const { statefulSet: set, pods } = inputs;
+  if (!hasLeftPartition(set)) return undefined;
+  const outdated = pods.filter(it => it.revision !== set.status.updateRevision);
+  const image = view.kind === 'consul' && consulImage(inputs);
+  const isUpgrade =
+    image && outdated.some(it => consulImage(inputs, it.revision) !== image);
+  const left = `An earlier operation left partition ${set.partition} behind`;
+  return {
+    evidence: [
+      evidence(
+        `StatefulSet/${set.name}`,
+        'spec.updateStrategy.rollingUpdate.partition',
+        set.partition,
+      ),
+    ],
+    ...(outdated.length > 0
+      ? {
+          sentence: `${left}, which keeps a deployed change from ${outdated.length} of ${set.replicas} pods.`,
+          next: {
+            sentence:
+              'Replace the pods one at a time, or roll the change back. Both remove the partition.',
+            requests: [
+              isUpgrade ? { repair: 'upgrade', image } : { repair: 'restart' },
+              { repair: 'roll-back' },
+            ],
+          },
+        }
+      : {
+          sentence: `${left}, so the next deployment would not reach the pods.`,
+          next: {
+            sentence: 'Unblock rollouts. No pod restarts.',
+            requests: [{ repair: 'free-rollout' }],
+          },
+        }),
   };
 }
 

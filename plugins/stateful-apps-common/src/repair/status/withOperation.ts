@@ -30,7 +30,12 @@ import {
   whyOverdue,
 } from './progress';
 import { suggestForStatus } from './suggestions';
-import { blockedClients, findLeftover, Leftover } from './unfinished';
+import {
+  blockedClients,
+  findLeftover,
+  Leftover,
+  leftPartition,
+} from './unfinished';
 
 const join = (...sentences: Array<string | undefined>): string =>
   sentences.filter(Boolean).join(' ');
@@ -255,9 +260,11 @@ function atRest(
     const leftover = findLeftover(run, assessment);
     if (leftover) return withLeftover(view, leftover, run);
   }
-  return held.length > 0
-    ? withLeftover(view, blockedClients(view.ref.namespace, held))
-    : view;
+  const leftover =
+    held.length > 0
+      ? blockedClients(view.ref.namespace, held)
+      : leftPartition(assessment);
+  return leftover ? withLeftover(view, leftover) : view;
 }
 
 /**

@@ -6,6 +6,7 @@ import { startedChanges } from './progress';
 /** The action that rolls back each reversible action. */
 const ROLLBACKS: Partial<Record<RepairAction['type'], RepairAction['type']>> = {
   'prove-copy': 'remove-rescue',
+  'check-image': 'remove-rescue',
   'prove-image': 'remove-rescue',
   'hold-clients': 'release-clients',
 };

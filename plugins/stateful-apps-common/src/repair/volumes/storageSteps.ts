@@ -71,9 +71,34 @@ export function createClaimsStep(
   };
 }
 
+/** Whether a partition holds rollouts only because an operation of 0.3.0 or earlier took it from the source. */
+export function hasLeftPartition({
+  partition,
+  fieldManagers,
+  annotations,
+}: StatefulSetFacts): boolean {
+  return (
+    partition > 0 &&
+    fieldManagers?.strategy === 'plugin' &&
+    !(ANNOTATION_UPDATE_STRATEGY in annotations)
+  );
+}
+
+/** Whether an operation has yet to hand the update strategy back. */
+export function isStrategyBorrowed({
+  fieldManagers,
+  annotations,
+}: StatefulSetFacts): boolean {
+  return (
+    fieldManagers?.strategy === 'plugin' ||
+    ANNOTATION_UPDATE_STRATEGY in annotations
+  );
+}
+
 /** The update strategy that the StatefulSet has outside this operation. */
 export function usualStrategy(set: StatefulSetFacts): UpdateStrategy {
-  const { updateStrategy: type, partition, maxUnavailable: limit } = set;
+  const { updateStrategy: type, maxUnavailable: limit } = set;
+  const partition = hasLeftPartition(set) ? 0 : set.partition;
   if (type === 'RollingUpdate') {
     const maxUnavailable = limit?.endsWith('%') ? limit : Number(limit);
     return {
@@ -81,6 +106,7 @@ export function usualStrategy(set: StatefulSetFacts): UpdateStrategy {
       rollingUpdate: { partition, ...(limit && { maxUnavailable }) },
     };
   }
+  if (set.fieldManagers?.strategy === 'source') return { type };
   try {
     const saved = JSON.parse(set.annotations[ANNOTATION_UPDATE_STRATEGY]);
     return { type: 'RollingUpdate', rollingUpdate: saved.rollingUpdate };
@@ -181,16 +207,23 @@ export function awaitVotersStep(
 
 export function setStrategySteps(set: StatefulSetFacts): RepairStep[] {
   const strategy = usualStrategy(set);
-  if (strategy.type === 'OnDelete') return [];
+  const isKept = strategy.type === 'OnDelete';
+  if (isKept && !isStrategyBorrowed(set)) return [];
   const patch = JSON.stringify({
     metadata: { annotations: { [ANNOTATION_UPDATE_STRATEGY]: null } },
     spec: { updateStrategy: strategy },
   });
   return [
     {
-      sentence: 'Restore the update strategy RollingUpdate.',
+      sentence: isKept
+        ? 'Keep the update strategy OnDelete, which the source has set, and forget the earlier one.'
+        : `Restore the update strategy RollingUpdate${
+            hasLeftPartition(set)
+              ? ', without the partition that an earlier operation left'
+              : ''
+          }.`,
       commands: [
-        shellCommand`kubectl -n ${set.namespace} patch statefulset ${set.name} --type=merge -p ${patch}`,
+        shellCommand`kubectl -n ${set.namespace} patch statefulset ${set.name} --type=merge -p ${patch} --field-manager=stateful-apps`,
       ],
       expects: 'No pod restarts.',
       action: { type: 'set-strategy', strategy },

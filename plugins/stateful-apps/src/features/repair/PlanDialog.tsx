@@ -1,4 +1,5 @@
 import { Link } from '@backstage/core-components';
+import { useApi } from '@backstage/core-plugin-api';
 import Dialog from '@material-ui/core/Dialog';
 import DialogContent from '@material-ui/core/DialogContent';
 import DialogTitle from '@material-ui/core/DialogTitle';
@@ -14,6 +15,8 @@ import {
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { useContext, useId, useState } from 'react';
+import useAsync from 'react-use/esm/useAsync';
+import { statefulAppsApiRef } from '../../api';
 import { conflictingRepairId, errorMessage } from '../../api/errors';
 import { AsyncContent } from '../../components/AsyncContent';
 import { toneColor } from '../../components/useToneStyles';
@@ -165,7 +168,18 @@ export function PlanDialog(props: {
   const running = approval.error && conflictingRepairId(approval.error);
   const { plan } = displayed;
   const [current, setCurrent] = useState<AppOptions>();
-  if (!current && plan?.settings) setCurrent(plan.settings);
+  // Only a plan without changes has the current settings, and a link can open one with changes.
+  const api = useApi(statefulAppsApiRef);
+  const lacksSettings = !current && plan?.changes !== undefined;
+  const { value: unchanged } = useAsync(
+    async () =>
+      lacksSettings
+        ? api.getRepairPlan(ref, { repair: 'update', settings: {} })
+        : undefined,
+    [lacksSettings],
+  );
+  const settings = plan?.settings ?? unchanged?.settings;
+  if (!current && settings) setCurrent(settings);
   const isUnedited =
     request.repair === 'update'
       ? // Without edits, there is a plan only if a paused rollout can be finished.

@@ -89,3 +89,28 @@ export function readConsulFlags(
   }
   return undefined;
 }
+
+/** Commands that only prepare files and variables. */
+const LOCAL_COMMAND = /^(?:\[|test|cp|sed|cat|echo|mkdir|set|export)$/;
+const LAUNCHERS = new Set(['exec', 'dumb-init', ENTRY_POINT, 'consul']);
+
+/** Whether a container's command contacts nothing before its last step, which starts the agent. @internal */
+export function startsOnlyAgent({ words }: TemplateContainer): boolean {
+  const commands = words
+    .join('\0')
+    .split(/(?:^|\0);(?=\0|$)/)
+    .map(it => it.split('\0').filter(Boolean))
+    .filter(it => it.length > 0);
+  const last = commands.pop() ?? [];
+  return (
+    last.includes('agent') &&
+    last
+      .slice(0, last.indexOf('agent'))
+      .every(it => LAUNCHERS.has(baseName(it))) &&
+    commands.every(
+      it => LOCAL_COMMAND.test(it[0]) || it.every(word => /^\w+=/.test(word)),
+    ) &&
+    // Kubernetes expands `$(NAME)`. Any other substitution runs a command.
+    !words.some(it => /`|\$\((?![A-Z_\d]+\))|\/dev\/(tcp|udp)/.test(it))
+  );
+}

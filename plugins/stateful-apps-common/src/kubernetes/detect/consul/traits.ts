@@ -6,6 +6,7 @@ import {
 } from '../../../model';
 import { baseName, TemplateContainer } from '../templateContainer';
 import { ConsulConfig, hasToken } from './config';
+import { startsOnlyAgent } from './flags';
 import { aclInHcl, hclFlag, readHcl } from './hcl';
 import { leaderDependentRequest, readinessTraits } from './probes';
 
@@ -153,6 +154,7 @@ export function consulTraits(options: {
     ),
     ...(readyBy && { readyBy }),
     ...readinessTraits(container),
+    ...(!startsOnlyAgent(container) && { hasOpaqueStart: true }),
     ...(snapshotAgent && { snapshotAgent: snapshotAgent.name }),
   };
 }

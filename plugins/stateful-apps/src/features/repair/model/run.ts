@@ -69,10 +69,10 @@ export function runModel(run: RepairRun, t: Translate): RunModel {
       isPointOfNoReturn: plan.steps[index].isPointOfNoReturn ?? false,
       ...(startedAt && { startedAt: Date.parse(startedAt) }),
       ...(endedAt && { endedAt: Date.parse(endedAt) }),
-      notes: notes.map(({ at, text }, note) => ({
+      notes: notes.map(({ at, text, output }, note) => ({
         key: `${note} ${at}`,
         time: formatTime(at),
-        text: visibleSentence(text),
+        text: visibleSentence(output ? `${text} ${output}` : text),
       })),
     };
   });

@@ -1,0 +1,168 @@
+import {
+  ANNOTATION_FIELD_MANAGERS,
+  ANNOTATION_UPDATE_STRATEGY,
+  BorrowedField,
+  LABEL_HELD,
+  ManagedMeta,
+  pausePatch,
+  projectObject,
+  recordManagers,
+  returnField,
+} from '@stateful-apps/backstage-plugin-common';
+import { RepairObjectRef } from '@stateful-apps/backstage-plugin-node';
+import { requireInputs } from '../volumes/objects';
+import { ActionContext, ActionHandler } from './ActionContext';
+import { objectRef } from './pods';
+import { retryFor } from './retryFor';
+
+/** Patches are pinned to the version that was read, and status updates change it often. */
+const RETRY_MS = 15_000;
+
+interface Managed {
+  metadata: ManagedMeta;
+  spec: {
+    selector?: Record<string, unknown>;
+    updateStrategy?: { type?: string };
+  };
+}
+
+function patch(
+  { gateway, signal }: ActionContext,
+  ref: RepairObjectRef,
+  body: object,
+): Promise<Managed> {
+  return gateway.patchObject(ref, body, { signal }) as Promise<Managed>;
+}
+
+/**
+ * Returns a field to its earlier managers, so that the next server-side apply can
+ * change or remove it. The patch that restores its value cannot do that: it makes
+ * this plugin the field's manager.
+ */
+async function handBack(
+  context: ActionContext,
+  ref: RepairObjectRef,
+  { metadata }: Managed,
+  field: BorrowedField,
+  isRestored: boolean,
+): Promise<void> {
+  const managedFields = returnField(metadata, field, isRestored);
+  const keys = [ANNOTATION_FIELD_MANAGERS, ANNOTATION_UPDATE_STRATEGY].filter(
+    it => metadata.annotations?.[it],
+  );
+  if (!managedFields && keys.length === 0) return;
+  const { uid, resourceVersion } = metadata;
+  const annotations = Object.fromEntries(keys.map(key => [key, null]));
+  await patch(context, ref, {
+    metadata: {
+      uid,
+      resourceVersion,
+      annotations,
+      ...(managedFields && { managedFields }),
+    },
+  });
+}
+
+/** Pauses Kubernetes' rollouts, or resumes them once all pods have the newest revision. */
+export const setStrategy: ActionHandler<'set-strategy'> = (
+  { strategy, saved },
+  context,
+) =>
+  retryFor(context, RETRY_MS, async () => {
+    const { gateway, signal } = context;
+    const {
+      statefulSet: { name, uid },
+      pods,
+    } = requireInputs(context);
+    const ref = objectRef(context, 'statefulsets', name);
+    let found = (await gateway.getObject(ref, { signal })) as Managed;
+    const set = projectObject('statefulsets', found);
+    if (set?.uid !== uid)
+      throw new Error(`StatefulSet ${name} was deleted or recreated.`);
+
+    const isChosen = set.fieldManagers?.strategy === 'source';
+    const isPaused = set.updateStrategy === 'OnDelete' && !isChosen;
+    // After an interrupted attempt, the restored strategy is this plugin's, and its managers are recorded.
+    const isRestored =
+      set.fieldManagers?.strategy === 'plugin' &&
+      ANNOTATION_UPDATE_STRATEGY in set.annotations;
+    const annotations = recordManagers(
+      found.metadata,
+      'updateStrategy',
+      isPaused || isRestored,
+    );
+    const pin = { uid, resourceVersion: found.metadata.resourceVersion };
+    if (saved) {
+      const { metadata, spec } = pausePatch(saved);
+      if (!isChosen)
+        await patch(context, ref, {
+          metadata: {
+            ...pin,
+            annotations: { ...metadata.annotations, ...annotations },
+          },
+          spec,
+        });
+      return `StatefulSet ${name} has the update strategy OnDelete.`;
+    }
+
+    const isOurs = isPaused || set.fieldManagers?.strategy === 'plugin';
+    if (isOurs && !isRestored) {
+      const { observedGeneration = 0, updateRevision } = set.status;
+      if (
+        observedGeneration < set.generation ||
+        pods.some(it => it.revision !== updateRevision)
+      )
+        throw new Error(
+          `Not all pods of ${name} have its newest pod template, so rollouts stay paused.`,
+        );
+      found = await patch(context, ref, {
+        metadata: { ...pin, annotations },
+        spec: { updateStrategy: strategy },
+      });
+    }
+    await handBack(context, ref, found, 'updateStrategy', !isChosen);
+    return `StatefulSet ${name} has the update strategy ${
+      found.spec.updateStrategy?.type
+    }${isChosen ? ', as its source has set' : ' again'}.`;
+  });
+
+/** Blocks clients by adding a label that no pod has to the Services' selectors. */
+export const blockClients: ActionHandler<'hold-clients'> = async (
+  { services },
+  context,
+) => {
+  for (const name of services) {
+    const ref = objectRef(context, 'services', name);
+    // The repair role may patch Services but not get them. An empty patch returns the object.
+    const { metadata, spec } = await patch(context, ref, {});
+    const annotations = recordManagers(
+      metadata,
+      'selector',
+      Boolean(spec.selector?.[LABEL_HELD]),
+    );
+    await patch(context, ref, {
+      ...(Object.keys(annotations).length > 0 && { metadata: { annotations } }),
+      spec: { selector: { [LABEL_HELD]: 'true' } },
+    });
+  }
+  return `Blocked client traffic through Service ${services.join(' and ')}.`;
+};
+
+export const unblockClients: ActionHandler<'release-clients'> = async (
+  { services },
+  context,
+) => {
+  for (const name of services) {
+    const ref = objectRef(context, 'services', name);
+    const service = await patch(context, ref, {
+      spec: { selector: { [LABEL_HELD]: null } },
+    });
+    // The data is back and the clients are served, so this must not fail the repair.
+    await handBack(context, ref, service, 'selector', true).catch(error =>
+      context.note(
+        `The selector of Service ${name} was not returned to its field managers, so a server-side apply that changes it may report a conflict: ${error.message}`,
+      ),
+    );
+  }
+  return `Unblocked client traffic through Service ${services.join(' and ')}.`;
+};

@@ -1,0 +1,161 @@
+import {
+  configCheckSpec,
+  NO_SIDECARS,
+  readConfigCheck,
+  RepairAction,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  readPullSecrets,
+  ScratchPod,
+  StatefulSet,
+} from '../../backups/rehearsal/rehearse';
+import { scratchPod } from '../../backups/rehearsal/scratchPod';
+import { sleep } from '../../lib/clock';
+import { ActionContext, ActionHandler } from '../actions/ActionContext';
+import { objectRef, readPod } from '../actions/pods';
+import { LABEL_RESCUE } from '../actions/rescuePod';
+import { errorSentence, mustRetry } from '../restore/backupSource';
+import { appObjectRef } from '../volumes/objects';
+import { freePodName } from './proveImage';
+
+type Action = Extract<RepairAction, { type: 'check-image' }>;
+type PodSpec = Parameters<typeof configCheckSpec>[0];
+
+/** Long enough to pull a large image. */
+const LIMIT_MS = 180_000;
+const POLL_MS = 1_000;
+
+const NOT_PULLED = /^(ImagePullBackOff|InvalidImageName|ErrImageNeverPull)$/;
+
+/** The test has run, and the image has failed it. */
+class ImageError extends Error {}
+
+/**
+ * Waits until the pod's container has ended, or cannot be created from its image.
+ *
+ * @param needsNode - Whether to wait for a node, which an autoscaler may add.
+ */
+async function awaitEnd(
+  context: ActionContext,
+  name: string,
+  needsNode: boolean,
+): Promise<{ log?: string; reason?: string }> {
+  const { clock, signal } = context;
+  const deadline = clock.elapsed() + LIMIT_MS;
+  for (;;) {
+    const { status } = ((await readPod(context, name)) ??
+      {}) as Partial<ScratchPod>;
+    const { waiting, terminated } = status?.containerStatuses?.[0]?.state ?? {};
+    if (terminated)
+      return { log: terminated.message, reason: terminated.reason };
+    if (waiting?.reason?.startsWith('CreateContainer'))
+      return { reason: waiting.message };
+    if (NOT_PULLED.test(waiting?.reason ?? ''))
+      throw new ImageError(`The image cannot be pulled: ${waiting?.message}`);
+    const unscheduled = status?.conditions?.find(
+      it => it.type === 'PodScheduled',
+    )?.message;
+    if (clock.elapsed() > deadline || (unscheduled && !needsNode))
+      throw new Error(
+        `The scratch pod did not finish: ${
+          unscheduled ?? waiting?.reason ?? status?.phase
+        }`,
+      );
+    await sleep(clock, POLL_MS, signal);
+    signal.throwIfAborted();
+  }
+}
+
+async function check(
+  { rescuePod: name, container, image, withConfig, pullSecrets }: Action,
+  context: ActionContext,
+): Promise<string> {
+  const {
+    run: { id, ref },
+    gateway,
+    signal,
+    note,
+  } = context;
+  await freePodName(context, name);
+  const set = (await gateway.getObject(
+    objectRef(context, 'statefulsets', ref.name),
+    { signal },
+  )) as StatefulSet | undefined;
+  if (!set) throw new Error(`The StatefulSet ${ref.name} does not exist.`);
+  const { template } = set.spec;
+  const imagePullSecrets = await readPullSecrets(
+    { ...context, ref },
+    set,
+    pullSecrets,
+  );
+  if (!withConfig) {
+    const pod = scratchPod(ref, {
+      rehearsalId: id,
+      name,
+      template,
+      imagePullSecrets,
+      container: { name: container, image },
+      datacenter: '',
+      start: 'true',
+    });
+    await gateway.createObject(objectRef(context, 'pods', name), pod, {
+      signal,
+    });
+    await awaitEnd(context, name, false);
+    return `${image} can be pulled.`;
+  }
+
+  const spec = configCheckSpec(template.spec as PodSpec, {
+    name: container,
+    image,
+  });
+  if (!spec) throw new Error(`The pod template has no container ${container}.`);
+  const metadata = {
+    name,
+    namespace: ref.namespace,
+    labels: { [LABEL_RESCUE]: id },
+    annotations: NO_SIDECARS,
+  };
+  await gateway.createObject(
+    appObjectRef(context, 'pods', name),
+    {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata,
+      spec: { ...spec, imagePullSecrets },
+    },
+    { signal },
+  );
+  const { log, reason } = await awaitEnd(context, name, true);
+  if (!log)
+    throw new ImageError(
+      `Consul did not run with the servers' configuration: ${reason}`,
+    );
+  const { outcome, output } = readConfigCheck(spec, log);
+  if (outcome === 'started')
+    return "Consul started with the servers' configuration.";
+  if (outcome === 'valid')
+    return 'The configuration files that the arguments name are valid. Consul was not started with them.';
+  await note('Consul printed an error.', { output });
+  if (outcome === 'incomplete')
+    return "The configuration was not tested: it needs a file that only the servers' own pods get.";
+  throw new ImageError(
+    "It does not start with the servers' configuration. This step quotes Consul's error if you may read the app's logs. Correct the configuration; a new Consul can require a new chart.",
+  );
+}
+
+/** Tests an image before any pod gets it. A later step deletes the scratch pod, also after a failure. */
+export const checkImage: ActionHandler<'check-image'> = (action, context) =>
+  check(action, context).catch(error => {
+    if (mustRetry(context, error)) throw error;
+    // A full quota or a policy against bare pods does not keep a replica from being replaced.
+    if (!action.withConfig && !(error instanceof ImageError))
+      return `It is unknown whether ${
+        action.image
+      } can be pulled. ${errorSentence(error)}`;
+    throw new Error(
+      `${action.image} failed its test. ${errorSentence(
+        error,
+      )} No pod was stopped.`,
+    );
+  });
