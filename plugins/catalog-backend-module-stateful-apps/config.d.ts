@@ -11,6 +11,14 @@ export interface Config {
         /** How often the provider reads the StatefulSets. */
         schedule: SchedulerServiceTaskScheduleDefinitionConfig;
       };
+
+      /** Registers templates from the repository's folder `templates`. Default: none. */
+      statefulAppsTemplates?: {
+        /** The names of their folders. */
+        names: string[];
+        /** Replaces the `spec.owner` that they ship with. Default: the first of `statefulApps.access.adminGroups`. */
+        owner?: string;
+      };
     };
   };
 }

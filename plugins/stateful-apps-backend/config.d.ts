@@ -277,10 +277,16 @@ export interface Config {
     /** Who owns an app. An owner or entity that the StatefulSet names always wins. */
     ownership?: {
       /**
-       * Gives an app to the owners of the only entity whose `backstage.io/kubernetes-id`
-       * annotation equals the StatefulSet's label. Default: `false`.
+       * Gives an app to the owners of the entities whose `backstage.io/kubernetes-id`
+       * annotation equals the StatefulSet's label, if they agree. Default: `false`.
        */
       fromKubernetesId?: boolean;
+
+      /**
+       * Lets members of a group's child groups act as owners, and use its rules in
+       * `access.create`. It does not widen `access.adminGroups`. Default: `false`.
+       */
+      includeChildGroups?: boolean;
 
       /**
        * Owner groups by namespace, pattern or `<cluster>/<namespace>`. Takes precedence

@@ -11,7 +11,10 @@ import { report } from './test.mjs';
 
 /** Installs the plugins in a new Backstage, and tests them there. */
 export default async function testInstall(args) {
-  const { keep } = readOptions(args, { keep: { type: 'boolean' } });
+  const { keep, newest } = readOptions(args, {
+    keep: { type: 'boolean' },
+    newest: { type: 'boolean' },
+  });
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'install-test-')));
   if (!keep) {
     process.once('exit', () =>
@@ -27,7 +30,7 @@ export default async function testInstall(args) {
     YARN_ENABLE_TELEMETRY: 'false',
     YARN_ENABLE_IMMUTABLE_INSTALLS: 'false',
   });
-  const results = await runSteps(installSteps(folder), say);
+  const results = await runSteps(installSteps(folder, { newest }), say);
   const skipped = { ...NONE, skipped: 1 };
   return report(
     results.map(result =>

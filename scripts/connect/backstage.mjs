@@ -43,6 +43,20 @@ const sets = (section, keys) =>
     section,
   );
 
+/** The company's log overrides, those of an environment first. `undefined` if a file may have some that cannot be read. */
+function readLogOverrides(files) {
+  const lists = files
+    .filter(({ name }) => name !== CONFIG_FILE && !name.includes('.local.'))
+    .map(
+      ({ text, config }) =>
+        config?.backend?.logger?.overrides ??
+        (sets(sectionOf(text, 'backend'), 'overrides') ? undefined : []),
+    );
+  return lists.every(Array.isArray)
+    ? [...new Map(lists.flat().map(it => [JSON.stringify(it), it])).values()]
+    : undefined;
+}
+
 /** What the config files that `connect` did not write already contain. */
 function readHandwritten(root, checksum) {
   const files = readdirSync(root)
@@ -88,6 +102,12 @@ function readHandwritten(root, checksum) {
         .filter(({ name }) => /^app-config(\.local)?\.yaml$/.test(name))
         .map(({ config }) => config?.backend?.database?.connection)
         .find(Boolean) === ':memory:',
+    hasCreateRules: files.some(({ text, config }) =>
+      config
+        ? config.statefulApps?.access?.create
+        : /\bgroups\b/.test(sectionOf(text, 'statefulApps')),
+    ),
+    logOverrides: readLogOverrides(files),
     hasSchedule: has('statefulApps', 'schedule'),
     hasStore: has('statefulApps', 'store'),
     hasProvider: has('catalog', 'statefulApps'),

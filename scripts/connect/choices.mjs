@@ -2,7 +2,11 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { InstallError, readJson } from '../install/system.mjs';
 import { isSameServer } from './listedClusters.mjs';
-import { isPattern, matchesNamespace } from './namespaces.mjs';
+import {
+  isPattern,
+  matchesNamespace,
+  probedNamespaces,
+} from './namespaces.mjs';
 import {
   parseFeatures,
   parseNamespaces,
@@ -42,6 +46,12 @@ export function readSaved(root) {
     ),
     namespaces: parseNamespaces(cluster.namespaces, CHOICES_FILE),
     features: parseFeatures(cluster.features, CHOICES_FILE),
+    ...(cluster.healthNamespaces && {
+      healthNamespaces: parseNamespaces(
+        [cluster.healthNamespaces],
+        CHOICES_FILE,
+      ),
+    }),
   }));
   return { ...saved, clusters };
 }
@@ -68,7 +78,11 @@ function validate(cluster, others) {
   const refuse = message => {
     throw new InstallError(message);
   };
-  if (namespaces.length === 0 && (!cluster.readAll || features.length > 0)) {
+  if (
+    namespaces.length === 0 &&
+    ((!cluster.readAll && !cluster.healthNamespaces?.length) ||
+      features.length > 0)
+  ) {
     const known = others.map(it => `${it.name} at ${it.url}`).join(', ');
     refuse(
       `No namespaces are given or saved for "${name}". List the namespaces of your apps, as in --namespaces consul,course.${
@@ -76,7 +90,7 @@ function validate(cluster, others) {
       }`,
     );
   }
-  if (namespaces.some(isPattern) && !cluster.readAll) {
+  if (probedNamespaces(cluster).some(isPattern) && !cluster.readAll) {
     refuse(
       'A pattern requires --read-all, because Backstage would not see a new namespace without it. Add that option, or list exact names.',
     );
@@ -115,13 +129,31 @@ function validate(cluster, others) {
 }
 
 /** A namespace that a pattern covers is not added, so that the config stays the same. */
-function addTo(previous, { namespaces = [], features = [] }) {
+function addTo(previous, { namespaces = [], features = [], ...choices }) {
+  const lists = {
+    ...choices,
+    healthNamespaces: choices.healthNamespaces?.filter(
+      it => !matchesNamespace(probedNamespaces(previous), it),
+    ),
+  };
+  const merged = ['healthNamespaces', 'creators', 'owners']
+    .filter(name => lists[name])
+    .map(name => {
+      const all = new Map(
+        [...(previous[name] ?? []), ...lists[name]].map(it => [
+          JSON.stringify(it),
+          it,
+        ]),
+      );
+      return [name, all.size > 0 ? [...all.values()] : previous[name]];
+    });
   const added = namespaces.filter(
     it => !matchesNamespace(previous.namespaces, it),
   );
   return {
     namespaces: parseNamespaces([...previous.namespaces, ...added]),
     features: parseFeatures([...previous.features, ...features]),
+    ...Object.fromEntries(merged),
   };
 }
 
@@ -157,7 +189,7 @@ export function chooseCluster(
   // --add must not hide the namespaces that the Kubernetes plugin's credential shows.
   const wasVisible =
     options.add && !previous && listed.some(it => it.name === cluster.name);
-  if (wasVisible || cluster.namespaces.some(isPattern))
+  if (wasVisible || probedNamespaces(cluster).some(isPattern))
     cluster.readAll ??= true;
   if (previous && previous.name !== cluster.name)
     cluster.slug = slugOf(previous);

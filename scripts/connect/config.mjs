@@ -1,4 +1,15 @@
+import { probedNamespaces } from './namespaces.mjs';
 import { clusterVariable, tokenVariable } from './secrets.mjs';
+import { teamSections, templateSection } from './teams.mjs';
+
+/** Each health query would otherwise add a line to the request log. */
+const QUIET_GATEWAY = {
+  matchers: {
+    type: 'incomingRequest',
+    url: '/^/api/kubernetes/stateful-apps-gateway//',
+  },
+  level: 'warn',
+};
 
 const variable = name => `\${${name}}`;
 
@@ -69,16 +80,16 @@ function kubernetesSection(clusters, backstage) {
 function watchSection(clusters) {
   if (clusters.every(it => it.dedicated || it.readAll)) return undefined;
   return {
-    clusters: clusters.map(({ name, namespaces, readAll }) => ({
-      name,
-      namespaces: readAll ? undefined : namespaces,
+    clusters: clusters.map(cluster => ({
+      name: cluster.name,
+      namespaces: cluster.readAll ? undefined : probedNamespaces(cluster),
     })),
   };
 }
 
 function pluginCluster(cluster, backstage) {
-  const { name, namespaces, dedicated, readAll, prometheus, settings } =
-    cluster;
+  const { name, dedicated, readAll, prometheus, settings } = cluster;
+  const namespaces = probedNamespaces(cluster);
   const generated = {
     name,
     ...(dedicated && !isListed(cluster, backstage) && addressOf(cluster)),
@@ -96,7 +107,7 @@ function pluginCluster(cluster, backstage) {
 
 /** The Backstage config of all saved clusters. It names secrets only as variables. */
 export function buildConfig(all, backstage) {
-  const { clusters, keys = {}, backupStore, adminGroups = [] } = all;
+  const { clusters, keys = {}, backupStore } = all;
   const enabled = allowsFeatures(all, backstage);
   const section = (feature, account, shared, perCluster = () => ({})) => {
     const chosen = clusters.filter(it => it.features.includes(feature));
@@ -133,6 +144,15 @@ export function buildConfig(all, backstage) {
   });
   const schedule = { frequency: { seconds: 10 }, timeout: { seconds: 30 } };
   const kubernetes = kubernetesSection(clusters, backstage);
+  // Node.js otherwise stops the upload of a restore after five minutes.
+  const server =
+    repair && !backstage.hasRequestTimeout
+      ? { requestTimeout: { minutes: 20 } }
+      : undefined;
+  // Backstage replaces lists, so the company's own overrides are repeated.
+  const logger = backstage.logOverrides && {
+    overrides: [QUIET_GATEWAY, ...backstage.logOverrides],
+  };
   const isAlreadySet =
     backstage.hasPermissions && clusters.every(it => it.dedicated);
   const setsPermissions =
@@ -141,12 +161,7 @@ export function buildConfig(all, backstage) {
   return {
     ...(kubernetes && { kubernetes }),
     statefulApps: {
-      ...(all.accessRules &&
-        !backstage.hasAdmins && { access: { adminGroups } }),
-      ...(all.ownersFromLabels &&
-        !backstage.hasLabelSetting && {
-          ownership: { fromKubernetesId: true },
-        }),
+      ...teamSections(all, backstage),
       ...((create || repair || backups) && {
         allowMissingTokens: all.allowMissingTokens,
       }),
@@ -157,16 +172,16 @@ export function buildConfig(all, backstage) {
       backups,
     },
     ...(setsPermissions && { permission: { enabled: true } }),
-    // Node.js otherwise stops the upload of a restore after five minutes.
-    ...(repair &&
-      !backstage.hasRequestTimeout && {
-        backend: { server: { requestTimeout: { minutes: 20 } } },
-      }),
-    // Gives a created app its catalog page.
-    ...(create &&
-      !backstage.hasProvider && {
-        catalog: { providers: { statefulApps: { schedule } } },
-      }),
+    ...((server || logger) && { backend: { server, logger } }),
+    ...(create && {
+      catalog: {
+        providers: {
+          // Gives a created app its catalog page.
+          statefulApps: backstage.hasProvider ? undefined : { schedule },
+          statefulAppsTemplates: templateSection(all),
+        },
+      },
+    }),
   };
 }
 

@@ -2,7 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { readJson } from '../install/system.mjs';
-import { expandNamespaces, isPattern } from './namespaces.mjs';
+import {
+  expandNamespaces,
+  isPattern,
+  probedNamespaces,
+} from './namespaces.mjs';
 
 const PACKED = fileURLToPath(new URL('grants.json', import.meta.url));
 const SOURCE = new URL(
@@ -28,8 +32,8 @@ export function loadGrants() {
 /** Stands for a ClusterRoleBinding in a list of namespaces. */
 const CLUSTER_WIDE = undefined;
 
-const always = ({ namespaces }) => namespaces;
-const named = ({ namespaces }) => namespaces.filter(it => !isPattern(it));
+const always = probedNamespaces;
+const named = cluster => always(cluster).filter(it => !isPattern(it));
 const never = () => [];
 const withFeature = feature => cluster =>
   cluster.features.includes(feature) ? cluster.namespaces : [];

@@ -18,8 +18,14 @@ export const expandNamespaces = (entries, existing) =>
     ]),
   ].sort();
 
+/** Where apps are read and probed. Only `namespaces` also get the write roles. */
+export const probedNamespaces = ({ namespaces, healthNamespaces = [] }) => [
+  ...new Set([...namespaces, ...healthNamespaces]),
+];
+
 /** The namespaces in which a cluster's roles are bound. Only patterns require a request. */
-export async function findNamespaces(kubectl, { namespaces }) {
+export async function findNamespaces(kubectl, cluster) {
+  const namespaces = probedNamespaces(cluster);
   if (!namespaces.some(isPattern)) return namespaces;
   const existing = ((await kubectl?.get(['namespaces'])) ?? [])
     // A terminating namespace refuses new objects.

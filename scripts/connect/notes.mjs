@@ -2,7 +2,12 @@ import { CONFIG_FILE } from './backstage.mjs';
 import { allowsFeatures, isListed } from './config.mjs';
 import { isSameServer } from './listedClusters.mjs';
 import { OWNER_LABEL } from './manifests.mjs';
-import { isPattern, matchesNamespace } from './namespaces.mjs';
+import {
+  isPattern,
+  matchesNamespace,
+  probedNamespaces,
+} from './namespaces.mjs';
+import { teamNotes } from './teams.mjs';
 
 function accessNote(backstage, all) {
   const fix = 'Run connect with --admin-groups <group> --write.';
@@ -121,14 +126,14 @@ export function notesFor({
       `Warning: "${previous.name}" is renamed to "${cluster.name}". Its history and backups stay under the old name. Update the annotations and rules that name it. Its variables do not change.`,
     !cluster.readAll &&
       'Only the apps of the listed namespaces are shown for this cluster. To show all, add --read-all.',
-    ...cluster.namespaces
+    ...probedNamespaces(cluster)
       .filter(
         it =>
           isPattern(it) &&
           !namespaces.some(name => matchesNamespace([it], name)),
       )
       .map(it => `Warning: no namespace matches ${it} yet.`),
-    cluster.namespaces.some(isPattern) &&
+    probedNamespaces(cluster).some(isPattern) &&
       'Run connect with --apply again for each new namespace that matches a pattern. That only adds RoleBindings, so Backstage needs no restart.',
     has('repair') &&
       backstage.hasMemoryDatabase &&
@@ -143,6 +148,9 @@ export function notesFor({
             : 'Copy that file into the image, and add it with --config.'
         }`,
     ),
+    backstage.logOverrides?.length > 0 &&
+      `${CONFIG_FILE} repeats your backend.logger.overrides, because Backstage does not merge lists. Run connect with --write after you change them.`,
+    ...teamNotes(cluster, all, backstage),
     listingNote(cluster, backstage),
     mergeNote(backstage, config),
     permissionNote(backstage, all, config),

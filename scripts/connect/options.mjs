@@ -15,9 +15,13 @@ Options that you omit keep their saved values.
   --[no-]listed           whether the Kubernetes plugin has a cluster of this
                           name; default: read from your config files
   --namespaces <list>     names or patterns; where apps are probed and operated
+  --health-namespaces <list>   where apps are only probed, without a write role
   --[no-]read-all         shows the apps of all namespaces; default with patterns
-  --add                   adds to the saved namespaces and features
+  --add                   adds to the saved lists
   --features <list>       create, repair, backups, volumes, or none (default)
+  --creators <list>       who may create apps: <group>, <group>=<namespace>,
+                          * for all users, or none (default: administrators)
+  --namespace-owners <list>    <namespace>=<group>, or none
   --prometheus <source>   a URL, <namespace>/<service>[:<port>], or none
   --backup-store <store>  a directory, s3://<bucket>[/<path>], or none
   --[no-]port-forward     lets probes reach Consul with ACLs or mTLS
@@ -28,6 +32,7 @@ For all clusters:
 
   --admin-groups <list>      who may do everything; owners operate their own apps
   --no-access-rules          leaves all decisions to your permission policy
+  --template-owner <group>   owns the templates; default: the administrators
   --[no-]owners-from-labels  derives owners from backstage.io/kubernetes-id
   --[no-]enable-permissions  sets permission.enabled, which affects every plugin
   --[no-]dockerfile          adds the config file to the Dockerfile's CMD
@@ -68,6 +73,10 @@ const OPTIONS = {
   dockerfile: flag,
   namespaces: list,
   namespace: { ...list, short: 'n' },
+  'health-namespaces': list,
+  creators: list,
+  'namespace-owners': list,
+  'template-owner': text,
   features: list,
   feature: list,
   prometheus: text,
@@ -141,19 +150,50 @@ export function parseNamespaces(values, source = '--namespaces') {
 const GROUP = /^(?:(group|user):)?(?:([\w.-]+)\/)?([\w.@+-]+)$/;
 
 /** Groups or users as full entity references. */
-export function parseGroups(values) {
+export function parseGroups(values, source = '--admin-groups') {
   const refs = words(values).map(word => {
     const [, kind = 'group', namespace = 'default', name] =
       GROUP.exec(word) ?? [];
     if (name) return `${kind}:${namespace}/${name}`;
     throw new InstallError(
-      `--admin-groups: ${quote(
+      `${source}: ${quote(
         word,
       )} is not a group. Write it as platform or group:default/platform.`,
     );
   });
   return [...new Set(refs)];
 }
+
+/** A list of `left=right`, in which `none` is the empty list. */
+function parsePairs(values, source) {
+  const pairs = words([values.join(' ').replace(/\s*=\s*/g, '=')]);
+  // An unset shell variable must not remove the saved list.
+  if (pairs.length === 0)
+    throw new InstallError(
+      `${source} is empty. Use none to remove the saved list.`,
+    );
+  return pairs.join() === 'none' ? [] : pairs.map(it => it.split(/=(.*)/, 2));
+}
+
+/** A group with a namespace or pattern. Neither may be empty. */
+function parseAssignment(group, namespace, source) {
+  if (!group || namespace === '')
+    throw new InstallError(
+      `${source}: each = requires a group and a namespace.`,
+    );
+  return {
+    group:
+      group === '*' && source === '--creators'
+        ? group
+        : parseGroups([group], source)[0],
+    ...(namespace && { namespace: parseNamespaces([namespace], source)[0] }),
+  };
+}
+
+export const parseCreators = values =>
+  parsePairs(values, '--creators').map(([group, namespace]) =>
+    parseAssignment(group, namespace, '--creators'),
+  );
 
 const withoutOmitted = object =>
   Object.fromEntries(
@@ -257,6 +297,18 @@ export function readOptions(args) {
       );
     }),
     prometheus: given('prometheus', orNone(parsePrometheus)),
+    healthNamespaces: given('health-namespaces', names =>
+      parseNamespaces(
+        parsePairs(names, '--health-namespaces').map(it => it.join('=')),
+        '--health-namespaces',
+      ),
+    ),
+    creators: given('creators', parseCreators),
+    owners: given('namespace-owners', pairs =>
+      parsePairs(pairs, '--namespace-owners').map(([namespace, group]) =>
+        parseAssignment(group, namespace, '--namespace-owners'),
+      ),
+    ),
     readAll: values['read-all'],
     listed: values.listed,
     portForward: values['port-forward'],
@@ -281,6 +333,10 @@ export function readOptions(args) {
     shared: withoutOmitted({
       accessRules: adminGroups ? true : values['access-rules'],
       adminGroups,
+      templateOwner: given(
+        'template-owner',
+        name => parseGroups([name], '--template-owner')[0],
+      ),
       ownersFromLabels: values['owners-from-labels'],
       enablePermissions: values['enable-permissions'],
       dockerfile: values.dockerfile,

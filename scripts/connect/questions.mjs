@@ -3,7 +3,8 @@ import { CONFIG_FILE } from './backstage.mjs';
 import { findSaved } from './choices.mjs';
 import { isSameServer } from './listedClusters.mjs';
 import { isPattern } from './namespaces.mjs';
-import { parseGroups, parseName } from './options.mjs';
+import { parseCreators, parseGroups, parseName } from './options.mjs';
+import { writesCreateRules } from './teams.mjs';
 
 /**
  * The function that asks a question, or `undefined` if the run is unattended.
@@ -52,7 +53,11 @@ export async function askAboutCluster(
       );
     }
   }
-  if (!choices.namespaces?.some(isPattern)) {
+  if (
+    ![choices.namespaces, choices.healthNamespaces].some(it =>
+      it?.some(isPattern),
+    )
+  ) {
     choices.readAll ??= isYes(
       await prompt(
         'Show the apps of all namespaces, including future ones? This grants reading cluster-wide (--read-all). [y/N]',
@@ -64,7 +69,7 @@ export async function askAboutCluster(
 
 /** The choices for all clusters. Only a new installation gets new defaults. */
 export async function askAboutBackstage(
-  { saved, all, options, backstage, dockerfiles },
+  { saved, all, cluster, options, backstage, dockerfiles },
   prompt,
 ) {
   const isNew =
@@ -86,6 +91,18 @@ export async function askAboutBackstage(
         'Owners can operate their own apps. Which group administers all apps, and may download backups (--admin-groups)?',
       ),
     ]);
+  }
+  if (
+    cluster?.features.includes('create') &&
+    !cluster.creators &&
+    writesCreateRules(chosen, backstage)
+  ) {
+    const answer = await prompt(
+      `Who may create apps in ${cluster.namespaces.join(
+        ', ',
+      )}? Enter groups, each as <group> or <group>=<namespace>, or press Enter for administrators only (--creators):`,
+    );
+    cluster.creators = parseCreators([answer || 'none']);
   }
   const writes = ({ clusters }) =>
     clusters.some(({ features }) => features.length > 0);

@@ -39,7 +39,9 @@ async function createApp(folder, flags) {
 
 /** A Backstage from the newest create-app, as a user has it. */
 export class Backstage {
-  constructor(folder) {
+  /** @param newest - whether to use the newest release of each Backstage package, which can be ahead of create-app. */
+  constructor(folder, newest) {
+    this.newest = newest;
     this.folder = folder;
   }
 
@@ -47,7 +49,29 @@ export class Backstage {
   async create() {
     await createApp(this.folder, []);
     this.edit('package.json', text => setEntries(text, 'resolutions', PINS));
+    if (this.newest) await this.#bump('.', 'packages/app', 'packages/backend');
     await this.yarn('install', '--mode=update-lockfile');
+  }
+
+  /** Does what `versions:bump` does, without its release manifest, which a registry mirror lacks. */
+  async #bump(...workspaces) {
+    for (const workspace of workspaces) {
+      const file = join(this.folder, workspace, 'package.json');
+      const manifest = readJson(file);
+      for (const list of [
+        manifest.dependencies ?? {},
+        manifest.devDependencies ?? {},
+      ]) {
+        for (const name of Object.keys(list).filter(it =>
+          it.startsWith('@backstage/'),
+        )) {
+          const { output } = await npm(['view', `${name}@latest`, 'version']);
+          const [version] = /^\d+\.\d+\.\d+$/m.exec(output) ?? [];
+          if (version) list[name] = `^${version}`;
+        }
+      }
+      writeFileSync(file, `${JSON.stringify(manifest, null, 2)}\n`);
+    }
   }
 
   /** Replaces packages/app with create-app's app for the old frontend system. */
@@ -58,6 +82,7 @@ export class Backstage {
       rmSync(join(this.folder, path), { recursive: true });
       renameSync(join(other, path), join(this.folder, path));
     }
+    if (this.newest) await this.#bump('packages/app');
   }
 
   read(path) {
@@ -119,7 +144,7 @@ export class Backstage {
     try {
       const readiness = `${url}/.backstage/health/v1/readiness`;
       await waitForAnswer(readiness, failed.signal);
-      const result = await use();
+      const result = await use(() => log);
       if (result?.ok === false) process.stdout.write(withoutRequests(log));
       return result;
     } catch (error) {

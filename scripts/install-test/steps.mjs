@@ -165,8 +165,8 @@ function addPrintedLines(backstage, output) {
 }
 
 /** The steps of `npm run test:install`, which work in the empty `folder`. */
-export function installSteps(folder) {
-  const backstage = new Backstage(join(folder, 'backstage'));
+export function installSteps(folder, { newest } = {}) {
+  const backstage = new Backstage(join(folder, 'backstage'), newest);
   const build = () => backstage.yarn('workspace', 'app', 'build');
   let lockedBefore;
   const check = (name, needs, execute) => ({

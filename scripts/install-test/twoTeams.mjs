@@ -37,17 +37,82 @@ async function eventually(check) {
   }
 }
 
-/** Anna's team owns the app, Ben's does not, and Pat is an administrator. */
-async function expectTeamsApart(url) {
-  const expectAs = async (user, status, path, body) => {
-    const response = await requestAs(url, user, path, body);
-    assert.equal(
-      response.status,
-      status,
-      `${user}, ${path}: ${response.text.slice(0, 500)}`,
+/** Returns a function that sends a request as a user, and asserts its status. */
+const expecting = url => async (user, status, path, body) => {
+  const response = await requestAs(url, user, path, body);
+  assert.equal(
+    response.status,
+    status,
+    `${user}, ${path}: ${response.text.slice(0, 500)}`,
+  );
+  return response;
+};
+
+/** Anna creates an app from a template. Ben can neither create it, change it nor stop its operation. */
+async function expectOwnApp(expectAs) {
+  const template = await eventually(() =>
+    expectAs(
+      'anna',
+      200,
+      '/catalog/entities/by-name/template/default/nginx-with-identities',
+    ),
+  );
+  assert.equal(template.json().spec.owner, 'group:default/platform');
+  const create = async user => {
+    const values = {
+      name: 'pages',
+      owner: 'group:default/shop',
+      place: { cluster: 'prod', namespace: 'course' },
+      storage: { type: 'claim' },
+    };
+    const { id } = (
+      await expectAs(user, 201, '/scaffolder/v2/tasks', {
+        templateRef: 'template:default/nginx-with-identities',
+        values,
+      })
+    ).json();
+    return eventually(
+      async () =>
+        (await expectAs(user, 200, `/scaffolder/v2/tasks/${id}/events`))
+          .json()
+          .find(it => it.type === 'completion').body,
     );
-    return response;
   };
+  assert.match(
+    (await create('ben')).error.message,
+    /Nothing was written.*statefulApps\.access\.create/,
+  );
+  assert.equal((await create('anna')).error, undefined);
+
+  const app = '/stateful-apps/apps/prod/course/pages';
+  const request = { repair: 'update', settings: { image: 'nginx:alpine' } };
+  const { id } = await eventually(async () => {
+    const { id: planId, expiresAt } = (
+      await expectAs('anna', 200, `${app}/repair-plan`, request)
+    ).json();
+    const approval = {
+      request,
+      planId,
+      expiresAt,
+      name: 'pages',
+      acceptsLoss: true,
+      reason: 'A test.',
+    };
+    await expectAs('ben', 403, `${app}/repairs`, approval);
+    return (await expectAs('anna', 202, `${app}/repairs`, approval)).json();
+  });
+  const refusal = await expectAs('ben', 403, `${app}/repairs/${id}/cancel`, {});
+  assert.match(refusal.text, /belongs to group:default\/shop/);
+  await eventually(async () =>
+    assert.equal(
+      (await expectAs('anna', 200, `${app}/repairs/${id}`)).json().state,
+      'done',
+    ),
+  );
+}
+
+/** Anna's team owns the app, Ben's does not, and Pat is an administrator. */
+async function expectTeamsApart(expectAs) {
   await eventually(() => expectAs('anna', 200, `${APP}/logs`));
   await eventually(async () =>
     assert.equal(
@@ -169,7 +234,8 @@ async function connect(backstage, { url, kubeconfig, tokens }, folder) {
     ...['dist-packages/connect.mjs', `--kubeconfig=${join(folder, 'plain')}`],
     ...['--admin-groups=platform', '--read-all', '--namespaces=course'],
     ...[
-      '--features=repair,backups',
+      '--features=create,repair,backups',
+      '--creators=shop',
       `--backup-store=${folder}/backups`,
       '--write',
     ],
@@ -226,8 +292,18 @@ export async function testTwoTeams(
     writeFileSync(own, stringify(config));
     const connected = join(folder, 'connected.yaml');
     writeFileSync(connected, await connect(backstage, cluster, folder));
-    await backstage.whileRunning({ url, configFiles: [own, connected] }, () =>
-      expectTeamsApart(url),
+    await backstage.whileRunning(
+      { url, configFiles: [own, connected] },
+      async readLog => {
+        await expectTeamsApart(expecting(url));
+        // The RBAC plugin's policy here has no lines for the scaffolder.
+        if (!usesRbacPlugin) await expectOwnApp(expecting(url));
+        assert.ok(readLog().includes('"GET /api/stateful-apps/'));
+        assert.ok(
+          !/"(GET|POST) \S*stateful-apps-gateway/.test(readLog()),
+          "The gateway's requests are logged",
+        );
+      },
     );
   } finally {
     await stopChild(cluster.child);

@@ -23,12 +23,8 @@ const CONNECT = `Connect each cluster. Without --apply, the command only prints.
 
   node dist-packages/connect.mjs --context <context> --admin-groups <group> --read-all --namespaces <namespace>,<namespace> --features repair,backups --apply`;
 
-const TEMPLATES = `Optional: to use the templates, set their spec.owner and add this entry to catalog.locations (in a production image, the target starts with ./templates):
-
-  - type: file
-    target: ../../templates/*/template.yaml
-    rules:
-      - allow: [Template]`;
+const TEMPLATES =
+  'Optional: to use the templates, add create to --features. connect then asks who may create apps, and registers the templates.';
 
 const UPGRADE =
   'Read the upgrade notes in docs/upgrade.md. Then update the roles of each cluster: "node dist-packages/connect.mjs --context <context> --apply". If you set up RBAC by hand, apply the manifests in dist-packages/rbac that you use again instead; probe.yaml requires -n <namespace>. Warning: read.yaml grants reading in all namespaces. If you limit reading to some, delete its two ClusterRoleBindings again.';

@@ -47,6 +47,15 @@ spec:
           type: string
           pattern: '^[-\w]+/[-.\w]+$'
           maxLength: 140
+        pullRequest:
+          title: Open a pull request instead of applying
+          description: >-
+            Optional. An existing GitHub repository, as owner/repository. The
+            pull request adds one folder with the manifests and catalog-info.yaml.
+            Nothing is written to the cluster, and no repository is created.
+          type: string
+          pattern: '^[-\w]+/[-.\w]+$'
+          maxLength: 140
     - title: Cluster and storage
       required: [place, storage]
       properties:
@@ -54,6 +63,8 @@ spec:
           title: Cluster and namespace
           type: object
           ui:field: ClusterNamespacePicker
+          ui:options:
+            renderField: pullRequest
           properties:
             cluster: { title: Cluster, type: string }
             namespace: { title: Namespace, type: string }
@@ -61,6 +72,8 @@ spec:
           title: Storage
           type: object
           ui:field: StorageClassPicker
+          ui:options:
+            renderField: pullRequest
           properties:
             type: { title: Storage type, type: string }
             storageClass: { title: StorageClass, type: string }
@@ -151,6 +164,7 @@ spec:
             review:
               show: false
           ui:options:
+            renderField: pullRequest
             action: stateful-apps:consul:create
             input:
               cluster: '{place.cluster}'
@@ -180,13 +194,15 @@ spec:
       name: Create the Consul cluster
       action: stateful-apps:consul:create
       input:
+        mode: ${{ 'render' if parameters.pullRequest else 'apply' }}
+        targetPath: manifests
         cluster: ${{ parameters.place.cluster }}
         namespace: ${{ parameters.place.namespace }}
         name: ${{ parameters.name }}
         entityRef: component:default/${{ parameters.name }}
         # Either the StatefulSet describes the component or a repository does.
         entity: >-
-          ${{ undefined if parameters.repository else
+          ${{ undefined if parameters.repository or parameters.pullRequest else
           { owner: parameters.owner, description: parameters.description } }}
         # The repository is registered later. Until then, others could register the component.
         expectedOwner: ${{ parameters.owner }}
@@ -206,14 +222,14 @@ spec:
     # but would fail on a leftover repository.
     - id: known
       name: 'Repository: check whether the component exists'
-      if: ${{ parameters.repository }}
+      if: ${{ parameters.repository and not parameters.pullRequest }}
       action: catalog:fetch
       input:
         entityRef: component:default/${{ parameters.name }}
         optional: true
     - id: describe
       name: 'Repository: write catalog-info.yaml'
-      if: ${{ parameters.repository and not steps.known.output.entity }}
+      if: ${{ parameters.pullRequest or (parameters.repository and not steps.known.output.entity) }}
       action: fetch:template
       input:
         url: ./skeleton
@@ -225,7 +241,7 @@ spec:
           namespace: ${{ parameters.place.namespace }}
     - id: publish
       name: 'Repository: publish'
-      if: ${{ parameters.repository and not steps.known.output.entity }}
+      if: ${{ parameters.repository and not parameters.pullRequest and not steps.known.output.entity }}
       action: publish:github
       input:
         repoUrl: github.com?owner=${{ parameters.repository | replace('/', '&repo=') }}
@@ -236,7 +252,30 @@ spec:
       action: catalog:register
       input:
         repoContentsUrl: ${{ steps.publish.output.repoContentsUrl }}
+    # Without this file, a GitOps tool would try to apply catalog-info.yaml.
+    - id: kustomize
+      name: 'Pull request: write kustomization.yaml'
+      if: ${{ parameters.pullRequest }}
+      action: fetch:template
+      input:
+        url: ./pull-request
+        values:
+          manifest: ${{ steps.create.output.files[0] }}
+    - id: propose
+      name: 'Pull request: open'
+      if: ${{ parameters.pullRequest }}
+      action: publish:github:pull-request
+      input:
+        repoUrl: github.com?owner=${{ parameters.pullRequest | replace('/', '&repo=') }}
+        targetPath: apps/${{ steps.create.output.folder }}
+        branchName: create/${{ steps.create.output.folder }}
+        title: Add ${{ steps.create.output.appId }}
+        description: >-
+          Before you merge, follow `manifests/${{ steps.create.output.name }}.md`
+          to create any Secrets. Afterwards, register `catalog-info.yaml` unless
+          the catalog discovers it.
     - id: wait
+      if: ${{ not parameters.pullRequest }}
       name: Wait until every server is ready and in the catalog
       action: stateful-apps:wait-ready
       input:
@@ -246,19 +285,26 @@ spec:
         entityRef: ${{ steps.create.output.entityRef }}
   output:
     links:
+      - title: Open the pull request
+        if: ${{ true if parameters.pullRequest else false }}
+        url: ${{ steps.propose.output.remoteUrl }}
       - title: Open the Stateful tab
+        if: ${{ not parameters.pullRequest }}
         icon: dashboard
         url: ${{ steps.create.output.tabPath }}
       - title: Open in the catalog
+        if: ${{ not parameters.pullRequest }}
         icon: catalog
         entityRef: ${{ steps.create.output.entityRef }}
     text:
       - title: Members
+        if: ${{ not parameters.pullRequest }}
         content: |
           ```
           ${{ steps.wait.output.members }}
           ```
       - title: Address
+        if: ${{ not parameters.pullRequest }}
         content: |
           In the cluster: `${{ steps.create.output.address }}`
 

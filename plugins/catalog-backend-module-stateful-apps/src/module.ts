@@ -7,12 +7,15 @@ import {
   catalogProcessingExtensionPoint,
   catalogServiceRef,
 } from '@backstage/plugin-catalog-node';
+import { parseAccessRules } from '@stateful-apps/backstage-plugin-common';
 import { statefulAppsServiceRef } from '@stateful-apps/backstage-plugin-node';
 import { StatefulAppsEntityProvider } from './StatefulAppsEntityProvider';
+import { TemplateProvider } from './TemplateProvider';
 
 /**
  * Provides the components that StatefulSets describe, if
- * `catalog.providers.statefulApps` is configured.
+ * `catalog.providers.statefulApps` is configured, and the templates of
+ * `catalog.providers.statefulAppsTemplates`.
  *
  * @public
  */
@@ -31,6 +34,22 @@ export const catalogModuleStatefulApps = createBackendModule({
         scheduler: coreServices.scheduler,
       },
       async init({ config, processing, scheduler, ...deps }) {
+        const templates = config.getOptionalConfig(
+          'catalog.providers.statefulAppsTemplates',
+        );
+        if (templates) {
+          const [admin] =
+            parseAccessRules(config.getOptional('statefulApps.access'))
+              ?.adminGroups ?? [];
+          processing.addEntityProvider(
+            new TemplateProvider({
+              names: templates.getStringArray('names'),
+              owner: templates.getOptionalString('owner') ?? admin,
+              cwd: process.cwd(),
+              logger: deps.logger,
+            }),
+          );
+        }
         const schedule = config.getOptionalConfig(
           'catalog.providers.statefulApps.schedule',
         );

@@ -25,6 +25,7 @@ import { EntityLinks } from './auth/EntityLinks';
 import { EntityOwners } from './auth/EntityOwners';
 import { KubernetesIds } from './auth/KubernetesIds';
 import { AppOwners } from './auth/owners';
+import { ParentGroups } from './auth/ParentGroups';
 import { AppCreationService } from './create/AppCreationService';
 import { AuditedAppCreationService } from './create/AuditedAppCreationService';
 import { AuthorizedAppCreationService } from './create/AuthorizedAppCreationService';
@@ -80,7 +81,12 @@ export function createAppAccess(options: {
   const links = new EntityLinks({ ...options, entities, ids, graceMs });
   const derived = new DerivedOwners({ ...options, ids, links });
   const owners = new AppOwners({ ...options, entities, links, derived });
-  const control = new AccessControl(options);
+  const parents = options.config.getOptionalBoolean(
+    'statefulApps.ownership.includeChildGroups',
+  )
+    ? new ParentGroups(options)
+    : undefined;
+  const control = new AccessControl({ ...options, parents });
   const matches = registerApps({ ...options, owners });
   const recreations = new Recreations(options.knex);
   const authorizer = new AppAuthorizer({

@@ -5,6 +5,7 @@ import {
 } from '@backstage/backend-plugin-api';
 import {
   mockCredentials,
+  mockServices,
   startTestBackend,
 } from '@backstage/backend-test-utils';
 import {
@@ -15,11 +16,14 @@ import {
   parseEntityRef,
   stringifyEntityRef,
 } from '@backstage/catalog-model';
+import { ResponseError } from '@backstage/errors';
+import { ScmIntegrations } from '@backstage/integration';
 import {
   CatalogService,
   catalogServiceRef,
 } from '@backstage/plugin-catalog-node';
 import scaffolderPlugin from '@backstage/plugin-scaffolder-backend';
+import { createPublishGithubPullRequestAction } from '@backstage/plugin-scaffolder-backend-module-github';
 import {
   createTemplateAction,
   scaffolderActionsExtensionPoint,
@@ -40,6 +44,7 @@ import { join, resolve } from 'path';
 import { parse } from 'yaml';
 import { createHealthyHarness } from '../__testUtils__/createHealthyHarness';
 import { formOf } from '../__testUtils__/formOf';
+import { startGitHub } from '../__testUtils__/startGitHub';
 import { scaffolderModuleStatefulApps } from '../module';
 
 // The scaffolder polls a task's events only once a second.
@@ -122,7 +127,25 @@ describe('the templates that create apps', () => {
     },
   });
 
+  let gitHub;
+
+  afterAll(() => gitHub.stop());
+
   beforeAll(async () => {
+    gitHub = await startGitHub();
+    const config = mockServices.rootConfig({
+      data: {
+        integrations: {
+          github: [
+            { host: 'github.com', apiBaseUrl: gitHub.url, token: 'unused' },
+          ],
+        },
+      },
+    });
+    const propose = createPublishGithubPullRequestAction({
+      integrations: ScmIntegrations.fromConfig(config),
+      config,
+    });
     for (const name of Object.keys(TEMPLATES)) {
       entities.set(`template:default/${name}`, readTemplate(name));
     }
@@ -136,7 +159,7 @@ describe('the templates that create apps', () => {
           register(env) {
             env.registerInit({
               deps: { actions: scaffolderActionsExtensionPoint },
-              init: async ({ actions }) => actions.addActions(publish),
+              init: async ({ actions }) => actions.addActions(publish, propose),
             });
           },
         }),
@@ -229,6 +252,54 @@ describe('the templates that create apps', () => {
       expect(requests[1].options).not.toHaveProperty('podSecurity');
     },
   );
+
+  it.each(Object.keys(TEMPLATES))(
+    '%s opens a pull request with one folder, and touches no cluster',
+    async template => {
+      const output = await run(template, {
+        name: 'shop',
+        pullRequest: 'acme/deploy',
+        podSecurity: 'arbitrary-uid',
+        image: 'mirror/app:1.22',
+      });
+      expect(requests).toEqual([]);
+      expect(output.links).toMatchObject([
+        { url: 'https://example.com/pull/1' },
+      ]);
+      const { url, files } = gitHub.pulls.at(-1);
+
+      expect(url).toBe('/repos/acme/deploy/pulls');
+      expect(Object.keys(files)).toHaveLength(4);
+      const read = path => files[`apps/practice/course/shop/${path}`];
+      expect(parse(read('catalog-info.yaml')).spec.owner).toBe(owner);
+      const [manifest] = parse(read('kustomization.yaml')).resources;
+      const { metadata, spec } = parse(read(manifest).split('---\n').at(-1));
+      expect(metadata.annotations['stateful-apps.io/expected-owner']).toBe(
+        owner,
+      );
+      expect(spec.template.spec).toMatchObject({
+        securityContext: { runAsNonRoot: true },
+        containers: [{ image: 'mirror/app:1.22' }],
+      });
+      expect(spec.template.spec.securityContext.runAsUser).toBeUndefined();
+    },
+  );
+
+  it('says that a refused request wrote nothing', async () => {
+    const refusal = await ResponseError.fromResponse(
+      Response.json(
+        {
+          error: { name: 'NotAllowedError', message: 'Denied.' },
+          response: { statusCode: 403 },
+        },
+        { status: 403 },
+      ),
+    );
+    jest.spyOn(apps, 'createApp').mockRejectedValueOnce(refusal);
+    await expect(run('consul-cluster', {})).rejects.toThrow(
+      'Nothing was written. Cause: Denied.',
+    );
+  });
 
   it('passes the backup schedule on only if the form has one', async () => {
     await run('consul-cluster', { name: 'hourly', backupSchedule: '1h' });

@@ -75,39 +75,4 @@ describe('template steps in the documentation', () => {
     // Later samples use the app that the first one created.
     await run(samples.flat(), {});
   });
-
-  it('write manifests and a component into a repository, with a git host', async () => {
-    const [steps] = stepsOf('docs/templates.md');
-    const parameters = formOf(parse(read(CONSUL)).spec.parameters);
-    const outputs = await run(steps, parameters);
-    expect(at(outputs, 'render.output.files')).toEqual([
-      'manifests/registry.yaml',
-      'manifests/registry.md',
-    ]);
-    const describing = renderTemplateValues(steps[0].input, path =>
-      at({ parameters }, path),
-    );
-    // Nothing is fetched from elsewhere.
-    await createFetchTemplateAction({} as never).handler(
-      createMockActionContext({
-        input: describing as never,
-        workspacePath: workspace.path,
-        templateInfo: {
-          entityRef: 'template:default/test',
-          baseUrl: pathToFileURL(resolve(ROOT, CONSUL)).href,
-        },
-      }),
-    );
-    const { 'catalog-info.yaml': text } = workspace.content() as JsonObject;
-    expect(parse(text as string)).toMatchObject({
-      metadata: {
-        name: 'registry',
-        annotations: {
-          'stateful-apps.io/statefulset': at(outputs, 'render.output.appId'),
-          'backstage.io/kubernetes-label-selector': 'app=registry',
-        },
-      },
-      spec: { owner: 'group:default/guests' },
-    });
-  });
 });

@@ -146,6 +146,7 @@ function riskCodeOf(given: string): string {
 /** `stateful-apps:operation`: runs any maintenance operation that loses no data. */
 export function createOperationAction({
   apps,
+  appUrl,
   clock,
 }: ActionDependencies & { clock: Clock }) {
   return createTemplateAction({
@@ -175,7 +176,7 @@ export function createOperationAction({
       const view = await callApps(`${appId} was not changed`, () =>
         apps.getApp(ref, { credentials, signal }),
       );
-      const context = { apps, clock, credentials, ctx, logger, signal };
+      const context = { apps, appUrl, clock, credentials, ctx, logger, signal };
       const run = await runRepair(view, request, reason, {
         ...context,
         acceptsRisks: acceptsRisks?.map(riskCodeOf),

@@ -50,6 +50,7 @@ const outputSchema = z.object({
 /** `stateful-apps:pod:restart`: deletes one pod if the app tolerates it. */
 export function createRestartPodAction({
   apps,
+  appUrl,
   clock,
 }: ActionDependencies & { clock: Clock }) {
   return createTemplateAction({
@@ -72,7 +73,7 @@ export function createRestartPodAction({
         view,
         { repair: 'restart-pod', ordinal },
         reason,
-        { apps, clock, credentials, ctx, logger, signal },
+        { apps, appUrl, clock, credentials, ctx, logger, signal },
       );
       if (run) logger.info(`${ref.name}-${ordinal} was restarted. ${run.why}`);
       ctx.output('appId', appId);

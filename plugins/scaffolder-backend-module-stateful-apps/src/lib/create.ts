@@ -3,6 +3,7 @@ import { parseEntityRef } from '@backstage/catalog-model';
 import { ActionContext } from '@backstage/plugin-scaffolder-node';
 import { JsonObject } from '@backstage/types';
 import {
+  ANNOTATION_EXPECTED_OWNER,
   buildApp,
   clientAddress,
   CreateAppRequest,
@@ -12,6 +13,7 @@ import {
   entityPaths,
   RenderedFile,
   renderYaml,
+  setOf,
   stringifyAppRef,
   withDefaultImages,
 } from '@stateful-apps/backstage-plugin-common';
@@ -19,7 +21,7 @@ import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { z } from 'zod/v3';
-import { callApps } from './errors';
+import { explainError, isTransient } from './errors';
 import { countChanges, logChanges, logPreflight, objectName } from './log';
 import { runOnce } from './runOnce';
 
@@ -67,6 +69,12 @@ export const createOutput = z.object({
     .describe(
       'How many objects were created or changed; 0 if all were up to date, and with mode: render',
     ),
+  folder: z
+    .string()
+    .optional()
+    .describe(
+      'With mode: render, cluster/namespace/name as a path that is also a valid branch name',
+    ),
   files: z
     .array(z.string())
     .describe('Files written to the workspace; empty with mode: apply'),
@@ -93,15 +101,23 @@ async function applyApp(
   return runOnce(ctx, `create.${appId}`, async () => {
     ctx.signal?.throwIfAborted();
     // Without the signal: a user who may cancel the task must not leave the app half changed.
-    const answer = await callApps(failurePrefix(appId, dryRun), () =>
-      apps.createApp(request, { credentials, dryRun }),
-    );
+    const answer = await apps
+      .createApp(request, { credentials, dryRun })
+      .catch(cause => {
+        throw new Error(
+          `${failurePrefix(appId, dryRun, cause)}: ${explainError(cause)}`,
+          { cause },
+        );
+      });
     logResult(ctx, appId, answer);
     return countChanges(answer.changes);
   });
 }
 
-function failurePrefix(appId: string, dryRun: boolean): string {
+function failurePrefix(appId: string, dryRun: boolean, error: unknown): string {
+  // The backend validates and authorizes a request before it writes.
+  if (!dryRun && !isTransient(error))
+    return `${appId} was refused. Nothing was written. Cause`;
   return dryRun
     ? `The dry run of ${appId} failed`
     : `The creation of ${appId} was not confirmed. Run the task again, which keeps existing objects, or remove the app with stateful-apps:delete. Cause`;
@@ -197,10 +213,21 @@ export async function createStep(
   let files: string[] = [];
   if (mode === 'render') {
     ctx.logger.info(`Rendering ${appId}:`);
-    files = await renderApp(
-      ctx,
-      renderYaml(buildApp(withDefaultImages(request, options.defaultImages))),
-      targetPath,
+    const manifests = buildApp(
+      withDefaultImages(request, options.defaultImages),
+    );
+    // The entity may be registered long after the deployment, and would then give no ownership.
+    const owner = request.expectedOwner?.toLowerCase();
+    const { metadata } = setOf(manifests);
+    if (owner)
+      metadata.annotations = {
+        ...metadata.annotations,
+        [ANNOTATION_EXPECTED_OWNER]: owner,
+      };
+    files = await renderApp(ctx, renderYaml(manifests), targetPath);
+    ctx.output(
+      'folder',
+      `${ref.cluster.replace(/[^\w-]+/g, '-')}/${ref.namespace}/${ref.name}`,
     );
   } else {
     const retry = request.ifExists === 'refuse' && { taskId: ctx.task.id };

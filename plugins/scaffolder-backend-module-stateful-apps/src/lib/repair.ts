@@ -32,6 +32,9 @@ export interface RepairContext {
   signal?: AbortSignal;
 }
 
+/** Web servers refuse long queries, but never see the fragment. */
+const MAX_QUERY = 2000;
+
 /**
  * The page on which an operator reviews and approves a plan: the entity's tab,
  * or the app's own page if it has no entity.
@@ -50,9 +53,16 @@ export function repairPath(
   for (const [name, value] of Object.entries(request)) {
     // Each of `keys` is its own parameter, because a key can contain commas.
     if (Array.isArray(value)) value.forEach(key => query.append('key', key));
-    else query.set(name, String(value));
+    else
+      query.set(
+        name,
+        typeof value === 'object' ? JSON.stringify(value) : String(value),
+      );
   }
-  return `${path}?${query}`;
+  const settings = query.get('settings');
+  if (!settings || `${query}`.length <= MAX_QUERY) return `${path}?${query}`;
+  query.delete('settings');
+  return `${path}?${query}#${new URLSearchParams({ settings })}`;
 }
 
 /** Node IDs of the Raft peers that match no current server. */

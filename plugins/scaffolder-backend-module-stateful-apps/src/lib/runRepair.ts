@@ -19,6 +19,7 @@ interface TaskContext extends RepairContext {
   ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun'>;
   /** The codes of the risks that the template accepts. */
   acceptsRisks?: string[];
+  appUrl?: string;
 }
 
 /**
@@ -55,13 +56,13 @@ export async function runRepair(
         `${appId} was not changed: a precheck blocks the plan to ${what}. ${refusal.sentence}`,
       );
     }
+    const page = `${context.appUrl ?? ''}${repairPath(view, request)}`;
     if (plan.loss) {
-      const page = repairPath(view, request);
       throw new Error(
         `${appId} was not changed: a template cannot accept data loss. Review and approve the plan: ${page}`,
       );
     }
-    requireAcceptedRisks(view, request, plan, context.acceptsRisks);
+    requireAcceptedRisks(view, page, plan, context.acceptsRisks);
     if (plan.missingAccess) {
       throw new Error(`${appId} was not changed. ${plan.missingAccess}`);
     }
@@ -98,7 +99,7 @@ export async function runRepair(
 /** Without `acceptsRisks`, only the required risks stop a task. The others are in its log. */
 function requireAcceptedRisks(
   view: AppView,
-  request: RepairRequest,
+  page: string,
   { risks = [] }: RepairPlan,
   accepted: string[] | undefined,
 ): void {
@@ -114,10 +115,7 @@ function requireAcceptedRisks(
   throw new Error(
     `${stringifyAppRef(view.ref)} was not changed: the plan has the risk ${
       open.code
-    }. ${open.sentence} ${fix} and approve the plan: ${repairPath(
-      view,
-      request,
-    )}`,
+    }. ${open.sentence} ${fix} and approve the plan: ${page}`,
   );
 }
 

@@ -189,6 +189,29 @@ export class RepairDriver extends PracticeClusterStage {
     await this.#startBackend();
   }
 
+  /** Patches the StatefulSet as a field manager. A body with a `kind` is applied server-side. */
+  async write(manager: string, body: any): Promise<any> {
+    const { url, tokens } = this.#cluster;
+
+    const response = await fetch(
+      `${url}/apis/apps/v1/namespaces/course/statefulsets/${this.set}?fieldManager=${manager}`,
+      {
+        method: 'PATCH',
+        headers: {
+          authorization: `Bearer ${tokens.admin}`,
+          'content-type': body.kind
+            ? 'application/apply-patch+yaml'
+            : 'application/merge-patch+json',
+        },
+        body: JSON.stringify(body),
+      },
+    );
+    const object = await response.json();
+    if (!response.ok) throw new Error(object.message);
+    await this.pass(ROUND_MS);
+    return object;
+  }
+
   async names(): Promise<string[]> {
     return (await this.pods()).map(({ metadata }) => metadata.name);
   }

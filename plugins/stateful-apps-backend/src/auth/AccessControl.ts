@@ -19,6 +19,7 @@ import {
   parseAccessRules,
   RESOURCE_TYPE_STATEFUL_APP,
   SetupFacts,
+  statefulAppsAppCreatePermission,
   statefulAppsAppReadPermission,
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
@@ -28,6 +29,7 @@ import {
   inNamespace,
   statefulAppsConditions,
 } from '@stateful-apps/backstage-plugin-node';
+import { ParentGroups } from './ParentGroups';
 
 type Criteria = PermissionCriteria<PermissionCondition>;
 
@@ -61,6 +63,28 @@ function criteriaOf({
     : inNamespaces;
 }
 
+/** A policy names the user's own groups as owners, so their ancestors are added there too. */
+async function withParents(
+  criteria: Criteria,
+  parents: ParentGroups,
+): Promise<Criteria> {
+  const each = (list: Criteria[]) =>
+    Promise.all(list.map(it => withParents(it, parents))) as Promise<
+      [Criteria, ...Criteria[]]
+    >;
+  if ('allOf' in criteria) return { allOf: await each(criteria.allOf) };
+  if ('anyOf' in criteria) return { anyOf: await each(criteria.anyOf) };
+  if ('not' in criteria)
+    return { not: await withParents(criteria.not, parents) };
+  const claims = criteria.params?.claims;
+  return criteria.rule === 'IS_ENTITY_OWNER' && Array.isArray(claims)
+    ? {
+        ...criteria,
+        params: { claims: await parents.withAncestors(claims.map(String)) },
+      }
+    : criteria;
+}
+
 /** Applies `statefulApps.access` to the policy's decisions, and warns if neither restricts anything. */
 export class AccessControl {
   readonly #rules?: AccessRules;
@@ -75,6 +99,8 @@ export class AccessControl {
       logger: LoggerService;
       permissions: PermissionsService;
       userInfo: UserInfoService;
+      /** Set if members of child groups act as owners. */
+      parents?: ParentGroups;
     },
   ) {
     const { config } = options;
@@ -82,13 +108,17 @@ export class AccessControl {
     this.#usesPolicy = config.getOptionalBoolean('permission.enabled') === true;
   }
 
-  /** Never allows what `decision` does not. Throws if the user's groups are unknown. */
+  /** Apart from child groups, never allows what `given` does not. Throws if the user's groups are unknown. */
   async narrow(
-    decision: PolicyDecision,
+    given: PolicyDecision,
     permission: string,
     credentials: BackstageCredentials,
   ): Promise<PolicyDecision> {
-    const { auth, userInfo } = this.options;
+    const { auth, parents } = this.options;
+    const decision =
+      parents && given.result === AuthorizeResult.CONDITIONAL
+        ? { ...given, conditions: await withParents(given.conditions, parents) }
+        : given;
     if (decision.result === AuthorizeResult.DENY) return decision;
     if (auth.isPrincipal(credentials, 'service')) return decision;
     if (!this.#rules) {
@@ -97,13 +127,9 @@ export class AccessControl {
       return decision;
     }
     if (permission === statefulAppsAppReadPermission.name) return decision;
-    const { userEntityRef, ownershipEntityRefs } = await userInfo.getUserInfo(
-      credentials,
-    );
-    const claims = [userEntityRef, ...ownershipEntityRefs].map(it =>
-      it.toLowerCase(),
-    );
-    const scope = accessScope(this.#rules, permission, claims);
+    const own = await this.#ownClaims(credentials);
+    const claims = (await parents?.withAncestors(own)) ?? own;
+    const scope = accessScope(this.#rules, permission, own, claims);
     if (scope === 'all') return decision;
     const [first, ...others]: Criteria[] =
       scope === 'owned'
@@ -124,6 +150,11 @@ export class AccessControl {
 
   /** The owners that a caller acts as. A service owns nothing. */
   async ownerClaims(credentials: BackstageCredentials): Promise<string[]> {
+    const own = await this.#ownClaims(credentials);
+    return this.options.parents?.withAncestors(own) ?? own;
+  }
+
+  async #ownClaims(credentials: BackstageCredentials): Promise<string[]> {
     const { auth, userInfo } = this.options;
     if (!auth.isPrincipal(credentials, 'user')) return [];
     const { userEntityRef, ownershipEntityRefs } = await userInfo.getUserInfo(
@@ -136,6 +167,8 @@ export class AccessControl {
   hint(permission: string): string {
     if (!this.#rules || permission === statefulAppsAppReadPermission.name)
       return '';
+    if (permission === statefulAppsAppCreatePermission.name)
+      return ' It also requires a rule for your group and this namespace in statefulApps.access.create: "node dist-packages/connect.mjs --add --creators <group>=<namespace> --write".';
     return accessScope(this.#rules, permission, []) === 'owned'
       ? " statefulApps.access limits it to the app's owners and to administrators."
       : ' It also requires a group in statefulApps.access.adminGroups.';

@@ -166,7 +166,31 @@ export class AppAuthorizer {
     const then = isEarlier ? ' as it was before it was recreated' : '';
     return `Permission denied: cannot ${verb} ${name}${then}. Ask your Backstage administrator for the permission ${
       permission.name
-    } on this app.${this.hint(permission)}`;
+    } on this app.${this.hint(permission)}${
+      isConditional &&
+      !isEarlier &&
+      permission !== statefulAppsAppReadPermission
+        ? await this.nameOwners(ref, credentials)
+        : ''
+    }`;
+  }
+
+  /** A sentence to append to a refusal. Empty unless the caller may read the app, which it would reveal. */
+  async nameOwners(
+    ref: AppRef,
+    credentials: BackstageCredentials,
+  ): Promise<string> {
+    const record = this.#store.get(ref);
+    if (
+      !record ||
+      (await this.refusalOf(statefulAppsAppReadPermission, ref, credentials))
+    )
+      return '';
+    await this.#owners.load([record]);
+    const owners = [...new Set(this.#owners.of(record))];
+    return owners.length > 0
+      ? ` The app belongs to ${owners.join(' and ')}.`
+      : ' The app has no owner.';
   }
 
   /** What the access rules require for a permission, as a sentence to append. */
@@ -201,6 +225,12 @@ export class AppAuthorizer {
       permissions: names.flat(),
       ownersFrom,
       ...(isCreator && { isCreator }),
+      ...(record &&
+        owners.length === 0 && {
+          whyUnowned:
+            this.#owners.whyUnowned(record) ??
+            "its StatefulSet names no entity or owner, and an entity's own annotation or label selector gives no ownership",
+        }),
     };
   }
 

@@ -8,7 +8,7 @@ import {
 import { Knex } from 'knex';
 import { Clock } from '../lib/clock';
 import { CatalogEntry, EntityOwners } from './EntityOwners';
-import { KubernetesIds } from './KubernetesIds';
+import { asOneEntity, KubernetesIds } from './KubernetesIds';
 
 const TABLE = 'entity_links';
 const FORGET_MS = 60 * 60_000;
@@ -38,6 +38,7 @@ type LinkState =
       location?: string;
       /** The entity that a label matched. */
       entityRef?: string;
+      claimants?: CatalogEntry['claimants'];
     };
 
 function nextState(
@@ -54,14 +55,14 @@ function nextState(
     if (state.type === 'bound') return { ...state, uid: undefined };
     return now - state.since < graceMs ? state : { type: 'bound', owners: [] };
   }
-  const { owners, uid, location, entityRef } = entity;
+  const { owners, uid, location, entityRef, claimants } = entity;
   // Equal owners are not enough: anyone can register them and edit them later.
   const isTrusted =
     state.type === 'waiting' ||
     state.uid === uid ||
     (state.location === location && isSame(state.owners, owners));
   return isTrusted
-    ? { type: 'bound', owners, uid, location, entityRef }
+    ? { type: 'bound', owners, uid, location, entityRef, claimants }
     : state;
 }
 
@@ -106,7 +107,7 @@ export class EntityLinks {
     if (count === undefined) return 'the catalog did not respond';
     if (count === 0) return 'no entity has its kubernetes-id';
     return count > 1
-      ? `${count} entities have its kubernetes-id`
+      ? `${count} entities have its kubernetes-id, and came late or disagree on the owner`
       : 'the entity with its kubernetes-id came late or has no owner';
   }
 
@@ -227,17 +228,20 @@ export class EntityLinks {
     return entity && nextState(state, entity, { now: clock.now(), graceMs });
   }
 
-  /** A label goes to its recorded entity or, if there is none yet, to its only claimant. */
+  /** A label goes to its recorded entities or, if there are none yet, to its claimants if they agree. */
   #entityOf(
     { ref, entityRef, kubernetesId }: Omit<Link, 'setUid'>,
     state: LinkState | undefined,
   ): CatalogEntry | 'missing' | undefined {
     if (!kubernetesId) return this.options.entities.get(entityRef);
-    const recorded = state?.type === 'bound' && state.entityRef;
-    const matches = this.options.ids
-      .claimants(kubernetesId, ref)
-      ?.filter(it => !recorded || it.entityRef === recorded);
-    return matches && (matches.length === 1 ? matches[0] : 'missing');
+    const all = this.options.ids.claimants(kubernetesId, ref);
+    if (!all) return undefined;
+    if (state?.type !== 'bound' || !state.entityRef)
+      return all.length === 1 ? all[0] : asOneEntity(all);
+    const { owners, claimants } = state;
+    return claimants
+      ? asOneEntity(all, { owners, claimants })
+      : all.find(it => it.entityRef === state.entityRef) ?? 'missing';
   }
 }
 

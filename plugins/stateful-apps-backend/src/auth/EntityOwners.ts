@@ -25,6 +25,8 @@ export interface CatalogEntry {
   location: string;
   /** Set if the entity was found by its `kubernetes-id`. */
   entityRef?: string;
+  /** Set if it stands for several entities with one `kubernetes-id`. */
+  claimants?: Array<Pick<CatalogEntry, 'entityRef' | 'uid' | 'location'>>;
 }
 
 /** Caches the catalog owners of the entities that StatefulSets link to. */

@@ -104,3 +104,45 @@ export class KubernetesIds {
     }
   }
 }
+
+/**
+ * Treats entities that claim one ID and agree on the owners as one entity. Once
+ * they are recorded, no other entity counts, and the owners change only if all
+ * of the remaining ones agree.
+ */
+export function asOneEntity(
+  all: readonly Claimant[],
+  recorded?: Required<Pick<CatalogEntry, 'owners' | 'claimants'>>,
+): CatalogEntry | 'missing' {
+  const known = all.filter(
+    ({ entityRef, uid, location, owners }) =>
+      recorded?.claimants.some(
+        it =>
+          it.entityRef === entityRef &&
+          (it.uid === uid ||
+            (it.location === location &&
+              String(owners) === String(recorded.owners))),
+      ) ?? true,
+  );
+  const agree = known.every(
+    it => String(it.owners) === String(known[0].owners),
+  );
+  if (known.length === 0 || (!agree && !recorded)) return 'missing';
+  const claimants = (recorded?.claimants ?? known).map(old => {
+    const { entityRef, uid, location } =
+      known.find(it => it.entityRef === old.entityRef) ?? old;
+    return { entityRef, uid, location };
+  });
+  const owners = agree
+    ? known[0].owners
+    : recorded!.owners.filter(owner =>
+        known.some(it => it.owners.includes(owner)),
+      );
+  return {
+    owners,
+    uid: 'several',
+    location: 'several',
+    entityRef: claimants[0].entityRef,
+    claimants,
+  };
+}

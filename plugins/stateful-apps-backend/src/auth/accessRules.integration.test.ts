@@ -120,6 +120,66 @@ describe('statefulApps.access', () => {
     ownership: { namespaces: { 'team-a': 'shop' } },
   };
 
+  it.each([true, false])(
+    'lets child groups own and create, but not administer, if that is %s',
+    async includeChildGroups => {
+      const owns = createStatefulAppsConditionalDecision(
+        statefulAppsAppReadPermission,
+        statefulAppsConditions.isEntityOwner({
+          claims: ['group:default/cart'],
+        }),
+      );
+      const { allowed, catalog } = await prepare(
+        {
+          access: {
+            ...settings.access,
+            create: [{ groups: 'shop', namespaces: 'team-a' }],
+          },
+          ownership: { ...settings.ownership, includeChildGroups },
+        },
+        name => (name.includes('diagnostics') ? owns : { result: 'ALLOW' }),
+      );
+      const parents = {
+        cart: 'checkout',
+        checkout: 'shop',
+        shop: 'platform',
+        platform: 'shop',
+      };
+      catalog.getEntitiesByRefs.mockImplementation(async ({ entityRefs }) => ({
+        items: entityRefs.map(it => ({
+          relations: [
+            {
+              type: 'childOf',
+              targetRef: `group:default/${parents[it.split('/')[1]]}`,
+            },
+          ],
+        })),
+      }));
+      expect(await allowed('cart')).toEqual(
+        includeChildGroups
+          ? ALL.filter(it => !/download|setup/.test(it))
+          : ['app.read'],
+      );
+    },
+  );
+
+  it.each(['ALLOW', 'DENY'])(
+    'names the owner in a refusal only to a reader: %s',
+    async result => {
+      const { authorizer } = await prepare(settings, name => ({
+        result: name.endsWith('app.read') ? result : 'ALLOW',
+      }));
+      const refusal = await authorizer.refusalOf(
+        statefulAppsPermissions.find(it => it.name.includes('diagnostics')),
+        ref,
+        mockCredentials.user('user:default/billing'),
+      );
+      expect(refusal.includes('belongs to group:default/shop')).toBe(
+        result === 'ALLOW',
+      );
+    },
+  );
+
   it('narrows a policy that allows everything, except for viewing and services', async () => {
     const { allowed } = await prepare(settings);
     expect(await allowed('billing')).toEqual(['app.read']);
@@ -223,11 +283,52 @@ describe('derived owners', () => {
     ]);
   });
 
+  it('come from claimants that agree, and change only if all of them do', async () => {
+    const app = await prepare(byLabel);
+    const database = claimant('database', 'shop');
+    expect(await app.ownersWith([database, shop])).toEqual(SHOP);
+    expect(
+      await app.ownersWith([billing, database, shop], app.start()),
+    ).toEqual(SHOP);
+    expect(
+      await app.ownersWith([claimant('database', 'billing'), shop]),
+    ).toEqual(SHOP);
+    expect(await app.ownersWith([billing, shop])).toEqual(SHOP);
+    expect(
+      await app.ownersWith([claimant('database', 'billing', {}, 'new')]),
+    ).toEqual([]);
+    expect(await app.ownersWith([database])).toEqual(SHOP);
+    expect(
+      await app.ownersWith([
+        claimant('database', 'heirs'),
+        claimant('store', 'heirs'),
+      ]),
+    ).toEqual(['group:default/heirs']);
+  });
+
+  it('do not come from a label selector, and the app says why it has none', async () => {
+    const app = await prepare(byLabel);
+    expect(
+      await app.ownersWith([
+        claimant('all', 'billing', {
+          [ID]: undefined,
+          'backstage.io/kubernetes-label-selector': ID,
+        }),
+      ]),
+    ).toEqual([]);
+    expect(
+      await app.authorizer.accessOf(ref, mockCredentials.user()),
+    ).toMatchObject({ whyUnowned: 'no entity has its kubernetes-id' });
+  });
+
   it('require a unique match within the grace period', async () => {
     const app = await prepare(byLabel);
     expect(await app.ownersWith([shop, billing])).toEqual([]);
     expect(await app.owners.listUnowned()).toEqual([
-      { app: 'prod/team-a/kv', why: '2 entities have its kubernetes-id' },
+      {
+        app: 'prod/team-a/kv',
+        why: '2 entities have its kubernetes-id, and came late or disagree on the owner',
+      },
     ]);
     await app.ownersWith([shop, billing], { minutes: 10 });
     expect(await app.ownersWith([billing])).toEqual([]);

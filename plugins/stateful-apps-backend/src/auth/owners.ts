@@ -96,11 +96,17 @@ export class AppOwners {
       .filter(it => this.of(it).length === 0)
       .map(it => ({
         app: stringifyAppRef(it.view.ref),
-        why:
-          it.view.entityRefs.length > 0
-            ? 'its entity is missing, came late or has no owner'
-            : this.#derived.whyNone(it),
+        why: this.whyUnowned(it),
       }));
+  }
+
+  /** Why an app's entity or label gives it no owner. `undefined` if it has neither. */
+  whyUnowned(record: OwnedApp): string | undefined {
+    if (expectedOwners(record))
+      return `its annotation ${ANNOTATION_EXPECTED_OWNER} is not an entity reference`;
+    return record.view.entityRefs.length > 0
+      ? 'its entity is missing, came late or has no owner'
+      : this.#derived.whyNone(record);
   }
 
   /** Checks all apps regularly, so that a missing entity is recorded even if nobody opens its app. Returns a function that stops it. */

@@ -119,7 +119,11 @@ export class AuthorizedAppCreationService implements AppCreationService {
       call,
     );
     if (view.clusters.length > 0 || view.message) return view;
-    const message = `Permission denied: your ${permission.name} permission covers none of the clusters and namespaces in which apps can be created. Ask your Backstage administrator for access.`;
+    const message = `Permission denied: your ${
+      permission.name
+    } permission covers none of the clusters and namespaces in which apps can be created. Ask your Backstage administrator for access.${this.#authorizer.hint(
+      permission,
+    )}`;
     return { ...view, message };
   }
 
@@ -246,7 +250,11 @@ export class AuthorizedAppCreationService implements AppCreationService {
         ref,
       )}. Ask your Backstage administrator for the permission ${
         permission.name
-      } on this app.`,
+      } on this app.${this.#authorizer.hint(permission)}${
+        action === 'delete'
+          ? await this.#authorizer.nameOwners(ref, call.credentials)
+          : ''
+      }`,
     );
   }
 

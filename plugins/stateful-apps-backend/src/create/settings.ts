@@ -1,5 +1,6 @@
 import { Config } from '@backstage/config';
 import {
+  connectCommand,
   DefaultImages,
   matchesNamespace,
   parseNamespaceList,
@@ -43,7 +44,10 @@ export function readCreateSettings(config: Config): CreateSettings {
       withConfigProblems(
         config,
         `${PATH}.enabled`,
-        `Creating apps is disabled. Set ${PATH}.enabled to true, and list clusters and namespaces in ${PATH}.clusters.`,
+        `Creating apps is disabled. Set ${PATH}.enabled to true, and list clusters and namespaces in ${PATH}.clusters. "${connectCommand(
+          {},
+          '--features create',
+        )}" does both.`,
       ),
     );
   }

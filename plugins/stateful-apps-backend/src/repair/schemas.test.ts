@@ -87,3 +87,18 @@ describe('the OpenAPI file', () => {
     },
   );
 });
+
+it('accepts an ordinal as text', () => {
+  expect(
+    repairRequestSchema.parse({ repair: 'restart-pod', ordinal: '0' }).ordinal,
+  ).toBe(0);
+});
+
+it('suggests a valid name for a snapshot set', () => {
+  expect(() =>
+    repairRequestSchema.parse({
+      repair: 'snapshot-volumes',
+      name: 'Before Release 2',
+    }),
+  ).toThrow('before-release-2');
+});

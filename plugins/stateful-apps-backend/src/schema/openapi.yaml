@@ -1423,6 +1423,7 @@ components:
           type: array
           items: { type: string }
         ownersFrom: { enum: [namespace, kubernetes-id] }
+        whyUnowned: { type: string }
         isCreator: { type: boolean, enum: [true] }
 
     AppSummary:

@@ -73,7 +73,9 @@ export function keepsData(
   view: IdentityView,
   loses: 'pod' | 'node',
 ): Tristate {
-  if (areRecreated(set, view)) return 'yes';
+  // Edits on a PVC are meant to last, although an empty volume gets its first pages again.
+  const hasClaim = view.volumes.some(it => it.holdsData && it.claim);
+  if (areRecreated(set, view) && (loses === 'pod' || !hasClaim)) return 'yes';
   // Forecasts and plans name a volume that only may hold data, and claim no loss.
   const volumes = dataVolumesOf(view).filter(({ content }) => !content);
   switch (dataSurvival([{ volumes }])) {

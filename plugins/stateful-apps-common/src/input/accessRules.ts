@@ -160,18 +160,21 @@ const OWNER_PERMISSIONS = [
  * all, their own, or those that a list of rules covers, which may be empty.
  *
  * @param claims - the user's and their groups' references, in lower case.
+ * @param inherited - the same with the groups above them, which make nobody an administrator.
  * @internal
  */
 export function accessScope(
   { adminGroups, create }: AccessRules,
   permission: string,
   claims: readonly string[],
+  inherited = claims,
 ): 'all' | 'owned' | AccessRules['create'] {
-  const isIn = (groups: string[]) => groups.some(it => claims.includes(it));
-  if (isIn(adminGroups)) return 'all';
+  if (adminGroups.some(it => claims.includes(it))) return 'all';
   if (OWNER_PERMISSIONS.includes(permission)) return 'owned';
   if (permission === 'stateful-apps.app.create') {
-    return create.filter(({ groups }) => !groups || isIn(groups));
+    return create.filter(
+      ({ groups }) => !groups || groups.some(it => inherited.includes(it)),
+    );
   }
   // The setup check is what reports that there is no administrator.
   return permission === 'stateful-apps.setup.check' && adminGroups.length === 0

@@ -71,6 +71,11 @@ export const CONFIG_KEYS: ConfigKeys = {
     },
   },
   notifications: keys('enabled', 'delay'),
-  ownership: keys('gracePeriod', 'fromKubernetesId', 'namespaces'),
+  ownership: keys(
+    'gracePeriod',
+    'fromKubernetesId',
+    'includeChildGroups',
+    'namespaces',
+  ),
   history: keys('retention'),
 };

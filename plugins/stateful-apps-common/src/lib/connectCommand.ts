@@ -7,17 +7,19 @@ export interface GrantPlace {
   namespace?: string;
 }
 
-/** The `connect` command that adds access to a cluster, and removes none. @internal */
+/** The `connect` command that adds access to a cluster, and removes none. It binds write roles only for a feature. @internal */
 export function connectCommand(
   { cluster, namespace }: GrantPlace,
   ...flags: string[]
 ): string {
-  const isAdding = namespace || flags.some(it => it.startsWith('--features'));
+  const writes = flags.some(it => it.startsWith('--features'));
   return [
     'node dist-packages/connect.mjs --cluster',
     cluster === undefined ? '<cluster>' : quote(cluster),
-    ...(isAdding ? ['--add'] : []),
-    ...(namespace ? ['--namespaces', quote(namespace)] : []),
+    ...(namespace || writes ? ['--add'] : []),
+    ...(namespace
+      ? [writes ? '--namespaces' : '--health-namespaces', quote(namespace)]
+      : []),
     ...flags,
     '--apply',
   ].join(' ');

@@ -74,6 +74,8 @@ export interface AccessView {
   ownersFrom?: 'namespace' | 'kubernetes-id';
   /** Set if the caller created the app, and so may change it without the permission to delete it. */
   isCreator?: true;
+  /** Why the app has no owner, as a clause. Absent if it has one. */
+  whyUnowned?: string;
 }
 
 /** Response of `GET /apps`. @public */

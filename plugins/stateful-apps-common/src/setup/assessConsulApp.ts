@@ -144,8 +144,18 @@ export function assessConsulApp(
   now: string,
 ): SetupCheck[] {
   const { app, repair, snapshot } = facts;
+  const tokens = assessTokens(facts, now);
+  // An app that is only viewed needs no token. One that is set must still work.
+  if (
+    tokens?.status === 'failed' &&
+    !repair &&
+    !snapshot &&
+    !facts.tokens.value?.tokens.length &&
+    !facts.tokens.value?.problem
+  )
+    tokens.status = 'warning';
   const rows: Array<[string, string, Finding | undefined]> = [
-    ['tokens', 'Consul tokens of', assessTokens(facts, now)],
+    ['tokens', 'Consul tokens of', tokens],
     ['exec', 'Commands in', repair && assessExec(repair)],
     ['snapshot', 'Snapshot of', snapshot && assessSnapshot(snapshot)],
   ];

@@ -82,7 +82,7 @@ export function assessOwners(
       apps,
       MAX_APPS,
     )}.`,
-    fix: 'Map their namespaces to groups in statefulApps.ownership.namespaces, or enable statefulApps.ownership.fromKubernetesId for labelled StatefulSets. This command sets the owner of one app, and overrides both.',
+    fix: 'Map their namespaces to groups in statefulApps.ownership.namespaces (connect has --namespace-owners), or enable statefulApps.ownership.fromKubernetesId for labelled StatefulSets. This command sets the owner of one app, and overrides both.',
     commands: [
       'kubectl -n <namespace> annotate statefulset <name> stateful-apps.io/expected-owner=<group>',
     ],

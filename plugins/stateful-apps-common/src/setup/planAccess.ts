@@ -102,6 +102,16 @@ function entriesOf(
   return scope.writes[credential] ?? [];
 }
 
+/** Whether a namespace is shown only because the whole cluster is read. */
+function isViewOnly(
+  { watched = [], fallback, writes }: SetupScope,
+  namespace: string,
+): boolean {
+  return ![watched, fallback, ...Object.values(writes)].some(it =>
+    matchesNamespace(it ?? [], namespace),
+  );
+}
+
 type Need = [SetupGrantName, SetupReview['need'], string?];
 
 function grantsOf(
@@ -146,7 +156,15 @@ function grantsOf(
     }
     case 'probe':
       return [
-        ...inEach('probe', 'probe-logs', 'probe-connect'),
+        ...inEach('probe', 'probe-logs', 'probe-connect').map(
+          ([grant, need, namespace]): Need => [
+            grant,
+            need === 'required' && isViewOnly(scope, namespace!)
+              ? 'recommended'
+              : need,
+            namespace,
+          ],
+        ),
         ...clusterWide('probe-usage', scope.kubeletStats),
         ...prometheus,
       ];

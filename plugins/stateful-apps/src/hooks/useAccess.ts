@@ -8,8 +8,10 @@ import {
 import useAsync from 'react-use/esm/useAsync';
 import { statefulAppsApiRef } from '../api';
 
-interface Access extends Pick<AccessView, 'ownersFrom' | 'isCreator'> {
+interface Access
+  extends Pick<AccessView, 'ownersFrom' | 'isCreator' | 'whyUnowned'> {
   isLoading: boolean;
+  isKnown: boolean;
   /** `false` while the answer is unknown, because the backend enforces permissions. */
   isDenied(permission: { name: string }): boolean;
 }
@@ -26,6 +28,8 @@ export function useAccess(ref?: AppRef): Access {
     isLoading: loading && api?.getAccess !== undefined,
     ownersFrom: value?.ownersFrom,
     isCreator: value?.isCreator,
+    whyUnowned: value?.whyUnowned,
+    isKnown: value !== undefined,
     isDenied: ({ name }) => value?.permissions.includes(name) === false,
   };
 }

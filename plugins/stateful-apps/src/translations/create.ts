@@ -8,7 +8,7 @@ export const createMessages = {
     'The backend does not support creating apps. Update @stateful-apps/backstage-plugin-backend.',
   nowhereTitle: 'No cluster allows creating apps',
   nowhere:
-    'Your Backstage administrator can add clusters and namespaces under statefulApps.create in app-config.yaml.',
+    'Your Backstage administrator can run connect with --features create and --creators, which set statefulApps.create and statefulApps.access.create.',
   app: {
     title: 'App',
     help: 'Sorted by status, worst first.',
@@ -60,6 +60,7 @@ export const createMessages = {
       'This cluster has no StorageClass, so data is lost when a pod is deleted. Ask a cluster administrator to add a StorageClass.',
     classesUnknown:
       'Permission denied: cannot list StorageClasses. A PVC uses the cluster’s default StorageClass, if there is one.',
+    typedClass: 'StorageClass, if not the default',
     unknownDefault: 'PVC with the default StorageClass',
     gone: 'The StorageClass {{name}} does not exist in {{cluster}}. Choose another.',
     size: 'Size of each volume',
@@ -116,6 +117,7 @@ export const createMessages = {
       unknown: 'unknown',
       refusal: 'refused',
     },
+    skipped: 'Nothing is applied, so the cluster is not checked.',
     refusedError:
       'A preflight check refused the request. Go back and change it, or check again.',
   },

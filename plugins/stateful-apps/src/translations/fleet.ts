@@ -28,6 +28,15 @@ export const fleetMessages = {
   owner: 'Owner',
   node: 'Node',
   noOwner: 'none',
+  unowned: {
+    why: 'This app has no owner, so no team gets its alerts: {{why}}.',
+    show: 'Show how to set an owner',
+    hide: 'Hide the commands',
+    namespace:
+      'For the namespace’s apps that name no entity (statefulApps.ownership.namespaces)',
+    app: 'For this app. Add the annotation to its manifest too.',
+    copy: 'Copy the command for the {{scope}}',
+  },
   mine: 'My apps',
   mineHelp: 'Apps that you or your groups own.',
   dataAtRisk: 'Data at risk',

@@ -406,6 +406,7 @@ export interface components {
         AccessView: {
             permissions: string[];
             ownersFrom?: "namespace" | "kubernetes-id";
+            whyUnowned?: string;
             isCreator?: true;
         };
         AppSummary: {

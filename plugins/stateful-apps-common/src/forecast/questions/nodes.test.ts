@@ -176,6 +176,24 @@ describe('replace-nodes', () => {
       'The app is down',
     ],
     ['one replica on a local volume', chartApp, 'data-lost', 'db-0 loses'],
+    [
+      'nginx with edits on a local volume',
+      () =>
+        chartApp({
+          image: 'nginx',
+          claims: { html: '/usr/share/nginx/html' },
+          pod: {
+            initContainers: [
+              {
+                name: 'html',
+                volumeMounts: [{ name: 'html', mountPath: '/html' }],
+              },
+            ],
+          },
+        }),
+      'data-lost',
+      'db-0 loses',
+    ],
     ['an app at zero replicas', stopped, 'data-lost', 'data-db-0'],
     [
       'pods without a probe',

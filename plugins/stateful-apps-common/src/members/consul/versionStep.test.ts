@@ -1,10 +1,10 @@
-import { versionInTag, whyNotVersionStep } from './versionStep';
+import { versionInTag, whyNewLicense, whyNotVersionStep } from './versionStep';
 
 it.each([
   ['1.13.9', '1.14'],
   ['1.14.11', '1.14'],
   ['1.22.5', '2.1.0'],
-  ['1.21.7', '2.0'],
+  ['1.21.5', '2.0'],
   ['1.18.2+ent', '1.21.1+ent'],
 ])('supports %s to %s', (from, to) => {
   expect(whyNotVersionStep(from, to)).toBeUndefined();
@@ -16,7 +16,7 @@ it.each([
   ['2.0.1', '1.22', /downgrade/],
   ['1.18.2', '1.21.1', /1.20 first/],
   ['1.21.9', '2.1', /2.0 first/],
-  ['1.21.6', '2.0', /1.21.7/],
+  ['1.21.6+ent', '2.0+ent', /1.21.7/],
   ['1.22.5', '1.222', /Check the tag/],
   ['1.21.1+ent', '1.22', /edition/],
 ])('refuses %s to %s', (from, to, reason) => {
@@ -30,4 +30,10 @@ it.each([
   ['consul:latest', undefined],
 ])('reads the version in %s', (image, version) => {
   expect(versionInTag(image)).toBe(version);
+});
+
+it('requires a new license only when Enterprise enters 2.0', () => {
+  expect(whyNewLicense('1.22.5+ent', '2.0.1+ent')).toContain('license');
+  expect(whyNewLicense('1.22.5', '2.0.1')).toBeUndefined();
+  expect(whyNewLicense('2.0.1+ent', '2.1.0+ent')).toBeUndefined();
 });

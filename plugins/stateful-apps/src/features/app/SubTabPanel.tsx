@@ -28,6 +28,7 @@ import { PastRepairs } from '../repair/PastRepairs';
 import { ServerViews } from '../serverViews/ServerViews';
 import { Timeline } from '../timeline/Timeline';
 import { Volumes } from '../volumes/Volumes';
+import { NoOwner } from './NoOwner';
 import { SubTabs } from './subTabs';
 
 const useStyles = makeStyles(
@@ -182,7 +183,8 @@ function Overview({ view, tabs, repairs, entityRef }: PanelProps) {
       <Suspense fallback={null}>
         <HistoryLanes view={view} compact />
       </Suspense>
-      {entityRef && tabs.mayLackOwners && (
+      {tabs.whyUnowned && <NoOwner app={view.ref} why={tabs.whyUnowned} />}
+      {entityRef && tabs.mayLackOwners && !tabs.whyUnowned && (
         <MissingEntityLinkNotice view={view} entityRef={entityRef} />
       )}
     </>

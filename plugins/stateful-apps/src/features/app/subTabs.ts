@@ -33,6 +33,7 @@ export interface SubTabs {
   current: SubTab;
   /** `false` if the app has owners without a link to an entity, or while that is loading. */
   mayLackOwners: boolean;
+  whyUnowned?: string;
   /** The pods that the logs are filtered by. */
   pods: string[];
   linkTo(tab: SubTab, pods?: readonly string[]): string;
@@ -69,8 +70,10 @@ export function useSubTabs(view: AppView, isOneOfSeveral: boolean): SubTabs {
   const applies: Partial<Record<SubTab, boolean>> = {
     raft: view.kind === 'consul',
     backups: useSupportsBackups(view),
-    logs:
-      !areLogsDenied && !access.isDenied(statefulAppsDiagnosticsReadPermission),
+    // Only the backend's answer includes the access rules and child groups.
+    logs: access.isKnown
+      ? !access.isDenied(statefulAppsDiagnosticsReadPermission)
+      : !areLogsDenied,
     'what-if': view.identities.length > 0,
   };
   const available = SUB_TABS.filter(tab => applies[tab] ?? true);
@@ -84,6 +87,7 @@ export function useSubTabs(view: AppView, isOneOfSeveral: boolean): SubTabs {
   return {
     available,
     mayLackOwners: !access.isLoading && !access.ownersFrom,
+    whyUnowned: access.whyUnowned,
     current: available.find(tab => tab === wanted) ?? 'overview',
     pods: (isAddressed ? parameters.getAll('pod') : []).filter(pod =>
       view.identities.some(({ name }) => name === pod),

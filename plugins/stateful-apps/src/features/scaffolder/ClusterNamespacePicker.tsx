@@ -1,4 +1,5 @@
 import { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
+import TextField from '@material-ui/core/TextField';
 import { ClusterChoice } from '@stateful-apps/backstage-plugin-common';
 import { useEffect } from 'react';
 import { ChoiceSelect } from '../../components/ChoiceSelect';
@@ -7,6 +8,7 @@ import { visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 import { CreateOptionsGate } from './CreateOptionsGate';
 import { NamespaceInput } from './NamespaceInput';
+import { isRendered } from './readPath';
 import { Place } from './values';
 
 /** The options and help text of a select. */
@@ -88,10 +90,45 @@ function withCurrent(
 export function ClusterNamespacePicker(
   props: FieldExtensionComponentProps<Place>,
 ) {
+  if (isRendered(props)) return <TypedPlace {...props} />;
   return (
     <CreateOptionsGate>
       {clusters => <PlaceSelects {...props} clusters={clusters} />}
     </CreateOptionsGate>
+  );
+}
+
+/** A rendered app can be for a cluster and namespace that Backstage has no access to. */
+function TypedPlace({
+  formData = {},
+  idSchema,
+  onChange,
+  required,
+}: FieldExtensionComponentProps<Place>) {
+  const t = useText();
+  return (
+    <>
+      {(['cluster', 'namespace'] as const).map(name => (
+        <TextField
+          key={name}
+          id={`${idSchema.$id}_${name}`}
+          fullWidth
+          margin="normal"
+          required={required}
+          label={t(`create.place.${name}`)}
+          value={formData[name] ?? ''}
+          onChange={({ target }) =>
+            onChange({
+              ...formData,
+              [name]:
+                name === 'cluster'
+                  ? target.value.trim()
+                  : target.value.trim().toLowerCase(),
+            })
+          }
+        />
+      ))}
+    </>
   );
 }
 

@@ -13,6 +13,7 @@ import { useText } from '../../hooks/useText';
 import { Tone } from '../../model/appearance';
 import { visibleSentence, visibleText } from '../../model/text';
 import { createFailure } from './createFailure';
+import { isRendered } from './readPath';
 import { PreflightState, usePreflight } from './usePreflight';
 import { PreflightOptions, PreflightValue } from './values';
 
@@ -155,6 +156,23 @@ const usePreflightReviewStyles = makeStyles(
 
 /** Checks whether the form's app can be created, before anything is written. */
 export function PreflightReview(
+  props: FieldExtensionComponentProps<PreflightValue, PreflightOptions>,
+) {
+  const { formData, onChange } = props;
+  const t = useText();
+  const isSkipped = isRendered(props);
+  // An earlier refusal would block the form.
+  useEffect(() => {
+    if (isSkipped && formData !== 'unknown') onChange('unknown');
+  }, [isSkipped, formData, onChange]);
+  return isSkipped ? (
+    <Typography>{t('create.preflight.skipped')}</Typography>
+  ) : (
+    <Preflight {...props} />
+  );
+}
+
+function Preflight(
   props: FieldExtensionComponentProps<PreflightValue, PreflightOptions>,
 ) {
   const { formContext, formData, onChange, uiSchema, name } = props;

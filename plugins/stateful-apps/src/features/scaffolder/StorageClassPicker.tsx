@@ -16,7 +16,7 @@ import { RadioChoice } from '../../components/RadioChoice';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
 import { CreateOptionsGate } from './CreateOptionsGate';
-import { readPath } from './readPath';
+import { isRendered, readPath } from './readPath';
 import { StorageChoice, storageChoices, storageKey } from './storageChoices';
 import { StorageOptions, StorageValue } from './values';
 
@@ -157,6 +157,40 @@ export function StorageClassPicker(
   if (typeof name !== 'string') {
     return (
       <Typography variant="body2">{t('create.storage.pickPlace')}</Typography>
+    );
+  }
+  if (isRendered(props)) {
+    const {
+      formData: { storageClass, ...value } = {},
+      idSchema,
+      onChange,
+    } = props;
+    return (
+      <>
+        <StorageFields
+          {...props}
+          cluster={{ name, namespaces: [] }}
+          formData={value}
+          onChange={next =>
+            onChange(next?.type === 'claim' ? { ...next, storageClass } : next)
+          }
+        />
+        {value.type === 'claim' && (
+          <TextField
+            id={`${idSchema.$id}_storageClass`}
+            fullWidth
+            margin="normal"
+            label={t('create.storage.typedClass')}
+            value={storageClass ?? ''}
+            onChange={({ target }) =>
+              onChange({
+                ...value,
+                storageClass: target.value.trim() || undefined,
+              })
+            }
+          />
+        )}
+      </>
     );
   }
   return (

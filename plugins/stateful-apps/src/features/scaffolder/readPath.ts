@@ -11,3 +11,15 @@ export function readPath(data: unknown, path: string): unknown {
   }
   return value;
 }
+
+/** Whether the form has the value that a field's option `renderField` names. */
+export function isRendered(props: {
+  uiSchema?: unknown;
+  formContext?: { formData?: unknown };
+}): boolean {
+  const path = readPath(props.uiSchema, 'ui:options.renderField');
+  return (
+    typeof path === 'string' &&
+    Boolean(readPath(props.formContext?.formData, path))
+  );
+}

@@ -62,6 +62,12 @@ export const preflightSchema = makeFieldSchema({
   output: z => z.enum(['allowed', 'refused', 'unknown']),
   uiOptions: z =>
     z.object({
+      renderField: z
+        .string()
+        .optional()
+        .describe(
+          'Path of a form value that, if set, means that the app is only rendered',
+        ),
       action: z
         .enum(['stateful-apps:nginx:create', 'stateful-apps:consul:create'])
         .optional()
@@ -102,6 +108,12 @@ export const storageSchema = makeFieldSchema({
     }),
   uiOptions: z =>
     z.object({
+      renderField: z
+        .string()
+        .optional()
+        .describe(
+          'Path of a form value that, if set, means that the app is only rendered',
+        ),
       clusterField: z
         .string()
         .optional()

@@ -30,8 +30,14 @@ export interface StorageValue {
   accessMode?: 'ReadWriteOnce' | 'ReadWriteOncePod' | 'ReadWriteMany';
 }
 
+/** `ui:options` that the fields about a cluster share. */
+export interface RenderOptions {
+  /** Path of a form value that, if set, means that the app is only rendered. The field then needs no access to a cluster. */
+  renderField?: string;
+}
+
 /** `ui:options` of the field StorageClassPicker. */
-export interface StorageOptions {
+export interface StorageOptions extends RenderOptions {
   /** Path of the cluster name in the form data. Default: `place.cluster`. */
   clusterField?: string;
   /** The storage types to offer. Default: all. */
@@ -54,7 +60,7 @@ export interface InputTemplate {
 }
 
 /** `ui:options` of the field PreflightReview. */
-export interface PreflightOptions {
+export interface PreflightOptions extends RenderOptions {
   action?: CreateActionId;
   input?: InputTemplate;
   /**

@@ -1,0 +1,94 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import {
+  buildApp,
+  parseConsulInput,
+} from '@stateful-apps/backstage-plugin-common';
+import { tryAdmission } from '../create/preflight/tryAdmission';
+import { startGateway } from './__testUtils__/startGateway';
+
+jest.setTimeout(60_000);
+
+const ref = { cluster: 'one', namespace: 'course', name: 'app' };
+const manifests = buildApp(parseConsulInput(ref));
+const { spec } = manifests.objects.at(-1);
+let refusal;
+let stack;
+
+/** Every read returns an object that serves as both the StatefulSet and its revision. */
+const server = createServer(({ method }, response) => {
+  const [code, body] =
+    method === 'GET'
+      ? [200, { metadata: { name: 'app', uid: 'a' }, spec, data: { spec } }]
+      : refusal;
+  response.writeHead(code).end(JSON.stringify(body));
+});
+
+beforeAll(async () => {
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const feature = serviceAccountToken => ({
+    enabled: true,
+    clusters: [{ name: 'one', namespaces: ['course'], serviceAccountToken }],
+  });
+  stack = await startGateway({
+    clusters: [
+      {
+        name: 'one',
+        url: `http://127.0.0.1:${server.address().port}`,
+        authProvider: 'test',
+      },
+    ],
+    config: {
+      permission: { enabled: true },
+      statefulApps: {
+        create: feature('creating'),
+        repair: feature('repairing'),
+      },
+    },
+  });
+});
+
+afterAll(async () => {
+  await stack.stop();
+  server.close();
+});
+
+const FORBIDDEN = 'pods "app-0" is forbidden:';
+
+it.each([
+  [403, `${FORBIDDEN} exceeded quota`, 'rejected', 'rejected'],
+  [403, `${FORBIDDEN} status unknown for quota`, 'rejected', 'rejected'],
+  [400, 'admission webhook "a" denied the request', 'rejected', 'rejected'],
+  [422, 'Pod "app-0" is invalid: spec', 'rejected', 'rejected'],
+  [
+    500,
+    'Internal error occurred: failed calling webhook',
+    'rejected',
+    'rejected',
+  ],
+  [
+    403,
+    'pods is forbidden: User "a" cannot create resource "pods"',
+    'unknown',
+    'unknown',
+  ],
+  [400, 'admission webhook "a" does not support dry run', 'unknown', 'unknown'],
+  [503, 'overloaded', 'unknown', 'unknown'],
+  [403, `${FORBIDDEN} error looking up service account`, 'rejected', 'unknown'],
+])(
+  'reads %d %s as %s in a plan, and as %s for a new app',
+  async (code, message, ...outcomes) => {
+    refusal = [code, { message }];
+    const { admission } = await stack.repairGateway.checkPodStart(
+      ref,
+      'app-1a',
+    );
+    const { pod } = await tryAdmission(stack.createGateway, {
+      ref,
+      manifests,
+      objects: [],
+      namespace: {},
+    });
+    expect([admission.outcome, pod.outcome]).toEqual(outcomes);
+  },
+);

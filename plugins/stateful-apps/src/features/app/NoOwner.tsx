@@ -1,0 +1,40 @@
+import Alert from '@material-ui/lab/Alert';
+import {
+  ANNOTATION_EXPECTED_OWNER,
+  AppRef,
+  connectCommand,
+} from '@stateful-apps/backstage-plugin-common';
+import { Collapsible } from '../../components/Collapsible';
+import { CopyBlock } from '../../components/Copy';
+import { useText } from '../../hooks/useText';
+
+/** Says why an app has no owner, and how to give it one. */
+export function NoOwner({ app, why }: { app: AppRef; why: string }) {
+  const t = useText();
+  const { cluster, namespace, name } = app;
+  const commands = {
+    namespace: connectCommand(
+      { cluster },
+      `--add --namespace-owners ${namespace}=<group>`,
+    ),
+    app: `kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${ANNOTATION_EXPECTED_OWNER}=<group>`,
+  };
+  return (
+    <Alert severity="info" role="note" style={{ overflowWrap: 'anywhere' }}>
+      <div>{t('fleet.unowned.why', { why })}</div>
+      <Collapsible
+        show={t('fleet.unowned.show')}
+        hide={t('fleet.unowned.hide')}
+      >
+        {(['namespace', 'app'] as const).map(scope => (
+          <CopyBlock
+            key={scope}
+            title={t(`fleet.unowned.${scope}`)}
+            text={commands[scope]}
+            copyLabel={t('fleet.unowned.copy', { scope })}
+          />
+        ))}
+      </Collapsible>
+    </Alert>
+  );
+}

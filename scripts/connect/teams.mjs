@@ -1,0 +1,100 @@
+import { isPattern, matchesNamespace } from './namespaces.mjs';
+
+/** The features that each template requires. */
+const TEMPLATES = {
+  'consul-cluster': ['create'],
+  'nginx-with-identities': ['create'],
+  'expand-volumes': ['repair'],
+  'repair-consul-cluster': ['repair'],
+  'restore-consul-cluster': ['repair', 'backups'],
+};
+
+/** A list from `connect` would replace the company's own, or enable access rules that it does not use. */
+export const writesCreateRules = (
+  { accessRules },
+  { hasAdmins, hasCreateRules },
+) => Boolean(accessRules || hasAdmins) && !hasCreateRules;
+
+const createRules = ({ name, namespaces, features, creators = [] }) =>
+  features.includes('create')
+    ? creators.map(({ group, namespace }) => ({
+        groups: [group],
+        clusters: [name],
+        namespaces: namespace ? [namespace] : namespaces,
+      }))
+    : [];
+
+/** `statefulApps.access` and `statefulApps.ownership`. */
+export function teamSections(all, backstage) {
+  const create = writesCreateRules(all, backstage)
+    ? all.clusters.flatMap(createRules)
+    : [];
+  const namespaces = {};
+  for (const { name, owners = [] } of all.clusters)
+    for (const { namespace, group } of owners)
+      (namespaces[`${name}/${namespace}`] ??= []).push(group);
+  const sections = {
+    access: {
+      ...(all.accessRules &&
+        !backstage.hasAdmins && { adminGroups: all.adminGroups ?? [] }),
+      ...(create.length > 0 && { create }),
+    },
+    ownership: {
+      ...(all.ownersFromLabels &&
+        !backstage.hasLabelSetting && { fromKubernetesId: true }),
+      ...(Object.keys(namespaces).length > 0 && { namespaces }),
+    },
+  };
+  return Object.fromEntries(
+    Object.entries(sections).filter(([, it]) => Object.keys(it).length > 0),
+  );
+}
+
+/** `catalog.providers.statefulAppsTemplates`, with the templates that can run in some cluster. */
+export function templateSection({ clusters, templateOwner }) {
+  const names = Object.keys(TEMPLATES).filter(name =>
+    clusters.some(({ features }) =>
+      TEMPLATES[name].every(it => features.includes(it)),
+    ),
+  );
+  return { names, owner: templateOwner };
+}
+
+/** What the user must know about who creates and owns the apps of a cluster. */
+export function teamNotes(cluster, all, backstage) {
+  const { features, namespaces, creators, owners } = cluster;
+  const creates = features.includes('create');
+  const writesRules = writesCreateRules(all, backstage);
+  return [
+    creates &&
+      writesRules &&
+      !creators &&
+      'Only administrators can create apps. To let teams create them, add --creators <group>=<namespace>.',
+    creators?.length > 0 &&
+      !(creates && writesRules) &&
+      `Warning: --creators has no effect, because ${
+        creates
+          ? 'your own statefulApps.access.create or your permission policy decides who creates apps'
+          : '--features lacks create'
+      }.`,
+    ...(creators ?? [])
+      .filter(
+        ({ namespace }) =>
+          namespace &&
+          !isPattern(namespace) &&
+          !matchesNamespace(namespaces, namespace),
+      )
+      .map(
+        ({ namespace }) =>
+          `Warning: --creators names ${namespace}, but apps can be created only in --namespaces.`,
+      ),
+    creates &&
+      !all.templateOwner &&
+      !all.adminGroups?.length &&
+      !backstage.hasAdmins &&
+      'To give the templates an owner, add --template-owner <group>.',
+    all.ownersFromLabels &&
+      !owners &&
+      "An entity's label selector gives no ownership. To give a team all apps of a namespace, add --namespace-owners <namespace>=<group>.",
+  ];
+}

@@ -1,0 +1,99 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { setUp } from './__testUtils__/setUp.mjs';
+import { readOptions } from './options.mjs';
+import { askAboutBackstage } from './questions.mjs';
+
+const CONNECT =
+  '--name prod --admin-groups platform --namespaces shop --features create,repair --apply --yes';
+
+test('an unattended run registers the templates, and lets only administrators create', t => {
+  const { connect, config } = setUp(t);
+  assert.match(connect(CONNECT).stdout, /--creators[^]*--namespace-owners/);
+  const { catalog, statefulApps } = config();
+  assert.equal(statefulApps.access.create, undefined);
+  assert.equal(catalog.locations, undefined);
+  assert.ok(
+    catalog.providers.statefulAppsTemplates.names.includes('consul-cluster'),
+  );
+});
+
+test('creators and owners apply to one cluster, and --add keeps the others', t => {
+  const { connect, config } = setUp(t);
+  connect(`${CONNECT} --creators Shop = shop --namespace-owners shop=shop`);
+  connect('--add --creators billing --write');
+  const { access, ownership } = config().statefulApps;
+  assert.deepEqual(
+    access.create,
+    ['shop', 'billing'].map(it => ({
+      groups: [`group:default/${it}`],
+      clusters: ['prod'],
+      namespaces: ['shop'],
+    })),
+  );
+  assert.deepEqual(ownership.namespaces, {
+    'prod/shop': ['group:default/shop'],
+  });
+  assert.match(
+    connect('--creators shop= --write').stderr,
+    /requires a group and a namespace/,
+  );
+});
+
+test('the question about creators equals the option', async () => {
+  const cluster = { features: ['create'], namespaces: ['shop'] };
+  const all = { clusters: [cluster], accessRules: true };
+  await askAboutBackstage(
+    { saved: all, all, cluster, options: {}, backstage: {}, dockerfiles: [] },
+    async () => 'shop, *=sandbox',
+  );
+  assert.deepEqual(
+    cluster.creators,
+    readOptions(['--creators', 'shop,*=sandbox']).choices.creators,
+  );
+});
+
+test('a health namespace gets no write role', t => {
+  const { connect, config, cluster } = setUp(t);
+  connect(CONNECT);
+  assert.equal(
+    connect('--cluster prod --add --health-namespaces course --apply --yes')
+      .status,
+    0,
+  );
+  const accounts = cluster
+    .objects()
+    .filter(it => it.metadata.namespace === 'course')
+    .flatMap(it => it.subjects)
+    .map(it => it.name);
+  assert.deepEqual([...new Set(accounts)].sort(), [
+    'stateful-apps-probe',
+    'stateful-apps-read',
+  ]);
+  assert.deepEqual(config().statefulApps.clusters[0].namespaces, [
+    'shop',
+    'course',
+  ]);
+  assert.deepEqual(config().statefulApps.repair.clusters[0].namespaces, [
+    'shop',
+  ]);
+});
+
+test("only the gateway's requests are quiet, and the company's lists stay", t => {
+  const own = { matchers: { plugin: 'catalog' }, level: 'debug' };
+  const { connect, config } = setUp(t, {
+    'app-config.production.yaml': `backend:\n  logger:\n    overrides: [${JSON.stringify(
+      own,
+    )}]\nstatefulApps:\n  access:\n    create: [{ groups: a, namespaces: b }]\n`,
+  });
+  assert.match(
+    connect(`${CONNECT} --creators shop`).stdout,
+    /--creators has no effect/,
+  );
+  assert.equal(config().statefulApps.access.create, undefined);
+  const [{ matchers }, ...others] = config().backend.logger.overrides;
+  assert.deepEqual(others, [own]);
+  const url = new RegExp(matchers.url.slice(1, -1));
+  assert.match('/api/kubernetes/stateful-apps-gateway/v1/clusters', url);
+  assert.doesNotMatch('/api/kubernetes/clusters', url);
+});
