@@ -43,17 +43,22 @@ const sets = (section, keys) =>
     section,
   );
 
-/** The company's log overrides, those of an environment first. `undefined` if a file may have some that cannot be read. */
+/** The company's log overrides. `undefined` if they cannot be read, or if one list would be wrong for production. */
 function readLogOverrides(files) {
-  const lists = files
-    .filter(({ name }) => name !== CONFIG_FILE && !name.includes('.local.'))
-    .map(
-      ({ text, config }) =>
-        config?.backend?.logger?.overrides ??
-        (sets(sectionOf(text, 'backend'), 'overrides') ? undefined : []),
-    );
-  return lists.every(Array.isArray)
-    ? [...new Map(lists.flat().map(it => [JSON.stringify(it), it])).values()]
+  const setting = files.filter(
+    ({ name, text, config }) =>
+      name !== CONFIG_FILE &&
+      !name.includes('.local.') &&
+      (config?.backend?.logger?.overrides ||
+        sets(sectionOf(text, 'backend'), 'overrides')),
+  );
+  if (setting.length === 0) return [];
+  const [{ name, config }] = setting;
+  const list = config?.backend?.logger?.overrides;
+  return setting.length === 1 &&
+    /^app-config(\.production)?\.ya?ml$/.test(name) &&
+    Array.isArray(list)
+    ? list
     : undefined;
 }
 

@@ -128,6 +128,16 @@ function validate(cluster, others) {
   }
 }
 
+/** A group that was allowed in all namespaces gets none that is added later. */
+function pinCreators(cluster) {
+  const creators = cluster.creators?.flatMap(it =>
+    it.namespace
+      ? it
+      : cluster.namespaces.map(namespace => ({ ...it, namespace })),
+  );
+  return creators ? { ...cluster, creators } : cluster;
+}
+
 /** A namespace that a pattern covers is not added, so that the config stays the same. */
 function addTo(previous, { namespaces = [], features = [], ...choices }) {
   const lists = {
@@ -181,9 +191,9 @@ export function chooseCluster(
     features: [],
     serviceAccountNamespace: 'backstage',
     // Choices saved without this key share their read token with the Kubernetes plugin.
-    ...(previous ?? { dedicated: true }),
+    ...(previous ? pinCreators(previous) : { dedicated: true }),
     ...choices,
-    ...(options.add && previous && addTo(previous, choices)),
+    ...(options.add && previous && addTo(pinCreators(previous), choices)),
     ...connection,
   };
   // --add must not hide the namespaces that the Kubernetes plugin's credential shows.

@@ -173,11 +173,12 @@ export function buildConfig(all, backstage) {
     },
     ...(setsPermissions && { permission: { enabled: true } }),
     ...((server || logger) && { backend: { server, logger } }),
-    ...(create && {
+    ...((create || all.templateOwner) && {
       catalog: {
         providers: {
           // Gives a created app its catalog page.
-          statefulApps: backstage.hasProvider ? undefined : { schedule },
+          statefulApps:
+            backstage.hasProvider || !create ? undefined : { schedule },
           statefulAppsTemplates: templateSection(all),
         },
       },

@@ -65,6 +65,19 @@ for (const [how, files] of Object.entries({
           },
         ],
       },
+      backend: {
+        logger: {
+          overrides: [
+            {
+              matchers: {
+                type: 'incomingRequest',
+                url: '/^/api/kubernetes/stateful-apps-gateway//',
+              },
+              level: 'warn',
+            },
+          ],
+        },
+      },
     });
   });
 }

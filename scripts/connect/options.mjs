@@ -190,10 +190,21 @@ function parseAssignment(group, namespace, source) {
   };
 }
 
-export const parseCreators = values =>
-  parsePairs(values, '--creators').map(([group, namespace]) =>
+export function parseCreators(values) {
+  const pairs = parsePairs(values, '--creators');
+  const unclear = pairs.find(
+    (it, index) => it.length === 1 && pairs[index - 1]?.length === 2,
+  );
+  if (unclear)
+    throw new InstallError(
+      `--creators: ${quote(
+        unclear[0],
+      )} could be a group or a namespace. Write <group>=<namespace> for each namespace, and put other groups first.`,
+    );
+  return pairs.map(([group, namespace]) =>
     parseAssignment(group, namespace, '--creators'),
   );
+}
 
 const withoutOmitted = object =>
   Object.fromEntries(

@@ -17,10 +17,16 @@ export const writesCreateRules = (
 
 const createRules = ({ name, namespaces, features, creators = [] }) =>
   features.includes('create')
-    ? creators.map(({ group, namespace }) => ({
+    ? [...new Set(creators.map(it => it.group))].map(group => ({
         groups: [group],
         clusters: [name],
-        namespaces: namespace ? [namespace] : namespaces,
+        namespaces: [
+          ...new Set(
+            creators
+              .filter(it => it.group === group)
+              .flatMap(it => it.namespace ?? namespaces),
+          ),
+        ],
       }))
     : [];
 
@@ -54,7 +60,10 @@ export function teamSections(all, backstage) {
 export function templateSection({ clusters, templateOwner }) {
   const names = Object.keys(TEMPLATES).filter(name =>
     clusters.some(({ features }) =>
-      TEMPLATES[name].every(it => features.includes(it)),
+      // A pull request needs no access to a cluster.
+      TEMPLATES[name].every(
+        it => features.includes(it) || (it === 'create' && templateOwner),
+      ),
     ),
   );
   return { names, owner: templateOwner };

@@ -97,3 +97,30 @@ test("only the gateway's requests are quiet, and the company's lists stay", t =>
   assert.match('/api/kubernetes/stateful-apps-gateway/v1/clusters', url);
   assert.doesNotMatch('/api/kubernetes/clusters', url);
 });
+
+test('a namespace that is added later has no creators', t => {
+  const { connect, config } = setUp(t);
+  connect(`${CONNECT} --creators shop`);
+  connect('--add --namespaces course --write');
+  assert.deepEqual(
+    config().statefulApps.repair.clusters[0].namespaces.toSorted(),
+    ['course', 'shop'],
+  );
+  assert.deepEqual(config().statefulApps.access.create[0].namespaces, ['shop']);
+  assert.match(
+    connect('--creators shop=shop,course --write').stderr,
+    /could be a group or a namespace/,
+  );
+});
+
+test('an owner registers the create templates without write access', t => {
+  const { connect, config } = setUp(t);
+  connect(
+    '--namespaces shop --admin-groups platform --template-owner platform --write',
+  );
+  assert.deepEqual(config().catalog.providers.statefulAppsTemplates.names, [
+    'consul-cluster',
+    'nginx-with-identities',
+  ]);
+  assert.equal(config().statefulApps.create, undefined);
+});

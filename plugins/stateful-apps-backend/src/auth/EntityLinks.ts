@@ -107,7 +107,7 @@ export class EntityLinks {
     if (count === undefined) return 'the catalog did not respond';
     if (count === 0) return 'no entity has its kubernetes-id';
     return count > 1
-      ? `${count} entities have its kubernetes-id, and came late or disagree on the owner`
+      ? `${count} entities have its kubernetes-id, and disagree on the owner or were not recorded with the app`
       : 'the entity with its kubernetes-id came late or has no owner';
   }
 

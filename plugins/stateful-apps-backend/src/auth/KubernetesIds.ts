@@ -108,7 +108,7 @@ export class KubernetesIds {
 /**
  * Treats entities that claim one ID and agree on the owners as one entity. Once
  * they are recorded, no other entity counts, and the owners change only if all
- * of the remaining ones agree.
+ * of them agree.
  */
 export function asOneEntity(
   all: readonly Claimant[],
@@ -133,11 +133,12 @@ export function asOneEntity(
       known.find(it => it.entityRef === old.entityRef) ?? old;
     return { entityRef, uid, location };
   });
-  const owners = agree
-    ? known[0].owners
-    : recorded!.owners.filter(owner =>
-        known.some(it => it.owners.includes(owner)),
-      );
+  const owners =
+    agree && known.length === claimants.length
+      ? known[0].owners
+      : recorded!.owners.filter(owner =>
+          known.some(it => it.owners.includes(owner)),
+        );
   return {
     owners,
     uid: 'several',

@@ -327,7 +327,7 @@ describe('derived owners', () => {
     expect(await app.owners.listUnowned()).toEqual([
       {
         app: 'prod/team-a/kv',
-        why: '2 entities have its kubernetes-id, and came late or disagree on the owner',
+        why: '2 entities have its kubernetes-id, and disagree on the owner or were not recorded with the app',
       },
     ]);
     await app.ownersWith([shop, billing], { minutes: 10 });

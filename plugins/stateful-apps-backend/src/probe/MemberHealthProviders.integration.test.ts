@@ -13,7 +13,7 @@ import { rawNode, rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
 import recorded from './__fixtures__/zookeeper-3.8.0.json';
 import { MemberHealthProviders } from './MemberHealthProviders';
-import zookeeperModule from './zookeeperExample';
+import zookeeperModule from './__fixtures__/zookeeperExample';
 
 function provider(id: string, methods: object = {}): MemberHealthProvider {
   return {
@@ -128,7 +128,7 @@ describe('member health providers', () => {
     const read = (path: string) =>
       readFileSync(resolve(__dirname, path), 'utf8');
     expect(read('../../../../docs/add-member-health.md')).toContain(
-      read('zookeeperExample.ts'),
+      read('__fixtures__/zookeeperExample.ts'),
     );
     expect(extended.views.zookeeper).toMatchObject({
       kind: 'other',

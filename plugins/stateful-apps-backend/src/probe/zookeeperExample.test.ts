@@ -5,7 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import recorded from './__fixtures__/zookeeper-3.8.0.json';
-import { zookeeper } from './zookeeperExample';
+import { zookeeper } from './__fixtures__/zookeeperExample';
 
 type Servers = typeof recorded.oneDown;
 

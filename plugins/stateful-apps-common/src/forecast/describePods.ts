@@ -108,6 +108,7 @@ function availability(simulation: Simulation): string[] {
   const absent = [...waiting.keys()].map(it => simulation.nameOf(it));
   const back = [...stopped].filter(it => pods.has(it));
   const isHeld = stopped.size === 0 && simulation.marks.has('held');
+  if (isHeld && simulation.marks.has('contested')) return [];
   const sentences = [isHeld ? 'No pod stops.' : steps[0].sentence];
   if (absent.length > 0) sentences.push(reportNoReturn(absent));
   if (stopped.size === 0) return sentences;

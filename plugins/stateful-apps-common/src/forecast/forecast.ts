@@ -1,5 +1,6 @@
 import { isLive, unknownReason } from '../assess/contextQueries';
 import { coveringBudgets } from '../assess/replication/selectors';
+import { matchesLabels } from '../lib/labels';
 import { AppInputs, Forecast, ForecastQuestion } from '../model';
 import {
   describeCauses,
@@ -133,20 +134,33 @@ export function answerQuestion(
   };
 }
 
-/** The pods of siblings on the same nodes stop too, so they neither serve nor vote. */
+/** The pods of siblings on the same nodes stop too, unless a shared PDB holds their eviction. */
 function withoutLostSiblings(
   inputs: AppInputs,
   question: ForecastQuestion,
 ): AppInputs {
   if (
     !inputs.siblings ||
-    (question.type !== 'zone-outage' && question.type !== 'lose-node')
+    !(
+      'node' in question ||
+      'zone' in question ||
+      question.type === 'replace-nodes'
+    )
   )
     return inputs;
+  const isEviction =
+    question.type === 'drain-node' || question.type === 'replace-nodes';
+  const shared = inputs.disruptionBudgets.filter(
+    it => isEviction && matchesLabels(it, inputs.statefulSet.templateLabels),
+  );
   const { names } = selectNodes(inputs.nodes, question);
   const siblings = inputs.siblings.map(it => ({
     ...it,
-    ready: it.ready.filter(pod => !names.has(pod.nodeName ?? '')),
+    ready: it.ready.filter(
+      pod =>
+        !names.has(pod.nodeName ?? '') ||
+        shared.some(budget => matchesLabels(budget, pod.labels)),
+    ),
   }));
   return { ...inputs, siblings };
 }

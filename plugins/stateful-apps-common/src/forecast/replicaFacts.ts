@@ -132,8 +132,9 @@ export function secondsToVote(set: StatefulSetFacts): number {
 export function isReadyWhenRecovered(set: StatefulSetFacts): boolean {
   const { consul, provider } = set.app;
   if (!consul)
-    return Boolean(
-      provider?.hasReadinessProbe ?? set.workload?.hasReadinessCheck,
+    return (
+      !provider?.isReadyByPort &&
+      Boolean(provider?.hasReadinessProbe ?? set.workload?.hasReadinessCheck)
     );
   return (
     consul.waitsForVote !== undefined ||

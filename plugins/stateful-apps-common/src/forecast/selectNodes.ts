@@ -1,4 +1,3 @@
-import { listFirst } from '../lib/format';
 import { matchesLabels, parseLabelSelector } from '../lib/labels';
 import { cleanText } from '../lib/text';
 import { NodeFacts, NodeQuestion } from '../model';
@@ -23,14 +22,11 @@ export function selectNodes(
     const { zone } = question;
     return select(
       it => it.zone?.toLowerCase() === zone.toLowerCase(),
-      () => {
-        const zones = [...new Set(nodes.flatMap(it => it.zone ?? []))].sort();
-        return `There is no zone ${cleanText(zone, 63)}. ${
-          zones.length > 0
-            ? `The zones are ${listFirst(zones)}.`
-            : 'No node has the label topology.kubernetes.io/zone.'
-        }`;
-      },
+      () =>
+        `There is no zone ${cleanText(
+          zone,
+          63,
+        )}. Check the name with kubectl get nodes -L topology.kubernetes.io/zone.`,
     );
   }
   if (question.type !== 'replace-nodes')

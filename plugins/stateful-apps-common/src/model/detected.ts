@@ -95,6 +95,8 @@ export interface DetectedProvider
   lagLimit: number;
   /** Whether the member's container has a readiness probe, which paces a rollout. */
   hasReadinessProbe?: boolean;
+  /** Set if that probe only opens a connection. */
+  isReadyByPort?: true;
   /** How the provider's detection failed. The app has no endpoint then. */
   error?: string;
 }
@@ -218,6 +220,8 @@ export interface ConsulTraits {
   waitsForVote?: 'always' | 'unless-forming';
   /** The longest initial delay of the startup and readiness probes. */
   readyDelaySeconds?: number;
+  /** Set if it has a startup probe that does not wait for the vote. */
+  hasStartupProbe?: true;
   /** Set if the container does more than prepare files and start the agent, or may. */
   hasOpaqueStart?: true;
   /** The container that runs `consul snapshot agent`. */

@@ -92,12 +92,25 @@ it.each([
     'rejected',
   ],
   ['==> open /config/tls.crt: no such file or directory', 'rejected'],
+  ['==> open /config-generated/a: no such file or directory', 'incomplete'],
+  ['==> open /config/scratch.json: no such file or directory', 'incomplete'],
+  ['==> read /host: is a directory', 'incomplete'],
   ['==> open /vault/secrets/tls.crt: no such file or directory', 'incomplete'],
 ])('reads %s', (output, outcome) => {
   expect(
     readConfigCheck(
-      specOf({ args: ['agent'] }),
+      specOf(script(`wrapper ${AGENT}`)),
       `==> Starting Consul agent...\n${output}\n`,
+      'scratch',
     ),
   ).toEqual({ outcome, output });
+});
+
+it('reports no success if it knows no file to validate', () => {
+  expect(
+    readConfigCheck(
+      specOf({ command: ['/start.sh'] }),
+      'Invalid log level: stateful-apps-stop',
+    ).outcome,
+  ).toBe('incomplete');
 });

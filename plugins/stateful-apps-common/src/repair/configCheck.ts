@@ -71,9 +71,10 @@ function withFlags(
 ): Pick<Container, 'command' | 'args'> | undefined {
   const { command, args = [] } = server;
   const all = [...(command ?? []), ...args];
-  const script = `${all.at(-1)?.trimEnd().replace(/\\$/, '')} ${flags
-    .map(it => `'${it}'`)
-    .join(' ')}`;
+  const script = `${all
+    .at(-1)
+    ?.trimEnd()
+    .replace(/[\\;]$/, '')} ${flags.map(it => `'${it}'`).join(' ')}`;
   const list = command ? 'command' : 'args';
   const start = parse(server).wordPointers
     ? { command, args: [...args, ...flags] }
@@ -179,6 +180,7 @@ export function configCheckSpec(
 export function readConfigCheck(
   { containers, volumes = [] }: PodSpec,
   log: string,
+  podName?: string,
 ): {
   outcome: 'started' | 'valid' | 'incomplete' | 'rejected';
   output: string;
@@ -191,16 +193,27 @@ export function readConfigCheck(
   const output = cleanText(log.slice(last).replace(/\s+/g, ' ').trim(), 1000);
   if (new RegExp(`watch type: ${STOP}`).test(log))
     return { outcome: 'started', output };
-  if (new RegExp(`log level: ${STOP}`, 'i').test(log))
-    return { outcome: 'valid', output };
-  const isMounted = containers[0].volumeMounts?.some(
-    ({ name, mountPath }) =>
-      output.includes(mountPath) &&
-      volumes.some(it => it.name === name && holdsConfig(it)),
-  );
+  const [{ command = [], volumeMounts = [] }] = containers;
+  if (new RegExp(`log level: ${STOP}`, 'i').test(log)) {
+    const hasFiles = command.some(it => /^-config-(dir|file)=/.test(it));
+    return { outcome: hasFiles ? 'valid' : 'incomplete', output };
+  }
+  const paths = output.match(/\/[^\s:"'\\]+/g) ?? [];
+  const [mount] = volumeMounts
+    .filter(it =>
+      paths.some(path =>
+        `${path}/`.startsWith(it.mountPath.replace(/\/?$/, '/')),
+      ),
+    )
+    .sort((a, b) => b.mountPath.length - a.mountPath.length);
+  const isMounted =
+    volumes.some(it => it.name === mount?.name && holdsConfig(it)) &&
+    !(podName && output.includes(podName));
   return {
     outcome:
-      /no such file/i.test(output) && !isMounted ? 'incomplete' : 'rejected',
+      /no such file|is a directory/i.test(output) && !isMounted
+        ? 'incomplete'
+        : 'rejected',
     output,
   };
 }

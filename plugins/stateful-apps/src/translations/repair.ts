@@ -8,7 +8,7 @@ export const repairMessages = {
     'refresh-volume': 'Delete the data of {{pod}} and resync it',
     'release-pod': 'Force-delete pod {{pod}} from its lost node',
     'recreate-claim': 'Recreate the lost PVC of {{pod}}, empty',
-    'free-rollout': 'Delete the pods that block the rollout',
+    'free-rollout': 'Unblock the rollout',
     restart: 'Replace all pods in a rolling restart',
     scale: 'Scale the StatefulSet',
     'roll-back': 'Roll back all pods to the previous revision',

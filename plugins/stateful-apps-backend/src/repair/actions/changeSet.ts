@@ -104,25 +104,32 @@ function union(a: Json = {}, b: Json = {}): Json {
 }
 
 /**
- * An apply removes only fields that no other manager has. Without this, a
- * setting that a rollback brought back to a created app could never be removed.
+ * An apply changes and removes only fields that no other manager has. Without
+ * this, the next deployment after a rollback would report a conflict.
  */
 async function returnFieldsToApply(context: ActionContext): Promise<void> {
   const { gateway, run, signal } = context;
   const { metadata } = await read(context, 'statefulsets', run.ref.name);
   const { uid, resourceVersion, managedFields = [] } = metadata;
-  const [applied, patched] = ['Apply', 'Update'].map(
-    operation =>
-      managedFields.find(
-        (it: Json) => it.manager === MANAGED_BY && it.operation === operation,
-      )?.fieldsV1?.['f:spec'],
-  );
-  const fields = patched?.['f:template']?.['f:spec'];
-  if (!applied || !fields) return;
-  applied['f:template'] = union(applied['f:template'], { 'f:spec': fields });
-  delete patched['f:template']['f:spec'];
-  if (Object.keys(patched['f:template']).length === 0)
-    delete patched['f:template'];
+  const templatesOf = (operation: string, isOwn: boolean) =>
+    managedFields
+      .filter(
+        (it: Json) =>
+          it.operation === operation && (it.manager === MANAGED_BY) === isOwn,
+      )
+      .map((it: { fieldsV1?: Json }) => it.fieldsV1?.['f:spec'])
+      .filter((it?: Json) => it?.['f:template']);
+  const [patched] = templatesOf('Update', true);
+  // Only the source applies the selector.
+  const applied =
+    templatesOf('Apply', true)[0] ??
+    templatesOf('Apply', false).find((it: Json) => it['f:selector']);
+  if (!applied || !patched) return;
+  const fields = patched['f:template'];
+  // An apply that removed the restart's annotation would replace the pods again.
+  delete fields['f:metadata']?.['f:annotations']?.[`f:${RESTARTED_AT}`];
+  applied['f:template'] = union(applied['f:template'], fields);
+  delete patched['f:template'];
   await gateway.patchObject(
     objectRef(context, 'statefulsets', run.ref.name),
     { metadata: { uid, resourceVersion, managedFields } },

@@ -131,14 +131,17 @@ async function check(
     throw new ImageError(
       `Consul did not run with the servers' configuration: ${reason}`,
     );
-  const { outcome, output } = readConfigCheck(spec, log);
+  const { outcome, output } = readConfigCheck(spec, log, name);
+  const caveat = (template.spec as PodSpec).initContainers?.length
+    ? ' Files that an init container writes were not tested.'
+    : '';
   if (outcome === 'started')
-    return "Consul started with the servers' configuration.";
+    return `Consul started with the servers' configuration.${caveat}`;
   if (outcome === 'valid')
-    return 'The configuration files that the arguments name are valid. Consul was not started with them.';
+    return `The configuration files that the arguments name are valid. Consul was not started with them.${caveat}`;
   await note('Consul printed an error.', { output });
   if (outcome === 'incomplete')
-    return "The configuration was not tested: it needs a file that only the servers' own pods get.";
+    return "The configuration was not tested: it needs a file or a script that only the servers' own pods have.";
   throw new ImageError(
     "It does not start with the servers' configuration. This step quotes Consul's error if you may read the app's logs. Correct the configuration; a new Consul can require a new chart.",
   );

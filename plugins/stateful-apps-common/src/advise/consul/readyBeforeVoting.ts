@@ -7,7 +7,7 @@ import {
   isReadyWhenRecovered,
   secondsToVote,
 } from '../../forecast/replicaFacts';
-import { voterProbe } from '../../members/consul/voterProbe';
+import { delayProbe, voterProbe } from '../../members/consul/voterProbe';
 import { consulCli } from '../../repair/consul/steps/commands';
 import { AdviceCase, AdviceCheck } from '../AdviceCheck';
 import { patchTemplate } from '../patch';
@@ -53,22 +53,24 @@ function formsUnready({ set, context }: AdviceCase): boolean {
 }
 
 function fixOf(subject: AdviceCase): { remedy: string; container: object } {
-  const { set, voters } = subject;
-  if (!canCheckVote(subject)) {
+  const { set, voters, consul } = subject;
+  const formsWith = formsUnready(subject) ? undefined : voters;
+  if (!canCheckVote(subject) || (formsWith && consul?.acl !== false)) {
     const seconds = secondsToVote(set);
     return {
-      remedy: `Add a startup probe that waits ${seconds} s, or longer if a server needs more time to catch up. A probe that checks the vote would require access to the server's API, and a server that advertises its pod's IP.`,
+      remedy: `${
+        consul?.hasStartupProbe
+          ? 'Delay the startup probe by'
+          : 'Add a startup probe that waits'
+      } ${seconds} s, or longer if a server needs more time to catch up. A probe that checks the vote would require access to the server's API before it has a leader, and a server that advertises its pod's IP.`,
       container: {
-        startupProbe: {
-          ...NO_HANDLER,
-          exec: { command: ['consul', 'version'] },
-          initialDelaySeconds: seconds,
-          timeoutSeconds: 15,
-        },
+        // An existing probe may keep a liveness probe from killing a slow start.
+        startupProbe: consul?.hasStartupProbe
+          ? { initialDelaySeconds: seconds }
+          : delayProbe(seconds),
       },
     };
   }
-  const formsWith = formsUnready(subject) ? undefined : voters;
   const probe = voterProbe({
     cli: consulCli(set),
     ipVariable: IP_VARIABLE,

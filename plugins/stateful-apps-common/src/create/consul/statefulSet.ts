@@ -4,7 +4,7 @@ import {
   ANNOTATION_BACKUP_SCHEDULE,
   LABEL_GOSSIP_KEY,
 } from '../../annotations';
-import { voterProbe } from '../../members/consul/voterProbe';
+import { delayProbe, voterProbe } from '../../members/consul/voterProbe';
 import { ConsulOptions } from '../../model';
 import { BuildContext } from '../buildContext';
 import { buildAffinity, buildPullSecrets, buildVolume } from '../buildObjects';
@@ -166,11 +166,14 @@ function buildContainer(
       resources: options.resources,
     }),
     ...(waitsForVote(options) && {
-      startupProbe: voterProbe({
-        cli: 'consul',
-        ipVariable: 'POD_IP',
-        formsWith: formsUnready(options) ? undefined : options.servers,
-      }),
+      startupProbe:
+        options.acls && !formsUnready(options)
+          ? delayProbe(options.leave.enabled ? 30 : 90)
+          : voterProbe({
+              cli: 'consul',
+              ipVariable: 'POD_IP',
+              formsWith: formsUnready(options) ? undefined : options.servers,
+            }),
     }),
     ...(options.readinessProbe && {
       readinessProbe: {

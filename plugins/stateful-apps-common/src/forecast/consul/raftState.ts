@@ -152,3 +152,8 @@ export function currentRaftState(subject: ForecastCase): RaftState | undefined {
     minQuorum: set.app.consul?.minQuorum ?? 0,
   };
 }
+
+/** Whether a live voter is not one of the app's replicas. @internal */
+export function isOutsideVoter({ ordinal, voter, alive }: RaftServer): boolean {
+  return ordinal === undefined && voter && alive === true;
+}

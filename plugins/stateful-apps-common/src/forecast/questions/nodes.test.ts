@@ -346,3 +346,34 @@ describe('one node', () => {
     expect(forecast(stopped(), loss).outcome).toBe('data-lost');
   });
 });
+
+describe('replace-nodes beside other StatefulSets', () => {
+  const sibling = name => ({
+    name,
+    replicas: 1,
+    quorumBy: 'image',
+    ready: [{ labels: LABELS, nodeName: 'node-1' }],
+  });
+
+  it('loses the majority of a shared quorum, unless one PDB covers all', () => {
+    const inputs = { ...zonal(chartApp()), siblings: ['b', 'c'].map(sibling) };
+    expect(forecast(inputs, REPLACE).outcome).toBe('at-risk');
+    expect(forecast(paced(inputs), REPLACE).outcome).toBe('interrupted');
+  });
+
+  it("does not take a sibling's starting pod for a block", () => {
+    const inputs = {
+      ...paced(zonal(three())),
+      siblings: [{ name: 'b', replicas: 1, ready: [] }],
+    };
+    inputs.disruptionBudgets[0].disruptionsAllowed = 0;
+    expect(forecast(inputs, REPLACE).outcome).toBe('unknown');
+  });
+});
+
+it('does not rely on a probe that a partition holds back', () => {
+  const inputs = paced(zonal(three()));
+  inputs.statefulSet.partition = 3;
+  inputs.statefulSet.status.updateRevision = 'newer';
+  expect(forecast(inputs, REPLACE).outcome).toBe('unknown');
+});

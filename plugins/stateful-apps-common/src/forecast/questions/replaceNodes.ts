@@ -1,3 +1,4 @@
+import { isOutsideVoter } from '../consul/raftState';
 import { describeFailover, describeFiles, lostMajority } from '../describePods';
 import { isReadyWhenRecovered, keepsData } from '../replicaFacts';
 import { terminatePods } from '../simulation/endPods';
@@ -23,6 +24,27 @@ function inWorstOrder(
     .sort((a, b) => a.ordinals.length - b.ordinals.length);
 }
 
+/** Why a new pod can be ready before it has recovered. */
+function whyReadyEarly(simulation: Simulation): string | undefined {
+  const { set, isConsul } = simulation;
+  if (!isReadyWhenRecovered(set)) {
+    if (isConsul) return 'A new server is ready before it is a voter';
+    return set.app.provider?.isReadyByPort
+      ? 'The readiness probe only opens a port'
+      : 'The pods have no readiness probe';
+  }
+  const isHeld =
+    set.partition > 0 &&
+    set.status.currentRevision !== set.status.updateRevision;
+  return isHeld &&
+    !simulation.assume(
+      'unknown',
+      'A partition keeps pods on an earlier revision, whose probes are unknown.',
+    )
+    ? 'The earlier revision lacks the probe'
+    : undefined;
+}
+
 /**
  * Evicts each pod as early as possible, and starts it again only when a drain waits for it.
  *
@@ -33,7 +55,7 @@ function drainInTurn(
   nodes: ReadonlySet<string>,
 ): boolean {
   const { set, waiting, closed, returned, subject } = simulation;
-  const isPaced = isReadyWhenRecovered(set);
+  const isPaced = !whyReadyEarly(simulation);
   const recovered = subject.view.identities
     .filter(it => it.state === 'healing' && !it.pod?.ready)
     .map(it => it.ordinal);
@@ -91,15 +113,12 @@ function drainInTurn(
 
 /** Why several replicas can be down at once, with the fix. `undefined` if a PDB limits that. */
 function whyUnpaced(simulation: Simulation): string | undefined {
-  const { set, isConsul, stopped, fewestReady, steps } = simulation;
+  const { stopped, fewestReady, steps } = simulation;
   if ([...stopped].some(it => budgetsOf(simulation, it).length === 0))
     return 'No PodDisruptionBudget makes the drains wait, so several replicas can be down at once.';
-  if (!isReadyWhenRecovered(set))
-    return `${
-      isConsul
-        ? 'A new server is ready before it is a voter'
-        : 'The pods have no readiness probe'
-    }, so the PodDisruptionBudget allows the next eviction too early.`;
+  const early = whyReadyEarly(simulation);
+  if (early)
+    return `${early}, so the PodDisruptionBudget allows the next eviction too early.`;
   const losesQuorum = steps.some(
     ({ quorum }) => (quorum?.aliveVoters ?? 0) < (quorum?.needed ?? 0),
   );
@@ -150,7 +169,19 @@ export function simulateReplacement(
     );
   // Some clusters delete the PVCs of a removed node, and nothing shows whether this one does.
   const isPending = local.some(it => it.volumes.some(({ claim }) => claim));
-  if (unpaced || isPending) marks.add('narrow');
+  const withOthers =
+    stopped.size > 0 &&
+    simulation.raft?.servers.some(isOutsideVoter) &&
+    !simulation.assume(
+      'unknown',
+      'Unknown whether the voters outside this StatefulSet stop at the same time.',
+    );
+  if (unpaced || isPending || withOthers) marks.add('narrow');
+  const mayCrowd =
+    isPending &&
+    waiting.size === 0 &&
+    budgetsOf(simulation, local[0].ordinal).length > 0 &&
+    !set.separation?.rules.some(it => it.required);
 
   const isFine =
     stopped.size > 0 &&
@@ -159,6 +190,7 @@ export function simulateReplacement(
   return [
     idleLoss,
     unpaced,
+    withOthers && 'Voters of other StatefulSets stop at the same time.',
     local.length > 0 &&
       `${joinNames(local.map(it => it.name))} ${pluralizeVerb(
         local,
@@ -170,6 +202,9 @@ export function simulateReplacement(
       `A pod without its volume stays Pending until its PVC is deleted${
         waiting.size > 0 ? '' : ', and then resyncs'
       }.`,
+    mayCrowd &&
+      !isLost &&
+      'If its new volume lands beside another replica, the PodDisruptionBudget blocks the drain of that node.',
     ...[...waiting.values()].slice(0, 1).map(it => it.sentence),
     ...simulation.steps
       .flatMap(it => it.blockers)

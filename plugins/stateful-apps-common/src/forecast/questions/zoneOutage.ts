@@ -1,6 +1,6 @@
 import { describeLostServices } from '../../assess/replication/roles';
 import { servingElsewhere } from '../../assess/replication/siblings';
-import { hasQuorum } from '../consul/raftState';
+import { hasQuorum, isOutsideVoter } from '../consul/raftState';
 import {
   describeFailover,
   describeFiles,
@@ -11,6 +11,25 @@ import { terminatePods } from '../simulation/endPods';
 import { settle, Simulation } from '../simulation/Simulation';
 import { startPods } from '../simulation/startPods';
 import { joinNames, pluralizeVerb } from '../wording';
+
+/** The zones of voters in other StatefulSets are unknown. */
+function loseOutsideVoters(simulation: Simulation): void {
+  const { raft } = simulation;
+  if (
+    !raft?.servers.some(isOutsideVoter) ||
+    simulation.assume(
+      'unknown',
+      'Unknown whether the voters outside this StatefulSet run in that zone.',
+    )
+  )
+    return;
+  simulation.raft = {
+    ...raft,
+    servers: raft.servers.map(it =>
+      isOutsideVoter(it) ? { ...it, alive: false } : it,
+    ),
+  };
+}
 
 /** What the app's clients get while the zone is unreachable. */
 function describeService(simulation: Simulation): string {
@@ -50,6 +69,7 @@ export function simulateZoneOutage(
   );
   if (there.length === 0) return [];
   const ordinals = there.map(it => it.ordinal);
+  loseOutsideVoters(simulation);
   terminatePods(simulation, ordinals, 'lost');
   settle(simulation);
   const during = [

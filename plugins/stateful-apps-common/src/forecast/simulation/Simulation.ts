@@ -34,7 +34,9 @@ export type SimulationFlag =
   | 'hurried'
   | 'emptied'
   | 'grown'
-  | 'held';
+  | 'held'
+  /** Another StatefulSet competes for the evictions that a PDB allows. */
+  | 'contested';
 
 /** The simulated state of the app, and the steps that led to it. @internal */
 export class Simulation {

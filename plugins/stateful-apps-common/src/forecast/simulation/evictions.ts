@@ -51,15 +51,13 @@ function rivalsOf(
 ) {
   const node = simulation.identity(ordinal)?.place?.node;
   return (simulation.subject.context.inputs.siblings ?? []).flatMap(
-    ({ name, ready }) =>
-      ready
-        .filter(
-          it =>
-            it.nodeName === node &&
-            !it.canMove &&
-            matchesLabels(budget, it.labels),
-        )
-        .map(({ canMove }) => ({ name, canMove })),
+    ({ ready }) =>
+      ready.filter(
+        it =>
+          it.nodeName === node &&
+          !it.canMove &&
+          matchesLabels(budget, it.labels),
+      ),
   );
 }
 
@@ -95,6 +93,23 @@ function allowance(simulation: Simulation, ordinal: number): number {
   );
 }
 
+/** Whether a PDB is used up by a pod of another StatefulSet that will be ready again. */
+function siblingRecovers(
+  simulation: Simulation,
+  [budget]: readonly DisruptionBudgetFacts[],
+): boolean {
+  const { context, view } = simulation.subject;
+  return (
+    budget?.disruptionsAllowed === 0 &&
+    view.identities.every(it => !it.pod || it.pod.ready) &&
+    (context.inputs.siblings ?? []).some(it => it.ready.length < it.replicas) &&
+    simulation.assume(
+      'unknown',
+      `PodDisruptionBudget ${budget.name} also covers another StatefulSet. It is unknown whether its unready pod recovers.`,
+    )
+  );
+}
+
 /**
  * The replicas that their PodDisruptionBudgets let a drain evict together.
  *
@@ -106,7 +121,7 @@ export function evictable(
   simulation: Simulation,
   ordinals: readonly number[],
   down: readonly number[],
-  recovered: readonly number[] = [],
+  recovered?: readonly number[],
 ): number[] {
   const evicted: number[] = [];
   for (const ordinal of ordinals) {
@@ -117,12 +132,15 @@ export function evictable(
     const used = [...down, ...evicted].filter(
       it =>
         shares(it) &&
-        (simulation.identity(it)?.pod?.ready || recovered.includes(it)),
+        (simulation.identity(it)?.pod?.ready || recovered?.includes(it)),
     );
     const isLimited = budgets.some(it => permanentLimit(it, simulation.set));
-    const regained = isLimited
-      ? 0
-      : Math.min(1, recovered.filter(shares).length);
+    const regained =
+      recovered &&
+      !isLimited &&
+      (recovered.some(shares) || siblingRecovers(simulation, budgets))
+        ? 1
+        : 0;
     if (used.length < allowance(simulation, ordinal) + regained)
       evicted.push(ordinal);
   }
@@ -139,10 +157,11 @@ export function blockDrain(simulation: Simulation, ordinals: number[]): void {
     budgets.length === 1 && budgets[0].disruptionsAllowed > 0
       ? rivalsOf(simulation, budgets[0], ordinals[0])
       : [];
-  if (rivals.length > 0)
-    blockers[0].sentence += ` The PDB also covers ${joinNames([
-      ...new Set(rivals.map(it => it.name)),
-    ])} on that node. Any of these pods may be evicted first, and stay down.`;
+  if (rivals.length > 0) {
+    blockers[0].sentence +=
+      ' The PDB also covers another StatefulSet on that node. Any of these pods may be evicted first, and stay down.';
+    simulation.marks.add('contested');
+  }
   simulation.marks.add('held');
   simulation.addStep(
     { sentence: `The drain is blocked: ${names} cannot be evicted.`, blockers },

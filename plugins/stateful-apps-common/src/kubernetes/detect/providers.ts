@@ -82,6 +82,10 @@ function readTarget(
       hasReadinessProbe: containers.some(
         it => it.name === container && it.readinessProbe,
       ),
+      ...(containers.some(
+        ({ name, readinessProbe: probe }) =>
+          name === container && probe?.words.length === 0 && !probe.httpPath,
+      ) && { isReadyByPort: true }),
       accessProblem: text('accessProblem'),
       accessHint: text('accessHint'),
       leavesOnStop: asFlag(target.leavesOnStop),

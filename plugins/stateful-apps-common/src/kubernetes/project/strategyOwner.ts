@@ -52,7 +52,7 @@ export function projectStrategyOwner(
     const isChosen = others.some(
       ({ manager, time, fields }) =>
         fields['f:type'] &&
-        !fields['f:rollingUpdate'] &&
+        Object.keys(fields['f:rollingUpdate'] ?? {}).length === 0 &&
         !MANUAL.includes(manager) &&
         String(time) >= String(metadata.creationTimestamp),
     );

@@ -24,7 +24,9 @@ export function voterProbe(options: {
   ipVariable: string;
   /**
    * For servers that start or are found only after others are ready: the size
-   * of the cluster. A leaderless server that sees fewer servers passes too.
+   * of the cluster. A leaderless server passes too if it sees fewer servers than
+   * that, or than its Raft configuration has voters. Unusable with ACLs, because
+   * no token is valid before the first leader.
    */
   formsWith?: number;
 }): {
@@ -37,6 +39,7 @@ export function voterProbe(options: {
   const { cli, ipVariable, formsWith } = options;
   const has = (pattern: string) => `echo "$info" | grep -qE "${pattern}"`;
   const isListed = has(`${VOTER_MARK} ID:[^ ]* Address:[[]?$${ipVariable}]?:`);
+  const voters = `"$(echo "$info" | grep -o ${VOTER_MARK} | wc -l)"`;
   const passes = [
     has('state = Leader'),
     `${isListed} && ${has('leader_addr = .|state = Candidate')}`,
@@ -44,7 +47,7 @@ export function voterProbe(options: {
       ? [
           `${has(
             'leader_addr = *$',
-          )} && [ "$(${cli} members | grep -c ' alive  *server ')" -lt ${formsWith} ]`,
+          )} && alive=$(${cli} members | grep -c ' alive  *server ') && [ "$alive" -lt ${formsWith} -o "$alive" -lt ${voters} ]`,
         ]
       : []),
   ];
@@ -60,5 +63,18 @@ export function voterProbe(options: {
     periodSeconds: 5,
     timeoutSeconds: 15,
     failureThreshold: NEVER,
+  };
+}
+
+/** A startup probe that only waits, for servers whose vote cannot be read. @internal */
+export function delayProbe(seconds: number): {
+  exec: { command: string[] };
+  initialDelaySeconds: number;
+  timeoutSeconds: number;
+} {
+  return {
+    exec: { command: ['consul', 'version'] },
+    initialDelaySeconds: seconds,
+    timeoutSeconds: 15,
   };
 }

@@ -8,6 +8,7 @@ import { RepairStep } from '../../model';
 import { consulImage } from '../judge/downgrade';
 import {
   backupStep,
+  awaitsHandBack,
   hasLeftPartition,
   isStrategyBorrowed,
   setStrategySteps,
@@ -34,7 +35,7 @@ export function planFreeRollout(subject: OperationCase): OperationResult {
   );
   const { set } = subject.context;
   if (broken.length === 0 && isStrategyBorrowed(set)) {
-    if (outdatedSlots(subject).length > 0)
+    if (outdatedSlots(subject).length > 0 && !awaitsHandBack(set))
       return failedGuard(
         'Applies',
         'Some pods have an earlier revision, which Kubernetes would replace unpaced. Restart all pods, or roll back.',
@@ -42,7 +43,7 @@ export function planFreeRollout(subject: OperationCase): OperationResult {
       );
     return {
       guards: [noOtherActorGuard(subject)],
-      why: 'An earlier operation still holds the update strategy. All pods have the current revision, so it goes back to the source.',
+      why: 'An earlier operation still holds the update strategy.  It goes back to the source, which replaces no pod.',
       untouched: ['all pods', 'the pod template and the PVCs'],
       steps: () => setStrategySteps(set),
     };

@@ -180,6 +180,7 @@ function setInSource(
   source: AdviceSource,
   image: string,
 ): GuardResult {
+  const isBorrowed = set.fieldManagers?.strategy === 'plugin';
   const what = `In its source, set the image ${image} and spec.updateStrategy.rollingUpdate.partition: ${
     set.replicas
   }, and deploy that. In HashiCorp's chart, move to ${chartFor(
@@ -191,7 +192,12 @@ function setInSource(
     'NobodyElseActs',
     `${describeSource(
       source,
-    )} owns the image, and would revert a change made here. ${what} That stops no server. Then run this upgrade again, which replaces the servers in a safe order. Do that at once: a partition does not hold ConfigMaps. See dist-packages/docs/helm-gitops.md.`,
+    )} owns the image, and would revert a change made here. ${
+      isBorrowed
+        ? 'First unblock the rollout: an earlier operation still holds the partition. '
+        : ''
+    }${what} That stops no server. Then run this upgrade again, which replaces the servers in a safe order. Do that at once: a partition does not hold ConfigMaps. See dist-packages/docs/helm-gitops.md.`,
+    isBorrowed ? { next: [{ repair: 'free-rollout' }] } : {},
   );
 }
 

@@ -7,7 +7,7 @@ import { listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import { AppVerdict, DATA_LOST, RepairRequest, RepairRun } from '../../model';
 import { consulImage } from '../judge/downgrade';
-import { hasLeftPartition } from '../volumes/storageSteps';
+import { awaitsHandBack, hasLeftPartition } from '../volumes/storageSteps';
 import { currentStep, stepOf } from './activity';
 
 /** A change that a run left behind, and the way to finish or revert it. */
@@ -110,8 +110,11 @@ export function leftPartition({
   view,
 }: Assessment): Leftover | undefined {
   const { statefulSet: set, pods } = inputs;
-  if (!hasLeftPartition(set)) return undefined;
-  const outdated = pods.filter(it => it.revision !== set.status.updateRevision);
+  const isRestored = awaitsHandBack(set) && set.partition > 0;
+  if (!hasLeftPartition(set) && !isRestored) return undefined;
+  const outdated = pods.filter(
+    it => !isRestored && it.revision !== set.status.updateRevision,
+  );
   const image = view.kind === 'consul' && consulImage(inputs);
   const isUpgrade =
     image && outdated.some(it => consulImage(inputs, it.revision) !== image);

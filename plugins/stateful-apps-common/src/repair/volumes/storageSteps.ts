@@ -84,6 +84,17 @@ export function hasLeftPartition({
   );
 }
 
+/** Whether an operation restored the source's strategy, and ended before the source had the field again. */
+export function awaitsHandBack({
+  fieldManagers,
+  annotations,
+}: StatefulSetFacts): boolean {
+  return (
+    fieldManagers?.strategy === 'plugin' &&
+    ANNOTATION_UPDATE_STRATEGY in annotations
+  );
+}
+
 /** Whether an operation has yet to hand the update strategy back. */
 export function isStrategyBorrowed({
   fieldManagers,

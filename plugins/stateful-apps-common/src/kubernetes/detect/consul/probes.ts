@@ -134,7 +134,7 @@ export function readinessTraits({
   killingProbes,
 }: TemplateContainer): Pick<
   ConsulTraits,
-  'waitsForVote' | 'readyDelaySeconds'
+  'waitsForVote' | 'readyDelaySeconds' | 'hasStartupProbe'
 > {
   const probes = [
     readinessProbe ?? [],
@@ -152,5 +152,9 @@ export function readinessTraits({
       waitsForVote: script.includes(' members ') ? 'unless-forming' : 'always',
     }),
     ...(readyDelaySeconds > 0 && { readyDelaySeconds }),
+    ...(!script &&
+      killingProbes.some(it => it.probe === 'startupProbe') && {
+        hasStartupProbe: true,
+      }),
   };
 }
