@@ -106,13 +106,6 @@ search:
         timeout: { minutes: 1 }
         initialDelay: { seconds: 10 }
 
-techdocs:
-  builder: local
-  generator:
-    runIn: local
-  publisher:
-    type: local
-
 kubernetes:
   serviceLocatorMethod:
     type: multiTenant

@@ -1,7 +1,7 @@
 site_name: Stateful apps for Backstage
 docs_dir: docs
 nav:
-  - Concepts: index.md
+  - Overview: index.md
   - Tutorial: tutorial.md
   - Set up:
       - Install: install.md
@@ -24,6 +24,7 @@ nav:
       - Change, upgrade and delete: change.md
       - Forecasts: forecast.md
       - Before a node upgrade: node-upgrade.md
+      - Helm and GitOps: helm-gitops.md
       - Rotate certificates, keys and tokens: rotate.md
       - Upgrade and uninstall: upgrade.md
       - Troubleshooting: troubleshooting.md
@@ -41,49 +42,50 @@ nav:
       - Benchmarks: benchmarks.md
   - Decisions:
       - adr/index.md
-      - adr/0001-clusters-come-from-plugin-kubernetes.md
-      - adr/0002-a-reflector-of-our-own.md
-      - adr/0003-health-without-a-leader.md
-      - adr/0004-live-by-server-sent-events.md
-      - adr/0005-material-ui-4.md
-      - adr/0006-an-owner-is-who-the-statefulset-names.md
-      - adr/0007-a-cluster-to-practise-on.md
-      - adr/0008-backstage-1-55.md
-      - adr/0009-npm-in-front-yarn-behind.md
-      - adr/0010-a-kubeconfig-is-read-through-a-proxy.md
-      - adr/0011-a-silent-watch-is-tried-not-trusted.md
-      - adr/0012-the-age-of-the-data-is-what-was-proven.md
-      - adr/0013-keys-are-made-once-and-written-as-immutable-secrets.md
-      - adr/0014-a-component-stands-on-its-statefulset.md
-      - adr/0015-a-read-token-goes-by-tls-to-the-server-itself.md
-      - adr/0016-what-is-left-of-an-app-has-its-owner.md
-      - adr/0017-servers-are-replaced-only-while-all-are-there.md
-      - adr/0018-a-change-is-told-once-by-comparing-marks.md
-      - adr/0019-what-raft-once-had-is-remembered.md
-      - adr/0020-logs-have-one-way-and-one-permission.md
-      - adr/0021-failures-are-played-on-both-clusters.md
-      - adr/0022-one-holder-repairs-and-others-watch-it.md
-      - adr/0023-a-copy-is-proven-before-the-original-goes.md
-      - adr/0024-a-model-goes-through-every-repair.md
-      - adr/0025-servers-are-repaired-by-commands-of-one-table.md
-      - adr/0026-the-drawer-of-an-identity-is-our-own.md
-      - adr/0027-of-env-and-arguments-a-fixed-list-is-shown.md
-      - adr/0028-kinds-of-apps-are-not-added-from-outside.md
-      - adr/0029-backups-are-age-encrypted-consul-snapshots.md
+      - adr/0001-reach-clusters-through-a-kubernetes-plugin-module.md
+      - adr/0002-use-a-custom-reflector.md
+      - adr/0003-query-every-consul-server.md
+      - adr/0004-push-changes-as-server-sent-events.md
+      - adr/0005-use-material-ui-4.md
+      - adr/0006-the-statefulset-names-its-owner.md
+      - adr/0007-simulate-a-cluster-behind-the-real-api.md
+      - adr/0008-target-backstage-1-55.md
+      - adr/0009-bootstrap-yarn-from-npm.md
+      - adr/0010-read-a-kubeconfig-through-a-proxy.md
+      - adr/0011-reopen-silent-watches.md
+      - adr/0012-report-the-proven-age-of-data.md
+      - adr/0013-generate-keys-once-as-immutable-secrets.md
+      - adr/0014-store-a-component-on-its-statefulset.md
+      - adr/0015-send-consul-tokens-over-verified-tls.md
+      - adr/0016-leftover-objects-keep-their-owner.md
+      - adr/0017-replace-servers-only-in-a-healthy-cluster.md
+      - adr/0018-deduplicate-events-by-stored-state.md
+      - adr/0019-remember-raft-history.md
+      - adr/0020-serve-logs-from-the-backend.md
+      - adr/0021-run-the-same-scenarios-on-both-clusters.md
+      - adr/0022-fence-the-repair-executor.md
+      - adr/0023-verify-the-copy-before-deleting-the-original.md
+      - adr/0024-model-check-repairs.md
+      - adr/0025-repair-with-a-fixed-set-of-exec-commands.md
+      - adr/0026-use-a-custom-replica-drawer.md
+      - adr/0027-show-only-listed-settings.md
+      - adr/0028-no-extension-point-for-app-kinds.md
+      - adr/0029-store-backups-as-age-encrypted-snapshots.md
       - adr/0030-created-consul-clusters-are-accessed-with-their-own-secrets.md
       - adr/0031-select-watched-objects-on-the-server.md
       - adr/0032-a-running-replacement-does-not-shorten-fencing.md
-      - adr/0034-prechecks-follow-from-effects.md
+      - adr/0034-prechecks-follow-from-the-effects-of-a-plan.md
       - adr/0035-statuses-remember-outages-lineage-and-causes.md
-      - adr/0039-a-recreated-statefulset-continues-its-app.md
-      - adr/0040-providers-parse-member-health.md
-      - adr/0041-connect-generates-rbac-and-config.md
-      - adr/0043-access-rules-narrow-the-policy.md
+      - adr/0039-a-statefulset-that-an-operation-recreates-continues-its-app.md
+      - adr/0040-providers-parse-member-health-the-plugin-decides.md
+      - adr/0041-a-script-generates-rbac-and-config.md
+      - adr/0043-access-rules-narrow-the-policy-and-owners-can-be-derived.md
       - adr/0044-connect-leaves-the-kubernetes-plugin-alone.md
-      - adr/0045-settings-are-read-from-the-app.md
-      - adr/0046-steady-servers-get-short-probes.md
+      - adr/0045-settings-are-read-from-the-app-and-the-plugin-paces-their-rollout.md
+      - adr/0046-steady-consul-servers-get-short-probes.md
       - adr/0047-the-status-includes-the-run.md
       - adr/0048-volume-restores-are-planned-from-snapshots.md
       - adr/0049-a-startup-probe-waits-for-the-vote.md
+      - adr/0050-a-configuration-test-stops-before-the-join.md
 plugins:
   - techdocs-core

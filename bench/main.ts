@@ -102,6 +102,7 @@ async function measureSharedBackend(run: Run, rig: Rig): Promise<Result[]> {
             size: counted(apps, 'StatefulSet'),
             unit: 'MB',
             baseline: baseline.heap,
+            isUnlike: true,
             plugin: heap,
           },
         ];

@@ -51,6 +51,7 @@ export async function measureFailing(
         measure: `CPU, ${name}`,
         unit: 'cores',
         baseline: baselineCores,
+        isUnlike: true,
         plugin: cores,
         goal: { atMost: CORES },
       },

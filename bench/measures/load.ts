@@ -70,6 +70,7 @@ export async function measureLoad(
       size: `${counted(apps, 'StatefulSet')}, ${consulApps} of them Consul`,
       unit: 'cores',
       baseline: baseline.cores,
+      isUnlike: true,
       plugin: cores,
     });
   }

@@ -1,16 +1,15 @@
-import { refreshKubernetesTab } from '../backend/clients';
 import { TrafficCounts } from '../fakeApi/Traffic';
 import { Options } from '../options';
 import { counted, Result } from '../results/Result';
 import { Rig } from '../Rig';
-import { withBaseline } from './baseline';
+
 import { coldStart } from './coldStart';
 
 const APPS = 200;
 const OTHER_PODS = 50_000;
 const LISTED_MB = 10;
 
-/** What one side lists before it can show an app. */
+/** What the plugin lists before it can show an app. */
 interface Listing {
   seconds: number;
   wireMegabytes: number;
@@ -20,16 +19,16 @@ interface Listing {
 
 /** Compares a cluster that has many pods of Deployments with one that has none. */
 export async function measureOtherPods(options: Options): Promise<Result[]> {
-  const alone = await measureBothSides(options, 0);
-  const crowded = await measureBothSides(options, OTHER_PODS);
+  const alone = await measureListing(options, 0);
+  const crowded = await measureListing(options, OTHER_PODS);
   const apps = counted(APPS, 'StatefulSet');
   const others = counted(OTHER_PODS, 'other pod');
   const rows = (measure: string, unit: string, key: keyof Listing): Result[] =>
-    [alone, crowded].map(sides => ({
+    [alone, crowded].map(listing => ({
       ...{ id: 'B14', measure, unit },
-      size: sides === alone ? apps : `${apps}, ${others}`,
-      baseline: sides.baseline[key],
-      plugin: sides.plugin[key],
+      size: listing === alone ? apps : `${apps}, ${others}`,
+
+      plugin: listing[key],
     }));
   return [
     ...rows('time until live', 's', 'seconds'),
@@ -43,7 +42,7 @@ export async function measureOtherPods(options: Options): Promise<Result[]> {
       measure: 'of that, due to the other pods',
       size: `${apps}, ${others}`,
       unit: 'MB',
-      plugin: crowded.plugin.jsonMegabytes - alone.plugin.jsonMegabytes,
+      plugin: crowded.jsonMegabytes - alone.jsonMegabytes,
       goal: { atMost: LISTED_MB },
     },
     {
@@ -51,30 +50,21 @@ export async function measureOtherPods(options: Options): Promise<Result[]> {
       measure: 'of that, their Services',
       size: `${apps}, ${others}`,
       unit: 'MB',
-      plugin: crowded.plugin.serviceMegabytes - alone.plugin.serviceMegabytes,
+      plugin: crowded.serviceMegabytes - alone.serviceMegabytes,
     },
   ];
 }
 
-function measureBothSides(
-  options: Options,
-  otherPods: number,
-): Promise<{ baseline: Listing; plugin: Listing }> {
+function measureListing(options: Options, otherPods: number): Promise<Listing> {
   const size = { apps: APPS, consulApps: options.consulApps, otherPods };
-  return Rig.with(size, options, async rig => ({
-    baseline: await withBaseline(rig, 'baseline', async backend => {
-      await rig.resetCounts();
-      const start = performance.now();
-      await refreshKubernetesTab(backend.url, rig.tokens[0]);
-      return listingOf((performance.now() - start) / 1000, await rig.counts());
-    }),
-    plugin: await rig.withBackend('plugin', async backend => {
+  return Rig.with(size, options, rig =>
+    rig.withBackend('plugin', async backend => {
       const { liveSeconds, traffic } = await coldStart(rig, backend);
       const listed = JSON.stringify(traffic.listedBytes);
       console.log(`# bytes of JSON with ${otherPods} other pods: ${listed}`);
       return listingOf(liveSeconds, traffic);
     }),
-  }));
+  );
 }
 
 function listingOf(seconds: number, traffic: TrafficCounts): Listing {

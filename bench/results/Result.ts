@@ -7,6 +7,8 @@ export interface Result {
   unit: string;
   /** The Kubernetes plugin's figure in the same run, if it has a counterpart. */
   baseline?: number;
+  /** Set if the baseline does other work, so that a ratio would mean nothing. */
+  isUnlike?: true;
   plugin: number;
   goal?: Goal;
 }
@@ -23,8 +25,12 @@ export type Goal = (
 /** A figure that reaches this share of its goal counts as `nearly`. */
 const TOLERANCE = 0.8;
 
-export function ratioOf({ baseline, plugin }: Result): number | undefined {
-  return baseline === undefined ? undefined : baseline / plugin;
+export function ratioOf({
+  baseline,
+  plugin,
+  isUnlike,
+}: Result): number | undefined {
+  return baseline === undefined || isUnlike ? undefined : baseline / plugin;
 }
 
 export function judge(result: Result): 'yes' | 'nearly' | 'no' | undefined {

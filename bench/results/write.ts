@@ -32,7 +32,7 @@ export async function write(
 
 Measured with \`npm run bench -- --write\` at ${await circumstances(
     checkout,
-  )} The baseline is the Kubernetes plugin alone, unless a row names informers. The ratio is the baseline's figure divided by this plugin's.
+  )} The baseline is the Kubernetes plugin alone, unless a row names informers. The ratio is the baseline's figure divided by this plugin's. CPU and the whole heap have no ratio, because the Kubernetes plugin watches nothing.
 
 ${toMarkdown(results)}
 
@@ -54,7 +54,7 @@ function method({ apps, consulApps, windowSeconds }: Options): string {
 - **Slow API server.** One viewed Consul app. Every response is delayed from the start of the ${windowSeconds}-second window.
 - **Added heap.** The heap after garbage collection, minus the heap with one StatefulSet.
 - **Failing apps.** All three servers of each app lose their leader and turn unready, but keep responding. Each app has one viewer. The steady state starts 50 seconds later.
-- **Other pods.** Deployments of ten pods in the StatefulSets' namespaces, each with a Service and an EndpointSlice. One in twenty has start events. The baseline lists one app, and repeats that for every refresh.
+- **Other pods.** Deployments of ten pods in the StatefulSets' namespaces, each with a Service and an EndpointSlice. One in twenty has start events. 
 - **Sizes.** gzip uses level 6. Source maps attribute the app's first scripts to this plugin.`;
 }
 

@@ -39,9 +39,6 @@ const VISITS: Visit[] = [
 
 const COLOR_SCHEMES = ['light', 'dark'] as const;
 
-/** The search page also counts pages of the documentation, which this app does not index. */
-const NOT_INDEXED = '/api/search/query?term=&types%5B0%5D=techdocs';
-
 /**
  * The app follows the system theme without a reload. Colours in transition
  * belong to neither theme.
@@ -67,12 +64,7 @@ test.describe('axe finds nothing', () => {
   });
 
   for (const { path, shows } of VISITS) {
-    test(`on ${path}`, async ({
-      open,
-      page,
-      expectAccessible,
-      browserErrors,
-    }) => {
+    test(`on ${path}`, async ({ open, page, expectAccessible }) => {
       await open(path);
       for (const colorScheme of COLOR_SCHEMES) {
         await switchTo(page, colorScheme);
@@ -82,8 +74,6 @@ test.describe('axe finds nothing', () => {
         await expect(page.getByRole('progressbar')).toHaveCount(0);
         await expectAccessible();
       }
-      const others = browserErrors.filter(it => !it.includes(NOT_INDEXED));
-      browserErrors.splice(0, Infinity, ...others);
     });
   }
 

@@ -18,7 +18,6 @@ import { kubeconfigClusters } from '../stack/kubeconfigClusters.mjs';
 import { practiceClusters } from '../stack/practiceClusters.mjs';
 import { startApp } from '../stack/startApp.mjs';
 import { startBackend } from '../stack/startBackend.mjs';
-import { whatDocsLack } from '../stack/whatDocsLack.mjs';
 import { whileRunning } from '../stack/whileRunning.mjs';
 import { writeConfig } from '../stack/writeConfig.mjs';
 
@@ -118,9 +117,6 @@ export default async function start(args) {
   // A crash after startup is not fatal: the backend restarts on the next code
   // change.
   crashed.catch(() => {});
-  // This check blocks, so run it while the app and the backend are starting.
-  const lack = whatDocsLack();
-  if (lack) say(lack);
   try {
     await Promise.race([bothAnswer(urls), ended, crashed]);
     process.stdout.write(summary(urls, kubeconfig));

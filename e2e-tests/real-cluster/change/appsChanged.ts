@@ -3,6 +3,7 @@ import {
   evicted,
   restartedTogether,
 } from '../nodes/evictions';
+import { Skip } from '../Report';
 import { Run } from '../Run';
 import { ChangedApp } from './ChangedApp';
 import { failedAndRolledBack, lostAndRecovered } from './interrupted';
@@ -86,6 +87,23 @@ export function serversEvicted(run: Run): Promise<void> {
   return playStories(run, 'evictions', EVICTIONS);
 }
 
+/** Why a story cannot run on this cluster, if it cannot. */
+async function whatIsMissing(
+  { kubectl }: Run,
+  story: string,
+): Promise<string | undefined> {
+  const has = async (what: string) =>
+    (await kubectl.try(['get', what, '-o=name'])).stdout.trim() !== '';
+  if (
+    /^(consul-|nginx-|snapshots)/.test(story) &&
+    !(await has('storageclass/expandable'))
+  )
+    return 'The cluster has no StorageClass named expandable.';
+  return story === 'snapshots' && !(await has('volumesnapshotclasses'))
+    ? 'The cluster has no VolumeSnapshotClass.'
+    : undefined;
+}
+
 /** `CHANGE_STORIES` selects some stories, separated by commas. */
 async function playStories(
   run: Run,
@@ -115,7 +133,10 @@ async function playStories(
   const work = async () => {
     for (let story = stories.shift(); story; story = stories.shift()) {
       const app = new ChangedApp({ ...run, api }, story);
-      await all[story](app);
+      const lack = await whatIsMissing(run, story);
+      if (lack)
+        await run.report.check(story, () => Promise.reject(new Skip(lack)));
+      else await all[story](app);
       await app.kubectl(
         'delete',
         'namespace',

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { shell } from '../shell';
 
-/** The variable that names the driver program. CONTRIBUTING.md lists its commands. */
+/** The variable that names the driver program. ../README.md lists its commands. */
 export const DRIVER_VARIABLE = 'CLUSTER_DRIVER';
 
 /** Runs the driver program, which makes a test cluster's nodes and storage fail. */

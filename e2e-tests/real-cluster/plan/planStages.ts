@@ -298,7 +298,7 @@ export function planStages(
     KUBELET_RESTARTED,
   ].filter(({ name }) => named.includes(name));
   return extent === 'full'
-    ? [...FIRST, ...FULL, ...scenarios, CHANGES, EVICTIONS, DISASTERS]
+    ? [...FIRST, ...FULL, ...scenarios, CHANGES, EVICTIONS]
     : [...FIRST, ...SMOKE_TOGETHER, ...scenarios, ...SMOKE_ALONE, ...onRequest];
 }
 

@@ -8,7 +8,6 @@ const WITHOUT_LANDMARK = new Set([
   'page:catalog',
   'page:notifications',
   'page:search',
-  'page:techdocs',
   'sub-page:scaffolder/actions',
   'sub-page:scaffolder/tasks',
   'sub-page:scaffolder/templates',

@@ -3,9 +3,10 @@ import {
   createRouteRef,
   PageBlueprint,
 } from '@backstage/frontend-plugin-api';
+import LibraryBooksIcon from '@material-ui/icons/LibraryBooks';
 import SchoolIcon from '@material-ui/icons/School';
 
-/** Shows the tutorial without TechDocs, which requires MkDocs on the host. */
+/** Shows the tutorial and the manual without TechDocs, which requires MkDocs on the host. */
 export const tutorialPlugin = createFrontendPlugin({
   pluginId: 'tutorial',
   extensions: [
@@ -15,7 +16,19 @@ export const tutorialPlugin = createFrontendPlugin({
         title: 'Tutorial',
         icon: <SchoolIcon fontSize="inherit" />,
         routeRef: createRouteRef(),
-        loader: () => import('./TutorialPage').then(it => <it.TutorialPage />),
+        loader: () =>
+          import('./ManualPage').then(it => <it.ManualPage home="tutorial" />),
+      },
+    }),
+    PageBlueprint.make({
+      name: 'docs',
+      params: {
+        path: '/docs',
+        title: 'Docs',
+        icon: <LibraryBooksIcon fontSize="inherit" />,
+        routeRef: createRouteRef(),
+        loader: () =>
+          import('./ManualPage').then(it => <it.ManualPage home="index" />),
       },
     }),
   ],
