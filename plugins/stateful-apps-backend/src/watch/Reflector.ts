@@ -43,7 +43,9 @@ const RECONNECT_MS = 5_000;
 const SHORT_MS = 1_000;
 
 /** How many objects are processed before yielding to the event loop. */
-const YIELD_EVERY = 50;
+const SLICE = 25;
+/** Every app waits for the pods, which are the longest list. With equal turns, it would end long after the others. */
+const POD_SLICE = 150;
 
 /** Minimum time between relists that are caused by unreadable events. */
 const RELIST_MS = 60_000;
@@ -140,6 +142,7 @@ export class Reflector {
     const { counters, resource, namespace, clock } = this.#options;
     const { apply, confirm = apply } = this.#options;
     counters.lists += 1;
+    const slice = resource === 'pods' ? POD_SLICE : SLICE;
     const uids = new Set<string>();
     let version: string | undefined;
     this.#unreadable.clear();
@@ -150,7 +153,7 @@ export class Reflector {
           this.#upsert(item);
           const uid = uidOf(item);
           if (uid) uids.add(uid);
-          if (index % YIELD_EVERY === YIELD_EVERY - 1) await nextTurn();
+          if (index % slice === slice - 1) await nextTurn();
         }
       }
     } catch (error) {
