@@ -84,9 +84,7 @@ describe('WhatIf', () => {
     screen.getByRole('tab', { selected: true }).focus();
     await user.tab();
     expect(document.activeElement).toHaveAccessibleName(/^What if/);
-    await user.keyboard(
-      '{Enter}{ArrowDown}{ArrowDown}{ArrowDown}{ArrowDown}{Enter}',
-    );
+    await user.keyboard('{Enter}{End}{ArrowUp}{Enter}');
     await user.tab();
     await user.keyboard('{Control>}a{/Control}{Backspace}1{Enter}');
     expect(await screen.findByText('Unknown.')).toBeVisible();
