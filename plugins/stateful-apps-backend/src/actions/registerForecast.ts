@@ -16,7 +16,6 @@ export function registerForecast(
     description: `Forecasts what a node drain, a node loss, a node upgrade or a zone outage would do to each StatefulSet of one cluster, worst first. It changes nothing.
 
 ## When to use
-
 - Before you drain a node or upgrade a node pool.
 - To find the apps that would not survive the loss of a zone, and their owners.
 

@@ -260,7 +260,7 @@ describe('the logs of an app', () => {
       container: 'main',
       state: 'failed',
       message: expect.stringMatching(
-        /cannot get pods\/log in namespace course.*connect.mjs --cluster one --add --namespaces course/,
+        /cannot get pods\/log in namespace course.*connect.mjs --cluster one --add --health-namespaces course/,
       ),
     });
   });

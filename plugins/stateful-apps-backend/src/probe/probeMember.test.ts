@@ -241,7 +241,7 @@ describe('probeMember', () => {
   it.each([
     [
       'forbidden',
-      /cannot get pods\/proxy in namespace course.*--cluster one --add --namespaces course.*dedicated probe/,
+      /cannot get pods\/proxy in namespace course.*--cluster one --add --health-namespaces course.*dedicated probe/,
     ],
     ['unauthorized', /rejects the credential.*Renew the cluster's token/],
   ] as const)('advises differently when %s', async (kind, advice) => {

@@ -114,7 +114,7 @@ describe('a cluster with other workloads', () => {
     const asked = rig.api.seen.filter(({ resource }) => resource === 'pods');
     expect(new Set(asked.map(it => it.namespace))).toEqual(new Set(['course']));
     expect(stateOf('pods', { namespace: 'elsewhere' }).message).toMatch(
-      /is not watched.*--namespaces elsewhere.*statefulApps.watch/,
+      /is not watched.*--health-namespaces elsewhere.*statefulApps.watch/,
     );
   });
 });

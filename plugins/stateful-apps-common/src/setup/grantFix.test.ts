@@ -8,7 +8,7 @@ describe('the fix for a missing RBAC permission', () => {
         { grant: 'read-leases', namespace: 'kube-node-lease' },
       ]),
     ).toBe(
-      "node dist-packages/connect.mjs --cluster 'prod; eu' --add --namespaces shop --apply",
+      "node dist-packages/connect.mjs --cluster 'prod; eu' --add --health-namespaces shop --apply",
     );
   });
 
