@@ -53,10 +53,12 @@ describe('a repair request', () => {
     );
   });
 
-  it('refuses a string for a number in a body', () => {
-    expect(() =>
-      readQuery(repairRequestSchema, { repair: 'scale', replicas: '5' }),
-    ).toThrow('replicas');
+  it('takes only digits for a number in a body', () => {
+    const read = replicas =>
+      readQuery(repairRequestSchema, { repair: 'scale', replicas });
+    expect(read('5').replicas).toBe(5);
+    for (const it of ['', 'five', '1e1', null])
+      expect(() => read(it)).toThrow('replicas');
   });
 });
 

@@ -72,6 +72,10 @@ function look(): boolean {
   const { objects } = rig.gateway;
   const set = projectObject('statefulsets', objects.get(SET));
   if (!set) return false;
+  objects.get(SET).status = {
+    observedGeneration: set.generation,
+    updateRevision: recorded.statefulSet.status.updateRevision,
+  };
   const now = isoTime(rig.clock);
   const pods = recorded.pods.map(pod => {
     if (objects.has(`pods ${namespace}/${pod.name}`)) return pod;

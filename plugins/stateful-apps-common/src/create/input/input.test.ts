@@ -100,7 +100,7 @@ describe('the input of an action', () => {
   it.each([
     [{ servers: 2 }, /^servers: Must be odd, 1 to 9/],
     [{ servers: 11 }, /^servers: /],
-    [{ servers: '3' }, /^servers: /],
+    [{ servers: 'three' }, /^servers: /],
     [
       { name: 'x'.repeat(300) },
       /^name: The name has 300 characters; the limit is 52/,

@@ -80,7 +80,7 @@ it('names the values to set if Helm owns the image', () => {
     planRepair(inputs, request).guards.find(it => it.outcome === 'fail')
       .sentence,
   ).toMatch(
-    /server.image to hashicorp\/consul:2.0 and server.updatePartition to 3/,
+    /global.image to hashicorp\/consul:2.0 and server.updatePartition to 3/,
   );
 });
 

@@ -1,6 +1,7 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
+import { http, HttpResponse } from 'msw';
 import { setupServer } from 'msw/node';
 import { appView, consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
@@ -77,6 +78,13 @@ describe('sub-tabs', () => {
     const ref = { ...consulView(3).ref, name: 'private' };
     const views = [consulView(3), appView(2, { ref })];
     server.use(...new FakeBackend(views).handlers);
+    server.use(
+      http.get('*/access', ({ request }) =>
+        request.url.endsWith('private')
+          ? HttpResponse.json({ permissions: ['stateful-apps.app.read'] })
+          : undefined,
+      ),
+    );
     renderWithBackend(<EntityStateful />, {
       entity: consulEntity,
       path: '/?app=practice%2Fcourse%2Fprivate',
