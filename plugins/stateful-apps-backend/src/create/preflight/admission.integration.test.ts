@@ -4,8 +4,8 @@ import {
   buildApp,
   parseConsulInput,
 } from '@stateful-apps/backstage-plugin-common';
-import { tryAdmission } from '../create/preflight/tryAdmission';
-import { startGateway } from './__testUtils__/startGateway';
+import { tryAdmission } from './tryAdmission';
+import { startGateway } from '../../gateway/__testUtils__/startGateway';
 
 jest.setTimeout(60_000);
 
