@@ -19,7 +19,8 @@ export const useNodesStyles = makeStyles(
       alignItems: 'center',
       gap: theme.spacing(1, 2),
       marginBottom: theme.spacing(1),
-      '& h2': { overflowWrap: 'anywhere' },
+      '& h2': { overflowWrap: 'anywhere', outline: 'none' },
+      '& label': { color: theme.palette.text.primary },
     },
     section: {
       margin: theme.spacing(2, 0),
