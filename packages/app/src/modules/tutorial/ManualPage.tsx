@@ -20,6 +20,7 @@ const useStyles = makeStyles(theme => ({
       whiteSpace: 'pre-wrap',
     },
     '& img': { maxWidth: '100%' },
+    '& a': { textDecoration: 'underline' },
     '& td': { wordBreak: 'normal', overflowWrap: 'break-word' },
     '& blockquote': {
       margin: theme.spacing(2, 0),
