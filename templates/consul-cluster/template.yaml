@@ -141,6 +141,19 @@ spec:
             gets security fixes. Default: the image in Backstage's config.
           type: string
           maxLength: 512
+        imagePullSecrets:
+          title: Image pull Secrets
+          description: >-
+            Optional. For a private registry, the names of Secrets in the app's
+            namespace.
+          type: array
+          maxItems: 16
+          items:
+            title: Name of the Secret
+            type: string
+            maxLength: 253
+          ui:options:
+            orderable: false
         podSecurity:
           title: Pod security
           description: >-
@@ -185,6 +198,7 @@ spec:
               backupSchedule: '{backupSchedule}'
               podSecurity: '{podSecurity}'
               image: '{image}'
+              imagePullSecrets: '{imagePullSecrets}'
               ifExists: refuse
             # With a repository, its catalog-info.yaml describes the component.
             unless:
@@ -217,6 +231,7 @@ spec:
         backupSchedule: ${{ parameters.backupSchedule }}
         podSecurity: ${{ parameters.podSecurity }}
         image: ${{ parameters.image }}
+        imagePullSecrets: ${{ parameters.imagePullSecrets }}
         ifExists: refuse
     # The repository is created after the app: a retry reuses an existing app,
     # but would fail on a leftover repository.

@@ -103,6 +103,19 @@ spec:
             Optional. For example nginx:stable. Default: the image in Backstage's config.
           type: string
           maxLength: 512
+        imagePullSecrets:
+          title: Image pull Secrets
+          description: >-
+            Optional. For a private registry, the names of Secrets in the app's
+            namespace.
+          type: array
+          maxItems: 16
+          items:
+            title: Name of the Secret
+            type: string
+            maxLength: 253
+          ui:options:
+            orderable: false
         podSecurity:
           title: Pod security
           description: >-
@@ -141,6 +154,7 @@ spec:
               html: '{html}'
               podSecurity: '{podSecurity}'
               image: '{image}'
+              imagePullSecrets: '{imagePullSecrets}'
               ifExists: refuse
             # With a repository, its catalog-info.yaml describes the component.
             unless:
@@ -167,6 +181,7 @@ spec:
         html: ${{ parameters.html }}
         podSecurity: ${{ parameters.podSecurity }}
         image: ${{ parameters.image }}
+        imagePullSecrets: ${{ parameters.imagePullSecrets }}
         ifExists: refuse
     # The repository is created after the app: a retry reuses an existing app,
     # but would fail on a leftover repository.

@@ -261,6 +261,7 @@ describe('the templates that create apps', () => {
         pullRequest: 'acme/deploy',
         podSecurity: 'arbitrary-uid',
         image: 'mirror/app:1.22',
+        imagePullSecrets: ['mirror-login'],
       });
       expect(requests).toEqual([]);
       expect(output.links).toMatchObject([
@@ -280,6 +281,7 @@ describe('the templates that create apps', () => {
       expect(spec.template.spec).toMatchObject({
         securityContext: { runAsNonRoot: true },
         containers: [{ image: 'mirror/app:1.22' }],
+        imagePullSecrets: [{ name: 'mirror-login' }],
       });
       expect(spec.template.spec.securityContext.runAsUser).toBeUndefined();
     },
