@@ -8,12 +8,9 @@ test('forecasts a node upgrade for all apps, and leads to the fix', async ({
 }) => {
   await open('/stateful-apps');
   await page.getByRole('link', { name: 'Nodes', exact: true }).click();
-  await expect(async () => {
-    await page.getByRole('button', { name: 'Refresh' }).click();
-    await expect(
-      page.getByRole('link', { name: /^consul-\d \(leader\)/ }),
-    ).toBeVisible({ timeout: 3000 });
-  }).toPass({ timeout: 60_000 });
+  await expect(
+    page.getByRole('link', { name: /^consul-\d \(leader\)/ }),
+  ).toBeVisible({ timeout: 60_000 });
 
   await page.getByRole('button', { name: 'Drain this node? node-1' }).click();
   await expect(
@@ -41,6 +38,22 @@ test('forecasts a node upgrade for all apps, and leads to the fix', async ({
   await expect(
     page.getByText('A new server is ready before it is a voter.'),
   ).toBeVisible();
+});
+
+test('follows an upgrade without a click', async ({ open, page }) => {
+  let condition;
+  await page.route('**/api/stateful-apps/nodes?*', async route => {
+    const response = await route.fetch();
+    const view = await response.json();
+    const items = [{ ...view.items[0], name: 'host-1', condition }];
+    await route.fulfill({ response, json: { ...view, items } });
+  });
+  await page.clock.install();
+  await open('/stateful-apps/nodes');
+  await expect(page.getByText('host-1', { exact: true })).toBeVisible();
+  condition = 'SchedulingDisabled';
+  await page.clock.fastForward(15_000);
+  await expect(page.getByText('host-1 (SchedulingDisabled)')).toBeVisible();
 });
 
 test('finds one of 500 nodes', async ({ open, page }) => {

@@ -10,7 +10,6 @@ import {
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
 import { useEffect, useId, useRef, useState } from 'react';
-import useAsyncRetry from 'react-use/esm/useAsyncRetry';
 import { statefulAppsApiRef } from '../../api';
 import { AsyncContent } from '../../components/AsyncContent';
 import { Owners } from '../../components/Owners';
@@ -20,6 +19,7 @@ import { formatTime } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
 import { boardPath, subjectOf, UrlQuestion } from './model';
 import { Outcome, PartialWarning, useNodesStyles } from './parts';
+import { usePolled } from './usePolled';
 
 const WORST_FIRST = Object.keys(
   FORECAST_OUTCOMES,
@@ -72,7 +72,7 @@ export function ClusterAnswer(props: {
   const [page, setPage] = useState<{ cursor?: string; before: AppForecast[] }>({
     before: [],
   });
-  const { loading, ...answer } = useAsyncRetry(async () => {
+  const load = async () => {
     const view = await api.getClusterForecast?.({
       cluster,
       ...question,
@@ -83,7 +83,9 @@ export function ClusterAnswer(props: {
       old => !view?.items.some(it => it.id === old.id),
     );
     return view && { ...view, items: [...before, ...view.items] };
-  }, [api, page]);
+  };
+  // A reload of only the last page would date the earlier pages too.
+  const answer = usePolled(load, [api, page], page.cursor !== undefined);
   // The button that asked can be far down the page.
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
@@ -122,7 +124,7 @@ export function ClusterAnswer(props: {
       <Typography variant="body2" gutterBottom>
         {t(`whatIf.help.${question.type}`)}
       </Typography>
-      <AsyncContent answer={{ ...answer, isLoading: loading }} of="whatIf">
+      <AsyncContent answer={answer} of="whatIf">
         {view => {
           const affected = view.items.filter(it => it.outcome !== 'unaffected');
           return (
@@ -144,7 +146,7 @@ export function ClusterAnswer(props: {
                     size="small"
                     color="primary"
                     className={classes.button}
-                    disabled={loading}
+                    disabled={answer.isLoading}
                     onClick={() =>
                       setPage({ cursor: view.nextCursor, before: view.items })
                     }

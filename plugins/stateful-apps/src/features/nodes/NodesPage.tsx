@@ -14,6 +14,7 @@ import { FleetViews } from '../fleet/FleetViews';
 import { ClusterAnswer } from './ClusterAnswer';
 import { groupByZone, readQuestion, UrlQuestion } from './model';
 import { PartialWarning, useNodesStyles } from './parts';
+import { usePolled } from './usePolled';
 import { ZoneSection } from './ZoneSection';
 
 const FIELD = { size: 'small', variant: 'outlined' } as const;
@@ -33,7 +34,7 @@ function ClusterNodes({
   const [search, setSearch] = useState('');
   const [selector, setSelector] = useState(question?.nodeSelector ?? '');
   const [refreshes, setRefreshes] = useState(0);
-  const { loading, ...nodes } = useAsyncRetry(
+  const nodes = usePolled(
     async () => api.listNodes?.(cluster),
     [api, cluster, refreshes],
   );
@@ -114,7 +115,7 @@ function ClusterNodes({
           onClose={() => setParameters({ cluster })}
         />
       )}
-      <AsyncContent answer={{ ...nodes, isLoading: loading }} of="nodes">
+      <AsyncContent answer={nodes} of="nodes">
         {view => {
           const zones = [...groupByZone(view.items, search)];
           return (

@@ -1,0 +1,23 @@
+import { DependencyList } from 'react';
+import useAsyncRetry from 'react-use/esm/useAsyncRetry';
+import useInterval from 'react-use/esm/useInterval';
+import { QueryResult } from '../../hooks/useAppQuery';
+
+const POLL_MS = 15_000;
+
+/** Loads a value again and again while the page is visible, because each drain of an upgrade changes the answers. */
+export function usePolled<T>(
+  load: () => Promise<T | undefined>,
+  dependencies: DependencyList,
+  isPaused = false,
+): QueryResult<T> {
+  // eslint-disable-next-line react-hooks/exhaustive-deps
+  const { loading, ...answer } = useAsyncRetry(load, dependencies);
+  useInterval(
+    () => {
+      if (!document.hidden) answer.retry();
+    },
+    loading || isPaused ? null : POLL_MS,
+  );
+  return { ...answer, isLoading: loading };
+}
