@@ -74,6 +74,28 @@ test('a backup brings the data back after all three servers are lost', async ({
     await page.keyboard.press('Escape');
   });
 
+  await test.step('plan to restore it into another app', async () => {
+    await open('/stateful-apps/practice/course/consul-persistent?tab=backups');
+    await page
+      .getByRole('button', { name: 'Restore from another app' })
+      .click();
+    await dialog.getByRole('button', { name: /^App that has/ }).click();
+    await page
+      .getByRole('option', { name: 'practice/course/consul', exact: true })
+      .click();
+    await dialog.getByRole('button', { name: /^Backup/ }).click();
+    await page
+      .getByRole('option', { name: /Manual/ })
+      .first()
+      .click();
+    await dialog.getByRole('button', { name: 'Review plan' }).click();
+    await expect(dialog.getByRole('row', { name: KEY })).toContainText(
+      'adds it',
+      NOTICED,
+    );
+    await open(`${TAB}?tab=backups`);
+  });
+
   await test.step('lose all three servers, in the dark theme', async () => {
     await page.emulateMedia({ colorScheme: 'dark' });
     await page.reload();

@@ -7,7 +7,7 @@ export function ChoiceSelect(props: {
   label: string;
   value: string | undefined;
   choices: Array<{ value: string; label: string }>;
-  help: string;
+  help?: string;
   isRequired?: boolean;
   error?: string;
   onChange: (value: string) => void;

@@ -38,6 +38,14 @@ export const backupsMessages = {
     title: 'Backs up every hour. Add the annotation to the app’s manifest too.',
     copy: 'Copy the command that sets a schedule',
   },
+  other: {
+    title: 'Restore from another app',
+    app: 'App that has the backup',
+    help: 'That app is not changed.',
+    none: 'You can see no other Consul app.',
+    backup: 'Backup',
+    review: 'Review plan',
+  },
   facts: {
     last: 'Last backup',
     next: 'Next backup',

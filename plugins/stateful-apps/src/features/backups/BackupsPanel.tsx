@@ -8,7 +8,7 @@ import {
   BackupsView,
   BackupView,
 } from '@stateful-apps/backstage-plugin-common';
-import { useContext, useRef, useState } from 'react';
+import { useContext, useState } from 'react';
 import { errorMessage } from '../../api/errors';
 import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
@@ -17,10 +17,11 @@ import { visibleSentence, visibleText } from '../../model/text';
 import { useOpenRepair } from '../repair/useOpenRepair';
 import { BackupRuns } from './BackupRuns';
 import { BackupTable } from './BackupTable';
+import { BackupToolbar } from './BackupToolbar';
 import { CompareDialog } from './CompareDialog';
 import { MissingData } from './MissingData';
 import { SetSchedule } from './SetSchedule';
-import { BackupActions, useBackupActions } from './useBackupActions';
+import { useBackupActions } from './useBackupActions';
 import { useBackups } from './useBackups';
 import { useBackupStyles } from './useBackupStyles';
 
@@ -88,7 +89,7 @@ function EnabledBackups(props: {
       <Problems backups={backups} />
       <Facts backups={backups} />
       {!backups.schedule && <SetSchedule app={view.ref} />}
-      <Toolbar backups={backups} actions={actions} />
+      <BackupToolbar app={view.ref} backups={backups} actions={actions} />
       {actions.error && (
         <Alert className={shared.alert} severity="error">
           {actions.error}
@@ -193,61 +194,6 @@ function Facts({ backups }: { backups: BackupsView }) {
         </div>
       ))}
     </dl>
-  );
-}
-
-function Toolbar(props: { backups: BackupsView; actions: BackupActions }) {
-  const { backups, actions } = props;
-  const shared = useBackupStyles();
-  const t = useText();
-  const fileInput = useRef<HTMLInputElement>(null);
-  const isRunning = backups.runs.some(({ state }) => state === 'running');
-  // `aria-disabled` instead of `disabled`: a disabled button loses the keyboard focus.
-  return (
-    <div className={shared.row}>
-      {backups.denied.create === undefined && (
-        <Button
-          variant="contained"
-          color="primary"
-          size="small"
-          className={shared.button}
-          aria-disabled={isRunning || actions.isSending}
-          onClick={isRunning ? undefined : actions.create}
-        >
-          {t('backups.action.create')}
-        </Button>
-      )}
-      {backups.denied.upload === undefined && (
-        <>
-          <Button
-            variant="outlined"
-            color="primary"
-            size="small"
-            className={shared.button}
-            aria-disabled={actions.isSending}
-            onClick={() => actions.isSending || fileInput.current?.click()}
-          >
-            {t('repair.opens', { what: t('backups.action.upload') })}
-          </Button>
-          <input
-            ref={fileInput}
-            type="file"
-            hidden
-            aria-label={t('backups.action.upload')}
-            onChange={({ target }) => {
-              if (target.files?.[0]) actions.upload(target.files[0]);
-              // Otherwise choosing the same file again fires no event.
-              target.value = '';
-            }}
-          />
-        </>
-      )}
-      <span role="status" className={shared.text}>
-        {isRunning && !actions.isSending
-          ? t('backups.progress.create')
-          : actions.status}
-      </span>
-    </div>
   );
 }
 

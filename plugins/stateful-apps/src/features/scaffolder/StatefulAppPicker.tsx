@@ -1,41 +1,16 @@
-import { useApi } from '@backstage/core-plugin-api';
 import { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
 import {
   AppKindName,
-  AppListView,
   AppRef,
   parseAppId,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { useEffect, useState } from 'react';
-import { statefulAppsApiRef } from '../../api';
 import { errorMessage } from '../../api/errors';
 import { ChoiceSelect } from '../../components/ChoiceSelect';
-import { listKnownApps } from '../../hooks/listKnownApps';
+import { useKnownApps } from '../../hooks/useKnownApps';
 import { useText } from '../../hooks/useText';
 import { stateAppearance } from '../../model/appearance';
 import { summarySentence, visibleText } from '../../model/text';
-
-/**
- * The backend's maximum page size. Unhealthy apps sort first, so they are on
- * this page.
- */
-const MAX_APPS = 200;
-
-function useKnownApps(kind?: AppKindName) {
-  const api = useApi(statefulAppsApiRef);
-  const [found, setFound] = useState<{ list?: AppListView; error?: Error }>({});
-  useEffect(() => {
-    const controller = new AbortController();
-    setFound({});
-    listKnownApps(api, { kind, limit: MAX_APPS }, controller.signal).then(
-      list => setFound({ list }),
-      error => controller.signal.aborted || setFound({ error }),
-    );
-    return () => controller.abort();
-  }, [api, kind]);
-  return found;
-}
 
 /** Picks one of the apps that the user may see, listed worst first. */
 export function StatefulAppPicker(
