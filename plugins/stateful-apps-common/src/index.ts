@@ -513,7 +513,10 @@ export {
   type ManagedMeta,
   recordManagers,
   returnField,
+  returnTemplate,
 } from './repair/fieldManagers';
+/** @internal */
+export { awaitsHandBack } from './repair/volumes/storageSteps';
 /** @internal */
 export { configCheckSpec, readConfigCheck } from './repair/configCheck';
 /** @internal */

@@ -1,4 +1,4 @@
-import { recordManagers, returnField } from './fieldManagers';
+import { recordManagers, returnField, returnTemplate } from './fieldManagers';
 
 const entry = (manager, operation, ...fields) => ({
   manager,
@@ -32,4 +32,27 @@ it('gives a field that 0.3.0 borrowed to the manager that applies the object', (
   expect(returnField({ managedFields: DURING }, 'selector', true)).toEqual([
     BEFORE[0],
   ]);
+});
+
+it('gives a rolled-back template to the source, except for one annotation', () => {
+  const image = { 'f:spec': { 'f:image': {} } };
+  const restart = () => ({
+    'f:metadata': { 'f:annotations': { 'f:restartedAt': {} } },
+  });
+  const source = entry('helm', 'Apply', 'selector', 'template');
+  const plugin = entry('stateful-apps', 'Update');
+  plugin.fieldsV1['f:spec']['f:template'] = { ...image, ...restart() };
+
+  const [applied, patched] = returnTemplate(
+    { managedFields: [source, plugin] },
+    'restartedAt',
+  );
+  expect(applied.fieldsV1['f:spec']['f:template']).toEqual({
+    ...image,
+    'f:metadata': { 'f:annotations': {} },
+  });
+  expect(patched.fieldsV1['f:spec']).toEqual({});
+  expect(
+    returnTemplate({ managedFields: [plugin] }, 'restartedAt'),
+  ).toBeUndefined();
 });

@@ -124,3 +124,40 @@ export function returnField(
   }
   return entries.filter(it => it.fieldsV1);
 }
+
+function union(a: Fields = {}, b: Fields = {}): Fields {
+  return Object.fromEntries(
+    Object.keys({ ...a, ...b }).map(key => [key, union(a[key], b[key])]),
+  );
+}
+
+/**
+ * The `managedFields` in which the pod template that this plugin patched belongs to the manager
+ * that applies it. An apply changes and removes only fields that no other manager has.
+ *
+ * @param keptAnnotation - A pod annotation that no apply may remove, because that would replace the pods.
+ * @returns `undefined` if there is nothing to return.
+ * @internal
+ */
+export function returnTemplate(
+  metadata: ManagedMeta,
+  keptAnnotation: string,
+): Entry[] | undefined {
+  const entries: Entry[] = JSON.parse(
+    JSON.stringify(metadata.managedFields ?? []),
+  );
+  const withTemplate = entries.filter(it => partOf(it, 'template'));
+  const applies = withTemplate.filter(it => it.operation === 'Apply');
+  const patched = withTemplate.find(isPlugin)?.fieldsV1?.['f:spec'];
+  // Only the source applies the selector.
+  const applied = (
+    applies.find(it => it.manager === MANAGED_BY) ??
+    applies.find(it => partOf(it, 'selector'))
+  )?.fieldsV1?.['f:spec'];
+  if (!applied || !patched) return undefined;
+  const fields = patched['f:template'];
+  delete fields?.['f:metadata']?.['f:annotations']?.[`f:${keptAnnotation}`];
+  applied['f:template'] = union(applied['f:template'], fields);
+  delete patched['f:template'];
+  return entries;
+}

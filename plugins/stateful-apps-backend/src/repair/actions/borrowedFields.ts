@@ -1,6 +1,7 @@
 import {
   ANNOTATION_FIELD_MANAGERS,
   ANNOTATION_UPDATE_STRATEGY,
+  awaitsHandBack,
   BorrowedField,
   LABEL_HELD,
   ManagedMeta,
@@ -13,10 +14,7 @@ import { RepairObjectRef } from '@stateful-apps/backstage-plugin-node';
 import { requireInputs } from '../volumes/objects';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { objectRef } from './pods';
-import { retryFor } from './retryFor';
-
-/** Patches are pinned to the version that was read, and status updates change it often. */
-const RETRY_MS = 15_000;
+import { PINNED_RETRY_MS, retryFor } from './retryFor';
 
 interface Managed {
   metadata: ManagedMeta;
@@ -68,7 +66,7 @@ export const setStrategy: ActionHandler<'set-strategy'> = (
   { strategy, saved },
   context,
 ) =>
-  retryFor(context, RETRY_MS, async () => {
+  retryFor(context, PINNED_RETRY_MS, async () => {
     const { gateway, signal } = context;
     const {
       statefulSet: { name, uid },
@@ -83,9 +81,7 @@ export const setStrategy: ActionHandler<'set-strategy'> = (
     const isChosen = set.fieldManagers?.strategy === 'source';
     const isPaused = set.updateStrategy === 'OnDelete' && !isChosen;
     // After an interrupted attempt, the restored strategy is this plugin's, and its managers are recorded.
-    const isRestored =
-      set.fieldManagers?.strategy === 'plugin' &&
-      ANNOTATION_UPDATE_STRATEGY in set.annotations;
+    const isRestored = awaitsHandBack(set);
     const annotations = recordManagers(
       found.metadata,
       'updateStrategy',

@@ -1,9 +1,9 @@
-import { MANAGED_BY } from '@stateful-apps/backstage-plugin-common';
+import { returnTemplate } from '@stateful-apps/backstage-plugin-common';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { isDeepStrictEqual } from 'node:util';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { objectRef } from './pods';
-import { retryFor } from './retryFor';
+import { PINNED_RETRY_MS, retryFor } from './retryFor';
 
 type Json = Record<string, unknown>;
 
@@ -28,8 +28,6 @@ function isObject(value: unknown): value is Json {
 }
 
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
-
-const RETRY_MS = 15_000;
 
 type Template = Record<string, unknown>;
 
@@ -67,7 +65,7 @@ export const changeSet: ActionHandler<'change-set'> = async (
   }
   if ('image' in change) {
     const { image, container } = change;
-    await retryFor(context, RETRY_MS, async () => {
+    await retryFor(context, PINNED_RETRY_MS, async () => {
       const { metadata, spec } = await readSet();
       const containers = spec.template.spec.containers.map((it: Json) =>
         it.name === container ? { ...it, image } : it,
@@ -83,53 +81,22 @@ export const changeSet: ActionHandler<'change-set'> = async (
   const { $patch, ...wanted } = templateOf(
     (await read(context, 'controllerrevisions', revision)).data,
   );
-  // The patch is pinned to the version that was read. Status updates change
-  // that version often, so retry.
-  await retryFor(context, RETRY_MS, async () => {
+  await retryFor(context, PINNED_RETRY_MS, async () => {
     const set = await readSet();
     const template = mergePatchOf(templateOf(set), wanted);
     await patch({ template }, set.metadata.resourceVersion);
   });
-  await retryFor(context, RETRY_MS, () => returnFieldsToApply(context));
+  await retryFor(context, PINNED_RETRY_MS, () => handBackTemplate(context));
   return `Started the rollback of StatefulSet ${name} to revision ${revision}.`;
 };
 
-function union(a: Json = {}, b: Json = {}): Json {
-  return Object.fromEntries(
-    Object.keys({ ...a, ...b }).map(key => [
-      key,
-      union(a[key] as Json, b[key] as Json),
-    ]),
-  );
-}
-
-/**
- * An apply changes and removes only fields that no other manager has. Without
- * this, the next deployment after a rollback would report a conflict.
- */
-async function returnFieldsToApply(context: ActionContext): Promise<void> {
+/** Without this, the next server-side apply after a rollback would report a conflict. */
+async function handBackTemplate(context: ActionContext): Promise<void> {
   const { gateway, run, signal } = context;
   const { metadata } = await read(context, 'statefulsets', run.ref.name);
-  const { uid, resourceVersion, managedFields = [] } = metadata;
-  const templatesOf = (operation: string, isOwn: boolean) =>
-    managedFields
-      .filter(
-        (it: Json) =>
-          it.operation === operation && (it.manager === MANAGED_BY) === isOwn,
-      )
-      .map((it: { fieldsV1?: Json }) => it.fieldsV1?.['f:spec'])
-      .filter((it?: Json) => it?.['f:template']);
-  const [patched] = templatesOf('Update', true);
-  // Only the source applies the selector.
-  const applied =
-    templatesOf('Apply', true)[0] ??
-    templatesOf('Apply', false).find((it: Json) => it['f:selector']);
-  if (!applied || !patched) return;
-  const fields = patched['f:template'];
-  // An apply that removed the restart's annotation would replace the pods again.
-  delete fields['f:metadata']?.['f:annotations']?.[`f:${RESTARTED_AT}`];
-  applied['f:template'] = union(applied['f:template'], fields);
-  delete patched['f:template'];
+  const managedFields = returnTemplate(metadata, RESTARTED_AT);
+  if (!managedFields) return;
+  const { uid, resourceVersion } = metadata;
   await gateway.patchObject(
     objectRef(context, 'statefulsets', run.ref.name),
     { metadata: { uid, resourceVersion, managedFields } },

@@ -10,6 +10,9 @@ import { ActionContext } from './ActionContext';
 
 const PAUSE_MS = 1_000;
 
+/** The limit for a patch that is pinned to the version that was read, which status updates change often. */
+export const PINNED_RETRY_MS = 15_000;
+
 /**
  * Retries until `limitMs` has passed, then throws the last error. Consul's
  * refusal of snapshots after a peer change is waited out, whatever the limit.

@@ -84,7 +84,7 @@ export function hasLeftPartition({
   );
 }
 
-/** Whether an operation restored the source's strategy, and ended before the source had the field again. */
+/** Whether an operation restored the source's strategy, and ended before the source had the field again. @internal */
 export function awaitsHandBack({
   fieldManagers,
   annotations,
