@@ -6,7 +6,7 @@ import {
   FORECAST_OUTCOMES,
   ForecastOutcome,
 } from '../model';
-import { answerQuestion } from './forecast';
+import { answerQuestion, forecast as forecastApp } from './forecast';
 import { createForecastCase, ForecastCase } from './ForecastCase';
 import { joinNames } from './wording';
 
@@ -26,6 +26,7 @@ function stepOf(subject: ForecastCase, node: string): DrainStep {
     ({ pod, place }) => pod && place?.node === node,
   );
   const zone = context.nodes.get(node)?.zone;
+  const question = { type: 'drain-node', node } as const;
   return {
     node,
     ...(zone && { zone }),
@@ -33,7 +34,10 @@ function stepOf(subject: ForecastCase, node: string): DrainStep {
     leads: there.some(
       ({ member, health }) => (member?.raft ?? health?.role) === 'leader',
     ),
-    forecast: answerQuestion(subject, { type: 'drain-node', node }),
+    // The pods of siblings stop too, so each node needs its own case.
+    forecast: context.inputs.siblings
+      ? forecastApp(context.inputs, question)
+      : answerQuestion(subject, question),
   };
 }
 

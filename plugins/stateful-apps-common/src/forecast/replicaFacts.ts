@@ -2,7 +2,7 @@ import { leaveFailureReasons } from '../assess/consul/leave';
 import { AssessContext } from '../assess/context';
 import { dataSurvival, dataVolumesOf } from '../assess/dataSurvival';
 import { IdentityView, StatefulSetFacts } from '../model';
-import { TYPICAL_DURATIONS } from './typicalDurations';
+import { secondsToVoteAfter } from './typicalDurations';
 import { joinNames } from './wording';
 
 /** A boolean that may be unknown. @internal */
@@ -122,10 +122,9 @@ export function leavesGracefully(set: StatefulSetFacts): Tristate {
   return needsToken || needsAddress ? 'unknown' : 'yes';
 }
 
-/** The time after which a replaced Consul server is usually a voter again. @internal */
+/** {@link secondsToVoteAfter} for the servers of a StatefulSet. @internal */
 export function secondsToVote(set: StatefulSetFacts): number {
-  const { vote, rejoin } = TYPICAL_DURATIONS;
-  return (leavesGracefully(set) === 'yes' ? vote : rejoin)[1] + 10;
+  return secondsToVoteAfter(leavesGracefully(set) === 'yes');
 }
 
 /** Whether a new pod is ready only once it has recovered. Nothing else makes a PodDisruptionBudget hold. @internal */

@@ -33,3 +33,8 @@ export const TYPICAL_DURATIONS = {
   /** Autopilot removes a server that was lost. */
   cleanUp: [8, 26],
 } as const satisfies Record<string, readonly [number, number]>;
+
+/** The time after which a replaced Consul server is usually a voter again. @internal */
+export function secondsToVoteAfter(hasLeft: boolean): number {
+  return TYPICAL_DURATIONS[hasLeft ? 'vote' : 'rejoin'][1] + 10;
+}

@@ -4,6 +4,7 @@ import {
   ANNOTATION_BACKUP_SCHEDULE,
   LABEL_GOSSIP_KEY,
 } from '../../annotations';
+import { secondsToVoteAfter } from '../../forecast/typicalDurations';
 import { delayProbe, voterProbe } from '../../members/consul/voterProbe';
 import { ConsulOptions } from '../../model';
 import { BuildContext } from '../buildContext';
@@ -168,7 +169,7 @@ function buildContainer(
     ...(waitsForVote(options) && {
       startupProbe:
         options.acls && !formsUnready(options)
-          ? delayProbe(options.leave.enabled ? 30 : 90)
+          ? delayProbe(secondsToVoteAfter(options.leave.enabled))
           : voterProbe({
               cli: 'consul',
               ipVariable: 'POD_IP',

@@ -9,6 +9,7 @@ import {
 } from '../../__testUtils__/chartApp';
 import { patroniApp } from '../../__testUtils__/patroniApp';
 import { buildApp, parseConsulInput, projectObject } from '../../index';
+import { drainOrder } from '../drainOrder';
 import { forecast } from '../forecast';
 
 const REPLACE = { type: 'replace-nodes' };
@@ -132,6 +133,12 @@ describe('replace-nodes', () => {
       () => paced(zonal(etcd())),
       'interrupted',
       'Writes pause',
+    ],
+    [
+      'etcd whose probe only opens a port',
+      () => paced(zonal(memberInputs([], { isReadyByPort: true }))),
+      'at-risk',
+      'only opens a port',
     ],
     [
       'etcd with a loose PDB',
@@ -361,6 +368,18 @@ describe('replace-nodes beside other StatefulSets', () => {
     expect(forecast(paced(inputs), REPLACE).outcome).toBe('interrupted');
   });
 
+  it('counts the siblings on a node in the drain order too', () => {
+    const inputs = {
+      ...zonal(chartApp({ nodeOf: () => 1 }), () => 0),
+      siblings: ['b', 'c'].map(sibling),
+    };
+    const [step] = drainOrder(inputs).nodes;
+    expect(step.forecast.outcome).toBe('at-risk');
+    expect(step.forecast).toEqual(
+      forecast(inputs, { ...DRAIN, node: 'node-1' }),
+    );
+  });
+
   it("does not take a sibling's starting pod for a block", () => {
     const inputs = {
       ...paced(zonal(three())),
@@ -377,3 +396,16 @@ it('does not rely on a probe that a partition holds back', () => {
   inputs.statefulSet.status.updateRevision = 'newer';
   expect(forecast(inputs, REPLACE).outcome).toBe('unknown');
 });
+
+it.each([REPLACE, { ...OUTAGE, zone: 'zone-1' }])(
+  'does not know where the voters of another StatefulSet run in $type',
+  question => {
+    const inputs = paced(zonal(consul()));
+    inputs.statefulSet.replicas = 2;
+    inputs.pods = inputs.pods.filter(it => it.ordinal < 2);
+    inputs.claims = inputs.claims.filter(it => !it.name.endsWith('-2'));
+    const { outcome, notKnown } = forecast(inputs, question);
+    expect(notKnown.join()).toContain('voters outside this StatefulSet');
+    expect(outcome).not.toBe('continues');
+  },
+);
