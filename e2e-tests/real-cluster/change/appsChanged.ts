@@ -3,6 +3,7 @@ import {
   evicted,
   restartedTogether,
 } from '../nodes/evictions';
+import { probeAdopted, repairedUnready } from '../nodes/voterProbe';
 import { Skip } from '../Report';
 import { Run } from '../Run';
 import { ChangedApp } from './ChangedApp';
@@ -60,7 +61,11 @@ const STORIES: Stories = {
 /** More Consul clusters than this starve each other on two cores. */
 const AT_ONCE = 5;
 
+const NO_VOLUME = { persistence: { type: 'none' } };
+
 const EVICTIONS: Stories = {
+  adopted: probeAdopted,
+  'adopted-secured': app => probeAdopted(app, true),
   'no-leave': app => evicted(app, { leave: { enabled: false } }),
   leave: app => evicted(app, {}),
   secured: app =>
@@ -75,6 +80,13 @@ const EVICTIONS: Stories = {
       leave: { enabled: false },
     }),
   patched: courseProtected,
+  'in-place': app =>
+    repairedUnready(app, { persistence: { type: 'emptyDir' } }),
+  rebuilt: app => repairedUnready(app, NO_VOLUME),
+  'rebuilt-secured': app =>
+    repairedUnready(app, { ...NO_VOLUME, tls: true, acls: true }),
+  'rebuilt-ordered': app =>
+    repairedUnready(app, { ...NO_VOLUME, podManagementPolicy: 'OrderedReady' }),
 };
 
 /** Changes, upgrades and reruns apps. */

@@ -1,5 +1,6 @@
 import {
   buildApp,
+  CreateAppRequest,
   DeleteAppResult,
   setOf,
 } from '@stateful-apps/backstage-plugin-common';
@@ -12,35 +13,46 @@ import { ChangedApp } from './ChangedApp';
 
 const PAGE = 'cat /usr/share/nginx/html/index.html';
 
-export async function fromEarlierRelease(
+/** Starts an app with the pod template of an earlier release, and returns its request. */
+export async function startReleased(
   app: ChangedApp,
   kind: 'consul' | 'nginx',
-): Promise<void> {
+  tls?: true,
+): Promise<CreateAppRequest> {
   const file = `${app.run.checkout}/plugins/stateful-apps-common/src/create/__fixtures__/releasedPodTemplates.json`;
   const { input, template } = JSON.parse(await readFile(file, 'utf8')).find(
-    (it: { kind: string }) => it.kind === kind,
+    (it: { kind: string; input: { tls?: true } }) =>
+      it.kind === kind && it.input.tls === tls,
   );
   const request =
     kind === 'consul'
       ? app.consul({ antiAffinity: undefined, ...input })
       : app.nginx(input);
+  // The backend generates the Secrets.
+  await createApp(app.run, request);
+  await app.kubectl('delete', 'statefulset/app');
+  await eventually(
+    180_000,
+    async () => assert.deepEqual(await app.pods(), ['']),
+    3_000,
+  );
+  const set = setOf(buildApp(request));
+  set.spec!.template = template;
+  await app.run.kubectl.run(
+    ['apply', '--server-side', '--field-manager=stateful-apps', '-f', '-'],
+    { input: manifest([set]) },
+  );
+  await untilHealthy(app.run, app.ref);
+  return request;
+}
+
+export async function fromEarlierRelease(
+  app: ChangedApp,
+  kind: 'consul' | 'nginx',
+): Promise<void> {
+  let request: CreateAppRequest;
   await app.step('an unchanged rerun replaces no pod', async () => {
-    const manifests = buildApp(request);
-    // The backend generates the Secrets.
-    await createApp(app.run, request);
-    await app.kubectl('delete', 'statefulset/app');
-    await eventually(
-      180_000,
-      async () => assert.deepEqual(await app.pods(), ['']),
-      3_000,
-    );
-    const set = setOf(manifests);
-    set.spec!.template = template;
-    await app.run.kubectl.run(
-      ['apply', '--server-side', '--field-manager=stateful-apps', '-f', '-'],
-      { input: manifest([set]) },
-    );
-    await untilHealthy(app.run, app.ref);
+    request = await startReleased(app, kind);
     await app.keepsPods(() => app.create(request));
     assert.equal(await app.field('.metadata.generation'), '1');
   });
