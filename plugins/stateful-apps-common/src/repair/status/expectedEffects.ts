@@ -122,6 +122,13 @@ function outageReasons(
     reasons.push('RecreatedEmpty');
     if (!isRebuilding) reasons.push('OutdatedDataLead');
   }
+  // An empty server resolves no ACL token without a leader, and a rebuilt cluster knows none before its restore.
+  if (
+    run.request.repair === 'quorum' &&
+    inputs.statefulSet.app.consul?.acl !== false &&
+    wasOpen(isRebuilding ? restore : election, now)
+  )
+    reasons.push('AccessPrevented');
   return reasons;
 }
 

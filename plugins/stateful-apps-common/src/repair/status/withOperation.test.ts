@@ -144,6 +144,19 @@ describe('a quorum repair without volumes', () => {
     expect(status(inputs, { latest }).verdict.reason).toBe(reason);
   });
 
+  it.each([
+    ['await', 'OperationRunning'],
+    ['verify', 'AccessPrevented'],
+  ])('shows a rejected token at %s as %s', (type, reason) => {
+    const inputs = loadFixture('consul-acl');
+    inputs.statefulSet.app.consul.acl = true;
+    const latest = {
+      ...runAt(lost, { repair: 'quorum' }, type, before(inputs, 4)),
+      setUid: inputs.statefulSet.uid,
+    };
+    expect(status(inputs, { latest }).verdict.reason).toBe(reason);
+  });
+
   it('points to its saved data if it stops in the empty cluster', () => {
     const inputs = loadFixture('consul-all-lost');
     const run = {
