@@ -194,7 +194,9 @@ test('a created app is changed on its tab, and then deleted', async ({
   await image.scrollIntoViewIfNeeded();
   await picture('change-settings');
   await dialog.getByRole('button', { name: 'Change settings' }).click();
-  await expect(page.getByText('All steps are done.').first()).toBeVisible(SOON);
+  await expect(page.getByText('The settings are applied.').first()).toBeVisible(
+    SOON,
+  );
 
   await page.getByRole('tab', { name: 'Config' }).click();
   await expect(page.getByRole('cell', { name: 'nginx:1.29' })).toHaveCount(2);

@@ -54,6 +54,36 @@ export function describeResult(run: RepairRun): string {
     }
     case 'rescue-claim':
       return `PVC ${request.claim} is bound to its volume again, with its data.`;
+    case 'restart-pod':
+      return `Replaced pod ${ref.name}-${request.ordinal}.`;
+    case 'release-pod':
+      return `Force-deleted pod ${ref.name}-${request.ordinal}.`;
+    case 'refresh-volume':
+      return `Deleted the data of ${ref.name}-${request.ordinal}, and resynced it from the other servers.`;
+    case 'recreate-claim':
+      return `Recreated the lost PVC of ${ref.name}-${request.ordinal}, empty.`;
+    case 'restart':
+      return 'The rolling restart has finished.';
+    case 'roll-back':
+      return 'The pods run the earlier pod template.';
+    case 'update':
+      return 'The settings are applied.';
+    case 'scale':
+      return `${ref.name} has ${request.replicas} ${
+        request.replicas === 1 ? 'replica' : 'replicas'
+      }.`;
+    case 'expand-volumes':
+      return `Expanded the PVCs to ${request.size}. New replicas still get the size of the PVC template.`;
+    case 'renew-certificate':
+      return 'The servers have a new certificate.';
+    case 'delete-claim':
+      return `Deleted PVC ${request.claim}.`;
+    case 'delete-snapshot':
+      return `Deleted the snapshots of ${request.snapshot}.`;
+    case 'remove-peer':
+      return 'Removed the stale Raft peer.';
+    case 'force-leave':
+      return 'Removed the failed member.';
     default:
       return DONE;
   }

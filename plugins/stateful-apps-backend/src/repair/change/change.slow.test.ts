@@ -25,7 +25,7 @@ const run = async (request: RepairRequest) =>
 const containers = async () =>
   (await stage.pods()).map(it => it.spec.containers[0]);
 const uids = async () => (await stage.pods()).map(it => it.metadata.uid);
-const DONE = { state: 'done', why: 'All steps are done.' };
+const done = why => ({ state: 'done', why });
 
 describe('with a backend that dies before and after each step', () => {
   it('upgrades, and rolls back', async () => {
@@ -43,7 +43,7 @@ describe('with a backend that dies before and after each step', () => {
 
     stage.killAtEachBoundary();
     const back = await run({ repair: 'roll-back' });
-    expect(back).toMatchObject(DONE);
+    expect(back).toMatchObject(done('The pods run the earlier pod template.'));
     expect(back.plan.why).toContain(`from ${NEWER} to hashicorp/consul:1.22.`);
     expect(back.plan.steps[0].action?.type).toBe('save-snapshot');
     expect(await containers()).toMatchObject(
@@ -59,7 +59,7 @@ describe('with a backend that dies before and after each step', () => {
     const resources = { limits: { memory: '1Gi' } };
     expect(
       await run({ repair: 'update', settings: { servers: 3, resources } }),
-    ).toMatchObject(DONE);
+    ).toMatchObject(done('The settings are applied.'));
     expect(await containers()).toMatchObject(Array(3).fill({ resources }));
     expect((await stage.ask('app-2', '/v1/kv/a?raw'))?.text).toBe('kept');
   });
@@ -68,7 +68,9 @@ describe('with a backend that dies before and after each step', () => {
     await start(consul({ tls: true }));
     const before = await uids();
     stage.killAtEachBoundary();
-    expect(await run({ repair: 'renew-certificate' })).toMatchObject(DONE);
+    expect(await run({ repair: 'renew-certificate' })).toMatchObject(
+      done('The servers have a new certificate.'),
+    );
     expect(await uids()).toEqual(before);
     expect(await stage.findSecrets('PRIVATE KEY')).toEqual([]);
   });
@@ -134,7 +136,9 @@ it('replaces no pod in a rerun that omits what kubectl added', async () => {
   });
   await stage.pass(240_000);
   // This leaves bootstrap-expect at 3, so the pod template differs from a new app's.
-  expect(await run({ repair: 'scale', replicas: 5 })).toMatchObject(DONE);
+  expect(await run({ repair: 'scale', replicas: 5 })).toMatchObject(
+    done(expect.stringMatching(/ has 5 replicas\.$/)),
+  );
   const { outcome, changes, preflight } = await stage.create(request(5));
   expect(outcome).toBe('done');
   expect(changes.find(it => it.object.kind === 'StatefulSet')?.diff).toEqual(
@@ -146,7 +150,9 @@ it('replaces no pod in a rerun that omits what kubectl added', async () => {
 it('scales nginx, reruns it without a conflict, and corrects a broken image', async () => {
   const nginx = (input = {}) => parseNginxInput({ ...ref, ...input });
   await start(nginx());
-  expect(await run({ repair: 'scale', replicas: 3 })).toMatchObject(DONE);
+  expect(await run({ repair: 'scale', replicas: 3 })).toMatchObject(
+    done(expect.stringMatching(/ has 3 replicas\.$/)),
+  );
   expect((await stage.create(nginx({ image: 'nginx:mistyped' }))).outcome).toBe(
     'done',
   );
