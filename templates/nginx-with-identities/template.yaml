@@ -103,19 +103,11 @@ spec:
             Optional. For example nginx:stable. Default: the image in Backstage's config.
           type: string
           maxLength: 512
-        imagePullSecrets:
-          title: Image pull Secrets
-          description: >-
-            Optional. For a private registry, the names of Secrets in the app's
-            namespace.
-          type: array
-          maxItems: 16
-          items:
-            title: Name of the Secret
-            type: string
-            maxLength: 253
-          ui:options:
-            orderable: false
+        imagePullSecret:
+          title: Image pull Secret
+          description: Optional. For a private registry, the name of a Secret in the app's namespace.
+          type: string
+          maxLength: 253
         podSecurity:
           title: Pod security
           description: >-
@@ -154,7 +146,7 @@ spec:
               html: '{html}'
               podSecurity: '{podSecurity}'
               image: '{image}'
-              imagePullSecrets: '{imagePullSecrets}'
+              imagePullSecrets: ['{imagePullSecret}']
               ifExists: refuse
             # With a repository, its catalog-info.yaml describes the component.
             unless:
@@ -181,7 +173,7 @@ spec:
         html: ${{ parameters.html }}
         podSecurity: ${{ parameters.podSecurity }}
         image: ${{ parameters.image }}
-        imagePullSecrets: ${{ parameters.imagePullSecrets }}
+        imagePullSecrets: ${{ [parameters.imagePullSecret] if parameters.imagePullSecret else undefined }}
         ifExists: refuse
     # The repository is created after the app: a retry reuses an existing app,
     # but would fail on a leftover repository.

@@ -261,7 +261,7 @@ describe('the templates that create apps', () => {
         pullRequest: 'acme/deploy',
         podSecurity: 'arbitrary-uid',
         image: 'mirror/app:1.22',
-        imagePullSecrets: ['mirror-login'],
+        imagePullSecret: 'mirror-login',
       });
       expect(requests).toEqual([]);
       expect(output.links).toMatchObject([

@@ -8,6 +8,7 @@ const OPTIONS = {
     name: '{name}',
     entityRef: 'component:default/{name}',
     entity: { owner: '{owner}' },
+    imagePullSecrets: ['{secret}'],
   },
   unless: { entity: '{repository}' },
 };
@@ -15,6 +16,14 @@ const OPTIONS = {
 const entity = { owner: 'group:default/guests' };
 
 describe('readRequest', () => {
+  it.each([
+    ['login', ['login']],
+    ['', undefined],
+  ])('omits the empty items of a list: %j', (secret, expected) => {
+    const { options } = readRequest(OPTIONS, { name: 'pages', secret });
+    expect(options.imagePullSecrets).toEqual(expected);
+  });
+
   it.each([
     [undefined, entity],
     ['', entity],

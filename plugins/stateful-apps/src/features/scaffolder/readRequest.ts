@@ -19,8 +19,11 @@ function readInput(
 ): Record<string, unknown> {
   const input: Record<string, unknown> = {};
   for (const [field, text] of Object.entries(template)) {
-    const value =
-      typeof text === 'string' ? fillIn(text, data) : readInput(text, data);
+    let value: unknown;
+    if (typeof text === 'string') value = fillIn(text, data);
+    else if (Array.isArray(text))
+      value = text.map(it => fillIn(it, data)).filter(isGiven);
+    else value = readInput(text, data);
     if (isGiven(value)) input[field] = value;
   }
   return input;

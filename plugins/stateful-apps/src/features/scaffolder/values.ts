@@ -56,7 +56,7 @@ export type CreateActionId =
  * `{ cluster: '{place.cluster}', entityRef: 'component:default/{name}' }`.
  */
 export interface InputTemplate {
-  [field: string]: string | InputTemplate;
+  [field: string]: string | string[] | InputTemplate;
 }
 
 /** `ui:options` of the field PreflightReview. */
