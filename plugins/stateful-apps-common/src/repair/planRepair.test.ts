@@ -157,7 +157,7 @@ describe('planRepair', () => {
       'a survivor that has a leader',
       withProbe(inputs, 0, probe => ({ ...probe, leader: '10.244.1.9:8300' })),
       'QuorumLost',
-      /consul-0 reports a leader/,
+      /consul-0 reports a leader, although too few voters are alive/,
     ],
     [
       'a survivor that has gone silent',

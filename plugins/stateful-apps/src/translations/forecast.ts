@@ -100,6 +100,7 @@ export const nodesMessages = {
   loseZone: 'Lose this zone?',
   drain: 'Drain this node?',
   lose: 'Lose it?',
+  zoneName: 'Zone {{zone}}',
   zone_one: '{{zone}}: {{count}} node',
   zone_other: '{{zone}}: {{count}} nodes',
   noZone: 'No zone',
@@ -113,7 +114,7 @@ export const nodesMessages = {
   question: {
     'drain-node': 'If {{name}} is drained',
     'lose-node': 'If {{name}} is lost',
-    'zone-outage': 'If {{name}} is unreachable',
+    'zone-outage': 'If zone {{name}} is unreachable',
     'replace-nodes': 'If the nodes with {{name}} are upgraded',
   },
   allNodes: 'If all nodes are upgraded',

@@ -145,6 +145,7 @@ export const repairMessages = {
     waiting: 'waiting',
   },
   see: 'Check it yourself',
+  guardCommand: 'Command',
   loss: 'Possible data loss',
   risks: 'Risks',
   noOtherLoss: 'No data on a PVC is lost. Other effects are listed above.',

@@ -55,6 +55,11 @@ describe('stripModel', () => {
     ]);
   });
 
+  it('reports no missing leader while the voters cannot be queried', () => {
+    const quorum = { voters: 3, aliveVoters: 0, needed: 2, sentence: '' };
+    expect(strip({ ...consulQuorumLost(), quorum })[0][0]).toBe('unknown');
+  });
+
   it('reports no recommendations only if all resources can be read', () => {
     const view = appView(1, { advice: { high: 0, medium: 0, low: 0 } });
     expect(strip(view).at(-1)).toEqual(['plain', 'none']);

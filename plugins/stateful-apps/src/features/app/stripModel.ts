@@ -83,8 +83,10 @@ export function stripModel(
 }
 
 function quorum(view: AppView, t: Translate): Value {
-  const { leader, voters, aliveVoters } = view.quorum ?? {};
-  if (voters === undefined || aliveVoters === undefined) {
+  const { leader, voters, aliveVoters, canLose } = view.quorum ?? {};
+  // Voters that cannot be queried are not counted as alive, but may have a leader.
+  const isUncounted = !leader && canLose === undefined;
+  if (voters === undefined || aliveVoters === undefined || isUncounted) {
     return { text: t('app.strip.unknown'), tone: 'unknown' };
   }
   const counts = { alive: String(aliveVoters), voters: String(voters) };

@@ -40,7 +40,7 @@ const useStyles = makeStyles(
       whiteSpace: 'nowrap',
     },
     icon: { fontSize: '1rem' },
-    detail: { minWidth: 96, maxWidth: 280 },
+    detail: { minWidth: 136, maxWidth: 280 },
     actions: {
       display: 'flex',
       flexWrap: 'wrap',

@@ -51,7 +51,9 @@ export function ZoneSection(props: {
   const t = useText();
   const [limit, setLimit] = useState(NODES_PER_PAGE);
   const title = t('nodes.zone', {
-    zone: visibleText(zone) || t('nodes.noZone'),
+    zone: zone
+      ? t('nodes.zoneName', { zone: visibleText(zone) })
+      : t('nodes.noZone'),
     count: nodes.length,
   });
   const ask = (label: string, name: string, question: UrlQuestion) => (

@@ -34,6 +34,12 @@ export function GuardEntry(props: {
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();
+  // A failed precheck can ask for its command, such as a confirmation.
+  const isFailed = tone === 'bad';
+  const label = t(isFailed ? 'repair.guardCommand' : 'repair.see');
+  const block = command && (
+    <CopyBlock title={label} text={command} copyLabel={label} />
+  );
   return (
     <li className={classes.root}>
       <ToneIcon tone={tone} className={`${classes.icon} ${tones[tone]}`} />
@@ -44,7 +50,8 @@ export function GuardEntry(props: {
           <GuideLinks text={sentence} />
         </Typography>
         <NextButtons requests={props.guard.next} />
-        {(evidence.length > 0 || command) && (
+        {isFailed && block}
+        {(evidence.length > 0 || (block && !isFailed)) && (
           <Collapsible
             show={
               evidence.length > 0
@@ -54,13 +61,7 @@ export function GuardEntry(props: {
             hide={t('board.whyHide')}
           >
             {evidence.length > 0 && <EvidenceTable evidence={evidence} />}
-            {command && (
-              <CopyBlock
-                title={t('repair.see')}
-                text={command}
-                copyLabel={t('repair.see')}
-              />
-            )}
+            {!isFailed && block}
           </Collapsible>
         )}
       </div>

@@ -91,6 +91,7 @@ describe('RepairMenu', () => {
         '1{Enter}',
       );
       expect(await screen.findByText(/Blocked by a precheck/)).toBeVisible();
+      expect(screen.getByText(plan.guards[0].command)).toBeVisible();
     },
   );
 

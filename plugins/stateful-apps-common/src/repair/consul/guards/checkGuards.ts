@@ -42,7 +42,9 @@ export const quorumLostGuard: Guard = {
     if (leading) {
       return {
         outcome: 'fail',
-        sentence: `${leading.name} reports a leader, so quorum is not lost. Remove individual servers with consul force-leave, or wait.`,
+        sentence: consul.quorumLost
+          ? `${leading.name} reports a leader, although too few voters are alive. A server takes a few seconds to notice the loss. Wait for the next check.`
+          : `${leading.name} reports a leader, so quorum is not lost. Remove individual servers with consul force-leave, or wait.`,
         ...found,
       };
     }
