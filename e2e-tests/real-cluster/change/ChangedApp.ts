@@ -18,9 +18,9 @@ import { Run } from '../Run';
 import { eventually } from '../settle';
 
 /** Logs the seconds since boot, the key and the HTTP status of each write, and retries none. */
-const WRITER = `i=0; while true; do i=$((i + 1))
-status=$(curl -s -m 2 -o /dev/null -w '%{http_code}' -X PUT -d $i http://app:8500/v1/kv/w/$i)
-read now rest </proc/uptime; echo "$now w/$i $status"; sleep 0.2; done`;
+const writer = (service: string) => `i=0; while true; do i=$((i + 1))
+status=$(curl -s -m 2 -o /dev/null -w '%{http_code}' -X PUT -d $i http://${service}:8500/v1/kv/w/${service}/$i)
+read now rest </proc/uptime; echo "$now w/${service}/$i $status"; sleep 0.2; done`;
 
 /** One app named `app`, alone in its namespace, changed through the API and checked with kubectl. */
 export class ChangedApp {
@@ -186,29 +186,37 @@ export class ChangedApp {
   }
 
   /** Fails if Consul loses a write that it acknowledged during the change. */
-  async underWrites(change: () => Promise<unknown>): Promise<string> {
-    await this.sh(0, 'consul kv delete -recurse w/');
+  async underWrites(
+    change: () => Promise<unknown>,
+    service = 'app',
+  ): Promise<string> {
+    const [pod, prefix] = [`writer-${service}`, `w/${service}/`];
+    await this.sh(0, `consul kv delete -recurse ${prefix}`);
     await this.kubectl(
       'run',
-      'writer',
+      pod,
       '--image=curlimages/curl',
       '--command',
       '--',
       'sh',
       '-c',
-      WRITER,
+      writer(service),
     );
-    await this.kubectl('wait', '--for=condition=Ready', 'pod/writer');
+    await this.kubectl('wait', '--for=condition=Ready', `pod/${pod}`);
     await change();
-    const lines = (await this.kubectl('logs', 'writer'))
+    const lines = (await this.kubectl('logs', pod))
       .trim()
       .split('\n')
       .map(line => line.split(' '));
-    await this.kubectl('delete', 'pod/writer', '--now');
+    await this.kubectl('delete', `pod/${pod}`, '--now');
     const written = lines.filter(([, , status]) => status === '200');
-    const stored = new Set(
-      (await this.sh(0, 'consul kv get -keys w/')).split('\n'),
+    // A server reaches a replaced leader only once gossip has its new address.
+    const keys = await eventually(
+      90_000,
+      () => this.sh(0, `consul kv get -keys ${prefix}`),
+      3_000,
     );
+    const stored = new Set(keys.split('\n'));
     assert(written.length > 0);
     assert.deepEqual(
       written.filter(([, key]) => !stored.has(key)),

@@ -78,8 +78,19 @@ export async function evicted(app: ChangedApp, input: object): Promise<void> {
     await app.create(app.consul(input));
   });
   for (const leader of ['first', 'last'] as const)
-    await app.step(`evictions wait for voters, with the leader ${leader}`, () =>
-      app.underWrites(() => evictInTurn(app, leader)),
+    await app.step(
+      `evictions wait for voters, with the leader ${leader}`,
+      async () => {
+        // The headless Service also lists servers that have not joined yet.
+        let viaClient = '';
+        const viaHeadless = await app.underWrites(async () => {
+          viaClient = await app.underWrites(
+            () => evictInTurn(app, leader),
+            'app-client',
+          );
+        });
+        return `client Service: ${viaClient}; headless Service: ${viaHeadless}`;
+      },
     );
 }
 
