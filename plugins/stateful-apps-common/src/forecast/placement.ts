@@ -110,6 +110,13 @@ function isSelected(
   );
 }
 
+/** The nodes that could run a replica with a new volume, whatever the other replicas occupy. @internal */
+export function eligibleNodes(context: AssessContext): NodeFacts[] {
+  return schedulableNodes(context, new Set()).filter(node =>
+    isSelected(context, node),
+  );
+}
+
 type Rule = SeparationFacts['rules'][number];
 
 /** Whether a rule allows a node, given the nodes of the other replicas. */

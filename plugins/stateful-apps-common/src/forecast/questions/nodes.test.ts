@@ -34,6 +34,15 @@ function zonal(inputs, zoneOf = index => index) {
   return inputs;
 }
 
+function withNodes(inputs, length) {
+  const nodes = Array.from({ length }, (_, index) => ({
+    ...inputs.nodes[0],
+    name: `node-${index}`,
+    labels: { 'kubernetes.io/hostname': `node-${index}` },
+  }));
+  return { ...inputs, nodes };
+}
+
 function paced(inputs, disruptionsAllowed = 1) {
   return {
     ...inputs,
@@ -165,10 +174,16 @@ describe('replace-nodes', () => {
       'db-0 is the primary',
     ],
     [
-      'Patroni on local volumes',
-      () => paced(patroniApp()),
+      'Patroni on local volumes, with a spare node',
+      () => paced(withNodes(patroniApp(), 4)),
       'at-risk',
       'resyncs',
+    ],
+    [
+      'the same with a replica on every node',
+      () => paced(withNodes(patroniApp(), 3)),
+      'blocked',
+      'lands beside one',
     ],
     [
       'the same without a PDB',

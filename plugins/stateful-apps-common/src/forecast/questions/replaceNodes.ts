@@ -1,5 +1,6 @@
 import { isOutsideVoter } from '../consul/raftState';
 import { describeFailover, describeFiles, lostMajority } from '../describePods';
+import { eligibleNodes } from '../placement';
 import { isReadyWhenRecovered, keepsData } from '../replicaFacts';
 import { terminatePods } from '../simulation/endPods';
 import { blockDrain, budgetsOf, evictable } from '../simulation/evictions';
@@ -127,6 +128,49 @@ function whyUnpaced(simulation: Simulation): string | undefined {
     : undefined;
 }
 
+/**
+ * A replica whose local volume is gone gets a new one before the new node exists.
+ * If it has to join a replica on a node that is drained later, both are pinned
+ * there: the first eviction stays Pending, and uses up the PDB.
+ *
+ * @returns a warning if that is possible, but not certain.
+ */
+function crowdReplicas(
+  simulation: Simulation,
+  nodes: ReadonlySet<string>,
+  ordinal: number,
+): string | undefined {
+  const [budget] = budgetsOf(simulation, ordinal);
+  if (!budget || simulation.set.separation?.rules.some(it => it.required))
+    return undefined;
+  const eligible = eligibleNodes(simulation.subject.context);
+  const isCertain =
+    budget.disruptionsAllowed === 1 &&
+    eligible.length > 1 &&
+    eligible.every(
+      ({ name }) => nodes.has(name) && podsOn(simulation, name).length > 0,
+    );
+  if (!isCertain)
+    return 'If its new volume lands beside another replica, the PodDisruptionBudget blocks the drain of that node.';
+  const object = `PodDisruptionBudget/${budget.name}`;
+  simulation.marks.add('held');
+  simulation.addStep(
+    {
+      sentence:
+        'Unless each replica gets its new volume on a new node, a drain is blocked.',
+      blockers: [
+        {
+          reason: 'DisruptionBudget',
+          object,
+          sentence: `Every other node has a replica, so its new volume lands beside one, and ${object} blocks the drain of that node. Require pod anti-affinity, or delete each PVC only once the new node is ready.`,
+        },
+      ],
+    },
+    [],
+  );
+  return undefined;
+}
+
 /** What the app's clients get while nothing goes wrong. */
 function describeService({
   subject,
@@ -177,16 +221,16 @@ export function simulateReplacement(
       'Unknown whether the voters outside this StatefulSet stop at the same time.',
     );
   if (unpaced || isPending || withOthers) marks.add('narrow');
-  const mayCrowd =
+  const isLost = marks.has('emptied');
+  const crowding =
     isPending &&
+    !isLost &&
     waiting.size === 0 &&
-    budgetsOf(simulation, local[0].ordinal).length > 0 &&
-    !set.separation?.rules.some(it => it.required);
+    crowdReplicas(simulation, nodes, local[0].ordinal);
 
   const isFine =
     stopped.size > 0 &&
     !(['narrow', 'held', 'emptied'] as const).some(it => marks.has(it));
-  const isLost = marks.has('emptied');
   return [
     idleLoss,
     unpaced,
@@ -202,9 +246,7 @@ export function simulateReplacement(
       `A pod without its volume stays Pending until its PVC is deleted${
         waiting.size > 0 ? '' : ', and then resyncs'
       }.`,
-    mayCrowd &&
-      !isLost &&
-      'If its new volume lands beside another replica, the PodDisruptionBudget blocks the drain of that node.',
+    crowding,
     ...[...waiting.values()].slice(0, 1).map(it => it.sentence),
     ...simulation.steps
       .flatMap(it => it.blockers)
