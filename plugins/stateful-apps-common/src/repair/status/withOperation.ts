@@ -29,6 +29,7 @@ import {
   describeStep,
   whyOverdue,
 } from './progress';
+import { suggestResync } from './resync';
 import { suggestForStatus } from './suggestions';
 import {
   blockedClients,
@@ -250,7 +251,7 @@ function atRest(
   let { view } = assessment;
   const { verdict } = view;
   if (verdict.reason === 'Deleting') return view;
-  const requests = suggestForStatus(view);
+  const requests = [...suggestForStatus(view), ...suggestResync(assessment)];
   if (verdict.next && requests.length > 0)
     view = {
       ...view,

@@ -31,29 +31,6 @@ describe('a pod whose volume is on a lost node', () => {
   });
 });
 
-it('offers to resync a Consul server whose node is gone, but not while the node is only cordoned', () => {
-  const inputs = loadFixture('consul-persistent-healthy');
-  const pod = inputs.pods.find(it => it.ordinal === 2);
-  const home = inputs.nodes.find(it => it.name === pod.nodeName);
-  const condition = {
-    type: 'PodScheduled',
-    status: 'False',
-    message: NODE_GONE,
-    lastTransitionTime: new Date(0).toISOString(),
-  };
-  Object.assign(pod, {
-    nodeName: undefined,
-    phase: 'Pending',
-    conditions: [condition],
-  });
-  const requests = () => assessApp(inputs, 1).identities[2].next.requests;
-
-  home.unschedulable = true;
-  expect(requests()).toBeUndefined();
-  inputs.nodes = inputs.nodes.filter(it => it !== home);
-  expect(requests()).toEqual([{ repair: 'refresh-volume', ordinal: 2 }]);
-});
-
 describe('a pod whose volume the scheduler fails to bind', () => {
   it('is not reported as lacking a node', () => {
     const inputs = loadFixture('pending-no-node-fits');

@@ -1,4 +1,4 @@
-import { FailureMode, NextStep } from '../../../model';
+import { FailureMode } from '../../../model';
 import { returnMode } from '../../consul/checks/memberFailureModes';
 import { AssessContext, IdentitySlot } from '../../context';
 import { timeSince } from '../../contextQueries';
@@ -74,25 +74,6 @@ function volumeRemedy(context: AssessContext, slot: IdentitySlot): string {
     : `Check that PVC ${named} exists and is bound, and that the node of its volume is schedulable. ${keep}`;
 }
 
-/** If other Consul servers have the data, an operation deletes the PVC, with prechecks and a backup. */
-function volumeStep(
-  { context, slot, view }: IdentityCase,
-  message: string,
-): NextStep {
-  const remedy = volumeRemedy(context, slot);
-  const canResync =
-    remedy === BRING_BACK &&
-    context.set.app.kind === 'consul' &&
-    message.includes('node affinity') &&
-    view.volumes.some(it => it.claim && it.holdsData);
-  return {
-    ...operatorStep(remedy),
-    ...(canResync && {
-      requests: [{ repair: 'refresh-volume', ordinal: slot.ordinal }],
-    }),
-  };
-}
-
 /**
  * The scheduler blames a local volume for every other node. If the volume's own
  * node is up, the cause is whatever keeps the pod off that node.
@@ -153,8 +134,6 @@ export const checkScheduled: IdentityCheck = item => {
       : causeOnOwnNode(item, message);
   const mode = own?.mode ?? cause?.[1] ?? OTHER[0];
   const remedy = own?.remedy ?? cause?.[2] ?? OTHER[1];
-  const action =
-    remedy === BRING_BACK ? volumeStep(item, message) : operatorStep(remedy);
   const isStuck = since > THRESHOLDS.unschedulable;
   const [trouble, outlook] = BINDING_FAILED.test(message)
     ? ['The volume could not be bound', 'The scheduler retries.']
@@ -170,7 +149,9 @@ export const checkScheduled: IdentityCheck = item => {
       own ? ` ${own.why}` : ''
     }`,
     next: isStuck
-      ? action
+      ? operatorStep(
+          remedy === BRING_BACK ? volumeRemedy(context, slot) : remedy,
+        )
       : nextStep(
           outlook,
           condition.lastTransitionTime,

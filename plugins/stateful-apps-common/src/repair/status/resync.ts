@@ -1,0 +1,35 @@
+import { Assessment } from '../../assess/assessApp';
+import { isLive } from '../../assess/contextQueries';
+import { createContext } from '../../assess/createContext';
+import { pinnedNodes } from '../../assess/volumes/nodeAffinity';
+import { RepairRequest } from '../../model';
+import { findLostHost } from '../consul/fencing/lostHosts';
+import { offerRepairs } from '../offerRepairs';
+
+/**
+ * Suggests resyncing each Consul server whose local volume is on a node that was
+ * deleted, or whose host is confirmed off. Any other node may return with the data.
+ */
+export function suggestResync({ inputs, view }: Assessment): RepairRequest[] {
+  if (view.verdict.reason !== 'VolumeUnavailable') return [];
+  const context = createContext(inputs);
+  if (!isLive(context, 'nodes')) return [];
+  const isGone = (node: string) =>
+    !context.nodes.has(node) ||
+    findLostHost(context, node, '').saidBy !== undefined;
+  const lost = view.identities.filter(
+    ({ state, volumes }) =>
+      state === 'needs-person' &&
+      volumes.some(({ claim, holdsData }) => {
+        const volume = context.persistentVolumes.get(claim?.volume ?? '');
+        return (
+          holdsData && volume && pinnedNodes(context, volume)?.every(isGone)
+        );
+      }),
+  );
+  return offerRepairs(view).filter(
+    it =>
+      it.repair === 'refresh-volume' &&
+      lost.some(({ ordinal }) => ordinal === it.ordinal),
+  );
+}
