@@ -110,11 +110,24 @@ function isSelected(
   );
 }
 
-/** The nodes that could run a replica with a new volume, whatever the other replicas occupy. @internal */
-export function eligibleNodes(context: AssessContext): NodeFacts[] {
-  return schedulableNodes(context, new Set()).filter(node =>
-    isSelected(context, node),
+/**
+ * Whether a node could run a replica with a new volume, now or once it is replaced.
+ *
+ * @internal
+ */
+export function mayRunReplica(
+  context: AssessContext,
+  node: NodeFacts,
+): boolean {
+  const tolerations = context.slots.findLast(it => it.pod)?.pod?.tolerations;
+  // Kubernetes sets its own taints for conditions that a new node does not have.
+  const isReserved = node.taints.some(
+    taint =>
+      taint.effect !== 'PreferNoSchedule' &&
+      !taint.key.startsWith('node.kubernetes.io/') &&
+      !tolerations?.some(it => tolerates(it, taint)),
   );
+  return !isReserved && isSelected(context, node);
 }
 
 type Rule = SeparationFacts['rules'][number];

@@ -180,6 +180,16 @@ describe('replace-nodes', () => {
       'resyncs',
     ],
     [
+      'the same if the spare node is cordoned',
+      () => {
+        const inputs = paced(withNodes(patroniApp(), 4));
+        inputs.nodes[3].unschedulable = true;
+        return inputs;
+      },
+      'at-risk',
+      'If its new volume lands',
+    ],
+    [
       'the same with a replica on every node',
       () => paced(withNodes(patroniApp(), 3)),
       'blocked',

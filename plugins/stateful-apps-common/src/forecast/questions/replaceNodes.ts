@@ -1,6 +1,6 @@
 import { isOutsideVoter } from '../consul/raftState';
 import { describeFailover, describeFiles, lostMajority } from '../describePods';
-import { eligibleNodes } from '../placement';
+import { mayRunReplica } from '../placement';
 import { isReadyWhenRecovered, keepsData } from '../replicaFacts';
 import { terminatePods } from '../simulation/endPods';
 import { blockDrain, budgetsOf, evictable } from '../simulation/evictions';
@@ -143,12 +143,16 @@ function crowdReplicas(
   const [budget] = budgetsOf(simulation, ordinal);
   if (!budget || simulation.set.separation?.rules.some(it => it.required))
     return undefined;
-  const eligible = eligibleNodes(simulation.subject.context);
+  const { context, view } = simulation.subject;
+  const used = new Set(view.identities.map(it => it.place?.node));
   const isCertain =
     budget.disruptionsAllowed === 1 &&
-    eligible.length > 1 &&
-    eligible.every(
-      ({ name }) => nodes.has(name) && podsOn(simulation, name).length > 0,
+    view.identities.every(it => it.pod?.ready) &&
+    used.size > 1 &&
+    context.inputs.nodes.every(node =>
+      used.has(node.name)
+        ? nodes.has(node.name)
+        : !mayRunReplica(context, node),
     );
   if (!isCertain)
     return 'If its new volume lands beside another replica, the PodDisruptionBudget blocks the drain of that node.';
