@@ -40,7 +40,11 @@ test('forecasts a node upgrade for all apps, and leads to the fix', async ({
   ).toBeVisible();
 });
 
-test('follows an upgrade without a click', async ({ open, page }) => {
+test('follows an upgrade without a click', async ({
+  open,
+  page,
+  browserErrors,
+}) => {
   let condition;
   await page.route('**/api/stateful-apps/nodes?*', async route => {
     const response = await route.fetch();
@@ -54,6 +58,13 @@ test('follows an upgrade without a click', async ({ open, page }) => {
   condition = 'SchedulingDisabled';
   await page.clock.fastForward(15_000);
   await expect(page.getByText('host-1 (SchedulingDisabled)')).toBeVisible();
+
+  await page.route('**/api/stateful-apps/nodes?*', route => route.abort());
+  await page.clock.fastForward(15_000);
+  await expect(page.getByText(/could not be refreshed/)).toBeVisible();
+  await expect(page.getByText('host-1 (SchedulingDisabled)')).toBeVisible();
+  const others = browserErrors.filter(it => !it.includes('ERR_FAILED'));
+  browserErrors.splice(0, Infinity, ...others);
 });
 
 test('finds one of 500 nodes', async ({ open, page }) => {

@@ -1,4 +1,4 @@
-import { DependencyList } from 'react';
+import { DependencyList, useState } from 'react';
 import useAsyncRetry from 'react-use/esm/useAsyncRetry';
 import useInterval from 'react-use/esm/useInterval';
 import { QueryResult } from '../../hooks/useAppQuery';
@@ -13,11 +13,14 @@ export function usePolled<T>(
 ): QueryResult<T> {
   // eslint-disable-next-line react-hooks/exhaustive-deps
   const { loading, ...answer } = useAsyncRetry(load, dependencies);
+  // A failed reload leaves the last value on the page, below its error.
+  const [last, setLast] = useState(answer.value);
+  if (answer.value && answer.value !== last) setLast(answer.value);
   useInterval(
     () => {
       if (!document.hidden) answer.retry();
     },
     loading || isPaused ? null : POLL_MS,
   );
-  return { ...answer, isLoading: loading };
+  return { ...answer, value: last, isLoading: loading };
 }
