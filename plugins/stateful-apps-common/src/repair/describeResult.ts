@@ -65,15 +65,21 @@ export function describeResult(run: RepairRun): string {
     case 'restart':
       return 'The rolling restart has finished.';
     case 'roll-back':
-      return 'The pods run the earlier pod template.';
+      return 'The earlier pod template is restored.';
     case 'update':
       return 'The settings are applied.';
     case 'scale':
       return `${ref.name} has ${request.replicas} ${
         request.replicas === 1 ? 'replica' : 'replicas'
       }.`;
-    case 'expand-volumes':
-      return `Expanded the PVCs to ${request.size}. New replicas still get the size of the PVC template.`;
+    case 'expand-volumes': {
+      const claims = actions.flatMap(it =>
+        it.type === 'expand-claims' ? it.claims.map(({ claim }) => claim) : [],
+      );
+      return claims.length > 0
+        ? `Expanded PVC ${listFirst(claims)} to ${request.size}.`
+        : DONE;
+    }
     case 'renew-certificate':
       return 'The servers have a new certificate.';
     case 'delete-claim':

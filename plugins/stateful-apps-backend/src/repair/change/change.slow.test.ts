@@ -43,7 +43,7 @@ describe('with a backend that dies before and after each step', () => {
 
     stage.killAtEachBoundary();
     const back = await run({ repair: 'roll-back' });
-    expect(back).toMatchObject(done('The pods run the earlier pod template.'));
+    expect(back).toMatchObject(done('The earlier pod template is restored.'));
     expect(back.plan.why).toContain(`from ${NEWER} to hashicorp/consul:1.22.`);
     expect(back.plan.steps[0].action?.type).toBe('save-snapshot');
     expect(await containers()).toMatchObject(

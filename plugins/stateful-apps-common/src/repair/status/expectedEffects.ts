@@ -7,6 +7,7 @@ import { EXPECTED_DURATIONS } from '../../assess/thresholds';
 import {
   DATA_LOST,
   FailureMode,
+  ProbeErrorKind,
   RepairAction,
   RepairRun,
   RepairStepRun,
@@ -56,6 +57,13 @@ const SYMPTOMS: ReadonlySet<string> = new Set([
   'NoQuorum',
   'CannotJoin',
   'WithoutLeader',
+]);
+
+/** Failures of this plugin's own access, which no operation causes. */
+const OWN_ACCESS_ERRORS: ReadonlySet<ProbeErrorKind> = new Set([
+  'unauthorized',
+  'forbidden',
+  'tls',
 ]);
 
 /** Actions that disturb an app without stopping a pod, and the reasons that they cause or resolve. */
@@ -126,7 +134,11 @@ function outageReasons(
   if (
     run.request.repair === 'quorum' &&
     inputs.statefulSet.app.consul?.acl !== false &&
-    wasOpen(isRebuilding ? restore : election, now)
+    wasOpen(isRebuilding ? restore : election, now) &&
+    [...inputs.probes.values()].every(({ errors }) =>
+      errors.every(it => !OWN_ACCESS_ERRORS.has(it.kind)),
+    ) &&
+    !inputs.probingOff
   )
     reasons.push('AccessPrevented');
   return reasons;

@@ -145,10 +145,13 @@ describe('a quorum repair without volumes', () => {
   });
 
   it.each([
-    ['await', 'OperationRunning'],
-    ['verify', 'AccessPrevented'],
-  ])('shows a rejected token at %s as %s', (type, reason) => {
+    ['acl', 'await', 'OperationRunning'],
+    ['acl', 'verify', 'AccessPrevented'],
+    ['forbidden', 'await', 'AccessPrevented'],
+  ])('shows the probe error %s at %s as %s', (kind, type, reason) => {
     const inputs = loadFixture('consul-acl');
+    for (const { errors } of inputs.probes.values())
+      for (const error of errors) error.kind = kind;
     inputs.statefulSet.app.consul.acl = true;
     const latest = {
       ...runAt(lost, { repair: 'quorum' }, type, before(inputs, 4)),
