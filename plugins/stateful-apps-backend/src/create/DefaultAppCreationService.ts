@@ -18,6 +18,8 @@ import {
   DeleteAppResult,
   judgedVersion,
   matchesNamespace,
+  nameObject,
+  ObjectChange,
   PreflightFacts,
   PreflightReport,
   shrinksFirst,
@@ -55,6 +57,10 @@ import {
   RolloutRepairs,
 } from './write/rollout';
 import { writeApp } from './write/writeApp';
+import { changedSinceMessage } from './write/writeObject';
+
+/** Each server that becomes available changes the StatefulSet's status once. */
+const MAX_ATTEMPTS = 3;
 
 /**
  * Gathers facts, runs the preflight and writes. A decorator handles
@@ -138,7 +144,7 @@ export class DefaultAppCreationService implements AppCreationService {
     const request = appRequest.read();
     const { ref } = request;
     const { signal } = call;
-    const run = async (hasShrunk: boolean): Promise<CreateAppResult> => {
+    const attempt = async (hasShrunk: boolean): Promise<CreateAppResult> => {
       const { facts, manifests, app } = await this.#gather(
         request,
         appRequest,
@@ -171,11 +177,15 @@ export class DefaultAppCreationService implements AppCreationService {
       if (dryRun || written.outcome !== 'done') return result;
       const waiting = { store: this.#store, clock: this.#clock, call };
       if (isStaged)
-        return afterShrinking(result, facts, waiting, () => run(true));
+        return afterShrinking(result, facts, waiting, () =>
+          repeatIfOutdated(() => attempt(true)),
+        );
       result.notes.push(...(await freeRollout(facts, this.#repairer, waiting)));
       return result;
     };
-    return this.#exclusively(ref, dryRun, () => run(false));
+    return this.#exclusively(ref, dryRun, () =>
+      repeatIfOutdated(() => attempt(false)),
+    );
   }
 
   async delete(
@@ -315,4 +325,30 @@ function toReadError(error: unknown, ref: AppRef): unknown {
     `Cannot read the objects of ${stringifyAppRef(ref)}: ${error.message}`,
     error,
   );
+}
+
+/**
+ * Repeats the preflight and the write if the StatefulSet changed between them.
+ * Harmless status updates cause this too, such as after `minReadySeconds`.
+ */
+async function repeatIfOutdated(
+  attempt: () => Promise<CreateAppResult>,
+  attemptsLeft = MAX_ATTEMPTS,
+): Promise<CreateAppResult> {
+  const first = await attempt();
+  const { failure } = first;
+  const isOutdated =
+    failure && failure.message === changedSinceMessage(failure.object);
+  if (!isOutdated || attemptsLeft === 1) return first;
+  const next = await repeatIfOutdated(attempt, attemptsLeft - 1);
+  // A refusal would claim that nothing was written.
+  if (next.outcome === 'refused') return first;
+  // The repeated attempt finds the objects of the first one unchanged.
+  const isWritten = ({ object }: ObjectChange): boolean =>
+    first.changes.some(it => nameObject(it.object) === nameObject(object));
+  return {
+    ...next,
+    changes: [...first.changes, ...next.changes.filter(it => !isWritten(it))],
+    notes: [...new Set([...first.notes, ...next.notes])],
+  };
 }

@@ -125,6 +125,40 @@ describe('changing an existing Consul cluster', () => {
     },
   );
 
+  it('repeats the preflight if only the status changes before the write', async () => {
+    await create({});
+    setReady(3);
+    for (const [key, { kind }] of cluster.objects)
+      if (kind === 'ServiceAccount') cluster.objects.delete(key);
+    cluster.onWrite = async ({ resource, dryRun }) => {
+      if (resource !== 'serviceaccounts' || dryRun) return;
+      cluster.onWrite = async () => {};
+      setReady(3);
+    };
+    const { outcome, changes } = await create(NEWER);
+    expect(outcome).toBe('done');
+    expect(
+      changes
+        .filter(it => it.change !== 'unchanged')
+        .map(it => [it.object.kind, it.change]),
+    ).toEqual([
+      ['ServiceAccount', 'created'],
+      ['StatefulSet', 'changed'],
+    ]);
+    expect(existingSet().spec.template.spec.containers[0]).toMatchObject(NEWER);
+  });
+
+  it('gives up if the StatefulSet keeps changing', async () => {
+    await create({});
+    setReady(3);
+    cluster.onWrite = async ({ resource, dryRun }) => {
+      if (resource === 'serviceaccounts' && !dryRun) setReady(3);
+    };
+    expect((await create(NEWER)).failure?.message).toMatch(
+      /has changed since the preflight/,
+    );
+  });
+
   it('leaves the StatefulSet as it is when a server goes down before it is written', async () => {
     await create({});
     setReady(3);

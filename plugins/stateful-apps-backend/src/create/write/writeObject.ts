@@ -3,6 +3,7 @@ import {
   KubernetesObject,
   nameObject,
   ObjectChange,
+  ObjectRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   CreateGateway,
@@ -107,9 +108,13 @@ function changedSince(
   const ref = objectRef(object);
   return new WriteProblem(
     ref,
-    `${nameObject(
-      ref,
-    )} has changed since the preflight. One of its pods may have gone down.`,
+    changedSinceMessage(ref),
     'The object was not modified.',
   );
+}
+
+/** The failure of a write whose preflight checked an older version. */
+export function changedSinceMessage(ref: ObjectRef): string {
+  const name = nameObject(ref);
+  return `${name} has changed since the preflight. One of its pods may have gone down.`;
 }
