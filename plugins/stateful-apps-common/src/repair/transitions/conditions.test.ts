@@ -32,6 +32,36 @@ describe('the voters condition', () => {
     });
   });
 
+  it.each([
+    ['a voter probe', { waitsForVote: 'always' }, 0, false],
+    ['another startup probe', { hasStartupProbe: true }, 0, false],
+    ['no startup probe', {}, 0, true],
+    [
+      'a voter probe, and another pod replaced',
+      { waitsForVote: 'always' },
+      1,
+      true,
+    ],
+  ])(
+    'judges an unready voter in a restart, with %s',
+    (_, traits, index, isMet) => {
+      const inputs = configured();
+      inputs.statefulSet.app.consul = traits;
+      const [unready] = inputs.pods;
+      unready.conditions = [{ type: 'Ready', status: 'False' }];
+      const pods = [{ pod: inputs.pods[index].name, podUid: 'deleted' }];
+      const run = runOf(quorumLostInputs(), 1);
+      run.request = { repair: 'restart' };
+      run.plan.steps = [{ action: { type: 'delete-pods', pods } }];
+      expect(votersCondition.check(inputs, run)).toEqual({
+        isMet,
+        sentence: isMet
+          ? 'All 3 servers are healthy voters.'
+          : `A voter, but not ready yet: ${unready.name}.`,
+      });
+    },
+  );
+
   it.each<[number | undefined, boolean, string]>([
     [undefined, true, 'All 3 servers are healthy voters.'],
     [40_000, true, 'All 3 servers are healthy voters.'],

@@ -13,7 +13,7 @@ import {
 } from '../../assess/consul/serverView';
 import { AssessContext } from '../../assess/context';
 import { createContext } from '../../assess/createContext';
-import { isAvailable } from '../../assess/identityState';
+import { isAvailable, isReady } from '../../assess/identityState';
 import { ConsulProbe, podsOfSwap, RepairRun } from '../../model';
 import { Condition } from './Condition';
 import { pendingPrimary } from './failover';
@@ -152,6 +152,30 @@ function follows(context: AssessContext, view: ServerView): boolean {
 }
 
 /**
+ * The pods that the run has created, and whose startup probe still keeps them
+ * out of their Services. The kubelet notices a vote several seconds late.
+ */
+function stillStarting(
+  { set, slots }: AssessContext,
+  { request, plan, steps }: RepairRun,
+): string[] {
+  const { waitsForVote, hasStartupProbe } = set.app.consul ?? {};
+  // A quorum repair stops no server after this wait, and must end an outage soon.
+  if (request.repair === 'quorum' || !(waitsForVote || hasStartupProbe))
+    return [];
+  const replaced = plan.steps.flatMap(({ action }, index) =>
+    action?.type === 'delete-pods' && steps[index].startedAt
+      ? action.pods.map(it => it.pod)
+      : [],
+  );
+  return slots.flatMap(({ name, ordinal, role, pod }) => {
+    const isNew =
+      replaced.includes(name) || ordinal >= (plan.nextOrdinal ?? Infinity);
+    return role === 'replica' && isNew && pod && !isReady(pod) ? name : [];
+  });
+}
+
+/**
  * A lost server's name is released after 30 s, and a new server becomes a voter
  * 20 s after it joins.
  */
@@ -201,6 +225,14 @@ export const votersCondition: Condition = {
             ? 'the StatefulSet has'
             : 'the cluster should have'
         } ${replicas} servers.`,
+      };
+    }
+    const starting = stillStarting(context, run);
+    if (starting.length > 0) {
+      const names = starting.join(' and ');
+      return {
+        isMet: false,
+        sentence: `A voter, but not ready yet: ${names}.`,
       };
     }
     if (isLedOutside) {
