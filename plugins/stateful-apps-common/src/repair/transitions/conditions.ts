@@ -14,7 +14,7 @@ import {
 import { AssessContext } from '../../assess/context';
 import { createContext } from '../../assess/createContext';
 import { isAvailable, isReady } from '../../assess/identityState';
-import { ConsulProbe, podsOfSwap, RepairRun } from '../../model';
+import { ConsulProbe, PodPin, podsOfSwap, RepairRun } from '../../model';
 import { Condition } from './Condition';
 import { pendingPrimary } from './failover';
 import { leadsWithoutData } from './leadsWithoutData';
@@ -58,20 +58,21 @@ export function isAwaited(
     : !('ordinal' in request) || ordinal === request.ordinal;
 }
 
+/** The pods whose deletion the run has started. */
+function deletedPods({ plan, steps }: RepairRun): PodPin[] {
+  return plan.steps.flatMap(({ action }, index) =>
+    action?.type === 'delete-pods' && steps[index].startedAt ? action.pods : [],
+  );
+}
+
 export const readyCondition: Condition = {
   limitMs: 15 * 60_000,
   check(inputs, run) {
-    const { plan, steps, request } = run;
+    const { plan, request } = run;
     const context = createContext(inputs);
     const { set } = context;
     const { generation, status } = set;
-    const deleted = new Set(
-      plan.steps.flatMap(({ action }, index) =>
-        action?.type === 'delete-pods' && steps[index].startedAt
-          ? action.pods.map(({ podUid }) => podUid)
-          : [],
-      ),
-    );
+    const deleted = new Set(deletedPods(run).map(it => it.podUid));
     const targets = context.slots.filter(slot =>
       isAwaited({ request, plan }, slot),
     );
@@ -157,17 +158,14 @@ function follows(context: AssessContext, view: ServerView): boolean {
  */
 function stillStarting(
   { set, slots }: AssessContext,
-  { request, plan, steps }: RepairRun,
+  run: RepairRun,
 ): string[] {
+  const { request, plan } = run;
   const { waitsForVote, hasStartupProbe } = set.app.consul ?? {};
   // A quorum repair stops no server after this wait, and must end an outage soon.
   if (request.repair === 'quorum' || !(waitsForVote || hasStartupProbe))
     return [];
-  const replaced = plan.steps.flatMap(({ action }, index) =>
-    action?.type === 'delete-pods' && steps[index].startedAt
-      ? action.pods.map(it => it.pod)
-      : [],
-  );
+  const replaced = deletedPods(run).map(it => it.pod);
   return slots.flatMap(({ name, ordinal, role, pod }) => {
     const isNew =
       replaced.includes(name) || ordinal >= (plan.nextOrdinal ?? Infinity);

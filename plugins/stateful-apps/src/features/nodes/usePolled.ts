@@ -11,7 +11,7 @@ export function usePolled<T>(
   dependencies: DependencyList,
   isPaused = false,
 ): QueryResult<T> {
-  // eslint-disable-next-line react-hooks/exhaustive-deps
+  // eslint-disable-next-line react-hooks/exhaustive-deps -- the caller lists the dependencies
   const { loading, ...answer } = useAsyncRetry(load, dependencies);
   // A failed reload leaves the last value on the page, below its error.
   const [last, setLast] = useState(answer.value);
