@@ -123,7 +123,8 @@ export function readSurface(root) {
     const { name, main, exports, configSchema } = readJson(manifest);
     const inPackage = file => join(dirname(manifest), file);
     for (const [path, file] of Object.entries(exports ?? { '.': main })) {
-      if (!file.endsWith('.json'))
+      // `./internal` serves only this project's packages, and may change.
+      if (path !== './internal' && !file.endsWith('.json'))
         entries.push([join(name, path), inPackage(file)]);
     }
     if (configSchema) configs.push(inPackage(configSchema));

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import ts from 'typescript';
 import { root } from '../lib/paths.mjs';
 import { readSurface } from './readSurface.mjs';
 
@@ -37,3 +38,34 @@ for (const [commit, kinds] of Object.entries(RELEASES)) {
     });
   }
 }
+
+/** The export statements of a file in `-common`'s `src`. */
+function statementsOf(name) {
+  const file = `${root}/plugins/stateful-apps-common/src/${name}`;
+  const text = readFileSync(file, 'utf8');
+  return ts.createSourceFile(file, text, ts.ScriptTarget.ESNext, true)
+    .statements;
+}
+
+const isInternal = statement => statement.getFullText().includes('@internal');
+
+test('compat.ts exports only names that 0f6091ba exported', () => {
+  const released = new Map(readReleased('0f6091ba'));
+  const added = statementsOf('compat.ts')
+    .flatMap(
+      it => it.exportClause?.elements.map(({ name }) => name.text) ?? '*',
+    )
+    .filter(name => !released.has(`export plugin-common ${name}`));
+  assert.deepEqual(added, []);
+});
+
+test('every export of internal.ts is tagged @internal, and none of index.ts', () => {
+  const misplaced = [
+    ...statementsOf('index.ts').filter(isInternal),
+    ...statementsOf('internal.ts').filter(it => !isInternal(it)),
+  ];
+  assert.deepEqual(
+    misplaced.map(it => it.getText()),
+    [],
+  );
+});
