@@ -1,8 +1,6 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks';
-import {
-  RESOURCES,
-  ResourceName,
-} from '@stateful-apps/backstage-plugin-common';
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
+import { RESOURCES } from '@stateful-apps/backstage-plugin-common/internal';
 import { Watched } from '../fakeApi/Traffic';
 import { handleCalls } from '../processes/handleCalls';
 

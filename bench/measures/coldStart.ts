@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import {
   RESOURCE_NAMES,
   RESOURCES,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { fetchText, listFleet } from '../backend/clients';
 import type { InformerSync } from '../informers/main';
 import { TrafficCounts } from '../fakeApi/Traffic';

@@ -2,8 +2,8 @@ import {
   buildApp,
   CreateAppRequest,
   DeleteAppResult,
-  setOf,
 } from '@stateful-apps/backstage-plugin-common';
+import { setOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { readFile } from 'node:fs/promises';
 import { manifest } from '../cluster/manifest';
 import assert from 'node:assert/strict';

@@ -1,8 +1,8 @@
 import {
   LeftoverClaimsView,
-  offerVolumeOperations,
   RepairRequest,
 } from '@stateful-apps/backstage-plugin-common';
+import { offerVolumeOperations } from '@stateful-apps/backstage-plugin-common/internal';
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,8 +1,6 @@
 import { Gateway, GatewayCluster } from '@stateful-apps/backstage-plugin-node';
-import {
-  ResourceName,
-  RESOURCES,
-} from '@stateful-apps/backstage-plugin-common';
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
+import { RESOURCES } from '@stateful-apps/backstage-plugin-common/internal';
 import { createInterface } from 'node:readline';
 import { ApiServerClient } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/apiServer/ApiServerClient';
 import {

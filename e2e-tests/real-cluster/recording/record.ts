@@ -1,4 +1,4 @@
-import { projectObject } from '@stateful-apps/backstage-plugin-common';
+import { projectObject } from '@stateful-apps/backstage-plugin-common/internal';
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { mkdirSync } from 'node:fs';
 import { HistoryStore } from '../../../plugins/stateful-apps-backend/src/history/HistoryStore';

@@ -1,4 +1,4 @@
-import { dnsNameOf } from '@stateful-apps/backstage-plugin-common';
+import { dnsNameOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { AppUnderTest } from '../AppUnderTest';
 import { Comparison } from '../compare/Row';
 import { namespaceOf, refOf, Run } from '../Run';

@@ -24,9 +24,9 @@ import {
   KUBERNETES_CLUSTER_ANNOTATION,
   KUBERNETES_LABEL_SELECTOR_ANNOTATION,
   KUBERNETES_NAMESPACE_ANNOTATION,
-  ORIGIN_PREFIX,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { ORIGIN_PREFIX } from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 
 /**

@@ -7,7 +7,7 @@ import {
   catalogProcessingExtensionPoint,
   catalogServiceRef,
 } from '@backstage/plugin-catalog-node';
-import { parseAccessRules } from '@stateful-apps/backstage-plugin-common';
+import { parseAccessRules } from '@stateful-apps/backstage-plugin-common/internal';
 import { statefulAppsServiceRef } from '@stateful-apps/backstage-plugin-node';
 import { StatefulAppsEntityProvider } from './StatefulAppsEntityProvider';
 import { TemplateProvider } from './TemplateProvider';

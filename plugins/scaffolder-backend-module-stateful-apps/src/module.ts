@@ -4,7 +4,7 @@ import {
 } from '@backstage/backend-plugin-api';
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
 import { scaffolderActionsExtensionPoint } from '@backstage/plugin-scaffolder-node';
-import { readDefaultImages } from '@stateful-apps/backstage-plugin-common';
+import { readDefaultImages } from '@stateful-apps/backstage-plugin-common/internal';
 import { statefulAppsServiceRef } from '@stateful-apps/backstage-plugin-node';
 import { createActions } from './actions/createActions';
 import { systemClock } from './lib/wait';

@@ -1,8 +1,5 @@
-import {
-  AppView,
-  sentView,
-  wholeView,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppView, wholeView } from '@stateful-apps/backstage-plugin-common';
+import { sentView } from '@stateful-apps/backstage-plugin-common/internal';
 import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
 import { expectDescribed } from './__testUtils__/openApi';
 import { SseReader } from './__testUtils__/SseReader';

@@ -5,7 +5,7 @@ import {
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
 import { eventsServiceRef } from '@backstage/plugin-events-node';
 import { notificationService } from '@backstage/plugin-notifications-node';
-import { projectObject } from '@stateful-apps/backstage-plugin-common';
+import { projectObject } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   BackupStore,
   backupStoreExtensionPoint,

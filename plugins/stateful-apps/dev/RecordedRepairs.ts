@@ -1,11 +1,11 @@
 import { NotFoundError } from '@backstage/errors';
 import {
   AppRef,
-  planRepair,
   RepairApproval,
   RepairPlan,
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
+import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 
 const STEP_MS = 4_000;

@@ -4,7 +4,7 @@ import {
   ClusterDetails,
   KubernetesCredential,
 } from '@backstage/plugin-kubernetes-node';
-import { parseCredential } from '@stateful-apps/backstage-plugin-common';
+import { parseCredential } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { access, readFile } from 'node:fs/promises';
 import { authProviderOf } from '../config/clusterSettings';

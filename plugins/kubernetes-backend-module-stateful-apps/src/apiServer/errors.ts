@@ -1,5 +1,5 @@
 import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
-import { grantFix } from '@stateful-apps/backstage-plugin-common';
+import { grantFix } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   ContainerResult,
   GatewayError,

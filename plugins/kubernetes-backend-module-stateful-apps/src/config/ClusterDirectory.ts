@@ -11,7 +11,7 @@ import {
   describeConfigProblems,
   findConfigProblems,
   shellCommand,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayCluster,
   GatewayError,

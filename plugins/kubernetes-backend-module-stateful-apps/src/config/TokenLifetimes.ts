@@ -1,6 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
-import { describeExpiry } from '@stateful-apps/backstage-plugin-common';
+import { describeExpiry } from '@stateful-apps/backstage-plugin-common/internal';
 import { ExpiringToken } from '@stateful-apps/backstage-plugin-node';
 import { authProviderOf, ClusterSettings } from './clusterSettings';
 import { resolveTextSetting, TextSetting } from './secretSetting';

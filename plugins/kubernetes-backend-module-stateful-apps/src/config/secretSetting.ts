@@ -3,7 +3,7 @@ import { toError } from '@backstage/errors';
 import {
   isCredentialContent,
   parseCredential,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { readFile } from 'node:fs/promises';
 

@@ -3,7 +3,7 @@ import {
   matchesNamespace,
   namespaceEntryType,
   parseNamespaceList,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { readTokenSetting, TextSetting } from './secretSetting';
 
 /** A feature with its own config section and its own credential. */

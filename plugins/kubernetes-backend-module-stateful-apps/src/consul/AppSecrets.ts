@@ -1,5 +1,5 @@
 import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
-import { isOurs } from '@stateful-apps/backstage-plugin-common';
+import { isOurs } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
 import { ApiServerClient } from '../apiServer/ApiServerClient';

@@ -1,4 +1,4 @@
-import { grantFix } from '@stateful-apps/backstage-plugin-common';
+import { grantFix } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ApiServerClient, UpstreamRequest } from '../apiServer/ApiServerClient';
 import { readDecodedBody } from '../apiServer/body';

@@ -1,7 +1,7 @@
 import {
   ConsulMemberFacts,
   NodesAndMembers,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { ContainerResult } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
 import { ConsulApi, DONE, readJson, sendChange } from './api';

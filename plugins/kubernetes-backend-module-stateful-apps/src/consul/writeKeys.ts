@@ -1,7 +1,7 @@
 import {
   DEFAULT_KEY_LIMITS,
   fitsInUrl,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   ContainerResult,
   KeyWrite,

@@ -1,4 +1,4 @@
-import { grantFix } from '@stateful-apps/backstage-plugin-common';
+import { grantFix } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { z } from 'zod';

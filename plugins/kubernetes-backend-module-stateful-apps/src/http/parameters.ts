@@ -3,7 +3,7 @@ import {
   isWebPath,
   ResourceDefinition,
   RESOURCES,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   MemberOperation,

@@ -1,5 +1,5 @@
 import { toError } from '@backstage/errors';
-import { grantFix } from '@stateful-apps/backstage-plugin-common';
+import { grantFix } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { Readable } from 'node:stream';

@@ -6,7 +6,7 @@ import {
   projectObject,
   SNAPSHOT_KEYS,
   STAGING_COMMAND,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   RepairResource,
   RepairResourceVerb,

@@ -1,7 +1,7 @@
 import {
   configCheckSpec,
   NO_SIDECARS,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { requireOwnVolume } from './appVolumes';
 
 const template = {

@@ -3,7 +3,7 @@ import { InputError } from '@backstage/errors';
 import {
   configCheckSpec,
   NO_SIDECARS,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 
 /** Any other label could put the pod behind a Service. */

@@ -1,8 +1,8 @@
 import {
-  classifyAdmission,
   PodStartFacts,
   RequiredObjectFacts,
 } from '@stateful-apps/backstage-plugin-common';
+import { classifyAdmission } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   REPAIR_RESOURCES,

@@ -2,7 +2,7 @@ import {
   CONSUL_RIGHTS,
   SetupConsulToken,
   SetupConsulTokens,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Request, Response } from 'express';
 import { z } from 'zod';
 import { consulAccessFor } from '../config/clusterSettings';

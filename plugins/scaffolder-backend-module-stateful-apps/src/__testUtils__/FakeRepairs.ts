@@ -1,13 +1,15 @@
 import { ConflictError, NotFoundError } from '@backstage/errors';
 import {
-  AppInputs,
-  planRepair,
   RepairApproval,
   RepairPlanView,
   RepairRequest,
   RepairRun,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  planRepair,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   approvedRun,
   restorePlanView,

@@ -1,4 +1,5 @@
-import { AppView, assessApp } from '@stateful-apps/backstage-plugin-common';
+import { AppView } from '@stateful-apps/backstage-plugin-common';
+import { assessApp } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   FixtureName,
   loadFixture,

@@ -1,4 +1,4 @@
-import { DefaultImages } from '@stateful-apps/backstage-plugin-common';
+import { DefaultImages } from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 
 /** The dependencies that all actions share. */

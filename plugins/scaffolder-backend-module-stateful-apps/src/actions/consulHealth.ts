@@ -3,11 +3,13 @@ import {
   TemplateExample,
 } from '@backstage/plugin-scaffolder-node';
 import {
-  escapeMarkdown,
   HEALTH_STATES,
-  isWorse,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  escapeMarkdown,
+  isWorse,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { callApps } from '../lib/errors';
 import { appRefShape, parseInput } from '../lib/input';

@@ -2,10 +2,8 @@ import {
   createTemplateAction,
   TemplateExample,
 } from '@backstage/plugin-scaffolder-node';
-import {
-  consulInputSchema,
-  parseConsulInput,
-} from '@stateful-apps/backstage-plugin-common';
+import { parseConsulInput } from '@stateful-apps/backstage-plugin-common';
+import { consulInputSchema } from '@stateful-apps/backstage-plugin-common/internal';
 import { createOutput, createStep } from '../lib/create';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';

@@ -2,10 +2,8 @@ import {
   createTemplateAction,
   TemplateExample,
 } from '@backstage/plugin-scaffolder-node';
-import {
-  nginxInputSchema,
-  parseNginxInput,
-} from '@stateful-apps/backstage-plugin-common';
+import { parseNginxInput } from '@stateful-apps/backstage-plugin-common';
+import { nginxInputSchema } from '@stateful-apps/backstage-plugin-common/internal';
 import { createOutput, createStep } from '../lib/create';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';

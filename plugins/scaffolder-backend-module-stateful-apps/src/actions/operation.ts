@@ -4,6 +4,10 @@ import {
   TemplateExample,
 } from '@backstage/plugin-scaffolder-node';
 import {
+  RepairRequest,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   describeRun,
   didYouMean,
   findOperation,
@@ -12,9 +16,7 @@ import {
   OperationParameter,
   OPERATIONS,
   REPAIR_RISKS,
-  RepairRequest,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { callApps } from '../lib/errors';
 import { appRefShape, parseInput, reasonShape } from '../lib/input';

@@ -3,11 +3,13 @@ import {
   TemplateExample,
 } from '@backstage/plugin-scaffolder-node';
 import {
-  describeRun,
-  escapeMarkdown,
   RepairRequest,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  describeRun,
+  escapeMarkdown,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { awaitApproval } from '../lib/awaitRepair';
 import { callApps } from '../lib/errors';

@@ -3,10 +3,8 @@ import {
   createTemplateAction,
   TemplateExample,
 } from '@backstage/plugin-scaffolder-node';
-import {
-  checkEntityRef,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
+import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
+import { checkEntityRef } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput } from '../lib/input';
 import { logMembers } from '../lib/log';

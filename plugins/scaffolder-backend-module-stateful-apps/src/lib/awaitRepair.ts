@@ -3,11 +3,11 @@ import { JsonObject } from '@backstage/types';
 import {
   AppRef,
   AppView,
-  describeProgress,
   RepairRequest,
   RepairRun,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { describeProgress } from '@stateful-apps/backstage-plugin-common/internal';
 import { callApps } from './errors';
 import { ProgressLog } from './progress';
 import { RepairContext, stalePeerIds } from './repair';

@@ -5,18 +5,20 @@ import { JsonObject } from '@backstage/types';
 import {
   ANNOTATION_EXPECTED_OWNER,
   buildApp,
-  clientAddress,
   CreateAppRequest,
   CreateAppResult,
+  RenderedFile,
+  renderYaml,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  clientAddress,
   DefaultImages,
   describeAddress,
   entityPaths,
-  RenderedFile,
-  renderYaml,
   setOf,
-  stringifyAppRef,
   withDefaultImages,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';

@@ -1,9 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import {
-  AppRef,
-  RepairRun,
-  withoutStoredOutput,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
+import { withoutStoredOutput } from '@stateful-apps/backstage-plugin-common/internal';
 import { explainError, isTransient } from './errors';
 import { RepairContext } from './repair';
 import { pollUntil } from './wait';

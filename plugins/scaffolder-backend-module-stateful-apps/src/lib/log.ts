@@ -5,12 +5,12 @@ import {
 import {
   AppView,
   ConsulMembersView,
-  formatMembers,
   ObjectChange,
   ObjectRef,
   PreflightFinding,
   PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
+import { formatMembers } from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { explainError, isTransient } from './errors';
 import { SERVER_COMMAND_TIMEOUT_MS } from './progress';

@@ -2,13 +2,13 @@ import {
   BackstageCredentials,
   LoggerService,
 } from '@backstage/backend-plugin-api';
+import { AppView } from '@stateful-apps/backstage-plugin-common';
 import {
   AppProgress,
-  AppView,
   describeProgress,
   IdentityProgress,
   ProgressStep,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { isTransient } from './errors';
 import { WaitOptions } from './wait';

@@ -4,19 +4,21 @@ import {
 } from '@backstage/backend-plugin-api';
 import { parseEntityRef } from '@backstage/catalog-model';
 import {
-  appPagePath,
   AppRef,
   AppView,
-  entityPaths,
   GuardResult,
-  nameRepair,
-  offerRepairs,
   RepairPlan,
   RepairPlanView,
   RepairRequest,
   RepairRun,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  appPagePath,
+  entityPaths,
+  nameRepair,
+  offerRepairs,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { callApps } from './errors';
 import { Clock, pollUntil } from './wait';

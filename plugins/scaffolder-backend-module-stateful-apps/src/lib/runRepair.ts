@@ -3,13 +3,15 @@ import { JsonObject } from '@backstage/types';
 import {
   AppRef,
   AppView,
-  nameRepair,
-  REPAIR_RISKS,
   RepairPlan,
   RepairRequest,
   RepairRun,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  nameRepair,
+  REPAIR_RISKS,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { callApps } from './errors';
 import { followRepair } from './followRepair';
 import { logPlan, RepairContext, repairPath, requireDone } from './repair';

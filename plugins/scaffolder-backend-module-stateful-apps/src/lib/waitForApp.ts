@@ -1,9 +1,9 @@
 import {
-  AppProgress,
   AppRef,
   AppView,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { AppProgress } from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import {
   BackstageCredentials,

@@ -1,4 +1,5 @@
-import { AppInputs, RaftPeer } from '@stateful-apps/backstage-plugin-common';
+import { RaftPeer } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   AccessAttributes,
   ContainerResult,

@@ -1,9 +1,9 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import {
-  AppInputs,
   RepairAction,
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { openDatabase } from '../lib/database/openDatabase';
 import { RepairDependencies } from '../repair/execute/RepairRunner';
 import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';

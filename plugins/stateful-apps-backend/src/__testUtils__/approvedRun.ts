@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
+import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   planRepair,
-  RepairRun,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 
 /** A quorum repair that was just approved. */
 export function approvedRun(

@@ -1,4 +1,4 @@
-import { StatefulSetFacts } from '@stateful-apps/backstage-plugin-common';
+import { StatefulSetFacts } from '@stateful-apps/backstage-plugin-common/internal';
 
 /** Facts of a StatefulSet that runs nothing in particular. */
 export function makeStatefulSet(

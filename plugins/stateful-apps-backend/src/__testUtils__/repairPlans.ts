@@ -1,12 +1,14 @@
 import {
-  AppInputs,
-  planRepair,
   RepairAction,
-  RepairMove,
   RepairPlan,
   RepairRun,
   ServerPin,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  planRepair,
+  RepairMove,
+} from '@stateful-apps/backstage-plugin-common/internal';
 
 /** The process in a pod, as a plan pins it. */
 export function pinOf({ pods, probes }: AppInputs, ordinal: number): ServerPin {

@@ -1,9 +1,7 @@
 import { AuditorService, LoggerService } from '@backstage/backend-plugin-api';
 import { mockServices } from '@backstage/backend-test-utils';
-import {
-  AppInputs,
-  TimelineEntry,
-} from '@stateful-apps/backstage-plugin-common';
+import { TimelineEntry } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
 import { Clock } from '../lib/clock';

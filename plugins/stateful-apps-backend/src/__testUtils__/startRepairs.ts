@@ -1,7 +1,10 @@
 import { createServer } from 'node:http';
 import { AddressInfo } from 'node:net';
 import { mockErrorHandler, mockServices } from '@backstage/backend-test-utils';
-import { AppInputs, assessApp } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  assessApp,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import express from 'express';
 import { Knex } from 'knex';

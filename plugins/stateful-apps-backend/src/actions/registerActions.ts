@@ -1,4 +1,4 @@
-import { explainApp } from '@stateful-apps/backstage-plugin-common';
+import { explainApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '../apps/StatefulAppsService';
 import { ActionsRegistryService } from './actionsRegistry';
 import { registerForecast } from './registerForecast';

@@ -5,9 +5,9 @@ import {
   ANNOTATION_STATEFULSET,
   KUBERNETES_ID_ANNOTATION,
   KUBERNETES_LABEL_SELECTOR_ANNOTATION,
-  selectAppsForEntity,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { selectAppsForEntity } from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock } from '../lib/clock';
 import { AppRecord } from '../state/AppStore';
 import { candidateOf } from './entitySelection';

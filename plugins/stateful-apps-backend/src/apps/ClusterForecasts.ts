@@ -7,20 +7,22 @@ import {
   AppForecast,
   ClusterForecastRequest,
   ClusterForecastView,
+  IdentityView,
+  NodeQuestion,
+  NodeSummary,
+  NodesView,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   countOutcomes,
   describeCoverage,
   describeUnaffected,
   drainOrder,
   forecast,
   forecastSortKey,
-  IdentityView,
   NodeFacts,
-  NodeQuestion,
-  NodeSummary,
-  NodesView,
   selectNodes,
   worseOutcome,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 import { AppOwners } from '../auth/owners';
 import { systemClock } from '../lib/clock';

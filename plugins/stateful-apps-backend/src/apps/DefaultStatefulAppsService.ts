@@ -2,30 +2,32 @@ import { InputError } from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   AdviceView,
-  advise,
   AppListView,
   AppRef,
   AppStreamMessage,
-  appUidOf,
   AppView,
   ClusterForecastRequest,
   ClusterForecastView,
-  compareServerViews,
   DescribedEntitiesView,
-  drainOrder,
   DrainOrderView,
   FleetStreamMessage,
-  forecast,
   ForecastView,
   HistoryView,
   LogStreamMessage,
   LogsView,
   NodesView,
-  replacementView,
-  selectNodes,
   ServerViewsView,
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  advise,
+  appUidOf,
+  compareServerViews,
+  drainOrder,
+  forecast,
+  replacementView,
+  selectNodes,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 import { AccessControl } from '../auth/AccessControl';
 import { AppOwners, describedComponent } from '../auth/owners';

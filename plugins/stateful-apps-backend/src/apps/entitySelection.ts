@@ -8,13 +8,15 @@ import { InputError, NotFoundError } from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   AppRef,
-  barePodQueries,
   ClusterStatusView,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  barePodQueries,
   explainMissingApps,
   selectAppsForEntity,
   StatefulSetCandidate,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { CreateSettings } from '../create/settings';
 import { AppRecord } from '../state/AppStore';
 import { ClusterDirectory } from '../state/sources';

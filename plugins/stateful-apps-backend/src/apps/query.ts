@@ -1,13 +1,15 @@
 import { InputError } from '@backstage/errors';
 import {
-  appSortValue,
   AppSummary,
   ClusterStatusView,
-  hasNoRecentBackup,
   HealthState,
-  isDataAtRisk,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  appSortValue,
+  hasNoRecentBackup,
+  isDataAtRisk,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 import { AppRecord } from '../state/AppStore';
 import { ClusterDirectory } from '../state/sources';

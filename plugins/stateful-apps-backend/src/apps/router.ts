@@ -1,11 +1,11 @@
 import { HttpAuthService } from '@backstage/backend-plugin-api';
+import { AppStreamMessage } from '@stateful-apps/backstage-plugin-common';
 import {
   ApiResponse,
   ApiRouteOf,
   APP_PATH,
-  AppStreamMessage,
   sentView,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import express, { Request } from 'express';
 import Router from 'express-promise-router';
 import { z } from 'zod';

@@ -13,17 +13,19 @@ import {
   PolicyDecision,
 } from '@backstage/plugin-permission-common';
 import {
-  AccessRules,
-  accessScope,
-  matchesNamespace,
-  parseAccessRules,
   RESOURCE_TYPE_STATEFUL_APP,
-  SetupFacts,
   statefulAppsAppCreatePermission,
   statefulAppsAppReadPermission,
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AccessRules,
+  accessScope,
+  matchesNamespace,
+  parseAccessRules,
+  SetupFacts,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   AppResource,
   inNamespace,

@@ -15,14 +15,16 @@ import {
   AccessView,
   ANNOTATION_CREATED_BY,
   AppRef,
-  appUidOf,
   RESOURCE_TYPE_STATEFUL_APP,
   statefulAppsAppCreatePermission,
   statefulAppsAppReadPermission,
   statefulAppsPermissions,
-  StatefulSetFacts,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  appUidOf,
+  StatefulSetFacts,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   AppResource,
   statefulAppResourceRef,

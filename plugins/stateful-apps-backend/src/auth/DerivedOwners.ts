@@ -4,14 +4,16 @@ import {
   ANNOTATION_ENTITY,
   ANNOTATION_EXPECTED_OWNER,
   AppRef,
-  appUidOf,
   KUBERNETES_ID_ANNOTATION,
   LABEL_ENTITY,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  appUidOf,
   NamespaceOwners,
   ownersOfNamespace,
   parseNamespaceOwners,
   StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { EntityLinks, Link } from './EntityLinks';
 import { KubernetesIds } from './KubernetesIds';
 

@@ -6,7 +6,8 @@ import {
   RELATION_OWNED_BY,
 } from '@backstage/catalog-model';
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import { AppRef, ORIGIN_PREFIX } from '@stateful-apps/backstage-plugin-common';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import { ORIGIN_PREFIX } from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock } from '../lib/clock';
 
 /** Cache lifetime: a former owner keeps access for at most this long. */

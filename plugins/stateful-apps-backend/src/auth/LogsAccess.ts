@@ -5,8 +5,8 @@ import {
 import {
   AppRef,
   statefulAppsDiagnosticsReadPermission,
-  withoutStoredOutput,
 } from '@stateful-apps/backstage-plugin-common';
+import { withoutStoredOutput } from '@stateful-apps/backstage-plugin-common/internal';
 import { AppAuthorizer } from './AppAuthorizer';
 
 const LOGS = statefulAppsDiagnosticsReadPermission;

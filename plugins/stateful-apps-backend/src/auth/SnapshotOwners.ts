@@ -1,12 +1,14 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
-  AppInputs,
   AppRef,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
   isForeignBackup,
   isOfEarlierApp,
   parseAsideClaim,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { Clock, isoTime } from '../lib/clock';
 import { OutageLog } from '../lib/database/OutageLog';

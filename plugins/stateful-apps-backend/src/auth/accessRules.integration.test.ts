@@ -5,10 +5,10 @@ import {
 } from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import {
-  findConfigProblems,
   statefulAppsAppReadPermission,
   statefulAppsPermissions,
 } from '@stateful-apps/backstage-plugin-common';
+import { findConfigProblems } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   createStatefulAppsConditionalDecision,
   statefulAppsConditions,

@@ -3,14 +3,16 @@ import {
   AccessView,
   ANNOTATION_EXPECTED_OWNER,
   AppRef,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   appUidOf,
   describedEntity,
   matchesNamespace,
   Ownership,
   SetupFacts,
   StatefulSetFacts,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { CreateSettings } from '../create/settings';
 import { Clock } from '../lib/clock';
 import { AppStore } from '../state/AppStore';

@@ -1,9 +1,8 @@
+import { BackupDiff, KeyChange } from '@stateful-apps/backstage-plugin-common';
 import {
-  BackupDiff,
   compareState,
   diffKeys,
-  KeyChange,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { digestSnapshot } from './snapshot/contents';
 
 const MAX_ITEMS = 1000;

@@ -1,6 +1,7 @@
 import { HttpAuthService } from '@backstage/backend-plugin-api';
 import { InputError } from '@backstage/errors';
-import { APP_PATH, BackupView } from '@stateful-apps/backstage-plugin-common';
+import { BackupView } from '@stateful-apps/backstage-plugin-common';
+import { APP_PATH } from '@stateful-apps/backstage-plugin-common/internal';
 import express, { Request, Response } from 'express';
 import Router from 'express-promise-router';
 import { pipeline } from 'node:stream/promises';

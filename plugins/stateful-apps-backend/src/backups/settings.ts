@@ -3,12 +3,14 @@ import { JsonValue } from '@backstage/types';
 import {
   ANNOTATION_BACKUP_SCHEDULE,
   AppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   BackupSchedule,
   matchesNamespace,
   parseBackupSchedule,
   parseDuration,
   StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { CronTime } from 'cron';
 import {
   describeNearMiss,

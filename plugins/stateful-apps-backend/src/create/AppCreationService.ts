@@ -2,7 +2,6 @@ import { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   AppManifests,
   AppRef,
-  AppSubject,
   ConsulMembersView,
   ConsulVotersView,
   CreateAppRequest,
@@ -10,9 +9,12 @@ import {
   CreateOptionsView,
   DeleteAppRequest,
   DeleteAppResult,
-  PreflightFacts,
   PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppSubject,
+  PreflightFacts,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Request } from 'express';
 
 /** The caller of a creation or deletion. */

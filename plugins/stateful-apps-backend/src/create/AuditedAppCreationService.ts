@@ -2,17 +2,19 @@ import { AuditorService, AuthService } from '@backstage/backend-plugin-api';
 import { JsonObject } from '@backstage/types';
 import {
   AppRef,
-  AppSubject,
   ConsulMembersView,
   ConsulVotersView,
   CreateAppResult,
   CreateOptionsView,
   DeleteAppRequest,
   DeleteAppResult,
-  nameObject,
   ObjectChange,
   PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppSubject,
+  nameObject,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { CallAuditor, Outcome } from '../auth/CallAuditor';
 import {
   AppCreationService,

@@ -14,14 +14,16 @@ import {
   CreateOptionsView,
   DeleteAppRequest,
   DeleteAppResult,
-  matchesNamespace,
-  Ownership,
   PreflightReport,
   statefulAppsAppCreatePermission,
   statefulAppsAppDeletePermission,
   statefulAppsAppReadPermission,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  matchesNamespace,
+  Ownership,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   AppAuthorizer,
   AppMatcher,

@@ -4,16 +4,18 @@ import {
   ANNOTATION_EXPECTED_OWNER,
   AppManifests,
   AppRef,
-  isOurs,
-  PreflightFacts,
   PreflightFinding,
   PreflightReport,
-  projectObject,
-  readOwnership,
   statefulAppsAppDeletePermission,
   statefulAppsAppReadPermission,
-  StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  isOurs,
+  PreflightFacts,
+  projectObject,
+  readOwnership,
+  StatefulSetFacts,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,

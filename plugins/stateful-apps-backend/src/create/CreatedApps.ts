@@ -4,24 +4,26 @@ import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   AppOptions,
   AppRef,
+  KubernetesObject,
+  ObjectChange,
+  PreflightCheckName,
+  RepairAction,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   assessPreflight,
   ChangeFacts,
   ConsulProbe,
   diffObject,
   ExistingApp,
-  KubernetesObject,
   matchesNamespace,
   minQuorumWarnings,
   missingPages,
   nameObject,
-  ObjectChange,
-  PreflightCheckName,
   readOptions,
-  RepairAction,
   replicasOf,
   resolveUpdate,
   setOf,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { CreateGateway, Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock, isoTime } from '../lib/clock';
 import { probeCertificate } from '../probe/probeCertificate';

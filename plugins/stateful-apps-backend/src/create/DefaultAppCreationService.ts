@@ -8,7 +8,6 @@ import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   AppManifests,
   AppRef,
-  assessPreflight,
   ConsulMembersView,
   ConsulVotersView,
   CreateAppRequest,
@@ -16,15 +15,18 @@ import {
   CreateOptionsView,
   DeleteAppRequest,
   DeleteAppResult,
+  ObjectChange,
+  PreflightReport,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  assessPreflight,
   judgedVersion,
   matchesNamespace,
   nameObject,
-  ObjectChange,
   PreflightFacts,
-  PreflightReport,
   shrinksFirst,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,

@@ -1,6 +1,5 @@
 import { AuthService } from '@backstage/backend-plugin-api';
 import {
-  Action,
   AppRef,
   ConsulMembersView,
   ConsulVotersView,
@@ -8,9 +7,12 @@ import {
   CreateOptionsView,
   DeleteAppRequest,
   DeleteAppResult,
-  describeAction,
   PreflightReport,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  Action,
+  describeAction,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, isoTime } from '../lib/clock';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import {

@@ -1,8 +1,8 @@
 import {
   buildApp,
-  PreflightFacts,
   PreflightFinding,
 } from '@stateful-apps/backstage-plugin-common';
+import { PreflightFacts } from '@stateful-apps/backstage-plugin-common/internal';
 
 interface PodSpec {
   containers?: Array<{ image?: string }>;

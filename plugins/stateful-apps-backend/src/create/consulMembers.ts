@@ -1,14 +1,16 @@
 import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
 import {
   AppRef,
-  cleanText,
   ConsulMembersView,
   ConsulVotersView,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  cleanText,
   isOurs,
   PodFacts,
   StatefulSetFacts,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   ContainerOperation,
   CreateGateway,

@@ -3,10 +3,10 @@ import {
   AppRef,
   DeleteAppRequest,
   DeleteAppResult,
-  nameObject,
   ObjectChange,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { nameObject } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,

@@ -2,9 +2,11 @@ import {
   ClusterChoice,
   NamespaceChoice,
   StorageClassChoice,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   StorageClassFacts,
   takesPods,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
 import { WatchedCluster } from '../watch/types';
 import { knownObjects, readNamespace } from './preflight/clusterReads';

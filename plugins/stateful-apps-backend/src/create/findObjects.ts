@@ -1,14 +1,16 @@
 import { ServiceUnavailableError } from '@backstage/errors';
 import {
   AppRef,
-  commonOwnership,
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
   MANAGED_BY,
   ObjectRef,
-  Ownership,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  commonOwnership,
+  Ownership,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,

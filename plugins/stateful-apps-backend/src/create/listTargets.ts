@@ -2,7 +2,7 @@ import {
   didYouMean,
   matchesNamespace,
   namespaceEntryType,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { FleetWatcher, WatchedCluster } from '../watch/types';
 import { CreateSettings } from './settings';
 

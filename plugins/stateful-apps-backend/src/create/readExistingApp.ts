@@ -1,9 +1,9 @@
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppRef,
   ExistingApp,
   isOurs,
   LABEL_NAME,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   WritableResource,

@@ -3,7 +3,7 @@ import {
   APP_PATH,
   parseCreateAppRequest,
   readAppSubject,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import express, { Request, Response } from 'express';
 import Router from 'express-promise-router';
 import { jsonRoutes } from '../lib/apiRoutes';

@@ -6,7 +6,7 @@ import {
   parseNamespaceList,
   readDefaultImages,
   splitList,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { withConfigProblems } from '../lib/config';
 import { readWatchScope } from '../watch/watchScope';
 

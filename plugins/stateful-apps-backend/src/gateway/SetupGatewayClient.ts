@@ -3,12 +3,11 @@ import {
   createServiceFactory,
   createServiceRef,
 } from '@backstage/backend-plugin-api';
+import { AppEndpoint, AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppEndpoint,
-  AppRef,
   SetupConsulTokens,
   SetupCredential,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   AccessAttributes,
   gatewayRoute,

@@ -1,10 +1,10 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppRef,
   IdentityChange,
   IdentityIncarnation,
   RaftRecord,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { openDatabase } from '../lib/database/openDatabase';
 import { DatabaseHistoryStore } from './DatabaseHistoryStore';
 

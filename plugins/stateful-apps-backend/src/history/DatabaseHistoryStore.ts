@@ -1,8 +1,8 @@
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppRef,
   IdentityChange,
   IdentityIncarnation,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { CommitGroup } from '../lib/database/CommitGroup';
 import { chunkRows, KeyBatch, readTogether } from '../lib/database/queries';

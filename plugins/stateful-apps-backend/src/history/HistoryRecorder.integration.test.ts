@@ -1,10 +1,10 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  AppRef,
   ConsulProbe,
   PodFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { makeStatefulSet } from '../__testUtils__/makeStatefulSet';
 import { eventually } from '../gateway/__testUtils__/gatewayUtils';

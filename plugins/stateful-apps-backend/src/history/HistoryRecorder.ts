@@ -1,11 +1,11 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  AppRef,
   IdentityChange,
   nextHistory,
   nextRaftRecord,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { OutageLog } from '../lib/database/OutageLog';
 import { AppHistory, HistoryStore, MAX_CHANGES } from './HistoryStore';
 

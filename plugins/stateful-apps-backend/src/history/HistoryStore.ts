@@ -1,9 +1,9 @@
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppRef,
   IdentityChange,
   IdentityIncarnations,
   RaftRecord,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 
 /** The stored history of one StatefulSet's replicas. */
 export interface AppHistory {

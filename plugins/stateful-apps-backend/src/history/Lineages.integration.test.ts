@@ -1,5 +1,5 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import { AppInputs } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 import { openDatabase } from '../lib/database/openDatabase';

@@ -1,11 +1,13 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
-  AppInputs,
   AppRef,
-  Lineage,
-  nextLineage,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  Lineage,
+  nextLineage,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { CommitGroup } from '../lib/database/CommitGroup';
 import { OutageLog } from '../lib/database/OutageLog';

@@ -1,12 +1,14 @@
 import { AuditorService, AuthService } from '@backstage/backend-plugin-api';
 import {
   AppRef,
-  cleanText,
-  commonOwnership,
-  describeDeletedSet,
   LeftoverClaimsView,
   statefulAppsAppReadPermission,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  cleanText,
+  commonOwnership,
+  describeDeletedSet,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { CallOptions } from '../apps/StatefulAppsService';
 import { CallAuditor } from '../auth/CallAuditor';

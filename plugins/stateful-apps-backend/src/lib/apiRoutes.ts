@@ -3,7 +3,7 @@ import {
   ApiRoute,
   ApiRouteOf,
   ApiStatus,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import express, { Request, Response } from 'express';
 
 /** Adds a route of openapi.yaml whose handler writes the response itself. */

@@ -1,10 +1,10 @@
 import { Config } from '@backstage/config';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppRef,
   describeConfigProblems,
   findConfigProblems,
   parseNamespaceList,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 
 /** Reads the `namespaces` of each entry of a `clusters` list, by cluster name. */
 export function readNamespacesByCluster(

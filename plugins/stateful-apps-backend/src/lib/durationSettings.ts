@@ -1,6 +1,6 @@
 import { Config, readDurationFromConfig } from '@backstage/config';
 import { durationToMilliseconds } from '@backstage/types';
-import { parseDuration } from '@stateful-apps/backstage-plugin-common';
+import { parseDuration } from '@stateful-apps/backstage-plugin-common/internal';
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;

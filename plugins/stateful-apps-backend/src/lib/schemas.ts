@@ -1,7 +1,5 @@
-import {
-  APP_SORT_KEYS,
-  HEALTH_STATES,
-} from '@stateful-apps/backstage-plugin-common';
+import { HEALTH_STATES } from '@stateful-apps/backstage-plugin-common';
+import { APP_SORT_KEYS } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 
 const DNS_LABEL = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;

@@ -1,15 +1,17 @@
 import {
   AppRef,
+  LogEntry,
+  LogSourceView,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   HeldLogEntry,
   insertLogEntries,
-  LogEntry,
   LogSource,
   logSourcesOf,
-  LogSourceView,
   PodFacts,
   releaseLogEntries,
   whyContainerEnded,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../lib/clock';
 import { Random } from '../watch/types';

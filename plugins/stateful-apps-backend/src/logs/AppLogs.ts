@@ -1,8 +1,8 @@
 import {
   AppRef,
-  PodFacts,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { PodFacts } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../lib/clock';
 import { TooManyOpenError } from '../lib/errors';

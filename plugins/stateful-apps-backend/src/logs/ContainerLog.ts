@@ -1,12 +1,14 @@
 import { toError } from '@backstage/errors';
 import {
   AppRef,
-  grantFix,
   LogEntry,
-  LogSource,
   LogSourceView,
-  parseLogLine,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  grantFix,
+  LogSource,
+  parseLogLine,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Clock, sleep } from '../lib/clock';
 import { namesSetting } from '../lib/config';

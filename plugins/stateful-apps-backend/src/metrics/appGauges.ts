@@ -2,8 +2,8 @@ import {
   AppView,
   HEALTH_STATES,
   HealthState,
-  summarizeApp,
 } from '@stateful-apps/backstage-plugin-common';
+import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { BackupStatuses } from '../backups/runs/BackupStatuses';
 import { Clock } from '../lib/clock';
 import { AppRecord, AppStore } from '../state/AppStore';

@@ -1,8 +1,8 @@
+import { FreshnessState } from '@stateful-apps/backstage-plugin-common';
 import {
-  FreshnessState,
   knownAsOf,
   RESOURCE_NAMES,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
 import { Clock, isoTime } from '../lib/clock';
 import { ClusterWatcher, FleetWatcher } from '../watch/types';

@@ -1,10 +1,9 @@
+import { RepairRun, RepairState } from '@stateful-apps/backstage-plugin-common';
 import {
   MemberProbe,
   OPERATIONS,
   ProbeErrorKind,
-  RepairRun,
-  RepairState,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { appGauges, AppSources } from './appGauges';
 import { clusterGauges } from './clusterGauges';
 import { clusterAttributes, observeGauge } from './gauges';

@@ -1,8 +1,8 @@
 import {
   AppRef,
-  appUidOf,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { Prunable } from '../history/retention';
 import { Clock, isoTime } from '../lib/clock';
 import { AppStore } from '../state/AppStore';

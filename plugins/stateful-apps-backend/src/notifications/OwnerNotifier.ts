@@ -5,12 +5,14 @@ import {
 import { NotificationService } from '@backstage/plugin-notifications-node';
 import {
   AppRef,
-  appUidOf,
   AppView,
-  nextNotice,
-  Notice,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  appUidOf,
+  nextNotice,
+  Notice,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, isoTime } from '../lib/clock';
 import { readDuration } from '../lib/durationSettings';
 import { AppRecord, AppStore } from '../state/AppStore';

@@ -4,11 +4,11 @@ import {
 } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
 import { NotificationService } from '@backstage/plugin-notifications-node';
+import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   certificateNotice,
   Notice,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { Clock, isoTime } from '../lib/clock';
 import { appColumns } from '../lib/database/queries';

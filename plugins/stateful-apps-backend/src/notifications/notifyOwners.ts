@@ -4,12 +4,14 @@ import {
   NotificationService,
 } from '@backstage/plugin-notifications-node';
 import {
-  appPagePath,
   AppView,
-  entityPaths,
-  Notice,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  appPagePath,
+  entityPaths,
+  Notice,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import type { AppOwners, OwnedApp } from '../auth/owners';
 
 /** Column sizes in the notifications backend. */

@@ -1,4 +1,4 @@
-import { ApiServerSpeed } from '@stateful-apps/backstage-plugin-common';
+import { ApiServerSpeed } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Clock, sleep } from '../lib/clock';
 import { pingApiServer } from '../watch/ApiServerHealthCheck';

@@ -1,5 +1,8 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import { AppInputs, assessApp } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  assessApp,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { FakeLogs } from '../__testUtils__/FakeLogs';

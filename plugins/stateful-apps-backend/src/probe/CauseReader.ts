@@ -1,15 +1,17 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
-  AppInputs,
   AppRef,
   AppView,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
   CauseSighting,
   causesInLog,
   causesInProbes,
-  stringifyAppRef,
   SuspectLog,
   suspectLogs,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../lib/clock';
 

@@ -1,6 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
-import { isWebPath } from '@stateful-apps/backstage-plugin-common';
+import { isWebPath } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   MemberHealthExtensionPoint,
   MemberHealthProvider,

@@ -1,8 +1,8 @@
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppRef,
   MemberProbe,
   ProbeErrorKind,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { MemberProber } from './MemberProber';
 import { ProbeTarget } from './probeTargets';

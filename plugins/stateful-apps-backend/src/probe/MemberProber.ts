@@ -1,10 +1,12 @@
 import {
-  ApiServerSpeed,
   AppRef,
-  PodFacts,
   stringifyAppRef,
-  THRESHOLDS,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  ApiServerSpeed,
+  PodFacts,
+  THRESHOLDS,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { AppProber, ProberTools } from './AppProber';
 import { ProbeLimiter } from './ProbeLimiter';
 import { Probe, ProbeTarget } from './probeTargets';

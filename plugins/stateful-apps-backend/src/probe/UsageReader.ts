@@ -1,12 +1,14 @@
 import { toError } from '@backstage/errors';
 import {
-  AppInputs,
   AppRef,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
   ClaimFacts,
   grantFix,
-  stringifyAppRef,
   VolumeUsageFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   Gateway,
   GatewayCluster,

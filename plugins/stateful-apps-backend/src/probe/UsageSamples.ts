@@ -1,7 +1,7 @@
 import {
   ClaimFacts,
   VolumeUsageFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 
 /** One measurement of a volume. */
 export type UsageSample = Omit<VolumeUsageFacts, 'podUid' | 'volume'>;

@@ -1,7 +1,7 @@
 import {
   ConsulMemberFacts,
   PodFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { MemberProber } from './MemberProber';
 import { ViewerTracker } from './ViewerTracker';

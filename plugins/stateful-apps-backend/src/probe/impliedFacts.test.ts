@@ -1,7 +1,5 @@
-import {
-  ConsulOperation,
-  ConsulProbe,
-} from '@stateful-apps/backstage-plugin-common';
+import { ConsulOperation } from '@stateful-apps/backstage-plugin-common';
+import { ConsulProbe } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';

@@ -1,8 +1,8 @@
+import { ConsulOperation } from '@stateful-apps/backstage-plugin-common';
 import {
-  ConsulOperation,
   ConsulProbe,
   RaftServerFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 
 /** What an operation would return, by operation. */
 type ImpliedFacts = Partial<Record<ConsulOperation, Partial<ConsulProbe>>>;

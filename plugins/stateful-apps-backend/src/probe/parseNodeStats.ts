@@ -1,4 +1,4 @@
-import { VolumeUsageFacts } from '@stateful-apps/backstage-plugin-common';
+import { VolumeUsageFacts } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 
 const MAX_PODS = 1000;

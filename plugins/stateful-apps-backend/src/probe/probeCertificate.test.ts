@@ -1,4 +1,4 @@
-import { ConsulProbe } from '@stateful-apps/backstage-plugin-common';
+import { ConsulProbe } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   MemberOutcome,

@@ -1,7 +1,7 @@
 import {
   ConsulProbe,
   RENEWAL_MS,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { wholeSeconds } from '../lib/clock';
 import { ProbeTarget } from './probeTargets';

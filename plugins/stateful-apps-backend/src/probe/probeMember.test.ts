@@ -1,4 +1,7 @@
-import { ConsulProbe, WebProbe } from '@stateful-apps/backstage-plugin-common';
+import {
+  ConsulProbe,
+  WebProbe,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   MemberOperation,

@@ -1,6 +1,6 @@
+import { ConsulOperation } from '@stateful-apps/backstage-plugin-common';
 import {
   CONSUL_ENDPOINTS,
-  ConsulOperation,
   ConsulProbe,
   MemberProbe,
   parseConsulAnswer,
@@ -8,7 +8,7 @@ import {
   ProbeError,
   ProbeErrorKind,
   WebProbe,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { createHash } from 'crypto';
 import { Clock, isoTime } from '../lib/clock';

@@ -1,8 +1,8 @@
 import {
   AppEndpoint,
   MemberParser,
-  ProviderProbe,
 } from '@stateful-apps/backstage-plugin-common';
+import { ProviderProbe } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock, isoTime } from '../lib/clock';
 import { ProbeTarget } from './probeTargets';

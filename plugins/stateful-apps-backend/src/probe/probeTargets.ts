@@ -2,11 +2,13 @@ import {
   AppEndpoint,
   AppKindName,
   AppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   MemberProbe,
   PodFacts,
   ProviderProbe,
   StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 
 /** The result of probing a target of any kind. */
 export type Probe = MemberProbe | ProviderProbe;

@@ -1,10 +1,12 @@
 import {
   AppEndpoint,
   MemberParser,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   parseMemberAnswers,
   ProbeError,
   ProviderProbe,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { withDeadline } from '../lib/async';
 import { systemClock } from '../lib/clock';
 import { ProbeTarget } from './probeTargets';

@@ -2,7 +2,7 @@ import {
   grantFix,
   ProbeError,
   ProbeErrorKind,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   Gateway,
   GatewayError,

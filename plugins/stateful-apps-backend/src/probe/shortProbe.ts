@@ -1,10 +1,10 @@
+import { ConsulOperation } from '@stateful-apps/backstage-plugin-common';
 import {
   AutopilotServerFacts,
   ConsulAnswerFacts,
-  ConsulOperation,
   ConsulProbe,
   parseConsulAnswer,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway, MemberOutcome } from '@stateful-apps/backstage-plugin-node';
 import { isDeepStrictEqual } from 'node:util';
 import { withDeadline } from '../lib/async';

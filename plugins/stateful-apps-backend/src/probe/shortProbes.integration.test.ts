@@ -1,4 +1,5 @@
-import { AppRef, ConsulProbe } from '@stateful-apps/backstage-plugin-common';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import { ConsulProbe } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   MemberOperation,
   MemberRequest,

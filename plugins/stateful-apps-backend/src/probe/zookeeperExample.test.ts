@@ -2,7 +2,7 @@ import {
   assessApp,
   parseMemberAnswers,
   planRepair,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import recorded from './__fixtures__/zookeeper-3.8.0.json';
 import { zookeeper } from './__fixtures__/zookeeperExample';

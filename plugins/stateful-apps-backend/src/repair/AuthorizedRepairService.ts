@@ -2,18 +2,12 @@ import { AuthService } from '@backstage/backend-plugin-api';
 import { NotAllowedError } from '@backstage/errors';
 import {
   AppRef,
-  appUidOf,
-  consulImage,
-  findOperation,
-  OperationDefinition,
-  parseImage,
   RepairApproval,
   RepairBackupsView,
   RepairPlanView,
   RepairRequest,
   RepairRun,
   RepairsView,
-  resolveImage,
   statefulAppsAppCreatePermission,
   statefulAppsAppDeletePermission,
   statefulAppsAppReadPermission,
@@ -21,6 +15,14 @@ import {
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  appUidOf,
+  consulImage,
+  findOperation,
+  OperationDefinition,
+  parseImage,
+  resolveImage,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   AppAuthorizer,
   AppPermission,

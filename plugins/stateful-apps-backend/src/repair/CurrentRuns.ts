@@ -1,10 +1,12 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
-  Activity,
   AppRef,
-  selectRuns,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  Activity,
+  selectRuns,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { Clock } from '../lib/clock';
 import { OutageLog } from '../lib/database/OutageLog';

@@ -7,12 +7,7 @@ import {
 } from '@backstage/errors';
 import {
   AppRef,
-  appUidOf,
-  assessWithClock,
   BackupView,
-  describeRepair,
-  findOperation,
-  planRepair,
   RepairApproval,
   RepairBackupsView,
   RepairPlan,
@@ -21,12 +16,19 @@ import {
   RepairRun,
   RepairsView,
   RestoreRequest,
-  selectRuns,
   stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  appUidOf,
+  assessWithClock,
+  describeRepair,
+  findOperation,
+  planRepair,
+  selectRuns,
   suggestAfterRun,
   withOperation,
   withWaysForward,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
 import { RestoreSource } from '../backups/types';

@@ -1,4 +1,7 @@
-import { AppInputs, planRepair } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  planRepair,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   onEmptyDir,
   quorumLostInputs,

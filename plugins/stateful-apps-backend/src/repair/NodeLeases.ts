@@ -1,11 +1,11 @@
+import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   cleanText,
   connectCommand,
   NodeLeaseFacts,
   nodesToHear,
-  RepairRequest,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway, GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
 import { Clock } from '../lib/clock';

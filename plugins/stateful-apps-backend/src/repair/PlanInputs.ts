@@ -1,8 +1,8 @@
 import {
-  AppInputs,
   RepairRequest,
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 
 /** Adds the facts that are not watched, and are read only for a plan. */
 export interface PlanInputs {

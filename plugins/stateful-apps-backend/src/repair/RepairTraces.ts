@@ -1,12 +1,14 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
-  AppInputs,
   AppRef,
-  parseAsideClaim,
   RepairKind,
   RepairPlan,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  parseAsideClaim,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { Clock } from '../lib/clock';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';

@@ -1,8 +1,8 @@
+import { RaftMark } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   planRepair,
-  RaftMark,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   LOST_IDS,
   quorumLostInputs,

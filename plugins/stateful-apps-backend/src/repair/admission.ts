@@ -1,14 +1,16 @@
 import { ConflictError, InputError } from '@backstage/errors';
 import {
-  appPagePath,
   AppRef,
   RepairAction,
   RepairApproval,
   RepairPlan,
   RepairRun,
   stringifyAppRef,
-  whyNoConsent,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  appPagePath,
+  whyNoConsent,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { createHash } from 'node:crypto';
 
 /**

@@ -1,16 +1,18 @@
 import { ConflictError } from '@backstage/errors';
 import {
-  AppInputs,
   AppRef,
+  RepairAction,
+  RepairPlan,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
   canGoWithoutToken,
   cleanText,
   consulRightsOf,
   grantFix,
-  RepairAction,
-  RepairPlan,
-  stringifyAppRef,
   usesAcls,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   NO_TOKEN,

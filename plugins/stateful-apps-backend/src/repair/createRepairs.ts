@@ -1,4 +1,4 @@
-import { nextMove } from '@stateful-apps/backstage-plugin-common';
+import { nextMove } from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { Prunable } from '../history/retention';
 import { Recreations } from '../state/Recreations';

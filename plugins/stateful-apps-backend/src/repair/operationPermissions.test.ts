@@ -1,5 +1,5 @@
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
-import { OPERATIONS } from '@stateful-apps/backstage-plugin-common';
+import { OPERATIONS } from '@stateful-apps/backstage-plugin-common/internal';
 import { AuthorizedRepairService } from './AuthorizedRepairService';
 import { readRepairSettings } from './settings';
 

@@ -1,9 +1,9 @@
+import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import {
   APP_PATH,
   OPERATION_PARAMETERS,
   OPERATIONS,
-  RepairRequest,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { openApiSpec } from '../__testUtils__/openApi';
 import { readQuery } from '../lib/http';
 import { repairQuerySchema, repairRequestSchema } from './schemas';

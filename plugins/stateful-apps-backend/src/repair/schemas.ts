@@ -1,11 +1,11 @@
+import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import {
   checkImageReference,
   checkQuantity,
   normalizeQuantity,
   OperationParameter,
   OPERATIONS,
-  RepairRequest,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 
 /** The same limit as for a forecast, which simulates each pod. */

@@ -1,8 +1,6 @@
 import { Config } from '@backstage/config';
-import {
-  AppRef,
-  matchesNamespace,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import { matchesNamespace } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   describeNearMiss,
   readNamespacesByCluster,

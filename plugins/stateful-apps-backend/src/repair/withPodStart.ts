@@ -1,11 +1,11 @@
+import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   completedSet,
   findOperation,
   isPaced,
-  RepairRun,
   revisionToStart,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { PlanInputs } from './PlanInputs';
 

@@ -1,7 +1,7 @@
 import {
   AppInputs,
   matchesNamespace,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { SetupGateway } from '../gateway/SetupGatewayClient';
 import { probeTargets } from '../probe/probeTargets';

@@ -1,11 +1,11 @@
 import { Config } from '@backstage/config';
+import { SetupView } from '@stateful-apps/backstage-plugin-common';
 import {
   assessSetup,
   findConfigProblems,
   SetupClusterFacts,
   SetupFacts,
-  SetupView,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
 import { AppOwners } from '../auth/owners';

@@ -6,7 +6,7 @@ import {
   SetupFailure,
   SetupPodRequest,
   SetupScope,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   Gateway,
   GatewayCluster,

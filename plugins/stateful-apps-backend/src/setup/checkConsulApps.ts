@@ -4,7 +4,7 @@ import {
   SetupScope,
   SetupTrial,
   usesAcls,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { BackupGateway } from '../gateway/BackupGatewayClient';
 import { SetupGateway } from '../gateway/SetupGatewayClient';

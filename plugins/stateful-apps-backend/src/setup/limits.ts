@@ -1,5 +1,5 @@
 import { toError } from '@backstage/errors';
-import { SetupFailure } from '@stateful-apps/backstage-plugin-common';
+import { SetupFailure } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../lib/clock';
 

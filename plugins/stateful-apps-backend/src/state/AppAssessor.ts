@@ -1,13 +1,13 @@
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  AppRef,
   assessWithClock,
   completedSet,
   countAdvice,
   hasSingleCopy,
   PodFacts,
   StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { HistoryRecorder } from '../history/HistoryRecorder';
 import { Lineages } from '../history/Lineages';
 import { Clock } from '../lib/clock';

@@ -1,9 +1,9 @@
 import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
 import {
-  AppInputs,
   AppRef,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { AppRecord, AppStore } from './AppStore';
 import { ClusterDirectory, InputsSource } from './sources';
 

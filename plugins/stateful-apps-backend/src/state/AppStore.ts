@@ -2,10 +2,12 @@ import {
   AppRef,
   AppSummary,
   AppView,
-  StatefulSetFacts,
   stringifyAppRef,
-  summarizeApp,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  StatefulSetFacts,
+  summarizeApp,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, wholeSeconds } from '../lib/clock';
 
 /** An app's newest view, its fleet row and its StatefulSet. */

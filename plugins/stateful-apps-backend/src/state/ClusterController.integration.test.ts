@@ -1,9 +1,9 @@
 import { mockServices } from '@backstage/backend-test-utils';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppRef,
   projectObject,
   RESOURCE_NAMES,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { cluster, FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';

@@ -1,13 +1,15 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
-  AppInputs,
   AppRef,
-  appUidOf,
   AppView,
   FailureMode,
-  StatefulSetFacts,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  appUidOf,
+  StatefulSetFacts,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
 import { HistoryRecorder } from '../history/HistoryRecorder';
 import { Lineages } from '../history/Lineages';

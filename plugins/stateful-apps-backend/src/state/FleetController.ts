@@ -1,13 +1,15 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { ServiceUnavailableError } from '@backstage/errors';
 import {
-  AppInputs,
   AppRef,
   ClusterStatusView,
-  knownAsOf,
   MemberParser,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  knownAsOf,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { HistoryRecorder } from '../history/HistoryRecorder';
 import { HistoryStore } from '../history/HistoryStore';

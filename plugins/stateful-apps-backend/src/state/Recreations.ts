@@ -1,9 +1,9 @@
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  AppRef,
   appUidOf,
   StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { randomUUID } from 'node:crypto';
 import { appColumns } from '../lib/database/queries';

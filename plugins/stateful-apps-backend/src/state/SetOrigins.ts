@@ -1,9 +1,9 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   ANNOTATION_RECREATION,
-  AppRef,
   StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock } from '../lib/clock';
 import { OutageLog } from '../lib/database/OutageLog';
 import { Origin, Recreations } from './Recreations';

@@ -2,11 +2,13 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   AppRef,
   AppView,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   Assessment,
   StatefulSetFacts,
-  stringifyAppRef,
   withOperation,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { withDeadline } from '../lib/async';
 import { Clock } from '../lib/clock';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';

@@ -2,10 +2,12 @@ import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import {
   ANNOTATION_ENTITY,
   LABEL_ENTITY,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   pointsBackAt,
   splitEntityRefs,
   StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 
 const MAX_ENTITIES = 20;
 

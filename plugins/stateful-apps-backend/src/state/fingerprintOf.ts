@@ -1,4 +1,4 @@
-import { PodFacts } from '@stateful-apps/backstage-plugin-common';
+import { PodFacts } from '@stateful-apps/backstage-plugin-common/internal';
 import { ClusterStore } from '../watch/types';
 
 /** The pod fields that can change a probe's result. */

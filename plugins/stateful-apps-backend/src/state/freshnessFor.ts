@@ -1,10 +1,10 @@
+import { ResourceFreshness } from '@stateful-apps/backstage-plugin-common';
 import {
   ClaimFacts,
   PodFacts,
-  ResourceFreshness,
   RESOURCES,
   StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { WatchedFreshness } from '../watch/types';
 import {
   describeUnreadable,

@@ -1,9 +1,9 @@
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   FactsByResource,
   planRepair,
-  ResourceName,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { DefaultClusterStore } from '../watch/store/DefaultClusterStore';
 import { gatherInputs } from './gatherInputs';

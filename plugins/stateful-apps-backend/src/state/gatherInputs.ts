@@ -1,8 +1,7 @@
+import { AppRef, AppView } from '@stateful-apps/backstage-plugin-common';
 import {
   ApiServerSpeed,
   AppInputs,
-  AppRef,
-  AppView,
   ClaimFacts,
   EventFacts,
   findSiblings,
@@ -17,7 +16,7 @@ import {
   resolveNodeAffinity,
   StatefulSetFacts,
   VolumeUsageFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, isoTime } from '../lib/clock';
 import { Probe } from '../probe/probeTargets';
 import { ClusterStore, WatchedFreshness } from '../watch/types';

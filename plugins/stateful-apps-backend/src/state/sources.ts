@@ -1,10 +1,12 @@
 import {
-  Activity,
-  AppInputs,
   AppRef,
   ClusterStatusView,
-  StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  Activity,
+  AppInputs,
+  StatefulSetFacts,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { ClusterStore } from '../watch/types';
 
 /** Gives assessments the state of an app's backups without waiting for the database. */

@@ -1,8 +1,5 @@
-import {
-  AppRef,
-  AppView,
-  StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppRef, AppView } from '@stateful-apps/backstage-plugin-common';
+import { StatefulSetFacts } from '@stateful-apps/backstage-plugin-common/internal';
 import { isoTime } from '../lib/clock';
 import { redactObjectNames } from './clusterStatus';
 import { AppSources } from './gatherInputs';

@@ -1,9 +1,9 @@
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppRef,
   ClaimFacts,
   setNameOfClaim,
   VolumeSnapshotFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { ClusterStore } from '../watch/types';
 
 /** PVCs and VolumeSnapshots whose names point to a StatefulSet that does not exist. */

@@ -3,7 +3,7 @@ import {
   canMove,
   isReady,
   SiblingFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { ClusterStore } from '../watch/types';
 
 /** Adds what forecasts and plans read, and an assessment does not: all nodes and Services, and which pods of siblings can move. */

@@ -1,4 +1,4 @@
-import { grantFix } from '@stateful-apps/backstage-plugin-common';
+import { grantFix } from '@stateful-apps/backstage-plugin-common/internal';
 import { withoutProbeFix } from './withoutProbeFix';
 
 describe('withoutProbeFix', () => {

@@ -1,4 +1,4 @@
-import { AppInputs } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 
 const withoutFix = (message: string): string =>
   message.split(' Run "node dist-packages/connect.mjs')[0];

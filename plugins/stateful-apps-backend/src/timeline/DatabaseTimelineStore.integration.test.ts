@@ -1,9 +1,6 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import {
-  AppRef,
-  TimelineChange,
-  TimelineEntry,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppRef, TimelineEntry } from '@stateful-apps/backstage-plugin-common';
+import { TimelineChange } from '@stateful-apps/backstage-plugin-common/internal';
 import { openDatabase } from '../lib/database/openDatabase';
 import { DatabaseTimelineStore } from './DatabaseTimelineStore';
 import { TimelinePosition } from './TimelineStore';

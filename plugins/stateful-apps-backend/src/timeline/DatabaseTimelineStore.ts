@@ -1,9 +1,9 @@
 import {
   AppRef,
   stringifyAppRef,
-  TimelineChange,
   TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
+import { TimelineChange } from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { CommitGroup } from '../lib/database/CommitGroup';
 import {

@@ -1,5 +1,8 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import { AppInputs, assessApp } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  assessApp,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 import { openDatabase } from '../lib/database/openDatabase';

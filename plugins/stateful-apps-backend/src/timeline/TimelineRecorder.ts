@@ -1,15 +1,17 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
 import {
-  AppInputs,
   AppRef,
   AppView,
-  nextTimeline,
   stringifyAppRef,
-  TimelineChange,
   TimelineEntry,
-  TimelineMarks,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  nextTimeline,
+  TimelineChange,
+  TimelineMarks,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { compact } from '../lib/compact';
 import { OutageLog } from '../lib/database/OutageLog';
 import { TimelineStore } from './TimelineStore';

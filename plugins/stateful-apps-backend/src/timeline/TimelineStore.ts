@@ -1,9 +1,8 @@
+import { AppRef, TimelineEntry } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppRef,
   TimelineChange,
-  TimelineEntry,
   TimelineMarks,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 
 /** How many entries are kept per app. */
 export const MAX_ENTRIES = 500;

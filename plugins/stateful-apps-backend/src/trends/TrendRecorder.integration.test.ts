@@ -1,9 +1,9 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import {
   HealthState,
-  StatefulSetFacts,
   TrendRange,
 } from '@stateful-apps/backstage-plugin-common';
+import { StatefulSetFacts } from '@stateful-apps/backstage-plugin-common/internal';
 import { makeView } from '../__testUtils__/makeView';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { isoTime } from '../lib/clock';

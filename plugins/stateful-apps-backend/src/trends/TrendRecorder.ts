@@ -1,11 +1,11 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
-  AppInputs,
   AppRef,
   AppView,
   HealthState,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock } from '../lib/clock';
 import { OutageLog } from '../lib/database/OutageLog';
 import { chunkRows } from '../lib/database/queries';

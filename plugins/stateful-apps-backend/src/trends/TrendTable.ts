@@ -1,8 +1,8 @@
 import {
   AppRef,
   stringifyAppRef,
-  TREND_RANGE_MS,
 } from '@stateful-apps/backstage-plugin-common';
+import { TREND_RANGE_MS } from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { deflateSync, inflateSync } from 'node:zlib';
 import { Clock } from '../lib/clock';

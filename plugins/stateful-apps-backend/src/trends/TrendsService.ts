@@ -1,11 +1,11 @@
 import { AuditorService, AuthService } from '@backstage/backend-plugin-api';
 import {
   AppRef,
-  appUidOf,
   statefulAppsAppReadPermission,
   TrendRange,
   TrendsView,
 } from '@stateful-apps/backstage-plugin-common';
+import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { CallOptions } from '../apps/StatefulAppsService';
 import { CallAuditor } from '../auth/CallAuditor';
 import { BackupRuns } from '../backups/runs/BackupRuns';

@@ -1,8 +1,8 @@
 import {
   HEALTH_STATES,
   HealthState,
-  STATE_LETTERS,
 } from '@stateful-apps/backstage-plugin-common';
+import { STATE_LETTERS } from '@stateful-apps/backstage-plugin-common/internal';
 
 export const HOUR_MS = 3_600_000;
 /** The resolution of the lanes. */

@@ -1,8 +1,8 @@
+import { AppView } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  AppView,
   ConsulProbe,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { MetricName } from './hourSamples';
 
 /** A healthy app's leader is probed every 60 s. */

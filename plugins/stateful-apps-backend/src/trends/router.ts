@@ -1,5 +1,5 @@
 import { HttpAuthService } from '@backstage/backend-plugin-api';
-import { APP_PATH } from '@stateful-apps/backstage-plugin-common';
+import { APP_PATH } from '@stateful-apps/backstage-plugin-common/internal';
 import express from 'express';
 import Router from 'express-promise-router';
 import { z } from 'zod';

@@ -1,11 +1,10 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
+import { AppSummary, parseAppId } from '@stateful-apps/backstage-plugin-common';
 import {
   APP_SORT_KEYS,
-  AppSummary,
   compareApps,
-  parseAppId,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import request from 'supertest';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { expectDescribed } from '../__testUtils__/openApi';

@@ -1,11 +1,13 @@
 import {
-  AppInputs,
-  assessApp,
   BackupRun,
-  ConsulProbe,
   TimelineEntry,
   TrendRange,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  assessApp,
+  ConsulProbe,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { addState, addValue, emptyHour, hourOf } from './hourSamples';
 import { nextReadings, Readings } from './readings';

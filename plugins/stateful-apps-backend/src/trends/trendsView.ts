@@ -4,13 +4,15 @@ import {
   StateLane,
   StateSpan,
   TimelineEntry,
-  TREND_RANGE_MS,
   TrendEvent,
   TrendMetric,
   TrendRange,
   TrendsView,
-  withoutStoredOutput,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  TREND_RANGE_MS,
+  withoutStoredOutput,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   APP_LANE,
   decodeSlot,

@@ -1,14 +1,16 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
+  ResourceFreshness,
+  ResourceName,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   PodFacts,
   PodQuery,
   RESOURCE_NAMES,
   RESOURCES,
   SnapshotInputs,
   StatefulSetFacts,
-  ResourceFreshness,
-  ResourceName,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock, sleep } from '../lib/clock';
 import { ApiServerHealthCheck } from './ApiServerHealthCheck';

@@ -4,7 +4,7 @@ import { toError } from '@backstage/errors';
 import {
   namespaceEntryType,
   projectObject,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   Gateway,
   GatewayCluster,

@@ -2,10 +2,8 @@ import {
   KubernetesWatcher,
   KubernetesWatchParams,
 } from '@backstage/plugin-kubernetes-node';
-import {
-  ResourceName,
-  RESOURCES,
-} from '@stateful-apps/backstage-plugin-common';
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
+import { RESOURCES } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   Gateway,
   GatewayError,

@@ -1,7 +1,7 @@
 import {
   needsNormalEvents,
   StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Reflector } from './Reflector';
 import { ALL_NAMESPACES } from './resourceFreshness';
 import {

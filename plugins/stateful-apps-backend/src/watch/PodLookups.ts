@@ -2,7 +2,7 @@ import { toError } from '@backstage/errors';
 import {
   PodFacts,
   StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../lib/clock';
 import { compareResourceVersions, objectKey } from './store/keys';

@@ -1,4 +1,7 @@
-import { PodFacts, PodQuery } from '@stateful-apps/backstage-plugin-common';
+import {
+  PodFacts,
+  PodQuery,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { withDeadline } from '../lib/async';
 import { Clock } from '../lib/clock';

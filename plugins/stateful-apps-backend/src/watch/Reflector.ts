@@ -1,7 +1,5 @@
-import {
-  ResourceName,
-  RESOURCES,
-} from '@stateful-apps/backstage-plugin-common';
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
+import { RESOURCES } from '@stateful-apps/backstage-plugin-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { sleep } from '../lib/clock';
 import { nextTurn } from '../lib/nextTurn';

@@ -1,4 +1,4 @@
-import { RESOURCES } from '@stateful-apps/backstage-plugin-common';
+import { RESOURCES } from '@stateful-apps/backstage-plugin-common/internal';
 import { sleep } from '../lib/clock';
 import { Reflector } from './Reflector';
 import { ALL_NAMESPACES, ReflectorStates } from './resourceFreshness';

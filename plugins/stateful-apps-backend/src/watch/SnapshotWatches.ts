@@ -1,10 +1,10 @@
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   grantFix,
   namedClaims,
-  ResourceName,
   SnapshotInputs,
   StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { ALL_NAMESPACES, ReflectorStates } from './resourceFreshness';
 import { ResourceWatcher, ResourceWatcherOptions } from './ResourceWatcher';
 import { ClusterStore, ReflectorState } from './types';

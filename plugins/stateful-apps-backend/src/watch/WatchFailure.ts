@@ -1,9 +1,9 @@
 import { toError } from '@backstage/errors';
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   grantFix,
-  ResourceName,
   RESOURCES,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   GatewayErrorReason,

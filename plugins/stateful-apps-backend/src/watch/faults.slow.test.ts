@@ -364,7 +364,7 @@ describe('faults between us and the API server', () => {
     rig.api.put('pods', pod('web', 0));
     rig.api.put('pods', pod('web', 1));
     const { projectObject } = jest.requireActual(
-      '@stateful-apps/backstage-plugin-common',
+      '@stateful-apps/backstage-plugin-common/internal',
     );
     rig.watch({
       project: (resource, raw) => {

@@ -1,4 +1,4 @@
-import { projectObject } from '@stateful-apps/backstage-plugin-common';
+import { projectObject } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { PageReader } from './PageReader';
 

@@ -1,4 +1,4 @@
-import { RESOURCES } from '@stateful-apps/backstage-plugin-common';
+import { RESOURCES } from '@stateful-apps/backstage-plugin-common/internal';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';

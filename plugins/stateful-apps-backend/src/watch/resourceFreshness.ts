@@ -1,8 +1,8 @@
 import {
-  connectCommand,
   FreshnessState,
   ResourceName,
 } from '@stateful-apps/backstage-plugin-common';
+import { connectCommand } from '@stateful-apps/backstage-plugin-common/internal';
 import { FreshnessScope, ReflectorState, WatchedFreshness } from './types';
 import { describeUnreadable } from './UnreadableObjects';
 

@@ -1,22 +1,24 @@
 import {
+  FreshnessState,
+  ResourceFreshness,
+  ResourceName,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   ClaimFacts,
   ControllerRevisionFacts,
   DisruptionBudgetFacts,
   EndpointSliceFacts,
   EventFacts,
   FactsByResource,
-  FreshnessState,
   PersistentVolumeFacts,
   PodFacts,
   PodQuery,
-  ResourceFreshness,
-  ResourceName,
   ServiceFacts,
   SnapshotInputs,
   StatefulSetFacts,
   VolumeAttachmentFacts,
   VolumeSnapshotFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   Gateway,
   GatewayCluster,

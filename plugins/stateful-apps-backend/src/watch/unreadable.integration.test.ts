@@ -1,4 +1,4 @@
-import { projectObject } from '@stateful-apps/backstage-plugin-common';
+import { projectObject } from '@stateful-apps/backstage-plugin-common/internal';
 import { pod } from '../gateway/__testUtils__/objects';
 import { WatchHarness } from './__testUtils__/WatchHarness';
 

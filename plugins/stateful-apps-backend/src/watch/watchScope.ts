@@ -2,7 +2,7 @@ import { Config } from '@backstage/config';
 import {
   namespaceEntryType,
   parseNamespaceList,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 
 /** The watched clusters, each with its watched namespaces, or `undefined` for all of them. */
 export type WatchScope = ReadonlyMap<string, readonly string[] | undefined>;

@@ -7,12 +7,12 @@ import {
   DiscoveryService,
 } from '@backstage/backend-plugin-api';
 import { ResponseError } from '@backstage/errors';
+import { wholeView } from '@stateful-apps/backstage-plugin-common';
 import {
   ApiClient,
   APP_PATH,
   repairPlanQuery,
-  wholeView,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { retryThrottled } from '../retryThrottled';
 import { StatefulAppsService } from './StatefulAppsService';
 

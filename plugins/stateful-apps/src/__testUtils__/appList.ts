@@ -3,9 +3,11 @@ import {
   AppView,
   HEALTH_STATES,
   HealthState,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   isWorse,
   summarizeApp,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { NOW } from './now';
 
 /** The list of some recorded apps, worst first; `more` changes parts of it. */

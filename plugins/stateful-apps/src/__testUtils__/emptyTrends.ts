@@ -1,8 +1,5 @@
-import {
-  TREND_RANGE_MS,
-  TrendRange,
-  TrendsView,
-} from '@stateful-apps/backstage-plugin-common';
+import { TrendRange, TrendsView } from '@stateful-apps/backstage-plugin-common';
+import { TREND_RANGE_MS } from '@stateful-apps/backstage-plugin-common/internal';
 import { NOW } from './now';
 
 /** Trends without samples that end at `NOW` and have 60 steps. */

@@ -1,9 +1,9 @@
+import { TimelineEntry } from '@stateful-apps/backstage-plugin-common';
 import {
   assessApp,
   nextTimeline,
-  TimelineEntry,
   TimelineMarks,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   FixtureName,
   loadFixture,

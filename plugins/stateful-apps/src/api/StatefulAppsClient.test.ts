@@ -1,5 +1,5 @@
 import { mockApis, registerMswTestHooks } from '@backstage/frontend-test-utils';
-import { sentView } from '@stateful-apps/backstage-plugin-common';
+import { sentView } from '@stateful-apps/backstage-plugin-common/internal';
 import { http, HttpResponse } from 'msw';
 import { setupServer } from 'msw/node';
 import { appView, consulView } from '../__testUtils__/appView';

@@ -1,12 +1,8 @@
+/* eslint max-lines: ["error", { "max": 400, "skipComments": true }] -- One short, documented method per route. */
 import { DiscoveryApi, FetchApi } from '@backstage/core-plugin-api';
 import {
   AccessView,
   AdviceView,
-  ApiClient,
-  ApiRequest,
-  ApiResponse,
-  ApiRouteOf,
-  APP_PATH,
   AppListView,
   AppRef,
   AppStreamMessage,
@@ -27,7 +23,6 @@ import {
   PreflightReport,
   RepairApproval,
   RepairBackupsView,
-  repairPlanQuery,
   RepairPlanView,
   RepairRequest,
   RepairRun,
@@ -40,6 +35,14 @@ import {
   TrendsView,
   wholeView,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  ApiClient,
+  ApiRequest,
+  ApiResponse,
+  ApiRouteOf,
+  APP_PATH,
+  repairPlanQuery,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   AppListQuery,
   BackupsApi,

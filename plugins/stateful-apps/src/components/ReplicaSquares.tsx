@@ -1,8 +1,6 @@
 import { makeStyles } from '@material-ui/core/styles';
-import {
-  decodeIdentityStates,
-  HealthState,
-} from '@stateful-apps/backstage-plugin-common';
+import { HealthState } from '@stateful-apps/backstage-plugin-common';
+import { decodeIdentityStates } from '@stateful-apps/backstage-plugin-common/internal';
 import { useText } from '../hooks/useText';
 import { stateAppearance } from '../model/appearance';
 import { useToneStyles } from './useToneStyles';

@@ -1,7 +1,5 @@
-import {
-  AppView,
-  WITHOUT_QUORUM,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppView } from '@stateful-apps/backstage-plugin-common';
+import { WITHOUT_QUORUM } from '@stateful-apps/backstage-plugin-common/internal';
 import { Translate } from '../translations/Translate';
 import { stateAppearance, Tone } from './appearance';
 import { evidenceRows } from './Fact';

@@ -1,7 +1,5 @@
-import {
-  AppSummary,
-  decodeIdentityStates,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppSummary } from '@stateful-apps/backstage-plugin-common';
+import { decodeIdentityStates } from '@stateful-apps/backstage-plugin-common/internal';
 import { Translate } from '../translations/Translate';
 import { stateAppearance } from './appearance';
 import { formatTime } from './format';

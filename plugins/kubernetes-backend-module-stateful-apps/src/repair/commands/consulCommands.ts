@@ -1,4 +1,4 @@
-import { CONSUL_RIGHTS } from '@stateful-apps/backstage-plugin-common';
+import { CONSUL_RIGHTS } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   ContainerResult,
   NO_TOKEN,

@@ -3,13 +3,15 @@ import {
   AppRef,
   AppView,
   BackupsView,
-  describeChanges,
-  describeRun,
   RepairRequest,
   RepairsView,
   RestoreRequest,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  describeChanges,
+  describeRun,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { awaitApproval } from '../../lib/awaitRepair';
 import { callApps, explainError } from '../../lib/errors';

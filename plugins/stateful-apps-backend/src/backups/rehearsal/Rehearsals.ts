@@ -1,14 +1,16 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { NotAllowedError } from '@backstage/errors';
 import {
-  AppInputs,
   AppRef,
   BackupManifest,
+  Rehearsal,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
   cleanText,
   completedSet,
   matchesNamespace,
-  Rehearsal,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
 import { randomUUID } from 'node:crypto';

@@ -1,10 +1,12 @@
 import {
   AppRef,
   BackupManifest,
-  compareRestored,
   Rehearsal,
-  SnapshotDigest,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  compareRestored,
+  SnapshotDigest,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   RepairGateway,

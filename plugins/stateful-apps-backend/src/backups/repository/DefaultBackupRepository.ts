@@ -1,12 +1,11 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { ConflictError, InputError } from '@backstage/errors';
+import { AppRef, BackupManifest } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppRef,
   backupBeforeDrop,
-  BackupManifest,
   expiredBackups,
   RetentionPolicy,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { Clock, isoTime } from '../../lib/clock';

@@ -1,9 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { Config } from '@backstage/config';
-import {
-  AppRef,
-  RetentionPolicy,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import { RetentionPolicy } from '@stateful-apps/backstage-plugin-common/internal';
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
 import { Clock } from '../../lib/clock';

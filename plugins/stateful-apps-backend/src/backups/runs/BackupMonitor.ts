@@ -1,12 +1,14 @@
 import {
   AppRef,
-  appUidOf,
   BackupManifest,
   BackupStatus,
-  backupStatusOf,
-  findMissingData,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  appUidOf,
+  backupStatusOf,
+  findMissingData,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, isoTime } from '../../lib/clock';
 import { AppRecord } from '../../state/AppStore';
 import { InputsSource } from '../../state/sources';

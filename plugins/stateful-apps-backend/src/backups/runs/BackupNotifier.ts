@@ -3,9 +3,9 @@ import { toError } from '@backstage/errors';
 import { NotificationService } from '@backstage/plugin-notifications-node';
 import {
   BackupStatus,
-  Notice,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { Notice } from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, isoTime } from '../../lib/clock';
 import { adviceAfter, retryDelayMs } from '../../notifications/failures';
 import {

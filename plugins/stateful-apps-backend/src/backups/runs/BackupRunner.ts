@@ -2,13 +2,15 @@ import { AuditorService, LoggerService } from '@backstage/backend-plugin-api';
 import { NotAllowedError, toError } from '@backstage/errors';
 import {
   AppRef,
-  appUidOf,
   BackupManifest,
   BackupRun,
   KUBERNETES_ID_ANNOTATION,
-  lossBeforeBackup,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  appUidOf,
+  lossBeforeBackup,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { SnapshotHead } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
 import { Clock, isoTime } from '../../lib/clock';

@@ -2,10 +2,12 @@ import { AuditorService, LoggerService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
 import {
   BackupTrigger,
-  nextBackupAttempt,
   stringifyAppRef,
-  survivingServers,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  nextBackupAttempt,
+  survivingServers,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, isoTime } from '../../lib/clock';
 import { OutageLog } from '../../lib/database/OutageLog';
 import { AppRecord, AppStore } from '../../state/AppStore';

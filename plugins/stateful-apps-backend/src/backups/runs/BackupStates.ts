@@ -1,4 +1,4 @@
-import { appUidOf } from '@stateful-apps/backstage-plugin-common';
+import { appUidOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { Clock, isoTime } from '../../lib/clock';
 import { AppRecord } from '../../state/AppStore';

@@ -1,10 +1,12 @@
 import {
-  AppInputs,
   AppRef,
-  appUidOf,
-  StatefulSetFacts,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  appUidOf,
+  StatefulSetFacts,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { BackupLookup } from '../../state/sources';
 import { BackupSettings, isActive, scheduleOf, whyDisabled } from '../settings';

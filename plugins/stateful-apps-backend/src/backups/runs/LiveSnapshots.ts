@@ -1,9 +1,9 @@
 import { ServiceUnavailableError } from '@backstage/errors';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
-  AppRef,
   survivingServers,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { BackupGateway, OpenSnapshot } from '../../gateway/BackupGatewayClient';
 import {

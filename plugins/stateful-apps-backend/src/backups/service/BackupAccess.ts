@@ -5,13 +5,15 @@ import {
 import { NotAllowedError, NotFoundError } from '@backstage/errors';
 import {
   AppRef,
-  appUidOf,
   BackupManifest,
   BackupView,
-  isForeignBackup,
   statefulAppsSnapshotDownloadPermission,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  appUidOf,
+  isForeignBackup,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { AppAuthorizer } from '../../auth/AppAuthorizer';
 import { AppOwners } from '../../auth/owners';
 import { AppRecord, AppStore } from '../../state/AppStore';

@@ -8,16 +8,18 @@ import {
 } from '@backstage/errors';
 import {
   AppRef,
-  appUidOf,
   BackupDiff,
   BackupRun,
   BackupsView,
   BackupView,
-  recoveryOffer,
   Rehearsal,
   stringifyAppRef,
-  withoutNames,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  appUidOf,
+  recoveryOffer,
+  withoutNames,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Clock, isoTime } from '../../lib/clock';
 import { TooManyOpenError } from '../../lib/errors';

@@ -1,4 +1,4 @@
-import { CatalogEntry } from '@stateful-apps/backstage-plugin-common';
+import { CatalogEntry } from '@stateful-apps/backstage-plugin-common/internal';
 import { Fields, fieldsOf, text } from './msgpack';
 import { endpointOf, scopeOf, serviceName } from './recordNames';
 

@@ -1,11 +1,11 @@
 import { InputError } from '@backstage/errors';
+import { KeySelection } from '@stateful-apps/backstage-plugin-common';
 import {
-  KeySelection,
   NamedDigest,
   RecordDigest,
   SnapshotDigest,
   SnapshotState,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { isUtf8 } from 'node:buffer';
 import { hash } from 'node:crypto';
 import { readState } from './archive';

@@ -1,7 +1,7 @@
 import {
   compareState,
   findLeftovers,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   buildSnapshot,
   nodeRecords,

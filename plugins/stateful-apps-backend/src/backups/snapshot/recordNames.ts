@@ -1,4 +1,4 @@
-import { cleanText } from '@stateful-apps/backstage-plugin-common';
+import { cleanText } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   decode,
   endOfValue,

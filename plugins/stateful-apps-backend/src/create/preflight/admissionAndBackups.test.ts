@@ -1,8 +1,8 @@
 import {
-  assessPreflight,
   buildApp,
   parseConsulInput,
 } from '@stateful-apps/backstage-plugin-common';
+import { assessPreflight } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { FakeCreateGateway } from '../../__testUtils__/FakeCreateGateway';
 import { gatherPreflightFacts } from './gatherPreflightFacts';

@@ -1,8 +1,8 @@
+import { CreateAppRequest } from '@stateful-apps/backstage-plugin-common';
 import {
-  CreateAppRequest,
   parseBackupSchedule,
   PreflightFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
 import { CronTime } from 'cron';
 import { clusterErrorMessage } from './clusterReads';

@@ -1,9 +1,9 @@
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   FactsByResource,
   Known,
   PreflightFacts,
-  ResourceName,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,

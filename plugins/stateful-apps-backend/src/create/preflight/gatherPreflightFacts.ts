@@ -8,22 +8,24 @@ import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   AppManifests,
   AppRef,
-  CatalogFacts,
   CreateAppRequest,
+  KubernetesObject,
+  ObjectRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  CatalogFacts,
   isOurs,
   Known,
-  KubernetesObject,
   listNeededObjects,
   listNeededRights,
   matchesNamespace,
   NeededRight,
-  ObjectRef,
   PodFacts,
   PreflightFacts,
   projectObject,
   StandingObject,
   TriedChange,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,

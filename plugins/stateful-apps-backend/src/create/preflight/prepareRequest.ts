@@ -1,16 +1,18 @@
 import {
+  AppManifests,
+  CreateAppRequest,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   AppInputs,
   appliedOptions,
-  AppManifests,
   changesPods,
-  CreateAppRequest,
   ExistingApp,
   fitManifests,
   fitRequest,
   matchesNamespace,
   PreflightFacts,
   readOptions,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { readExistingApp } from '../readExistingApp';
 import { clusterErrorMessage } from './clusterReads';
 import { gatherPreflightFacts, PreflightSources } from './gatherPreflightFacts';

@@ -1,12 +1,14 @@
 import {
-  AdmissionFacts,
-  AdmissionResult,
   AppManifests,
   AppRef,
-  classifyAdmission,
   KubernetesObject,
-  StandingObject,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AdmissionFacts,
+  AdmissionResult,
+  classifyAdmission,
+  StandingObject,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,

@@ -1,11 +1,13 @@
 import { X509Certificate } from '@peculiar/x509';
 import {
-  diffObject,
-  nameObject,
   ObjectChange,
-  reloadCommand,
   SecretNeed,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  diffObject,
+  nameObject,
+  reloadCommand,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,

@@ -1,9 +1,8 @@
+import { ObjectRef, SecretNeed } from '@stateful-apps/backstage-plugin-common';
 import {
   buildSecret,
-  ObjectRef,
-  SecretNeed,
   SecretObject,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { SECRET_KEYS, SecretValues } from './values';
 
 export function secretRef({ namespace, name }: SecretNeed): ObjectRef {

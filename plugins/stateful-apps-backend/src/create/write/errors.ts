@@ -1,8 +1,8 @@
+import { ObjectRef } from '@stateful-apps/backstage-plugin-common';
 import {
   afterRefusal,
   grantFix,
-  ObjectRef,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 
 /** Why an object cannot be written or deleted, and the fix. */

@@ -1,8 +1,8 @@
 import {
-  keepClaimTemplates,
   KubernetesObject,
   ObjectRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { keepClaimTemplates } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   GatewayObjectRef,

@@ -3,8 +3,8 @@ import {
   KubernetesObject,
   parseConsulInput,
   parseNginxInput,
-  SecretObject,
 } from '@stateful-apps/backstage-plugin-common';
+import { SecretObject } from '@stateful-apps/backstage-plugin-common/internal';
 import { placeholderSecret } from '../secrets/objects';
 import { objectRef } from './objects';
 import { requireValid } from './preconditions';

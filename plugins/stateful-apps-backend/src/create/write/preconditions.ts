@@ -1,10 +1,12 @@
 import {
-  isOurs,
   KubernetesObject,
-  nameObject,
   ObjectRef,
-  SecretObject,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  isOurs,
+  nameObject,
+  SecretObject,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulSet } from 'kubernetes-models/apps/v1';
 import { PodDisruptionBudget } from 'kubernetes-models/policy/v1';
 import {

@@ -1,15 +1,17 @@
 import {
   AppManifests,
+  CreateAppResult,
+  ObjectChange,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   appPagePath,
   correctedPods,
-  CreateAppResult,
   ExistingApp,
   fitManifests,
-  ObjectChange,
   PreflightFacts,
   replicasOf,
   setOf,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, sleep } from '../../lib/clock';
 import { RepairService } from '../../repair/RepairService';
 import { AppStore } from '../../state/AppStore';

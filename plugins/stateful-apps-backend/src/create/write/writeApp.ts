@@ -2,15 +2,17 @@ import {
   AppManifests,
   AppRef,
   CreateAppResult,
-  diffObject,
   KubernetesObject,
   LABEL_MANAGED_BY,
   MANAGED_BY,
-  nameObject,
   ObjectChange,
   ObjectRef,
-  SecretObject,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  diffObject,
+  nameObject,
+  SecretObject,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../../lib/clock';
 import { placeholderSecret, secretRef } from '../secrets/objects';

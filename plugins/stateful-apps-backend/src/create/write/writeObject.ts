@@ -1,10 +1,12 @@
 import {
-  diffObject,
   KubernetesObject,
-  nameObject,
   ObjectChange,
   ObjectRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  diffObject,
+  nameObject,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,

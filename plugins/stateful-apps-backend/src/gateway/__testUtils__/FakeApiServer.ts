@@ -1,7 +1,5 @@
-import {
-  ResourceName,
-  RESOURCES,
-} from '@stateful-apps/backstage-plugin-common';
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
+import { RESOURCES } from '@stateful-apps/backstage-plugin-common/internal';
 import http from 'node:http';
 import { AddressInfo, Socket } from 'node:net';
 import { gzipSync } from 'node:zlib';

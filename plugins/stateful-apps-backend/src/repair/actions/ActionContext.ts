@@ -1,8 +1,8 @@
 import {
-  AppInputs,
   RepairAction,
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { RestoreSource } from '../../backups/types';
 import { CreatedApps } from '../../create/CreatedApps';

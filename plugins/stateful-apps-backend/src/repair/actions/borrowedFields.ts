@@ -1,15 +1,15 @@
+import { LABEL_HELD } from '@stateful-apps/backstage-plugin-common';
 import {
   ANNOTATION_FIELD_MANAGERS,
   ANNOTATION_UPDATE_STRATEGY,
   awaitsHandBack,
   BorrowedField,
-  LABEL_HELD,
   ManagedMeta,
   pausePatch,
   projectObject,
   recordManagers,
   returnField,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairObjectRef } from '@stateful-apps/backstage-plugin-node';
 import { requireInputs } from '../volumes/objects';
 import { ActionContext, ActionHandler } from './ActionContext';

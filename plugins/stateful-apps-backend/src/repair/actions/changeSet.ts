@@ -1,4 +1,4 @@
-import { returnTemplate } from '@stateful-apps/backstage-plugin-common';
+import { returnTemplate } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { isDeepStrictEqual } from 'node:util';
 import { ActionContext, ActionHandler } from './ActionContext';

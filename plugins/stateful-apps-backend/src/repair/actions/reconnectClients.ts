@@ -1,4 +1,5 @@
-import { cleanText, ClientAgent } from '@stateful-apps/backstage-plugin-common';
+import { ClientAgent } from '@stateful-apps/backstage-plugin-common';
+import { cleanText } from '@stateful-apps/backstage-plugin-common/internal';
 import { RegisteredAgent } from '@stateful-apps/backstage-plugin-node';
 import { LockLostError } from '../journal/RepairJournal';
 import { ActionContext, ActionHandler } from './ActionContext';

@@ -1,8 +1,8 @@
+import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
-  RepairRun,
   ServerMemory,
   whyMemoryIsShort,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   RepairGateway,

@@ -1,8 +1,5 @@
-import {
-  AppRef,
-  NO_SIDECARS,
-  ServerPin,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppRef, ServerPin } from '@stateful-apps/backstage-plugin-common';
+import { NO_SIDECARS } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionHandler } from './ActionContext';
 import { objectRef, PodObject, readPod } from './pods';

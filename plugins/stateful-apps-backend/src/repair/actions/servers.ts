@@ -1,16 +1,18 @@
 import {
-  AppInputs,
   AppRef,
+  RepairAction,
+  RepairPlan,
+  ServerPin,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
   cleanText,
   completedSet,
   CONSUL_RIGHTS,
   MemberProbe,
   PodFacts,
-  RepairAction,
-  RepairPlan,
-  ServerPin,
   usesAcls,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   NO_TOKEN,
   RepairTarget,

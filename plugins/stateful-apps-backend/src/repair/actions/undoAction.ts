@@ -2,8 +2,8 @@ import {
   PodPin,
   RepairAction,
   ServerPin,
-  shellCommand,
 } from '@stateful-apps/backstage-plugin-common';
+import { shellCommand } from '@stateful-apps/backstage-plugin-common/internal';
 import { LockLostError } from '../journal/RepairJournal';
 import { ActionContext } from './ActionContext';
 import { readPod, runsAsPinned } from './pods';

@@ -1,7 +1,5 @@
-import {
-  DetectedApp,
-  RepairAction,
-} from '@stateful-apps/backstage-plugin-common';
+import { RepairAction } from '@stateful-apps/backstage-plugin-common';
+import { DetectedApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import {
   GatewayError,

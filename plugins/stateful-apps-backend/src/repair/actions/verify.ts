@@ -1,4 +1,4 @@
-import { usesAcls } from '@stateful-apps/backstage-plugin-common';
+import { usesAcls } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
 import { runAll } from '../../lib/async';

@@ -1,4 +1,5 @@
-import { cleanText, ServerPin } from '@stateful-apps/backstage-plugin-common';
+import { ServerPin } from '@stateful-apps/backstage-plugin-common';
+import { cleanText } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { readArchive } from '../backup/archive';
 import { ActionContext, ActionHandler } from './ActionContext';

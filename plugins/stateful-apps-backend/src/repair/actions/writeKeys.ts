@@ -1,7 +1,7 @@
 import {
   DEFAULT_KEY_LIMITS,
   operationBytes,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { KeyWrite, RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
 import { runInServer } from './servers';

@@ -1,9 +1,9 @@
+import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import {
   configCheckSpec,
   NO_SIDECARS,
   readConfigCheck,
-  RepairAction,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   readPullSecrets,
   ScratchPod,

@@ -1,4 +1,4 @@
-import { completedSet } from '@stateful-apps/backstage-plugin-common';
+import { completedSet } from '@stateful-apps/backstage-plugin-common/internal';
 import { X509Certificate } from 'node:crypto';
 import { CreatedApps } from '../../create/CreatedApps';
 import { probeTargets } from '../../probe/probeTargets';

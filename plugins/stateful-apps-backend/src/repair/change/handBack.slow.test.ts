@@ -1,8 +1,8 @@
 import {
   parseConsulInput,
   parseNginxInput,
-  withoutStoredOutput,
 } from '@stateful-apps/backstage-plugin-common';
+import { withoutStoredOutput } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairDriver } from '../../__testUtils__/RepairDriver';
 
 jest.setTimeout(600_000);

@@ -1,8 +1,6 @@
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
-import {
-  ANNOTATION_CREATED_BY,
-  planRepair,
-} from '@stateful-apps/backstage-plugin-common';
+import { ANNOTATION_CREATED_BY } from '@stateful-apps/backstage-plugin-common';
+import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { CreatedApps } from '../../create/CreatedApps';
 import { AuthorizedRepairService } from '../AuthorizedRepairService';

@@ -1,7 +1,5 @@
-import {
-  ServerPin,
-  whyNotVersionStep,
-} from '@stateful-apps/backstage-plugin-common';
+import { ServerPin } from '@stateful-apps/backstage-plugin-common';
+import { whyNotVersionStep } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   restoreInScratchPod,
   startScratchPod,

@@ -1,3 +1,4 @@
+import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   ChangeFacts,
@@ -5,9 +6,8 @@ import {
   findOperation,
   isOurs,
   missingPages,
-  RepairRequest,
   resolveImage,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { CreatedApps } from '../../create/CreatedApps';
 import { WriteProblem } from '../../create/write/errors';

@@ -1,14 +1,16 @@
 import { AuditorService, LoggerService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
 import {
-  AppInputs,
   AppRef,
-  describeRepair,
-  RepairMove,
   RepairNote,
   RepairRun,
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  describeRepair,
+  RepairMove,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock, isoTime, sleep } from '../../lib/clock';
 import { ViewerTracker } from '../../probe/ViewerTracker';

@@ -1,4 +1,4 @@
-import { nextMove } from '@stateful-apps/backstage-plugin-common';
+import { nextMove } from '@stateful-apps/backstage-plugin-common/internal';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { KillableProcess } from '../../__testUtils__/KillableProcess';

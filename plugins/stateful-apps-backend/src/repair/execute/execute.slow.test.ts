@@ -1,7 +1,5 @@
-import {
-  lossOfRun,
-  RepairAction,
-} from '@stateful-apps/backstage-plugin-common';
+import { RepairAction } from '@stateful-apps/backstage-plugin-common';
+import { lossOfRun } from '@stateful-apps/backstage-plugin-common/internal';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { FakeRepairGateway } from '../../__testUtils__/FakeRepairGateway';

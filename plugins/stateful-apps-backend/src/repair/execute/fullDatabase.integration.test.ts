@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { nextMove } from '@stateful-apps/backstage-plugin-common';
+import { nextMove } from '@stateful-apps/backstage-plugin-common/internal';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';

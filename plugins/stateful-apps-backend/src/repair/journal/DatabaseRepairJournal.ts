@@ -1,10 +1,10 @@
 import {
   AppRef,
-  isForwardOnly,
   RepairRun,
   RepairState,
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
+import { isForwardOnly } from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { appColumns } from '../../lib/database/queries';
 import { OpenRepair, RepairHold, RepairJournal } from './RepairJournal';

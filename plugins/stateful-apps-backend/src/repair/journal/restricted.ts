@@ -1,10 +1,12 @@
 import {
-  Leftovers,
   RepairNote,
   RepairRun,
   RestoreChanges,
-  withoutNames,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  Leftovers,
+  withoutNames,
+} from '@stateful-apps/backstage-plugin-common/internal';
 
 /**
  * A note as the journal stores it. Its `text`, and so a run's `why`, reaches

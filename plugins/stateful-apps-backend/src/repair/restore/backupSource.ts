@@ -3,8 +3,8 @@ import {
   BackupManifest,
   KeySelection,
   RepairNote,
-  SnapshotState,
 } from '@stateful-apps/backstage-plugin-common';
+import { SnapshotState } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   RepairTarget,
   ServerCommand,

@@ -1,12 +1,14 @@
 import {
+  KeySelection,
+  RestoreChanges,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   compareState,
   KeyLimits,
-  KeySelection,
   recordChanges,
-  RestoreChanges,
   SnapshotState,
   whyNotWritable,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { digestSnapshot } from '../../backups/snapshot/contents';
 import { chunk } from '../../lib/chunk';
 import { ActionContext } from '../actions/ActionContext';

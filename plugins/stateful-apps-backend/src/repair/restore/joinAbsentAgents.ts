@@ -1,9 +1,9 @@
 import {
   BackupManifest,
-  CatalogEntry,
   ClientAgent,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { CatalogEntry } from '@stateful-apps/backstage-plugin-common/internal';
 import { isIP, isIPv6 } from 'node:net';
 import { chunk } from '../../lib/chunk';
 import { ActionContext } from '../actions/ActionContext';

@@ -1,13 +1,15 @@
 import {
-  AppInputs,
   BackupView,
-  memoryToRestore,
-  planRestore,
   RepairPlan,
   RepairRun,
   RestoreRequest,
-  withMemoryCheck,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  memoryToRestore,
+  planRestore,
+  withMemoryCheck,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { isDeepStrictEqual } from 'node:util';
 import { readMemory } from '../actions/requireMemory';

@@ -1,8 +1,8 @@
+import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
   memoryToRestore,
   memoryToWrite,
-  RepairRun,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { BadBackupFileError } from '../../backups/repository/BackupFiles';
 import { InvalidSnapshotError } from '../../backups/snapshot/archive';
 import { PEER_CHANGE_NOTE } from '../../gateway/snapshotRefusal';

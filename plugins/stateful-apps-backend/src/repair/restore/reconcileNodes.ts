@@ -1,13 +1,13 @@
+import { ClientAgent } from '@stateful-apps/backstage-plugin-common';
 import {
   CatalogEntry,
-  ClientAgent,
   DeadNode,
   findDeadNodes,
   isSameGossipPool,
   isServed,
   Leftovers,
   NodesAndMembers,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { chunk } from '../../lib/chunk';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';

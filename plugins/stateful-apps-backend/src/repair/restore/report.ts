@@ -1,9 +1,9 @@
+import { RepairNote } from '@stateful-apps/backstage-plugin-common';
 import {
   cleanText,
   Leftovers,
   listSome,
-  RepairNote,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { hash } from 'node:crypto';
 import { ActionContext } from '../actions/ActionContext';
 import { notesOf } from '../journal/restricted';

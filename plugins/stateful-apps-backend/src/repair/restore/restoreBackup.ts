@@ -2,7 +2,7 @@ import {
   compareState,
   findLeftovers,
   oomKilledSince,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { readKeys } from '../../backups/snapshot/contents';
 import { sleep } from '../../lib/clock';

@@ -1,4 +1,4 @@
-import { DEFAULT_KEY_LIMITS } from '@stateful-apps/backstage-plugin-common';
+import { DEFAULT_KEY_LIMITS } from '@stateful-apps/backstage-plugin-common/internal';
 import { keyRecord, sessionRecord } from '../../__testUtils__/snapshots';
 import { ActionUndoneError } from '../actions/errors';
 import { ScriptedRestore } from './__testUtils__/ScriptedRestore';

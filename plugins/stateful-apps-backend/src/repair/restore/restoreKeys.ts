@@ -1,4 +1,4 @@
-import { KeyLimits } from '@stateful-apps/backstage-plugin-common';
+import { KeyLimits } from '@stateful-apps/backstage-plugin-common/internal';
 import { KeyWrite } from '@stateful-apps/backstage-plugin-node';
 import { readKeys } from '../../backups/snapshot/contents';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';

@@ -1,9 +1,9 @@
 import { InputError } from '@backstage/errors';
 import {
   ANNOTATION_ACCEPTED_LOSS,
-  compareRestored,
   KeySelection,
 } from '@stateful-apps/backstage-plugin-common';
+import { compareRestored } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
 import { isoTime } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';

@@ -1,10 +1,10 @@
+import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   nextMove,
   planRepair,
   projectObject,
-  RepairRun,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { approvedRun } from '../../__testUtils__/approvedRun';

@@ -2,7 +2,7 @@ import {
   ANNOTATION_PREPARED_FOR,
   preparedClaim,
   shellCommand,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { ActionUndoneError, isOutcomeUnknown } from '../actions/errors';

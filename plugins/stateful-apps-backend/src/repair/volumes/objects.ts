@@ -1,4 +1,4 @@
-import { AppInputs } from '@stateful-apps/backstage-plugin-common';
+import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   RepairObjectRef,
   RepairResource,

@@ -1,9 +1,9 @@
+import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import {
   ANNOTATION_RECREATION,
   recreatedManifest,
-  RepairAction,
   SetManifest,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';

@@ -1,4 +1,7 @@
-import { nextMove, planRepair } from '@stateful-apps/backstage-plugin-common';
+import {
+  nextMove,
+  planRepair,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   loadFixture,
   withSnapshots,

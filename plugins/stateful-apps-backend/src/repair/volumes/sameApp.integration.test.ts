@@ -1,11 +1,11 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
+import { statefulAppsAppReadPermission } from '@stateful-apps/backstage-plugin-common';
 import {
   ANNOTATION_RECREATION,
   appUidOf,
-  statefulAppsAppReadPermission,
   StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { approvedRun } from '../../__testUtils__/approvedRun';
 import { ManualClock } from '../../__testUtils__/ManualClock';

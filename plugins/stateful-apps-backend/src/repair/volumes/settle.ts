@@ -1,9 +1,9 @@
+import { VolumeSwap } from '@stateful-apps/backstage-plugin-common';
 import {
   BINDING_ONLY,
   isForwardOnly,
   SNAPSHOT_KEYS,
-  VolumeSwap,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { isOutcomeUnknown } from '../actions/errors';

@@ -1,4 +1,4 @@
-import { planRepair } from '@stateful-apps/backstage-plugin-common';
+import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   loadFixture,
   withSnapshots,

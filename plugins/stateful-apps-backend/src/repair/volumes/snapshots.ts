@@ -1,7 +1,7 @@
 import {
   projectObject,
   VolumeSnapshotFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { keepTrying } from './keepTrying';
 import { appObjectRef, readObject } from './objects';

@@ -1,9 +1,9 @@
+import { VolumeSwap } from '@stateful-apps/backstage-plugin-common';
 import {
   PodFacts,
   projectObject,
   SNAPSHOT_KEYS,
-  VolumeSwap,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { isOutcomeUnknown } from '../actions/errors';

@@ -1,3 +1,4 @@
+import { VolumeSwap } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
   handOverOrder,
@@ -5,8 +6,7 @@ import {
   podsOfSwap,
   projectObject,
   SNAPSHOT_KEYS,
-  VolumeSwap,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { ActionUndoneError } from '../actions/errors';

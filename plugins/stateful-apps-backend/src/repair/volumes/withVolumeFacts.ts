@@ -1,13 +1,15 @@
 import {
+  RepairRequest,
+  RepairRun,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   AppInputs,
   cleanText,
   findOperation,
   isForwardOnly,
   namedClaims,
-  RepairRequest,
-  RepairRun,
   StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { listClaimUsers } from '../../watch/listClaimUsers';
 import { claimStem } from '../../watch/store/StoreIndexes';

@@ -1,9 +1,9 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import {
-  projectObject,
   ResourceFreshness,
   ResourceName,
 } from '@stateful-apps/backstage-plugin-common';
+import { projectObject } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { ManualClock } from '../../__testUtils__/ManualClock';
 import { eventually } from '../../gateway/__testUtils__/gatewayUtils';

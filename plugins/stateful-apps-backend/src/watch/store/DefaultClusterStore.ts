@@ -1,3 +1,4 @@
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   ClaimFacts,
   FactsByResource,
@@ -5,11 +6,10 @@ import {
   originOfClaim,
   PersistentVolumeFacts,
   PodFacts,
-  ResourceName,
   RESOURCES,
   StatefulSetFacts,
   VolumeSnapshotFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { compact } from '../../lib/compact';
 import { ClusterStore } from '../types';
 import { EventLog } from './EventLog';

@@ -1,4 +1,4 @@
-import { EventFacts } from '@stateful-apps/backstage-plugin-common';
+import { EventFacts } from '@stateful-apps/backstage-plugin-common/internal';
 import { compact } from '../../lib/compact';
 import { Index } from './StoreIndexes';
 

@@ -1,3 +1,4 @@
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   ClaimFacts,
   ControllerRevisionFacts,
@@ -9,13 +10,12 @@ import {
   PersistentVolumeFacts,
   PodFacts,
   PodVolumeFacts,
-  ResourceName,
   ServiceFacts,
   StatefulSetFacts,
   StorageClassFacts,
   VolumeAttachmentFacts,
   VolumeSnapshotFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { claimPrefixesOf, objectKey } from './keys';
 
 /**

@@ -1,3 +1,4 @@
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   FactsByResource,
   maySelect,
@@ -5,9 +6,8 @@ import {
   originOfClaim,
   parseAsideClaim,
   PodFacts,
-  ResourceName,
   StatefulSetFacts,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { DefaultClusterStore } from './DefaultClusterStore';
 import { objectKey } from './keys';
 import { claimStem } from './StoreIndexes';

@@ -1,8 +1,8 @@
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   FactsByResource,
   projectObject,
-  ResourceName,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { pod, statefulSet } from '../../gateway/__testUtils__/objects';
 import { StoreEvent } from '../types';
 import { applyEvent } from './applyEvent';

@@ -1,9 +1,9 @@
+import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   EventFacts,
   FactsByResource,
   PodFacts,
-  ResourceName,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { StoreEvent } from '../types';
 import { affectedStatefulSets } from './affectedStatefulSets';

@@ -1,4 +1,4 @@
-import { StatefulSetFacts } from '@stateful-apps/backstage-plugin-common';
+import { StatefulSetFacts } from '@stateful-apps/backstage-plugin-common/internal';
 
 /** Unique, because neither a namespace nor a name can contain `/`. */
 export function objectKey(namespace: string | undefined, name: string): string {

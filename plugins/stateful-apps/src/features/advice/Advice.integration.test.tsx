@@ -1,5 +1,6 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
-import { AdviceView, advise } from '@stateful-apps/backstage-plugin-common';
+import { AdviceView } from '@stateful-apps/backstage-plugin-common';
+import { advise } from '@stateful-apps/backstage-plugin-common/internal';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';

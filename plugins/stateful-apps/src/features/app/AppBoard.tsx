@@ -8,12 +8,14 @@ import AlertTitle from '@material-ui/lab/AlertTitle';
 import {
   AppRef,
   AppView,
-  offerRepairs,
-  offerVolumeOperations,
   statefulAppsAppCreatePermission,
   statefulAppsAppDeletePermission,
   statefulAppsRepairExecutePermission,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  offerRepairs,
+  offerVolumeOperations,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { ReactNode, useMemo } from 'react';
 import { statefulAppsApiRef } from '../../api/StatefulAppsApi';
 import { BoardSkeleton } from '../../components/BoardSkeleton';

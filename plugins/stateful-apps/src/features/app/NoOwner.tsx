@@ -2,8 +2,8 @@ import Alert from '@material-ui/lab/Alert';
 import {
   ANNOTATION_EXPECTED_OWNER,
   AppRef,
-  connectCommand,
 } from '@stateful-apps/backstage-plugin-common';
+import { connectCommand } from '@stateful-apps/backstage-plugin-common/internal';
 import { Collapsible } from '../../components/Collapsible';
 import { CopyBlock } from '../../components/Copy';
 import { useText } from '../../hooks/useText';

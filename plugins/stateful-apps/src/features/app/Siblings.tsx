@@ -1,6 +1,7 @@
 import { Link } from '@backstage/core-components';
 import Box from '@material-ui/core/Box';
-import { appPagePath, AppView } from '@stateful-apps/backstage-plugin-common';
+import { AppView } from '@stateful-apps/backstage-plugin-common';
+import { appPagePath } from '@stateful-apps/backstage-plugin-common/internal';
 import { Fragment } from 'react';
 import { useText } from '../../hooks/useText';
 

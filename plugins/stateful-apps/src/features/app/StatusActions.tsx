@@ -4,8 +4,8 @@ import {
   AppView,
   RepairRequest,
   RepairsView,
-  suggestForStatus,
 } from '@stateful-apps/backstage-plugin-common';
+import { suggestForStatus } from '@stateful-apps/backstage-plugin-common/internal';
 import { Collapsible } from '../../components/Collapsible';
 import { CopyBlock } from '../../components/Copy';
 import { useText } from '../../hooks/useText';

@@ -1,10 +1,7 @@
 import { Progress } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
-import {
-  AppView,
-  pointBackCommand,
-  RepairsView,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppView, RepairsView } from '@stateful-apps/backstage-plugin-common';
+import { pointBackCommand } from '@stateful-apps/backstage-plugin-common/internal';
 import { lazy, Suspense, useMemo } from 'react';
 import { useNavigate } from 'react-router-dom';
 import { CopyButton } from '../../components/Copy';

@@ -1,9 +1,9 @@
 import {
   AdviceSource,
   AppView,
-  connectCommand,
   ResourceFreshness,
 } from '@stateful-apps/backstage-plugin-common';
+import { connectCommand } from '@stateful-apps/backstage-plugin-common/internal';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';

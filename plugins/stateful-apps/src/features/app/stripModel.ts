@@ -1,8 +1,5 @@
-import {
-  AppView,
-  BackupStatus,
-  summarizeApp,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppView, BackupStatus } from '@stateful-apps/backstage-plugin-common';
+import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { survivalText, Tone } from '../../model/appearance';
 import { formatAge } from '../../model/format';
 import { Translate } from '../../translations/Translate';

@@ -2,9 +2,9 @@ import { makeStyles } from '@material-ui/core/styles';
 import {
   BackupsView,
   BackupView,
-  isAgeUnknown,
   Rehearsal,
 } from '@stateful-apps/backstage-plugin-common';
+import { isAgeUnknown } from '@stateful-apps/backstage-plugin-common/internal';
 import { useState } from 'react';
 import { SmallTable } from '../../components/SmallTable';
 import { TextButton } from '../../components/TextButton';

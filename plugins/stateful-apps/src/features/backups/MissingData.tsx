@@ -5,8 +5,8 @@ import {
   AppRef,
   BackupsView,
   BackupView,
-  shellCommand,
 } from '@stateful-apps/backstage-plugin-common';
+import { shellCommand } from '@stateful-apps/backstage-plugin-common/internal';
 import { CopyButton } from '../../components/Copy';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';

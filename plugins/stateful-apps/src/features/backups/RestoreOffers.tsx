@@ -2,10 +2,10 @@ import Button from '@material-ui/core/Button';
 import {
   AppRef,
   AppView,
-  DATA_LOST,
   RepairRun,
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
+import { DATA_LOST } from '@stateful-apps/backstage-plugin-common/internal';
 import { ReactNode, useId } from 'react';
 import { errorMessage } from '../../api/errors';
 import { useText } from '../../hooks/useText';

@@ -3,11 +3,11 @@ import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import {
   AppView,
-  isAgeUnknown,
   RepairPlan,
   RestoreRequest,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { isAgeUnknown } from '@stateful-apps/backstage-plugin-common/internal';
 import { useId } from 'react';
 import { AsyncContent } from '../../components/AsyncContent';
 import { useText } from '../../hooks/useText';

@@ -1,7 +1,5 @@
-import {
-  AppView,
-  describeAddress,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppView } from '@stateful-apps/backstage-plugin-common';
+import { describeAddress } from '@stateful-apps/backstage-plugin-common/internal';
 import { CopyBlock } from '../../components/Copy';
 import { Section } from '../../components/Section';
 import { SmallTable } from '../../components/SmallTable';

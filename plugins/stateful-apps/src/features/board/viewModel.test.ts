@@ -1,9 +1,9 @@
 import { mockApis } from '@backstage/frontend-test-utils';
+import { AppView } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppView,
   assessApp,
   summarizeApp,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { appView, consulView } from '../../__testUtils__/appView';
 import { identityView } from '../../__testUtils__/identityView';

@@ -8,11 +8,13 @@ import {
   ANNOTATION_ENTITY,
   ANNOTATION_STATEFULSET,
   AppListView,
+  statefulAppsAppReadPermission,
+} from '@stateful-apps/backstage-plugin-common';
+import {
   connectCommand,
   findAnnotationErrors,
   shellCommand,
-  statefulAppsAppReadPermission,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import useAsync from 'react-use/esm/useAsync';
 import { useSnippetStyles } from '../../components/Copy';
 import { StateMessage } from '../../components/StateMessage';

@@ -3,11 +3,8 @@ import { Link } from '@backstage/core-components';
 import { EntityInfoCard, useEntity } from '@backstage/plugin-catalog-react';
 import Typography from '@material-ui/core/Typography';
 import Skeleton from '@material-ui/lab/Skeleton';
-import {
-  AppSummary,
-  parseAppId,
-  summarizeApp,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppSummary, parseAppId } from '@stateful-apps/backstage-plugin-common';
+import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { ListProblems } from '../../components/ListProblems';
 import { LiveAge } from '../../components/LiveAge';
 import { useEntityLink } from '../../components/useEntityLink';

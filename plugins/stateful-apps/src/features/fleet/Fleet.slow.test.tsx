@@ -1,9 +1,6 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
-import {
-  AppListView,
-  AppView,
-  summarizeApp,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppListView, AppView } from '@stateful-apps/backstage-plugin-common';
+import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { act, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';

@@ -3,8 +3,8 @@ import {
   FleetStreamMessage,
   HealthState,
   parseAppId,
-  summarizeApp,
 } from '@stateful-apps/backstage-plugin-common';
+import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { appList } from '../../__testUtils__/appList';
 import { namedApp } from '../../__testUtils__/namedApp';
 import { NOW } from '../../__testUtils__/now';

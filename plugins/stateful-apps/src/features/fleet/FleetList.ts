@@ -1,10 +1,10 @@
 import {
   AppListView,
   AppSummary,
-  compareApps,
   FleetStreamMessage,
   HEALTH_STATES,
 } from '@stateful-apps/backstage-plugin-common';
+import { compareApps } from '@stateful-apps/backstage-plugin-common/internal';
 import { AppListQuery, StatefulAppsApi } from '../../api';
 import { streamLimitMessage } from '../../api/errors';
 import { listKnownApps } from '../../hooks/listKnownApps';

@@ -2,11 +2,13 @@ import {
   AppListView,
   AppSummary,
   FleetStreamMessage,
-  hasNoRecentBackup,
-  isDataAtRisk,
   parseAppId,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  hasNoRecentBackup,
+  isDataAtRisk,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { AppListQuery } from '../../api';
 
 /** The list as it is shown. */

@@ -2,9 +2,9 @@ import {
   ANNOTATION_STATEFULSET,
   AppSummary,
   BackupStatus,
-  isDataAtRisk,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
+import { isDataAtRisk } from '@stateful-apps/backstage-plugin-common/internal';
 import { stateAppearance, survivalText, Tone } from '../../model/appearance';
 import { summarySentence, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';

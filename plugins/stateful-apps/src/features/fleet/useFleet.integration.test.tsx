@@ -1,8 +1,8 @@
 import {
   FleetStreamMessage,
   parseAppId,
-  summarizeApp,
 } from '@stateful-apps/backstage-plugin-common';
+import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { act, renderHook } from '@testing-library/react';
 import { appList } from '../../__testUtils__/appList';
 import { namedApp } from '../../__testUtils__/namedApp';

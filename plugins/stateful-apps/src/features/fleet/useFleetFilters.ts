@@ -1,9 +1,9 @@
 import {
-  APP_SORT_KEYS,
   AppKindName,
   HEALTH_STATES,
   HealthState,
 } from '@stateful-apps/backstage-plugin-common';
+import { APP_SORT_KEYS } from '@stateful-apps/backstage-plugin-common/internal';
 import { useMemo } from 'react';
 import { useSearchParams } from 'react-router-dom';
 import { AppListQuery } from '../../api';

@@ -1,10 +1,12 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import {
-  drainOrder,
-  forecast,
   ForecastQuestion,
   ForecastView,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  drainOrder,
+  forecast,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';

@@ -1,12 +1,12 @@
 import { useApi } from '@backstage/core-plugin-api';
 import {
   AppRef,
-  insertLogEntries,
   LogEntry,
   LogSourceView,
   LogStreamMessage,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { insertLogEntries } from '@stateful-apps/backstage-plugin-common/internal';
 import { useSyncExternalStore } from 'react';
 import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
 import { streamLimitMessage } from '../../api/errors';

@@ -1,5 +1,5 @@
 import { Link } from '@backstage/core-components';
-import { RECOVERY_GUIDE_URL } from '@stateful-apps/backstage-plugin-common';
+import { RECOVERY_GUIDE_URL } from '@stateful-apps/backstage-plugin-common/internal';
 
 /** The recovery guide by name, or a URL in Consul's documentation. Other URLs can come from a cluster and stay text. */
 const REFERENCE =

@@ -13,11 +13,8 @@ import { makeStyles } from '@material-ui/core/styles';
 import TextField from '@material-ui/core/TextField';
 import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
-import {
-  AppRef,
-  nameObject,
-  ObjectChange,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppRef, ObjectChange } from '@stateful-apps/backstage-plugin-common';
+import { nameObject } from '@stateful-apps/backstage-plugin-common/internal';
 import { useCallback, useId, useState } from 'react';
 import useAsync from 'react-use/esm/useAsync';
 import useAsyncFn from 'react-use/esm/useAsyncFn';

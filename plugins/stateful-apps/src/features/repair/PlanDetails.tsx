@@ -1,10 +1,8 @@
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
-import {
-  nameObject,
-  RepairPlanView,
-} from '@stateful-apps/backstage-plugin-common';
+import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
+import { nameObject } from '@stateful-apps/backstage-plugin-common/internal';
 import classNames from 'classnames';
 import { ReactNode, useContext, useId, useState } from 'react';
 import { Collapsible } from '../../components/Collapsible';

@@ -1,9 +1,9 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
+import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   planRepair,
-  RepairPlanView,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   approvedRun,
   loadFixture,

@@ -2,10 +2,10 @@ import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import {
   AppView,
-  REPAIRABLE_REASONS,
   RepairRequest,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
+import { REPAIRABLE_REASONS } from '@stateful-apps/backstage-plugin-common/internal';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
 import { useOpenRepair } from './useOpenRepair';

@@ -1,5 +1,6 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
-import { planRepair, RepairRun } from '@stateful-apps/backstage-plugin-common';
+import { RepairRun } from '@stateful-apps/backstage-plugin-common';
+import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   approvedRun,
   quorumLostInputs,

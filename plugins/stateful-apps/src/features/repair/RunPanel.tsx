@@ -3,11 +3,8 @@ import { useApi } from '@backstage/core-plugin-api';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
-import {
-  AppRef,
-  isForwardOnly,
-  RepairRun,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
+import { isForwardOnly } from '@stateful-apps/backstage-plugin-common/internal';
 import { useEffect, useRef } from 'react';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api';

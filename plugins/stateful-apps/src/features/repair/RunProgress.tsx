@@ -1,7 +1,8 @@
 import { MarkdownContent } from '@backstage/core-components';
 import LinearProgress from '@material-ui/core/LinearProgress';
 import { makeStyles } from '@material-ui/core/styles';
-import { describeRun, RepairRun } from '@stateful-apps/backstage-plugin-common';
+import { RepairRun } from '@stateful-apps/backstage-plugin-common';
+import { describeRun } from '@stateful-apps/backstage-plugin-common/internal';
 import useCopyToClipboard from 'react-use/esm/useCopyToClipboard';
 import { Collapsible } from '../../components/Collapsible';
 import { saveFile } from '../../components/saveFile';

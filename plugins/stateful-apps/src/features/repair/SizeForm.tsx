@@ -1,11 +1,11 @@
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import TextField from '@material-ui/core/TextField';
+import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import {
   checkQuantity,
   normalizeQuantity,
-  RepairRequest,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { FormEvent, useId, useState } from 'react';
 import { useText } from '../../hooks/useText';
 

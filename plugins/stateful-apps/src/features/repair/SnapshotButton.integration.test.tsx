@@ -1,10 +1,10 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
+import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
 import {
   assessApp,
   planRepair,
-  RepairPlanView,
   whyNoConsent,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   approvedRun,
   loadFixture,

@@ -1,11 +1,13 @@
 import {
   AppRef,
-  findOperation,
-  OPERATION_PARAMETERS,
-  OperationParameter,
   RepairRequest,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  findOperation,
+  OPERATION_PARAMETERS,
+  OperationParameter,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { useMemo } from 'react';
 import { useLocation, useSearchParams } from 'react-router-dom';
 import { repairQuery } from '../../api/repairQuery';

@@ -1,8 +1,5 @@
-import {
-  planRepair,
-  RepairRun,
-  RepairsView,
-} from '@stateful-apps/backstage-plugin-common';
+import { RepairRun, RepairsView } from '@stateful-apps/backstage-plugin-common';
+import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   approvedRun,
   quorumLostInputs,

@@ -3,7 +3,7 @@ import FormControl from '@material-ui/core/FormControl';
 import FormLabel from '@material-ui/core/FormLabel';
 import RadioGroup from '@material-ui/core/RadioGroup';
 import TextField from '@material-ui/core/TextField';
-import { checkGitRepository } from '@stateful-apps/backstage-plugin-common';
+import { checkGitRepository } from '@stateful-apps/backstage-plugin-common/internal';
 import { useEffect, useRef } from 'react';
 import { RadioChoice } from '../../components/RadioChoice';
 import { useText } from '../../hooks/useText';

@@ -1,6 +1,6 @@
 import TextField from '@material-ui/core/TextField';
 import Autocomplete from '@material-ui/lab/Autocomplete';
-import { matchesNamespace } from '@stateful-apps/backstage-plugin-common';
+import { matchesNamespace } from '@stateful-apps/backstage-plugin-common/internal';
 import { useText } from '../../hooks/useText';
 
 /** Free text with suggestions, because a pattern also allows namespaces that are not known yet. */

@@ -5,11 +5,11 @@ import FormLabel from '@material-ui/core/FormLabel';
 import RadioGroup from '@material-ui/core/RadioGroup';
 import TextField from '@material-ui/core/TextField';
 import Typography from '@material-ui/core/Typography';
+import { ClusterChoice } from '@stateful-apps/backstage-plugin-common';
 import {
   checkQuantity,
-  ClusterChoice,
   normalizeQuantity,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { useEffect } from 'react';
 import { ChoiceSelect } from '../../components/ChoiceSelect';
 import { RadioChoice } from '../../components/RadioChoice';

@@ -1,12 +1,12 @@
 import { ApiHolder } from '@backstage/core-plugin-api';
 import { translationApiRef } from '@backstage/core-plugin-api/alpha';
 import { CustomFieldValidator } from '@backstage/plugin-scaffolder-react';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppRef,
   checkGitRepository,
   checkQuantity,
   normalizeQuantity,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { asTranslate, Translate } from '../../translations/Translate';
 import { statefulAppsTranslationRef } from '../../translations/translationRef';
 import {

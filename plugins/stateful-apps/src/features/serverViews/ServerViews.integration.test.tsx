@@ -1,9 +1,9 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
+import { ServerViewsView } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   compareServerViews,
-  ServerViewsView,
-} from '@stateful-apps/backstage-plugin-common';
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   FixtureName,
   loadFixture,

@@ -1,11 +1,11 @@
 import {
   AppRef,
   AppView,
-  escapeMarkdown,
   HealthState,
   TimelineEntry,
   TimelineLane,
 } from '@stateful-apps/backstage-plugin-common';
+import { escapeMarkdown } from '@stateful-apps/backstage-plugin-common/internal';
 import { stateAppearance, Tone } from '../../model/appearance';
 import { createFact, Fact } from '../../model/Fact';
 import { formatTime } from '../../model/format';

@@ -2,9 +2,9 @@ import Typography from '@material-ui/core/Typography';
 import {
   AppView,
   ClaimView,
-  setNameOf,
   SnapshotView,
 } from '@stateful-apps/backstage-plugin-common';
+import { setNameOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { Age } from '../../components/Age';
 import { Section } from '../../components/Section';
 import { SmallTable } from '../../components/SmallTable';

@@ -1,5 +1,8 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
-import { assessApp, planRepair } from '@stateful-apps/backstage-plugin-common';
+import {
+  assessApp,
+  planRepair,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   loadFixture,
   withSnapshots,

@@ -2,8 +2,8 @@ import {
   AppView,
   HealthState,
   IdentityView,
-  isWorse,
 } from '@stateful-apps/backstage-plugin-common';
+import { isWorse } from '@stateful-apps/backstage-plugin-common/internal';
 import { stateAppearance, Tone } from '../../../model/appearance';
 import { Fact } from '../../../model/Fact';
 import { StepModel, stepModel } from '../../../model/step';

@@ -1,8 +1,6 @@
 import { mockApis } from '@backstage/frontend-test-utils';
-import {
-  MemberHealthView,
-  summarizeApp,
-} from '@stateful-apps/backstage-plugin-common';
+import { MemberHealthView } from '@stateful-apps/backstage-plugin-common';
+import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { appView } from '../../../__testUtils__/appView';
 import { identityView } from '../../../__testUtils__/identityView';
 import { asTranslate } from '../../../translations/Translate';

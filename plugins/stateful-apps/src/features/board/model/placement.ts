@@ -1,8 +1,5 @@
-import {
-  AppView,
-  dnsNameOf,
-  IdentityView,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppView, IdentityView } from '@stateful-apps/backstage-plugin-common';
+import { dnsNameOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { createFact, Fact } from '../../../model/Fact';
 import { Translate } from '../../../translations/Translate';
 

@@ -1,4 +1,5 @@
-import { AppView, RENEWAL_MS } from '@stateful-apps/backstage-plugin-common';
+import { AppView } from '@stateful-apps/backstage-plugin-common';
+import { RENEWAL_MS } from '@stateful-apps/backstage-plugin-common/internal';
 import { createFact, Fact } from '../../../model/Fact';
 import { Translate } from '../../../translations/Translate';
 

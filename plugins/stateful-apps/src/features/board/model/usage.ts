@@ -1,4 +1,5 @@
-import { aboutText, VolumeView } from '@stateful-apps/backstage-plugin-common';
+import { VolumeView } from '@stateful-apps/backstage-plugin-common';
+import { aboutText } from '@stateful-apps/backstage-plugin-common/internal';
 import { Tone } from '../../../model/appearance';
 import { createFact, Fact } from '../../../model/Fact';
 import { formatBytes } from '../../../model/format';
