@@ -33,3 +33,10 @@ test('what a published package needs of this workspace is published as well', ()
     [],
   );
 });
+
+test('published packages require exactly their own version of each other', () => {
+  const ranges = publishedPackages()
+    .flatMap(({ manifest }) => Object.values(manifest.dependencies))
+    .filter(range => range.startsWith('workspace:'));
+  assert.deepEqual(new Set(ranges), new Set(['workspace:*']));
+});
