@@ -1,4 +1,4 @@
-import { RepairAction } from '../model';
+import { FailureMode, RepairAction } from '../model';
 
 interface ActionTraits {
   /**
@@ -7,57 +7,66 @@ interface ActionTraits {
    * - `observed`: later steps wait until `pendingChange` sees the result.
    */
   change: 'none' | 'confirmed' | 'observed';
+  /** Whether its duration grows with the data, so that it is overdue later. */
+  isTransfer: boolean;
+  /** Whether an operator can run it after the repair, with their own Consul token. */
+  isDeferrable: boolean;
+  /** The later step that `abortEarly` runs to revert it. */
+  rollback: RepairAction['type'] | null;
+  /** Set if it disturbs the app without stopping a pod: the status reasons that it causes or resolves. */
+  disturbs: readonly FailureMode[] | null;
   /** The ACL permissions of the repair token. Empty if the action bypasses Consul's API, or uses the snapshot token. */
   acl: readonly string[];
 }
 
 /** Exhaustive, so that a new action does not compile until its traits are stated. @internal */
+// prettier-ignore
 export const ACTION_TRAITS = {
-  'save-data': { change: 'confirmed', acl: [] },
-  'save-snapshot': { change: 'none', acl: [] },
-  'recover-peers': { change: 'confirmed', acl: [] },
-  'prove-copy': { change: 'confirmed', acl: [] },
-  'hold-clients': { change: 'confirmed', acl: [] },
-  'release-clients': { change: 'confirmed', acl: [] },
-  'delete-pods': { change: 'observed', acl: [] },
-  'restore-snapshot': { change: 'confirmed', acl: [] },
-  'mend-catalog': { change: 'confirmed', acl: ['node:read', 'node:write'] },
-  'reconnect-clients': { change: 'confirmed', acl: [] },
-  'remove-rescue': { change: 'none', acl: [] },
-  'remove-peer': { change: 'observed', acl: ['operator:write'] },
-  'force-leave': { change: 'observed', acl: ['operator:write'] },
-  'transfer-leader': { change: 'observed', acl: ['operator:write'] },
-  'delete-claim': { change: 'observed', acl: [] },
-  'change-set': { change: 'observed', acl: [] },
-  'check-restore': { change: 'none', acl: [] },
-  'safety-backup': { change: 'none', acl: [] },
-  'restore-backup': { change: 'confirmed', acl: [] },
-  'restore-keys': { change: 'confirmed', acl: [] },
-  'verify-restore': { change: 'confirmed', acl: [] },
-  'accept-loss': { change: 'confirmed', acl: [] },
-  'release-locks': { change: 'confirmed', acl: [] },
-  'reconcile-nodes': { change: 'confirmed', acl: [] },
-  'expand-claims': { change: 'confirmed', acl: [] },
-  'take-backup': { change: 'none', acl: [] },
-  'create-claims': { change: 'confirmed', acl: [] },
-  'recreate-set': { change: 'observed', acl: [] },
-  'set-strategy': { change: 'confirmed', acl: [] },
-  'reserve-volume': { change: 'confirmed', acl: [] },
-  'restore-reclaim': { change: 'confirmed', acl: [] },
-  'take-snapshots': { change: 'confirmed', acl: [] },
-  'delete-snapshots': { change: 'confirmed', acl: [] },
-  'stage-volumes': { change: 'confirmed', acl: [] },
-  'reserve-volumes': { change: 'confirmed', acl: [] },
-  'swap-volumes': { change: 'confirmed', acl: [] },
-  'settle-volumes': { change: 'confirmed', acl: [] },
-  'check-image': { change: 'none', acl: [] },
-  'prove-image': { change: 'none', acl: [] },
-  'apply-settings': { change: 'observed', acl: [] },
-  'add-pages': { change: 'confirmed', acl: [] },
-  'renew-certificate': { change: 'confirmed', acl: [] },
-  'reload-certificate': { change: 'confirmed', acl: [] },
-  await: { change: 'none', acl: [] },
-  verify: { change: 'confirmed', acl: ['key:read', 'key:write'] },
+  'save-data':          { change: 'confirmed', isTransfer: true,  isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'save-snapshot':      { change: 'none',      isTransfer: true,  isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'recover-peers':      { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'prove-copy':         { change: 'confirmed', isTransfer: true,  isDeferrable: false, rollback: 'remove-rescue', disturbs: null, acl: [] },
+  'hold-clients':       { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: 'release-clients', disturbs: null, acl: [] },
+  'release-clients':    { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'delete-pods':        { change: 'observed',  isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'restore-snapshot':   { change: 'confirmed', isTransfer: true,  isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'mend-catalog':       { change: 'confirmed', isTransfer: false, isDeferrable: true,  rollback: null, disturbs: null, acl: ['node:read', 'node:write'] },
+  'reconnect-clients':  { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'remove-rescue':      { change: 'none',      isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'remove-peer':        { change: 'observed',  isTransfer: false, isDeferrable: false, rollback: null, disturbs: ['GhostPeer'], acl: ['operator:write'] },
+  'force-leave':        { change: 'observed',  isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: ['operator:write'] },
+  'transfer-leader':    { change: 'observed',  isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: ['operator:write'] },
+  'delete-claim':       { change: 'observed',  isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'change-set':         { change: 'observed',  isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'check-restore':      { change: 'none',      isTransfer: true,  isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'safety-backup':      { change: 'none',      isTransfer: true,  isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'restore-backup':     { change: 'confirmed', isTransfer: true,  isDeferrable: false, rollback: null, disturbs: [], acl: [] },
+  'restore-keys':       { change: 'confirmed', isTransfer: true,  isDeferrable: false, rollback: null, disturbs: [], acl: [] },
+  'verify-restore':     { change: 'confirmed', isTransfer: true,  isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'accept-loss':        { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'release-locks':      { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'reconcile-nodes':    { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'expand-claims':      { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: ['VolumeResizing'], acl: [] },
+  'take-backup':        { change: 'none',      isTransfer: true,  isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'create-claims':      { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'recreate-set':       { change: 'observed',  isTransfer: false, isDeferrable: false, rollback: null, disturbs: ['Deleting', 'QuorumUnknown'], acl: [] },
+  'set-strategy':       { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: [], acl: [] },
+  'reserve-volume':     { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'restore-reclaim':    { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'take-snapshots':     { change: 'confirmed', isTransfer: true,  isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'delete-snapshots':   { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'stage-volumes':      { change: 'confirmed', isTransfer: true,  isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'reserve-volumes':    { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'swap-volumes':       { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'settle-volumes':     { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'check-image':        { change: 'none',      isTransfer: true,  isDeferrable: false, rollback: 'remove-rescue', disturbs: null, acl: [] },
+  'prove-image':        { change: 'none',      isTransfer: true,  isDeferrable: false, rollback: 'remove-rescue', disturbs: null, acl: [] },
+  'apply-settings':     { change: 'observed',  isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'add-pages':          { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'renew-certificate':  { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  'reload-certificate': { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  await:                { change: 'none',      isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
+  verify:               { change: 'confirmed', isTransfer: false, isDeferrable: true,  rollback: null, disturbs: null, acl: ['key:read', 'key:write'] },
 } as const satisfies Record<RepairAction['type'], ActionTraits>;
 
 type Traits = typeof ACTION_TRAITS;

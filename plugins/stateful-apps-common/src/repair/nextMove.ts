@@ -61,7 +61,7 @@ export function nextMove(
     it => !it.outcome || it.outcome === 'failed',
   );
   if (step < 0) {
-    const why = unfinishedWork(run) || describeResult(run);
+    const why = unfinishedWork(run) || describeResult(run, run.request);
     return { move: 'end', state: 'done', why };
   }
   const { action } = run.plan.steps[step];

@@ -32,11 +32,6 @@ export function consulRightsOf({
   return [...new Set(rights)];
 }
 
-/** Actions that an operator can run after the repair, with their own token. */
-const DEFERRABLE: ReadonlySet<RepairAction['type']> = new Set<
-  RepairAction['type']
->(['mend-catalog', 'verify']);
-
 /**
  * Whether a plan can run without a Consul token. No token can be created while
  * quorum is lost.
@@ -48,7 +43,9 @@ export function canGoWithoutToken({
 }: Pick<RepairPlan, 'steps'>): boolean {
   return steps.every(
     ({ action }) =>
-      !action || rightsOf(action).length === 0 || DEFERRABLE.has(action.type),
+      !action ||
+      rightsOf(action).length === 0 ||
+      ACTION_TRAITS[action.type].isDeferrable,
   );
 }
 

@@ -5,8 +5,11 @@ import {
   AdviceSource,
   AppInputs,
   GuardResult,
+  OperationKind,
   RepairGuard,
   RepairPlan,
+  RepairRequest,
+  RepairRun,
   RepairStep,
 } from '../../model';
 import { gatherRepairFacts } from '../consul/facts/gatherRepairFacts';
@@ -42,6 +45,18 @@ export interface OperationPlan
  * @internal
  */
 export type OperationResult = OperationPlan | GuardResult;
+
+/** The behaviour of a maintenance operation. `OPERATIONS` has its plain data, which the browser loads too. */
+export interface Planner<K extends OperationKind = OperationKind> {
+  /** What its run is doing, as the start of a sentence. */
+  activity: string;
+  plan(
+    subject: OperationCase,
+    request: RepairRequest & { repair: K },
+  ): OperationResult;
+  /** What its run has achieved once all steps are done. */
+  result(run: RepairRun, request: RepairRequest & { repair: K }): string;
+}
 
 /** @internal */
 export function createOperationCase(inputs: AppInputs): OperationCase {

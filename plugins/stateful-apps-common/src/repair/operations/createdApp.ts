@@ -12,7 +12,12 @@ import { AppOptions, ChangeFacts, GuardResult, RepairStep } from '../../model';
 import { NEW_REVISION } from '../judge/effects';
 import { hasLeaderGuard, noOtherActorGuard } from './guards';
 import { warnOfElection } from './leadershipTransfer';
-import { failedGuard, OperationCase, OperationResult } from './OperationCase';
+import {
+  failedGuard,
+  OperationCase,
+  OperationResult,
+  Planner,
+} from './OperationCase';
 import { downSlots, outdatedSlots, pacedRollout } from './pacedRollout';
 import { planScale } from './scale';
 import { checkPodOf, prepareImage } from './upgrade';
@@ -68,10 +73,8 @@ function pullSteps(
 /**
  * Changes settings. Surplus replicas leave first, and new ones start last, with
  * the new template. Planned again, it continues with the outdated pods.
- *
- * @internal
  */
-export function planUpdate(
+function planUpdate(
   subject: OperationCase,
   settings: Record<string, unknown>,
 ): OperationResult {
@@ -171,28 +174,8 @@ export function planUpdate(
   };
 }
 
-/** Adds the pages without which the new replicas of an nginx from an earlier release do not start. @internal */
-export function withPages(
-  { context }: OperationCase,
-  replicas: number,
-  scale: OperationResult,
-): OperationResult {
-  if ('guard' in scale || !context.inputs.change?.lacksPages) return scale;
-  const step: RepairStep = {
-    sentence: `Add a generated page for each new replica to ConfigMap ${context.set.name}-html.`,
-    commands: [
-      shellCommand`kubectl -n ${
-        context.set.namespace
-      } edit configmap ${`${context.set.name}-html`}`,
-    ],
-    expects: `The ConfigMap has a key for each ordinal up to ${replicas - 1}.`,
-    action: { type: 'add-pages', replicas },
-  };
-  return { ...scale, steps: () => [step, ...scale.steps()] };
-}
-
-/** Reissues the server certificate. It needs no leader, because an expired certificate may have cost it. @internal */
-export function planRenewCertificate(subject: OperationCase): OperationResult {
+/** Reissues the server certificate. It needs no leader, because an expired certificate may have cost it. */
+function planRenewCertificate(subject: OperationCase): OperationResult {
   const facts = factsOf(subject);
   if ('guard' in facts) return facts;
   const { ref } = subject.view;
@@ -230,3 +213,15 @@ export function planRenewCertificate(subject: OperationCase): OperationResult {
     ],
   };
 }
+
+export const updatePlanner: Planner<'update'> = {
+  activity: 'Changing the settings',
+  plan: (subject, { settings }) => planUpdate(subject, settings),
+  result: () => 'The settings are applied.',
+};
+
+export const renewCertificatePlanner: Planner<'renew-certificate'> = {
+  activity: 'Renewing the certificate',
+  plan: planRenewCertificate,
+  result: () => 'The servers have a new certificate.',
+};

@@ -2,15 +2,18 @@ import { evidence } from '../../assess/checks/check';
 import { leaveCommand } from '../commands';
 import { awaitLeaderStep } from '../consul/steps/sharedSteps';
 import { hasLeaderGuard, listServersCommand } from './guards';
-import { failedGuard, OperationCase, OperationResult } from './OperationCase';
+import {
+  failedGuard,
+  OperationCase,
+  OperationResult,
+  Planner,
+} from './OperationCase';
 import { pickServer } from './targets';
 
 /**
  * Removes a failed member from gossip without waiting Consul's 72 hours.
- *
- * @internal
  */
-export function planForceLeave(
+function planForceLeave(
   subject: OperationCase,
   member: string,
 ): OperationResult {
@@ -88,3 +91,9 @@ export function planForceLeave(
     ],
   };
 }
+
+export const forceLeavePlanner: Planner<'force-leave'> = {
+  activity: 'Removing a failed member',
+  plan: (subject, { member }) => planForceLeave(subject, member),
+  result: () => 'Removed the failed member.',
+};

@@ -9,31 +9,14 @@ import {
 import { showPodsCommand } from '../commands';
 import { judgePlan, SHARED_CHECKS } from '../judge/judgePlan';
 import { planWithoutSteps } from '../planWithoutSteps';
-import { planRestoreVolumes } from '../snapshots/restoreVolumes';
-import {
-  planDeleteSnapshot,
-  planSnapshotVolumes,
-} from '../snapshots/snapshotVolumes';
-import { planAddStorage } from '../volumes/addStorage';
-import { planDeleteClaim } from '../volumes/deleteClaim';
-import { planExpandVolumes } from '../volumes/expandVolumes';
-import { planRescueClaim } from '../volumes/rescueClaim';
-import { planRenewCertificate, planUpdate, withPages } from './createdApp';
-import { planForceLeave } from './forceLeave';
 import {
   createOperationCase,
   OperationCase,
   OperationResult,
+  Planner,
 } from './OperationCase';
 import { checksFor } from './pacedRollout';
-import { planRecreateClaim } from './recreateClaim';
-import { planRefreshVolume } from './refreshVolume';
-import { planReleasePod } from './releasePod';
-import { planRemovePeer } from './removePeer';
-import { planRestart, planRestartPod } from './restart';
-import { planFreeRollout, planRollBack } from './rollout';
-import { planScale } from './scale';
-import { planUpgrade } from './upgrade';
+import { PLANNERS } from './planners';
 
 /**
  * A request for a maintenance operation on one server, one PVC or the
@@ -65,56 +48,10 @@ function dispatch(
       evidence: [],
     };
   }
-  switch (request.repair) {
-    case 'remove-peer':
-      return planRemovePeer(subject, request.nodeId);
-    case 'force-leave':
-      return planForceLeave(subject, request.member);
-    case 'restart-pod':
-      return planRestartPod(subject, request.ordinal);
-    case 'refresh-volume':
-      return planRefreshVolume(subject, request.ordinal);
-    case 'release-pod':
-      return planReleasePod(subject, request.ordinal);
-    case 'recreate-claim':
-      return planRecreateClaim(subject, request.ordinal);
-    case 'free-rollout':
-      return planFreeRollout(subject);
-    case 'restart':
-      return planRestart(subject);
-    case 'roll-back':
-      return planRollBack(subject);
-    case 'scale':
-      return withPages(
-        subject,
-        request.replicas,
-        planScale(subject, request.replicas),
-      );
-    case 'update':
-      return planUpdate(subject, request.settings);
-    case 'upgrade':
-      return planUpgrade(subject, request.image);
-    case 'renew-certificate':
-      return planRenewCertificate(subject);
-    case 'expand-volumes':
-      return planExpandVolumes(subject, request);
-    case 'add-storage':
-      return planAddStorage(subject, request);
-    case 'rescue-claim':
-      return planRescueClaim(subject, request.claim);
-    case 'delete-claim':
-      return planDeleteClaim(subject, request.claim);
-    case 'snapshot-volumes':
-      return planSnapshotVolumes(subject, request);
-    case 'delete-snapshot':
-      return planDeleteSnapshot(subject, request.snapshot);
-    case 'restore-volumes':
-      return planRestoreVolumes(subject, request);
-    default:
-      throw new TypeError(
-        `No such repair: ${JSON.stringify(request satisfies never)}`,
-      );
-  }
+  const planner: Planner | undefined = PLANNERS[request.repair];
+  if (!planner)
+    throw new TypeError(`No such repair: ${JSON.stringify(request)}`);
+  return planner.plan(subject, request);
 }
 
 /**

@@ -1,7 +1,12 @@
 import { isLive, unknownReason } from '../../assess/contextQueries';
 import { isClaimRecreated } from '../consul/facts/serverState';
 import { hasLeaderGuard, noOtherActorGuard } from './guards';
-import { failedGuard, OperationCase, OperationResult } from './OperationCase';
+import {
+  failedGuard,
+  OperationCase,
+  OperationResult,
+  Planner,
+} from './OperationCase';
 import {
   awaitHealthyStep,
   deleteClaimStep,
@@ -13,10 +18,8 @@ import { volumeIsGoneGuard } from './volumeIsGoneGuard';
 /**
  * Recreates a PVC that is missing or lost its volume. An unscheduled pod starts
  * on the new PVC; a scheduled pod is replaced.
- *
- * @internal
  */
-export function planRecreateClaim(
+function planRecreateClaim(
   subject: OperationCase,
   ordinal: number,
 ): OperationResult {
@@ -95,3 +98,10 @@ export function planRecreateClaim(
     ],
   };
 }
+
+export const recreateClaimPlanner: Planner<'recreate-claim'> = {
+  activity: 'Recreating a PVC',
+  plan: (subject, { ordinal }) => planRecreateClaim(subject, ordinal),
+  result: ({ ref }, { ordinal }) =>
+    `Recreated the lost PVC of ${ref.name}-${ordinal}, empty.`,
+};

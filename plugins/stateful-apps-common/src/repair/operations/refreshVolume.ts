@@ -1,6 +1,11 @@
 import { isClaimRecreated } from '../consul/facts/serverState';
 import { hasLeaderGuard, noOtherActorGuard } from './guards';
-import { failedGuard, OperationCase, OperationResult } from './OperationCase';
+import {
+  failedGuard,
+  OperationCase,
+  OperationResult,
+  Planner,
+} from './OperationCase';
 import {
   awaitHealthyStep,
   deleteClaimStep,
@@ -12,10 +17,8 @@ import { pickServer, podToReplace } from './targets';
 /**
  * Deletes one server's PVC, so that the server restarts empty and resyncs from
  * the others.
- *
- * @internal
  */
-export function planRefreshVolume(
+function planRefreshVolume(
   subject: OperationCase,
   ordinal: number,
 ): OperationResult {
@@ -64,3 +67,10 @@ export function planRefreshVolume(
     ],
   };
 }
+
+export const refreshVolumePlanner: Planner<'refresh-volume'> = {
+  activity: 'Resyncing a server',
+  plan: (subject, { ordinal }) => planRefreshVolume(subject, ordinal),
+  result: ({ ref }, { ordinal }) =>
+    `Deleted the data of ${ref.name}-${ordinal}, and resynced it from the other servers.`,
+};

@@ -4,7 +4,12 @@ import { keepsData } from '../../forecast/replicaFacts';
 import { shellCommand } from '../../lib/shell';
 import { GuardResult, LossStatement, PodFacts } from '../../model';
 import { findLostHost } from '../consul/fencing/lostHosts';
-import { failedGuard, OperationCase, OperationResult } from './OperationCase';
+import {
+  failedGuard,
+  OperationCase,
+  OperationResult,
+  Planner,
+} from './OperationCase';
 import { awaitHealthyStep, deletePodsStep } from './steps';
 import { podOf } from './targets';
 
@@ -88,10 +93,8 @@ function isAnotherHeld({ context }: OperationCase, { uid }: PodFacts): boolean {
 
 /**
  * Force-deletes a pod on a lost node, so that the StatefulSet can recreate it.
- *
- * @internal
  */
-export function planReleasePod(
+function planReleasePod(
   subject: OperationCase,
   ordinal: number,
 ): OperationResult {
@@ -143,3 +146,9 @@ export function planReleasePod(
     ],
   };
 }
+
+export const releasePodPlanner: Planner<'release-pod'> = {
+  activity: 'Force-deleting a pod',
+  plan: (subject, { ordinal }) => planReleasePod(subject, ordinal),
+  result: ({ ref }, { ordinal }) => `Force-deleted pod ${ref.name}-${ordinal}.`,
+};

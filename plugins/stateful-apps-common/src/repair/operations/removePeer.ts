@@ -4,7 +4,12 @@ import { execCommand, quote } from '../../lib/shell';
 import { GuardResult } from '../../model';
 import { awaitLeaderStep } from '../consul/steps/sharedSteps';
 import { hasLeaderGuard, listServersCommand } from './guards';
-import { failedGuard, OperationCase, OperationResult } from './OperationCase';
+import {
+  failedGuard,
+  OperationCase,
+  OperationResult,
+  Planner,
+} from './OperationCase';
 import { pickServer } from './targets';
 
 /** The precheck's outcome and message for each status of the peer. */
@@ -31,10 +36,8 @@ function findPeer({ consul }: OperationCase, nodeId: string) {
 /**
  * Removes a voter that no longer exists, so that it no longer counts towards
  * the quorum.
- *
- * @internal
  */
-export function planRemovePeer(
+function planRemovePeer(
   subject: OperationCase,
   nodeId: string,
 ): OperationResult {
@@ -98,3 +101,9 @@ export function planRemovePeer(
     },
   };
 }
+
+export const removePeerPlanner: Planner<'remove-peer'> = {
+  activity: 'Removing a stale peer',
+  plan: (subject, { nodeId }) => planRemovePeer(subject, nodeId),
+  result: () => 'Removed the stale Raft peer.',
+};

@@ -8,17 +8,20 @@ import {
 } from '../volumes/storageSteps';
 import { hasLeaderGuard, noOtherActorGuard } from './guards';
 import { transferLeadershipSteps, warnOfElection } from './leadershipTransfer';
-import { failedGuard, OperationCase, OperationResult } from './OperationCase';
+import {
+  failedGuard,
+  OperationCase,
+  OperationResult,
+  Planner,
+} from './OperationCase';
 import { pacedRollout, replaceInTurn } from './pacedRollout';
 import { awaitHealthyStep, changeSetStep, deletePodsStep } from './steps';
 import { podToReplace } from './targets';
 
 /**
  * Deletes one pod to restart it. A leader transfers leadership first.
- *
- * @internal
  */
-export function planRestartPod(
+function planRestartPod(
   subject: OperationCase,
   ordinal: number,
 ): OperationResult {
@@ -79,8 +82,8 @@ function whyPaced(subject: OperationCase): string | undefined {
     : undefined;
 }
 
-/** Replaces all pods, one at a time. @internal */
-export function planRestart(subject: OperationCase): OperationResult {
+/** Replaces all pods, one at a time. */
+function planRestart(subject: OperationCase): OperationResult {
   const { context, consul } = subject;
   const { name, status } = context.set;
   const slots = context.slots.filter(
@@ -140,3 +143,15 @@ export function planRestart(subject: OperationCase): OperationResult {
     ],
   };
 }
+
+export const restartPodPlanner: Planner<'restart-pod'> = {
+  activity: 'Restarting a pod',
+  plan: (subject, { ordinal }) => planRestartPod(subject, ordinal),
+  result: ({ ref }, { ordinal }) => `Replaced pod ${ref.name}-${ordinal}.`,
+};
+
+export const restartPlanner: Planner<'restart'> = {
+  activity: 'Restarting all pods',
+  plan: planRestart,
+  result: () => 'The rolling restart has finished.',
+};

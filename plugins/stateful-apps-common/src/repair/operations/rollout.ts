@@ -15,7 +15,12 @@ import {
 } from '../volumes/storageSteps';
 import { noOtherActorGuard } from './guards';
 import { transferLeadershipSteps, warnOfElection } from './leadershipTransfer';
-import { failedGuard, OperationCase, OperationResult } from './OperationCase';
+import {
+  failedGuard,
+  OperationCase,
+  OperationResult,
+  Planner,
+} from './OperationCase';
 import { outdatedSlots, pacedRollout } from './pacedRollout';
 import { awaitHealthyStep, changeSetStep, deletePodsStep } from './steps';
 import { brokenPods } from './targets';
@@ -23,10 +28,8 @@ import { brokenPods } from './targets';
 /**
  * A rollout waits for a broken pod even after the template is fixed
  * (kubernetes#67250). Deleting that pod recreates it from the current template.
- *
- * @internal
  */
-export function planFreeRollout(subject: OperationCase): OperationResult {
+function planFreeRollout(subject: OperationCase): OperationResult {
   const { name, namespace, status } = subject.context.set;
   const broken = brokenPods(subject);
   const old = broken.filter(pod => pod.revision !== status.updateRevision);
@@ -83,10 +86,8 @@ export function planFreeRollout(subject: OperationCase): OperationResult {
 /**
  * Restores the pod template of the previous revision, like
  * `kubectl rollout undo`.
- *
- * @internal
  */
-export function planRollBack(subject: OperationCase): OperationResult {
+function planRollBack(subject: OperationCase): OperationResult {
   const { context } = subject;
   const { set, inputs } = context;
   if (!isLive(context, 'controllerrevisions')) {
@@ -192,3 +193,15 @@ function revertedImage(
     steps: leader ? [backupStep(subject, leader)] : [],
   };
 }
+
+export const freeRolloutPlanner: Planner<'free-rollout'> = {
+  activity: 'Unblocking the rollout',
+  plan: planFreeRollout,
+  result: () => 'Deleted the pods that blocked the rollout.',
+};
+
+export const rollBackPlanner: Planner<'roll-back'> = {
+  activity: 'Rolling back',
+  plan: planRollBack,
+  result: () => 'The earlier pod template is restored.',
+};

@@ -2,9 +2,15 @@ import { sharedDataVolume } from '../../assess/volumes/sharedVolumes';
 import { describeMembership } from '../../forecast/describeMembers';
 import { claimsDeletedByScaling } from '../../forecast/questions/scale';
 import { shellCommand } from '../../lib/shell';
+import { RepairStep } from '../../model';
 import { noOtherActorGuard } from './guards';
 import { transferLeadershipSteps, warnOfElection } from './leadershipTransfer';
-import { failedGuard, OperationCase, OperationResult } from './OperationCase';
+import {
+  failedGuard,
+  OperationCase,
+  OperationResult,
+  Planner,
+} from './OperationCase';
 import { awaitHealthyStep, changeSetStep } from './steps';
 
 /** Changes the replica count. @internal */
@@ -85,3 +91,31 @@ export function planScale(
     ],
   };
 }
+
+/** Adds the pages without which the new replicas of an nginx from an earlier release do not start. */
+function withPages(
+  { context }: OperationCase,
+  replicas: number,
+  scale: OperationResult,
+): OperationResult {
+  if ('guard' in scale || !context.inputs.change?.lacksPages) return scale;
+  const step: RepairStep = {
+    sentence: `Add a generated page for each new replica to ConfigMap ${context.set.name}-html.`,
+    commands: [
+      shellCommand`kubectl -n ${
+        context.set.namespace
+      } edit configmap ${`${context.set.name}-html`}`,
+    ],
+    expects: `The ConfigMap has a key for each ordinal up to ${replicas - 1}.`,
+    action: { type: 'add-pages', replicas },
+  };
+  return { ...scale, steps: () => [step, ...scale.steps()] };
+}
+
+export const scalePlanner: Planner<'scale'> = {
+  activity: 'Scaling',
+  plan: (subject, { replicas }) =>
+    withPages(subject, replicas, planScale(subject, replicas)),
+  result: ({ ref }, { replicas }) =>
+    `${ref.name} has ${replicas} ${replicas === 1 ? 'replica' : 'replicas'}.`,
+};

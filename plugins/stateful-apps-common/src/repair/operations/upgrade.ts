@@ -25,7 +25,12 @@ import {
   noOtherActorGuard,
 } from './guards';
 import { versionOf, warnOfElection } from './leadershipTransfer';
-import { failedGuard, OperationCase, OperationResult } from './OperationCase';
+import {
+  failedGuard,
+  OperationCase,
+  OperationResult,
+  Planner,
+} from './OperationCase';
 import { downSlots, outdatedSlots, pacedRollout } from './pacedRollout';
 import { changeSetStep } from './steps';
 import { pickServer } from './targets';
@@ -201,8 +206,8 @@ function setInSource(
   );
 }
 
-/** Moves Consul to another image. Planned again, it continues with the outdated servers. @internal */
-export function planUpgrade(
+/** Moves Consul to another image. Planned again, it continues with the outdated servers. */
+function planUpgrade(
   subject: OperationCase,
   versionOrImage: string,
 ): OperationResult {
@@ -269,3 +274,13 @@ export function planUpgrade(
     ],
   };
 }
+
+export const upgradePlanner: Planner<'upgrade'> = {
+  activity: 'Upgrading Consul',
+  plan: (subject, { image }) => planUpgrade(subject, image),
+  result: ({ steps }, { image }) => {
+    const { version } =
+      steps.flatMap(it => it.notes).find(it => it.version) ?? {};
+    return `All servers run ${version ? `Consul ${version}` : image}.`;
+  },
+};

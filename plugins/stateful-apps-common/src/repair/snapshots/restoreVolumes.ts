@@ -9,7 +9,11 @@ import {
   VolumeSwap,
 } from '../../model';
 import { noOtherActorGuard } from '../operations/guards';
-import { OperationCase, OperationResult } from '../operations/OperationCase';
+import {
+  OperationCase,
+  OperationResult,
+  Planner,
+} from '../operations/OperationCase';
 import { awaitHealthyStep } from '../operations/steps';
 import { storageGuard, unreadGuard } from '../volumes/claimGuards';
 import { planSwaps } from './planSwaps';
@@ -135,7 +139,7 @@ function withoutStuckRollout(subject: OperationCase): OperationCase {
 }
 
 /** Replaces volumes in place with those of a snapshot, or with those that an earlier restore replaced. */
-export function planRestoreVolumes(
+function planRestoreVolumes(
   subject: OperationCase,
   request: { snapshot: string; ordinal?: number },
 ): OperationResult {
@@ -212,3 +216,18 @@ export function planRestoreVolumes(
     ],
   };
 }
+
+export const restoreVolumesPlanner: Planner<'restore-volumes'> = {
+  activity: 'Restoring volumes',
+  plan: planRestoreVolumes,
+  result: ({ plan }, { snapshot }) => {
+    const claims = plan.steps.flatMap(({ action }) =>
+      action?.type === 'swap-volumes'
+        ? action.swaps.map(({ claim }) => claim)
+        : [],
+    );
+    return claims.length > 0
+      ? `Restored PVC ${listFirst(claims)} from ${snapshot}.`
+      : 'All steps are done.';
+  },
+};

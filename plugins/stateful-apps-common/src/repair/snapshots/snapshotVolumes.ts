@@ -16,7 +16,11 @@ import {
   SNAPSHOT_KEYS,
   VolumeSnapshotFacts,
 } from '../../model';
-import { OperationCase, OperationResult } from '../operations/OperationCase';
+import {
+  OperationCase,
+  OperationResult,
+  Planner,
+} from '../operations/OperationCase';
 import {
   mountedGuard,
   storageGuard,
@@ -139,7 +143,7 @@ function describeClaim(claim: ClaimFacts): string {
 }
 
 /** Takes a VolumeSnapshot of each PVC, as one set. It changes no pod, so it also runs on a broken app. */
-export function planSnapshotVolumes(
+function planSnapshotVolumes(
   subject: OperationCase,
   request: { ordinal?: number; name?: string },
 ): OperationResult {
@@ -239,7 +243,7 @@ export function planSnapshotVolumes(
 }
 
 /** Deletes a set, or one VolumeSnapshot, that this plugin took. */
-export function planDeleteSnapshot(
+function planDeleteSnapshot(
   subject: OperationCase,
   name: string,
 ): OperationResult {
@@ -305,3 +309,25 @@ export function planDeleteSnapshot(
     ],
   };
 }
+
+export const snapshotVolumesPlanner: Planner<'snapshot-volumes'> = {
+  activity: 'Taking snapshots',
+  plan: planSnapshotVolumes,
+  result: ({ plan }) => {
+    const { length } = plan.steps.flatMap(({ action }) =>
+      action?.type === 'take-snapshots' ? action.manifests : [],
+    );
+    // A snapshot can start without its plan being shown, so the result repeats the plan's caveats.
+    return [
+      `${length === 1 ? '1 snapshot is' : `${length} snapshots are`} taken.`,
+      'Writes can resume. A restore is possible once the state is Ready.',
+      ...(plan.notes ?? []),
+    ].join(' ');
+  },
+};
+
+export const deleteSnapshotPlanner: Planner<'delete-snapshot'> = {
+  activity: 'Deleting a snapshot',
+  plan: (subject, { snapshot }) => planDeleteSnapshot(subject, snapshot),
+  result: (_run, { snapshot }) => `Deleted the snapshots of ${snapshot}.`,
+};

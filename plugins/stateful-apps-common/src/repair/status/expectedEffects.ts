@@ -12,6 +12,7 @@ import {
   RepairRun,
   RepairStepRun,
 } from '../../model';
+import { ACTION_TRAITS } from '../actionTraits';
 import { Effect, effectsOf } from '../judge/effects';
 import { stepOf } from './activity';
 
@@ -66,16 +67,6 @@ const OWN_ACCESS_ERRORS: ReadonlySet<ProbeErrorKind> = new Set([
   'tls',
 ]);
 
-/** Actions that disturb an app without stopping a pod, and the reasons that they cause or resolve. */
-const OTHER_EFFECTS: Partial<Record<RepairAction['type'], FailureMode[]>> = {
-  'recreate-set': ['Deleting', 'QuorumUnknown'],
-  'expand-claims': ['VolumeResizing'],
-  'remove-peer': ['GhostPeer'],
-  'set-strategy': [],
-  'restore-backup': [],
-  'restore-keys': [],
-};
-
 /** Whether a run changes pods, data or membership. A snapshot, for example, does not. */
 export function isDisturbing(
   { plan }: RepairRun,
@@ -84,7 +75,7 @@ export function isDisturbing(
   return plan.steps.some(
     ({ action }) =>
       action &&
-      (action.type in OTHER_EFFECTS ||
+      (ACTION_TRAITS[action.type]?.disturbs ||
         effectsOf(action, context).some(
           it => 'ordinals' in it || it.type === 'recovers',
         )),
@@ -235,7 +226,8 @@ export function expectedEffects(
   for (const action of recent) {
     const isOpen = open.includes(action);
     const effects = effectsOf(action, context);
-    for (const reason of OTHER_EFFECTS[action.type] ?? []) reasons.add(reason);
+    for (const reason of ACTION_TRAITS[action.type]?.disturbs ?? [])
+      reasons.add(reason);
     for (const it of isOpen ? effects : [])
       if (it.type === 'stops-pods')
         stopped += it.isRolling ? 1 : it.ordinals.length;

@@ -1,42 +1,20 @@
-import {
-  AppView,
-  DATA_LOST,
-  RepairAction,
-  RepairKind,
-  RepairRun,
-} from '../../model';
+import { AppView, DATA_LOST, RepairAction, RepairRun } from '../../model';
+import { ACTION_TRAITS } from '../actionTraits';
+import { PLANNERS } from '../operations/planners';
 import { dueSince, isForwardOnly } from '../transitions/progress';
 import { currentStep, stepOf } from './activity';
 
-/** What each kind of run is doing, as the start of a sentence. */
-export const ACTIVITIES: Readonly<Record<RepairKind, string>> = {
-  quorum: 'Repairing the quorum',
-  restore: 'Restoring a backup',
-  'restart-pod': 'Restarting a pod',
-  restart: 'Restarting all pods',
-  'free-rollout': 'Unblocking the rollout',
-  scale: 'Scaling',
-  'roll-back': 'Rolling back',
-  'release-pod': 'Force-deleting a pod',
-  'recreate-claim': 'Recreating a PVC',
-  'refresh-volume': 'Resyncing a server',
-  'remove-peer': 'Removing a stale peer',
-  'force-leave': 'Removing a failed member',
-  'expand-volumes': 'Expanding the volumes',
-  'add-storage': 'Moving onto PVCs',
-  'rescue-claim': 'Rescuing a PVC',
-  'delete-claim': 'Deleting a PVC',
-  'snapshot-volumes': 'Taking snapshots',
-  'delete-snapshot': 'Deleting a snapshot',
-  'restore-volumes': 'Restoring volumes',
-  update: 'Changing the settings',
-  upgrade: 'Upgrading Consul',
-  'renew-certificate': 'Renewing the certificate',
-};
+/** What a run is doing, as the start of a sentence. */
+export function activityOf({ request: { repair } }: RepairRun): string {
+  if (repair === 'quorum') return 'Repairing the quorum';
+  if (repair === 'restore') return 'Restoring a backup';
+  // A newer backend may have stored an operation that this one lacks.
+  return PLANNERS[repair]?.activity ?? `Running ${repair}`;
+}
 
 /** For example "Upgrading Consul, step 5 of 11." */
 export function describeStep(run: RepairRun): string {
-  return `${ACTIVITIES[run.request.repair]}, step ${currentStep(run) + 1} of ${
+  return `${activityOf(run)}, step ${currentStep(run) + 1} of ${
     run.steps.length
   }.`;
 }
@@ -102,26 +80,8 @@ export function describeClients(
   return isEmpty ? 'Clients see an empty cluster.' : 'Clients are served.';
 }
 
-/** Steps whose duration grows with the data. */
-const TRANSFERS: ReadonlyArray<RepairAction['type']> = [
-  'save-data',
-  'save-snapshot',
-  'prove-copy',
-  'prove-image',
-  'check-image',
-  'take-backup',
-  'safety-backup',
-  'check-restore',
-  'restore-snapshot',
-  'restore-backup',
-  'restore-keys',
-  'verify-restore',
-  'take-snapshots',
-  'stage-volumes',
-];
-
 function minutesFor(action: RepairAction | undefined): number {
-  if (action && TRANSFERS.includes(action.type)) return 20;
+  if (action && ACTION_TRAITS[action.type]?.isTransfer) return 20;
   // One such wait can cover the rollout of every pod.
   return action?.type === 'await' &&
     ['ready', 'expanded'].includes(action.until)

@@ -23,7 +23,7 @@ import {
   SETTLE_MS,
 } from './expectedEffects';
 import {
-  ACTIVITIES,
+  activityOf,
   describeClients,
   describeData,
   describeStep,
@@ -202,9 +202,9 @@ function withLeftover(
   const { verdict } = view;
   const sentence = join(
     run &&
-      `${ACTIVITIES[run.request.repair]} stopped at step ${
-        currentStep(run) + 1
-      } of ${run.steps.length}.`,
+      `${activityOf(run)} stopped at step ${currentStep(run) + 1} of ${
+        run.steps.length
+      }.`,
     leftover.sentence,
   );
   const isFault =

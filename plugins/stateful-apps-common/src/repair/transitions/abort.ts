@@ -1,15 +1,8 @@
-import { RepairAction, RepairMove, RepairRun } from '../../model';
+import { RepairMove, RepairRun } from '../../model';
+import { ACTION_TRAITS } from '../actionTraits';
 import { describeLeftovers, requireOperator } from './instructions';
 import { describePause } from './paced';
 import { startedChanges } from './progress';
-
-/** The action that rolls back each reversible action. */
-const ROLLBACKS: Partial<Record<RepairAction['type'], RepairAction['type']>> = {
-  'prove-copy': 'remove-rescue',
-  'check-image': 'remove-rescue',
-  'prove-image': 'remove-rescue',
-  'hold-clients': 'release-clients',
-};
 
 /**
  * Whether a later step started out of order, which means that the repair is
@@ -26,7 +19,7 @@ export function isAborting({ steps }: RepairRun, step: number): boolean {
 export function abortEarly(run: RepairRun, why: string): RepairMove {
   const { plan, steps } = run;
   for (const [index, { action }] of plan.steps.entries()) {
-    const back = action && ROLLBACKS[action.type];
+    const back = action && ACTION_TRAITS[action.type]?.rollback;
     if (!back || !steps[index].startedAt) continue;
     const step = plan.steps.findIndex(it => it.action?.type === back);
     if (steps[step]?.outcome === 'failed')

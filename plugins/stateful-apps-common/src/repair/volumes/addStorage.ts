@@ -19,6 +19,7 @@ import {
   failedGuard,
   OperationCase,
   OperationResult,
+  Planner,
 } from '../operations/OperationCase';
 import { pickServer } from '../operations/targets';
 import { storageGuard, unreadGuard } from './claimGuards';
@@ -224,7 +225,7 @@ function planRemainingPods(
 }
 
 /** Moves a running Consul onto PVCs. `volumeClaimTemplates` is immutable, so the StatefulSet is recreated around its pods. */
-export function planAddStorage(
+function planAddStorage(
   subject: OperationCase,
   request: { size: string; storageClass?: string },
 ): OperationResult {
@@ -285,3 +286,10 @@ export function planAddStorage(
     ],
   };
 }
+
+export const addStoragePlanner: Planner<'add-storage'> = {
+  activity: 'Moving onto PVCs',
+  plan: planAddStorage,
+  result: ({ ref }) =>
+    `All servers keep their data on PVCs. Add the PVC template to the manifest that you deploy ${ref.name} from.`,
+};

@@ -4,7 +4,11 @@ import { replicaOfClaim } from '../../assess/volumes/snapshots';
 import { outlivesClaim } from '../../assess/volumes/survival';
 import { listFirst } from '../../lib/format';
 import { ClaimFacts, parseAsideClaim } from '../../model';
-import { OperationCase, OperationResult } from '../operations/OperationCase';
+import {
+  OperationCase,
+  OperationResult,
+  Planner,
+} from '../operations/OperationCase';
 import { deleteClaimStep } from '../operations/steps';
 import {
   blockingSnapshotNotes,
@@ -33,7 +37,7 @@ function snapshotWarning(
 }
 
 /** Deletes one PVC that a scale-down or a restore left. */
-export function planDeleteClaim(
+function planDeleteClaim(
   subject: OperationCase,
   name: string,
 ): OperationResult {
@@ -94,3 +98,9 @@ export function planDeleteClaim(
     steps: () => [deleteClaimStep(claim, `Delete PVC ${name} and its data.`)],
   };
 }
+
+export const deleteClaimPlanner: Planner<'delete-claim'> = {
+  activity: 'Deleting a PVC',
+  plan: (subject, { claim }) => planDeleteClaim(subject, claim),
+  result: (_run, { claim }) => `Deleted PVC ${claim}.`,
+};

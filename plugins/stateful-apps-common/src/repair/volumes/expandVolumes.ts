@@ -3,10 +3,14 @@ import { sizeText } from '../../assess/volumes/wording';
 import { checkQuantity } from '../../create/input/checkPodSettings';
 import { didYouMean, normalizeQuantity } from '../../input/text';
 import { parseQuantity } from '../../kubernetes/parseQuantity';
-import { listNames } from '../../lib/format';
+import { listFirst, listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import { ClaimFacts, GuardResult, RepairStep } from '../../model';
-import { OperationCase, OperationResult } from '../operations/OperationCase';
+import {
+  OperationCase,
+  OperationResult,
+  Planner,
+} from '../operations/OperationCase';
 import {
   blockingSnapshotNotes,
   storageGuard,
@@ -165,7 +169,7 @@ function expandSteps(claims: ClaimFacts[], size: string): RepairStep[] {
  * Grows the replicas' PVCs. It changes neither pods nor the StatefulSet, so it
  * also runs on a broken app and during a GitOps sync.
  */
-export function planExpandVolumes(
+function planExpandVolumes(
   subject: OperationCase,
   request: { size: string; template?: string },
 ): OperationResult {
@@ -242,3 +246,18 @@ export function planExpandVolumes(
     steps: () => expandSteps(smaller, size),
   };
 }
+
+export const expandVolumesPlanner: Planner<'expand-volumes'> = {
+  activity: 'Expanding the volumes',
+  plan: planExpandVolumes,
+  result: ({ plan }, { size }) => {
+    const claims = plan.steps.flatMap(({ action }) =>
+      action?.type === 'expand-claims'
+        ? action.claims.map(({ claim }) => claim)
+        : [],
+    );
+    return claims.length > 0
+      ? `Expanded PVC ${listFirst(claims)} to ${size}.`
+      : `The expansion to ${size} has finished.`;
+  },
+};

@@ -9,7 +9,11 @@ import {
 } from '../../model';
 import { noOtherActorGuard } from '../operations/guards';
 import { transferLeadershipSteps } from '../operations/leadershipTransfer';
-import { OperationCase, OperationResult } from '../operations/OperationCase';
+import {
+  OperationCase,
+  OperationResult,
+  Planner,
+} from '../operations/OperationCase';
 import { awaitHealthyStep, deletePodsStep } from '../operations/steps';
 import {
   claimOf,
@@ -150,7 +154,7 @@ function restoreStep(rescue: Rescue): RepairStep[] {
  * Moves the volume of a terminating PVC to the PVC that replaces it. That takes
  * a new pod, so the pod's other terminating PVCs are rescued with it.
  */
-export function planRescueClaim(
+function planRescueClaim(
   subject: OperationCase,
   name: string,
 ): OperationResult {
@@ -218,3 +222,10 @@ export function planRescueClaim(
     ],
   };
 }
+
+export const rescueClaimPlanner: Planner<'rescue-claim'> = {
+  activity: 'Rescuing a PVC',
+  plan: (subject, { claim }) => planRescueClaim(subject, claim),
+  result: (_run, { claim }) =>
+    `PVC ${claim} is bound to its volume again, with its data.`,
+};
