@@ -274,6 +274,15 @@ export interface Config {
       }>;
     };
 
+    /**
+     * Labels for new apps, and for the pods, PVCs and VolumeSnapshots that operations
+     * create. An app's own value wins. Default: none.
+     */
+    defaultLabels?: { [key: string]: string };
+
+    /** Annotations for the same objects as `defaultLabels`. Default: none. */
+    defaultAnnotations?: { [key: string]: string };
+
     /** Who owns an app. An owner or entity that the StatefulSet names always wins. */
     ownership?: {
       /**

@@ -5,7 +5,10 @@ import {
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
 import { eventsServiceRef } from '@backstage/plugin-events-node';
 import { notificationService } from '@backstage/plugin-notifications-node';
-import { projectObject } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  parseDefaultMetadata,
+  projectObject,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   BackupStore,
   backupStoreExtensionPoint,
@@ -197,6 +200,9 @@ export const statefulAppsPlugin = createBackendPlugin({
           runs,
           recreations: new Recreations(knex),
           inheritance: snapshotOwners,
+          defaultMetadata: parseDefaultMetadata(
+            deps.config.getOptional('statefulApps'),
+          ),
           backups: backupStatuses,
           providers,
           onProbe: metrics.countProbe,

@@ -467,3 +467,5 @@ export {
 export { nextTimeline } from './timeline/nextTimeline';
 /** @internal */
 export type { TimelineChange, TimelineMarks } from './timeline/Track';
+/** @internal */
+export { parseDefaultMetadata } from './input/defaultMetadata';

@@ -5,6 +5,7 @@ import {
   completedSet,
   countAdvice,
   hasSingleCopy,
+  ObjectMetadata,
   PodFacts,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -50,6 +51,7 @@ export class AppAssessor {
       repairs: RepairLookup;
       backups?: BackupLookup;
       inheritance?: InheritanceLookup;
+      defaultMetadata?: ObjectMetadata;
       requeue(ref: AppRef): void;
       clock: Clock;
     },
@@ -91,6 +93,7 @@ export class AppAssessor {
         ...(backups && { backups }),
       },
       previous: this.sources.publisher.previous(ref),
+      defaultMetadata: this.sources.defaultMetadata,
       entityRefs: entityRefsOf(set),
     });
     return (

@@ -8,6 +8,7 @@ import {
 import {
   AppInputs,
   appUidOf,
+  ObjectMetadata,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
@@ -92,6 +93,7 @@ export class ClusterController {
     recreations?: Recreations;
     backups?: BackupLookup;
     inheritance?: InheritanceLookup;
+    defaultMetadata?: ObjectMetadata;
     clock: Clock;
     queue: SlicedQueue;
     logger: LoggerService;

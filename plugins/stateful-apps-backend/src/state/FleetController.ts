@@ -9,6 +9,7 @@ import {
 import {
   AppInputs,
   knownAsOf,
+  ObjectMetadata,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { HistoryRecorder } from '../history/HistoryRecorder';
@@ -63,6 +64,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
   readonly #recreations?: Recreations;
   readonly #backups?: BackupLookup;
   readonly #inheritance?: InheritanceLookup;
+  readonly #defaultMetadata?: ObjectMetadata;
   readonly #providers: readonly MemberParser[];
   readonly #onProbe?: (cluster: string, probe: Probe) => void;
   readonly #clock: Clock;
@@ -85,6 +87,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     recreations?: Recreations;
     backups?: BackupLookup;
     inheritance?: InheritanceLookup;
+    defaultMetadata?: ObjectMetadata;
     providers?: readonly MemberParser[];
     /** Called with every probe that was not cancelled. */
     onProbe?: (cluster: string, probe: Probe) => void;
@@ -103,6 +106,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     this.#recreations = options.recreations;
     this.#backups = options.backups;
     this.#inheritance = options.inheritance;
+    this.#defaultMetadata = options.defaultMetadata;
     this.#providers = options.providers ?? [];
     this.#onProbe = options.onProbe;
     this.#clock = options.clock;
@@ -320,6 +324,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
       recreations: this.#recreations,
       backups: this.#backups,
       inheritance: this.#inheritance,
+      defaultMetadata: this.#defaultMetadata,
       clock,
       queue: this.#queue,
       logger,

@@ -56,6 +56,7 @@ export interface AppSources {
     | 'discarded'
     | 'backups'
   >;
+  defaultMetadata?: AppInputs['defaultMetadata'];
   previous?: AppView;
   /** Entities that the StatefulSet links to. */
   entityRefs: string[];
@@ -130,6 +131,9 @@ export function gatherInputs(
     ...(sources.isUsagePending && { isUsagePending: true }),
     ...sources.memory,
     ...(sources.previous && { previous: sources.previous }),
+    ...(sources.defaultMetadata && {
+      defaultMetadata: sources.defaultMetadata,
+    }),
     entityRefs: sources.entityRefs,
   };
 }

@@ -44,6 +44,7 @@ export const CONFIG_KEYS: ConfigKeys = {
       },
     },
   },
+  ...keys('defaultLabels', 'defaultAnnotations'),
   watch: { clusters: keys('name', 'namespaces') },
   create: {
     ...keys('enabled', 'allowedImages'),

@@ -5,6 +5,7 @@ import {
   isCredentialKey,
   parseCredential,
 } from './credentialText';
+import { parseDefaultMetadata } from './defaultMetadata';
 import { namespaceEntryType, parseNamespaceList } from './namespaces';
 import { didYouMean, nearest, quoteValue } from './text';
 
@@ -53,7 +54,7 @@ export function findConfigProblems(
     ...checkRoot(config),
     ...checkValue(config[ROOT], CONFIG_KEYS, root, clusters),
     ...checkWatched(config[ROOT]),
-    ...checkAccess(config[ROOT]),
+    ...checkParsed(config[ROOT]),
     ...checkKubernetesPlugin(config.kubernetes),
   ];
 }
@@ -102,12 +103,15 @@ function* checkRoot(config: Entries): Iterable<ConfigProblem> {
   }
 }
 
-function checkAccess(settings: unknown): ConfigProblem[] {
+function checkParsed(settings: unknown): ConfigProblem[] {
   if (!isObject(settings)) return [];
   const problems: ConfigProblem[] = [];
   const reportFor = (section: string) => (message: string) =>
     problems.push({ setting: `${ROOT}.${section}`, message });
   parseAccessRules(settings.access, reportFor('access'));
+  parseDefaultMetadata(settings, (setting, message) =>
+    problems.push({ setting, message }),
+  );
   if (isObject(settings.ownership)) {
     parseNamespaceOwners(settings.ownership.namespaces, reportFor('ownership'));
   }

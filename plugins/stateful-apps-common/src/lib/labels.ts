@@ -43,8 +43,10 @@ export function matchesLabels(
 
 const SELECTOR_LENGTH = 2048;
 const NAME = '[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?';
-const KEY_PATTERN = new RegExp(`^(?:[a-z0-9][-a-z0-9.]{0,252}/)?${NAME}$`);
-const VALUE_PATTERN = new RegExp(`^(?:${NAME})?$`);
+export const KEY_PATTERN = new RegExp(
+  `^(?:[a-z0-9][-a-z0-9.]{0,252}/)?${NAME}$`,
+);
+export const VALUE_PATTERN = new RegExp(`^(?:${NAME})?$`);
 const SET = /^(\S+)\s+(in|notin)\s*\(([^()]*)\)$/;
 const EQUALITY = /^([^=!\s]+)\s*(==?|!=)\s*([^=!\s]*)$/;
 

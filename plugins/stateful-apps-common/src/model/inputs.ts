@@ -27,6 +27,12 @@ import { SnapshotInputs } from './snapshots';
 import { AppView, IdentityView } from './view';
 import { AutoscalerFacts } from './workload';
 
+/** The labels and annotations of a Kubernetes object. @public */
+export interface ObjectMetadata {
+  labels: Record<string, string>;
+  annotations: Record<string, string>;
+}
+
 /** Disk use of one volume of one pod, from the kubelet or Prometheus. @public */
 export interface VolumeUsageFacts {
   podUid: string;
@@ -286,6 +292,8 @@ export interface AppInputs {
     /** When the oldest backup of this StatefulSet was taken. */
     oldestAt?: string;
   };
+  /** `statefulApps.defaultLabels` and `defaultAnnotations`. */
+  defaultMetadata?: ObjectMetadata;
   entityRefs: string[];
   /**
    * The previous view, which determines when each status began. Absent in the

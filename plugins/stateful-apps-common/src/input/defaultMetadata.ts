@@ -1,0 +1,57 @@
+import { KUBERNETES_ID_ANNOTATION, LABEL_MANAGED_BY } from '../annotations';
+import { namesApp, whyReserved } from '../kubernetes/metadataKeys';
+import { asRecord } from '../lib/json';
+import { KEY_PATTERN, VALUE_PATTERN } from '../lib/labels';
+import { ObjectMetadata } from '../model';
+import { quoteValue } from './text';
+
+type Setting = 'defaultLabels' | 'defaultAnnotations';
+
+const OWNERSHIP = [KUBERNETES_ID_ANNOTATION, LABEL_MANAGED_BY];
+
+function whyInvalid(
+  setting: Setting,
+  key: string,
+  value: unknown,
+): string | undefined {
+  if (!KEY_PATTERN.test(key))
+    return 'it is not a valid key. Use a name such as team or example.com/team';
+  if (typeof value !== 'string')
+    return 'its value is not a string. Put the value in quotes';
+  const reserved = whyReserved(key, value);
+  if (reserved) return `${reserved}. Remove it`;
+  if (setting === 'defaultAnnotations') return undefined;
+  if (namesApp(key) || OWNERSHIP.includes(key))
+    return 'it says which app or tool an object belongs to. Remove it';
+  return VALUE_PATTERN.test(value)
+    ? undefined
+    : 'its value is invalid. Use at most 63 letters, digits, "-", "_" and ".", with a letter or digit at both ends';
+}
+
+/**
+ * Reads `defaultLabels` and `defaultAnnotations`, without their invalid entries.
+ *
+ * @param settings - All of `statefulApps`, because a config path cannot name a key with a dot or slash.
+ */
+export function parseDefaultMetadata(
+  settings: unknown,
+  report: (setting: string, message: string) => void = () => {},
+): ObjectMetadata {
+  const parse = (setting: Setting): Record<string, string> => {
+    const path = `statefulApps.${setting}`;
+    const map = asRecord(asRecord(settings)?.[setting] ?? {});
+    if (!map) report(path, `${path} must be a map, such as { team: shop }.`);
+    return Object.fromEntries(
+      Object.entries(map ?? {}).flatMap(([key, value]) => {
+        const why = whyInvalid(setting, key, value);
+        if (!why) return [[key, String(value)]];
+        report(path, `${path}: ${quoteValue(key)} is ignored, because ${why}.`);
+        return [];
+      }),
+    );
+  };
+  return {
+    labels: parse('defaultLabels'),
+    annotations: parse('defaultAnnotations'),
+  };
+}
