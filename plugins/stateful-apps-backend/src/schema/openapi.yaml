@@ -2721,6 +2721,7 @@ components:
                 enum:
                   - EmptyDirCleared
                   - ContainerDataLost
+                  - HostPathDataLeft
                   - MajorityRemoved
                   - EmptyReplica
                   - UnpacedRollout

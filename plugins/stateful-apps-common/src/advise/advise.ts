@@ -1,4 +1,3 @@
-import { stringify } from 'yaml';
 import { ANNOTATION_DISMISSED_RECOMMENDATIONS } from '../annotations';
 import { assessConsul } from '../assess/consul/assessConsul';
 import {
@@ -9,6 +8,7 @@ import { AssessContext } from '../assess/context';
 import { createContext } from '../assess/createContext';
 import { findSource } from '../assess/findSource';
 import { singleCopies } from '../assess/volumes/copies';
+import { toYaml } from '../create/toYaml';
 import { splitNames } from '../lib/text';
 import { listFirst } from '../lib/format';
 import {
@@ -232,7 +232,7 @@ function toItem(
   const { body, ...target } = patch;
   item.patch = {
     ...target,
-    yaml: stringify(body(), { aliasDuplicateObjects: false, lineWidth: 0 }),
+    yaml: toYaml(body()),
   };
   const isMove = finding.reason === 'NoPersistence';
   const refusal =

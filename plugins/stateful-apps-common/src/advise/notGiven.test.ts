@@ -38,8 +38,9 @@ const NOT_FOUND: Array<[AdviceReason, string, Change]> = [
   ['NoPersistence', 'a PVC per replica', () => {}],
   [
     'NoPersistence',
-    'a directory of the node',
+    'a directory of the only node that the pods select',
     set => {
+      podOf(set).nodeName = 'node-1';
       delete set.spec.volumeClaimTemplates;
       podOf(set).volumes = [{ name: 'data', hostPath: { path: '/mnt/a' } }];
     },

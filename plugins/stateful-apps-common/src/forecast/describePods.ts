@@ -14,6 +14,7 @@ import {
 import { whyNoSuccessor } from '../assess/replication/succession';
 import { apparentQuorum, isOpaque } from '../assess/workload';
 import { ForecastOutcome, VolumeView } from '../model';
+import { describeHostPaths } from './hostPaths';
 import { reportNoReturn, Simulation } from './simulation/Simulation';
 import { describeScratch, pluralizeVerb } from './wording';
 
@@ -153,13 +154,18 @@ export function describeFiles(simulation: Simulation): string[] {
   const hasClaims = [...simulation.stopped].some(ordinal =>
     simulation.identity(ordinal)?.volumes.some(it => it.holdsData && it.claim),
   );
+  const mayMove =
+    lost.length === 0 &&
+    describeHostPaths(simulation.subject.context, stoppedSlots(simulation));
   return [
     ...lost,
+    mayMove,
     lost.length > 0 &&
       guessed.length > 0 &&
       `That is a guess: the data is probably in ${nameVolumes(guessed)}.`,
     lost.length === 0 &&
       hasClaims &&
+      !mayMove &&
       !lostWrites(simulation) &&
       'The data on the PVCs is kept.',
     maybe.length > 0 &&

@@ -130,6 +130,28 @@ export function mayRunReplica(
   return !isReserved && isSelected(context, node);
 }
 
+/** Whether a replica's node affinity, its PVCs or the cluster leave it only one node. Cordons do not count. @internal */
+export function isTiedToNode(
+  context: AssessContext,
+  slot: IdentitySlot,
+): boolean {
+  const terms = context.set.workload?.nodeTerms ?? [];
+  const namesNode =
+    terms.length === 1 &&
+    terms[0].some(
+      ({ key, operator, values }) =>
+        ['kubernetes.io/hostname', 'metadata.name'].includes(key) &&
+        operator === 'In' &&
+        values?.length === 1,
+    );
+  if (namesNode || !hasData(context, 'nodes')) return namesNode;
+  const nodes = context.inputs.nodes.filter(
+    it => it.name === slot.pod?.nodeName || mayRunReplica(context, it),
+  );
+  const able = filterByVolumes(context, slot, nodes);
+  return 'found' in able || able.length <= 1;
+}
+
 type Rule = SeparationFacts['rules'][number];
 
 /** Whether a rule allows a node, given the nodes of the other replicas. */

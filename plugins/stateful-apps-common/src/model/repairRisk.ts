@@ -7,6 +7,7 @@
 export const REPAIR_RISKS = {
   EmptyDirCleared: { isLoss: true },
   ContainerDataLost: { isLoss: true },
+  HostPathDataLeft: { isLoss: true },
   MajorityRemoved: { isLoss: true },
   EmptyReplica: { isLoss: false },
   UnpacedRollout: { isLoss: false },

@@ -1,7 +1,8 @@
-import { ANNOTATION_DATA_VOLUMES } from '../../annotations';
 import { evidence } from '../../assess/checks/check';
 import { isClearedWithPod, nameVolumes } from '../../assess/dataSurvival';
+import { scratchHint } from '../../assess/volumes/scratchHint';
 import { isDataInferred, volumeViews } from '../../assess/volumes/volumeViews';
+import { hostPathsLeftBy } from '../../forecast/hostPaths';
 import { AdviceCase, AdviceFinding } from '../AdviceCheck';
 
 /**
@@ -26,7 +27,7 @@ export function findEphemeralData({
   const [{ isGuess, source }] = lost;
   const where = `${isGuess ? 'probably ' : ''}in ${nameVolumes(lost)}`;
   const optOut = isDataInferred(set)
-    ? ` If the app does not need these files, annotate the StatefulSet with ${ANNOTATION_DATA_VOLUMES}=none.`
+    ? ` If the app does not need these files, ${scratchHint(context, lost)}.`
     : '';
   return {
     severity: 'medium',
@@ -39,5 +40,31 @@ export function findEphemeralData({
     }rollout, drain or node failure deletes that replica's data.`,
     remedy: `Back up the data first, because the change replaces the pods. Then put that directory on a PVC, and restore the data. Most charts have a persistence setting for that.${optOut}`,
     evidence: [evidence(name, 'spec.template.spec.volumes', nameVolumes(lost))],
+  };
+}
+
+/** `NoPersistence` for data that outlives its pod, but does not follow it to another node. @internal */
+export function findHostPathData({
+  context,
+  name,
+}: AdviceCase): AdviceFinding | undefined {
+  const volumes = context.slots.flatMap(it => hostPathsLeftBy(context, it));
+  if (volumes.length === 0) return undefined;
+  const [{ claim, name: volume }] = volumes;
+  return {
+    severity: 'medium',
+    sentence: `The data in volume ${volume} is on a hostPath, and nothing ties a pod to its node.`,
+    risk: "After a restart, rollout or drain, a pod may start on another node, with an empty directory or another replica's data.",
+    remedy:
+      'Back up the data first, because the change replaces the pods. Then put that directory on a PVC with a local or network volume, and restore the data.',
+    evidence: [
+      claim
+        ? evidence(
+            `PersistentVolumeClaim/${claim.name}`,
+            'volume',
+            'hostPath without node affinity',
+          )
+        : evidence(name, `spec.template.spec.volumes['${volume}']`, 'hostPath'),
+    ],
   };
 }

@@ -13,7 +13,7 @@ import {
   voterCheckCommands,
 } from '../consul/rollingRestart';
 import { formatServerCount } from '../consul/serverCount';
-import { findEphemeralData } from './ephemeralData';
+import { findEphemeralData, findHostPathData } from './ephemeralData';
 
 /** Volume sources that are deleted with the pod. */
 const EPHEMERAL_SOURCES = new Set(['emptyDir', 'ephemeral', 'csi', 'gitRepo']);
@@ -221,7 +221,7 @@ export const noPersistence: AdviceCheck = {
   check(subject) {
     const { set, kind } = subject;
     if (kind === 'other' || (set.workload?.dataVolumes && isDataInferred(set)))
-      return findEphemeralData(subject);
+      return findEphemeralData(subject) ?? findHostPathData(subject);
     const { data } = set.app;
     if (!data) {
       return { notChecked: 'The data directory is unknown.' };
@@ -239,9 +239,11 @@ export const noPersistence: AdviceCheck = {
       return kind === 'web' ? undefined : finding(subject, data, undefined);
     }
     const { volume: name } = mount;
-    if (set.claimTemplates.some(each => each.name === name)) return undefined;
+    if (set.claimTemplates.some(each => each.name === name))
+      return findHostPathData(subject);
     const volume = set.templateVolumes.find(each => each.name === name);
-    if (!volume || !EPHEMERAL_SOURCES.has(volume.source)) return undefined;
+    if (!volume || !EPHEMERAL_SOURCES.has(volume.source))
+      return findHostPathData(subject);
     // An init container recreates the pages in every pod.
     if (kind === 'web' && set.initVolumes?.includes(name)) return undefined;
     return finding(subject, data, volume);

@@ -138,14 +138,17 @@ function withoutData(
   });
 }
 
-/** The data that only the replaced pods had. */
-function lostWithOldPods(
-  { isConsul, raft }: Simulation,
-  names: readonly string[],
-  keep: boolean,
+/** Records that replicas lose their data, and describes what only they had. */
+function loseData(
+  simulation: Simulation,
+  emptied: readonly number[],
 ): string[] {
-  if (keep) return [];
-  if (!isConsul) return [describeDataLoss(names)];
+  const { isConsul, raft } = simulation;
+  if (emptied.length === 0) return [];
+  if (!isConsul) {
+    if (!hasOtherCopy(simulation, emptied)) simulation.marks.add('emptied');
+    return [describeDataLoss(emptied.map(it => simulation.nameOf(it)))];
+  }
   if (!raft || hasNoData(raft)) return [];
   const { aliveVoters, needed } = quorumOf(raft).view;
   // A majority acknowledges a write, and the lost servers alone may have been
@@ -216,17 +219,38 @@ function mayBlockOrder({ members, set }: Simulation): boolean {
   );
 }
 
-/** Reports the pods that cannot be scheduled or wait for a lower ordinal. */
+/** Whether a stopped Consul voter has its data on a volume. */
+function hasStoredCopy(simulation: Simulation): boolean {
+  const voters = (simulation.raft?.servers ?? []).flatMap(it =>
+    it.voter ? it.ordinal ?? [] : [],
+  );
+  return withoutData(simulation, voters).length < voters.length;
+}
+
+/**
+ * Reports the pods that cannot be scheduled or wait for a lower ordinal. What
+ * their predecessors kept in the pod is lost whether or not they ever start.
+ */
 function reportWaiting(simulation: Simulation, ordinals: number[]): void {
   if (ordinals.length === 0) return;
-  const names = ordinals.map(ordinal => simulation.nameOf(ordinal));
+  const { marks, raft, stopped } = simulation;
+  const nameOf = (ordinal: number): string => simulation.nameOf(ordinal);
+  // A pod that was never scheduled has no files.
+  const ended = ordinals.filter(
+    it => stopped.has(it) && simulation.identity(it)?.place,
+  );
+  const emptied = withoutData(simulation, ended);
   simulation.addStep(
     {
-      sentence: reportNoReturn(names),
+      sentence: reportNoReturn(ordinals.map(nameOf)),
+      lost: [...loseData(simulation, emptied), ...simulation.lostEdits(ended)],
       blockers: ordinals.flatMap(each => simulation.waiting.get(each) ?? []),
     },
     ordinals,
   );
+  if (emptied.length === 0 || marks.has('emptied')) return;
+  if (raft && hasNoData(raft) && !hasStoredCopy(simulation))
+    simulateBootstrap(simulation);
 }
 
 /** Creates the pods that can be scheduled, lowest ordinal first. @internal */
@@ -253,14 +277,12 @@ function startTogether(
   if (started.length > 0) {
     const emptied = withoutData(simulation, started);
     const keep = emptied.length === 0;
-    const names = emptied.map(ordinal => simulation.nameOf(ordinal));
     const voting = started.filter(
       it => !isReadReplica(simulation.subject.context, it),
     );
     if (simulation.raft)
       simulation.raft = startServers(simulation.raft, voting, keep);
-    const hasCopy = keep || hasOtherCopy(simulation, emptied);
-    if (!hasCopy && !simulation.isConsul) simulation.marks.add('emptied');
+    const lost = loseData(simulation, emptied);
     rejoinMembers(simulation, started, keep);
     const why = 'Unknown whether a member becomes ready without a quorum.';
     if (mayBlockOrder(simulation) && !simulation.assume('unknown', why)) {
@@ -273,10 +295,7 @@ function startTogether(
           .map(group => describeStart(simulation, group, group !== emptied))
           .join(' '),
         seconds: [...TYPICAL_DURATIONS.start],
-        lost: [
-          ...lostWithOldPods(simulation, names, keep),
-          ...simulation.lostEdits(started),
-        ],
+        lost: [...lost, ...simulation.lostEdits(started)],
       },
       started,
     );

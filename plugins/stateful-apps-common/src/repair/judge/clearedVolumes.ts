@@ -1,4 +1,3 @@
-import { ANNOTATION_DATA_VOLUMES } from '../../annotations';
 import { IdentitySlot } from '../../assess/context';
 import { isClearedWithPod } from '../../assess/dataSurvival';
 import { updatesAtOnce } from '../../assess/rollout';
@@ -66,14 +65,4 @@ export function withoutDoubtfulLosses(
     ]),
   );
   return { ...subject, identities };
-}
-
-/** How to state that the ephemeral volumes hold no data, as a clause. @internal */
-export function scratchHint({ view }: ForecastCase): string {
-  const kept = (view.identities.at(0)?.volumes ?? []).filter(
-    it => it.holdsData && !isClearedWithPod(it),
-  );
-  return `annotate the StatefulSet with ${ANNOTATION_DATA_VOLUMES}=${
-    kept.map(it => it.name).join() || 'none'
-  }`;
 }

@@ -1,8 +1,9 @@
 import { nameVolumes } from '../../assess/dataSurvival';
+import { scratchHint } from '../../assess/volumes/scratchHint';
 import { ForecastCase } from '../../forecast/ForecastCase';
 import { claimsDeletedByScaling } from '../../forecast/questions/scale';
 import { Forecast, ForecastBlocker, ForecastQuestion } from '../../model';
-import { scratchHint, volumesClearedWith } from './clearedVolumes';
+import { volumesClearedWith } from './clearedVolumes';
 
 /** Without members to count, the precheck covers only what Kubernetes does. @internal */
 export function describePassed(
@@ -55,6 +56,7 @@ export function wayForward(
   return `The data is ${volumes[0].isGuess ? 'probably ' : ''}in ${nameVolumes(
     volumes,
   )}. Copy it out and move it to a PVC. If you do not need it, ${scratchHint(
-    subject,
+    subject.context,
+    volumes,
   )}.`;
 }

@@ -3,6 +3,7 @@ import {
   ANNOTATION_REPLICATION,
 } from '../../annotations';
 import { IdentitySlot } from '../../assess/context';
+import { nameVolumes } from '../../assess/dataSurvival';
 import { assessPatroni } from '../../assess/replication/patroni';
 import { areCopies, losesMemory } from '../../assess/replication/roles';
 import { namedClaims } from '../../assess/volumes/sharedVolumes';
@@ -108,12 +109,21 @@ export function memoryDataLostRisk(
           )),
     );
   if (!image || !losesMemory(subject.context, stopped)) return undefined;
+  // Only `none` silences this risk, and it declares these volumes scratch space too.
+  const volumes = subject.view.identities
+    .flatMap(it => it.volumes)
+    .filter(it => !it.claim && it.source !== 'container')
+    .filter(it => it.holdsData || it.content === 'maybe-data');
+  const files =
+    volumes.length > 0
+      ? `, and you need no file in ${nameVolumes(volumes)}`
+      : '';
   return {
     sentence: `${
       image.name
     } saves nothing to disk (--save '', and no --appendonly yes), so all data of ${joinNames(
       stopped.map(it => it.name),
-    )} is lost. Replicas that follow it are emptied too. If it is only a cache, annotate the StatefulSet with ${ANNOTATION_DATA_VOLUMES}=none.`,
+    )} is lost. Replicas that follow it are emptied too. If it is only a cache${files}, annotate the StatefulSet with ${ANNOTATION_DATA_VOLUMES}=none.`,
     isRequired: true,
   };
 }

@@ -2,20 +2,18 @@ import { IdentitySlot } from '../../assess/context';
 import { isClearedWithPod, nameVolumes } from '../../assess/dataSurvival';
 import { followsPrimary } from '../../assess/replication/roles';
 import { selects, servicesOf } from '../../assess/replication/selectors';
+import { scratchHint } from '../../assess/volumes/scratchHint';
 import { isDataInferred, volumeViews } from '../../assess/volumes/volumeViews';
 import { isOpaque, isUnpaced } from '../../assess/workload';
 import { joinNames } from '../../forecast/wording';
 import { RepairRisk, RepairRiskCode, VolumeView } from '../../model';
 import { OperationCase } from '../operations/OperationCase';
-import {
-  isDoubtfulLoss,
-  scratchHint,
-  volumesClearedWith,
-} from './clearedVolumes';
+import { isDoubtfulLoss, volumesClearedWith } from './clearedVolumes';
 import { disruptionBudgetRisk } from './disruptionBudgets';
 import { downgradeRisk } from './downgrade';
 import { autoscalerRisk, fieldManagerRisk } from './fieldOwners';
 import { gossipKeyRisk } from './gossipKey';
+import { hostPathRisk } from './hostPathRisk';
 import { majorityRisk } from './majorityRisk';
 import { brokenReplicationRisk, manualFailoverRisk } from './primary';
 import {
@@ -60,7 +58,8 @@ const emptyDirCleared: RiskCheck = (subject, rounds) => {
     sentence: volumes.some(it => it.holdsData)
       ? `${files}, and they include the app's data. It is lost unless the app copies it from another server.`
       : `${files}, and may include data. If they never do, ${scratchHint(
-          subject,
+          subject.context,
+          volumes,
         )}.`,
     isRequired: true,
   };
@@ -76,7 +75,7 @@ const containerDataLost: RiskCheck = (subject, rounds) => {
         volume.mountPath
       }, which is on no volume. Any data there is lost with ${namesOf(
         stoppedIn(rounds),
-      )}. If you do not need it, ${scratchHint(subject)}.`,
+      )}. If you do not need it, ${scratchHint(subject.context, [volume])}.`,
     }
   );
 };
@@ -179,6 +178,7 @@ type JudgedRisk = Exclude<
 const CHECKS: Record<JudgedRisk, RiskCheck> = {
   EmptyDirCleared: emptyDirCleared,
   ContainerDataLost: containerDataLost,
+  HostPathDataLeft: hostPathRisk,
   MajorityRemoved: majorityRisk,
   EmptyReplica: emptyReplica,
   UnpacedRollout: unpacedRollout,

@@ -5,18 +5,16 @@ import {
   unreadyReplacedTogether,
   whyStrategyRefuses,
 } from '../../assess/rollout';
+import { scratchHint } from '../../assess/volumes/scratchHint';
 import { isUnpaced } from '../../assess/workload';
 import { runQuestion } from '../../forecast/forecast';
 import { createForecastCase } from '../../forecast/ForecastCase';
 import { listNames } from '../../lib/format';
 import { AppInputs } from '../../model';
-import {
-  isDoubtfulLoss,
-  scratchHint,
-  volumesClearedWith,
-} from './clearedVolumes';
+import { isDoubtfulLoss, volumesClearedWith } from './clearedVolumes';
 import { checkDataKept } from './dataKept';
 import { checkDisruptionBudgets } from './disruptionBudgets';
+import { hostPathRisk } from './hostPathRisk';
 import { findExpiredCertificate } from './joinBlockers';
 import { findOtherHistory } from './lastCopies';
 import { isUp, roundsOf } from './Round';
@@ -84,19 +82,22 @@ export function whyNotReplacePods(
       unready.map(it => it.name),
     )} would be deleted at once, with their data. Get them ready first.`;
   }
-  const doubtful = volumesClearedWith(app, up).filter(
-    it => !it.holdsData && isDoubtfulLoss(context.set, it),
-  );
-  if (doubtful.length > 0)
-    return `That deletes the files in ${nameVolumes(
-      doubtful,
-    )}, which may include data. If they do not, ${scratchHint(app)}.`;
   const last = up.find(({ ordinal }) => {
     const question = { type: 'delete-pods' as const, ordinals: [ordinal] };
     return runQuestion(app, question, true).outcome === 'data-lost';
   });
-  return (
-    last &&
-    `Replacing ${last.name} would destroy the only copy of its data. Back it up, and move it to a PVC first.`
+  if (last)
+    return `Replacing ${last.name} would destroy the only copy of its data. Back it up, and move it to a PVC first.`;
+  const moved = hostPathRisk(app, rounds);
+  if (moved) return moved.sentence;
+  const doubtful = volumesClearedWith(app, up).filter(
+    it => !it.holdsData && isDoubtfulLoss(context.set, it),
   );
+  if (doubtful.length === 0) return undefined;
+  return `That deletes the files in ${nameVolumes(
+    doubtful,
+  )}, which may include data. If they do not, ${scratchHint(
+    context,
+    doubtful,
+  )}.`;
 }

@@ -1,0 +1,50 @@
+import { AssessContext, IdentitySlot } from '../assess/context';
+import { volumeViews } from '../assess/volumes/volumeViews';
+import { VolumeView } from '../model';
+import { isTiedToNode } from './placement';
+import { joinNames } from './wording';
+
+/** The scheduler knows nothing of a hostPath, unless a PersistentVolume gives it a node affinity. */
+function isUnpinnedHostPath(
+  { claims, persistentVolumes }: AssessContext,
+  { source, claim }: VolumeView,
+): boolean {
+  if (!claim) return source === 'hostPath';
+  const volume = persistentVolumes.get(
+    claims.get(claim.name)?.volumeName ?? '',
+  );
+  return (
+    volume?.source === 'hostPath' &&
+    !volume.pinnedToNodes &&
+    !volume.nodeSelectorTerms
+  );
+}
+
+/** The data volumes that stay on a replica's node, although its next pod may start on another. @internal */
+export function hostPathsLeftBy(
+  context: AssessContext,
+  slot: IdentitySlot,
+): VolumeView[] {
+  const { app, initVolumes } = context.set;
+  const volumes = volumeViews(context, slot)
+    .filter(it => it.holdsData && isUnpinnedHostPath(context, it))
+    // An init container writes such pages on any node.
+    .filter(
+      it => it.claim || app.kind !== 'web' || !initVolumes?.includes(it.name),
+    );
+  return volumes.length === 0 || isTiedToNode(context, slot) ? [] : volumes;
+}
+
+/** Warns that the next pods of these replicas may not find their data. @internal */
+export function describeHostPaths(
+  context: AssessContext,
+  slots: readonly IdentitySlot[],
+): string | undefined {
+  const places = slots
+    .filter(it => it.pod?.nodeName && hostPathsLeftBy(context, it).length > 0)
+    .map(({ name, pod }) => `${name} (on ${pod?.nodeName})`);
+  if (places.length === 0) return undefined;
+  return `The data of ${joinNames([
+    ...new Set(places),
+  ])} is on a hostPath. A new pod may start on another node, without that data.`;
+}
