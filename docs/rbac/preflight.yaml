@@ -1,10 +1,10 @@
-# Optional. Lets the preflight dry-run one pod of a new app, so it sees every
-# admission rule for pods: Pod Security, OpenShift SCCs, ResourceQuotas,
+# Optional. Lets the preflight dry-run one pod and one PVC of a new app, so it
+# sees their admission rules: Pod Security, OpenShift SCCs, ResourceQuotas,
 # LimitRanges, admission policies and webhooks. Without this role the preflight
 # sees only Pod Security and the rules that apply to StatefulSets.
 #
-# The gateway creates no pod with it. The role adds little risk, because the
-# ServiceAccount of create.yaml can already start pods through a StatefulSet.
+# The gateway creates nothing with it. The role adds little risk, because the
+# ServiceAccount of create.yaml can already create both through a StatefulSet.
 #
 #     kubectl apply -f preflight.yaml
 #     kubectl -n <namespace> create rolebinding stateful-apps-create-preflight \
@@ -16,5 +16,5 @@ metadata:
 rules:
   # Kubernetes authorizes a dry run like the real request.
   - apiGroups: ['']
-    resources: [pods]
+    resources: [pods, persistentvolumeclaims]
     verbs: [create]

@@ -158,6 +158,7 @@ spec:
       input:
         mode: ${{ 'render' if parameters.pullRequest else 'apply' }}
         targetPath: manifests
+        useDefaults: true
         cluster: ${{ parameters.place.cluster }}
         namespace: ${{ parameters.place.namespace }}
         name: ${{ parameters.name }}

@@ -4,7 +4,10 @@ import {
 } from '@backstage/backend-plugin-api';
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
 import { scaffolderActionsExtensionPoint } from '@backstage/plugin-scaffolder-node';
-import { readDefaultImages } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  parseDefaultMetadata,
+  readDefaultImages,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { statefulAppsServiceRef } from '@stateful-apps/backstage-plugin-node';
 import { createActions } from './actions/createActions';
 import { systemClock } from './lib/wait';
@@ -36,6 +39,9 @@ export const scaffolderModuleStatefulApps = createBackendModule({
             clock: systemClock,
             appUrl,
             defaultImages: readDefaultImages(config),
+            defaultMetadata: parseDefaultMetadata(
+              config.getOptional('statefulApps'),
+            ),
           }),
         );
       },

@@ -52,7 +52,7 @@ describe('a drained pod whose successor stays Pending', () => {
     ['consul-quorum-lost', ['data-lost', 'quorum-lost', 'quorum-lost']],
     ['consul-healthy', ['reduced', 'reduced', 'reduced']],
   ])('loses the data of %s only with the last copy', (name, outcomes) => {
-    const inputs = withoutFreeNode(loadFixture(name).inputs);
+    const inputs = withoutFreeNode(loadFixture(name));
     expect(
       inputs.pods.map(it => drain(inputs, it.nodeName).outcome).sort(),
     ).toEqual(outcomes);

@@ -134,6 +134,12 @@ export {
   withDefaultImages,
 } from './create/defaultImages';
 /** @internal */
+export { addMetadata } from './create/addedMetadata';
+/** @internal */
+export { fixForPolicy } from './create/preflight/admissionFindings';
+/** @internal */
+export { escapeForYaml } from './create/toYaml';
+/** @internal */
 export { describedEntity } from './create/describedEntity';
 /** @internal */
 export { diffObject } from './create/diff';

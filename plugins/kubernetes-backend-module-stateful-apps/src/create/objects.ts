@@ -1,3 +1,4 @@
+import { escapeForYaml } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   WritableResourceDefinition,
@@ -104,12 +105,12 @@ export async function serveApply(
             fieldValidation: 'Strict',
             dryRun: what.dryRun ? 'All' : undefined,
           },
-          // JSON is valid YAML, and every API server accepts this content type.
+          // Escaped JSON is valid YAML, and every API server accepts this content type.
           headers: {
             ...upstream.headers,
             'content-type': 'application/apply-patch+yaml',
           },
-          body: JSON.stringify(body),
+          body: escapeForYaml(JSON.stringify(body)),
         });
       return apply(false).catch(error => {
         if (!isOwnConflict(error)) throw error;

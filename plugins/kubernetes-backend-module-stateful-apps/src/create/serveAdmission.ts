@@ -1,4 +1,5 @@
 import { InputError } from '@backstage/errors';
+import { escapeForYaml } from '@stateful-apps/backstage-plugin-common/internal';
 import { Request, Response } from 'express';
 import { IncomingMessage } from 'node:http';
 import { z } from 'zod';
@@ -18,15 +19,20 @@ const { cluster, namespace, objectName } = parameterSchemas;
 
 const parameters = z.object({ cluster, namespace });
 
+const RESOURCES = {
+  Pod: 'pods',
+  PersistentVolumeClaim: 'persistentvolumeclaims',
+};
+
 const objectSchema = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('Pod') }),
+  z.object({ kind: z.enum(['Pod', 'PersistentVolumeClaim']) }),
   z.object({
     kind: z.literal('StatefulSet'),
     metadata: z.object({ name: objectName }),
   }),
 ]);
 
-/** Sends a StatefulSet or a Pod through admission control. Always a dry run. */
+/** Sends a StatefulSet, a Pod or a PVC through admission control. Always a dry run. */
 export async function serveAdmission(
   context: GatewayContext,
   request: Request,
@@ -35,10 +41,13 @@ export async function serveAdmission(
   const where = parseRequest(request, parameters);
   const body = await readJsonBody(request, response);
   const { data: object } = objectSchema.safeParse(body);
-  if (!object) throw new InputError('The body must be a StatefulSet or a Pod.');
-  const isPod = object.kind === 'Pod';
-  const what = isPod
-    ? { resource: { group: '', version: 'v1', name: 'pods' } }
+  if (!object)
+    throw new InputError(
+      'The body must be a StatefulSet, a Pod or a PersistentVolumeClaim.',
+    );
+  const isCreated = object.kind !== 'StatefulSet';
+  const what = isCreated
+    ? { resource: { group: '', version: 'v1', name: RESOURCES[object.kind] } }
     : {
         resource: { group: 'apps', version: 'v1', name: 'statefulsets' },
         name: object.metadata.name,
@@ -57,15 +66,15 @@ export async function serveAdmission(
     return context.client.request(
       {
         ...upstream,
-        method: isPod ? 'POST' : 'PATCH',
+        method: isCreated ? 'POST' : 'PATCH',
         query: { dryRun: 'All', fieldManager: 'stateful-apps' },
         headers: {
           ...upstream.headers,
-          'content-type': isPod
+          'content-type': isCreated
             ? 'application/json'
             : 'application/apply-patch+yaml',
         },
-        body: JSON.stringify(body),
+        body: escapeForYaml(JSON.stringify(body)),
       },
       async result => ({
         warnings: warningsOf(result),

@@ -57,6 +57,7 @@ export class ActionHarness {
       catalog: this.catalog,
       clock: this.#clock,
       appUrl: 'https://backstage.example.com',
+      defaultMetadata: { labels: { 'cost-center': 'shop' }, annotations: {} },
     });
     const action = actions.find(each => each.id === id);
     if (!action) throw new Error(`There is no action ${id}`);

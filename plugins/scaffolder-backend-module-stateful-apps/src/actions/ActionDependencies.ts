@@ -1,4 +1,7 @@
-import { DefaultImages } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  DefaultImages,
+  ObjectMetadata,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 
 /** The dependencies that all actions share. */
@@ -8,4 +11,6 @@ export interface ActionDependencies {
   appUrl?: string;
   /** For `mode: render`, which never reaches the backend. */
   defaultImages?: DefaultImages;
+  /** For `mode: render` with `useDefaults`. */
+  defaultMetadata?: ObjectMetadata;
 }

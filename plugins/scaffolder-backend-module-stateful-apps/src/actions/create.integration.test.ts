@@ -201,6 +201,24 @@ describe('the actions that create apps', () => {
     },
   );
 
+  it.each([CONSUL, NGINX])(
+    'renders the default labels only on request: %s',
+    async id => {
+      const render = async more => {
+        await rig.run(
+          id,
+          { ...place, name: 'app', mode: 'render', ...more },
+          { workspacePath: workspace.path },
+        );
+        return workspace.content({ shouldReadAsText: true })['app.yaml'];
+      };
+      expect(await render({})).not.toContain('cost-center');
+      expect(await render({ useDefaults: true })).toContain(
+        'cost-center: shop',
+      );
+    },
+  );
+
   it('renders files into the workspace without calling the backend', async () => {
     await rig.run(
       CONSUL,

@@ -77,9 +77,15 @@ export function createConsulAction(dependencies: ActionDependencies) {
     supportsDryRun: true,
     schema: { input: () => consulInputSchema, output: () => createOutput },
     async handler(ctx) {
-      const { mode, targetPath } = ctx.input;
+      const { mode, targetPath, useDefaults } = ctx.input;
       const request = parseConsulInput(ctx.input);
-      await createStep(ctx, { request, mode, targetPath, ...dependencies });
+      await createStep(ctx, {
+        request,
+        mode,
+        targetPath,
+        useDefaults,
+        ...dependencies,
+      });
     },
   });
 }

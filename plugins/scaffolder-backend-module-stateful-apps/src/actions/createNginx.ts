@@ -81,9 +81,15 @@ export function createNginxAction(dependencies: ActionDependencies) {
     supportsDryRun: true,
     schema: { input: () => nginxInputSchema, output: () => createOutput },
     async handler(ctx) {
-      const { mode, targetPath } = ctx.input;
+      const { mode, targetPath, useDefaults } = ctx.input;
       const request = parseNginxInput(ctx.input);
-      await createStep(ctx, { request, mode, targetPath, ...dependencies });
+      await createStep(ctx, {
+        request,
+        mode,
+        targetPath,
+        useDefaults,
+        ...dependencies,
+      });
     },
   });
 }

@@ -12,10 +12,12 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  addMetadata,
   clientAddress,
   DefaultImages,
   describeAddress,
   entityPaths,
+  ObjectMetadata,
   setOf,
   withDefaultImages,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -204,7 +206,9 @@ export async function createStep(
     request: CreateAppRequest;
     mode?: 'apply' | 'render';
     targetPath?: string;
+    useDefaults?: boolean;
     defaultImages?: DefaultImages;
+    defaultMetadata?: ObjectMetadata;
     apps: StatefulAppsService;
   },
 ): Promise<void> {
@@ -218,6 +222,7 @@ export async function createStep(
     const manifests = buildApp(
       withDefaultImages(request, options.defaultImages),
     );
+    if (options.useDefaults) addMetadata(manifests, options.defaultMetadata);
     // The entity may be registered long after the deployment, and would then give no ownership.
     const owner = request.expectedOwner?.toLowerCase();
     const { metadata } = setOf(manifests);

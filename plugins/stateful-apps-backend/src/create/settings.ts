@@ -3,6 +3,8 @@ import {
   connectCommand,
   DefaultImages,
   matchesNamespace,
+  ObjectMetadata,
+  parseDefaultMetadata,
   parseNamespaceList,
   readDefaultImages,
   splitList,
@@ -29,6 +31,8 @@ export interface CreateSettings {
   /** Image references and patterns. If absent, any image is allowed. */
   allowedImages?: string[];
   defaultImages?: DefaultImages;
+  /** The labels and annotations of new apps. */
+  defaultMetadata?: ObjectMetadata;
 }
 
 const PATH = 'statefulApps.create';
@@ -77,6 +81,7 @@ export function readCreateSettings(config: Config): CreateSettings {
     return {
       clusters,
       allowedImages: readAllowedImages(config),
+      defaultMetadata: parseDefaultMetadata(config.getOptional('statefulApps')),
       ...(config.has(`${PATH}.defaultImages`) && {
         defaultImages: readDefaultImages(config),
       }),

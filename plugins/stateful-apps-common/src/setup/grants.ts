@@ -150,7 +150,7 @@ export const GRANTS: Readonly<Record<SetupGrantName, Grant>> = {
     file: 'preflight.yaml',
     kind: 'ClusterRole',
     role: 'stateful-apps-create-preflight',
-    rules: [['create', 'pods']],
+    rules: [['create', 'pods persistentvolumeclaims']],
   },
   repair: {
     file: 'repair.yaml',

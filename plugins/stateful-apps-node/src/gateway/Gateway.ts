@@ -280,7 +280,7 @@ export interface CreateGateway {
   ): Promise<{ allowed: boolean; reason?: string }>;
 
   /**
-   * Sends a StatefulSet or a Pod through admission control, as a dry run. A
+   * Sends a StatefulSet, a Pod or a PVC through admission control, as a dry run. A
    * rejection is thrown with the API server's message.
    *
    * @returns the object as it would be stored, and the API server's warnings.

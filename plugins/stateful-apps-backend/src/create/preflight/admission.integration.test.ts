@@ -92,3 +92,21 @@ it.each([
     expect([admission.outcome, pod.outcome]).toEqual(outcomes);
   },
 );
+
+it('sends the PVC as a dry run', async () => {
+  refusal = [422, { message: 'denied request: The label team is required.' }];
+  const urls = [];
+  server.on('request', ({ method, url }) => urls.push(`${method} ${url}`));
+  const { claim } = await tryAdmission(stack.createGateway, {
+    ref,
+    manifests,
+    objects: [],
+    namespace: {},
+  });
+  expect(claim.outcome).toBe('rejected');
+  expect(urls).toContainEqual(
+    expect.stringContaining(
+      'POST /api/v1/namespaces/course/persistentvolumeclaims?dryRun=All',
+    ),
+  );
+});

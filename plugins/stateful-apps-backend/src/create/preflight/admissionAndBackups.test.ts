@@ -66,7 +66,9 @@ describe('admission', () => {
     'pods "kv-" is forbidden: error looking up service account shop/default',
     'admission webhook "mesh.example.com" does not support dry run',
   ])('does not refuse on: %s', async message => {
-    expect(await findings('admission', {}, admission(message))).toEqual([]);
+    expect(await findings('admission', {}, admission(message))).toMatchObject([
+      { level: 'unknown', sentence: expect.stringContaining('not checked') },
+    ]);
   });
 
   it('tries a pod that has its PVC and does not need the missing ServiceAccount', async () => {

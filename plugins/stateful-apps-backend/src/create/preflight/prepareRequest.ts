@@ -4,6 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
+  addMetadata,
   appliedOptions,
   changesPods,
   ExistingApp,
@@ -48,6 +49,7 @@ export async function prepareRequest(
   };
   const request = fitRequest(asked, app, settings.defaultImages);
   let manifests = fitManifests(request, app, hasShrunk || undefined);
+  if (!app) addMetadata(manifests, settings.defaultMetadata);
   let facts = await gatherPreflightFacts(request, manifests, sources);
   // Only the dry run shows that a setting which the request omits stays anyway.
   if (

@@ -1,6 +1,7 @@
 import {
   AppManifests,
   AppRef,
+  keepClaimTemplates,
   KubernetesObject,
 } from '@stateful-apps/backstage-plugin-common';
 import {
@@ -33,8 +34,8 @@ const podSchema = z.object({
 });
 
 /**
- * Dry-runs the app's StatefulSet and one of its pods. Only the pod passes the
- * whole admission chain, but it requires docs/rbac/preflight.yaml.
+ * Dry-runs the app's StatefulSet, and a pod and a PVC as its controller would
+ * create them. Those two require docs/rbac/preflight.yaml.
  */
 export async function tryAdmission(
   gateway: CreateGateway,
@@ -69,12 +70,14 @@ export async function tryAdmission(
     }
   };
   const found = existing('StatefulSet');
-  const [statefulSet, pod] = await Promise.all([
+  const pvc = claimOf(keepClaimTemplates(set, found) as StatefulSet);
+  const [statefulSet, pod, claim] = await Promise.all([
     dryRun(() => desiredObject(set, found ? readKubeObject(found) : undefined)),
     dryRun(() => podOf(set, existing('ServiceAccount') !== undefined)),
+    pvc && dryRun(() => pvc),
   ]);
   const { labels = {}, annotations = {} } = options.namespace;
-  return { statefulSet, pod, labels, annotations };
+  return { statefulSet, pod, claim, labels, annotations };
 }
 
 /** A pod as the StatefulSet controller would create it. */
@@ -102,6 +105,24 @@ function podOf(set: StatefulSet, hasServiceAccount: boolean): object {
       ...(hasServiceAccount && { serviceAccountName }),
       volumes: [...claims, ...volumes],
     },
+  };
+}
+
+/** A PVC as the StatefulSet controller would create it. A created app has at most one template. */
+function claimOf({ metadata: set, spec }: StatefulSet): object | undefined {
+  const template = spec?.volumeClaimTemplates?.[0];
+  if (!template) return undefined;
+  const { name, labels, annotations } = template.metadata ?? {};
+  return {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: {
+      namespace: set.namespace,
+      generateName: `${name}-${set.name}-`,
+      labels: { ...labels, ...spec?.selector.matchLabels },
+      annotations,
+    },
+    spec: template.spec,
   };
 }
 

@@ -1,9 +1,13 @@
 import { ObjectRef } from '@stateful-apps/backstage-plugin-common';
 import {
   afterRefusal,
+  fixForPolicy,
   grantFix,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+
+/** Policies and webhooks choose their own status code, so only the message identifies them. */
+const DENIED_BY_POLICY = /denied (the )?request/;
 
 /** Why an object cannot be written or deleted, and the fix. */
 export class WriteProblem extends Error {
@@ -37,6 +41,8 @@ export function explainFailure(
   object: ObjectRef,
   /** Appended to every fix: how to continue, or how to remove what exists. */
   retryHint: string,
+  /** Whether the write creates an app or changes one. Absent for a deletion. */
+  isNewApp?: boolean,
 ): WriteFailure {
   if (error instanceof WriteProblem) {
     return {
@@ -46,7 +52,12 @@ export function explainFailure(
     };
   }
   if (error instanceof GatewayError) {
-    const next = nextOf(error, object);
+    const next =
+      isNewApp !== undefined &&
+      object.kind !== 'Namespace' &&
+      DENIED_BY_POLICY.test(error.message)
+        ? fixForPolicy(object.kind, isNewApp)
+        : nextOf(error, object);
     return { object, message: error.message, next: `${next} ${retryHint}` };
   }
   throw error;

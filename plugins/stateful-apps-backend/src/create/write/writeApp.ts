@@ -93,7 +93,12 @@ export async function writeApp(
       notes.push(...written.notes);
     } catch (error) {
       const retryHint = dryRun ? DRY_RUN_HINT : RETRY_HINT;
-      const failure = explainFailure(error, object, retryHint);
+      const failure = explainFailure(
+        error,
+        object,
+        retryHint,
+        !options.running,
+      );
       return { dryRun, outcome: 'failed', changes, notes, failure };
     }
   }

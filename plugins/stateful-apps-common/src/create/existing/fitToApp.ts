@@ -2,6 +2,7 @@ import { ANNOTATION_TASK } from '../../annotations';
 import { parseQuantity } from '../../kubernetes/parseQuantity';
 import { asRecord } from '../../lib/json';
 import { AppOptions, CreateAppRequest, PersistenceOptions } from '../../model';
+import { keepAddedMetadata } from '../addedMetadata';
 import { buildApp } from '../buildApp';
 import { resolveClaim } from '../buildObjects';
 import {
@@ -190,6 +191,7 @@ export function fitManifests(
       [ANNOTATION_TASK]: task,
     };
   if (!app) return manifests;
+  keepAddedMetadata(manifests, app.set);
   if (!replacesPods) keepHistory(set, app.set);
   // The app may have its owner's PDB, and Kubernetes evicts no pod that two PDBs cover.
   if (request.options.kind === 'nginx' && !app.hasBudget)

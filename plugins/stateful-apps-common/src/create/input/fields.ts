@@ -265,6 +265,12 @@ export const createFields = {
       'Workspace folder for `render`, for example `manifests`. Default: the workspace root.',
     )
     .optional(),
+  useDefaults: z
+    .boolean()
+    .describe(
+      'Whether `render` adds `statefulApps.defaultLabels` and `statefulApps.defaultAnnotations`. Set it only for a new app. `apply` always adds them to a new app. Default: `false`.',
+    )
+    .optional(),
   ifExists: fields.ifExists.optional(),
   imagePullSecrets: fields.imagePullSecrets.optional(),
   resources: fields.resources.optional(),

@@ -26,6 +26,8 @@ export interface CreateInput {
   mode?: 'apply' | 'render';
   /** Relative workspace folder for `render`. Default: the workspace root. */
   targetPath?: string;
+  /** Whether `render` adds the configured labels and annotations. Default: `false`. */
+  useDefaults?: boolean;
   /** What to do if the StatefulSet exists. Default: `update`. */
   ifExists?: 'update' | 'refuse';
   /** Names of Secrets in the namespace with credentials for the registry. */

@@ -79,10 +79,12 @@ export type AdmissionResult =
   /** The dry run failed for another reason, such as a missing RBAC permission. */
   | { outcome: 'unknown'; message: string };
 
-/** Dry runs of the app's StatefulSet and of one of its pods. @public */
+/** Dry runs of the app's StatefulSet, one of its pods and one of its PVCs. @public */
 export interface AdmissionFacts {
   statefulSet: AdmissionResult;
   pod: AdmissionResult;
+  /** Absent if the app has no PVC template. */
+  claim?: AdmissionResult;
   /** The namespace's labels. */
   labels: Record<string, string>;
   /** The namespace's annotations. */

@@ -3,6 +3,7 @@ import {
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
 import { parseNginxInput } from '../input/parse';
+import { HTML_VOLUMES } from '../nginx/htmlContainer';
 import { assessPreflight } from './assessPreflight';
 
 const VIOLATION =
@@ -64,7 +65,7 @@ describe('without a pod dry run', () => {
       'trusts the API server in an exempt namespace',
       admitted(),
       { [ENFORCE]: 'restricted' },
-      [],
+      ['unknown'],
     ],
     [
       'uses the label if the dry run fails',
@@ -85,13 +86,15 @@ describe('without a pod dry run', () => {
 
   it('accepts a restricted app whatever the warn level is', () => {
     const labels = { [ENFORCE]: 'restricted', [WARN]: 'baseline' };
-    expect(levels({ labels }, { podSecurity: 'restricted' })).toEqual([]);
+    expect(levels({ labels }, { podSecurity: 'restricted' })).toEqual([
+      'unknown',
+    ]);
   });
 
   it('warns unless arbitrary-uid and OpenShift go together', () => {
     expect(levels({ annotations: OPENSHIFT })).toEqual(['warning']);
     expect(levels({}, ARBITRARY)).toEqual(['warning']);
-    expect(levels({ annotations: OPENSHIFT }, ARBITRARY)).toEqual([]);
+    expect(levels({ annotations: OPENSHIFT }, ARBITRARY)).toEqual(['unknown']);
   });
 });
 
@@ -110,6 +113,33 @@ describe('with a pod dry run', () => {
     expect(levels({ pod: admitted({ hasUid: true }) }, ARBITRARY)).toEqual([
       'pass',
     ]);
+  });
+});
+
+describe('with a PVC dry run', () => {
+  const denied = { pod: admitted(), claim: rejected('denied request') };
+
+  it.each([
+    [admitted(), ['pass']],
+    [denied.claim, ['pass', 'refusal']],
+    [rejected('failed calling webhook'), ['pass', 'warning']],
+    [unknown, ['pass', 'unknown']],
+  ])('follows %j', (claim, expected) => {
+    expect(levels({ pod: admitted(), claim })).toEqual(expected);
+  });
+
+  it('refuses only a request that creates a PVC', () => {
+    const running = { objects: existingObjects(requestOf()) };
+    const items = [0, 1].map(it => ({
+      name: `${HTML_VOLUMES.html}-web-${it}`,
+      labels: {},
+      annotations: {},
+    }));
+    const deleted = { claims: { known: true, items } };
+    for (const facts of [running, deleted]) {
+      expect(levels(denied, { image: 'nginx:1' }, facts)).toEqual(['pass']);
+      expect(levels(denied, { replicas: 3 }, facts)).toContain('refusal');
+    }
   });
 });
 

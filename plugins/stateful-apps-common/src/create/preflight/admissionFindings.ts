@@ -2,7 +2,10 @@ import { isAdmissionOutage } from '../../kubernetes/admission';
 import { AppOptions, PreflightFinding } from '../../model';
 import { grantFix } from '../../setup/grantFix';
 import { isUnprivileged } from '../consul/layout';
+import { replicasOf } from '../existing/fitToApp';
+import { HTML_VOLUMES } from '../nginx/htmlContainer';
 import { addsNoPod, schedulesNoPod } from './changes';
+import { statefulSetExists } from './existingObjects';
 import { AdmissionFacts, PreflightFacts } from './PreflightFacts';
 
 const ENFORCE_LABEL = 'pod-security.kubernetes.io/enforce';
@@ -17,6 +20,7 @@ const USE_RESTRICTED =
   'Set `podSecurity` to `restricted` ("Pod security" in the form), or choose another namespace.';
 const USE_ARBITRARY_UID =
   'Set `podSecurity` to `arbitrary-uid` ("Pod security" in the form).';
+const CHECK_EVENTS = 'If no pod appears, check the events of the StatefulSet.';
 const ALLOW_POD_DRY_RUN = `An exact check requires another role in this namespace. ${grantFix(
   'create-preflight',
   {},
@@ -30,10 +34,32 @@ function finding(
   return { check: 'admission', level, sentence, ...(next && { next }) };
 }
 
-function fixFor(message: string): string {
+/** How to get an object past the rule that rejected it. @internal */
+export function fixForPolicy(kind: string, isNewApp: boolean): string {
+  const isClaim = kind === 'PersistentVolumeClaim';
+  const settings =
+    '`statefulApps.defaultLabels` or `statefulApps.defaultAnnotations`';
+  const existing = isClaim
+    ? 'create the PVC with it yourself, because PVC templates are immutable'
+    : 'add it with kubectl';
+  const metadata = isNewApp
+    ? `an administrator can add it to ${settings}`
+    : `${existing}. Only new apps get ${settings}`;
+  const inputs =
+    (isClaim && 'change the size or StorageClass, or ') ||
+    (['Pod', 'StatefulSet'].includes(kind) &&
+      "set the input that it concerns (such as `resources`, `image` or Consul's `readinessProbe`), or ");
+  return `If the rule requires a label or annotation, ${metadata}. For another rule, ${
+    inputs || ''
+  }choose another namespace.`;
+}
+
+function fixFor(facts: PreflightFacts, kind: string, message: string): string {
+  if (QUOTA_EXCEEDED.test(message))
+    return 'Request fewer `resources` or less storage, raise the ResourceQuota, or choose another namespace.';
   if (OPENSHIFT_SCC.test(message)) return USE_ARBITRARY_UID;
   if (POD_SECURITY.test(message)) return USE_RESTRICTED;
-  return 'Change the input to meet this policy (for example `resources` or `image`), or choose another namespace.';
+  return fixForPolicy(kind, !statefulSetExists(facts));
 }
 
 function meetsRestricted(options: AppOptions): boolean {
@@ -55,7 +81,7 @@ function podFindings(
       finding(
         mayFit ? 'warning' : 'refusal',
         `Namespace ${ref.namespace} rejects a new pod of this app: ${pod.message}`,
-        fixFor(pod.message),
+        fixFor(facts, 'Pod', pod.message),
       ),
     ];
   }
@@ -165,7 +191,7 @@ function allFindings(
       finding(
         'refusal',
         `Namespace ${facts.request.ref.namespace} rejects the StatefulSet: ${statefulSet.message}`,
-        fixFor(statefulSet.message),
+        fixFor(facts, 'StatefulSet', statefulSet.message),
       ),
     ];
   }
@@ -176,15 +202,90 @@ function allFindings(
     finding(
       'unknown',
       `Admission could not be checked: ${statefulSet.message}`,
-      'If no pod appears, check the events of the StatefulSet.',
+      CHECK_EVENTS,
     ),
   ];
 }
 
-/** What admission control would do with the app's StatefulSet and pods. @internal */
+/** Whether the controller must create a PVC. A replica reuses the PVC that has its name. */
+function needsClaim(facts: PreflightFacts): boolean {
+  const {
+    request: { ref, options },
+    claims,
+  } = facts;
+  if (addsNoPod(facts)) return false;
+  const volume = options.kind === 'consul' ? 'data' : HTML_VOLUMES.html;
+  const existing = claims?.known ? claims.items.map(it => it.name) : [];
+  return Array.from(
+    { length: replicasOf(options) },
+    (_, ordinal) => `${volume}-${ref.name}-${ordinal}`,
+  ).some(name => !existing.includes(name));
+}
+
+/** The controller creates no pod whose PVC is rejected. */
+function claimFindings(
+  facts: PreflightFacts,
+  { claim }: AdmissionFacts,
+): PreflightFinding[] {
+  if (claim?.outcome !== 'rejected' || !needsClaim(facts)) return [];
+  const sentence = `Namespace ${facts.request.ref.namespace} rejects a new PVC of this app, so its pod cannot be created: ${claim.message}`;
+  return [
+    isAdmissionOutage(claim.message)
+      ? finding('warning', sentence, 'Kubernetes retries until that is fixed.')
+      : finding(
+          'refusal',
+          sentence,
+          fixFor(facts, 'PersistentVolumeClaim', claim.message),
+        ),
+  ];
+}
+
+/** The StatefulSet of a new app is written even if none of its pods can exist, so a skipped dry run is reported. */
+function uncheckedFindings(
+  facts: PreflightFacts,
+  { pod, claim }: AdmissionFacts,
+  found: readonly PreflightFinding[],
+): PreflightFinding[] {
+  const isReported = found.some(it =>
+    ['refusal', 'unknown'].includes(it.level),
+  );
+  if (isReported || statefulSetExists(facts)) return [];
+  const skipped = Object.entries({
+    pods: found.length === 0 ? pod : undefined,
+    PVCs: needsClaim(facts) ? claim : undefined,
+  }).flatMap(([kind, it]) =>
+    it?.outcome === 'unknown' ? { kind, ...it } : [],
+  );
+  if (skipped.length === 0) return [];
+  const [{ message }] = skipped;
+  const isDenied = /cannot create resource/.test(message);
+  return [
+    finding(
+      'unknown',
+      `Admission of the app's ${skipped
+        .map(it => it.kind)
+        .join(' and ')} was not checked: ${
+        isDenied ? 'permission denied for the dry run.' : message
+      }`,
+      isDenied ? `${CHECK_EVENTS} ${ALLOW_POD_DRY_RUN}` : CHECK_EVENTS,
+    ),
+  ];
+}
+
+/** What admission control would do with the app's StatefulSet, pods and PVCs. @internal */
 export function admissionFindings(facts: PreflightFacts): PreflightFinding[] {
-  if (!facts.admission) return [];
-  const findings = allFindings(facts, facts.admission);
+  const { admission, namespace } = facts;
+  if (namespace.state === 'missing' && namespace.mayCreate) {
+    const sentence =
+      'Admission was not checked, because the namespace does not exist yet.';
+    return [finding('unknown', sentence, CHECK_EVENTS)];
+  }
+  if (!admission) return [];
+  const findings = [
+    ...allFindings(facts, admission),
+    ...claimFindings(facts, admission),
+  ];
+  findings.push(...uncheckedFindings(facts, admission, findings));
   // Running pods are not admitted again, so an earlier request still succeeds.
   if (!schedulesNoPod(facts)) return findings;
   return findings.map(each =>
