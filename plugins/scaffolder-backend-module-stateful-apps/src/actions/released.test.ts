@@ -1,3 +1,4 @@
+import fifth from './__fixtures__/releasedActions-0f6091ba.json';
 import first from './__fixtures__/releasedActions-5f86ef7.json';
 import third from './__fixtures__/releasedActions-e308f2c3.json';
 import fourth from './__fixtures__/releasedActions-f9bda465.json';
@@ -26,7 +27,9 @@ const actions = Object.fromEntries(
 
 // Each fixture was written from a released commit. Do not edit them.
 it.each(
-  [first, second, third, fourth].flatMap(released => Object.entries(released)),
+  [first, second, third, fourth, fifth].flatMap(released =>
+    Object.entries(released),
+  ),
 )(
   '%s keeps its released inputs and outputs, and requires no new input',
   (id, before) => {

@@ -2,6 +2,10 @@ import { createHash } from 'node:crypto';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { mockServices } from '@backstage/backend-test-utils';
+import {
+  loadFixture,
+  withSnapshots,
+} from '@stateful-apps/backstage-plugin-common/testUtils';
 import { BackupDriver } from '../__testUtils__/BackupDriver';
 import { openDatabase } from '../lib/database/openDatabase';
 import { emptyDatabases } from './__testUtils__/emptyDatabases';
@@ -10,6 +14,7 @@ import {
   loadSnapshot,
   OWNED_ENTITY,
   readSnapshot,
+  seeSnapshots,
 } from './__testUtils__/snapshot';
 
 const databases = emptyDatabases();
@@ -19,6 +24,7 @@ jest.setTimeout(115_000);
 const FORMATS = [
   { format: 2, tables: 16 },
   { format: 3, tables: 19 },
+  { format: 4, tables: 20 },
 ];
 
 it.each(
@@ -43,6 +49,26 @@ it.each(
     expect(before).toHaveLength(tables);
     await openDatabase(mockServices.database({ knex, migrations: {} }));
     expect(await dump()).toEqual(before);
+  },
+);
+
+it.each(databases.eachSupportedId())(
+  'gives the VolumeSnapshots of a format 4 database only to their recorded owner, in %s',
+  async id => {
+    const knex = await databases.init(id);
+    await loadSnapshot(knex, readSnapshot(4));
+    await openDatabase(mockServices.database({ knex, migrations: {} }));
+    const app = withSnapshots(loadFixture('web-two-identities'));
+    const recreated = {
+      ...app,
+      statefulSet: { ...app.statefulSet, uid: 'second' },
+    };
+    expect(await seeSnapshots(knex, recreated, ['group:default/lab'])).toEqual(
+      [],
+    );
+    expect(await seeSnapshots(knex, recreated, ['group:default/shop'])).toEqual(
+      app.snapshots.items.map(it => it.uid),
+    );
   },
 );
 

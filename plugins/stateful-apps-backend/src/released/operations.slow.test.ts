@@ -4,12 +4,12 @@ import { startOnRecordedOperations } from './__testUtils__/operations';
 
 jest.setTimeout(180_000);
 
-describe('a backend on the operations of f9bda465', () => {
+describe.each([3, 4])('a backend on the operations of format %i', format => {
   let stage;
   let recording;
 
   beforeAll(async () => {
-    ({ stage, recording } = await startOnRecordedOperations());
+    ({ stage, recording } = await startOnRecordedOperations(format));
   });
   afterAll(() => stage.stop());
 

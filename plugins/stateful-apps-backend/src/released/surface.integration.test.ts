@@ -8,6 +8,7 @@ import { startPracticeCluster } from 'practice-cluster';
 import { z } from 'zod';
 import { recordRoutes } from '../__testUtils__/recordRoutes';
 import { startChain } from '../__testUtils__/startChain';
+import fifth from './__fixtures__/surface-0f6091ba.json';
 import first from './__fixtures__/surface-5f86ef7.json';
 import third from './__fixtures__/surface-e308f2c3.json';
 import fourth from './__fixtures__/surface-f9bda465.json';
@@ -79,6 +80,7 @@ describe.each([
   ['fe085bea', second],
   ['e308f2c3', third],
   ['f9bda465', fourth],
+  ['0f6091ba', fifth],
 ])('the backend keeps what %s released', (_, released) => {
   it.each(['routes', 'gatewayRoutes', 'permissions', 'permissionRules'])(
     '%s',

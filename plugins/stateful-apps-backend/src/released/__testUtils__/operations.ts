@@ -4,8 +4,6 @@ import { loadSnapshot, readSnapshot } from './snapshot';
 /** What the failing readiness probe of the app `probed` prints. */
 export const PROBE_MARKER = 'fake-probe-password';
 
-const RECORDING = '3-operations';
-
 /** The UIDs and container IDs that the practice cluster has drawn for these apps. */
 export function uidsOf({ world: { store } }: BackupDriver, apps: string[]) {
   return Object.fromEntries(
@@ -37,11 +35,11 @@ export async function nodeIdsOf(driver: BackupDriver) {
 }
 
 /**
- * Starts the current backend on `format-3-operations.json`, and on a cluster
+ * Starts the current backend on `format-<format>-operations.json`, and on a cluster
  * whose apps are as the recorded operations left them.
  */
-export async function startOnRecordedOperations() {
-  let recording = readSnapshot(RECORDING);
+export async function startOnRecordedOperations(format = 3) {
+  let recording = readSnapshot(`${format}-operations`);
   const stage = await BackupDriver.start({
     async seed(driver) {
       const { store, clock } = driver.world;
@@ -65,7 +63,7 @@ export async function startOnRecordedOperations() {
       }
       clock.advance(Date.parse(recording.at) - driver.now());
       const apps = Object.keys(recording.answers);
-      recording = readSnapshot(RECORDING, {
+      recording = readSnapshot(`${format}-operations`, {
         ...uidsOf(driver, apps),
         ...nodeIds,
       });

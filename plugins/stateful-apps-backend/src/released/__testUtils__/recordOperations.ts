@@ -1,8 +1,10 @@
-// Writes format-3-operations.json. Runs on the released code: see ../__fixtures__/README.md.
+// Writes format-4-operations.json. Runs on the released code: see ../__fixtures__/README.md.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseConsulInput } from '@stateful-apps/backstage-plugin-common';
-import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  parseConsulInput,
+  planRepair,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   loadFixture,
   withSnapshots,
@@ -184,7 +186,7 @@ async function runSnapshotOperations() {
   return runs;
 }
 
-it('records the operations that f9bda465 added', async () => {
+it('records finished, cancelled and running operations', async () => {
   stage = await BackupDriver.start({
     async seed({ cluster }) {
       // The repair role alone cannot change PersistentVolumes.
@@ -261,7 +263,7 @@ it('records the operations that f9bda465 added', async () => {
     snapshotRuns,
   };
   writeFileSync(
-    join(__dirname, '../__fixtures__/format-3-operations.json'),
+    join(__dirname, '../__fixtures__/format-4-operations.json'),
     `${JSON.stringify(recording)}\n`,
   );
   await stage.stop();

@@ -1,4 +1,4 @@
-// Writes format-3.json. Runs on the released code: see ../__fixtures__/README.md.
+// Writes format-4.json. Runs on the released code: see ../__fixtures__/README.md.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -6,14 +6,22 @@ import {
   ANNOTATION_BACKUP_SCHEDULE,
   ANNOTATION_ENTITY,
 } from '@stateful-apps/backstage-plugin-common';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import {
+  loadFixture,
+  withSnapshots,
+} from '@stateful-apps/backstage-plugin-common/testUtils';
 import { BackupDriver } from '../../__testUtils__/BackupDriver';
 import { Recreations } from '../../state/Recreations';
-import { dumpTables, identifiersOf, OWNED_ENTITY } from './snapshot';
+import {
+  dumpTables,
+  identifiersOf,
+  OWNED_ENTITY,
+  seeSnapshots,
+} from './snapshot';
 
 jest.setTimeout(600_000);
 
-it('records a database of format 3 and its backup store', async () => {
+it('records a database of format 4 and its backup store', async () => {
   const stage = await BackupDriver.start({
     data: 'claim',
     entities: [OWNED_ENTITY],
@@ -80,6 +88,13 @@ it('records a database of format 3 and its backup store', async () => {
     .knex('certificate_notices')
     .insert({ ...other, expires_at: '2027-01-15T00:00:00Z' });
 
+  // Nor has it VolumeSnapshots.
+  await seeSnapshots(
+    stage.knex,
+    withSnapshots(loadFixture('web-two-identities')),
+    ['group:default/shop'],
+  );
+
   const files = readdirSync(stage.directory, {
     recursive: true,
     withFileTypes: true,
@@ -103,7 +118,7 @@ it('records a database of format 3 and its backup store', async () => {
     downloads,
   };
   writeFileSync(
-    join(__dirname, '../__fixtures__/format-3.json'),
+    join(__dirname, '../__fixtures__/format-4.json'),
     `${JSON.stringify(recording)}\n`,
   );
   await stage.stop();

@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { mockServices } from '@backstage/backend-test-utils';
 import { Knex } from 'knex';
 import { BackupDriver } from '../../__testUtils__/BackupDriver';
+import { ManualClock } from '../../__testUtils__/ManualClock';
+import { SnapshotOwners } from '../../auth/SnapshotOwners';
 
 const MIGRATIONS = join(__dirname, '../../../migrations');
 
@@ -25,6 +28,26 @@ export function identifiersOf({ world: { store }, set }: BackupDriver) {
     revision: status.updateRevision,
     ...Object.fromEntries(uids),
   };
+}
+
+/** A backend sees an app with these owners. Returns the UIDs of the VolumeSnapshots that they may use. */
+export async function seeSnapshots(knex: Knex, app, owners: string[]) {
+  const records = new SnapshotOwners({
+    knex,
+    clock: new ManualClock(),
+    logger: mockServices.logger.mock(),
+    owners: { load: async () => {}, of: () => owners },
+  });
+  // Only with a snapshot of an earlier app is the end of a synchronization reported.
+  const { items } = app.snapshots;
+  const earlier = { ...items[0], uid: 'unrecorded', appUid: 'earlier' };
+  const inputs = {
+    ...app,
+    snapshots: { ...app.snapshots, items: [...items, earlier] },
+  };
+  const store = { get: () => ({}) };
+  await new Promise(resolve => records.complete(inputs, store, resolve));
+  return records.complete(inputs, store, () => {}).snapshots.inherited;
 }
 
 /** All rows of a SQLite database, by table. */
