@@ -68,6 +68,10 @@ rules:
   - apiGroups: [autoscaling]
     resources: [horizontalpodautoscalers]
     verbs: [list]
+  # Optional. A plan compares the sum of its new pods and storage with the quotas.
+  - apiGroups: ['']
+    resources: [resourcequotas]
+    verbs: [list]
   # Calls Consul's HTTP API to remove lost servers from the catalog, read the
   # repair's marker key from each server, compare the servers' records, count
   # the keys that a restore would replace, reconnect client agents and write

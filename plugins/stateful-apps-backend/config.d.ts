@@ -118,6 +118,12 @@ export interface Config {
        */
       resolvedRepairs?: string[];
 
+      /**
+       * Checks unattended, with dry runs, whether each app's recovery would
+       * work. With `false`, only users start that check. Default: `true`.
+       */
+      recoveryChecks?: boolean;
+
       /** The only clusters and namespaces in which apps can be repaired. */
       clusters?: Array<{
         /** The cluster's name in the Kubernetes plugin. */

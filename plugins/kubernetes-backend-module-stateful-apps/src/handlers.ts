@@ -23,8 +23,10 @@ import {
 } from './read/resources';
 import { serveAutoscalers } from './repair/serveAutoscalers';
 import { serveCommand } from './repair/serveCommand';
+import { serveDryRun } from './repair/serveDryRun';
 import { serveObject as serveRepairObject } from './repair/serveObject';
 import { servePodStart } from './repair/servePodStart';
+import { serveQuotas } from './repair/serveQuotas';
 import { serveLoad, serveSave } from './repair/transfer';
 import { serveAccessReviews, serveIdentity } from './setup/routes';
 import { serveConsulTokens } from './setup/serveConsulTokens';
@@ -65,6 +67,8 @@ export const HANDLERS: Readonly<Record<GatewayRouteName, Handler>> = {
   repairAccessReview: serveAccessReview('repair'),
   repairPodStart: servePodStart,
   repairAutoscalers: serveAutoscalers,
+  repairDryRun: serveDryRun,
+  repairQuotas: serveQuotas,
   repairGetObject: serveRepairObject('get'),
   repairCreateObject: serveRepairObject('create'),
   repairPatchObject: serveRepairObject('patch'),

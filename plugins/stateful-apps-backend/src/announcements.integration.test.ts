@@ -97,7 +97,7 @@ describe('an app whose status worsens', () => {
     expect(recipients.entityRef).toEqual(['component:default/web']);
     expect(payload).toMatchObject({
       title: 'course/web on one requires action',
-      link: '/catalog/default/component/web/stateful',
+      link: '/catalog/default/component/web/stateful?app=one%2Fcourse%2Fweb',
     });
     const { topic, eventPayload } = published.at(-1);
     expect(topic).toBe(VERDICT_TOPIC);

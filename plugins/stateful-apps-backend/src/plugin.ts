@@ -59,6 +59,9 @@ import { ViewerTracker } from './probe/ViewerTracker';
 import { createRepairs } from './repair/createRepairs';
 import { CurrentRuns } from './repair/CurrentRuns';
 import { NodeLeases } from './repair/NodeLeases';
+import { RecoveryChecks } from './repair/recovery/RecoveryChecks';
+import { RecoveryResults } from './repair/recovery/RecoveryResults';
+import { createRecoveryRouter } from './repair/recovery/router';
 import { RepairTraces } from './repair/RepairTraces';
 import { createRepairRouter } from './repair/router';
 import { readRepairSettings } from './repair/settings';
@@ -188,6 +191,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           settings: createSettings,
         });
         const snapshotOwners = new SnapshotOwners({ ...deps, ...access, knex });
+        const recoveries = new RecoveryResults(store);
         const clusters = new FleetController({
           fleet,
           gateway,
@@ -196,7 +200,8 @@ export const statefulAppsPlugin = createBackendPlugin({
           lineages,
           timeline,
           viewers,
-          repairs: ref => traces.of(ref),
+          repairs: ref => ({ ...traces.of(ref), recovery: recoveries.of(ref) }),
+          recoveries,
           runs,
           recreations: new Recreations(knex),
           inheritance: snapshotOwners,
@@ -322,13 +327,23 @@ export const statefulAppsPlugin = createBackendPlugin({
           isPolicyAsked:
             deps.config.getOptionalBoolean('permission.enabled') === true,
         });
+        const apps = new AppLookup({ store, clusters, inputs: clusters });
+        const recoveryChecks = new RecoveryChecks({
+          ...deps,
+          ...repairs,
+          settings,
+          results: recoveries,
+          store,
+          apps,
+        });
+        void recoveryChecks.runUnattended(shutdown.signal);
         const trends = new TrendsService({
           ...deps,
           ...access,
           recorder,
           backupRuns: new BackupRuns(knex),
           timelines,
-          apps: new AppLookup({ store, clusters, inputs: clusters }),
+          apps,
         });
         const checker = new SetupChecker({
           ...deps,
@@ -336,6 +351,7 @@ export const statefulAppsPlugin = createBackendPlugin({
           repairSettings: settings,
           backupSettings,
           storage: backups.storage,
+          recoveryChecks,
           owners: access.owners,
           store,
           clusters,
@@ -358,6 +374,9 @@ export const statefulAppsPlugin = createBackendPlugin({
         httpRouter.use(createSetupRouter({ ...deps, ...access, checker }));
         httpRouter.use(createCreationRouter({ httpAuth, creator }));
         httpRouter.use(createRepairRouter({ httpAuth, repairer }));
+        httpRouter.use(
+          createRecoveryRouter({ ...deps, ...access, recoveryChecks }),
+        );
         httpRouter.use(
           createBackupRouter({ httpAuth, service: backups.service }),
         );

@@ -50,9 +50,12 @@ describe('a drained pod whose successor stays Pending', () => {
 
   it.each([
     ['consul-quorum-lost', ['data-lost', 'quorum-lost', 'quorum-lost']],
-    ['consul-healthy', ['reduced', 'reduced', 'reduced']],
+    ['consul-no-volume', ['reduced', 'reduced', 'reduced']],
   ])('loses the data of %s only with the last copy', (name, outcomes) => {
     const inputs = withoutFreeNode(loadFixture(name));
+    inputs.statefulSet.separation = chartApp({
+      pod: APART,
+    }).statefulSet.separation;
     expect(
       inputs.pods.map(it => drain(inputs, it.nodeName).outcome).sort(),
     ).toEqual(outcomes);

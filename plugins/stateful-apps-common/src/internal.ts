@@ -234,7 +234,7 @@ export {
   splitEntityRefs,
 } from './entities/entityLink';
 /** @internal */
-export { appPagePath, entityPaths } from './entities/paths';
+export { appPagePath, appLink, entityPaths } from './entities/paths';
 /** @internal */
 export { barePodQueries, type PodQuery } from './entities/podQueries';
 /** @internal */
@@ -265,7 +265,7 @@ export {
 /** @internal */
 export { drainOrder } from './forecast/drainOrder';
 /** @internal */
-export { forecast } from './forecast/forecast';
+export { forecast, notCheckedByForecast } from './forecast/forecast';
 /** @internal */
 export { describeUnaffected, selectNodes } from './forecast/selectNodes';
 /** @internal */
@@ -296,7 +296,7 @@ export {
 /** @internal */
 export { didYouMean, normalizeQuantity, splitList } from './input/text';
 /** @internal */
-export { classifyAdmission } from './kubernetes/admission';
+export { classifyAdmission, isAdmissionOutage } from './kubernetes/admission';
 /** @internal */
 export { detectApp } from './kubernetes/detect/detectApp';
 /** @internal */
@@ -475,3 +475,71 @@ export { nextTimeline } from './timeline/nextTimeline';
 export type { TimelineChange, TimelineMarks } from './timeline/Track';
 /** @internal */
 export { parseDefaultMetadata } from './input/defaultMetadata';
+/** @internal */
+export {
+  auxiliaryValue,
+  namesApp,
+  requestsInjection,
+} from './kubernetes/metadataKeys';
+/** @internal */
+export { POD_FIELDS } from './kubernetes/project/podSettings';
+/** @internal */
+export { type KnownApp } from './repair/objects/ownMetadata';
+/** @internal */
+export {
+  LABEL_RESCUE,
+  podOfAction,
+  rehearsalPod,
+  SCRATCH_DATA_PATH,
+  SCRATCH_MINUTES,
+} from './repair/objects/scratchPods';
+/** @internal */
+export {
+  claimForVolume,
+  type NewClaim,
+  restoredMetadata,
+  type VolumeSpec,
+} from './repair/objects/swapClaims';
+/** @internal */
+export {
+  harmlessProbes,
+  type TemporaryPod,
+} from './repair/objects/temporaryPod';
+/** @internal */
+export { withAppResources } from './repair/snapshots/staging';
+/** @internal */
+export {
+  judgeRecoveries,
+  type RecoveryTrial,
+  whyNoRecoveryCheck,
+} from './repair/recovery/judgeRecoveries';
+/** @internal */
+export {
+  planRecoveries,
+  type RecoveryPlan,
+} from './repair/recovery/planRecoveries';
+/** @internal */
+export { type DryRuns, type PlannedWrite } from './repair/writes/PlannedWrite';
+/** @internal */
+export {
+  leaseNameOf,
+  planWrites,
+  revisionsToRead,
+  scopeToRecheck,
+  type WriteScope,
+} from './repair/writes/planWrites';
+/** @internal */
+export { needsQuotas } from './repair/writes/quotas';
+/** @internal */
+export {
+  mergePatchOf,
+  type RawSet,
+  type RawTemplate,
+  replicaPod,
+  RESTARTED_AT,
+  templateOfRevision,
+} from './repair/writes/setChanges';
+/** @internal */
+export { whyNotAdmitted, withDryRuns } from './repair/writes/withDryRuns';
+/** @internal */
+export { parseQuantity } from './kubernetes/parseQuantity';

@@ -74,6 +74,8 @@ export interface UpstreamRequest {
   isReview?: boolean;
   /** A list or watch, for which the backend itself waits for `Retry-After`. */
   isBackedOff?: boolean;
+  /** Set if a 429 is the answer, and no reason to send the request again. */
+  isSentOnce?: boolean;
   /** Timeout for the response headers. */
   headTimeoutMs: number;
   /** Aborts the request and its response at any stage. */
@@ -101,7 +103,7 @@ export class ApiServerClient {
     // A creation or repair must not stop halfway. Watches and probes have their own backoff.
     const isRetried =
       (use === 'create' || use === 'repair') && typeof body === 'string';
-    if (!isRetried) return send();
+    if (!isRetried || request.isSentOnce) return send();
     return retryThrottled(send, {
       delayOf: error =>
         error instanceof GatewayError && error.reason === 'throttled'

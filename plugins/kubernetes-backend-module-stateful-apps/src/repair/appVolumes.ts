@@ -1,8 +1,12 @@
+import { isDeepStrictEqual } from 'node:util';
 import { InputError } from '@backstage/errors';
 import {
+  harmlessProbes,
+  matchesLabels,
   namedClaims,
   originOfClaim,
   parseAsideClaim,
+  POD_FIELDS,
   projectObject,
   SNAPSHOT_KEYS,
   STAGING_COMMAND,
@@ -14,6 +18,7 @@ import {
 import { z } from 'zod';
 import { parameterSchemas } from '../http/parameters';
 import { isConfigCheck, requireConfigCheckOf } from './configCheckPod';
+import { isolatedPod } from './isolatedMetadata';
 import { requireOnly } from './objectWrite';
 
 /** A write that snapshots or restores the volumes of one app. */
@@ -81,14 +86,14 @@ const claimPatch = z.union([
 
 const anyObject = z.looseObject({});
 
-/** It mounts PVCs, so it must be unable to run anything: no other command, no probe, no hook, and no mount over its command. */
+/** It mounts PVCs, so it must be unable to run anything: no other command, not even in a probe, no hook, and no mount over its command. */
 const stagingPod = z.object({
   metadata: z.object({
-    labels: z.strictObject({ [SNAPSHOT_KEYS.staging]: z.string() }),
+    labels: z.object({ [SNAPSHOT_KEYS.staging]: z.string() }),
   }),
   spec: z.strictObject({
-    nodeSelector: texts,
-    tolerations: z.array(anyObject).optional(),
+    ...Object.fromEntries(POD_FIELDS.map(it => [it, z.unknown().optional()])),
+    enableServiceLinks: z.literal(false).optional(),
     schedulerName: z.string().optional(),
     affinity: anyObject,
     automountServiceAccountToken: z.literal(false),
@@ -99,6 +104,14 @@ const stagingPod = z.object({
         image: z.string(),
         imagePullPolicy: z.literal('Never'),
         command: z.tuple([z.literal(STAGING_COMMAND)]),
+        ...Object.fromEntries(
+          Object.entries(harmlessProbes(STAGING_COMMAND)).map(
+            ([name, probe]) => [
+              name,
+              z.custom(it => isDeepStrictEqual(it, probe)).optional(),
+            ],
+          ),
+        ),
         resources: anyObject,
         securityContext: z.looseObject({
           allowPrivilegeEscalation: z.literal(false),
@@ -247,6 +260,16 @@ async function isOwnClaim(
   );
 }
 
+function requireUnselected(set: unknown, pod: unknown): void {
+  const { labels = {} } = requireOnly(isolatedPod, pod, 'pod').metadata;
+  const facts = projectObject('statefulsets', set);
+  // No label keeps a pod from a selector that only excludes.
+  if (facts && matchesLabels(facts, labels) && !matchesLabels(facts, {}))
+    throw new InputError(
+      `The gateway does not create a pod that StatefulSet ${facts.name} selects.`,
+    );
+}
+
 /**
  * Throws `InputError` unless the snapshot, the PersistentVolume and the PVC of a
  * write all belong to one PVC of the app. A staging pod may mount several. It trusts
@@ -257,9 +280,13 @@ export async function requireOwnVolume(
   read: Read,
 ): Promise<void> {
   const { app, verb, resource, name } = write;
-  if (verb === 'create' && resource === 'pods' && isConfigCheck(write.body)) {
-    requireConfigCheckOf(await read('statefulsets', app), write.body);
-    return;
+  if (verb === 'create' && resource === 'pods') {
+    const set = await read('statefulsets', app);
+    requireUnselected(set, write.body);
+    if (isConfigCheck(write.body)) {
+      requireConfigCheckOf(set, write.body);
+      return;
+    }
   }
   const claims = new Set(
     (await claimsTouchedBy(write, read)).map(originOfClaim),

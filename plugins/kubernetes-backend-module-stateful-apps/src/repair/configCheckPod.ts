@@ -2,15 +2,22 @@ import { isDeepStrictEqual } from 'node:util';
 import { InputError } from '@backstage/errors';
 import {
   configCheckSpec,
+  LABEL_RESCUE,
   NO_SIDECARS,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 
-/** Any other label could put the pod behind a Service. */
 const configCheckPod = z.object({
   metadata: z.object({
-    labels: z.strictObject({ 'stateful-apps.io/rescue': z.string() }),
-    annotations: z.unknown(),
+    labels: z.object({ [LABEL_RESCUE]: z.string() }),
+    annotations: z.object(
+      Object.fromEntries(
+        Object.entries(NO_SIDECARS).map(([key, value]) => [
+          key,
+          z.literal(value),
+        ]),
+      ),
+    ),
   }),
   spec: z.looseObject({
     containers: z.tuple([
@@ -29,10 +36,7 @@ export function isConfigCheck(pod: unknown): boolean {
  * StatefulSet in the cluster, apart from its image and pull secrets.
  */
 export function requireConfigCheckOf(set: unknown, pod: unknown): void {
-  const {
-    metadata,
-    spec: { imagePullSecrets, ...spec },
-  } = configCheckPod.parse(pod);
+  const { spec } = configCheckPod.parse(pod);
   const template = (
     set as
       | { spec: { template: { spec: Parameters<typeof configCheckSpec>[0] } } }
@@ -42,8 +46,13 @@ export function requireConfigCheckOf(set: unknown, pod: unknown): void {
   if (
     expected &&
     isDeepStrictEqual(
-      [spec, metadata.annotations],
-      JSON.parse(JSON.stringify([expected, NO_SIDECARS])),
+      spec,
+      JSON.parse(
+        JSON.stringify({
+          ...expected,
+          imagePullSecrets: spec.imagePullSecrets,
+        }),
+      ),
     )
   )
     return;

@@ -8,6 +8,7 @@ import { Request, Response } from 'express';
 import { z } from 'zod';
 import { checkObject, deleteOptions } from '../http/objectRequest';
 import { readJsonBody } from '../http/parameters';
+import { isolatedPod } from './isolatedMetadata';
 
 const off = z.literal(false).optional();
 const none = z.undefined().optional();
@@ -144,6 +145,7 @@ export async function objectWrite(
   if (verb === 'create') {
     checkObject(body, ref);
     if (ref.resource.name === 'pods' && !ref.app) checkRescuePod(body);
+    if (ref.resource.name === 'pods') requireOnly(isolatedPod, body, 'pod');
     if (ref.resource.name === 'persistentvolumeclaims' && !ref.app) {
       requireOnly(emptyClaim, body, 'PVC');
     }

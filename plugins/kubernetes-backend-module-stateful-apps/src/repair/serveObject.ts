@@ -63,7 +63,7 @@ const claimedVolume = z.object({
 });
 
 /** PersistentVolumes are cluster-wide, but only the namespace in the path was authorized. */
-function requireVolumeOf(
+export function requireVolumeOf(
   ref: { namespace: string; name: string },
   volume: unknown,
 ): void {

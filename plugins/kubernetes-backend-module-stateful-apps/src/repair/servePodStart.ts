@@ -2,15 +2,18 @@ import {
   PodStartFacts,
   RequiredObjectFacts,
 } from '@stateful-apps/backstage-plugin-common';
-import { classifyAdmission } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  classifyAdmission,
+  RawSet,
+  replicaPod,
+  templateOfRevision,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   REPAIR_RESOURCES,
 } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { z } from 'zod';
-import { ApiServerClient, UpstreamRequest } from '../apiServer/ApiServerClient';
-import { readBody } from '../apiServer/body';
 import { getObject } from '../apiServer/objects';
 import { runInContainer } from '../apiServer/runInContainer';
 import { GatewayContext, requestSignal, withAudit } from '../http/context';
@@ -18,6 +21,7 @@ import { objectRequest } from '../http/objectRequest';
 import { parameterSchemas, parseRequest } from '../http/parameters';
 import { compareWithKeyring, configuredKeys, ReadObject } from './gossipKey';
 import { RequiredObject, requiredObjects } from './requiredObjects';
+import { sendDryRun } from './serveDryRun';
 
 const { cluster, namespace, objectName } = parameterSchemas;
 
@@ -42,102 +46,21 @@ const MAX_BYTES = 4 * 1024 * 1024;
 /** Further objects are reported as unknown. */
 const MAX_OBJECTS = 32;
 
-const setSchema = z.object({
-  metadata: z.object({ name: z.string(), uid: z.string() }),
-  spec: z.object({
-    serviceName: z.string().optional(),
-    ordinals: z.object({ start: z.number().optional() }).optional(),
-    volumeClaimTemplates: z
-      .array(z.object({ metadata: z.object({ name: z.string() }) }))
-      .default([]),
-  }),
-});
-
-const texts = z.record(z.string(), z.string()).optional();
-
-const revisionSchema = z.object({
-  data: z.object({
-    spec: z.object({
-      template: z.object({
-        metadata: z.object({ labels: texts, annotations: texts }).optional(),
-        spec: z.looseObject({
-          volumes: z.array(z.looseObject({ name: z.string() })).default([]),
-        }),
-      }),
-    }),
-  }),
-});
-
 /** The first pod as the StatefulSet controller would submit it. */
-function podOf(setObject: unknown, revisionObject: unknown, revision: string) {
-  const set = setSchema.safeParse(setObject).data;
-  const template =
-    revisionSchema.safeParse(revisionObject).data?.data.spec.template;
+function podOf(
+  setObject: unknown,
+  revisionObject: unknown,
+  revision: string,
+): ReturnType<typeof replicaPod> {
+  const set = setObject as RawSet | undefined;
+  const template = templateOfRevision(revisionObject);
   if (!set || !template) {
     throw new GatewayError(
       'not-found',
       `The StatefulSet or its revision ${revision} was not found.`,
     );
   }
-  const ordinal = set.spec.ordinals?.start ?? 0;
-  const name = `${set.metadata.name}-${ordinal}`;
-  const claims = set.spec.volumeClaimTemplates.map(({ metadata }) => ({
-    name: metadata.name,
-    persistentVolumeClaim: { claimName: `${metadata.name}-${name}` },
-  }));
-  const others = template.spec.volumes.filter(volume =>
-    claims.every(claim => claim.name !== volume.name),
-  );
-  const owner = { apiVersion: 'apps/v1', kind: 'StatefulSet', ...set.metadata };
-  return {
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: {
-      name,
-      annotations: template.metadata?.annotations,
-      labels: {
-        ...template.metadata?.labels,
-        'apps.kubernetes.io/pod-index': String(ordinal),
-        'controller-revision-hash': revision,
-        'statefulset.kubernetes.io/pod-name': name,
-      },
-      ownerReferences: [{ ...owner, controller: true }],
-    },
-    spec: {
-      ...template.spec,
-      hostname: name,
-      subdomain: set.spec.serviceName || undefined,
-      volumes: [...claims, ...others],
-    },
-  };
-}
-
-async function dryRun(
-  client: ApiServerClient,
-  pods: UpstreamRequest,
-  pod: object,
-): Promise<PodStartFacts['admission']> {
-  try {
-    await client.request(
-      {
-        ...pods,
-        method: 'POST',
-        query: { dryRun: 'All' },
-        headers: { ...pods.headers, 'content-type': 'application/json' },
-        body: JSON.stringify(pod),
-      },
-      response => readBody(response, MAX_BYTES),
-    );
-    return { outcome: 'admitted' };
-  } catch (error) {
-    if (!(error instanceof GatewayError)) throw error;
-    const { reason, message } = error;
-    // Admission runs before the name is found to be taken.
-    if (reason === 'conflict' && message.endsWith('already exists')) {
-      return { outcome: 'admitted' };
-    }
-    return { outcome: classifyAdmission(message), message };
-  }
+  return replicaPod(set, template, set.spec.ordinals?.start ?? 0, revision);
 }
 
 const values = z.record(z.string(), z.unknown()).nullish();
@@ -224,6 +147,19 @@ export async function servePodStart(
       () => unknown,
     );
   };
+  const checkAdmission = async (
+    body: object,
+  ): Promise<PodStartFacts['admission']> => {
+    if (request.query.skipAdmission === 'true') return { outcome: 'unknown' };
+    const { error } = await sendDryRun(
+      client,
+      await requestFor(REPAIR_RESOURCES.pods),
+      { verb: 'create', resource: 'pods', name: meta.name, body },
+    );
+    return error
+      ? { outcome: classifyAdmission(error.message), message: error.message }
+      : { outcome: 'admitted' };
+  };
   const event = { eventId: 'stateful-apps-repair-pod-start-check', meta };
   const facts = await withAudit(context, request, event, async () => {
     const pod = podOf(
@@ -232,7 +168,7 @@ export async function servePodStart(
       revision,
     );
     const [admission, objects] = await Promise.all([
-      dryRun(client, await requestFor(REPAIR_RESOURCES.pods), pod),
+      checkAdmission(pod),
       Promise.all(requiredObjects(pod.spec).map(check)),
     ]);
     const gossipKey = await checkGossipKey(pod.spec).catch(() => undefined);

@@ -89,8 +89,7 @@ export class FakeStorage extends FakeRepairGateway {
     return super.getObject(ref);
   }
 
-  async createObject(ref, object, { dryRun = false } = {}) {
-    if (dryRun) return object;
+  async createObject(ref, object) {
     const created = await super.createObject(ref, structuredClone(object));
     if (object.spec?.dataSourceRef) this.provision(created, 'saved');
     return created;
@@ -98,11 +97,7 @@ export class FakeStorage extends FakeRepairGateway {
 
   async deleteObject(ref, options) {
     const found = this.get(ref.resource, ref.name);
-    if (
-      options.dryRun ||
-      (found?.isUnreachable && options.gracePeriodSeconds !== 0)
-    )
-      return;
+    if (found?.isUnreachable && options.gracePeriodSeconds !== 0) return;
     if (ref.resource === CLAIMS && found?.metadata.uid === options.uid)
       found.metadata.deletionTimestamp = '2026-01-01T00:00:00Z';
     else await super.deleteObject(ref, options);

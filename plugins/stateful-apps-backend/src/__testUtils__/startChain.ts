@@ -73,6 +73,8 @@ export async function startChain(
             repair: {
               enabled: true,
               backupKey: BACKUP_KEY,
+              // Their requests would meet the faults that a test prepares for a repair.
+              recoveryChecks: false,
               clusters: [
                 {
                   name: 'practice',

@@ -7,6 +7,7 @@ import { Knex } from 'knex';
 import { Clock } from '../lib/clock';
 import { ViewerTracker } from '../probe/ViewerTracker';
 import { DatabaseRepairBackups } from '../repair/backup/DatabaseRepairBackups';
+import { DryRunner } from '../repair/DryRunner';
 import { RepairExecutor } from '../repair/execute/RepairExecutor';
 import { RepairDependencies } from '../repair/execute/RepairRunner';
 import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';
@@ -46,6 +47,13 @@ export function startExecutor(options: {
     inputs: {
       inputsOf: () => (isSeen() ? inputs : undefined),
       probeInFull: options.probeInFull,
+    },
+    // A test can add admission rules to its gateway in the middle of a run.
+    get dryRunner() {
+      return (
+        options.gateway.dryRun &&
+        new DryRunner(life.use(options.gateway), clock)
+      );
     },
     leases: { addTo: async known => known },
     viewers: new ViewerTracker(clock),

@@ -25,6 +25,7 @@ import {
   compareServerViews,
   drainOrder,
   forecast,
+  notCheckedByForecast,
   replacementView,
   selectNodes,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -260,7 +261,8 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       const { error } = selectNodes(inputs.nodes, question);
       if (error && inputs.nodes.length > 0) throw new InputError(error);
     }
-    return { ...forecast(inputs, question), question, asOf };
+    const notChecked = notCheckedByForecast(inputs);
+    return { ...forecast(inputs, question), notChecked, question, asOf };
   }
 
   async getDrainOrder(ref: AppRef): Promise<DrainOrderView> {

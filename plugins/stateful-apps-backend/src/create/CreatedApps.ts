@@ -136,6 +136,7 @@ export class CreatedApps {
     const refusals = sentences('refusal');
     const changes: ObjectChange[] = [];
     let replacesPods = false;
+    let template: unknown;
     for (const it of facts.objects) {
       const { object } = it;
       if (it.state === 'unknown')
@@ -158,6 +159,7 @@ export class CreatedApps {
       } else if (it.tried && 'after' in it.tried) {
         const diff = diffObject(it.found, it.tried.after);
         if (diff.length > 0) changes.push({ object, change: 'changed', diff });
+        template ??= templateOf(it.tried.after);
         replacesPods ||=
           diffObject(templateOf(it.found), templateOf(it.tried.after)).length >
           0;
@@ -170,7 +172,7 @@ export class CreatedApps {
         ...sentences('warning'),
         ...minQuorumWarnings(current, request),
       ],
-      update: { wanted: request.options, replacesPods, changes },
+      update: { wanted: request.options, replacesPods, changes, template },
     };
   }
 

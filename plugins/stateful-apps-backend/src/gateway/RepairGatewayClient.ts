@@ -2,7 +2,10 @@ import { AuthService, DiscoveryService } from '@backstage/backend-plugin-api';
 import {
   AppRef,
   AutoscalerFacts,
+  DryRunRequest,
+  DryRunResult,
   PodStartFacts,
+  QuotaFacts,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AccessAttributes,
@@ -16,13 +19,18 @@ import {
   ServerContent,
   unsealed,
 } from '@stateful-apps/backstage-plugin-node';
-import { z } from 'zod';
 import { truncatedResponseError, withConsulTimeouts } from './errors';
 import {
   GatewayCall,
   GatewayConnection,
   withTimeout,
 } from './GatewayConnection';
+import {
+  autoscalersSchema,
+  dryRunSchema,
+  podStartSchema,
+  quotasSchema,
+} from './repairSchemas';
 import { parseContainerResult, reviewAccess } from './sharedRequests';
 import { TracedBytes } from './streams';
 
@@ -34,35 +42,6 @@ const CONTENT_TIMEOUT_MS = 76 * 60_000;
 /** An object is at most 1.5 MB, but responses add its managed fields. */
 const MAX_OBJECT_BYTES = 4 * 1024 * 1024;
 const MAX_RESULT_BYTES = 1024 * 1024;
-
-const podStartSchema = z.object({
-  revision: z.string(),
-  admission: z.object({
-    outcome: z.enum(['admitted', 'rejected', 'unknown']),
-    message: z.string().optional(),
-  }),
-  objects: z.array(
-    z.object({
-      kind: z.enum(['ConfigMap', 'Secret']),
-      name: z.string(),
-      isInEnvironment: z.boolean(),
-      state: z.enum(['present', 'missing', 'unknown']),
-      missingKeys: z.array(z.string()).optional(),
-      changedAt: z.string().optional(),
-    }),
-  ),
-  gossipKey: z.enum(['matches', 'differs']).optional(),
-});
-
-const autoscalersSchema = z.object({
-  items: z.array(
-    z.object({
-      name: z.string(),
-      minReplicas: z.number(),
-      maxReplicas: z.number(),
-    }),
-  ),
-});
 
 interface Options {
   signal?: AbortSignal;
@@ -199,12 +178,19 @@ export class RepairGatewayClient implements RepairGateway {
   async checkPodStart(
     { cluster, namespace, name }: AppRef,
     revision: string,
-    options?: Options & { keyring?: Record<string, string> },
+    options?: Options & {
+      keyring?: Record<string, string>;
+      skipAdmission?: boolean;
+    },
   ): Promise<PodStartFacts> {
     const answer = await this.#connection.requestObject(
       {
         ...gatewayRoute('repairPodStart', { cluster, namespace, name }),
-        query: { revision, ...options?.keyring },
+        query: {
+          revision,
+          skipAdmission: options?.skipAdmission,
+          ...options?.keyring,
+        },
         signal: withTimeout(options?.signal, OBJECT_TIMEOUT_MS),
       },
       MAX_RESULT_BYTES,
@@ -225,6 +211,36 @@ export class RepairGatewayClient implements RepairGateway {
       MAX_RESULT_BYTES,
     );
     return autoscalersSchema.parse(answer).items;
+  }
+
+  async dryRun(
+    { cluster, namespace }: AppRef,
+    write: DryRunRequest,
+    options?: Options,
+  ): Promise<DryRunResult> {
+    const answer = await this.#connection.requestObject(
+      {
+        ...gatewayRoute('repairDryRun', { cluster, namespace }),
+        body: write,
+        signal: withTimeout(options?.signal, OBJECT_TIMEOUT_MS),
+      },
+      MAX_RESULT_BYTES,
+    );
+    return dryRunSchema.parse(answer);
+  }
+
+  async listQuotas(
+    { cluster, namespace }: AppRef,
+    options?: Options,
+  ): Promise<QuotaFacts[]> {
+    const answer = await this.#connection.requestObject(
+      {
+        ...gatewayRoute('repairQuotas', { cluster, namespace }),
+        signal: withTimeout(options?.signal, OBJECT_TIMEOUT_MS),
+      },
+      MAX_RESULT_BYTES,
+    );
+    return quotasSchema.parse(answer).items;
   }
 
   async #object(

@@ -94,3 +94,18 @@ export async function runAll<T>(
   const [failure] = (await runAllSettled(all, task)).values();
   if (failure) throw failure;
 }
+
+/** Maps items in order, with at most `limit` tasks at a time. */
+export async function mapLimited<T, R>(
+  items: readonly T[],
+  limit: number,
+  task: (item: T) => Promise<R>,
+): Promise<R[]> {
+  const results: R[] = [];
+  const queue = items.entries();
+  const work = async () => {
+    for (const [index, item] of queue) results[index] = await task(item);
+  };
+  await Promise.all(Array.from({ length: limit }, work));
+  return results;
+}

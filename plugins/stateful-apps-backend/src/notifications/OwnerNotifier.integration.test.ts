@@ -114,7 +114,7 @@ describe('OwnerNotifier', () => {
           title: 'course/consul on one requires action',
           description: 'How it is.',
           severity: 'high',
-          link: '/catalog/default/component/consul/stateful',
+          link: '/catalog/default/component/consul/stateful?app=one%2Fcourse%2Fconsul',
           topic: 'verdict',
           scope: expect.stringMatching(/^one\/course\/consul:./),
         },

@@ -8,7 +8,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  appPagePath,
+  appLink,
   entityPaths,
   Notice,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -73,10 +73,10 @@ function toPayload(
     title: title.slice(0, MAX_TITLE),
     description,
     severity,
-    link:
-      entityRefs.length > 0
-        ? entityPaths(parseEntityRef(entityRefs[0])).tabPath
-        : appPagePath(ref),
+    link: appLink(
+      ref,
+      entityRefs[0] && entityPaths(parseEntityRef(entityRefs[0])).tabPath,
+    ),
     topic,
     scope: scope.slice(-MAX_SCOPE),
   };

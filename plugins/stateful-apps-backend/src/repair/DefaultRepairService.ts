@@ -46,6 +46,7 @@ import {
 } from './admission';
 import { RepairBackups } from './backup/RepairBackups';
 import { assertClusterAccess, findForbidden } from './clusterAccess';
+import { DryRunner } from './DryRunner';
 import { RepairExecutor } from './execute/RepairExecutor';
 import { RepairJournal } from './journal/RepairJournal';
 import { PlanInputs } from './PlanInputs';
@@ -70,6 +71,7 @@ export class DefaultRepairService implements RepairService {
   readonly #apps: AppLookup;
   readonly #clusters: ClusterDirectory;
   readonly #leases: PlanInputs;
+  readonly #dryRunner?: DryRunner;
   readonly #viewers: ViewerTracker;
   readonly #journal: RepairJournal;
   readonly #backups: RepairBackups;
@@ -85,6 +87,7 @@ export class DefaultRepairService implements RepairService {
     apps: AppLookup;
     clusters: ClusterDirectory;
     leases: PlanInputs;
+    dryRunner?: DryRunner;
     viewers: ViewerTracker;
     journal: RepairJournal;
     backups: RepairBackups;
@@ -100,6 +103,7 @@ export class DefaultRepairService implements RepairService {
     this.#apps = options.apps;
     this.#clusters = options.clusters;
     this.#leases = options.leases;
+    this.#dryRunner = options.dryRunner;
     this.#viewers = options.viewers;
     this.#journal = options.journal;
     this.#backups = options.backups;
@@ -259,7 +263,7 @@ export class DefaultRepairService implements RepairService {
     approval: RepairApproval,
     call: RepairCall,
   ): Promise<RepairPlan> {
-    const plan = await this.#planNow(ref, approval.request, call);
+    const plan = await this.#planNow(ref, approval.request, call, true);
     const name = stringifyAppRef(ref);
     const refusal = refusalOf(plan);
     requireFresh(ref, plan, approval, this.#clock.now());
@@ -287,6 +291,7 @@ export class DefaultRepairService implements RepairService {
     ref: AppRef,
     request: RepairRequest,
     call: RepairCall,
+    isApproval = false,
   ): Promise<RepairPlan> {
     // Apps with a viewer are probed more often.
     this.#viewers.touch(ref);
@@ -304,8 +309,10 @@ export class DefaultRepairService implements RepairService {
             await this.#backupOf(ref, request, call),
           )
         : planRepair(inputs, request);
+    const checked =
+      plan && (await this.#dryRunner?.addTo(plan, inputs, isApproval));
     if (plan)
-      return withWaysForward(plan, request, {
+      return withWaysForward(checked ?? plan, request, {
         inputs,
         view: this.#apps.record(ref).view,
       });

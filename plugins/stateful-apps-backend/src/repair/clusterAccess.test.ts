@@ -46,6 +46,7 @@ it('requires exactly the permissions that the repair roles grant', async () => {
     'get configmaps',
     'get secrets',
     'list horizontalpodautoscalers',
+    'list resourcequotas',
   ];
   expect([...requiredClusterAccess({ steps }), ...optional].sort()).toEqual(
     given.sort(),

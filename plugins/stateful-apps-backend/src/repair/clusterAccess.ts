@@ -218,7 +218,8 @@ function namesOf(
   return [...servers.map(({ pod }) => pod), ...rescue];
 }
 
-async function findMissingAclPermission(
+/** Names what the Consul token lacks for the plan, if anything. */
+export async function findMissingAclPermission(
   gateway: AccessReviewGateway,
   ref: AppRef,
   inputs: AppInputs,

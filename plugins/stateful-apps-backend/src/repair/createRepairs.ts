@@ -4,6 +4,7 @@ import { Prunable } from '../history/retention';
 import { Recreations } from '../state/Recreations';
 import { DatabaseRepairBackups } from './backup/DatabaseRepairBackups';
 import { withChangeFacts } from './change/withChangeFacts';
+import { DryRunner } from './DryRunner';
 import { RepairExecutor } from './execute/RepairExecutor';
 import { RepairDependencies } from './execute/RepairRunner';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
@@ -35,9 +36,26 @@ export function createRepairs(options: Options) {
     resolvedRepairs: settings.resolvedRepairs,
   });
   const recreations = new Recreations(knex);
-  const tools = { ...options, journal, backups, recreations, leases, decide };
+  const dryRunner = new DryRunner(options.gateway, clock);
+  const tools = {
+    ...options,
+    dryRunner,
+    journal,
+    backups,
+    recreations,
+    leases,
+    decide,
+  };
   const executor = new RepairExecutor(tools);
   const memories: Prunable[] = [journal, { prune: () => backups.prune() }];
   const { restoreSource } = options;
-  return { journal, backups, restoreSource, executor, leases, memories };
+  return {
+    journal,
+    backups,
+    restoreSource,
+    executor,
+    leases,
+    dryRunner,
+    memories,
+  };
 }

@@ -26,6 +26,8 @@ export interface RepairSettings {
   maxTotalBackupBytes?: number;
   /** IDs of `needs-person` repairs whose backups may expire. */
   resolvedRepairs?: readonly string[];
+  /** `false` disables the unattended recovery checks. */
+  recoveryChecks?: boolean;
 }
 
 const PATH = 'statefulApps.repair';
@@ -97,6 +99,7 @@ export function readRepairSettings(
     resolvedRepairs: config
       .getOptionalStringArray(`${PATH}.resolvedRepairs`)
       ?.map(id => id.trim().toLowerCase()),
+    recoveryChecks: config.getOptionalBoolean(`${PATH}.recoveryChecks`),
     ...(totalMiB && { maxTotalBackupBytes: totalMiB * 1024 ** 2 }),
     ...(maxBackupMiB && { maxBackupBytes: maxBackupMiB * 1024 ** 2 }),
   };

@@ -59,7 +59,10 @@ export function withPodStart(
       if (!revision) return inputs;
       // Repairs may be disabled here. The plan then lists the start as not checked.
       const podStart = await gateway
-        .checkPodStart?.(inputs.ref, revision, { keyring: keyringOf(inputs) })
+        .checkPodStart?.(inputs.ref, revision, {
+          keyring: keyringOf(inputs),
+          skipAdmission: true,
+        })
         .catch(() => undefined);
       return podStart ? { ...inputs, podStart } : inputs;
     },

@@ -928,6 +928,42 @@ paths:
         '404': { $ref: '#/components/responses/Error' }
         '503': { $ref: '#/components/responses/Error' }
 
+  /apps/{cluster}/{namespace}/{name}/recovery-check:
+    parameters:
+      - { $ref: '#/components/parameters/cluster' }
+      - { $ref: '#/components/parameters/namespace' }
+      - { $ref: '#/components/parameters/name' }
+    get:
+      operationId: GetRecoveryCheck
+      summary: The last check of whether the app's recovery would work
+      description: For users only. Sends no request to the cluster.
+      responses:
+        '200':
+          description: The last result
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/RecoveryCheckView' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '503': { $ref: '#/components/responses/Error' }
+    post:
+      operationId: CheckRecovery
+      summary: Checks now whether the app's recovery would work
+      description: For users only. Sends dry runs, and changes nothing.
+      responses:
+        '200':
+          description: The last result
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/RecoveryCheckView' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+        '403': { $ref: '#/components/responses/Error' }
+        '404': { $ref: '#/components/responses/Error' }
+        '503': { $ref: '#/components/responses/Error' }
+
   /apps/{cluster}/{namespace}/{name}/logs:
     parameters:
       - { $ref: '#/components/parameters/cluster' }
@@ -2004,6 +2040,7 @@ components:
         - ManagedBySource
         - VolumeLost
         - CertificateExpires
+        - RecoveryBlocked
         - NoPersistence
         - SharedVolume
         - LeaderProbeKillsSurvivors
@@ -2367,8 +2404,53 @@ components:
         - type: object
           required: [question, asOf]
           properties:
+            notChecked:
+              description: What the forecast takes for granted.
+              type: array
+              items: { type: string }
             question: { $ref: '#/components/schemas/ForecastQuestion' }
             asOf: { $ref: '#/components/schemas/Instant' }
+
+    RecoveryCheckView:
+      type: object
+      additionalProperties: false
+      required: [asOf]
+      properties:
+        check:
+          description: The last run. Absent if there was none.
+          type: object
+          additionalProperties: false
+          required: [checkedAt, scenarios]
+          properties:
+            checkedAt: { $ref: '#/components/schemas/Instant' }
+            scenarios:
+              type: array
+              items:
+                type: object
+                additionalProperties: false
+                required: [scenario, outcome, notChecked]
+                properties:
+                  scenario:
+                    type: string
+                    enum: [majority-lost, all-lost, restore-volumes]
+                  outcome:
+                    description: A pass means only that no obstacle was found.
+                    type: string
+                    enum: [passed, blocked, not-checked]
+                  obstacle:
+                    { type: string, description: The cause and its fix. }
+                  notChecked:
+                    type: array
+                    items: { type: string }
+                  isUnanswered:
+                    description: Set if the cluster did not answer every request.
+                    type: boolean
+                    const: true
+            podRejection:
+              description: The API server's message, if it would reject a replica's next pod.
+              type: string
+        skipped: { type: string, description: Why the check cannot run now. }
+        asOf: { $ref: '#/components/schemas/Instant' }
 
     DrainOrderView:
       type: object
@@ -2545,6 +2627,7 @@ components:
         - BackupCompatible
         - EnoughMemory
         - FederationKept
+        - Admitted
 
     RepairRequest:
       description: A repair, maintenance operation or restore.
@@ -2742,6 +2825,8 @@ components:
                   - ShardRemoved
                   - SharedClaim
                   - LicenseUnverified
+                  - WriteMayBeRejected
+                  - MemoryReduced
               sentence: { type: string }
               isRequired:
                 description: Set if even an approval without acceptsRisks is refused.

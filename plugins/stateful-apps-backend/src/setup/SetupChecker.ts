@@ -1,5 +1,8 @@
 import { Config } from '@backstage/config';
-import { SetupView } from '@stateful-apps/backstage-plugin-common';
+import {
+  RecoveryCheckView,
+  SetupView,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   assessSetup,
   findConfigProblems,
@@ -13,20 +16,25 @@ import { BackupStorage } from '../backups/repository/createBackupStorage';
 import { storeError } from '../backups/repository/BackupFiles';
 import { BackupSettings } from '../backups/settings';
 import { CreateSettings } from '../create/settings';
+import { mapLimited } from '../lib/async';
 import { Clock, isoTime } from '../lib/clock';
 import { isInMemory, isSqlite } from '../lib/database/openDatabase';
+import { RecoveryChecks } from '../repair/recovery/RecoveryChecks';
 import { RepairSettings } from '../repair/settings';
 import { readNamespaces } from '../watch/DefaultFleetWatcher';
 import { readWatchScope } from '../watch/watchScope';
 import { checkCluster, ClusterCheckOptions } from './checkCluster';
 import { checkStore } from './checkStore';
-import { mapLimited, singleFlight, TimeBudget } from './limits';
+import { singleFlight, TimeBudget } from './limits';
 import { settingWarnings } from './settingWarnings';
 
 /** Reverse proxies commonly close a request after 60 s. */
 const RUN_MS = 50_000;
 const CLUSTER_MS = 25_000;
 const CONCURRENT_CLUSTERS = 16;
+/** Further apps of a cluster report their last recovery check. */
+const FRESH_RECOVERIES = 20;
+const CONCURRENT_RECOVERIES = 4;
 
 type Storage = Pick<BackupStorage, 'store' | 'storeWarnings'>;
 
@@ -37,6 +45,7 @@ interface Options extends ClusterCheckOptions {
   /** Absent if backups are disabled. */
   storage?: Storage;
   owners?: Pick<AppOwners, 'listUnowned'>;
+  recoveryChecks?: RecoveryChecks;
   knex: Knex;
   config: Config;
   clock: Clock;
@@ -145,7 +154,31 @@ export class SetupChecker {
       },
       createNamespaces: create?.createNamespaces === true,
     };
-    return checkCluster(this.#options, cluster, scope, budget);
+    const facts = await checkCluster(this.#options, cluster, scope, budget);
+    return facts.type === 'checked'
+      ? { ...facts, recoveries: await this.#checkRecoveries(name, budget) }
+      : facts;
+  }
+
+  async #checkRecoveries(
+    cluster: string,
+    budget: TimeBudget,
+  ): Promise<Array<RecoveryCheckView & { app: string }>> {
+    const { recoveryChecks: checks } = this.#options;
+    if (!checks) return [];
+    const refs = () =>
+      checks
+        .covered()
+        .map(it => it.view.ref)
+        .filter(it => it.cluster === cluster);
+    await mapLimited(
+      refs().slice(0, FRESH_RECOVERIES),
+      CONCURRENT_RECOVERIES,
+      ref => budget.attempt(() => checks.run(ref)),
+    );
+    return refs()
+      .map(ref => ({ ...checks.get(ref), app: `${ref.namespace}/${ref.name}` }))
+      .sort((a, b) => a.app.localeCompare(b.app));
   }
 
   async #checkDatabase(budget: TimeBudget): Promise<SetupFacts['database']> {

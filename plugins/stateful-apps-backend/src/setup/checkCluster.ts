@@ -12,11 +12,12 @@ import {
   GatewayCluster,
   MemberOutcome,
 } from '@stateful-apps/backstage-plugin-node';
+import { mapLimited } from '../lib/async';
 import { ProbeTarget, probeTargets } from '../probe/probeTargets';
 import { AppRecord, AppStore } from '../state/AppStore';
 import { ClusterDirectory, InputsSource } from '../state/sources';
 import { checkConsulApps, ConsulCheckOptions } from './checkConsulApps';
-import { mapLimited, TimeBudget } from './limits';
+import { TimeBudget } from './limits';
 
 /** Several pods are tried, so that one on a dead node does not fail the path. */
 const PODS_PER_NAMESPACE = 3;

@@ -8,11 +8,12 @@ import {
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { BackupGateway } from '../gateway/BackupGatewayClient';
 import { SetupGateway } from '../gateway/SetupGatewayClient';
+import { mapLimited } from '../lib/async';
 import { ProbeTarget, probeTargets } from '../probe/probeTargets';
 import { currentServers } from '../repair/actions/servers';
 import { AppRecord } from '../state/AppStore';
 import { InputsSource } from '../state/sources';
-import { mapLimited, TimeBudget } from './limits';
+import { TimeBudget } from './limits';
 
 /** Each app costs Consul a snapshot, so a run tests only so many per cluster. */
 const MAX_APPS = 20;

@@ -64,21 +64,6 @@ function messageOf(error: unknown): string {
   return message || code || name;
 }
 
-/** Maps items in order, with at most `limit` tasks at a time. */
-export async function mapLimited<T, R>(
-  items: readonly T[],
-  limit: number,
-  task: (item: T) => Promise<R>,
-): Promise<R[]> {
-  const results: R[] = [];
-  const queue = items.entries();
-  const work = async () => {
-    for (const [index, item] of queue) results[index] = await task(item);
-  };
-  await Promise.all(Array.from({ length: limit }, work));
-  return results;
-}
-
 /** Lets calls that overlap share one run of `task`. */
 export function singleFlight<A extends unknown[], R>(
   task: (...args: A) => Promise<R>,

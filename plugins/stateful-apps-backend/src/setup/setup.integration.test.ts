@@ -199,6 +199,8 @@ describe('the setup check, from the route to the API server', () => {
           `exec/course/${app}`,
           `snapshot/course/${app}`,
         ]),
+        'recovery/course/consul',
+        'recovery/course/consul-persistent',
       ]);
       const files = await readdir(join(folder, 'backups'));
       expect(files.filter(name => name !== '.directory-id')).toEqual([]);

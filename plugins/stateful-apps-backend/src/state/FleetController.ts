@@ -84,6 +84,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     viewers: ViewerTracker;
     repairs: RepairLookup;
     runs?: RunLookup;
+    recoveries?: Pick<RunLookup, 'subscribe'>;
     recreations?: Recreations;
     backups?: BackupLookup;
     inheritance?: InheritanceLookup;
@@ -115,7 +116,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     this.#unsubscribe = [
       this.#fleet.subscribe(it => this.#onChange(it)),
       this.#timeline.subscribe(update => this.#onTimeline(update)),
-      ...[this.#backups, this.#runs].flatMap(
+      ...[this.#backups, this.#runs, options.recoveries].flatMap(
         source =>
           source?.subscribe(ref =>
             this.#controllers.get(ref.cluster)?.requeue(ref),

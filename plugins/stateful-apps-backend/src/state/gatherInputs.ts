@@ -54,6 +54,7 @@ export interface AppSources {
     | 'savedAt'
     | 'leftOut'
     | 'discarded'
+    | 'recovery'
     | 'backups'
   >;
   defaultMetadata?: AppInputs['defaultMetadata'];

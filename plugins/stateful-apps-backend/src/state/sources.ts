@@ -36,10 +36,10 @@ export interface InheritanceLookup {
   forget(ref: AppRef): void;
 }
 
-/** Returns what an app's repairs left behind. Empty until that is loaded. */
+/** Returns what an app's repairs left behind, and its last recovery check. Empty until that is loaded. */
 export type RepairLookup = (
   ref: AppRef,
-) => Pick<AppInputs, 'savedAt' | 'leftOut' | 'discarded'>;
+) => Pick<AppInputs, 'savedAt' | 'leftOut' | 'discarded' | 'recovery'>;
 
 /** Provides an app's current inputs for results that are computed on demand. */
 export interface InputsSource {

@@ -36,6 +36,7 @@ import { retentionDeletesData, sharedVolume } from './checks/claimTraps';
 import { disruptionBudgetBlocks } from './checks/disruptionBudgetBlocks';
 import { managedBySource } from './checks/managedBySource';
 import { noPersistence } from './checks/noPersistence';
+import { recoveryBlocked } from './checks/recoveryBlocked';
 import { serviceNotHeadless } from './checks/serviceNotHeadless';
 import { singleCopy } from './checks/singleCopy';
 import { volumeLost } from './checks/volumeLost';
@@ -105,6 +106,7 @@ export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   managedBySource,
   volumeLost,
   certificateExpires,
+  recoveryBlocked,
   noPersistence,
   sharedVolume,
   leaderProbe,

@@ -1,4 +1,4 @@
-import { AppRef } from '../model';
+import { AppRef, stringifyAppRef } from '../model';
 
 /**
  * The path of an app's page, from the Backstage root. Every app has one, with
@@ -28,4 +28,20 @@ export function entityPaths(ref: {
   );
   const entityPath = `/catalog/${segments.join('/')}`;
   return { entityPath, tabPath: `${entityPath}/stateful` };
+}
+
+/**
+ * The link to one app: its entity's tab, which can show several apps, or else its own page.
+ *
+ * @param tabPath - The path of the Stateful tab, if the app has an entity.
+ * @internal
+ */
+export function appLink(
+  ref: AppRef,
+  tabPath: string | undefined,
+  query: URLSearchParams = new URLSearchParams(),
+): string {
+  const app = tabPath && new URLSearchParams({ app: stringifyAppRef(ref) });
+  const search = [app ?? '', query].map(String).filter(Boolean).join('&');
+  return `${tabPath ?? appPagePath(ref)}${search && `?${search}`}`;
 }

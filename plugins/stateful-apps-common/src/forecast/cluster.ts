@@ -67,7 +67,7 @@ export function describeCoverage(facts: {
     partial: problems.length > 0,
     problems,
     notCovered:
-      'Deployments and other workloads are not covered, only StatefulSets. Their PodDisruptionBudgets can block a drain too.',
+      'Deployments and other workloads are not covered, only StatefulSets. Their PodDisruptionBudgets can block a drain too. Admission rules and quotas are not checked, except by the last recovery check of an app.',
     asOf,
     atBest: isLoading || stale.length > 0 ? 'unknown' : 'unaffected',
   };

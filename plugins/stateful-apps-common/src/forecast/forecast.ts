@@ -1,5 +1,6 @@
 import { isLive, unknownReason } from '../assess/contextQueries';
 import { coveringBudgets } from '../assess/replication/selectors';
+import { asSentence } from '../lib/json';
 import { matchesLabels } from '../lib/labels';
 import { AppInputs, Forecast, ForecastQuestion } from '../model';
 import {
@@ -74,7 +75,7 @@ export function runQuestion(
   const causes = simulate(simulation, question);
   const outcome = classifyOutcome(simulation);
   const verdict = predictVerdict(simulation, outcome);
-  return {
+  const answer: Forecast = {
     outcome,
     sentence:
       outcome === 'unaffected'
@@ -87,6 +88,39 @@ export function runQuestion(
     steps: simulation.steps,
     notKnown: [...simulation.notKnown],
   };
+  const startsPods =
+    question.type === 'scale'
+      ? question.replicas > subject.view.set.replicas
+      : outcome !== 'unaffected';
+  const { podRejection } = subject.context.inputs.recovery ?? {};
+  return startsPods && podRejection
+    ? withRejectedPods(answer, podRejection)
+    : answer;
+}
+
+/** The simulation assumes that the API server admits new pods, which the last recovery check has refuted. */
+function withRejectedPods(
+  { outcome, sentence, steps, notKnown }: Forecast,
+  rejection: string,
+): Forecast {
+  const cause = `No new pod would start, because the API server rejected one in the last recovery check: ${asSentence(
+    rejection,
+  )}`;
+  return ['continues', 'interrupted', 'reduced'].includes(outcome)
+    ? {
+        outcome: 'at-risk',
+        sentence: `${cause} The steps hold only once that is fixed.`,
+        steps,
+        notKnown,
+      }
+    : { outcome, sentence: `${sentence} ${cause}`, steps, notKnown };
+}
+
+/** What a forecast for one app takes for granted. @internal */
+export function notCheckedByForecast({ recovery }: AppInputs): string[] {
+  return recovery?.podRejection
+    ? []
+    : ['Whether admission rules and quotas allow new pods and PVCs now.'];
 }
 
 /** A forecast needs live data for the StatefulSet and its pods, and for the nodes that it selects. */

@@ -56,7 +56,7 @@ export const CONFIG_KEYS: ConfigKeys = {
   },
   repair: {
     ...keys('enabled', 'backupKey', 'previousBackupKeys', 'resolvedRepairs'),
-    ...keys('maxBackupMiB', 'maxTotalBackupMiB'),
+    ...keys('maxBackupMiB', 'maxTotalBackupMiB', 'recoveryChecks'),
     clusters: writableCluster,
   },
   backups: {

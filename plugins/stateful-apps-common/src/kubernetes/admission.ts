@@ -1,5 +1,6 @@
 /** How validation, admission plugins, policies and webhooks word a rejection. */
-const REJECTION = /is forbidden: |denied (the )?request|Pod "[^"]*" is invalid/;
+const REJECTION =
+  /is forbidden: |denied (the )?request|(Pod|StatefulSet\.apps) "[^"]*" is invalid/;
 
 /** Admission itself is failing. It rejects every pod meanwhile, and often recovers. */
 const OUTAGE = /failed calling webhook|status unknown for quota/;
@@ -28,4 +29,27 @@ export function classifyAdmission(
 /** Whether a rejection can end without a change to the pod. @internal */
 export function isAdmissionOutage(message: string): boolean {
   return OUTAGE.test(message);
+}
+
+/** How rules word a rejection that depends on who sends the request. */
+const ABOUT_THE_SENDER = [
+  /system:serviceaccount:|statefulset-controller|controller-manager/,
+  /\b(created|managed) (only )?(by|through|via) ([\w-]+ ){0,2}controllers?\b/i,
+  /\bcreat\w+ (\w+ ){0,2}(directly|manually|by hand)\b|\b(direct|manual)(ly)? (\w+ )?creat/i,
+  /\bonly\b[^.]{1,80}\b(may|can|allowed to) create\b/i,
+  /\b(users?|service ?accounts?|you)\b[^.]{0,80}(not (allowed|permitted|authorized) to|may not|cannot) create\b/i,
+  /cannot set (blockOwnerDeletion|an ownerRef)/,
+];
+
+/** Whether a controller of Kubernetes may be admitted although a dry run got this rejection. */
+export function isAboutSender(message: string): boolean {
+  // The names of the object and of the rule say nothing about the cause.
+  const cause = message.replace(
+    /^.*?denied (the )?request|^.*?is forbidden: /s,
+    '',
+  );
+  return (
+    !cause.includes('violates PodSecurity') &&
+    ABOUT_THE_SENDER.some(it => it.test(cause))
+  );
 }

@@ -16,6 +16,9 @@ const CONTROLLERS = inDomains(`
 const CONTROLLER_KEYS =
   /^(?:controller-revision-hash$|pod-template-hash$|helm\.sh\/(?!chart$))/;
 
+/** These tools find their own snapshots by label, also to delete them. */
+const BACKUP_TOOLS = inDomains('velero.io kasten.io snapscheduler.backube');
+
 const INJECTORS = inDomains(`
   azure.workload.identity iam.amazonaws.com eks.amazonaws.com iam.gke.io
   pod-identity.alibabacloud.com spiffe.io vault.hashicorp.com istio.io dapr.io
@@ -44,6 +47,7 @@ export function whyReserved(key: string, value: string): string | undefined {
 export function isCopyable(key: string, value: string): boolean {
   return (
     !whyReserved(key, value) &&
+    !BACKUP_TOOLS.test(key) &&
     !/exempt|bypass|gatekeeper\.sh\/|kyverno\.io\/|polic.*(?:skip|ignore|except)|(?:skip|ignore).*polic/i.test(
       key,
     )
@@ -54,5 +58,29 @@ export function isCopyable(key: string, value: string): boolean {
 export function namesApp(key: string): boolean {
   return /^(?:app|k8s-app|application|name|release|cluster-name|app\.kubernetes\.io\/(?:name|instance))$/.test(
     key,
+  );
+}
+
+const SUFFIX = '-auxiliary';
+
+/** The value that a selecting label has on an object that only accompanies the app. */
+export function auxiliaryValue(value: string): string {
+  return value.endsWith(SUFFIX)
+    ? value
+    : `${value.slice(0, 63 - SUFFIX.length) || 'app'}${SUFFIX}`;
+}
+
+/** Reverses `auxiliaryValue`. A value that it had to cut is restored only from `known`. */
+export function originalLabels(
+  labels: Readonly<Record<string, string>>,
+  known: Readonly<Record<string, string>> = {},
+): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(labels).map(([key, value]) => [
+      key,
+      Object.hasOwn(known, key) && auxiliaryValue(known[key]) === value
+        ? known[key]
+        : value.replace(new RegExp(`${SUFFIX}$`), ''),
+    ]),
   );
 }

@@ -173,7 +173,7 @@ describe('projectObject', () => {
     const facts = JSON.stringify(projectObject(resource, REAL[resource]));
     // An app has one StatefulSet but many other objects.
     expect(facts.length).toBeLessThan(
-      resource === 'statefulsets' ? 2500 : 2000,
+      resource === 'statefulsets' ? 2750 : 2000,
     );
   });
 

@@ -100,3 +100,10 @@ export function recreateCommand(kind: string, file: string): string {
   const flags = ['--force', ...keepPods];
   return shellCommand`kubectl patch --local -f ${file} -p ${rename} -o json | kubectl create --dry-run=server -f - && kubectl replace ${flags} -f ${file}`;
 }
+
+/** Creates an object. `echo` would interpret the backslashes in its JSON. */
+export function createCommand(manifest: object): string {
+  return shellCommand`printf %s ${JSON.stringify(
+    manifest,
+  )} | kubectl create -f -`;
+}

@@ -21,6 +21,7 @@ export const ADVICE_REASONS = [
   'ManagedBySource',
   'VolumeLost',
   'CertificateExpires',
+  'RecoveryBlocked',
   'NoPersistence',
   'SharedVolume',
   'LeaderProbeKillsSurvivors',

@@ -325,6 +325,8 @@ export interface ChangeFacts {
     wanted: AppOptions;
     replacesPods: boolean;
     changes: ObjectChange[];
+    /** The pod template afterwards. */
+    template?: unknown;
   };
   /** For `scale`: whether new replicas would fail without further pages in the ConfigMap. */
   lacksPages?: boolean;

@@ -1,7 +1,7 @@
 import { DetectedApp } from './detected';
 import { LabelRequirement } from './labels';
 import { PatroniFacts } from './replication';
-import { SchedulingFacts } from './scheduling';
+import { PodSettings, SchedulingFacts, SeparationFacts } from './scheduling';
 import { FieldManagers, WorkloadTraits } from './workload';
 
 /**
@@ -59,6 +59,9 @@ export interface PodVolumeFacts {
 /** @public */
 export interface ClaimTemplateFacts {
   name: string;
+  labels?: Readonly<Record<string, string>>;
+  /** Those that a copy of the PVC gets too. */
+  annotations?: Readonly<Record<string, string>>;
   storageClassName?: string;
   volumeAttributesClassName?: string;
   accessModes: string[];
@@ -66,22 +69,6 @@ export interface ClaimTemplateFacts {
   /** Absent for a file system. */
   volumeMode?: 'Block';
   volumeName?: string;
-}
-
-/** Scheduling rules that spread the pods of a StatefulSet. @public */
-export interface SeparationFacts {
-  rules: Array<{
-    by: 'podAntiAffinity' | 'topologySpreadConstraints';
-    /** Whether a pod stays Pending if the rule cannot be met. */
-    required: boolean;
-    topologyKey: string;
-  }>;
-  /**
-   * The number of terms in
-   * `podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution`, including
-   * terms that select other pods.
-   */
-  requiredTerms: number;
 }
 
 /** @public */
@@ -135,6 +122,9 @@ export interface StatefulSetFacts extends ObjectFacts {
   separation?: SeparationFacts;
   /** Absent if the pod template sets none of it. */
   scheduling?: SchedulingFacts;
+  podSettings?: PodSettings;
+  /** The selectors by which a replica avoids or finds other pods. */
+  peerSelectors?: LabelRequirement[][];
   /** Names of the volumes that init containers mount. Absent if there are none. */
   initVolumes?: string[];
   /**
@@ -164,6 +154,7 @@ export interface ContainerFacts {
   init: boolean;
   /** Set for an init container with `restartPolicy: Always`. */
   sidecar?: true;
+  memoryLimitBytes?: number;
   /** `containerStatuses[].containerID`. Absent before the container exists. */
   containerId?: string;
   ready: boolean;
@@ -245,6 +236,8 @@ export interface ClaimFacts extends ObjectFacts {
   annotations?: Readonly<Record<string, string>>;
   /** The annotations of Helm, Argo CD, Flux, kapp and kpt. Absent if there are none. */
   ownerAnnotations?: Readonly<Record<string, string>>;
+  /** The annotations that a copy of the PVC gets too. Absent if there are none. */
+  copiedAnnotations?: Readonly<Record<string, string>>;
   /** Set if its volume was filled from a snapshot or another source. */
   hasDataSource?: true;
   /** Absent for a file system. */
@@ -348,6 +341,8 @@ export interface StorageClassFacts extends ObjectFacts {
   bindingMode: string;
   reclaimPolicy: string;
   allowVolumeExpansion: boolean;
+  /** The Secrets that depend on the PVC, as templates of `namespace/name`. */
+  claimSecrets?: string[];
 }
 
 /** @public */

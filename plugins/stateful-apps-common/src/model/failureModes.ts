@@ -93,7 +93,7 @@ export const FAILURE_MODES = {
 
   VolumeFilling: 'The app is healthy, but a PVC will be full within four days.',
   OperationStalled:
-    'A step of an operation is overdue, or no backend is working on it.',
+    'A step of an operation is blocked or overdue, or no backend is working on it.',
   OperationUnfinished:
     'An operation ended early and left a change behind, such as a paused rollout or blocked clients.',
   OperationRunning:

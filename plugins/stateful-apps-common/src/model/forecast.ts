@@ -117,6 +117,8 @@ export interface Forecast {
 /** Response of `POST /apps/{cluster}/{namespace}/{name}/forecast`. @public */
 export interface ForecastView extends Forecast {
   question: ForecastQuestion;
+  /** What the forecast takes for granted, one sentence each. */
+  notChecked?: string[];
   /** When the data was current, ISO 8601. */
   asOf: string;
 }

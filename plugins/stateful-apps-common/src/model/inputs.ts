@@ -20,6 +20,7 @@ import { OutageClock } from './outage';
 import { PodStartFacts } from './podStart';
 import { ConsulConfigFacts, MemberProbe } from './probe';
 import { RaftRecord } from './raftRecord';
+import { RecoveryCheck } from './recovery';
 import { AppRef } from './ref';
 import { ReplicationClock, SiblingFacts } from './replication';
 import { ResourceFreshness } from './resources';
@@ -209,6 +210,10 @@ export interface AppInputs {
   hasSnapshotToken?: boolean;
   /** What a new pod would find. Set only for plans that start pods, and absent if unknown. */
   podStart?: PodStartFacts;
+  /** Why the API server would reject a write of a run's next steps. Set only for that run. */
+  writeRefusal?: string;
+  /** The last recovery check. */
+  recovery?: RecoveryCheck;
   /** Set only to plan `scale`, and absent if unknown. */
   autoscalers?: AutoscalerFacts[];
   /**

@@ -46,6 +46,8 @@ export const REPAIR_GUARDS = {
     'Each server can hold the restored data beside its current data within its memory limit.',
   FederationKept:
     'In a federation, the backup is from this datacenter, and its effect on the others is known.',
+  Admitted:
+    'No admission rule or quota is known to reject a write that the operation needs.',
 } as const;
 
 /** @public */

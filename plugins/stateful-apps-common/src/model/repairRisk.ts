@@ -28,6 +28,8 @@ export const REPAIR_RISKS = {
   ShardRemoved: { isLoss: false },
   SharedClaim: { isLoss: false },
   LicenseUnverified: { isLoss: false },
+  WriteMayBeRejected: { isLoss: false },
+  MemoryReduced: { isLoss: false },
 } as const;
 
 /** The code of a risk, stable across versions. @public */

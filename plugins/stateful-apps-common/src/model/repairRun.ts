@@ -39,6 +39,9 @@ export interface RepairNote {
    * - `restore-sent`: a backup is about to be sent to Consul.
    * - `restore-abandoned`: the restore did not take effect and is not retried.
    * - `backup-refused`: the backup failed verification, or Consul refused it.
+   * - `retrying`: an attempt did not finish the step, and is repeated.
+   * - `obstacle`: while this is its last note, the step cannot continue without an operator.
+   * - `pods-lost`: pods were deleted while their StatefulSet was recreated.
    */
   code?:
     | 'peers-staged'
@@ -53,7 +56,10 @@ export interface RepairNote {
     | 'token-rejected'
     | 'restore-sent'
     | 'restore-abandoned'
-    | 'backup-refused';
+    | 'backup-refused'
+    | 'retrying'
+    | 'obstacle'
+    | 'pods-lost';
   /** Set if the note describes data that the step loses. */
   isLoss?: true;
   /** The Consul version that the image of an upgrade reported. */
@@ -193,7 +199,8 @@ export interface RepairBackupsView {
  * cause, and is stored on the run.
  * - `pass`: finish the step. Its condition is met, or the next step checks its
  * result.
- * - `wait`: the step has started; check again in a second.
+ * - `wait`: the step has started; check again in a second. With `isObstacle`,
+ * only an operator can end the wait.
  * - `take-back`: the point of no return was journaled, but has had no visible
  * effect. Remove what it prepared, such as `peers.json` on each server. The
  * step then counts as failed and never started: `startedAt` is removed, and its
@@ -205,6 +212,6 @@ export interface RepairBackupsView {
 export type RepairMove =
   | { move: 'do'; step: number; why?: string }
   | { move: 'pass'; step: number; found: string }
-  | { move: 'wait'; step: number; why: string }
+  | { move: 'wait'; step: number; why: string; isObstacle?: boolean }
   | { move: 'take-back'; step: number; why: string }
   | { move: 'end'; state: Exclude<RepairState, 'running'>; why: string };

@@ -13,3 +13,28 @@ export interface SchedulingFacts {
   cpu?: number;
   memory?: number;
 }
+
+/** Scheduling rules that spread the pods of a StatefulSet. @public */
+export interface SeparationFacts {
+  rules: Array<{
+    by: 'podAntiAffinity' | 'topologySpreadConstraints';
+    /** Whether a pod stays Pending if the rule cannot be met. */
+    required: boolean;
+    topologyKey: string;
+  }>;
+  /**
+   * The number of terms in
+   * `podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution`, including
+   * terms that select other pods.
+   */
+  requiredTerms: number;
+}
+
+/** The fields of a pod template that temporary pods copy, as in the API. @public */
+export interface PodSettings {
+  containers: Array<{
+    name: string;
+    resources?: object;
+    securityContext?: object;
+  }>;
+}

@@ -107,7 +107,7 @@ export interface VolumeSwap {
   fallbackNode?: string;
   /** The PVC that keeps the replaced volume. */
   kept: string;
-  /** Only for a created app, whose deletion finds its PVCs by their labels. */
+  /** The metadata of `kept`. A stored plan may have none. */
   keptMetadata?: {
     labels: Record<string, string>;
     annotations: Record<string, string>;
@@ -144,7 +144,7 @@ export const SNAPSHOT_KEYS = {
   appUid: 'stateful-apps.io/app-uid',
   revision: 'stateful-apps.io/revision',
   claim: 'stateful-apps.io/claim',
-  /** The only label of a staging pod. */
+  /** The label that marks a staging pod. */
   staging: 'stateful-apps.io/staging',
   /** Tells a provisioner where the first pod will run. The scheduler usually sets it. */
   selectedNode: 'volume.kubernetes.io/selected-node',

@@ -6,6 +6,7 @@ import {
 import { readTemplateContainers } from '../kubernetes/detect/readTemplateContainers';
 import { cleanText } from '../lib/text';
 import { versionInTag } from '../members/consul/versionStep';
+import { temporarySpec } from './objects/temporaryPod';
 
 /** Consul quotes this invalid value when it reaches the point at which it is meant to stop. */
 const STOP = 'stateful-apps-stop';
@@ -123,40 +124,23 @@ export function configCheckSpec(
 ): PodSpec | undefined {
   const server = template.containers.find(it => it.name === name);
   if (!server) return undefined;
-  const {
-    env,
-    envFrom,
-    workingDir,
-    resources,
-    securityContext,
-    imagePullPolicy,
-    volumeMounts = [],
-  } = server;
+  const { env, envFrom, workingDir, volumeMounts = [] } = server;
   const mounts = volumeMounts.some(it => /^\/tmp\/?$/.test(it.mountPath))
     ? volumeMounts
     : [...volumeMounts, { name: 'config-check', mountPath: '/tmp' }];
-  return {
+  return temporarySpec(template, {
     restartPolicy: 'Never',
     activeDeadlineSeconds: 600,
-    terminationGracePeriodSeconds: 1,
-    automountServiceAccountToken: false,
-    enableServiceLinks: false,
     dnsPolicy: 'None',
     dnsConfig: { nameservers: [LOOPBACK] },
-    securityContext: template.securityContext,
-    nodeSelector: template.nodeSelector,
-    tolerations: template.tolerations,
     containers: [
       {
         name,
         image,
-        imagePullPolicy,
         ...(withFlags(server, startFlags(image)) ?? validation(server)),
         env,
         envFrom,
         workingDir,
-        resources,
-        securityContext,
         volumeMounts: mounts,
         terminationMessagePolicy: 'FallbackToLogsOnError',
       },
@@ -168,7 +152,7 @@ export function configCheckSpec(
           emptyDir: {},
         },
     ),
-  };
+  });
 }
 
 /**

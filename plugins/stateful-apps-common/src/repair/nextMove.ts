@@ -20,6 +20,7 @@ import {
   startedChanges,
   unfinishedWork,
 } from './transitions/progress';
+import { findUnstatedLoss } from './transitions/unstatedLoss';
 import { whoReturned } from './transitions/whoReturned';
 import { isBeforeRecreation, recreationMove } from './volumes/recreationMove';
 
@@ -61,6 +62,8 @@ export function nextMove(
     it => !it.outcome || it.outcome === 'failed',
   );
   if (step < 0) {
+    const loss = inputs && findUnstatedLoss(run, inputs);
+    if (loss) return { move: 'end', state: 'needs-person', why: loss };
     const why = unfinishedWork(run) || describeResult(run, run.request);
     return { move: 'end', state: 'done', why };
   }
@@ -122,18 +125,18 @@ export function nextMove(
   if (failure) return failStep(failure);
   if (!action) return fail('The next step must be run manually.');
   if (!forwardOnly || isUndone || isMaintenance) {
-    const { stop, wait = pendingSuccessor(run, step, inputs) } = checkPlanDrift(
-      run,
-      step,
-      inputs,
-    );
+    const {
+      stop,
+      isObstacle = Boolean(inputs.writeRefusal),
+      wait = inputs.writeRefusal ?? pendingSuccessor(run, step, inputs),
+    } = checkPlanDrift(run, step, inputs);
     if (stop) return fail(stop);
     // A pod that the operation just replaced needs time to become healthy.
     const limitMs = isHalfDone ? ACTION_MS : BASIS_MS;
     if (wait) {
       return hasTimedOut(run, step, inputs, limitMs, workedMs)
         ? fail(wait)
-        : { move: 'wait', step, why: wait };
+        : { move: 'wait', step, why: wait, ...(isObstacle && { isObstacle }) };
     }
   }
   if (action.type === 'await' || action.type === 'verify') {

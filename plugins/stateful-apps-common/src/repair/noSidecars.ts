@@ -1,5 +1,5 @@
 /**
- * Annotations that keep service meshes out of a temporary Consul pod. A sidecar
+ * Annotations that keep service meshes out of a temporary pod. A sidecar
  * would listen on the pod's IP, and Consul's injector rejects a pod without a
  * ServiceAccount token.
  *

@@ -3,9 +3,11 @@ import {
   GuardResult,
   RepairPlan,
   RepairRequest,
+  RepairStep,
   RepairStrategy,
 } from '../model';
 import { gatherRepairFacts } from './consul/facts/gatherRepairFacts';
+import { RepairFacts } from './consul/facts/RepairFacts';
 import { checkGuards } from './consul/guards/checkGuards';
 import {
   restartInPlaceSteps,
@@ -38,6 +40,16 @@ function lastToPass(guards: readonly GuardResult[]): GuardResult | undefined {
   return pending.sort((a, b) => a.passesAt!.localeCompare(b.passesAt!)).at(-1);
 }
 
+/** How the surviving servers are recovered. */
+export function planStrategy(facts: RepairFacts): {
+  strategy: RepairStrategy;
+  steps: RepairStep[];
+} {
+  return facts.survivors.every(({ keepsData }) => keepsData)
+    ? { strategy: 'restart-in-place', steps: restartInPlaceSteps(facts) }
+    : { strategy: 'save-and-rebuild', steps: saveAndRebuildSteps(facts) };
+}
+
 /**
  * Plans the recovery of a Consul cluster from quorum loss. If a precheck does
  * not pass, the plan names it and has no steps.
@@ -62,13 +74,7 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
   const awaited = lastToPass(plan.guards);
   if (plan.refusedBy && !awaited) return plan;
   const { updateRevision } = inputs.statefulSet.status;
-  const strategy: RepairStrategy = survivors.every(({ keepsData }) => keepsData)
-    ? 'restart-in-place'
-    : 'save-and-rebuild';
-  const steps =
-    strategy === 'restart-in-place'
-      ? restartInPlaceSteps(facts)
-      : saveAndRebuildSteps(facts);
+  const { strategy, steps } = planStrategy(facts);
   const refusal = judgeRecovery(facts, steps);
   if (refusal) {
     const guards = [...plan.guards, refusal];

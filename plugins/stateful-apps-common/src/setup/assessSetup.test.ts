@@ -69,7 +69,7 @@ describe('assessSetup', () => {
     expect(result.all.filter(it => it.status !== 'passed')).toEqual([]);
     expect(result.view.status).toBe('passed');
     expect(result['create-rbac'].message).toContain(
-      'Optional and not granted: create pods in namespace shop.',
+      'Optional and not granted: create pods, create persistentvolumeclaims in namespace shop.',
     );
   });
 

@@ -4,6 +4,7 @@ import { assessAccess } from './assessAccess';
 import { assessConsulApp } from './assessConsulApp';
 import { assessCredential, NO_PROBE_TOKEN } from './assessCredential';
 import { assessPath } from './assessPath';
+import { assessRecovery } from './assessRecovery';
 import { assessOwners, assessUserAccess } from './assessUsers';
 import { SetupClusterFacts, SetupFacts, SetupFeatureFacts } from './facts';
 import { Finding, listSome, OUT_OF_TIME, sentence } from './findings';
@@ -209,6 +210,7 @@ function assessCluster(cluster: SetupClusterFacts, now: string): SetupCheck[] {
     check('watch', 'Watches', assessWatch(cluster)),
     ...assessPaths(cluster),
     ...assessApps(cluster, now),
+    ...(cluster.recoveries ?? []).map(assessRecovery),
   ];
 }
 

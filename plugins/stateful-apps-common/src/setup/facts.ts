@@ -1,4 +1,4 @@
-import { ClusterStatusView } from '../model';
+import { ClusterStatusView, RecoveryCheckView } from '../model';
 import { SetupCredential } from './grants';
 import { SetupAccessPlan } from './planAccess';
 import { TokenLifetime } from './tokenExpiry';
@@ -90,6 +90,7 @@ export type SetupClusterFacts = { name: string } & (
       apps?: SetupAppFacts[];
       /** The Consul apps beyond the limit. */
       omittedApps?: string[];
+      recoveries?: Array<Omit<RecoveryCheckView, 'asOf'> & { app: string }>;
       prometheusToken?: TokenLifetime;
       watch?: Pick<ClusterStatusView, 'state' | 'message' | 'isLimited'>;
     }

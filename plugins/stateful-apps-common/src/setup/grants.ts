@@ -195,7 +195,7 @@ export const GRANTS: Readonly<Record<SetupGrantName, Grant>> = {
     rules: [
       ['create', 'pods/eviction'],
       ['get', 'configmaps secrets'],
-      ['list', 'horizontalpodautoscalers.autoscaling'],
+      ['list', 'horizontalpodautoscalers.autoscaling resourcequotas'],
     ],
   },
   backup: {

@@ -2,7 +2,10 @@ import {
   AppRef,
   AutoscalerFacts,
   ConsulRight,
+  DryRunRequest,
+  DryRunResult,
   PodStartFacts,
+  QuotaFacts,
   RaftPeer,
 } from '@stateful-apps/backstage-plugin-common';
 import { AccessAttributes, ContainerResult } from './Gateway';
@@ -296,6 +299,8 @@ export interface RepairGateway {
     revision: string,
     options?: {
       signal?: AbortSignal;
+      /** Omits the dry run, for a caller that uses `dryRun`. */
+      skipAdmission?: boolean;
       /** A running Consul server, whose keyring is compared with the revision's gossip key. */
       keyring?: {
         pod: string;
@@ -308,6 +313,19 @@ export interface RepairGateway {
 
   /** The HorizontalPodAutoscalers that target the StatefulSet. */
   listAutoscalers?(app: AppRef): Promise<AutoscalerFacts[]>;
+
+  /** Asks the API server whether it admits a write in the app's namespace. Changes nothing. */
+  dryRun?(
+    app: AppRef,
+    write: DryRunRequest,
+    options?: { signal?: AbortSignal },
+  ): Promise<DryRunResult>;
+
+  /** The limits of the ResourceQuotas in the app's namespace that have no scope. */
+  listQuotas?(
+    app: AppRef,
+    options?: { signal?: AbortSignal },
+  ): Promise<QuotaFacts[]>;
 
   /** The object from the API server; `undefined` if it does not exist. */
   getObject(

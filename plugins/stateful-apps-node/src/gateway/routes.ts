@@ -86,6 +86,10 @@ export const GATEWAY_ROUTES = {
   repairPodStart: ['GET', `${REPAIR}/statefulsets/:name/pod-start`],
   /** Returns `{ items }` of `AutoscalerFacts`. */
   repairAutoscalers: ['GET', `${REPAIR}/statefulsets/:name/autoscalers`],
+  /** Takes a `DryRunRequest`. Returns a `DryRunResult`. */
+  repairDryRun: ['POST', `${REPAIR}/dry-run`],
+  /** Returns `{ items }` of `QuotaFacts`. */
+  repairQuotas: ['GET', `${REPAIR}/quotas`],
   /** Returns `{ object }`, or `{}` if there is none. */
   repairGetObject: ['GET', `${REPAIR}${OBJECT}`],
   /** Takes the object. Returns `{ object }`. */

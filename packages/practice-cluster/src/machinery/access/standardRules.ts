@@ -218,6 +218,7 @@ export const STANDARD_RULES: Record<'discovery' | StandardUser, PolicyRule[]> =
           apiGroups: ['autoscaling'],
           resources: ['horizontalpodautoscalers'],
         },
+        { verbs: ['list'], apiGroups: [''], resources: ['resourcequotas'] },
         {
           verbs: ['get', 'create', 'patch', 'delete'],
           apiGroups: [''],

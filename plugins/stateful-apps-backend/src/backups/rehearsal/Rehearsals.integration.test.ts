@@ -18,7 +18,11 @@ const REF = { cluster: 'prod', namespace: 'db', name: 'consul' };
 const BACKUP: any = { id: 'b1', consul: { datacenter: 'eu' } };
 const AUTH_METHOD: any = [27, { Name: 'kubernetes' }];
 const RECORDS = [keyRecord('a', '1'), AUTH_METHOD];
-const RUNNING = { containerStatuses: [{ state: { running: {} } }] };
+/** Kubernetes sorts the statuses by name, so an injected sidecar can come first. */
+const SIDECAR = { name: 'access-log', state: { waiting: {} } };
+const RUNNING = {
+  containerStatuses: [SIDECAR, { name: 'consul', state: { running: {} } }],
+};
 const TEMPLATE = {
   metadata: { labels: { app: 'consul' } },
   spec: {
@@ -43,7 +47,11 @@ class Cluster {
   restored?: Buffer;
 
   async getObject({ resource, name }) {
-    if (resource === 'statefulsets') return { spec: { template: TEMPLATE } };
+    if (resource === 'statefulsets')
+      return {
+        metadata: { name, namespace: 'db', uid: 'set' },
+        spec: { template: TEMPLATE },
+      };
     const pod = this.pods.get(name);
     return pod && { ...pod, status: this.status };
   }
@@ -125,7 +133,10 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
     expect(cluster.pods.size).toBe(0);
 
     const [{ metadata, spec }] = cluster.created;
-    expect(Object.keys(metadata.labels)).toEqual(['stateful-apps.io/rescue']);
+    expect(metadata.labels).toEqual({
+      app: 'consul-auxiliary',
+      'stateful-apps.io/rescue': expect.any(String),
+    });
     expect(spec).toMatchObject({
       activeDeadlineSeconds: 1800,
       automountServiceAccountToken: false,
@@ -180,7 +191,9 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
     cluster.load = async () => {
       const message = 'private line\npanic: Unrecognized msg type 60\nstack';
       const state = { terminated: { exitCode: 2, message } };
-      cluster.status = { containerStatuses: [{ state }] };
+      cluster.status = {
+        containerStatuses: [SIDECAR, { name: 'consul', state }],
+      };
       throw new GatewayError('unreachable', 'EOF');
     };
     expect((await run()).error).toContain(

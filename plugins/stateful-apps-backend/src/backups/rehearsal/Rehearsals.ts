@@ -10,6 +10,7 @@ import {
   cleanText,
   completedSet,
   matchesNamespace,
+  SCRATCH_MINUTES,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
@@ -19,11 +20,7 @@ import { RepairSettings } from '../../repair/settings';
 import { BackupRepository } from '../types';
 import { RehearsalTable } from './RehearsalTable';
 import { rehearse } from './rehearse';
-import {
-  DEADLINE_MINUTES,
-  deleteScratchPod,
-  scratchPodName,
-} from './scratchPod';
+import { deleteScratchPod, scratchPodName } from './scratchPod';
 
 const HEARTBEAT_MS = 10_000;
 /** A rehearsal without a heartbeat for this long has lost its backend. */
@@ -137,7 +134,7 @@ export class Rehearsals {
       const container = inputs && completedSet(inputs)?.app.endpoint?.container;
       const { gateway, repository, clock } = this.options;
       result = await rehearse({
-        ...{ id, ref, backup, container },
+        ...{ id, ref, backup, container, inputs },
         ...{ gateway, repository, clock, signal },
       });
     } catch (error) {
@@ -157,7 +154,7 @@ export class Rehearsals {
   /** Sends heartbeats, and aborts at the deadline or if another replica has ended the rehearsal. */
   async #watch(id: string, controller: AbortController): Promise<void> {
     const { clock } = this.options;
-    const deadline = clock.elapsed() + DEADLINE_MINUTES * 60_000;
+    const deadline = clock.elapsed() + SCRATCH_MINUTES * 60_000;
     for (;;) {
       await sleep(clock, HEARTBEAT_MS, controller.signal);
       if (controller.signal.aborted) return;
@@ -171,7 +168,7 @@ export class Rehearsals {
       else if (clock.elapsed() >= deadline) {
         controller.abort(
           new Error(
-            `The rehearsal did not finish within ${DEADLINE_MINUTES} minutes.`,
+            `The rehearsal did not finish within ${SCRATCH_MINUTES} minutes.`,
           ),
         );
       }

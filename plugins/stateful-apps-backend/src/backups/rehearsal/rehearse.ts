@@ -5,7 +5,12 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   compareRestored,
+  KnownApp,
+  projectObject,
+  rehearsalPod,
+  SCRATCH_DATA_PATH,
   SnapshotDigest,
+  TemporaryPod,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
@@ -13,11 +18,11 @@ import {
   RepairTarget,
 } from '@stateful-apps/backstage-plugin-node';
 import { Clock, sleep } from '../../lib/clock';
-import { PodObject } from '../../repair/actions/pods';
+import { containerState, PodObject } from '../../repair/actions/pods';
 import { digestSnapshot } from '../snapshot/contents';
 import { inspectSnapshot } from '../snapshot/inspectSnapshot';
 import { BackupRepository } from '../types';
-import { DATA_PATH, podRef, scratchPod, scratchPodName } from './scratchPod';
+import { podRef, scratchPodName } from './scratchPod';
 
 const START_MS = 180_000;
 const SNAPSHOT_MS = 60_000;
@@ -31,16 +36,10 @@ const POLL_MS = 500;
 const COUNTED_TYPES = ['roles', 'authMethods', 'bindingRules'];
 
 export interface ScratchContext {
-  id: string;
   ref: AppRef;
-  /** The name of the Consul container, if it is known. */
-  container?: string;
-  /** Replaces the name, image or start script of the pod, to test another image than the app's. */
+  pod: TemporaryPod;
+  /** Set if the pod tests another image than the app's. */
   trial?: {
-    name: string;
-    image: string;
-    start?: string;
-    pullSecrets?: string[];
     /** Gets Consul's last words, which then stay out of the error. */
     onOutput: (output: string) => Promise<void>;
   };
@@ -49,32 +48,20 @@ export interface ScratchContext {
   signal: AbortSignal;
 }
 
-export interface RehearsalContext extends ScratchContext {
+export interface RehearsalContext extends Omit<ScratchContext, 'pod'> {
+  id: string;
+  /** The name of the Consul container, if it is known. */
+  container?: string;
+  inputs?: KnownApp;
   backup: BackupManifest;
   repository: Pick<BackupRepository, 'read'>;
 }
 
-export interface StatefulSet {
+interface StatefulSet {
   spec: {
     template: PodObject;
     replicas?: number;
     ordinals?: { start?: number };
-  };
-}
-
-export interface ScratchPod {
-  metadata: { uid: string };
-  status?: {
-    phase?: string;
-    message?: string;
-    conditions?: Array<{ type: string; message?: string }>;
-    containerStatuses?: Array<{
-      state?: {
-        running?: object;
-        waiting?: { reason?: string; message?: string };
-        terminated?: { exitCode: number; reason?: string; message?: string };
-      };
-    }>;
   };
 }
 
@@ -85,11 +72,24 @@ class PodEndedError extends Error {}
 export async function rehearse(
   context: RehearsalContext,
 ): Promise<Pick<Rehearsal, 'restoreMs' | 'counts' | 'error'>> {
-  const { repository, backup, signal } = context;
+  const { id, ref, repository, backup, signal } = context;
   const read = () => repository.read(backup, { signal });
   const expected = await digestSnapshot(read());
-  const target = await startScratchPod(context, backup.consul.datacenter);
-  return restoreInScratchPod(context, target, read, expected);
+  const { app, ...template } = await readTemplate(context, context.inputs);
+  const { containers } = template.like;
+  const { name: container, image = '' } =
+    containers.find(it => it.name === context.container) ?? containers[0];
+  const pod = rehearsalPod(app, {
+    ...template,
+    id,
+    name: scratchPodName(ref, id),
+    container,
+    image,
+    datacenter: backup.consul.datacenter,
+  });
+  const scratch = { ...context, pod };
+  const target = await startScratchPod(scratch);
+  return restoreInScratchPod(scratch, target, read, expected);
 }
 
 /** Restores a snapshot into a running scratch pod, and compares the result. */
@@ -158,34 +158,13 @@ function compare(
   return problems;
 }
 
-/** Starts a lone, empty server with the app's pod settings. */
+/** Creates the pod, and waits until its container runs. */
 export async function startScratchPod(
   context: ScratchContext,
-  datacenter = 'dc1',
 ): Promise<RepairTarget> {
-  const { id, ref, gateway, signal } = context;
-  // The template exists even if the app has lost all its pods.
-  const set = (await gateway.getObject(
-    { ...podRef(ref, ref.name), resource: 'statefulsets' },
-    { signal },
-  )) as StatefulSet | undefined;
-  if (!set) throw new Error(`The StatefulSet ${ref.name} does not exist.`);
-  const { template } = set.spec;
-  const { containers } = template.spec;
-  const { name: container, image } =
-    containers.find(it => it.name === context.container) ?? containers[0];
-
-  const { trial } = context;
-  const pod = trial?.name ?? scratchPodName(ref, id);
-  const manifest = scratchPod(ref, {
-    rehearsalId: id,
-    template,
-    imagePullSecrets: await readPullSecrets(context, set, trial?.pullSecrets),
-    container: { name: container, image: trial?.image ?? image },
-    datacenter,
-    name: pod,
-    start: trial?.start,
-  });
+  const { ref, pod: manifest, trial, gateway, signal } = context;
+  const { name: pod } = manifest.metadata;
+  const [{ name: container }] = manifest.spec.containers;
   try {
     await gateway.createObject(podRef(ref, pod), manifest, { signal });
   } catch (error) {
@@ -195,15 +174,16 @@ export async function startScratchPod(
   }
 
   const podUid = await retry(context, START_MS, async () => {
-    const { metadata, status } = await readPod(context);
-    const state = status?.containerStatuses?.[0]?.state;
-    if (state?.running) return metadata.uid;
+    const found = await readPod(context);
+    const { metadata, status } = found;
+    const state = containerState(found, container);
+    if (state.running) return metadata.uid;
     const cause =
-      state?.waiting?.message ??
-      state?.waiting?.reason ??
+      state.waiting?.message ??
+      state.waiting?.reason ??
       status?.conditions?.find(it => it.type === 'PodScheduled')?.message ??
       'no reason was reported';
-    if (trial && state?.waiting?.reason === 'ImagePullBackOff')
+    if (trial && state.waiting?.reason === 'ImagePullBackOff')
       throw new PodEndedError(`The image cannot be pulled: ${cause}`);
     throw new Error(
       `The scratch pod did not start within ${
@@ -213,19 +193,48 @@ export async function startScratchPod(
   });
   const { cluster, namespace } = ref;
   // Without `app`, the gateway uses the pod's CLI and sends none of the app's tokens.
-  return { cluster, namespace, pod, podUid, container, dataPath: DATA_PATH };
+  return {
+    cluster,
+    namespace,
+    pod,
+    podUid,
+    container,
+    dataPath: SCRATCH_DATA_PATH,
+  };
+}
+
+/** Reads what a scratch pod is built from. The template exists even if the app has lost all its pods. */
+export async function readTemplate(
+  context: Pick<ScratchContext, 'ref' | 'gateway' | 'signal'>,
+  inputs: KnownApp | undefined,
+): Promise<{
+  app: KnownApp;
+  like: PodObject['spec'];
+  imagePullSecrets?: object[];
+}> {
+  const { ref, gateway, signal } = context;
+  const set = (await gateway.getObject(
+    { ...podRef(ref, ref.name), resource: 'statefulsets' },
+    { signal },
+  )) as StatefulSet;
+  const statefulSet = projectObject('statefulsets', set);
+  if (!statefulSet)
+    throw new Error(`The StatefulSet ${ref.name} does not exist.`);
+  return {
+    app: { ...inputs, statefulSet },
+    like: set.spec.template.spec,
+    imagePullSecrets: await readPullSecrets(context, set),
+  };
 }
 
 /**
  * Kubernetes gives a pod without pull secrets those of its ServiceAccount. The
  * scratch pod must not use that ServiceAccount, so it copies them from a server.
  */
-export async function readPullSecrets(
+async function readPullSecrets(
   { ref, gateway, signal }: Pick<ScratchContext, 'ref' | 'gateway' | 'signal'>,
   { spec: { template, replicas = 1, ordinals } }: StatefulSet,
-  wanted?: string[],
 ): Promise<object[] | undefined> {
-  if (wanted) return wanted.map(name => ({ name }));
   const { imagePullSecrets } = template.spec;
   if (imagePullSecrets?.length) return imagePullSecrets;
   for (let position = 0; position < replicas; position++) {
@@ -237,16 +246,14 @@ export async function readPullSecrets(
 }
 
 /** @throws PodEndedError with the cause, if the pod is gone or has ended. */
-async function readPod(context: ScratchContext): Promise<ScratchPod> {
-  const { id, ref, gateway, signal } = context;
-  const pod = (await gateway.getObject(
-    podRef(ref, context.trial?.name ?? scratchPodName(ref, id)),
-    {
-      signal,
-    },
-  )) as ScratchPod | undefined;
+async function readPod(context: ScratchContext): Promise<PodObject> {
+  const { ref, gateway, signal } = context;
+  const { metadata, spec } = context.pod;
+  const pod = (await gateway.getObject(podRef(ref, metadata.name), {
+    signal,
+  })) as PodObject | undefined;
   if (!pod) throw new PodEndedError('The scratch pod was deleted.');
-  const exit = pod.status?.containerStatuses?.[0]?.state?.terminated;
+  const exit = containerState(pod, spec.containers[0].name).terminated;
   if (exit) {
     // The rest of the log is not shown: reading logs is a separate permission.
     const fatal = exit.message?.match(/^(panic:|==>) (?!Log data).*/gm)?.at(-1);

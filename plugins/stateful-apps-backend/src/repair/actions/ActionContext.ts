@@ -15,7 +15,7 @@ import { JournalNote } from '../journal/restricted';
 /** The gateway for actions. */
 export type ActingGateway = Omit<
   RepairGateway,
-  'checkPodStart' | 'listAutoscalers'
+  'checkPodStart' | 'listAutoscalers' | 'dryRun' | 'listQuotas'
 >;
 
 export interface ActionContext {

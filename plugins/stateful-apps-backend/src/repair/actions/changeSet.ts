@@ -1,33 +1,14 @@
-import { returnTemplate } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  mergePatchOf,
+  RESTARTED_AT,
+  returnTemplate,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { isDeepStrictEqual } from 'node:util';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { objectRef } from './pods';
 import { PINNED_RETRY_MS, retryFor } from './retryFor';
 
 type Json = Record<string, unknown>;
-
-/**
- * The JSON merge patch from one object to another. Arrays are replaced whole,
- * and removed fields become `null`.
- */
-function mergePatchOf(from: Json, to: Json): Json {
-  const patch: Json = {};
-  for (const key of new Set([...Object.keys(from), ...Object.keys(to)])) {
-    const [before, after] = [from[key], to[key]];
-    if (isDeepStrictEqual(before, after)) continue;
-    if (isObject(before) && isObject(after)) {
-      patch[key] = mergePatchOf(before, after);
-    } else patch[key] = after ?? null;
-  }
-  return patch;
-}
-
-function isObject(value: unknown): value is Json {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
 type Template = Record<string, unknown>;
 

@@ -38,3 +38,20 @@ export function isOutcomeUnknown(error: unknown): boolean {
     (error instanceof GatewayError && REASONS.has(error.reason))
   );
 }
+
+/** The step is repeated, but cannot succeed until an operator acts. */
+export class ObstacleError extends UnconfirmedError {}
+
+/** An eviction that a PDB forbids gets 429, and a write whose webhook is down gets 500. */
+const RETRIED_REFUSAL =
+  /disruption budget|failed calling webhook|denied the request/;
+
+/** Whether repeating a request to the API server cannot help by itself. */
+export function isObstacle(error: unknown): boolean {
+  return (
+    error instanceof ObstacleError ||
+    (error instanceof GatewayError &&
+      (['forbidden', 'invalid', 'unauthorized'].includes(error.reason) ||
+        RETRIED_REFUSAL.test(error.message)))
+  );
+}

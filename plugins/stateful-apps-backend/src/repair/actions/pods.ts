@@ -1,4 +1,5 @@
 import { ServerPin } from '@stateful-apps/backstage-plugin-common';
+import { TemporaryPod } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   RepairObjectRef,
@@ -16,6 +17,12 @@ export function objectRef(
   return { cluster, resource, namespace, name };
 }
 
+interface ContainerState {
+  running?: object;
+  waiting?: { reason?: string; message?: string };
+  terminated?: { exitCode: number; reason?: string; message?: string };
+}
+
 /** The fields of a pod that repairs read. */
 export interface PodObject {
   metadata: {
@@ -23,14 +30,16 @@ export interface PodObject {
     labels?: Record<string, string>;
     deletionTimestamp?: string;
   };
-  spec: Record<string, any> & { containers: Array<Record<string, any>> };
+  spec: TemporaryPod['spec'];
   status?: {
     podIP?: string;
     phase?: string;
+    message?: string;
+    conditions?: Array<{ type: string; message?: string }>;
     containerStatuses?: Array<{
       name: string;
       containerID?: string;
-      state?: { running?: object; waiting?: { message?: string } };
+      state?: ContainerState;
     }>;
   };
 }
@@ -45,6 +54,16 @@ export async function readPod(
   const { gateway, signal } = context;
   const ref = objectRef(context, 'pods', name);
   return (await gateway.getObject(ref, { signal })) as PodObject | undefined;
+}
+
+/** Finds the container by name, because admission can add others before it. */
+export function containerState(
+  pod: PodObject | undefined,
+  name: string,
+): ContainerState {
+  return (
+    pod?.status?.containerStatuses?.find(it => it.name === name)?.state ?? {}
+  );
 }
 
 /** Whether the container that the plan pinned is still running. */
@@ -85,7 +104,6 @@ export async function deleteIfExists(
     uid: string;
     gracePeriodSeconds?: number;
     evict?: boolean;
-    dryRun?: true;
   },
 ): Promise<void> {
   const { gateway, signal } = context;

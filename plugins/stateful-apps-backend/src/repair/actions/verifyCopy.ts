@@ -1,12 +1,16 @@
 import { ServerPin } from '@stateful-apps/backstage-plugin-common';
-import { cleanText } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  cleanText,
+  podOfAction,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
 import { readArchive } from '../backup/archive';
+import { requireInputs } from '../volumes/objects';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { readDiskSpace, requireDiskSpace } from './diskSpace';
-import { objectRef, PodObject, readPod } from './pods';
+import { containerState, objectRef, readPod } from './pods';
 import { requireMemory } from './requireMemory';
-import { removeRescue, RESCUE_RAFT_ADDRESS, rescuePod } from './rescuePod';
+import { removeRescue, RESCUE_RAFT_ADDRESS } from './rescuePod';
 import { checkRestorePath } from './restorePath';
 import { retryFor } from './retryFor';
 import { backupNames, saveVerified } from './saveData';
@@ -145,37 +149,28 @@ function isEnterprise(
 }
 
 async function startPod(
-  { server, image, rescuePod: name }: Parameters<typeof verifyCopy>[0],
+  action: Parameters<typeof verifyCopy>[0],
   context: ActionContext,
 ): Promise<{ uid: string }> {
   const { run, gateway, signal } = context;
+  const { server, rescuePod: name } = action;
   const like = await readPod(context, server.pod);
   if (!like) throw new Error(`${server.pod} was replaced.`);
-  const probe = context.inputs()?.probes.get(server.podUid);
-  const { nodeName = server.pod, datacenter = 'dc1' } =
-    probe?.kind === 'consul' ? probe : {};
   const { namespace } = run.ref;
-  const pod = rescuePod(run.ref, {
-    ...{ name, repairId: run.id, image, server, like, nodeName, datacenter },
+  const pod = podOfAction(requireInputs(context), action, {
+    id: run.id,
+    like: like.spec,
   });
   await gateway.createObject(objectRef(context, 'pods', name), pod, { signal });
   return retryFor(context, START_MS, async () => {
     const now = await readPod(context, name);
-    if (now && isRunning(now)) return { uid: now.metadata.uid };
-    const [container] = now?.status?.containerStatuses ?? [];
-    const why = cleanText(
-      container?.state?.waiting?.message ?? '',
-      MAX_MESSAGE_LENGTH,
-    );
+    const state = containerState(now, server.container);
+    if (now && state.running) return { uid: now.metadata.uid };
+    const why = cleanText(state.waiting?.message ?? '', MAX_MESSAGE_LENGTH);
     throw new Error(
       `Pod ${name} did not start${
         why && ` (${why})`
       }. Run: kubectl -n ${namespace} describe pod ${name}`,
     );
   });
-}
-
-function isRunning({ status }: PodObject): boolean {
-  const [container] = status?.containerStatuses ?? [];
-  return container?.state?.running !== undefined;
 }

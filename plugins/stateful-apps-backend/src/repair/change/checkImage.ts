@@ -1,25 +1,17 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import {
-  configCheckSpec,
-  NO_SIDECARS,
+  podOfAction,
   readConfigCheck,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  readPullSecrets,
-  ScratchPod,
-  StatefulSet,
-} from '../../backups/rehearsal/rehearse';
-import { scratchPod } from '../../backups/rehearsal/scratchPod';
+import { readTemplate } from '../../backups/rehearsal/rehearse';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
-import { objectRef, readPod } from '../actions/pods';
-import { LABEL_RESCUE } from '../actions/rescuePod';
+import { containerState, objectRef, readPod } from '../actions/pods';
 import { errorSentence, mustRetry } from '../restore/backupSource';
 import { appObjectRef } from '../volumes/objects';
 import { freePodName } from './proveImage';
 
 type Action = Extract<RepairAction, { type: 'check-image' }>;
-type PodSpec = Parameters<typeof configCheckSpec>[0];
 
 /** Long enough to pull a large image. */
 const LIMIT_MS = 180_000;
@@ -37,15 +29,15 @@ class ImageError extends Error {}
  */
 async function awaitEnd(
   context: ActionContext,
-  name: string,
+  { rescuePod: name, container }: Action,
   needsNode: boolean,
 ): Promise<{ log?: string; reason?: string }> {
   const { clock, signal } = context;
   const deadline = clock.elapsed() + LIMIT_MS;
   for (;;) {
-    const { status } = ((await readPod(context, name)) ??
-      {}) as Partial<ScratchPod>;
-    const { waiting, terminated } = status?.containerStatuses?.[0]?.state ?? {};
+    const pod = await readPod(context, name);
+    const { status } = pod ?? {};
+    const { waiting, terminated } = containerState(pod, container);
     if (terminated)
       return { log: terminated.message, reason: terminated.reason };
     if (waiting?.reason?.startsWith('CreateContainer'))
@@ -66,73 +58,33 @@ async function awaitEnd(
   }
 }
 
-async function check(
-  { rescuePod: name, container, image, withConfig, pullSecrets }: Action,
-  context: ActionContext,
-): Promise<string> {
+async function check(action: Action, context: ActionContext): Promise<string> {
   const {
     run: { id, ref },
     gateway,
     signal,
     note,
   } = context;
+  const { rescuePod: name, image, withConfig = false } = action;
   await freePodName(context, name);
-  const set = (await gateway.getObject(
-    objectRef(context, 'statefulsets', ref.name),
-    { signal },
-  )) as StatefulSet | undefined;
-  if (!set) throw new Error(`The StatefulSet ${ref.name} does not exist.`);
-  const { template } = set.spec;
-  const imagePullSecrets = await readPullSecrets(
+  const { app, ...template } = await readTemplate(
     { ...context, ref },
-    set,
-    pullSecrets,
+    context.inputs(),
   );
-  if (!withConfig) {
-    const pod = scratchPod(ref, {
-      rehearsalId: id,
-      name,
-      template,
-      imagePullSecrets,
-      container: { name: container, image },
-      datacenter: '',
-      start: 'true',
-    });
-    await gateway.createObject(objectRef(context, 'pods', name), pod, {
-      signal,
-    });
-    await awaitEnd(context, name, false);
-    return `${image} can be pulled.`;
-  }
-
-  const spec = configCheckSpec(template.spec as PodSpec, {
-    name: container,
-    image,
-  });
-  if (!spec) throw new Error(`The pod template has no container ${container}.`);
-  const metadata = {
-    name,
-    namespace: ref.namespace,
-    labels: { [LABEL_RESCUE]: id },
-    annotations: NO_SIDECARS,
-  };
+  const pod = podOfAction(app, action, { ...template, id });
   await gateway.createObject(
-    appObjectRef(context, 'pods', name),
-    {
-      apiVersion: 'v1',
-      kind: 'Pod',
-      metadata,
-      spec: { ...spec, imagePullSecrets },
-    },
+    (withConfig ? appObjectRef : objectRef)(context, 'pods', name),
+    pod,
     { signal },
   );
-  const { log, reason } = await awaitEnd(context, name, true);
+  const { log, reason } = await awaitEnd(context, action, withConfig);
+  if (!withConfig) return `${image} can be pulled.`;
   if (!log)
     throw new ImageError(
       `Consul did not run with the servers' configuration: ${reason}`,
     );
-  const { outcome, output } = readConfigCheck(spec, log, name);
-  const caveat = (template.spec as PodSpec).initContainers?.length
+  const { outcome, output } = readConfigCheck(pod.spec, log, name);
+  const caveat = template.like.initContainers?.length
     ? ' Files that an init container writes were not tested.'
     : '';
   if (outcome === 'started')
@@ -151,7 +103,7 @@ async function check(
 export const checkImage: ActionHandler<'check-image'> = (action, context) =>
   check(action, context).catch(error => {
     if (mustRetry(context, error)) throw error;
-    // A full quota or a policy against bare pods does not keep a replica from being replaced.
+    // A full quota or a policy against this pod does not keep a replica from being replaced.
     if (!action.withConfig && !(error instanceof ImageError))
       return `It is unknown whether ${
         action.image

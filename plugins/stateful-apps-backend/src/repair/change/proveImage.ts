@@ -1,6 +1,10 @@
 import { ServerPin } from '@stateful-apps/backstage-plugin-common';
-import { whyNotVersionStep } from '@stateful-apps/backstage-plugin-common/internal';
 import {
+  podOfAction,
+  whyNotVersionStep,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  readTemplate,
   restoreInScratchPod,
   startScratchPod,
 } from '../../backups/rehearsal/rehearse';
@@ -45,40 +49,32 @@ export async function freePodName(
   });
 }
 
-const prove: ActionHandler<'prove-image'> = async (
-  { server, rescuePod: name, image, versions, pullSecrets },
-  context,
-) => {
-  const { run, note } = context;
+const prove: ActionHandler<'prove-image'> = async (action, context) => {
+  const { server, rescuePod: name, image, versions } = action;
+  const { id, ref } = context.run;
   await freePodName(context, name);
-  // An Enterprise server does not start without a license, and the pod gets no Secret.
   const isEnterprise = versions.some(it => it.includes('+ent'));
+  const { app, ...template } = await readTemplate(
+    { ...context, ref },
+    context.inputs(),
+  );
   const scratch = {
     ...context,
-    id: run.id,
-    ref: run.ref,
-    container: server.container,
+    ref,
+    pod: podOfAction(app, action, { ...template, id }),
     trial: {
-      name,
-      image,
-      pullSecrets,
       onOutput: (output: string) =>
-        note('Consul printed an error.', { output }),
-      ...(isEnterprise && { start: 'sleep 1800' }),
+        context.note('Consul printed an error.', { output }),
     },
   };
-  const probe = context.inputs()?.probes.get(server.podUid);
-  const target = await startScratchPod(
-    scratch,
-    probe?.kind === 'consul' ? probe.datacenter : undefined,
-  );
+  const target = await startScratchPod(scratch);
   const output = await runInServer(context, target, {
     command: 'read-version',
   });
   const [, version] =
     /^Consul v(\d+\.\d+\.\d+[\w.+-]{0,40})/m.exec(output) ?? [];
   if (!version) throw new Error('It reports no Consul version.');
-  await note(`${image} is Consul ${version}.`, { version });
+  await context.note(`${image} is Consul ${version}.`, { version });
   const problem = versions
     .map(from => whyNotVersionStep(from, version))
     .find(Boolean);

@@ -18,7 +18,7 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   rig.reset().objects.set(SET, {
-    metadata: { uid: 'set', generation: 2 },
+    metadata: { name, namespace, uid: 'set', generation: 2 },
     spec: { template: { spec: { containers: [{ name: 'consul' }] } } },
   });
 });

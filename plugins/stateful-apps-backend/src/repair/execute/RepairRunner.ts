@@ -19,6 +19,7 @@ import { TimelineRecorder } from '../../timeline/TimelineRecorder';
 import { ActionContext } from '../actions/ActionContext';
 import {
   ActionUndoneError,
+  isObstacle,
   isOutcomeUnknown,
   UnfinishedError,
 } from '../actions/errors';
@@ -26,6 +27,7 @@ import { performAction } from '../actions/perform';
 import { undoAction } from '../actions/undoAction';
 import { planIdOf } from '../admission';
 import { RepairBackups } from '../backup/RepairBackups';
+import { DryRunner } from '../DryRunner';
 import {
   LockLostError,
   RepairJournal,
@@ -34,6 +36,8 @@ import {
 import { LockCheckingGateway } from '../lock/LockCheckingGateway';
 import { RepairLock } from '../lock/RepairLock';
 import { PlanInputs } from '../PlanInputs';
+import { withNote, withoutObstacle } from './stepNotes';
+import { WriteRecheck } from './WriteRecheck';
 
 const PAUSE_MS = 1_000;
 
@@ -46,6 +50,7 @@ export interface RepairDependencies {
   createdApps?: ActionContext['createdApps'];
   inputs: InputsSource;
   leases: PlanInputs;
+  dryRunner?: DryRunner;
   viewers: ViewerTracker;
   timeline: Pick<TimelineRecorder, 'record'>;
   auditor: AuditorService;
@@ -71,6 +76,7 @@ export class RepairRunner {
   readonly #lock: RepairLock;
   readonly #tools: RepairDependencies;
   readonly #signal: AbortSignal;
+  readonly #writes: WriteRecheck;
   /** When the app last appeared or disappeared. */
   #since: number;
   #isSeen = true;
@@ -87,6 +93,7 @@ export class RepairRunner {
     this.#ref = ref;
     this.#lock = lock;
     this.#tools = tools;
+    this.#writes = new WriteRecheck(tools);
     this.#signal = AbortSignal.any([lock.signal, stop]);
     this.#since = tools.clock.elapsed();
   }
@@ -115,6 +122,7 @@ export class RepairRunner {
   async #next(): Promise<boolean> {
     const { journal, inputs, leases, viewers, decide } = this.#tools;
     for (;;) {
+      const writeRefusal = this.#writes.refusal;
       // Apps with a viewer are probed more often.
       viewers.touch(this.#ref);
       const probeError = await inputs.probeInFull?.(this.#ref).catch(toError);
@@ -123,7 +131,7 @@ export class RepairRunner {
       const known = inputs.inputsOf(this.#ref);
       const workedMs = this.#workedMs(known !== undefined);
       const seen = known && (await leases.addTo(known, run.request, run));
-      const move = decide(run, seen, workedMs);
+      const move = decide(run, seen && { ...seen, writeRefusal }, workedMs);
       if (move.move === 'end') {
         await this.#end(run, move);
         return true;
@@ -132,12 +140,17 @@ export class RepairRunner {
       // Stalled probes hold up progress, but not a rollback, which has a reason.
       if (probeError && why === undefined) throw probeError;
       this.#hasWhy = why !== undefined;
+      const isForward = move.move === 'do' && !why && seen;
+      if (isForward && (await this.#writes.ask(run, move.step, seen))) {
+        if (this.#signal.aborted) return false;
+        continue;
+      }
       // Every change also requires the Lease in the cluster.
       const isChange = move.move === 'do' || move.move === 'take-back';
       if (isChange) await this.#lock.check();
       if (why !== run.why) await journal.writeWhy(this.#lock.hold, why);
       if (move.move === 'wait') {
-        await this.#wait(run, move.step);
+        await this.#wait(run, move);
         return false;
       }
       if (move.move === 'take-back') return await this.#undo(run, move);
@@ -178,12 +191,20 @@ export class RepairRunner {
   }
 
   /** Only `await` and `verify` steps count as started while they wait. */
-  async #wait(run: RepairRun, step: number): Promise<void> {
-    const { action } = run.plan.steps[step];
+  async #wait(
+    run: RepairRun,
+    move: Extract<RepairMove, { move: 'wait' }>,
+  ): Promise<void> {
+    const { action } = run.plan.steps[move.step];
     const isWaiting = action?.type === 'await' || action?.type === 'verify';
-    if (!isWaiting || run.steps[step].startedAt) return;
-    const startedAt = isoTime(this.#tools.clock);
-    await this.#write(step, { ...run.steps[step], startedAt });
+    const before = run.steps[move.step];
+    const at = isoTime(this.#tools.clock);
+    const { startedAt = isWaiting ? at : undefined } = before;
+    const notes = move.isObstacle
+      ? withNote(before.notes, { at, text: move.why, code: 'obstacle' })
+      : withoutObstacle(before.notes, at);
+    if (startedAt !== before.startedAt || notes !== before.notes)
+      await this.#write(move.step, { ...before, startedAt, notes });
   }
 
   #pass(
@@ -248,12 +269,11 @@ export class RepairRunner {
     const { clock } = this.#tools;
     const { startedAt = isoTime(clock), notes } = run.steps[step];
     let current: RepairStepRun = { startedAt, notes };
+    if (!run.steps[step].startedAt)
+      current.notes = withoutObstacle(notes, startedAt);
     const note: ActionContext['note'] = async (text, more) => {
-      const last = current.notes.at(-1);
-      if (last?.text !== text || last.code !== more?.code) {
-        const entry = { at: isoTime(clock), text, ...more };
-        current = { ...current, notes: [...current.notes, entry] };
-      }
+      const entry = { at: isoTime(clock), text, ...more };
+      current = { ...current, notes: withNote(current.notes, entry) };
       // Write even a repeated note, because the earlier write may have failed.
       await this.#write(step, current);
     };
@@ -268,8 +288,14 @@ export class RepairRunner {
     } catch (error) {
       this.#signal.throwIfAborted();
       if (error instanceof LockLostError) throw error;
-      await note(toError(error).message);
-      if (isOutcomeUnknown(error)) return false;
+      const { message } = toError(error);
+      if (isOutcomeUnknown(error)) {
+        await note(message, {
+          code: isObstacle(error) ? 'obstacle' : 'retrying',
+        });
+        return false;
+      }
+      await note(message);
       // An undone step counts as never started, so the repair can still roll
       // back.
       if (error instanceof ActionUndoneError) current.startedAt = undefined;

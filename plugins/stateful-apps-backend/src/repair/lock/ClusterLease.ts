@@ -2,6 +2,7 @@ import {
   AppRef,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { leaseNameOf } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   RepairGateway,
@@ -28,7 +29,7 @@ interface LeaseState {
 /** All repairs of one app share this Lease. */
 function leaseRef({ cluster, namespace, name }: AppRef): RepairObjectRef {
   const resource = 'leases';
-  return { cluster, resource, namespace, name: `${name}-repair` };
+  return { cluster, resource, namespace, name: leaseNameOf(name) };
 }
 
 function readLease(object: unknown): LeaseState {

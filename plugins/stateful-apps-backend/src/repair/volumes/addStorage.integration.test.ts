@@ -1,9 +1,11 @@
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
+  assessWithClock,
   nextMove,
   planRepair,
   projectObject,
+  withOperation,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
@@ -95,6 +97,7 @@ function look(): boolean {
     statefulSet: {
       ...recorded.statefulSet,
       ...{ uid, annotations, claimTemplates, templateMounts, updateStrategy },
+      deletionTimestamp: set.deletionTimestamp,
       firstUid: recorded.statefulSet.uid,
     },
     claims: stored.claims.map(claim => ({ ...claim, creationTimestamp: now })),
@@ -157,6 +160,17 @@ async function crashAt(id: string, call: number): Promise<void> {
   const life = new KillableProcess(call);
   start(life);
   await rig.until(async () => life.isOver || rig.hasEnded(id));
+}
+
+/** The status message, once it reports that the run is stalled. */
+async function stalled(id: string): Promise<string> {
+  let verdict;
+  await rig.until(async () => {
+    const latest = await rig.journal.find(recorded.ref, id);
+    ({ verdict } = withOperation(assessWithClock(inputs, 1), { latest }));
+    return verdict.reason === 'OperationStalled' || latest.state !== 'running';
+  });
+  return verdict.sentence;
 }
 
 describe('add-storage', () => {
@@ -226,9 +240,17 @@ describe('add-storage', () => {
     async (_, isEarly, made) => {
       const id = await approve();
       const create = rig.gateway.createObject.bind(rig.gateway);
+      rig.gateway.dryRun = async (_ref, { body }) =>
+        isEarly && body?.spec?.volumeClaimTemplates
+          ? {
+              error: {
+                reason: 'invalid',
+                message: 'A policy denied the request.',
+              },
+            }
+          : {};
       rig.gateway.createObject = async (ref, object) => {
-        const isDryRun = rig.gateway.objects.has(SET);
-        if (object.spec.volumeClaimTemplates && isDryRun === isEarly) {
+        if (object.spec.volumeClaimTemplates) {
           throw new GatewayError('invalid', 'A policy denies it.');
         }
         return create(ref, object);
@@ -240,6 +262,94 @@ describe('add-storage', () => {
       );
     },
   );
+
+  it('waits until a quota no longer counts the deleted StatefulSet', async () => {
+    const id = await approve();
+    const create = rig.gateway.createObject.bind(rig.gateway);
+    let refusals = 3;
+    rig.gateway.createObject = async (ref, object) => {
+      if (ref.resource === 'statefulsets' && refusals-- > 0)
+        throw new GatewayError('forbidden', 'exceeded quota: count');
+      return create(ref, object);
+    };
+    expectMoved(await finish(id));
+  });
+
+  describe('if the pods cannot be orphaned', () => {
+    const pod = ordinal => `pods ${namespace}/consul-${ordinal}`;
+
+    async function finishAfter(meddle) {
+      const id = await approve();
+      const { objects } = rig.gateway;
+      const { metadata, ...rest } = structuredClone(objects.get(SET));
+      await crashAt(id, calls[3] + 1);
+      objects.set(SET, {
+        ...rest,
+        metadata: {
+          ...metadata,
+          deletionTimestamp: inputs.now,
+          finalizers: ['orphan'],
+        },
+      });
+      const backend = start();
+      expect(await stalled(id)).toMatch(
+        /Do not remove its finalizer.* Lift that rule/,
+      );
+      meddle(objects);
+      objects.delete(SET);
+      const run = await rig.ended(id);
+      await rig.stop(backend);
+      return run;
+    }
+
+    it('continues once the rule is lifted', async () => {
+      expectMoved(await finishAfter(() => {}));
+    });
+
+    it.each([
+      ['is gone', objects => objects.delete(pod(2))],
+      [
+        'has another UID',
+        objects => Object.assign(objects.get(pod(2)).metadata, { uid: 'new' }),
+      ],
+      [
+        'awaits the garbage collector',
+        objects =>
+          Object.assign(objects.get(pod(2)).metadata, {
+            ownerReferences: [{ uid: recorded.statefulSet.uid }],
+          }),
+      ],
+    ])(
+      'brings the old StatefulSet back, and stops, if a pod %s',
+      async (_, meddle) => {
+        expect(await finishAfter(meddle)).toMatchObject({
+          state: 'needs-person',
+          why: expect.stringMatching(
+            /^1 of 3 pods .*consul-2.* Do not continue/,
+          ),
+        });
+        expect(changes().at(-1)).toBe('create statefulsets consul');
+        expect(rig.gateway.objects.get(SET).spec).not.toHaveProperty(
+          'volumeClaimTemplates',
+        );
+      },
+    );
+  });
+
+  it('shows a precheck that fails halfway, and continues once it passes', async () => {
+    const id = await approve();
+    await crashAt(id, calls[4] + 1);
+    inputs.podStart = {
+      revision: recorded.statefulSet.status.updateRevision!,
+      admission: { outcome: 'rejected', message: 'A LimitRange forbids it.' },
+      objects: [],
+    };
+    const backend = start();
+    expect(await stalled(id)).toMatch(/is blocked: .*A LimitRange forbids it/);
+    delete inputs.podStart;
+    expectMoved(await rig.ended(id));
+    await rig.stop(backend);
+  });
 
   it('deletes no pod if something else created the StatefulSet', async () => {
     const id = await approve();

@@ -1,3 +1,8 @@
+import {
+  claimForVolume,
+  NewClaim,
+  VolumeSpec,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from '../actions/ActionContext';
 import { objectRef } from '../actions/pods';
@@ -9,14 +14,9 @@ import { appObjectRef, ObjectMeta, readClaim, readObject } from './objects';
 /** The fields of a PersistentVolume that decide its binding. */
 export interface VolumeObject {
   metadata: ObjectMeta & { name: string };
-  spec: {
+  spec: VolumeSpec & {
     persistentVolumeReclaimPolicy?: string;
     claimRef?: { name?: string; uid?: string };
-    accessModes?: string[];
-    capacity?: { storage: string };
-    storageClassName?: string;
-    volumeAttributesClassName?: string;
-    volumeMode?: string;
   };
   status?: { phase?: string };
 }
@@ -138,45 +138,21 @@ export async function setPolicyIfBound(
   });
 }
 
-/** The name and the optional metadata of a new PVC. */
-export interface NewClaim {
-  name: string;
-  labels?: Record<string, string>;
-  annotations?: Record<string, string>;
-  /** Default: the size of the volume. */
-  size?: string;
-}
-
 /** Creates a PVC that can bind only to this volume. */
 export async function createClaimFor(
   context: ActionContext,
   { metadata, spec }: VolumeObject,
-  { size, ...claim }: NewClaim,
-  dryRun = false,
+  claim: NewClaim,
 ): Promise<void> {
   const { gateway, run, signal } = context;
-  const {
-    accessModes,
-    storageClassName = '',
-    volumeAttributesClassName,
-    volumeMode,
-  } = spec;
   await gateway.createObject(
     appObjectRef(context, 'persistentvolumeclaims', claim.name),
-    {
-      apiVersion: 'v1',
-      kind: 'PersistentVolumeClaim',
-      metadata: { ...claim, namespace: run.ref.namespace },
-      spec: {
-        volumeName: metadata.name,
-        accessModes,
-        storageClassName,
-        volumeAttributesClassName,
-        volumeMode,
-        resources: { requests: size ? { storage: size } : spec.capacity },
-      },
-    },
-    { signal, dryRun },
+    claimForVolume(
+      { ...claim, namespace: run.ref.namespace },
+      metadata.name,
+      spec,
+    ),
+    { signal },
   );
 }
 

@@ -15,6 +15,7 @@ export interface ObjectMeta {
   annotations?: Record<string, string>;
   deletionTimestamp?: string;
   finalizers?: string[];
+  ownerReferences?: Array<{ uid: string }>;
   managedFields?: object[];
 }
 

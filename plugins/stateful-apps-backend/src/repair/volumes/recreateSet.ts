@@ -9,7 +9,11 @@ import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
-import { ActionUndoneError, isOutcomeUnknown } from '../actions/errors';
+import {
+  ActionUndoneError,
+  isOutcomeUnknown,
+  ObstacleError,
+} from '../actions/errors';
 import { deleteIfExists, objectRef } from '../actions/pods';
 import { LockLostError, UnconfirmedError } from '../journal/RepairJournal';
 import { ObjectMeta, readObject, requireInputs } from './objects';
@@ -20,7 +24,8 @@ type FoundSet = SetManifest & { metadata: ObjectMeta };
 const BEFORE = 'statefulset-before.json';
 const AFTER = 'statefulset-after.json';
 
-const ORPHAN_MS = 60_000;
+/** The garbage collector usually releases the pods within a second. */
+const ORPHAN_MS = 10_000;
 const POLL_MS = 500;
 
 /**
@@ -40,16 +45,22 @@ export const recreateSet: ActionHandler<'recreate-set'> = async (
   }
   const before = await load(context, BEFORE);
   const after = await load(context, AFTER);
-  found ??= await create(context, after, before);
+  const lost = await findLostPods(action, context);
+  if (lost) await context.note(lost, { code: 'pods-lost' });
+  // With the PVC template, the controller would not replace a pod above one that lacks its PVC.
+  found ??= await create(context, lost ? before : after, before);
 
   const id = recreationOf(after);
   if (!id || recreationOf(found) !== id) {
     throw new Error(
-      `Something else created StatefulSet ${name}, such as a GitOps sync. The pods were not changed. Pause it, and start this operation again.`,
+      `Something else created StatefulSet ${name}, such as a GitOps sync. ${
+        lost ?? 'The pods were not changed.'
+      } Pause it, and start this operation again.`,
     );
   }
   await inDatabase(recreations.claim(run.ref, id, found.metadata.uid));
   await restoreFieldOwners(context, found, before);
+  if (lost) throw new Error(`${lost} StatefulSet ${name} exists again.`);
   if (templatesOf(found) < templatesOf(after)) {
     throw new ActionUndoneError(
       `Kubernetes refused the changed StatefulSet, so ${name} was created as it was before. The pods were not changed.`,
@@ -64,7 +75,7 @@ async function orphan(
   { setUid, generation, storage }: Action,
   context: ActionContext,
 ): Promise<void> {
-  const { run, gateway, recreations, signal, note } = context;
+  const { run, recreations, note } = context;
   const { name } = run.ref;
   try {
     if (found.metadata.generation !== generation) {
@@ -75,14 +86,6 @@ async function orphan(
     );
     const after = recreatedManifest(found, id, storage);
     const before = recreatedManifest(found, id);
-    await gateway
-      .createObject(objectRef(context, 'statefulsets', name), after, {
-        signal,
-        dryRun: true,
-      })
-      .catch(error => {
-        if (!isConflict(error)) throw error;
-      });
     const { managedFields } = found.metadata;
     const metadata = { ...before.metadata, managedFields };
     await save(context, BEFORE, { ...before, metadata });
@@ -107,15 +110,52 @@ async function awaitGone(
 ): Promise<FoundSet | undefined> {
   const { clock, signal } = context;
   const since = clock.elapsed();
-  while (clock.elapsed() - since < ORPHAN_MS) {
+  for (;;) {
     const found = await readSet(context);
     if (found?.metadata.uid !== setUid) return found;
+    if (clock.elapsed() - since >= ORPHAN_MS)
+      throw new ObstacleError(whyTerminating(found));
     await sleep(clock, POLL_MS, signal);
     signal.throwIfAborted();
   }
-  throw new UnconfirmedError(
-    'The StatefulSet is still being deleted. Check its metadata.finalizers.',
+}
+
+function whyTerminating({
+  metadata: { name, finalizers = [] },
+}: FoundSet): string {
+  const stuck = `StatefulSet ${name} stays Terminating, and replaces no lost pod.`;
+  return finalizers.includes('orphan')
+    ? `${stuck} Do not remove its finalizer "orphan": that deletes all pods and their data. Kubernetes has not removed the pods' ownerReferences, usually because an admission rule forbids pods without an owner. Lift that rule for this namespace. The log of kube-controller-manager names the cause.`
+    : `${stuck} Check the controller behind its finalizers: ${finalizers.join(
+        ', ',
+      )}.`;
+}
+
+/** Describes the servers' pods that did not outlive the StatefulSet. The garbage collector deletes any that it still owns. */
+async function findLostPods(
+  { setUid }: Action,
+  context: ActionContext,
+): Promise<string | undefined> {
+  const pins = context.run.plan.steps.flatMap(({ action }) =>
+    action?.type === 'delete-pods' ? action.pods : [],
   );
+  const lost: string[] = [];
+  for (const { pod, podUid } of pins) {
+    const { metadata } = (await readObject(context, 'pods', pod)) ?? {};
+    if (
+      metadata?.uid !== podUid ||
+      metadata.deletionTimestamp ||
+      metadata.ownerReferences?.some(it => it.uid === setUid)
+    )
+      lost.push(pod);
+  }
+  return lost.length > 0
+    ? `${lost.length} of ${
+        pins.length
+      } pods were deleted with their data while the StatefulSet was recreated: ${lost.join(
+        ', ',
+      )}.`
+    : undefined;
 }
 
 /** Falls back to the old manifest, because no lost pod is replaced without a StatefulSet. */
@@ -132,6 +172,9 @@ async function create(
         signal,
       })) as FoundSet;
     } catch (error) {
+      // A quota counts the deleted StatefulSet for a moment longer.
+      const { message } = error as Error;
+      if (message.includes('exceeded quota')) throw new ObstacleError(message);
       if (!isConflict(error)) throw error;
       throw new UnconfirmedError('The StatefulSet exists already.');
     }

@@ -1,6 +1,8 @@
 import {
+  assessWithClock,
   nextMove,
   planRepair,
+  withOperation,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   loadFixture,
@@ -93,6 +95,11 @@ function loseSecondAtZero() {
   });
 }
 function refuse(method, matches) {
+  const set = cluster.get('statefulsets', 'web');
+  set.spec = { ...set.spec, template: { spec: { containers: [] } } };
+  const error = { reason: 'forbidden', message: 'A rule denied the request.' };
+  cluster.dryRun = async (_, write) =>
+    method === `${write.verb}Object` && matches(write) ? { error } : {};
   const original = cluster[method].bind(cluster);
   cluster[method] = async (ref, ...rest) => {
     if (matches(ref)) throw new GatewayError('forbidden', 'denied by a rule');
@@ -304,4 +311,38 @@ it('deletes only the snapshots that the plan saw', async () => {
   expect(cluster.all('volumesnapshots')).toMatchObject([
     { metadata: { uid: 'newer' } },
   ]);
+});
+
+it('shows a rejected rollback in the status, and finishes it once the rule is lifted', async () => {
+  await approve();
+  const remove = cluster.deleteObject.bind(cluster);
+  cluster.deleteObject = async (ref, options) => {
+    if (ref.resource === CLAIMS)
+      throw new GatewayError('invalid', 'PVCs must be kept');
+    return remove(ref, options);
+  };
+  const backend = rig.start({
+    decide: (run, ...rest) =>
+      nextMove({ ...run, isCancelled: !!run.steps[STAGE].outcome }, ...rest),
+  });
+  let latest;
+  await rig.until(async () => {
+    latest = await rig.journal.find(inputs.ref, id);
+    return latest.steps[SETTLE].notes.length > 0;
+  });
+  const now = new Date(
+    Date.parse(latest.steps[SETTLE].startedAt) + 10_000,
+  ).toISOString();
+  expect(
+    withOperation(assessWithClock({ ...inputs, now }, 1), { latest }).verdict,
+  ).toMatchObject({
+    reason: 'OperationStalled',
+    sentence: expect.stringContaining(
+      'The rollback is blocked: PVCs must be kept.',
+    ),
+  });
+  cluster.deleteObject = remove;
+  expect((await rig.ended(id)).state).toBe('stopped');
+  await rig.stop(backend);
+  expect(contents()).toEqual(UNCHANGED);
 });

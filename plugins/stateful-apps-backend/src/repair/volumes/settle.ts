@@ -2,19 +2,15 @@ import { VolumeSwap } from '@stateful-apps/backstage-plugin-common';
 import {
   BINDING_ONLY,
   isForwardOnly,
+  NewClaim,
+  restoredMetadata,
   SNAPSHOT_KEYS,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
-import { isOutcomeUnknown } from '../actions/errors';
+import { isObstacle, isOutcomeUnknown } from '../actions/errors';
 import { deleteIfExists, objectRef } from '../actions/pods';
-import {
-  NewClaim,
-  readVolume,
-  rebind,
-  reserve,
-  setPolicyIfBound,
-} from './binding';
+import { readVolume, rebind, reserve, setPolicyIfBound } from './binding';
 import { keepTrying } from './keepTrying';
 import { appObjectRef, readClaim, readObject } from './objects';
 import { incomingOf } from './prepareSwap';
@@ -36,13 +32,9 @@ async function bindIncoming(
   const template = set?.spec.volumeClaimTemplates?.find(
     it => `${it.metadata.name}-${pod}` === name,
   )?.metadata;
-  const labels = { ...template?.labels, ...swap.labels };
-  await rebind(context, incomingOf(context, swap)!, {
-    name,
-    labels,
-    annotations: template?.annotations,
-    ...manifest,
-  });
+  const claim = restoredMetadata(context.inputs(), swap, template);
+  const { labels } = claim;
+  await rebind(context, incomingOf(context, swap)!, claim);
   if (!manifest) await patchClaim(context, name, { labels });
   else if (set)
     await patchClaim(context, name, {
@@ -92,7 +84,11 @@ async function revert(context: ActionContext, swap: VolumeSwap): Promise<void> {
       if (!isNotFound(error)) throw error;
     }));
   if (found && found.spec.persistentVolumeReclaimPolicy !== 'Delete')
-    await rebind(context, { volume, policy: 'Delete' }, { name });
+    await rebind(
+      context,
+      { volume, policy: 'Delete' },
+      (staging as { metadata: NewClaim }).metadata,
+    );
   const { uid } = (await readClaim(context, name))?.metadata ?? {};
   if (uid)
     await deleteIfExists(
@@ -113,7 +109,8 @@ async function wakeController(context: ActionContext): Promise<void> {
       { signal },
     )
     .catch(error => {
-      if (!isNotFound(error)) throw error;
+      // If a rule rejects the patch, the pods only start later.
+      if (!isNotFound(error) && !isObstacle(error)) throw error;
     });
 }
 

@@ -3,6 +3,7 @@ import {
   PodFacts,
   projectObject,
   SNAPSHOT_KEYS,
+  withAppResources,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
@@ -18,7 +19,7 @@ const SCHEDULE_MS = 30_000;
 const NO_ROOM = /Insufficient|Too many pods|max volume count/;
 
 type StagingClaim = {
-  metadata: { annotations?: object };
+  metadata: { annotations?: Record<string, string> };
   spec: { storageClassName?: string };
 };
 
@@ -54,20 +55,25 @@ async function createPods(
   swaps: readonly VolumeSwap[],
 ): Promise<string | undefined> {
   const { gateway, signal } = context;
+  const create = (name: string, pod: object) =>
+    gateway
+      .createObject(appObjectRef(context, 'pods', name), pod, { signal })
+      .then(
+        () => undefined,
+        error => {
+          if (!(error instanceof GatewayError) || isOutcomeUnknown(error))
+            throw error;
+          return error.message;
+        },
+      );
+  const set = context.inputs()?.statefulSet;
   let refusal;
   for (const { source, stagingPod } of swaps) {
     if (!stagingPod || (await readStagingPod(context, source))) continue;
-    try {
-      await gateway.createObject(
-        appObjectRef(context, 'pods', source),
-        stagingPod,
-        { signal },
-      );
-    } catch (error) {
-      if (!(error instanceof GatewayError) || isOutcomeUnknown(error))
-        throw error;
-      refusal = error.message;
-    }
+    let why = await create(source, stagingPod);
+    if (why && set)
+      why = await create(source, withAppResources(stagingPod, set));
+    refusal ??= why;
   }
   return refusal;
 }
@@ -81,7 +87,10 @@ async function createClaim(
   if (!staging || (await readClaim(context, source))) return;
   const claim = structuredClone(staging) as StagingClaim;
   if (refusal && fallbackNode)
-    claim.metadata.annotations = { [SNAPSHOT_KEYS.selectedNode]: fallbackNode };
+    claim.metadata.annotations = {
+      ...claim.metadata.annotations,
+      [SNAPSHOT_KEYS.selectedNode]: fallbackNode,
+    };
   else if (
     refusal &&
     context
@@ -129,7 +138,9 @@ async function requireStaged(
   const volume = status?.phase === 'Bound' && spec?.volumeName;
   if (!volume) throw new Error(`PVC ${source} has no volume yet.${quoted}`);
   const isCrowdedOut =
-    (staging as StagingClaim | undefined)?.metadata.annotations &&
+    (staging as StagingClaim | undefined)?.metadata.annotations?.[
+      SNAPSHOT_KEYS.selectedNode
+    ] &&
     NO_ROOM.test(unscheduled?.message ?? '') &&
     context.clock.now() - Date.parse(unscheduled?.lastTransitionTime ?? '') >
       SCHEDULE_MS;

@@ -77,7 +77,8 @@ function findLoss(context: AssessContext, name: string): Loss | undefined {
   return isIntended ? undefined : { name, ordinal, claim, snapshot };
 }
 
-function findLosses(context: AssessContext): Loss[] {
+/** The PVCs whose data is gone, has no other copy, and was not given up in an operation. */
+export function findLosses(context: AssessContext): Loss[] {
   const { set, slots } = context;
   const snapshots = usableSnapshots(context);
   if (snapshots.length + context.inputs.history.length === 0) return [];

@@ -253,6 +253,17 @@ export interface paths {
         };
         get: operations["GetDrainOrder"];
     };
+    "/apps/{cluster}/{namespace}/{name}/recovery-check": {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        get: operations["GetRecoveryCheck"];
+        post: operations["CheckRecovery"];
+    };
     "/apps/{cluster}/{namespace}/{name}/logs": {
         parameters: {
             path: {
@@ -700,7 +711,7 @@ export interface components {
                 low: components["schemas"]["Count"];
             };
         };
-        AdviceReason: "ManagedBySource" | "VolumeLost" | "CertificateExpires" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "DisruptionBudgetBlocks" | "NoReadinessProbe" | "ReadyBeforeVoting" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "SingleCopy" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
+        AdviceReason: "ManagedBySource" | "VolumeLost" | "CertificateExpires" | "RecoveryBlocked" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "DisruptionBudgetBlocks" | "NoReadinessProbe" | "ReadyBeforeVoting" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "SingleCopy" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
         AdviceItem: {
             reason: components["schemas"]["AdviceReason"];
             severity: "high" | "medium" | "low";
@@ -843,7 +854,23 @@ export interface components {
             notKnown: string[];
         };
         ForecastView: components["schemas"]["Forecast"] & {
+            notChecked?: string[];
             question: components["schemas"]["ForecastQuestion"];
+            asOf: components["schemas"]["Instant"];
+        };
+        RecoveryCheckView: {
+            check?: {
+                checkedAt: components["schemas"]["Instant"];
+                scenarios: {
+                    scenario: "majority-lost" | "all-lost" | "restore-volumes";
+                    outcome: "passed" | "blocked" | "not-checked";
+                    obstacle?: string;
+                    notChecked: string[];
+                    isUnanswered?: true;
+                }[];
+                podRejection?: string;
+            };
+            skipped?: string;
             asOf: components["schemas"]["Instant"];
         };
         DrainOrderView: {
@@ -903,7 +930,7 @@ export interface components {
             }[];
             problems: string[];
         };
-        RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "DataKept" | "OthersHaveData" | "PrimaryKept" | "QuorumKept" | "DisruptionAllowed" | "CanStart" | "VersionStep" | "BackupCompatible" | "EnoughMemory" | "FederationKept";
+        RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "DataKept" | "OthersHaveData" | "PrimaryKept" | "QuorumKept" | "DisruptionAllowed" | "CanStart" | "VersionStep" | "BackupCompatible" | "EnoughMemory" | "FederationKept" | "Admitted";
         RepairRequest: {
             repair: "quorum" | "free-rollout" | "restart" | "roll-back";
         } | {
@@ -969,7 +996,7 @@ export interface components {
             }[];
             refusedBy?: components["schemas"]["RepairGuard"];
             risks?: {
-                code: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified";
+                code: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced";
                 sentence: string;
                 isRequired?: true;
             }[];
@@ -2370,6 +2397,54 @@ export interface operations {
                 };
                 content: {
                     "application/json": Conforming<model.DrainOrderView, components["schemas"]["DrainOrderView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    GetRecoveryCheck: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RecoveryCheckView, components["schemas"]["RecoveryCheckView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+            403: components["responses"]["Error"];
+            404: components["responses"]["Error"];
+            503: components["responses"]["Error"];
+        };
+    };
+    CheckRecovery: {
+        parameters: {
+            path: {
+                cluster: components["parameters"]["cluster"];
+                namespace: components["parameters"]["namespace"];
+                name: components["parameters"]["name"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.RecoveryCheckView, components["schemas"]["RecoveryCheckView"]>;
                 };
             };
             400: components["responses"]["Error"];

@@ -1,3 +1,4 @@
+import { originalLabels } from '../../kubernetes/metadataKeys';
 import { shellCommand } from '../../lib/shell';
 import {
   AppRef,
@@ -29,7 +30,7 @@ export function setNameOfClaim(
 ): string | undefined {
   const aside = parseAsideClaim(name);
   const [, longest] = CLAIM_NAME.exec(aside?.claim ?? name) ?? [];
-  const values = Object.values(labels);
+  const values = Object.values(aside ? originalLabels(labels) : labels);
   const isOthers = owner !== undefined && owner.kind !== 'StatefulSet';
   if (!longest || (values.length === 0 && !aside) || isOthers) return undefined;
   const parts = longest.split('-');

@@ -10,6 +10,7 @@ type Varied<T> = Required<{
     | 'namespace'
     | 'name'
     | 'mode'
+    | 'useDefaults'
     | 'targetPath'
     | 'entityRef'
     | 'entity'

@@ -8,6 +8,7 @@ import {
   asTimestamp,
 } from '../../lib/json';
 import { ContainerFacts } from '../../model';
+import { parseQuantity } from '../parseQuantity';
 
 /** A container that never ran has printed nothing, so its message is the runtime's own. */
 const NEVER_RAN = new Set(['StartError', 'ContainerCannotRun']);
@@ -80,6 +81,10 @@ function projectContainer(
     state: 'unknown',
   };
   if (init && container.restartPolicy === 'Always') facts.sidecar = true;
+  const limit = parseQuantity(
+    asRecord(asRecord(container.resources)?.limits)?.memory,
+  );
+  if (limit) facts.memoryLimitBytes = limit;
   const status = statuses.get(name);
   if (!status) return facts;
   const containerId = asName(status.containerID, 256);

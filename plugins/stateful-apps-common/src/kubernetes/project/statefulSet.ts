@@ -30,21 +30,26 @@ import {
   projectOwner,
   projectSelector,
 } from './metadata';
+import { projectPeerSelectors, projectPodSettings } from './podSettings';
 import { projectMounts, projectVolumes } from './podVolumes';
 import { projectScheduling, projectSeparation } from './separation';
-import { projectBytes } from './storage';
+import { projectBytes, projectCopiedAnnotations } from './storage';
 import { projectStrategyOwner } from './strategyOwner';
 
 /** Projects one entry of `.spec.volumeClaimTemplates`. @internal */
 function projectClaimTemplate(raw: unknown): ClaimTemplateFacts | undefined {
   const template = asRecord(raw);
-  const name = asName(asRecord(template?.metadata)?.name, 253);
+  const metadata = asRecord(template?.metadata);
+  const name = asName(metadata?.name, 253);
   if (!name) return undefined;
   const spec = asRecord(template?.spec);
   const facts: ClaimTemplateFacts = {
     name,
     accessModes: projectNames(spec?.accessModes, { entries: 8, length: 32 }),
   };
+  if (metadata?.labels) facts.labels = projectLabels(metadata.labels);
+  const annotations = projectCopiedAnnotations(metadata?.annotations);
+  if (annotations) facts.annotations = annotations;
   const storageClassName = asName(spec?.storageClassName, 253);
   if (storageClassName) facts.storageClassName = storageClassName;
   const attributes = asName(spec?.volumeAttributesClassName, 253);
@@ -237,6 +242,8 @@ export function projectStatefulSet(
       namespace: meta.facts.namespace,
       labels: templateLabels,
     }),
+    podSettings: projectPodSettings(podSpec),
+    peerSelectors: projectPeerSelectors(podSpec, templateLabels),
     ...(initVolumes.length > 0 && { initVolumes }),
     app,
     workload,

@@ -12,6 +12,7 @@ import {
   StorageClassFacts,
   VolumeAttachmentFacts,
 } from '../../model';
+import { isCopyable } from '../metadataKeys';
 import { parseQuantity } from '../parseQuantity';
 import {
   projectFinalizers,
@@ -60,6 +61,19 @@ function projectResize(raw: unknown): ClaimResizeFacts | undefined {
 const OWNER_ANNOTATION =
   /^(?:[^/]+\.)?(?:helm\.sh|argoproj\.io|fluxcd\.io|config\.k8s\.io)\/|^kapp\.k14s\.io\/(?!original)/;
 
+/** Kubernetes' own annotations describe one binding, and a request to clone or import would compete with a snapshot. @internal */
+export function projectCopiedAnnotations(
+  value: unknown,
+): Record<string, string> | undefined {
+  const annotations = asTextMap(value, {
+    entries: 32,
+    valueLength: 1024,
+    accept: key =>
+      isCopyable(key, '') && !/kubernetes\.io\/|clone|import(?!an)/i.test(key),
+  });
+  return Object.keys(annotations).length > 0 ? annotations : undefined;
+}
+
 const PHASES = ['Pending', 'Bound', 'Lost'] as const;
 
 /** Projects a PersistentVolumeClaim. @internal */
@@ -86,6 +100,8 @@ export function projectClaim(raw: unknown): ClaimFacts | undefined {
     accept: key => OWNER_ANNOTATION.test(key),
   });
   if (Object.keys(ofOwner).length > 0) facts.ownerAnnotations = ofOwner;
+  const copied = projectCopiedAnnotations(meta.metadata.annotations);
+  if (copied) facts.copiedAnnotations = copied;
   if (spec?.dataSourceRef ?? spec?.dataSource) facts.hasDataSource = true;
   if (spec?.volumeMode === 'Block') facts.volumeMode = 'Block';
   const owner = projectOwner(meta.metadata);
@@ -119,8 +135,19 @@ export function projectStorageClass(
   if (!meta) return undefined;
   const { object } = meta;
   const annotations = asRecord(meta.metadata.annotations);
+  const parameters = asTextMap(object.parameters, {
+    entries: 16,
+    valueLength: 512,
+    accept: key => /^csi\.storage\.k8s\.io\/.*secret-name/.test(key),
+  });
+  const claimSecrets = Object.entries(parameters).flatMap(([key, name]) =>
+    key.endsWith('name') && /\$\{pvc\.(?!namespace)/.test(name)
+      ? `${parameters[`${key}space`]}/${name}`
+      : [],
+  );
   return {
     ...meta.facts,
+    ...(claimSecrets.length > 0 && { claimSecrets }),
     provisioner: asName(object.provisioner, 253) ?? '',
     isDefault: DEFAULT_CLASS_ANNOTATIONS.some(
       name => annotations?.[name] === 'true',

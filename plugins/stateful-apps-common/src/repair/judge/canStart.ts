@@ -22,7 +22,7 @@ function unreadFacts(context: AssessContext, round: Round): string[] {
   const facts = startFactsOf(context, round);
   if (!facts) {
     return [
-      "Whether the API server admits a new pod, and whether the pod's ConfigMaps and Secrets exist: the repair credential could not check that.",
+      "Whether a new pod's ConfigMaps and Secrets exist: the repair credential could not check that.",
     ];
   }
   const { admission, objects } = facts;
@@ -31,8 +31,9 @@ function unreadFacts(context: AssessContext, round: Round): string[] {
     .map(({ kind, name }) => `${kind} ${name}`);
   return [
     admission.outcome === 'unknown' &&
+      admission.message &&
       `Whether the API server admits a new pod: ${asSentence(
-        admission.message ?? 'the dry run failed',
+        admission.message,
       )}`,
     unread.length > 0 &&
       `${listNames(
@@ -81,14 +82,14 @@ function notCheckedIn(context: AssessContext, round: Round): string[] {
     ...untriedChanges(context, round),
     ...(createsClaims
       ? [
-          'Whether quotas and the storage provider allow the new PVCs. The plan stops if they do not.',
+          'Whether the storage provider has volumes for the new PVCs. The plan stops if it does not.',
         ]
       : []),
   ];
 }
 
 /** Replacing only pods that are down cannot make anything worse, and may be the fix. */
-function hasNothingToLose(app: JudgedApp, round: Round): boolean {
+export function hasNothingToLose(app: JudgedApp, round: Round): boolean {
   return (
     round.replicas === undefined &&
     (round.isForced || round.stopped.every(slot => !isUp(app, slot)))

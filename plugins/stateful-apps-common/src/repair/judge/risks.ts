@@ -164,7 +164,7 @@ const pendingRevision: RiskCheck = (subject, rounds) => {
     : undefined;
 };
 
-/** The other risks depend on a snapshot or an image, so their operation derives them. */
+/** The other risks depend on a snapshot, an image or a dry run, and are derived with it. */
 type JudgedRisk = Exclude<
   RepairRiskCode,
   | 'LowMemory'
@@ -173,6 +173,8 @@ type JudgedRisk = Exclude<
   | 'RestoredFilesChanged'
   | 'OrderedStart'
   | 'AttributesClassDiffers'
+  | 'WriteMayBeRejected'
+  | 'MemoryReduced'
 >;
 
 const CHECKS: Record<JudgedRisk, RiskCheck> = {

@@ -3,11 +3,11 @@ import { AssessContext } from '../../assess/context';
 import { isLive, timeSince } from '../../assess/contextQueries';
 import { isReady } from '../../assess/identityState';
 import { identityVolumes } from '../../assess/volumes/dataLocation';
-import { parseQuantity } from '../../kubernetes/parseQuantity';
 import { listNames } from '../../lib/format';
 import { asSentence } from '../../lib/json';
 import { shellCommand } from '../../lib/shell';
 import { GuardResult, PodStartFacts, StatefulSetFacts } from '../../model';
+import { fitsAsReplacement } from '../writes/quotas';
 import { NEW_REVISION } from './effects';
 import { Round } from './Round';
 
@@ -122,30 +122,7 @@ function failedMount(
   return undefined;
 }
 
-const QUOTA =
-  /exceeded quota: .*, requested: (\S+), used: (\S+), limited: (\S+)/;
-
-function parseAmounts(list: string): Array<number | undefined> {
-  return list.split(',').map(entry => parseQuantity(entry.split('=')[1]));
-}
-
-/**
- * The dry run adds a pod, but a replacement takes the share of its predecessor.
- * A new template or LimitRange can raise that share, so all pods must fit at
- * the requested size.
- */
-function fitsAsReplacement(message: string, pods: number): boolean {
-  const [, requested, used, limited] = QUOTA.exec(message) ?? [];
-  if (!used) return false;
-  const fits = (list: string, times: number) =>
-    parseAmounts(list).every(
-      (amount = Infinity, index) =>
-        // 3 × 0.1 CPU is slightly more than 0.3 in floating point.
-        amount * times <= (parseAmounts(limited)[index] ?? 0) * (1 + 1e-9),
-    );
-  return fits(used, 1) && fits(requested, pods);
-}
-
+/** Only a gateway that predates the dry runs of a plan's writes reports this. */
 function rejectedPod(
   context: AssessContext,
   round: Round,

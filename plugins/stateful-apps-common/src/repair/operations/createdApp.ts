@@ -7,9 +7,9 @@ import {
   describeOverwrite,
   overwrittenReplicas,
 } from '../../create/preflight/rerun';
-import { shellCommand } from '../../lib/shell';
 import { AppOptions, ChangeFacts, GuardResult, RepairStep } from '../../model';
 import { NEW_REVISION } from '../judge/effects';
+import { runOnceCommands } from '../objects/scratchPods';
 import { hasLeaderGuard, noOtherActorGuard } from './guards';
 import { warnOfElection } from './leadershipTransfer';
 import {
@@ -52,9 +52,13 @@ function pullSteps(
     .map(
       ({ image }): RepairStep => ({
         sentence: `Check that ${image} can be pulled, in the scratch pod ${rescuePod}.`,
-        commands: [
-          shellCommand`kubectl -n ${set.namespace} run ${rescuePod} --image=${image} --restart=Never --attach --rm --command -- true`,
-        ],
+        commands: runOnceCommands(inputs, {
+          name: rescuePod,
+          container: wanted.kind,
+          image,
+          pullSecrets: wanted.imagePullSecrets,
+          command: ['true'],
+        }),
         expects: 'The pod completes.',
         action: {
           type: 'check-image',

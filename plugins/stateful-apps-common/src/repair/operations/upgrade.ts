@@ -18,6 +18,7 @@ import {
 } from '../../model';
 import { consulImage } from '../judge/downgrade';
 import { NEW_REVISION } from '../judge/effects';
+import { runOnceCommands } from '../objects/scratchPods';
 import { backupStep, usualStrategy } from '../volumes/storageSteps';
 import {
   hasLeaderGuard,
@@ -107,7 +108,7 @@ export function prepareImage(
 ): { guards: GuardResult[]; steps: RepairStep[]; risks?: RepairRisk[] } {
   const server = pickServer(subject);
   if ('guard' in server) return { guards: [server], steps: [] };
-  const { namespace, app } = subject.context.set;
+  const { app } = subject.context.set;
   const { rescuePod, removal } = checkPodOf(subject.context.set);
   const license = runningVersions(subject)
     .map(from => whyNewLicense(from, versionInTag(image) ?? ''))
@@ -122,11 +123,15 @@ export function prepareImage(
         sentence: `Start ${image} in the scratch pod ${rescuePod}, and check its version${
           isEnterprise ? '' : ' and that it can restore the backup'
         }.`,
-        commands: [
-          shellCommand`kubectl -n ${namespace} run ${rescuePod} --image=${image} --restart=Never --attach --command -- consul version`,
-        ],
+        commands: runOnceCommands(subject.context.inputs, {
+          name: rescuePod,
+          container: server.pin.container,
+          image,
+          pullSecrets,
+          command: ['consul', 'version'],
+        }),
         expects:
-          'The output is the new version. The command does not test the backup.',
+          'The output is the new version. The commands do not test the backup.',
         action: {
           type: 'prove-image',
           server: server.pin,

@@ -223,7 +223,7 @@ describe('the new volume', () => {
     });
     unschedule(0);
     const [swap] = swaps(assessApp(app, 0).verdict.next.requests[0]);
-    expect(swap.staging.metadata.annotations).toBeUndefined();
+    expect(swap.staging.metadata.annotations).toEqual({});
     expect(JSON.stringify(swap)).not.toContain('eu-1a');
   });
 
@@ -254,7 +254,10 @@ describe('the new volume', () => {
       metadata,
       spec: { affinity },
     } = swaps()[0].stagingPod;
-    expect(Object.keys(metadata.labels)).toEqual(['stateful-apps.io/staging']);
+    expect(metadata.labels).toEqual({
+      app: expect.stringMatching(/-auxiliary$/),
+      'stateful-apps.io/staging': expect.any(String),
+    });
     expect(affinity.nodeAffinity[REQUIRED].nodeSelectorTerms).toEqual([
       {
         matchExpressions: [

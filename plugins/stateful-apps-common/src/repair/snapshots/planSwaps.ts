@@ -1,9 +1,14 @@
-import { LABEL_MANAGED_BY, MANAGED_BY } from '../../annotations';
 import { AssessContext } from '../../assess/context';
 import { VolumeSwap } from '../../model';
+import { ownMetadata } from '../objects/ownMetadata';
 import { placeVolumes } from './placeVolumes';
 import { RestoreScope } from './restoreScope';
-import { lastKnownClaim, nextClaimOf, RestoreTarget } from './restoreSources';
+import {
+  claimMetadataOf,
+  lastKnownClaim,
+  nextClaimOf,
+  RestoreTarget,
+} from './restoreSources';
 import { exactSize, stagingClaim, stagingPod } from './staging';
 
 /** Each restore replaces the PVC, so its UID names this restore. Without a PVC, nothing of that name remains. */
@@ -19,10 +24,10 @@ function swapOf(
   target: RestoreTarget,
   id: string,
 ): VolumeSwap {
-  const { set, slots, nodes, persistentVolumes } = context;
+  const { inputs, slots, nodes, persistentVolumes } = context;
   const { name, slot, claim, template } = target;
   const known = template ? claim : lastKnownClaim(target);
-  const labels = { ...(known?.labels ?? (template && set.matchLabels)) };
+  const like = claimMetadataOf(context, target);
   const volume = (claim?.phase === 'Bound' && claim.volumeName) || '';
   const {
     reclaimPolicy = 'Retain',
@@ -39,7 +44,7 @@ function swapOf(
     pod: slot.name,
     claim: name,
     claimUid,
-    labels,
+    labels: like.labels,
     volume,
     policy: reclaimPolicy,
     source: target.source.aside?.name ?? `${name}-staged-${id}`,
@@ -53,16 +58,16 @@ function swapOf(
     ...(!template && {
       sharedBy: users.map(it => it.name),
       manifest: {
-        annotations: { ...known?.annotations, ...known?.ownerAnnotations },
+        annotations: {
+          ...like.annotations,
+          ...(known !== target.source.aside && known?.ownerAnnotations),
+        },
         size: known?.requestedBytes
           ? exactSize(known.requestedBytes)
           : undefined,
       },
     }),
-    // Argo CD would prune a PVC with a chart's labels.
-    ...(labels[LABEL_MANAGED_BY] === MANAGED_BY && {
-      keptMetadata: { labels, annotations: { ...claim?.annotations } },
-    }),
+    keptMetadata: ownMetadata(inputs, 'kept', { like }),
   };
 }
 
@@ -75,7 +80,11 @@ export function planSwaps(
   const swaps = targets.map(it => swapOf(context, it, id));
   if (targets[0].source.aside) return swaps;
   const places = placeVolumes(context, targets, replicas);
-  const restored = [...new Set(swaps.map(it => it.pod))];
+  const moving = targets.flatMap(({ slot }) =>
+    slot.pod?.nodeName && slot.pod.nodeName === places.get(slot.ordinal)!.home
+      ? []
+      : slot.name,
+  );
   return swaps.map((swap, index) => {
     const place = places.get(targets[index].slot.ordinal)!;
     const claims = swaps.flatMap(({ pod, source }, other) =>
@@ -92,7 +101,12 @@ export function planSwaps(
       staging: stagingClaim(context, targets[index], swap.source, place.home),
       fallbackNode: place.fallback,
       ...(claims[0].name === swap.source && {
-        stagingPod: stagingPod(context, { id, place, restored, claims }),
+        stagingPod: stagingPod(context, {
+          id,
+          place,
+          ignored: [...new Set([swap.pod, ...moving])],
+          claims,
+        }),
       }),
     };
   });

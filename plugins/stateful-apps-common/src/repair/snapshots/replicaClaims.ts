@@ -5,7 +5,6 @@ import {
   snapshotOrdinals,
   writableNamedClaims,
 } from '../../assess/volumes/snapshots';
-import { shellCommand } from '../../lib/shell';
 import {
   ClaimFacts,
   ClaimTemplateFacts,
@@ -113,6 +112,3 @@ export function terminatingGuard(
 }
 
 /** A command that creates an object from its manifest. */
-export function createCommand(manifest: object): string {
-  return shellCommand`echo ${JSON.stringify(manifest)} | kubectl create -f -`;
-}

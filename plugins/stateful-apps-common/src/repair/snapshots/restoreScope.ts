@@ -9,11 +9,11 @@ import {
 } from '../../assess/volumes/snapshots';
 import { formsQuorum } from '../../assess/workload';
 import { listFirst, listNames } from '../../lib/format';
+import { createCommand } from '../../lib/shell';
 import { GuardResult } from '../../model';
 import { OperationCase } from '../operations/OperationCase';
 import { mountedGuard, storageGuard } from '../volumes/claimGuards';
 import {
-  createCommand,
   knownSnapshots,
   ReplicaClaim,
   replicaClaims,

@@ -2,11 +2,13 @@ import { AssessContext } from '../../assess/context';
 import { isForeign } from '../../assess/volumes/snapshots';
 import { findPlacement } from '../../forecast/placement';
 import { didYouMean } from '../../input/text';
+import { originalLabels } from '../../kubernetes/metadataKeys';
 import { shellCommand } from '../../lib/shell';
 import {
   ClaimFacts,
   ClaimTemplateFacts,
   GuardResult,
+  ObjectMetadata,
   parseAsideClaim,
   StorageClassFacts,
   VolumeSnapshotFacts,
@@ -106,6 +108,30 @@ export function lastKnownClaim({
   source,
 }: RestoreTarget): ClaimFacts | undefined {
   return claim ?? source.snapshot?.savedClaim ?? source.aside;
+}
+
+/** The labels and annotations of a replica's PVC, over those of its template. */
+export function claimMetadataOf(
+  { set }: AssessContext,
+  target: RestoreTarget,
+): ObjectMetadata {
+  const { template, claim, source } = target;
+  const known = template ? claim : lastKnownClaim(target);
+  const labels =
+    known && known === source.aside
+      ? originalLabels(known.labels, set.templateLabels)
+      : known?.labels;
+  return {
+    labels: {
+      ...template?.labels,
+      ...(labels ?? (template && set.matchLabels)),
+    },
+    annotations: {
+      ...template?.annotations,
+      ...known?.copiedAnnotations,
+      ...known?.annotations,
+    },
+  };
 }
 
 /** What the next PVC requests. It ignores a reserved volume that does not fit, and gets an empty one. */

@@ -25,6 +25,7 @@ import {
   restoreScope,
 } from './restoreScope';
 import { lastKnownClaim, RestoreTarget, whyUnusable } from './restoreSources';
+import { stagingSecrets } from './staging';
 import { findSwapBlocker } from './swapBlockers';
 import { swapSteps } from './swapSteps';
 
@@ -67,6 +68,10 @@ function notesOf(
               }.`
             : ''
         }`,
+    ),
+    ...[...new Set(swaps.flatMap(it => stagingSecrets(context, it)))].map(
+      secret =>
+        `The StorageClass requires Secret ${secret} for a new volume. If it is missing, create it first as a copy of the saved volume's Secret, and keep it afterwards.`,
     ),
     ...note(
       swaps.flatMap(it => (it.volume ? [] : it.claim)),
@@ -139,7 +144,7 @@ function withoutStuckRollout(subject: OperationCase): OperationCase {
 }
 
 /** Replaces volumes in place with those of a snapshot, or with those that an earlier restore replaced. */
-function planRestoreVolumes(
+export function planRestoreVolumes(
   subject: OperationCase,
   request: { snapshot: string; ordinal?: number },
 ): OperationResult {

@@ -160,12 +160,18 @@ export function snapshotMove(
     failure;
   if (why) return stop(run, why, inputs, workedMs);
   const obstacle =
-    action?.type === 'swap-volumes' && whyNotSwap(run, action, inputs);
+    (action?.type === 'swap-volumes' && whyNotSwap(run, action, inputs)) ||
+    inputs?.writeRefusal;
   if (!obstacle) return { move: 'do', step };
   const isLasting = inputs
     ? hasTimedOut(run, step, inputs, OBSTACLE_MS, workedMs)
     : workedMs > OBSTACLE_MS;
   return isLasting
     ? stop(run, obstacle, inputs, workedMs)
-    : { move: 'wait', step, why: obstacle };
+    : {
+        move: 'wait',
+        step,
+        why: obstacle,
+        ...(inputs?.writeRefusal && { isObstacle: true }),
+      };
 }

@@ -15,7 +15,7 @@ const remove = snapshot =>
   planRepair(app, { repair: 'delete-snapshot', snapshot });
 
 describe('snapshot-volumes', () => {
-  it('flushes first, and copies no label and no owner', () => {
+  it('flushes first, and copies no selecting label and no owner', () => {
     app.claims[1].labels = { 'app.kubernetes.io/instance': 'db' };
     const { steps, notes } = take({ ordinal: 1, name: 'before' });
     const { manifests, sync } = steps[0].action;
@@ -24,6 +24,10 @@ describe('snapshot-volumes', () => {
       {
         name: 'data-db-1-before',
         namespace: 'course',
+        labels: {
+          app: 'db-auxiliary',
+          'app.kubernetes.io/instance': 'db-auxiliary',
+        },
         annotations: expect.anything(),
       },
     ]);

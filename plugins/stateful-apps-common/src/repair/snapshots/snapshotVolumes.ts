@@ -7,7 +7,7 @@ import {
 } from '../../assess/volumes/snapshots';
 import { appUidOf } from '../../lib/appUid';
 import { listFirst } from '../../lib/format';
-import { shellCommand } from '../../lib/shell';
+import { createCommand, shellCommand } from '../../lib/shell';
 import {
   ClaimFacts,
   GuardResult,
@@ -16,6 +16,7 @@ import {
   SNAPSHOT_KEYS,
   VolumeSnapshotFacts,
 } from '../../model';
+import { ownMetadata } from '../objects/ownMetadata';
 import {
   OperationCase,
   OperationResult,
@@ -27,7 +28,6 @@ import {
   unreadGuard,
 } from '../volumes/claimGuards';
 import {
-  createCommand,
   knownSnapshots,
   ReplicaClaim,
   replicaClaims,
@@ -124,7 +124,8 @@ function claimsToSave(
 
 /** No template describes a PVC that the pod template names, so its snapshot does. */
 function describeClaim(claim: ClaimFacts): string {
-  const { name, namespace, uid, labels, ownerAnnotations: annotations } = claim;
+  const { name, namespace, uid, labels } = claim;
+  const annotations = { ...claim.copiedAnnotations, ...claim.ownerAnnotations };
   const {
     storageClassName,
     accessModes,
@@ -178,21 +179,30 @@ function planSnapshotVolumes(
       `The name ${name} is taken. Choose another, or remove that set with delete-snapshot.`,
     );
   }
-  // No labels and no owner: Argo CD would prune a snapshot with the app's labels.
   const manifests = claims.map(({ claim, template, slot }, index) => ({
     apiVersion: 'snapshot.storage.k8s.io/v1',
     kind: 'VolumeSnapshot',
     metadata: {
       name: names[index],
       namespace,
-      annotations: {
-        [SNAPSHOT_KEYS.set]: name,
-        [SNAPSHOT_KEYS.appUid]: appUidOf(set),
-        ...(slot.pod?.revision && {
-          [SNAPSHOT_KEYS.revision]: slot.pod.revision,
-        }),
-        ...(!template && { [SNAPSHOT_KEYS.claim]: describeClaim(claim) }),
-      },
+      ...ownMetadata(inputs, 'copy', {
+        like: {
+          labels: { ...template?.labels, ...claim.labels },
+          annotations: template
+            ? template.annotations
+            : claim.copiedAnnotations,
+        },
+        own: {
+          annotations: {
+            [SNAPSHOT_KEYS.set]: name,
+            [SNAPSHOT_KEYS.appUid]: appUidOf(set),
+            ...(slot.pod?.revision && {
+              [SNAPSHOT_KEYS.revision]: slot.pod.revision,
+            }),
+            ...(!template && { [SNAPSHOT_KEYS.claim]: describeClaim(claim) }),
+          },
+        },
+      }),
     },
     spec: {
       volumeSnapshotClassName: classes[index].found?.name,

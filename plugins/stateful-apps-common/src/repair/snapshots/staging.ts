@@ -1,4 +1,6 @@
+import type { PersistentVolumeClaim } from 'kubernetes-types/core/v1';
 import { AssessContext } from '../../assess/context';
+import { pickFields } from '../../kubernetes/project/podSettings';
 import { asList, asRecord } from '../../lib/json';
 import {
   SNAPSHOT_KEYS,
@@ -6,8 +8,20 @@ import {
   StatefulSetFacts,
   VolumeSwap,
 } from '../../model';
+import { ownMetadata } from '../objects/ownMetadata';
+import {
+  harmlessProbes,
+  temporaryPod,
+  TemporaryPod,
+  temporarySpec,
+} from '../objects/temporaryPod';
 import { VolumePlace } from './placeVolumes';
-import { nextClaimOf, RestoreTarget, storageClassOf } from './restoreSources';
+import {
+  claimMetadataOf,
+  nextClaimOf,
+  RestoreTarget,
+  storageClassOf,
+} from './restoreSources';
 
 const MIB = 2 ** 20;
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
@@ -15,6 +29,23 @@ const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 
 export function exactSize(bytes: number): string {
   return bytes % MIB === 0 ? `${bytes / MIB}Mi` : String(bytes);
+}
+
+/** The Secrets that the StorageClass derives from a staging PVC's name or annotations. */
+export function stagingSecrets(
+  { inputs }: AssessContext,
+  { staging }: VolumeSwap,
+): string[] {
+  const { metadata, spec } = (staging ?? {}) as PersistentVolumeClaim;
+  const { claimSecrets = [] } =
+    inputs.storageClasses.find(it => it.name === spec?.storageClassName) ?? {};
+  return claimSecrets.map(it =>
+    it.replace(
+      /\$\{pvc\.(?:(name|namespace)|annotations\['([^']+)'\])\}/g,
+      (variable, field: 'name' | 'namespace' | undefined, key: string) =>
+        (field ? metadata?.[field] : metadata?.annotations?.[key]) ?? variable,
+    ),
+  );
 }
 
 /** The PVC that provisions a new volume from a snapshot, on `node` if one is given. */
@@ -37,7 +68,12 @@ export function stagingClaim(
     metadata: {
       name,
       namespace: context.set.namespace,
-      ...(node && { annotations: { [SNAPSHOT_KEYS.selectedNode]: node } }),
+      ...ownMetadata(context.inputs, 'copy', {
+        like: claimMetadataOf(context, target),
+        own: node
+          ? { annotations: { [SNAPSHOT_KEYS.selectedNode]: node } }
+          : {},
+      }),
     },
     spec: {
       storageClassName: storageClassOf(context, target)?.name,
@@ -58,8 +94,8 @@ export function stagingClaim(
 interface Staging {
   id: string;
   place: VolumePlace;
-  /** The names of all pods that get new volumes. */
-  restored: string[];
+  /** The pods that it may run beside: its replica, and those that leave their nodes. */
+  ignored: string[];
   claims: Array<{ name: string; isBlock: boolean }>;
 }
 
@@ -71,28 +107,40 @@ function withExpressions(selector: unknown, more: object[]): object {
   };
 }
 
-/** The replica's rules. Without its labels, the pod must be kept from the other replicas' nodes and staging pods explicitly. */
+/** These keys would refer to the staging pod's own labels, which differ from a replica's. */
+function withoutLabelKeys(term: object): object {
+  return { ...term, matchLabelKeys: undefined, mismatchLabelKeys: undefined };
+}
+
+/** The replica's rules. No rule selects a staging pod, so it must be kept from the others explicitly. */
 function affinityOf(
-  { scheduling = {}, separation }: StatefulSetFacts,
-  { id, place, restored }: Staging,
+  { set: { scheduling = {}, separation }, inputs }: AssessContext,
+  { id, place, ignored }: Staging,
 ): object {
   const { rules = [] } = separation ?? {};
   const hard = rules.filter(it => it.required && it.by === 'podAntiAffinity');
   const soft = rules.filter(it => !hard.includes(it));
-  const avoidTaken = ({ topologyKey: key }: { topologyKey: string }) => {
-    const values = place.taken.flatMap(it => it.labels?.[key] ?? []);
+  const avoidTaken = (key: string, nodes = place.taken) => {
+    const values = nodes.flatMap(it => it.labels?.[key] ?? []);
     return values.length > 0 ? [{ key, operator: 'NotIn', values }] : [];
   };
   const avoidStaged = ({ topologyKey }: { topologyKey: string }) => ({
     topologyKey,
     labelSelector: { matchLabels: { [SNAPSHOT_KEYS.staging]: id } },
   });
-  const avoided = hard.flatMap(avoidTaken);
+  // Karpenter adds no node for a pod that requires a hostname, so anti-affinity alone covers the replicas that have a pod.
+  const vacant = place.taken.filter(
+    node =>
+      !inputs.pods.some(
+        it => it.nodeName === node.name && !ignored.includes(it.name),
+      ),
+  );
+  const avoided = hard.flatMap(it => avoidTaken(it.topologyKey, vacant));
   const terms = scheduling.nodeTerms ?? (avoided.length > 0 ? [{}] : undefined);
-  const notRestored = {
+  const staying = {
     key: 'statefulset.kubernetes.io/pod-name',
     operator: 'NotIn',
-    values: restored,
+    values: ignored,
   };
   return {
     nodeAffinity: {
@@ -100,7 +148,9 @@ function affinityOf(
         nodeSelectorTerms: terms.map(it => withExpressions(it, avoided)),
       },
       [PREFERRED]: [
-        ...soft.flatMap(avoidTaken).map(it => ({ matchExpressions: [it] })),
+        ...soft
+          .flatMap(it => avoidTaken(it.topologyKey))
+          .map(it => ({ matchExpressions: [it] })),
         ...(place.fallback
           ? [
               {
@@ -116,17 +166,17 @@ function affinityOf(
           : []),
       ].map(preference => ({ weight: 100, preference })),
     },
-    podAffinity: { [REQUIRED]: scheduling.affinityTerms },
+    podAffinity: {
+      [REQUIRED]: scheduling.affinityTerms?.map(withoutLabelKeys),
+    },
     podAntiAffinity: {
       [REQUIRED]: [
         ...hard.map(avoidStaged),
         ...(scheduling.antiAffinityTerms ?? []).flatMap(term =>
           'labelSelector' in term
             ? {
-                ...term,
-                labelSelector: withExpressions(term.labelSelector, [
-                  notRestored,
-                ]),
+                ...withoutLabelKeys(term),
+                labelSelector: withExpressions(term.labelSelector, [staying]),
               }
             : [],
         ),
@@ -141,16 +191,11 @@ function affinityOf(
 
 /** A pod that the scheduler places like the replica, and whose container never starts. It meets Pod Security `restricted`. */
 export function stagingPod(
-  { set, inputs }: AssessContext,
+  context: AssessContext,
   staging: Staging,
-): VolumeSwap['stagingPod'] {
-  const {
-    nodeSelector,
-    tolerations,
-    schedulerName,
-    cpu = 0,
-    memory = 0,
-  } = set.scheduling ?? {};
+): TemporaryPod {
+  const { set, inputs } = context;
+  const { schedulerName, cpu = 0, memory = 0 } = set.scheduling ?? {};
   // A new node needs room for the replica. Its own node has that already.
   const share = staging.place.home ? 0 : 1;
   const resources = {
@@ -165,55 +210,59 @@ export function stagingPod(
     name: `volume-${index}`,
     claim,
   }));
-  const pod = {
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: {
-      name: staging.claims[0].name,
-      namespace: set.namespace,
-      labels: { [SNAPSHOT_KEYS.staging]: staging.id },
-      annotations: {
-        'sidecar.istio.io/inject': 'false',
-        'linkerd.io/inject': 'disabled',
-      },
-    },
-    spec: {
-      nodeSelector,
-      tolerations,
-      schedulerName,
-      affinity: affinityOf(set, staging),
-      automountServiceAccountToken: false,
-      terminationGracePeriodSeconds: 1,
-      containers: [
-        {
-          name: 'mount',
-          // Admission rules allow the app's image. It is neither pulled nor run.
-          image: containers?.[0]?.image ?? 'pause',
-          imagePullPolicy: 'Never',
-          command: [STAGING_COMMAND],
-          resources: { requests: resources, limits: resources },
-          securityContext: {
-            runAsNonRoot: true,
-            allowPrivilegeEscalation: false,
-            readOnlyRootFilesystem: true,
-            capabilities: { drop: ['ALL'] },
-            seccompProfile: { type: 'RuntimeDefault' },
-          },
-          volumeMounts: volumes.flatMap(({ name, claim }) =>
-            claim.isBlock
-              ? []
-              : { name, mountPath: `/${name}`, readOnly: true },
-          ),
-          volumeDevices: volumes.flatMap(({ name, claim }) =>
-            claim.isBlock ? { name, devicePath: `/${name}` } : [],
-          ),
+  const spec = temporarySpec(set.podSettings, {
+    schedulerName,
+    affinity: affinityOf(context, staging),
+    containers: [
+      {
+        name: 'mount',
+        // Admission rules allow the app's image. It is neither pulled nor run.
+        image: containers?.[0]?.image ?? 'pause',
+        imagePullPolicy: 'Never',
+        command: [STAGING_COMMAND],
+        resources: { requests: resources, limits: resources },
+        ...harmlessProbes(STAGING_COMMAND),
+        securityContext: {
+          ...(pickFields(
+            asRecord(set.podSettings?.containers[0]?.securityContext),
+            ['runAsUser', 'runAsGroup', 'seLinuxOptions', 'appArmorProfile'],
+          ) as object),
+          runAsNonRoot: true,
+          allowPrivilegeEscalation: false,
+          readOnlyRootFilesystem: true,
+          capabilities: { drop: ['ALL'] },
+          seccompProfile: { type: 'RuntimeDefault' },
         },
-      ],
-      volumes: volumes.map(({ name, claim }) => ({
-        name,
-        persistentVolumeClaim: { claimName: claim.name },
-      })),
-    },
+        volumeMounts: volumes.flatMap(({ name, claim }) =>
+          claim.isBlock ? [] : { name, mountPath: `/${name}`, readOnly: true },
+        ),
+        volumeDevices: volumes.flatMap(({ name, claim }) =>
+          claim.isBlock ? { name, devicePath: `/${name}` } : [],
+        ),
+      },
+    ],
+    volumes: volumes.map(({ name, claim }) => ({
+      name,
+      persistentVolumeClaim: { claimName: claim.name },
+    })),
+  });
+  return temporaryPod(
+    inputs,
+    staging.claims[0].name,
+    { [SNAPSHOT_KEYS.staging]: staging.id },
+    spec,
+  );
+}
+
+/** The second choice for a staging pod, if a LimitRange or a policy rejects its small requests. */
+export function withAppResources(
+  pod: object,
+  { podSettings }: StatefulSetFacts,
+): object {
+  const { spec } = pod as TemporaryPod;
+  const { resources = {} } = podSettings?.containers[0] ?? {};
+  return {
+    ...pod,
+    spec: { ...spec, containers: [{ ...spec.containers[0], resources }] },
   };
-  return pod;
 }

@@ -1,6 +1,6 @@
 import { AssessContext } from '../../assess/context';
 import { listFirst } from '../../lib/format';
-import { quote, shellCommand } from '../../lib/shell';
+import { createCommand, quote, shellCommand } from '../../lib/shell';
 import {
   BINDING_ONLY,
   handOverOrder,
@@ -10,7 +10,8 @@ import {
   SNAPSHOT_KEYS,
   VolumeSwap,
 } from '../../model';
-import { createCommand } from './replicaClaims';
+import { keptClaim, NewClaim, restoredMetadata } from '../objects/swapClaims';
+import { withAppResources } from './staging';
 
 const RETAIN = { persistentVolumeReclaimPolicy: 'Retain' };
 
@@ -37,31 +38,6 @@ function reserve(volume: string, name: string): string[] {
   ];
 }
 
-function keptClaim(
-  { claims, persistentVolumes, set }: AssessContext,
-  swap: VolumeSwap,
-): object {
-  const { storageClassName, volumeAttributesClassName, capacityBytes } =
-    persistentVolumes.get(swap.volume) ?? {};
-  return {
-    apiVersion: 'v1',
-    kind: 'PersistentVolumeClaim',
-    metadata: {
-      ...swap.keptMetadata,
-      name: swap.kept,
-      namespace: set.namespace,
-    },
-    spec: {
-      volumeName: swap.volume,
-      storageClassName,
-      volumeAttributesClassName,
-      accessModes: claims.get(swap.claim)?.accessModes,
-      volumeMode: claims.get(swap.claim)?.volumeMode,
-      resources: { requests: { storage: String(capacityBytes) } },
-    },
-  };
-}
-
 /** Frees the incoming volume, and reserves it for the replica's PVC. One that is waiting takes it at once. */
 function handOver(
   kubectl: string,
@@ -77,7 +53,7 @@ function handOver(
 /** Nothing recreates the PVC of a replica without a pod, or one that the pod template names. */
 function createIfMissing(
   kubectl: string,
-  { claim, labels, manifest }: VolumeSwap,
+  { size, ...metadata }: NewClaim,
   index: number,
 ): string {
   const fields = ['accessModes', 'volumeMode', 'volumeAttributesClassName'];
@@ -88,18 +64,14 @@ function createIfMissing(
     ...fields.map(it => `${it}: {.spec.${it}}`),
     'resources:',
     ' requests:',
-    `  storage: "${manifest?.size ?? '{.spec.capacity.storage}'}"`,
+    `  storage: "${size ?? '{.spec.capacity.storage}'}"`,
   ].join('{"\\n"} ');
   const head = [
     'apiVersion: v1',
     'kind: PersistentVolumeClaim',
-    `metadata: ${JSON.stringify({
-      name: claim,
-      labels,
-      annotations: manifest?.annotations,
-    })}`,
+    `metadata: ${JSON.stringify(metadata)}`,
   ];
-  const exists = `${kubectl} get pvc ${quote(claim)}`;
+  const exists = `${kubectl} get pvc ${quote(metadata.name)}`;
   return `{ ${exists} || { printf '%s\\n' ${head
     .map(it => quote(it))
     .join(' ')}; kubectl get pv ${incoming(index)} -o ${quote(
@@ -217,8 +189,12 @@ export function swapSteps(
         ? `Restore each snapshot into a new volume, with the temporary PVC ${sources}. Mount it in a temporary pod that runs nothing.`
         : `Find the volume of PVC ${sources}.`,
       commands: [
-        ...[...swaps.flatMap(it => it.staging ?? []), ...pods].map(
-          createCommand,
+        ...swaps.flatMap(it => it.staging ?? []).map(createCommand),
+        ...pods.map(
+          it =>
+            `{ ${createCommand(it)} || ${createCommand(
+              withAppResources(it, context.set),
+            )}; }`,
         ),
         ...(pods.length > 0
           ? [
@@ -267,7 +243,11 @@ export function swapSteps(
       commands: swaps.map((swap, index) =>
         [
           ...(swap.volume ? reserve(quote(swap.volume), swap.kept) : []),
-          createIfMissing(kubectl, swap, index),
+          createIfMissing(
+            kubectl,
+            restoredMetadata(context.inputs, swap),
+            index,
+          ),
           awaitPhase(incoming(index), 'Bound'),
           kubectl +
             shellCommand` patch pvc ${swap.claim} -p ${JSON.stringify({
@@ -281,7 +261,7 @@ export function swapSteps(
             })}`,
           ...(swap.volume
             ? [
-                createCommand(keptClaim(context, swap)),
+                createCommand(keptClaim(context.inputs, swap)),
                 awaitPhase(quote(swap.volume), 'Bound'),
                 patchVolume(quote(swap.volume), {
                   persistentVolumeReclaimPolicy: swap.policy,

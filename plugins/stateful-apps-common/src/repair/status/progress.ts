@@ -1,6 +1,14 @@
-import { AppView, DATA_LOST, RepairAction, RepairRun } from '../../model';
+import { asSentence } from '../../lib/json';
+import {
+  AppView,
+  DATA_LOST,
+  RepairAction,
+  RepairNote,
+  RepairRun,
+} from '../../model';
 import { ACTION_TRAITS } from '../actionTraits';
 import { PLANNERS } from '../operations/planners';
+import { isAborting } from '../transitions/abort';
 import { dueSince, isForwardOnly } from '../transitions/progress';
 import { currentStep, stepOf } from './activity';
 
@@ -96,4 +104,41 @@ export function whyOverdue(run: RepairRun, now: string): string | undefined {
   return Date.parse(now) - dueSince(run, step) > minutes * 60_000
     ? `The step is overdue: it has taken more than ${minutes} minutes.`
     : undefined;
+}
+
+/** A quota or a PDB lags behind the run's own change for a moment, which must page nobody. */
+const OBSTACLE_MS = 5_000;
+
+/** The last note of the step that is being worked on. A rollback runs a later step out of order. */
+function latestNote(run: RepairRun): RepairNote | undefined {
+  const step =
+    run.steps.findLast(it => it.startedAt && !it.outcome) ??
+    run.steps[currentStep(run)];
+  return step?.notes.at(-1);
+}
+
+/** What keeps a run from continuing until an operator acts. */
+export function whyBlocked(run: RepairRun, now: string): string | undefined {
+  const note = latestNote(run);
+  if (
+    note?.code !== 'obstacle' ||
+    Date.parse(now) - Date.parse(note.at) < OBSTACLE_MS
+  )
+    return undefined;
+  const what = isAborting(run, currentStep(run)) ? 'rollback' : 'step';
+  return `The ${what} is blocked: ${asSentence(note.text)}`;
+}
+
+/** What a run does next. A step's own sentence is an imperative, which a reader could take for advice. */
+export function describeNext(run: RepairRun): string {
+  const step = currentStep(run);
+  const note = latestNote(run);
+  if (note?.code === 'retrying' || note?.code === 'obstacle')
+    return `The operation keeps trying: ${asSentence(note.text)}`;
+  if (run.why && isAborting(run, step))
+    return `The operation is rolling back: ${asSentence(run.why)}`;
+  // A wait that the plan lists is progress, and counts as started.
+  return run.why && !run.steps[step].startedAt
+    ? `The next step waits: ${asSentence(run.why)}`
+    : 'The operation continues automatically.';
 }

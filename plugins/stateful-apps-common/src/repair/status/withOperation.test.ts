@@ -6,6 +6,7 @@ import { approvedRun } from '../__testUtils__/approvedRun';
 import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
 import { APPS, HAZARDS } from '../judge/__testUtils__/hazards';
+import { nextMove } from '../nextMove';
 import { planRepair } from '../planRepair';
 import { selectRuns } from './activity';
 import { withOperation } from './withOperation';
@@ -76,6 +77,55 @@ describe('during a restart', () => {
       sentence: expect.stringContaining('overdue'),
     });
   });
+
+  it.each([
+    ['obstacle', 0.1, 'OperationStalled'],
+    ['obstacle', 0, 'OperationRunning'],
+    ['retrying', 1, 'OperationRunning'],
+  ])(
+    'shows a note with the code %s, %d minutes old, as %s',
+    (code, minutes, reason) => {
+      const { notes } = latest.steps[1];
+      notes.push({
+        code,
+        text: 'A rule denies it',
+        at: before(app.inputs, minutes),
+      });
+      const { verdict } = status(app.inputs, { latest });
+      expect(verdict.reason).toBe(reason);
+      expect(verdict.sentence + verdict.next.sentence).toContain(
+        'A rule denies it.',
+      );
+      notes.push({ text: 'Accepted.', at: app.inputs.now });
+      expect(status(app.inputs, { latest }).verdict.next.sentence).toBe(
+        'The operation continues automatically.',
+      );
+    },
+  );
+
+  it.each(['ready', 'rebound'])(
+    'quotes the controller whose PVC is rejected, while waiting until %s',
+    until => {
+      const { inputs } = app;
+      const message =
+        'create Claim www-web-1 for Pod web-1 in StatefulSet web failed error: a rule denies it';
+      inputs.pods.pop();
+      inputs.events = [
+        {
+          name: 'event',
+          reason: 'FailedCreate',
+          message,
+          involved: { kind: 'StatefulSet', name: 'web' },
+        },
+      ];
+      latest.plan.steps[1].action.until = until;
+      expect(status(inputs, { latest }).verdict).toMatchObject({
+        reason: 'PodNotCreated',
+        sentence: expect.stringContaining(message),
+      });
+      expect(nextMove(latest, inputs).why).toContain(message);
+    },
+  );
 
   it('ignores the run of an earlier app with this name', () => {
     expect(

@@ -26,7 +26,9 @@ import {
   activityOf,
   describeClients,
   describeData,
+  describeNext,
   describeStep,
+  whyBlocked,
   whyOverdue,
 } from './progress';
 import { suggestResync } from './resync';
@@ -127,6 +129,7 @@ function duringRun(
 ): AppView {
   const { inputs, view, replicas } = assessment;
   const { stall, isBlocked } = facts;
+  const obstacle = whyBlocked(run, inputs.now);
   const expected = expectedEffects(run, assessment, createContext(inputs));
   const fault = findFault(assessment, expected);
   const step = currentStep(run);
@@ -156,7 +159,9 @@ function duringRun(
       reason: 'OperationStalled',
       sentence: join(progress, fault?.sentence),
       next: operatorStep(
-        "Open the operation to see what it waits for. If it reports nothing, check the backend's log and database.",
+        stall === obstacle
+          ? 'Remove the obstacle. The operation then tries again by itself.'
+          : "Open the operation to see what it waits for. If it reports nothing, check the backend's log and database.",
       ),
     };
   } else if (fault) {
@@ -169,8 +174,7 @@ function duringRun(
       state: 'healing',
       reason: 'OperationRunning',
       sentence: progress,
-      // A step's own sentence is an imperative, which a reader could take for advice.
-      next: nextStep('The operation continues automatically.'),
+      next: nextStep(describeNext(run)),
     };
   }
   const identities = view.identities.map((identity, index) => {
@@ -178,7 +182,7 @@ function duringRun(
     const isSwapped = expected.swapped.has(ordinal);
     const isExplained =
       state !== 'healthy' &&
-      !stall &&
+      (!stall || stall === obstacle) &&
       (isSwapped || fault?.state !== 'needs-person') &&
       explainsReplica(expected, ordinal, replicas[index]);
     const shown = isExplained ? inProgress(identity, isSwapped) : identity;
@@ -295,7 +299,7 @@ export function withOperation(
   if (run?.state === 'running') {
     const stall = isAbandoned
       ? 'No backend is working on it.'
-      : whyOverdue(run, inputs.now);
+      : whyBlocked(run, inputs.now) ?? whyOverdue(run, inputs.now);
     if (stall || isDisturbing(run, createContext(inputs)))
       return duringRun(run, assessment, { stall, isBlocked });
   }

@@ -8,7 +8,7 @@ import {
   continueWithoutInstructions,
   rejoinInstructions,
 } from './instructions';
-import { changedReplicas, findObstacle } from './obstacles';
+import { changedReplicas, findObstacle, findRejectedPod } from './obstacles';
 import { checkUpdated } from './paced';
 import { dueSince, hasTimedOut } from './progress';
 
@@ -69,7 +69,9 @@ export function awaitNext(
   if (obstacle?.isLasting) {
     return `The operation cannot finish. ${obstacle.sentence}`;
   }
-  const why = obstacle ? `${sentence} ${obstacle.sentence}` : sentence;
+  // The other waits keep their full time, because their later steps bring the data back.
+  const cause = obstacle?.sentence ?? findRejectedPod(run, inputs);
+  const why = cause ? `${sentence} ${cause}` : sentence;
   if (!hasTimedOut(run, step, inputs, limitMs, workedMs)) {
     return { move: 'wait', step, why };
   }

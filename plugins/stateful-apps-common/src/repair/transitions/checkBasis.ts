@@ -14,6 +14,7 @@ import { isPaced } from '../operations/pacedRollout';
 import { planRepair } from '../planRepair';
 import { pendingChange } from './effects';
 import { staleReports } from './members';
+import { holdFor, PlanDrift } from './obstacles';
 import { checkPacedStep } from './paced';
 import { findChangedPin } from './pins';
 import { isForwardOnly } from './progress';
@@ -43,6 +44,9 @@ function findNewRisk(
   now: RepairPlan | undefined,
 ): RepairRisk | undefined {
   if (request.repair === 'quorum') return undefined;
+  // A rescue that only retains volumes has none of the whole rescue's risks.
+  if (plan.steps.every(it => it.action?.type === 'reserve-volume'))
+    return undefined;
   const subject = createOperationCase(inputs);
   const rounds = roundsOf(
     subject.context,
@@ -57,17 +61,15 @@ function findNewRisk(
 /**
  * Reruns the prechecks of a started maintenance operation before its next
  * change, because another server may have failed since.
- *
- * @returns why the operation cannot continue, if it cannot.
  */
 function recheckGuards(
   run: RepairRun,
   step: number,
   inputs: AppInputs,
-): string | undefined {
+): PlanDrift {
   const { plan, request } = run;
   const { action } = plan.steps[step];
-  if (!action || !isLeftToDo(inputs, action)) return undefined;
+  if (!action || !isLeftToDo(inputs, action)) return {};
   // After the template is restored, only the broken pods that block the rollout
   // remain.
   const isBack =
@@ -79,18 +81,7 @@ function recheckGuards(
   const refusal =
     now?.guards.find(({ outcome }) => outcome !== 'pass') ??
     findNewRisk(run, step, inputs, now);
-  return (
-    refusal &&
-    `${refusal.sentence} The operation cannot continue until this is resolved.`
-  );
-}
-
-/** How the current state has drifted from a plan. */
-export interface PlanDrift {
-  /** Why the plan no longer applies. */
-  stop?: string;
-  /** Why it is currently unknown whether the plan applies. */
-  wait?: string;
+  return refusal ? holdFor(refusal, run, step, inputs) : {};
 }
 
 /** Two plans with the same result keep and exclude the same servers. */
@@ -119,8 +110,7 @@ function checkRemainingSteps(
       ? undefined
       : findChangedPin(inputs, left);
   if (moved) return { stop: moved };
-  const refusal = recheckGuards(run, step, inputs);
-  return refusal ? { wait: refusal } : {};
+  return recheckGuards(run, step, inputs);
 }
 
 /**
@@ -160,7 +150,7 @@ export function checkPlanDrift(
   if (refusal?.outcome === 'unknown') return { wait: refusal.sentence };
   if (refusal) return { stop: refusal.sentence };
   const risk = findNewRisk(run, step, inputs, now);
-  if (risk) return { wait: risk.sentence };
+  if (risk) return { wait: risk.sentence, isObstacle: true };
   if (!now || choiceOf(now) !== choiceOf(plan)) {
     return {
       stop: 'The state of the app has changed, and requires a new plan.',

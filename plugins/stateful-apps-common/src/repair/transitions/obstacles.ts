@@ -1,6 +1,14 @@
 import { assessApp } from '../../assess/assessApp';
-import { AppInputs, RepairRun } from '../../model';
+import { asSentence } from '../../lib/json';
+import {
+  AppInputs,
+  GuardResult,
+  RepairGuard,
+  RepairRisk,
+  RepairRun,
+} from '../../model';
 import { isAwaited } from './conditions';
+import { dueSince } from './progress';
 
 /** A change of the replica count is visible well within this time. */
 const SEEN_MS = 20_000;
@@ -76,4 +84,56 @@ export function findObstacle(
       Math.min(forMs, waitedMs) > GRACE_MS ||
       (waitedMs > 3 * GRACE_MS && (found.pod?.restarts ?? 0) > 2),
   };
+}
+
+/** How the current state has drifted from a plan. */
+export interface PlanDrift {
+  /** Why the plan no longer applies. */
+  stop?: string;
+  /** Why the next step cannot start yet. */
+  wait?: string;
+  /** Whether only an operator can end the wait. */
+  isObstacle?: boolean;
+}
+
+/** Prechecks that also fail while the app recovers from the run's previous step. */
+const RECOVERING: readonly RepairGuard[] = [
+  'Applies',
+  'HasLeader',
+  'NobodyElseActs',
+  'OthersHaveData',
+  'PrimaryKept',
+  'QuorumKept',
+  'DisruptionAllowed',
+];
+
+/** Holds a step for a precheck that no longer passes, or for a risk that nobody has accepted. */
+export function holdFor(
+  refusal: GuardResult | RepairRisk,
+  run: RepairRun,
+  step: number,
+  { now }: AppInputs,
+): PlanDrift {
+  const isLasting = Date.parse(now) - dueSince(run, step) > GRACE_MS;
+  return {
+    wait: `${refusal.sentence} The operation cannot continue until this is resolved.`,
+    isObstacle:
+      'guard' in refusal
+        ? refusal.outcome === 'fail' &&
+          !refusal.passesAt &&
+          (isLasting || !RECOVERING.includes(refusal.guard))
+        : isLasting,
+  };
+}
+
+/** Quotes the controller if it cannot create an awaited pod or its PVC. */
+export function findRejectedPod(
+  run: RepairRun,
+  inputs: AppInputs,
+): string | undefined {
+  if (!inputs.events.some(it => it.reason === 'FailedCreate')) return undefined;
+  const found = assessApp(inputs, 0).identities.find(
+    it => it.reason === 'FailedCreate' && isAwaited(run, it),
+  );
+  return found && `${found.name}: ${asSentence(found.sentence)}`;
 }

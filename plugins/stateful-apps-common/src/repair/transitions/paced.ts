@@ -7,6 +7,7 @@ import { noOtherActorGuard } from '../operations/guards';
 import { createOperationCase } from '../operations/OperationCase';
 import { Condition } from './Condition';
 import { pendingChange, pendingEffect } from './effects';
+import { holdFor, PlanDrift } from './obstacles';
 
 /**
  * Judges the next step of a paced rollout against the present state. Planning
@@ -16,7 +17,7 @@ export function checkPacedStep(
   run: RepairRun,
   index: number,
   inputs: AppInputs,
-): { stop?: string; wait?: string } {
+): PlanDrift {
   const step = run.plan.steps[index];
   const { action } = step;
   const { statefulSet: set, pods } = inputs;
@@ -65,11 +66,7 @@ export function checkPacedStep(
         code !== 'PendingRevision' &&
         !run.plan.risks?.some(it => it.code === code),
     );
-  return refusal
-    ? {
-        wait: `${refusal.sentence} The operation cannot continue until this is resolved.`,
-      }
-    : {};
+  return refusal ? holdFor(refusal, run, index, inputs) : {};
 }
 
 /**

@@ -3,6 +3,7 @@ import { AppInputs, RepairPlan, RepairRequest, RepairRun } from '../../model';
 import { approvedRun } from '../__testUtils__';
 import { nextMove } from '../nextMove';
 import { planRepair } from '../planRepair';
+import { expandVolumesPlanner } from './expandVolumes';
 
 const GI = 2 ** 30;
 
@@ -52,6 +53,23 @@ describe('expand-volumes', () => {
     status: 'ControllerResizeInfeasible',
     conditions: [{ type: 'ControllerResizeError', message: 'at most 20Gi' }],
   };
+
+  it('says to change the source of a PVC that has its own manifest', () => {
+    const inputs = web();
+    expect(planRepair(inputs, EXPAND)!.notes ?? []).toEqual([]);
+    const [claim] = inputs.claims;
+    claim.labels = { 'kustomize.toolkit.fluxcd.io/name': 'shop' };
+    Object.assign(inputs.statefulSet, {
+      claimTemplates: [],
+      templateVolumes: [
+        { name: 'www', source: 'persistentVolumeClaim', claimName: claim.name },
+      ],
+    });
+    const plan = planRepair(inputs, EXPAND)!;
+    const note = /PVC www-web-0 to 2Gi in Flux’s source shop/;
+    expect(plan.notes![0]).toMatch(note);
+    expect(expandVolumesPlanner.result({ plan }, EXPAND)).toMatch(note);
+  });
 
   it('patches only the smaller PVCs, even on a broken app under GitOps', () => {
     const inputs = web();

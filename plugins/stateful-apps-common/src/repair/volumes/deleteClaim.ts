@@ -2,6 +2,7 @@ import { AssessContext } from '../../assess/context';
 import { leftoverClaims } from '../../assess/volumes/claimViews';
 import { replicaOfClaim } from '../../assess/volumes/snapshots';
 import { outlivesClaim } from '../../assess/volumes/survival';
+import { originalLabels } from '../../kubernetes/metadataKeys';
 import { listFirst } from '../../lib/format';
 import { ClaimFacts, parseAsideClaim } from '../../model';
 import {
@@ -57,9 +58,13 @@ function planDeleteClaim(
       `PVC ${name} is not a leftover: a replica of ${set.name} mounts it when its pod starts.`,
     );
   }
+  const aside = parseAsideClaim(name);
+  const labels = aside
+    ? originalLabels(claim.labels, set.matchLabels)
+    : claim.labels;
   // `data-a-b-0` fits both template `data` of `a-b` and template `data-a` of `b`.
   const other = Object.entries(set.matchLabels).find(
-    ([key, value]) => (claim.labels[key] ?? value) !== value,
+    ([key, value]) => (labels[key] ?? value) !== value,
   );
   if (other) {
     return refuse(
@@ -71,7 +76,6 @@ function planDeleteClaim(
   const fate = outlivesClaim(context.persistentVolumes.get(volume))
     ? `The data of PVC ${name} stays on PersistentVolume ${volume}, which only a cluster administrator can bind again or delete.`
     : `The data on PVC ${name} is deleted permanently.`;
-  const aside = parseAsideClaim(name);
   const lastCopy = !view.quorum?.leader && 'It may be the last copy.';
   return {
     guards: [

@@ -9,7 +9,8 @@ import {
 import { locateData } from '../../assess/volumes/dataLocation';
 import { gossipSecret } from '../../create/consul/secrets';
 import { LABEL_NAME } from '../../create/manifests';
-import { AddedStorage, StatefulSetFacts } from '../../model';
+import { AddedStorage, AppInputs, StatefulSetFacts } from '../../model';
+import { ownMetadata } from '../objects/ownMetadata';
 import { OperationCase } from '../operations/OperationCase';
 
 /** The entrypoint of Consul's image takes ownership of this directory, and of no other. */
@@ -40,6 +41,22 @@ function ownershipOf(
       ...(hasGossipKey && { [LABEL_GOSSIP_KEY]: gossipSecret(set.name) }),
     },
     annotations: pick(set.annotations, [ANNOTATION_ENTITY, ANNOTATION_OWNER]),
+  };
+}
+
+/** Kubernetes adds the selector's labels to each PVC, so a template with no others needs none. */
+function templateMetadata(
+  inputs: AppInputs,
+): Pick<AddedStorage, 'labels' | 'annotations'> {
+  const { statefulSet: set } = inputs;
+  const { labels, annotations } = ownMetadata(inputs, 'added', {
+    own: ownershipOf(set),
+  });
+  return {
+    ...(Object.keys(labels).some(key => !(key in set.matchLabels)) && {
+      labels,
+    }),
+    ...(Object.keys(annotations).length > 0 && { annotations }),
   };
 }
 
@@ -82,7 +99,7 @@ export function describeStorage(
   return {
     volume: replaced?.volume ?? name,
     ...claim,
-    ...ownershipOf(set),
+    ...templateMetadata(context.inputs),
     ...(!replaced && { mount: { container: data.container, path } }),
     ...(needsGroup && { fsGroup: IMAGE_GROUP }),
   };

@@ -1,4 +1,6 @@
+import { describeSource } from '../../advise/source';
 import { isLive } from '../../assess/contextQueries';
+import { findSource } from '../../assess/findSource';
 import { sizeText } from '../../assess/volumes/wording';
 import { checkQuantity } from '../../create/input/checkPodSettings';
 import { didYouMean, normalizeQuantity } from '../../input/text';
@@ -68,6 +70,9 @@ function selectClaims(
         )}. Name one as template.`,
       );
 }
+
+/** Begins the note that the result repeats. */
+const SET_SIZE = 'Set the size of PVC';
 
 /** PersistentVolume sources for which Kubernetes has no resizer. */
 const FIXED_SOURCES = new Set([
@@ -165,6 +170,22 @@ function expandSteps(claims: ClaimFacts[], size: string): RepairStep[] {
   ];
 }
 
+/** A PVC that the pod template names has a manifest of its own, and Kubernetes rejects its old size afterwards. */
+function manifestNotes(
+  { context: { set } }: OperationCase,
+  claims: ClaimFacts[],
+  size: string,
+): string[] {
+  return claims
+    .filter(({ name }) => set.templateVolumes.some(it => it.claimName === name))
+    .map(({ name, labels, ownerAnnotations: annotations = {} }) => {
+      const { source } = findSource({ ...set, labels, annotations }) ?? {};
+      const where =
+        source && !source.isInferred ? describeSource(source) : 'its manifest';
+      return `${SET_SIZE} ${name} to ${size} in ${where} too. Otherwise the next sync or apply fails, because a PVC cannot shrink.`;
+    });
+}
+
 /**
  * Grows the replicas' PVCs. It changes neither pods nor the StatefulSet, so it
  * also runs on a broken app and during a GitOps sync.
@@ -236,7 +257,10 @@ function planExpandVolumes(
         ? ` The PVC template is immutable, so new replicas still get its size.${sync}`
         : ''
     }`,
-    notes: blockingSnapshotNotes(subject, smaller, 'expand'),
+    notes: [
+      ...manifestNotes(subject, smaller, size),
+      ...blockingSnapshotNotes(subject, smaller, 'expand'),
+    ],
     untouched: [
       'the StatefulSet and its pods',
       ...(skipped.length > 0
@@ -257,7 +281,10 @@ export const expandVolumesPlanner: Planner<'expand-volumes'> = {
         : [],
     );
     return claims.length > 0
-      ? `Expanded PVC ${listFirst(claims)} to ${size}.`
+      ? [
+          `Expanded PVC ${listFirst(claims)} to ${size}.`,
+          ...(plan.notes ?? []).filter(it => it.startsWith(SET_SIZE)),
+        ].join(' ')
       : `The expansion to ${size} has finished.`;
   },
 };

@@ -226,6 +226,8 @@ function planRescueClaim(
 export const rescueClaimPlanner: Planner<'rescue-claim'> = {
   activity: 'Rescuing a PVC',
   plan: (subject, { claim }) => planRescueClaim(subject, claim),
-  result: (_run, { claim }) =>
-    `PVC ${claim} is bound to its volume again, with its data.`,
+  result: ({ plan }, { claim }) =>
+    plan.steps.every(it => it.action?.type === 'reserve-volume')
+      ? `The volume of PVC ${claim} is retained, but the PVC stays Terminating. Run the rescue again once a new PVC and pod are admitted.`
+      : `PVC ${claim} is bound to its volume again, with its data.`,
 };

@@ -1,4 +1,4 @@
-import { GuardResult, RepairGuard } from '../../../model';
+import { AdviceReason, GuardResult, RepairGuard } from '../../../model';
 import { RepairFacts } from '../facts/RepairFacts';
 
 /**
@@ -8,5 +8,10 @@ import { RepairFacts } from '../facts/RepairFacts';
  */
 export interface Guard {
   name: RepairGuard;
-  check(facts: RepairFacts): Omit<GuardResult, 'guard'> | undefined;
+  check(facts: RepairFacts): Finding | undefined;
+}
+
+interface Finding extends Omit<GuardResult, 'guard'> {
+  /** Set if the owner can remove the cause before any outage, with the recommendations that name it. */
+  standing?: { namedBy: AdviceReason[] };
 }

@@ -4,7 +4,7 @@ import { outsideJoins } from '../../../assess/consul/joinTargets';
 import { locateData } from '../../../assess/volumes/dataLocation';
 import { listNames } from '../../../lib/format';
 import { execCommand, shellCommand } from '../../../lib/shell';
-import { Evidence } from '../../../model';
+import { AdviceReason, Evidence } from '../../../model';
 import { showStatefulSetCommand } from '../../commands';
 import { nextRevision } from '../../judge/startBlockers';
 import { usesAcls } from '../aclPermissions';
@@ -114,6 +114,10 @@ export const canFormAgainGuard: Guard = {
       evidence: facts,
       command,
     });
+    const standing = (sentence: string, ...namedBy: AdviceReason[]) => ({
+      ...refuse(sentence),
+      standing: { namedBy },
+    });
     const members = execCommand(
       context.set,
       survivors[0].name,
@@ -143,7 +147,7 @@ export const canFormAgainGuard: Guard = {
     }
     if (hasAcls && !inputs.hasSnapshotToken) {
       return {
-        ...refuse(
+        ...standing(
           'ACLs are enabled, and a new cluster accepts only its acl.tokens.initial_management token until the restore. Set that token as snapshotToken in statefulApps.clusters[].consul; see dist-packages/docs/consul-access.md.',
         ),
         outcome: inputs.hasSnapshotToken === false ? 'fail' : 'unknown',
@@ -161,8 +165,9 @@ export const canFormAgainGuard: Guard = {
       };
     }
     if (readyBy && podManagementPolicy === 'OrderedReady') {
-      return refuse(
+      return standing(
         `With OrderedReady, each pod starts only after the previous pod is ready. ${readyBy} fails without a leader, so the first pod would never become ready. Remove the readiness probe first.`,
+        'ReadinessBlocksStart',
       );
     }
     const changed = changedTemplate(found);
@@ -203,8 +208,9 @@ export const canFormAgainGuard: Guard = {
       );
     }
     if (bootstrapExpect !== replicas) {
-      return refuse(
+      return standing(
         `bootstrap-expect is ${bootstrapExpect}, but spec.replicas is ${replicas}. Make them equal first, so that a new cluster can form.`,
+        'BootstrapExpectUnlikeReplicas',
       );
     }
     const missing = replicas - survivors.length - newcomers.length;

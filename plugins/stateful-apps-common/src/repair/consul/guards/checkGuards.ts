@@ -142,7 +142,9 @@ const GUARDS: readonly Guard[] = [
 /** The results of all applicable prechecks. @internal */
 export function checkGuards(facts: RepairFacts): GuardResult[] {
   return GUARDS.flatMap(({ name, check }) => {
-    const result = check(facts);
-    return result ? [{ guard: name, ...result }] : [];
+    const found = check(facts);
+    if (!found) return [];
+    const { standing: _, ...result } = found;
+    return { guard: name, ...result };
   });
 }

@@ -47,19 +47,19 @@ describe('the plan of a rebuild', () => {
     expect(stepOf(inPlace, 'reconnect-clients')).toBeUndefined();
   });
 
-  it('prints a rescue server that Pod Security admits, in its own datacenter and on loopback', () => {
+  it('prints a rescue server with the security context of the servers, in its own datacenter and on loopback', () => {
     const seen = withProbe(inputs, 0, it => ({ ...it, datacenter: 'eu' }));
-    const { commands } = stepOf(seen, 'prove-copy')!;
-    const [, overrides] = /--overrides='(.*?)'/.exec(commands[0])!;
-    expect(JSON.parse(overrides).spec.containers[0]).toMatchObject({
-      name: 'consul-rescue',
-      securityContext: {
-        runAsNonRoot: true,
-        allowPrivilegeEscalation: false,
-        capabilities: { drop: ['ALL'] },
-        seccompProfile: { type: 'RuntimeDefault' },
-      },
-    });
+    const container = {
+      name: 'consul',
+      securityContext: { runAsNonRoot: true, capabilities: { drop: ['ALL'] } },
+    };
+    const statefulSet = {
+      ...seen.statefulSet,
+      podSettings: { containers: [container] },
+    };
+    const { commands } = stepOf({ ...seen, statefulSet }, 'prove-copy')!;
+    const [, manifest] = /printf %s '(.*?)'/.exec(commands[0])!;
+    expect(JSON.parse(manifest).spec.containers).toMatchObject([container]);
     const text = commands.join('\n');
     expect(text).toContain('-datacenter=eu -bind=127.0.0.1');
     expect(text).toContain('"address":"127.0.0.1:8300"');

@@ -1,6 +1,11 @@
-import { execCommand, quote, shellCommand } from '../../../lib/shell';
+import {
+  createCommand,
+  execCommand,
+  quote,
+  shellCommand,
+} from '../../../lib/shell';
 import { RepairStep } from '../../../model';
-import { NO_SIDECARS } from '../../noSidecars';
+import { scratchPod } from '../../objects/scratchPods';
 import { usesAcls } from '../aclPermissions';
 import { RepairFacts } from '../facts/RepairFacts';
 import { consulCli, dataFile, execWithToken, snapshotFile } from './commands';
@@ -12,15 +17,6 @@ const LOG_STORE = `if [ -d raft/wal ] && [ ! -e raft/raft.db ]; then set -- -hcl
 
 const PRINT_LICENSE =
   'if [ -n "$CONSUL_LICENSE" ]; then printf %s "$CONSUL_LICENSE"; else cat "$CONSUL_LICENSE_PATH"; fi';
-
-/** What Pod Security `restricted` requires. 100 is the user of Consul's images. */
-const RESTRICTED = {
-  runAsNonRoot: true,
-  runAsUser: 100,
-  allowPrivilegeEscalation: false,
-  capabilities: { drop: ['ALL'] },
-  seccompProfile: { type: 'RuntimeDefault' },
-};
 
 /** The name of the rescue pod, which runs the temporary server. */
 export function rescuePodOf({ context: { set } }: RepairFacts): string {
@@ -40,9 +36,12 @@ export function rescuePodOf({ context: { set } }: RepairFacts): string {
 export function verifyCopyStep(facts: RepairFacts): RepairStep {
   const [best] = facts.survivors;
   const rescuePod = rescuePodOf(facts);
+  const { container } = best.pin;
   const kubectl = shellCommand`kubectl -n ${facts.context.set.namespace}`;
   const run = (script: string, options = '') =>
-    `${kubectl} exec ${options}${rescuePod} -- sh -c ${quote(script)}`;
+    `${kubectl} exec ${options}${rescuePod} -c ${quote(
+      container,
+    )} -- sh -c ${quote(script)}`;
   // On loopback, nothing else reaches a server that runs without ACLs and TLS.
   const peer = `[{"id":"%s","address":"127.0.0.1:8300","non_voter":false}]`;
   const file = snapshotFile(facts);
@@ -51,9 +50,11 @@ export function verifyCopyStep(facts: RepairFacts): RepairStep {
   const { datacenter = 'dc1', build = '' } =
     probe?.kind === 'consul' ? probe : {};
   const isEnterprise = /enterprise|[-+]ent\b/.test(`${best.image} ${build}`);
-  const overrides = JSON.stringify({
-    metadata: { annotations: NO_SIDECARS },
-    spec: { containers: [{ name: rescuePod, securityContext: RESTRICTED }] },
+  const pod = scratchPod(inputs, {
+    name: rescuePod,
+    container,
+    image: best.image,
+    command: ['sleep', '3600'],
   });
   const agent = [
     ...(isEnterprise ? ['CONSUL_LICENSE_PATH=/tmp/consul.hclic'] : []),
@@ -77,11 +78,7 @@ export function verifyCopyStep(facts: RepairFacts): RepairStep {
   return {
     sentence: `Start a temporary server on the copy of ${best.name}, and take a complete snapshot from it.`,
     commands: [
-      `${kubectl} run ${rescuePod} --image=${quote(
-        best.image,
-      )} --restart=Never --override-type=strategic --overrides=${quote(
-        overrides,
-      )} --command -- sleep 3600`,
+      createCommand(pod),
       `${kubectl} wait --for=condition=Ready pod/${rescuePod} --timeout=2m`,
       `${run(`mkdir ${DATA} && tar -C ${DATA} -xzf -`, '-i ')} < ${dataFile(
         facts,

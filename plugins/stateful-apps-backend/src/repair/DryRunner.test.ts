@@ -1,0 +1,298 @@
+import {
+  planRepair,
+  whyNotAdmitted,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  loadFixture,
+  quorumLostInputs,
+  withSnapshots,
+} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { FakeAdmission } from '../__testUtils__/FakeAdmission';
+import { ManualClock } from '../__testUtils__/ManualClock';
+import { DryRunner } from './DryRunner';
+
+const GI = 2 ** 30;
+const WEB = 'web-two-identities';
+const RESTART = { repair: 'restart-pod', ordinal: 1 };
+const RESTORE = { repair: 'restore-volumes', snapshot: 'first' };
+const ADD_STORAGE = { repair: 'add-storage', size: '1Gi' };
+const FULL =
+  'exceeded quota: pods, requested: pods=1, used: pods=3, limited: pods=3';
+const WEBHOOK_DOWN = {
+  reason: 'server-error',
+  message:
+    'Internal error occurred: failed calling webhook "policy.example.com"',
+};
+
+function open(fixture, request) {
+  const inputs =
+    fixture === 'outage' ? quorumLostInputs() : loadFixture(fixture);
+  if (request === RESTORE) withSnapshots(inputs);
+  Object.assign(inputs, {
+    claimUsers: [],
+    storage: { claims: [], available: [] },
+  });
+  const cluster = new FakeAdmission(inputs);
+  const clock = new ManualClock(inputs.now);
+  const runner = new DryRunner(cluster, clock);
+  const plan = (isFresh = true) =>
+    runner.addTo(planRepair(inputs, request), inputs, isFresh);
+  return { inputs, cluster, clock, runner, plan };
+}
+
+const refusalOf = ({ guards }) =>
+  guards.find(it => it.outcome !== 'pass')?.sentence;
+
+it.each([
+  [
+    /create pods consul-rescue/,
+    'outage',
+    undefined,
+    'Admitted',
+    'creation of pod consul-rescue',
+  ],
+  [
+    /create pods consul-\d/,
+    'outage',
+    undefined,
+    'CanStart',
+    'a new pod consul-',
+  ],
+  [
+    /create persistentvolumeclaims/,
+    'consul-persistent-healthy',
+    { repair: 'refresh-volume', ordinal: 1 },
+    'Admitted',
+    'PVC template',
+  ],
+  [
+    /create persistentvolumeclaims/,
+    WEB,
+    RESTORE,
+    'Admitted',
+    'statefulApps.defaultLabels',
+  ],
+  [
+    /delete persistentvolumeclaims/,
+    WEB,
+    RESTORE,
+    'Admitted',
+    'deletion of PVC www-web-0',
+  ],
+  [/delete pods/, WEB, RESTORE, 'Admitted', 'deletion of pod web-0'],
+  [
+    /create .*-replaced-/,
+    WEB,
+    RESTORE,
+    'Admitted',
+    'creation of PVC www-web-0-replaced',
+  ],
+  [
+    /create statefulsets/,
+    'consul-no-volume',
+    ADD_STORAGE,
+    'Admitted',
+    'creation of StatefulSet',
+  ],
+  [/evict/, WEB, RESTART, 'Admitted', 'eviction of pod web-1'],
+  [
+    /patch statefulsets/,
+    WEB,
+    { repair: 'scale', replicas: 3 },
+    'Admitted',
+    'change of StatefulSet web',
+  ],
+])(
+  'a rule against %s refuses a plan for %s',
+  async (rule, fixture, request, refusedBy, text) => {
+    const { cluster, plan } = open(fixture, request);
+    expect(refusalOf(await plan())).toBeUndefined();
+    cluster.reject(rule);
+    const refused = await plan();
+    expect(refused).toMatchObject({ refusedBy, steps: [] });
+    expect(refusalOf(refused)).toContain(text);
+    expect(refusalOf(refused)).toContain('a rule denies it.');
+  },
+);
+
+it.each([
+  { reason: 'timeout', message: 'No response.' },
+  {
+    reason: 'forbidden',
+    message: 'pods is forbidden: User "repair" cannot create resource "pods"',
+  },
+  {
+    reason: 'invalid',
+    message: 'admission webhook "old.example.com" does not support dry run',
+  },
+  WEBHOOK_DOWN,
+])('a quorum repair goes ahead after: $message', async error => {
+  const { cluster, plan } = open('outage');
+  cluster.answer = () => ({ error });
+  const { refusedBy, guards, notChecked } = await plan();
+  expect(refusedBy).toBeUndefined();
+  expect(guards.map(it => it.guard)).not.toContain('Admitted');
+  expect(notChecked.join()).toContain(error.message);
+});
+
+it.each([
+  ['Only controllers may create pods', undefined],
+  ['Pods must not be created directly', undefined],
+  ['system:serviceaccount:backstage:repair has no access', undefined],
+  [FULL, undefined],
+  ['unable to validate against any security context constraint', 'CanStart'],
+  ['container <controller> has no resource limits', 'CanStart'],
+  ['Images must not be pulled directly from the internet', 'CanStart'],
+  ['Running as the root user is not allowed', 'CanStart'],
+  [
+    "ValidatingAdmissionPolicy 'controller' denied request: a label is missing",
+    'CanStart',
+  ],
+])(
+  "a replica's pod that is rejected with “%s” is refused by %s",
+  async (cause, refusedBy) => {
+    const { cluster, plan } = open(WEB, RESTART);
+    cluster.reject(/create pods/, cause);
+    expect((await plan()).refusedBy).toBe(refusedBy);
+  },
+);
+
+it('refuses a rescue pod for which the quota has no room', async () => {
+  const { cluster, plan } = open('outage');
+  cluster.reject(/create pods/, FULL);
+  expect(refusalOf(await plan())).toMatch(/consul-rescue.*Raise the quota/);
+});
+
+it('makes a rule against orphans a required risk', async () => {
+  const { cluster, plan } = open('consul-no-volume', ADD_STORAGE);
+  const error = { reason: 'invalid', message: 'denied request: no owner' };
+  cluster.answer = ({ body }) =>
+    body?.kind === 'Pod' && !body.metadata.ownerReferences ? { error } : {};
+  expect((await plan()).risks).toMatchObject([
+    { code: 'WriteMayBeRejected', isRequired: true },
+  ]);
+});
+
+it.each([WEBHOOK_DOWN, { reason: 'timeout', message: 'No response.' }])(
+  'deletes no StatefulSet after: $message',
+  async error => {
+    const { cluster, inputs, runner, plan } = open(
+      'consul-no-volume',
+      ADD_STORAGE,
+    );
+    const approved = await plan();
+    const step = approved.steps.findIndex(
+      it => it.action.type === 'recreate-set',
+    );
+    cluster.answer = it => (it.resource === 'statefulsets' ? { error } : {});
+    expect(
+      whyNotAdmitted(
+        approved,
+        step,
+        inputs,
+        await runner.ask(inputs, { steps: approved.steps }),
+      ),
+    ).toContain(error.message);
+  },
+);
+
+it('deletes no server for a rebuild while a webhook rejects new pods', async () => {
+  const { cluster, inputs, runner, plan } = open('outage');
+  cluster.answer = () => ({ error: WEBHOOK_DOWN });
+  const approved = await plan();
+  const dryRuns = await runner.ask(inputs, {
+    steps: approved.steps,
+    isRecovery: true,
+  });
+  expect(whyNotAdmitted(approved, 0, inputs, dryRuns)).toContain(
+    WEBHOOK_DOWN.message,
+  );
+});
+
+it('only retains the volume if a rescue could not finish', async () => {
+  const { cluster, inputs, plan } = open(WEB, {
+    repair: 'rescue-claim',
+    claim: 'www-web-1',
+  });
+  inputs.claims[1].deletionTimestamp = inputs.now;
+  cluster.reject(/create persistentvolumeclaims/);
+  const { steps, why } = await plan();
+  expect(steps.map(it => it.action.type)).toEqual(['reserve-volume']);
+  expect(why).toContain('a rule denies it');
+});
+
+it('asks about the pod of the new template, and about its larger share of a quota', async () => {
+  const { cluster, inputs, runner } = open(WEB);
+  const template = {
+    spec: {
+      containers: [
+        { name: 'larger', resources: { limits: { memory: '2Gi' } } },
+      ],
+    },
+  };
+  const [{ name: pod, uid: podUid }] = inputs.pods;
+  const actions = [
+    { type: 'apply-settings' },
+    { type: 'delete-pods', pods: [{ pod, podUid }] },
+  ];
+  const plan = { steps: actions.map(action => ({ action })) };
+  cluster.quotas = [
+    { name: 'memory', resource: 'limits.memory', used: 9 * GI, hard: 9 * GI },
+  ];
+  const dryRuns = await runner.ask(
+    { ...inputs, change: { update: { template } } },
+    plan,
+  );
+  expect(whyNotAdmitted(plan, 0, inputs, dryRuns)).toContain('at least 10Gi');
+  expect(cluster.sent.filter(it => it.verb === 'create')).toMatchObject([
+    { body: template },
+  ]);
+});
+
+it('adds up the growth of all PVCs, if it may list quotas', async () => {
+  const { cluster, inputs, plan } = open(WEB, {
+    repair: 'expand-volumes',
+    size: '2Gi',
+  });
+  for (const each of inputs.storageClasses) each.allowVolumeExpansion = true;
+  for (const each of inputs.persistentVolumes) each.source = 'csi';
+  for (const each of inputs.claims) each.requestedBytes = GI;
+  cluster.quotas = [
+    { name: 'disks', resource: 'requests.storage', used: 2 * GI, hard: 3 * GI },
+  ];
+  expect(refusalOf(await plan())).toMatch(/disks .* at least 4Gi/);
+  cluster.quotas[0].hard = 4 * GI;
+  expect(refusalOf(await plan())).toBeUndefined();
+  cluster.quotas = undefined;
+  expect((await plan()).notChecked.join()).toContain('ResourceQuotas');
+});
+
+it.each([
+  [GI / 4, ['MemoryReduced']],
+  [GI, []],
+])(
+  'a new pod with %d of 1 Gi has the risks %j',
+  async (memoryLimitBytes, codes) => {
+    const { cluster, inputs, plan } = open(WEB, RESTART);
+    const running = inputs.pods[1].containers.at(-1);
+    running.memoryLimitBytes = GI;
+    cluster.answer = () => ({
+      containers: [{ name: running.name, memoryLimitBytes }],
+    });
+    expect(((await plan()).risks ?? []).map(it => it.code)).toEqual(codes);
+  },
+);
+
+it('asks once in 30 s for an open plan, and again at its approval', async () => {
+  const { cluster, clock, plan } = open(WEB, RESTART);
+  await Promise.all([plan(false), plan(false)]);
+  const asked = () => cluster.sent.filter(it => it.verb === 'evict').length;
+  await clock.advance(29_000);
+  await plan(false);
+  expect(asked()).toBe(1);
+  await plan(true);
+  expect(asked()).toBe(2);
+  await clock.advance(30_000);
+  await plan(false);
+  expect(asked()).toBe(3);
+});

@@ -1,0 +1,147 @@
+import { mockServices } from '@backstage/backend-test-utils';
+import {
+  advise,
+  assessApp,
+  forecast,
+  planRecoveries,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  loadFixture,
+  withSnapshots,
+} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { setImmediate } from 'node:timers/promises';
+import { FakeAdmission } from '../../__testUtils__/FakeAdmission';
+import { ManualClock } from '../../__testUtils__/ManualClock';
+import { AppLookup } from '../../state/AppLookup';
+import { AppStore } from '../../state/AppStore';
+import { DryRunner } from '../DryRunner';
+import { RecoveryChecks } from './RecoveryChecks';
+import { RecoveryResults } from './RecoveryResults';
+
+const HOUR = 3_600_000;
+
+function open(inputs = loadFixture('consul-no-volume'), settings = {}) {
+  const { ref } = inputs;
+  inputs.backups = { isScheduled: true };
+  const clock = new ManualClock(inputs.now);
+  const store = new AppStore(clock);
+  const results = new RecoveryResults(store);
+  const cluster = new FakeAdmission(inputs);
+  const inputsOf = () => ({ ...inputs, recovery: results.of(ref) });
+  const see = () => store.put(assessApp(inputs, 1), inputs.statefulSet);
+  see();
+  const checks = new RecoveryChecks({
+    ...{ clock, store, results, repairGateway: cluster },
+    settings: {
+      clusters: new Map([[ref.cluster, [ref.namespace]]]),
+      ...settings,
+    },
+    apps: new AppLookup({ store, inputs: { inputsOf } }),
+    leases: { addTo: async known => known },
+    dryRunner: new DryRunner(cluster, clock),
+    logger: mockServices.logger.mock(),
+  });
+  return {
+    ...{ inputs, inputsOf, cluster, checks, store, see },
+    advice: () =>
+      advise(inputsOf()).items.filter(it => it.reason === 'RecoveryBlocked'),
+    async outcomes() {
+      await clock.advance(3_000);
+      return (await checks.run(ref)).check?.scenarios.map(it => it.outcome);
+    },
+    async asksWithin(ms) {
+      await clock.advance(ms);
+      await setImmediate();
+      return cluster.sent.splice(0).length > 0;
+    },
+  };
+}
+
+it('reports a rejected rescue pod until the rule is lifted', async () => {
+  const app = open();
+  app.cluster.reject(/create pods consul-rescue/);
+  expect(await app.outcomes()).toEqual(['blocked', 'passed']);
+  expect(app.advice()).toMatchObject([
+    { severity: 'high', remedy: expect.stringContaining('a rule denies it') },
+  ]);
+  app.cluster.answer = () => ({
+    error: { reason: 'timeout', message: 'No response.' },
+  });
+  expect(await app.outcomes()).toEqual(['blocked', 'not-checked']);
+  app.cluster.answer = () => ({});
+  expect(await app.outcomes()).toEqual(['passed', 'passed']);
+  expect(app.advice()).toEqual([]);
+});
+
+it('lets a forecast know that no pod would return', async () => {
+  const app = open(loadFixture('consul-persistent-healthy'));
+  const ask = () =>
+    forecast(app.inputsOf(), { type: 'delete-pods', ordinals: [1] });
+  expect(ask().outcome).not.toBe('at-risk');
+  app.cluster.reject(/create pods/);
+  expect(await app.outcomes()).toEqual(['blocked', 'blocked']);
+  expect(app.advice()).toHaveLength(1);
+  expect(ask()).toMatchObject({
+    outcome: 'at-risk',
+    sentence: expect.stringContaining('a rule denies it'),
+  });
+});
+
+it('checks the restore of snapshots, with its RBAC permissions', async () => {
+  const app = open(withSnapshots(loadFixture('web-two-identities')));
+  expect(await app.outcomes()).toEqual(['passed']);
+  app.cluster.forbidden = ['patch persistentvolumes'];
+  expect(await app.outcomes()).toEqual(['blocked']);
+  expect(app.advice()[0].remedy).toContain('cannot patch persistentvolumes');
+});
+
+it('takes a cordon for no obstacle', async () => {
+  const app = open();
+  app.inputs.nodes[0].unschedulable = true;
+  expect(await app.outcomes()).toEqual(['passed', 'passed']);
+});
+
+it('reports a failed precheck, unless a recommendation names its cause', () => {
+  const { inputs } = open();
+  inputs.statefulSet.app.bootstrapExpect = 5;
+  const obstacle = (...advised) => planRecoveries(inputs, advised)[0].obstacle;
+  expect(obstacle()).toContain('bootstrap-expect is 5');
+  expect(obstacle('BootstrapExpectUnlikeReplicas')).toBeUndefined();
+});
+
+it('forgets the result of a deleted app', async () => {
+  const app = open();
+  await app.outcomes();
+  app.store.remove(app.inputs.ref, 'Deleted.');
+  expect(app.inputsOf().recovery).toBeUndefined();
+});
+
+it('checks at first, daily, after a change, and soon again if blocked', async () => {
+  const app = open();
+  void app.checks.runUnattended(new AbortController().signal);
+  expect(await app.asksWithin(5_000)).toBe(true);
+  expect(await app.asksWithin(23 * HOUR)).toBe(false);
+  expect(await app.asksWithin(HOUR + 5_000)).toBe(true);
+  app.cluster.reject(/create pods/);
+  app.inputs.statefulSet.status.observedGeneration = ++app.inputs.statefulSet
+    .generation;
+  app.see();
+  expect(await app.asksWithin(5_000)).toBe(true);
+  expect(await app.asksWithin(60_000)).toBe(false);
+  expect(await app.asksWithin(600_000)).toBe(true);
+});
+
+it.each([
+  ['config disables it', 'consul-no-volume', { recoveryChecks: false }, true],
+  ['repairs are disabled', 'consul-no-volume', { clusters: new Map() }, false],
+  ['the app is unhealthy', 'consul-quorum-lost', {}, false],
+  ['the app has no snapshot', 'web-two-identities', {}, false],
+])(
+  'sends nothing unattended if %s',
+  async (_, fixture, settings, runsOnDemand) => {
+    const app = open(loadFixture(fixture), settings);
+    void app.checks.runUnattended(new AbortController().signal);
+    expect(await app.asksWithin(60_000)).toBe(false);
+    expect(Boolean(await app.outcomes())).toBe(runsOnDemand);
+  },
+);

@@ -1,0 +1,153 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { toError } from '@backstage/errors';
+import {
+  AppRef,
+  RecoveryCheckView,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  hasRecovery,
+  whyNoRecoveryCheck,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { Clock, isoTime, sleep } from '../../lib/clock';
+import { AppLookup } from '../../state/AppLookup';
+import { AppRecord, AppStore } from '../../state/AppStore';
+import { repairDisabledReason, RepairSettings } from '../settings';
+import { checkRecovery, RecoveryTools } from './checkRecovery';
+import { RecoveryResults } from './RecoveryResults';
+
+/** The pause between two unattended checks, of any apps. */
+const PAUSE_MS = 5_000;
+const DAY_MS = 24 * 60 * 60_000;
+/** A fix outside the StatefulSet causes no event, so an open result is checked again this soon. */
+const RETRY_MS = 10 * 60_000;
+/** Limits the requests that readers of one app can cause. */
+const REUSE_MS = 3_000;
+
+interface Options extends RecoveryTools {
+  settings: RepairSettings;
+  results: RecoveryResults;
+  store: AppStore;
+  apps: AppLookup;
+  clock: Clock;
+  logger: LoggerService;
+}
+
+interface Attempt {
+  fingerprint: string;
+  /** By `Clock.elapsed`. Infinite while the attempt lasts. */
+  endedAt: number;
+  hasFailed?: boolean;
+  done: Promise<void>;
+}
+
+function fingerprintOf({ statefulSet, view }: AppRecord): string {
+  return [
+    statefulSet.uid,
+    statefulSet.generation,
+    view.snapshots?.newestAt,
+  ].join();
+}
+
+/** Runs the recovery check on demand, and unattended for one app at a time. */
+export class RecoveryChecks {
+  readonly #attempts = new Map<string, Attempt>();
+
+  constructor(private readonly options: Options) {
+    options.store.subscribe(({ type, ref }) => {
+      if (type === 'removed') this.#attempts.delete(stringifyAppRef(ref));
+    });
+  }
+
+  /** The apps that have a recovery to check, where repairs are enabled. */
+  covered(): AppRecord[] {
+    const { store, settings } = this.options;
+    return [...store.records()].filter(
+      ({ view }) =>
+        hasRecovery(view) && !repairDisabledReason(settings, view.ref),
+    );
+  }
+
+  /** The last result. Sends no request. */
+  get(ref: AppRef): RecoveryCheckView {
+    const { apps, settings, results, clock } = this.options;
+    const { view } = apps.record(ref);
+    const skipped = repairDisabledReason(settings, ref)
+      ? 'The check runs only where repairs are enabled.'
+      : whyNoRecoveryCheck(view);
+    return { check: results.of(ref), skipped, asOf: isoTime(clock) };
+  }
+
+  /** Checks now. Callers that overlap share one check. */
+  async run(ref: AppRef): Promise<RecoveryCheckView> {
+    const { apps, clock } = this.options;
+    if (this.get(ref).skipped) return this.get(ref);
+    const key = stringifyAppRef(ref);
+    const { endedAt = -Infinity } = this.#attempts.get(key) ?? {};
+    if (clock.elapsed() - endedAt >= REUSE_MS) {
+      const attempt: Attempt = {
+        fingerprint: fingerprintOf(apps.record(ref)),
+        endedAt: Infinity,
+        hasFailed: true,
+        done: this.#check(ref)
+          .then(isStored => {
+            attempt.hasFailed = !isStored;
+          })
+          .finally(() => {
+            attempt.endedAt = clock.elapsed();
+          }),
+      };
+      this.#attempts.set(key, attempt);
+    }
+    await this.#attempts.get(key)?.done;
+    return this.get(ref);
+  }
+
+  /** Checks the apps that are due until `signal` aborts, unless config disables that. */
+  async runUnattended(signal: AbortSignal): Promise<void> {
+    const { settings, clock, logger } = this.options;
+    if (settings.off !== undefined || settings.recoveryChecks === false) return;
+    for (;;) {
+      await sleep(clock, PAUSE_MS, signal);
+      if (signal.aborted) return;
+      const [next] = this.covered()
+        .map(record => ({ view: record.view, dueAt: this.#dueAt(record) }))
+        .filter(
+          it => it.dueAt <= clock.elapsed() && !whyNoRecoveryCheck(it.view),
+        )
+        .sort((a, b) => a.dueAt - b.dueAt);
+      if (!next) continue;
+      const { ref } = next.view;
+      await this.run(ref).catch(error =>
+        logger.warn(
+          `Cannot check the recovery of ${stringifyAppRef(ref)}`,
+          toError(error),
+        ),
+      );
+    }
+  }
+
+  /** A changed app comes before those that a start of the backend has left unchecked. */
+  #dueAt(record: AppRecord): number {
+    const { ref } = record.view;
+    const last = this.#attempts.get(stringifyAppRef(ref));
+    if (!last) return -1;
+    if (last.fingerprint !== fingerprintOf(record)) return -2;
+    const isSettled =
+      !last.hasFailed &&
+      this.options.results
+        .of(ref)
+        ?.scenarios.every(it => !it.obstacle && !it.isUnanswered);
+    return last.endedAt + (isSettled ? DAY_MS : RETRY_MS);
+  }
+
+  /** @returns whether the result counts. A failure or an operation during the check distorts it. */
+  async #check(ref: AppRef): Promise<boolean> {
+    const { apps, results } = this.options;
+    const inputs = await apps.freshInputsOf(ref);
+    const check = await checkRecovery(this.options, inputs);
+    if (this.get(ref).skipped) return false;
+    results.set(ref, inputs.statefulSet.uid, check);
+    return true;
+  }
+}

@@ -1,0 +1,37 @@
+import { evidence } from '../../assess/checks/check';
+import { listNames } from '../../lib/format';
+import { RECOVERY_NAMES, RecoveryCheck } from '../../model';
+import { AdviceCheck } from '../AdviceCheck';
+
+/** Which recoveries are blocked, and each obstacle once with its fix. `undefined` if none is. */
+export function describeBlocked({
+  scenarios,
+}: RecoveryCheck): { sentence: string; remedy: string } | undefined {
+  const blocked = scenarios.filter(it => it.outcome === 'blocked');
+  if (blocked.length === 0) return undefined;
+  const names = listNames(blocked.map(it => RECOVERY_NAMES[it.scenario]));
+  return {
+    sentence: `An obstacle would stop ${names}.`,
+    remedy: [...new Set(blocked.map(it => it.obstacle))].join(' '),
+  };
+}
+
+/** The last recovery check has found a standing obstacle. @internal */
+export const recoveryBlocked: AdviceCheck = {
+  reason: 'RecoveryBlocked',
+  check({ context: { inputs }, name }) {
+    const found = inputs.recovery && describeBlocked(inputs.recovery);
+    if (!found) return undefined;
+    const { checkedAt, podRejection } = inputs.recovery!;
+    return {
+      severity: 'high',
+      sentence: found.sentence,
+      risk: podRejection
+        ? 'A pod that is deleted, evicted or lost does not return.'
+        : 'After a loss, the app stays down or without its data until the obstacle is removed.',
+      remedy: `${found.remedy} Then select Check now in the What if sub-tab.`,
+      where: 'In the rule, setting or object that the fix names.',
+      evidence: [evidence(name, 'recovery check', 'blocked', checkedAt)],
+    };
+  },
+};

@@ -1,0 +1,193 @@
+import { evidence } from '../../assess/checks/check';
+import {
+  classifyAdmission,
+  isAboutSender,
+  isAdmissionOutage,
+} from '../../kubernetes/admission';
+import { listFirst } from '../../lib/format';
+import { asSentence } from '../../lib/json';
+import { shellCommand } from '../../lib/shell';
+import { AppRef, GuardResult, RepairRisk } from '../../model';
+import { grantFix } from '../../setup/grantFix';
+import { describeWrite, DryRuns, PlannedWrite } from './PlannedWrite';
+import { findExceededQuota, fitsAsReplacement, needsQuotas } from './quotas';
+
+type Answer = DryRuns['answers'][number];
+
+/** What the dry runs mean for a plan. @internal */
+export interface WriteJudgement {
+  /** Absent if the API server answered no dry run. */
+  guard?: GuardResult;
+  risks: RepairRisk[];
+  notChecked: string[];
+  /** The API server's message, if it rejects a replica's pod. */
+  podRejection?: string;
+}
+
+function isReplicaPod({ request, isByController }: PlannedWrite): boolean {
+  return Boolean(
+    isByController && request.verb === 'create' && request.resource === 'pods',
+  );
+}
+
+/** Why a failed dry run does not show that the real write would be rejected. */
+function doubtOf(
+  { write, result: { error, isNameTaken } }: Answer,
+  isRecovery: boolean,
+): string | undefined {
+  if (write.isLater) return 'An earlier step has yet to create the object.';
+  if (!error) return undefined;
+  const { reason, message } = error;
+  const quoted = asSentence(message);
+  // While a webhook is down, a stopped pod does not return. A recovery saves its data first, and then asks again.
+  if (isAdmissionOutage(message))
+    return isReplicaPod(write) && !isRecovery ? undefined : quoted;
+  if (
+    reason === 'throttled' ||
+    classifyAdmission(message, write.createsAccount) === 'unknown'
+  )
+    return quoted;
+  if (write.isByController && isAboutSender(message))
+    return `Kubernetes sends it under its own identity, and the dry run was rejected for its sender: ${quoted}`;
+  const { replaces = isNameTaken ? 1 : 0 } = write;
+  return replaces > 0 && fitsAsReplacement(message, replaces)
+    ? 'A quota has room only once an earlier step has deleted its predecessor.'
+    : undefined;
+}
+
+function quote({ write, result }: Answer): string {
+  const message = asSentence(result.error?.message ?? '');
+  return isReplicaPod(write)
+    ? `The API server would reject a new pod ${write.request.name}: ${message}`
+    : `The API server would reject ${describeWrite(write)}: ${message}`;
+}
+
+function fixOf({ write, result }: Answer): string {
+  const { message = '' } = result.error ?? {};
+  const exemption = "ask the cluster's administrator for an exemption";
+  if (isAdmissionOutage(message)) return 'Try again once that has recovered.';
+  if (message.includes('exceeded quota'))
+    return 'Raise the quota, or free a share of it.';
+  if (isReplicaPod(write))
+    return `The pod template must meet the rule. If it cannot, or if changing it would replace the last copy of the data, ${exemption}.`;
+  if (write.isByController)
+    return `The StatefulSet's PVC template does not meet the rule, and Kubernetes allows no change to it, so ${exemption}.`;
+  return write.hasDefaults
+    ? `If the rule requires a label or an annotation, have it added to statefulApps.defaultLabels or statefulApps.defaultAnnotations. Otherwise, ${exemption}.`
+    : `To continue, ${exemption}.`;
+}
+
+function refusalOf(answer: Answer): GuardResult {
+  const { write, result } = answer;
+  const { resource, name, verb } = write.request;
+  const object = `${resource}/${name}`;
+  return {
+    // Callers know a rejected replica by this released code.
+    guard: isReplicaPod(write) ? 'CanStart' : 'Admitted',
+    outcome: 'fail',
+    sentence: `${quote(answer)} ${fixOf(answer)}`,
+    evidence: [evidence(object, `dry run: ${verb}`, result.error?.message)],
+  };
+}
+
+function mib(bytes: number | undefined): string {
+  return bytes ? `${Math.round(bytes / 2 ** 20)}Mi` : 'no limit';
+}
+
+/** A pod that was resized in place, or that predates a LimitRange, does not pass its memory on. */
+function memoryRisks(answers: readonly Answer[]): RepairRisk[] {
+  const reduced = answers.flatMap(({ write, result }) =>
+    (write.predecessors ?? []).flatMap(
+      ({ pod, container, memoryLimitBytes: now }) => {
+        const { memoryLimitBytes: next } =
+          result.containers?.find(it => it.name === container) ?? {};
+        return next && next < (now || Infinity)
+          ? `container ${container} of ${pod} from ${mib(now)} to ${mib(next)}`
+          : [];
+      },
+    ),
+  );
+  if (reduced.length === 0) return [];
+  const sentence = `A new pod gets a lower memory limit than the running pod has: ${listFirst(
+    [...new Set(reduced)],
+  )}. It may be OOMKilled at each start. If the app needs the memory, raise the limit in the pod template.`;
+  return [{ code: 'MemoryReduced', sentence }];
+}
+
+/** One sentence per cause. Messages that differ only in the object's name have one cause. */
+function describeDoubts(doubts: ReadonlyMap<Answer, string>): string[] {
+  const causes = new Map<string, { why: string; writes: Set<string> }>();
+  for (const [{ write }, why] of doubts) {
+    const key = why.replaceAll(write.request.name, '');
+    if (!causes.has(key)) causes.set(key, { why, writes: new Set() });
+    causes.get(key)!.writes.add(describeWrite(write));
+  }
+  return [...causes.values()].map(
+    ({ why, writes }) =>
+      `Whether the API server admits ${listFirst([...writes])}. ${why}`,
+  );
+}
+
+/**
+ * Only a definite rejection of a write that the run needs refuses a plan. A
+ * rejected stand-in is a risk, and any other failure is listed as not checked.
+ *
+ * @internal
+ */
+export function judgeWrites(
+  ref: AppRef,
+  { answers, quotas, failure }: DryRuns,
+  isRecovery: boolean,
+): WriteJudgement {
+  if (failure) {
+    const sentence = `Whether the API server admits the operation's writes. ${asSentence(
+      failure,
+    )}`;
+    return { risks: [], notChecked: [sentence] };
+  }
+  const doubts = new Map<Answer, string>();
+  const rejected: Answer[] = [];
+  for (const answer of answers) {
+    const { write, result } = answer;
+    const doubt = doubtOf(answer, isRecovery);
+    if (doubt) doubts.set(answer, doubt);
+    else if (result.error && write.ifRejected) {
+      const message = asSentence(result.error.message);
+      doubts.set(
+        answer,
+        `The dry run was rejected: ${message} ${write.ifRejected}`,
+      );
+    } else if (result.error) rejected.push(answer);
+  }
+  const writes = answers.map(it => it.write);
+  const notChecked = describeDoubts(doubts);
+  if (!quotas && needsQuotas(writes)) {
+    notChecked.push(
+      `Whether the ResourceQuotas allow all the writes together: the repair credential could not list them. ${grantFix(
+        'repair-checks',
+        ref,
+      )}.`,
+    );
+  }
+  const risks = memoryRisks(answers);
+  const standIn = rejected.find(it => it.write.standsInFor);
+  if (standIn) {
+    const sentence = `${quote(standIn)} ${standIn.write.standsInFor}`;
+    risks.push({ code: 'WriteMayBeRejected', sentence, isRequired: true });
+  }
+  const needed = rejected.find(it => !it.write.standsInFor);
+  const quota = findExceededQuota(writes, quotas ?? []);
+  const admitted = answers.length - doubts.size - rejected.length;
+  const base = { guard: 'Admitted' as const, evidence: [] };
+  let guard: GuardResult | undefined;
+  if (needed) guard = refusalOf(needed);
+  else if (quota) {
+    const command = shellCommand`kubectl -n ${ref.namespace} describe resourcequota ${quota.name}`;
+    guard = { ...base, outcome: 'fail', sentence: quota.sentence, command };
+  } else if (admitted > 0) {
+    const sentence = `The API server admitted ${admitted} of ${answers.length} writes in a dry run, and none that the operation needs is known to be rejected.`;
+    guard = { ...base, outcome: 'pass', sentence };
+  }
+  const pod = rejected.find(it => isReplicaPod(it.write));
+  return { guard, risks, notChecked, podRejection: pod?.result.error?.message };
+}

@@ -1,0 +1,241 @@
+import { ANNOTATION_ACCEPTED_LOSS, LABEL_HELD } from '../../annotations';
+import { AssessContext } from '../../assess/context';
+import { parseQuantity } from '../../kubernetes/parseQuantity';
+import { DryRunRequest, RepairAction } from '../../model';
+import { podOfAction } from '../objects/scratchPods';
+import { pausePatch } from '../operations/pacedRollout';
+import { preparedClaim, recreatedManifest } from '../volumes/manifests';
+import { creationOf, PlannedWrite } from './PlannedWrite';
+import { claimGrowth, storageGrowth } from './quotas';
+import { mergePatchOf, RawSet, RawTemplate, replicaPod } from './setChanges';
+import {
+  reserveWrites,
+  settleWrites,
+  stageWrites,
+  swapWrites,
+  volumePatch,
+} from './swapWrites';
+
+/** The app, and its StatefulSet now and after one step. */
+interface StepCase {
+  context: AssessContext;
+  set: RawSet;
+  after: RawSet;
+  survivor?: RawTemplate;
+}
+
+type WritesOf<T extends RepairAction['type']> = (
+  action: RepairAction & { type: T },
+  subject: StepCase,
+) => PlannedWrite[];
+
+const CLAIMS = 'persistentvolumeclaims';
+
+/** Stands for the ID of a run, which exists only after the approval. */
+export const DRY_RUN_ID = 'dry-run';
+
+const none = (): PlannedWrite[] => [];
+
+function write(
+  verb: DryRunRequest['verb'],
+  resource: DryRunRequest['resource'],
+  name: string,
+  body?: object,
+): PlannedWrite {
+  return { request: { verb, resource, name, body } };
+}
+
+function patchSet({ set, after }: StepCase, body: object): PlannedWrite {
+  const patch = write('patch', 'statefulsets', set.metadata.name, body);
+  // Other PVC templates mean another StatefulSet, which may meet a rule that this one breaks.
+  return after.spec.volumeClaimTemplates === set.spec.volumeClaimTemplates
+    ? patch
+    : { ...patch, isLater: true };
+}
+
+const temporaryPod: WritesOf<'prove-copy' | 'prove-image' | 'check-image'> = (
+  action,
+  { context, set, survivor },
+) => {
+  const like = (survivor ?? set.spec.template).spec;
+  const pod = podOfAction(context.inputs, action, { id: DRY_RUN_ID, like });
+  return [
+    {
+      request: creationOf('pods', pod),
+      hasDefaults: true,
+      ...(action.type === 'check-image' &&
+        !action.withConfig && {
+          ifRejected: 'The operation continues without testing the image.',
+        }),
+    },
+  ];
+};
+
+const deletePods: WritesOf<'delete-pods'> = (action, { context }) =>
+  action.pods
+    .filter(({ podUid }) => context.inputs.pods.some(it => it.uid === podUid))
+    .map(({ pod: name }) => {
+      const { gracePeriodSeconds, evict } = action;
+      const pod = { resource: 'pods', name, gracePeriodSeconds } as const;
+      const request = { ...pod, verb: 'delete' } as const;
+      return evict
+        ? { request: { ...pod, verb: 'evict' }, fallback: request }
+        : { request };
+    });
+
+const selectPods: WritesOf<'hold-clients' | 'release-clients'> = action =>
+  action.services.map(name => {
+    const value = action.type === 'hold-clients' ? 'true' : null;
+    const spec = { selector: { [LABEL_HELD]: value } };
+    return write('patch', 'services', name, { spec });
+  });
+
+const expandClaims: WritesOf<'expand-claims'> = (
+  { claims, size },
+  { context },
+) =>
+  claims.map(({ claim }) => {
+    const { storageClassName, requestedBytes = 0 } =
+      context.claims.get(claim) ?? {};
+    const bytes = Math.max((parseQuantity(size) ?? 0) - requestedBytes, 0);
+    const spec = { resources: { requests: { storage: size } } };
+    return {
+      ...write('patch', CLAIMS, claim, { spec }),
+      growth: storageGrowth(storageClassName, bytes, 0),
+    };
+  });
+
+const createClaims: WritesOf<'create-claims'> = (action, { context }) =>
+  action.claims.flatMap((each): PlannedWrite[] => {
+    // An earlier attempt's PVC is used again.
+    if (context.inputs.storage?.claims.some(it => it.name === each.claim))
+      return [];
+    const claim = preparedClaim(context.set, action.storage, each);
+    return [
+      {
+        request: creationOf(CLAIMS, claim),
+        hasDefaults: true,
+        growth: claimGrowth(context, claim),
+      },
+      { ...write('delete', CLAIMS, each.claim), isLater: true },
+    ];
+  });
+
+/** The garbage collector patches each pod to orphan it. The repair role cannot, so a creation stands in. */
+const recreateSet: WritesOf<'recreate-set'> = (action, { context, set }) => {
+  const { startOrdinal, status, name } = context.set;
+  const { template } = set.spec;
+  const orphan = replicaPod(set, template, startOrdinal, status.updateRevision);
+  delete orphan.metadata.ownerReferences;
+  const create = (manifest: object) => ({
+    request: creationOf('statefulsets', manifest),
+    replaces: 1,
+  });
+  return [
+    write('delete', 'statefulsets', name),
+    create(recreatedManifest(set, DRY_RUN_ID, action.storage)),
+    {
+      ...create(recreatedManifest(set, DRY_RUN_ID)),
+      ifRejected:
+        'The operation needs that unchanged StatefulSet only if the changed one is rejected too.',
+    },
+    {
+      request: creationOf('pods', orphan),
+      replaces: 1,
+      standsInFor:
+        'That pod had no owner, like the running pods while the StatefulSet is recreated. If the rule covers updates too, the StatefulSet stays Terminating and replaces no lost pod. Have the rule lifted for this operation.',
+    },
+  ];
+};
+
+/**
+ * The writes of each action and of its rollback. Those of the StatefulSet
+ * controller follow from the action's effects. Exhaustive, so that a new action
+ * does not compile until its writes are stated.
+ */
+const WRITES: { [T in RepairAction['type']]: WritesOf<T> } = {
+  'prove-copy': temporaryPod,
+  'prove-image': temporaryPod,
+  'check-image': temporaryPod,
+  'remove-rescue': ({ rescuePod }) => [
+    { ...write('delete', 'pods', rescuePod), isLater: true },
+  ],
+  'hold-clients': selectPods,
+  'release-clients': selectPods,
+  'delete-pods': deletePods,
+  'delete-claim': ({ claim }) => [write('delete', CLAIMS, claim)],
+  'change-set': (_, subject) => [
+    patchSet(subject, {
+      spec: mergePatchOf(subject.set.spec, subject.after.spec),
+    }),
+  ],
+  'set-strategy': ({ strategy: updateStrategy, saved }, subject) => [
+    patchSet(subject, saved ? pausePatch(saved) : { spec: { updateStrategy } }),
+  ],
+  'accept-loss': (_, subject) => {
+    const annotations = {
+      [ANNOTATION_ACCEPTED_LOSS]: subject.context.inputs.now,
+    };
+    return [
+      {
+        ...patchSet(subject, { metadata: { annotations } }),
+        ifRejected: 'The data is restored, but a data loss status stays.',
+      },
+    ];
+  },
+  'expand-claims': expandClaims,
+  'create-claims': createClaims,
+  'recreate-set': recreateSet,
+  'reserve-volume': ({ volume }) => [volumePatch(volume, 'Retain', true)],
+  'restore-reclaim': ({ volume, policy }) => [
+    {
+      ...volumePatch(volume, policy),
+      ifRejected: 'The data is rescued, but the reclaim policy stays Retain.',
+    },
+  ],
+  'take-snapshots': ({ manifests }) =>
+    manifests.map(it => ({
+      request: creationOf('volumesnapshots', it),
+      hasDefaults: true,
+      growth: { 'count/volumesnapshots.snapshot.storage.k8s.io': 1 },
+    })),
+  'delete-snapshots': ({ snapshots }) =>
+    snapshots.map(({ name }) => write('delete', 'volumesnapshots', name)),
+  'stage-volumes': ({ swaps }, { context }) => stageWrites(context, swaps),
+  'reserve-volumes': ({ swaps }, { context }) => reserveWrites(context, swaps),
+  'swap-volumes': ({ swaps }, { context }) => swapWrites(context, swaps),
+  'settle-volumes': ({ swaps }, { context }) => settleWrites(context, swaps),
+  // These write with the create credential, which the repair credential cannot stand in for.
+  'apply-settings': none,
+  'add-pages': none,
+  'renew-certificate': none,
+  // These change only Consul, files in a container, or the backup store.
+  'save-data': none,
+  'save-snapshot': none,
+  'recover-peers': none,
+  'restore-snapshot': none,
+  'mend-catalog': none,
+  'reconnect-clients': none,
+  'remove-peer': none,
+  'force-leave': none,
+  'transfer-leader': none,
+  'check-restore': none,
+  'safety-backup': none,
+  'restore-backup': none,
+  'restore-keys': none,
+  'verify-restore': none,
+  'release-locks': none,
+  'reconcile-nodes': none,
+  'take-backup': none,
+  'reload-certificate': none,
+  await: none,
+  verify: none,
+};
+
+export function stepWrites(
+  action: RepairAction,
+  subject: StepCase,
+): PlannedWrite[] {
+  const writes = WRITES[action.type] as WritesOf<RepairAction['type']>;
+  return writes(action, subject);
+}
