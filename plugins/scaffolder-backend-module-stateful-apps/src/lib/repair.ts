@@ -14,7 +14,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  appPagePath,
+  appLink,
   entityPaths,
   nameRepair,
   offerRepairs,
@@ -46,12 +46,8 @@ export function repairPath(
   request: RepairRequest,
 ): string {
   const query = new URLSearchParams();
-  let path = appPagePath(ref);
-  if (entityRefs.length > 0) {
-    path = entityPaths(parseEntityRef(entityRefs[0])).tabPath;
-    // The tab may have several apps.
-    query.set('app', stringifyAppRef(ref));
-  }
+  const tabPath =
+    entityRefs[0] && entityPaths(parseEntityRef(entityRefs[0])).tabPath;
   for (const [name, value] of Object.entries(request)) {
     // Each of `keys` is its own parameter, because a key can contain commas.
     if (Array.isArray(value)) value.forEach(key => query.append('key', key));
@@ -62,9 +58,10 @@ export function repairPath(
       );
   }
   const settings = query.get('settings');
-  if (!settings || `${query}`.length <= MAX_QUERY) return `${path}?${query}`;
+  if (!settings || `${query}`.length <= MAX_QUERY)
+    return appLink(ref, tabPath, query);
   query.delete('settings');
-  return `${path}?${query}#${new URLSearchParams({ settings })}`;
+  return `${appLink(ref, tabPath, query)}#${new URLSearchParams({ settings })}`;
 }
 
 /** Node IDs of the Raft peers that match no current server. */

@@ -112,6 +112,9 @@ export const messages = {
   apps: {
     heading_one: '{{count}} stateful app',
     heading_other: '{{count}} stateful apps',
+    unlisted: 'The link is for {{app}}, which this entity does not list.',
+    openUnlisted: 'Open that app.',
+    showListed: 'Show the apps of this entity.',
   },
   advice: adviceMessages,
   app: appMessages,

@@ -3,14 +3,47 @@ import { fireEvent, screen } from '@testing-library/react';
 import { setupServer } from 'msw/node';
 import { useState } from 'react';
 import { appList } from '../../__testUtils__/appList';
+import { consulEntity } from '../../__testUtils__/entity';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { namedApp } from '../../__testUtils__/namedApp';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { EntityApps } from './EntityApps';
+import { EntityStateful } from './EntityStateful';
 
 describe('EntityApps', () => {
   const server = setupServer();
   registerMswTestHooks(server);
+
+  function follow(id) {
+    server.use(
+      ...new FakeBackend([namedApp('queue'), namedApp('store')]).handlers,
+    );
+    renderWithBackend(<EntityStateful />, {
+      entity: consulEntity,
+      path: `/?app=${id}`,
+    });
+  }
+
+  it.each(['queue', 'store'])('opens only the linked app %s', async name => {
+    follow(appList([namedApp(name)]).items[0].id);
+    const [first, second] = await screen.findAllByRole('button', {
+      name: /^(store|queue) /,
+    });
+    expect(first).toHaveTextContent(name);
+    expect(first).toHaveAttribute('aria-expanded', 'true');
+    expect(second).toHaveAttribute('aria-expanded', 'false');
+  });
+
+  it('opens no other app if the linked one is not listed', async () => {
+    follow('staging/course/store');
+    expect(
+      await screen.findByRole('link', { name: 'Open that app.' }),
+    ).toHaveAttribute(
+      'href',
+      '/stateful-apps/staging/course/store?app=staging/course/store',
+    );
+    expect(screen.queryByText('2 stateful apps')).toBeNull();
+  });
 
   it('keeps the order when another app gets worse', async () => {
     const before = [namedApp('store'), namedApp('queue')];

@@ -69,8 +69,8 @@ const useEntityAppsStyles = makeStyles(
 );
 
 /**
- * An entity's apps: a single board, or a list that starts with the worst app
- * expanded and keeps its order.
+ * An entity's apps: a single board, or a list that keeps its order. It starts
+ * with the app that the URL names, or else with the worst, expanded.
  */
 export function EntityApps(props: {
   list: AppListView;
@@ -80,7 +80,13 @@ export function EntityApps(props: {
   const { list, entityRef, links } = props;
   const classes = useEntityAppsStyles();
   const t = useText();
-  const [{ items, of }, setShown] = useState({ items: list.items, of: list });
+  const linked = useSearchParams()[0].get('app');
+  const [{ items, of }, setShown] = useState(() => ({
+    items: [...list.items].sort(
+      (a, b) => Number(b.id === linked) - Number(a.id === linked),
+    ),
+    of: list,
+  }));
   if (of !== list) {
     setShown({ items: preserveOrder(list.items, items), of: list });
   }

@@ -5,6 +5,7 @@ import Box from '@material-ui/core/Box';
 import { makeStyles } from '@material-ui/core/styles';
 import { AppListView } from '@stateful-apps/backstage-plugin-common';
 import { useState } from 'react';
+import { useSearchParams } from 'react-router-dom';
 import { BoardSkeleton } from '../../components/BoardSkeleton';
 import { ListProblems } from '../../components/ListProblems';
 import { LoadError } from '../../components/LoadError';
@@ -16,6 +17,7 @@ import { OpenManual } from '../manual/ReasonLink';
 import { EntityApps } from './EntityApps';
 import { entityAnnotations } from './model';
 import { NotAnnotated, NotFound } from './NotFound';
+import { UnlistedApp } from './UnlistedApp';
 import { useEntityApps } from './useEntityApps';
 
 const useStyles = makeStyles(
@@ -47,6 +49,9 @@ function KubernetesTabLink(props: { entity: Entity }) {
 /** The tab of an entity: the board of each of its apps. */
 export function EntityStateful() {
   const { entity } = useEntity();
+  const linked = useSearchParams()[0].get('app');
+  if (linked && !isStatefulAppsAvailable(entity))
+    return <UnlistedApp id={linked} />;
   return isStatefulAppsAvailable(entity) ? (
     <>
       <AnnotatedEntity
@@ -63,6 +68,7 @@ export function EntityStateful() {
 function AnnotatedEntity(props: { entity: Entity }) {
   const { entity } = props;
   const state = useEntityApps(entity);
+  const linked = useSearchParams()[0].get('app');
   const [lastFound, setLastFound] = useState<AppListView>();
   const current = 'data' in state ? state.data : undefined;
   if (current?.items.length && current !== lastFound) setLastFound(current);
@@ -84,6 +90,14 @@ function AnnotatedEntity(props: { entity: Entity }) {
   // The board of an app that was just deleted says what happened to its data.
   const list = lastFound?.items.length === 1 ? lastFound : current;
   if (!list) return <BoardSkeleton />;
+  if (linked && !list.items.some(it => it.id === linked)) {
+    return (
+      <>
+        <ListProblems problems={list.problems} />
+        <UnlistedApp id={linked} />
+      </>
+    );
+  }
   if (list.items.length === 0) {
     return (
       <>

@@ -53,7 +53,10 @@ describe('Fleet', () => {
     expect(row('consul-large')).toHaveTextContent('survives pod deletion');
     expect(
       within(row('consul')).getByRole('rowheader').querySelector('a'),
-    ).toHaveAttribute('href', '/catalog/default/component/consul/stateful');
+    ).toHaveAttribute(
+      'href',
+      '/catalog/default/component/consul/stateful?app=practice%2Fcourse%2Fconsul',
+    );
     expect(
       screen.getByRole('button', { name: 'Action required 1' }),
     ).toBeInTheDocument();

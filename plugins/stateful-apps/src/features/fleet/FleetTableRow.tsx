@@ -1,6 +1,8 @@
 import { Link } from '@backstage/core-components';
 import { EntityRefLink } from '@backstage/plugin-catalog-react';
 import { makeStyles } from '@material-ui/core/styles';
+import { parseAppId } from '@stateful-apps/backstage-plugin-common';
+import { appLink } from '@stateful-apps/backstage-plugin-common/internal';
 import classNames from 'classnames';
 import { Age } from '../../components/Age';
 import { ChangingText } from '../../components/ChangingText';
@@ -58,7 +60,12 @@ export function FleetTableRow(props: { row: FleetRow }) {
       >
         <Link
           to={
-            entityRef ? entityLink(entityRef, ENTITY_TAB_PATH) : row.boardPath
+            entityRef
+              ? appLink(
+                  parseAppId(row.key),
+                  entityLink(entityRef, ENTITY_TAB_PATH),
+                )
+              : row.boardPath
           }
         >
           {row.name}

@@ -1,0 +1,30 @@
+import { Link } from '@backstage/core-components';
+import Alert from '@material-ui/lab/Alert';
+import { appPagePath } from '@stateful-apps/backstage-plugin-common/internal';
+import { useLocation } from 'react-router-dom';
+import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
+
+/** Stands in for a linked app that the entity does not list, so that no namesake is taken for it. */
+export function UnlistedApp({ id }: { id: string }) {
+  const t = useText();
+  const { search, hash } = useLocation();
+  const [cluster, namespace, name] =
+    /^(.+)\/([^/]+)\/([^/]+)$/.exec(id)?.slice(1) ?? [];
+  return (
+    <Alert severity="warning">
+      {t('apps.unlisted', { app: visibleText(id) })}{' '}
+      {name && (
+        <Link
+          underline="always"
+          to={appPagePath({ cluster, namespace, name }) + search + hash}
+        >
+          {t('apps.openUnlisted')}
+        </Link>
+      )}{' '}
+      <Link underline="always" to="?">
+        {t('apps.showListed')}
+      </Link>
+    </Alert>
+  );
+}
