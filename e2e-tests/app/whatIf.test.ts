@@ -28,6 +28,28 @@ test('forecasts the loss of two of three servers without volumes', async ({
   await picture('what-if');
 });
 
+test('checks on request whether the recovery would work', async ({
+  open,
+  page,
+  expectAccessible,
+  picture,
+}) => {
+  await open('/catalog/default/component/consul/stateful?tab=what-if');
+  const section = page.getByRole('region', {
+    name: 'Would the recovery work?',
+  });
+  const button = section.getByRole('button', { name: 'Check now' });
+  await button.click({ timeout: 60_000 });
+  await expect(section).toContainText(
+    'A majority of servers is lost: No obstacle found',
+  );
+  await expect(section).toContainText('Checked at');
+  await expect(button).toBeEnabled();
+  await button.scrollIntoViewIfNeeded();
+  await expectAccessible();
+  await picture('recovery-check');
+});
+
 test('shows pod placement and whether the spread is enforced', async ({
   open,
   page,

@@ -99,6 +99,7 @@ export class FakeBackend {
   /** Returned instead of forecasts while it is set. */
   forecastFailure?: FakeBackend['failure'];
   drainOrder: DrainOrderView = { sentence: 'No node.', nodes: [], asOf: NOW };
+  recoveryCheck = (_method: string): object => ({ asOf: NOW });
   logs: LogsView = { revision: 1, sources: [], entries: [] };
   /** The logs from before the last restart. */
   previousLogs: LogsView = { revision: 1, sources: [], entries: [] };
@@ -208,6 +209,10 @@ export class FakeBackend {
         const question = (await request.json()) as ForecastQuestion;
         return this.#answer(this.forecast?.(question), this.forecastFailure);
       },
+    ),
+    http.all(
+      `${BASE}/apps/:cluster/:namespace/:name/recovery-check`,
+      ({ request }) => this.#answer(this.recoveryCheck(request.method)),
     ),
     http.get(`${BASE}/apps/:cluster/:namespace/:name/drain-order`, () =>
       this.#answer(this.drainOrder),

@@ -27,6 +27,7 @@ import {
   LogsView,
   NodesView,
   PreflightReport,
+  RecoveryCheckView,
   Rehearsal,
   RepairApproval,
   RepairBackupsView,
@@ -257,6 +258,18 @@ export interface StatefulAppsApi {
 
   /** The order in which to drain the app's nodes. */
   getDrainOrder(ref: AppRef, options?: RequestOptions): Promise<DrainOrderView>;
+
+  /** The last check of whether the app's recovery would work. */
+  getRecoveryCheck?(
+    ref: AppRef,
+    options?: RequestOptions,
+  ): Promise<RecoveryCheckView>;
+
+  /** Runs that check now, with dry runs. Changes nothing. */
+  checkRecovery?(
+    ref: AppRef,
+    options?: RequestOptions,
+  ): Promise<RecoveryCheckView>;
 
   /** The latest log lines of all of an app's containers, sorted by time. */
   getLogs(ref: AppRef, options?: LogsOptions): Promise<LogsView>;

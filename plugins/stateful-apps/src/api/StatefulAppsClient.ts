@@ -21,6 +21,7 @@ import {
   LogsView,
   NodesView,
   PreflightReport,
+  RecoveryCheckView,
   RepairApproval,
   RepairBackupsView,
   RepairPlanView,
@@ -306,6 +307,26 @@ export class StatefulAppsClient implements StatefulAppsApi {
     options?: RequestOptions,
   ): Promise<DrainOrderView> {
     return this.#json(`GET ${APP_PATH}/drain-order`, { path: ref }, options);
+  }
+
+  /** {@inheritDoc StatefulAppsApi.getRecoveryCheck} */
+  async getRecoveryCheck(
+    ref: AppRef,
+    options?: RequestOptions,
+  ): Promise<RecoveryCheckView> {
+    return this.#json(`GET ${APP_PATH}/recovery-check`, { path: ref }, options);
+  }
+
+  /** {@inheritDoc StatefulAppsApi.checkRecovery} */
+  async checkRecovery(
+    ref: AppRef,
+    options?: RequestOptions,
+  ): Promise<RecoveryCheckView> {
+    return this.#json(
+      `POST ${APP_PATH}/recovery-check`,
+      { path: ref },
+      options,
+    );
   }
 
   /** {@inheritDoc StatefulAppsApi.getLogs} */

@@ -29,7 +29,8 @@ export function AsyncContent<TValue extends { asOf: string }>(props: {
     | 'serverViews'
     | 'timeline'
     | 'trends'
-    | 'whatIf';
+    | 'whatIf'
+    | 'whatIf.recovery';
   children: (value: TValue) => ReactNode;
 }) {
   const { answer, of, children } = props;

@@ -65,6 +65,30 @@ export const whatIfMessages = {
   heldUp: 'Blocked by',
   nothing: 'nothing',
   notKnown: 'Unknown facts (the forecast assumes the worst case)',
+  notChecked: 'Not checked: {{what}}',
+  recovery: {
+    title: 'Would the recovery work?',
+    description:
+      'Plans each recovery and sends its writes as dry runs. Nothing is changed. A pass is no promise.',
+    loading: 'Loading the recovery check',
+    failed: 'The recovery check failed: {{message}}',
+    stale:
+      'The recovery check failed: {{message}}. Showing what was known at {{time}}.',
+    checkedAt: 'Checked at {{time}}.',
+    never: 'The check has not run yet.',
+    run: 'Check now',
+    scenario: {
+      'majority-lost': 'A majority of servers is lost',
+      'all-lost': 'All servers are lost',
+      'restore-volumes': 'The volume snapshots are restored',
+    },
+    outcome: {
+      passed: 'No obstacle found',
+      blocked: 'Blocked',
+      'not-checked': 'Not checked',
+    },
+    leftOut: 'Left out:',
+  },
   drain: {
     title: 'Node drain order',
     show: 'Show the node drain order',

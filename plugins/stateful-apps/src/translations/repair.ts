@@ -129,6 +129,7 @@ export const repairMessages = {
     DataKept: 'No PVC is lost',
     OthersHaveData: 'The other servers have the data',
     QuorumKept: 'Quorum and data are preserved',
+    Admitted: 'The API server admits the writes',
     PrimaryKept: 'A replica can succeed the primary',
     DisruptionAllowed: 'PodDisruptionBudgets allow it',
     CanStart: 'New pods can start',

@@ -61,7 +61,10 @@ function ForecastResult({ forecast }: { forecast: ForecastView }) {
         </span>
       </Typography>
       <Typography className={classes.asOf}>
-        {t('whatIf.asOf', { time: formatTime(forecast.asOf) })}
+        {t('whatIf.asOf', { time: formatTime(forecast.asOf) })}{' '}
+        {forecast.notChecked
+          ?.map(what => t('whatIf.notChecked', { what }))
+          .join(' ')}
       </Typography>
       {rows.length > 0 && (
         <SmallTable label={t('whatIf.steps')} columns={columns} rows={rows} />

@@ -62,6 +62,34 @@ describe('WhatIf', () => {
     expect(asked).toEqual([]);
   });
 
+  it('shows the last recovery check, and repeats it on request', async () => {
+    const blocked = {
+      outcome: 'blocked',
+      obstacle: 'A rule denies <b>it</b>.',
+    };
+    await show({
+      recoveryCheck: method => ({
+        asOf: NOW,
+        check: {
+          checkedAt: NOW,
+          scenarios: [
+            {
+              scenario: 'majority-lost',
+              notChecked: ['Free nodes.'],
+              ...(method === 'GET' ? blocked : { outcome: 'passed' }),
+            },
+          ],
+        },
+      }),
+    });
+    await screen.findByText(blocked.obstacle);
+    expect(
+      screen.getByRole('region', { name: 'Would the recovery work?' }),
+    ).toHaveTextContent(/no promise.*Blocked.*Free nodes.*Checked at/);
+    await user.click(screen.getByRole('button', { name: 'Check now' }));
+    expect(await screen.findByText('No obstacle found')).toBeInTheDocument();
+  });
+
   it('forecasts the loss of two pods, step by step', async () => {
     const { asked, container, section } = await show();
     await user.click(screen.getByRole('checkbox', { name: 'consul-1' }));

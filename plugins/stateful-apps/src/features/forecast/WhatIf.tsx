@@ -9,6 +9,7 @@ import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleSentence } from '../../model/text';
 import { drainRows } from './model';
+import { RecoveryCheck } from './RecoveryCheck';
 import { ScenarioForm } from './ScenarioForm';
 import { useDrainOrder } from './useForecast';
 
@@ -56,24 +57,28 @@ const useStyles = makeStyles(
 );
 
 /**
- * Forecasts a failure, drain, scale or rollout. Nothing is requested until the
- * user submits the form.
+ * Forecasts a failure, drain, scale or rollout. No forecast is requested until
+ * the user submits the form.
  */
 export function WhatIf({ view }: { view: AppView }) {
   const classes = useStyles();
   const t = useText();
   if (view.identities.length === 0) return null;
   return (
-    <Section title={t('whatIf.title')} description={t('whatIf.description')}>
-      <ScenarioForm view={view} />
-      <div className={classes.order}>
-        <Collapsible
-          show={t('whatIf.drain.show')}
-          hide={t('whatIf.drain.hide')}
-        >
-          <DrainOrder view={view} />
-        </Collapsible>
-      </div>
-    </Section>
+    <>
+      {' '}
+      <Section title={t('whatIf.title')} description={t('whatIf.description')}>
+        <ScenarioForm view={view} />
+        <div className={classes.order}>
+          <Collapsible
+            show={t('whatIf.drain.show')}
+            hide={t('whatIf.drain.hide')}
+          >
+            <DrainOrder view={view} />
+          </Collapsible>
+        </div>
+      </Section>
+      <RecoveryCheck view={view} />
+    </>
   );
 }
