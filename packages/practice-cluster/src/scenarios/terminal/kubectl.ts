@@ -22,7 +22,16 @@ const LOOK_EVERY_MS = 500;
 
 const VERBS: Readonly<Record<string, Verb>> = {
   exec,
-  create: checkEviction,
+  create(context, cluster, words) {
+    if (words.flags.has('raw')) {
+      checkEviction(context, cluster, words);
+      return;
+    }
+    const object = JSON.parse(Buffer.from(context.stdin).toString('utf8'));
+    const kind = object.kind.toLowerCase();
+    cluster.store.create(`${kind}s`, object);
+    end(context, `${kind}/${object.metadata.name} created`);
+  },
   get: (context, cluster, words) => askPod(context, cluster, words, 'GET'),
   replace: (context, cluster, words) => askPod(context, cluster, words, 'PUT'),
   patch(context, { store }, { namespace, operands: [kind, name], flags }) {
@@ -45,17 +54,6 @@ const VERBS: Readonly<Record<string, Verb>> = {
     const done = `${kind} deleted`;
     if (flags.get('wait') === 'false') end(context, done);
     else waitFor(context, () => objects.every(isGone), done);
-  },
-  run(context, { store }, { namespace, operands: [name], flags, command }) {
-    const image = flags.get('image');
-    store.create('pods', {
-      metadata: { name, namespace, labels: { run: name } },
-      spec: {
-        restartPolicy: flags.get('restart'),
-        containers: [{ name, image, command }],
-      },
-    } as unknown as KubeObject);
-    end(context, `pod/${name} created`);
   },
   wait(context, { store }, { namespace, operands: [target] }) {
     const [, name] = target.split('/');

@@ -50,7 +50,10 @@ class Cluster {
     if (resource === 'statefulsets')
       return {
         metadata: { name, namespace: 'db', uid: 'set' },
-        spec: { template: TEMPLATE },
+        spec: {
+          selector: { matchLabels: { app: 'consul' } },
+          template: TEMPLATE,
+        },
       };
     const pod = this.pods.get(name);
     return pod && { ...pod, status: this.status };

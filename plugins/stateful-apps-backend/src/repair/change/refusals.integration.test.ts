@@ -19,7 +19,10 @@ beforeAll(async () => {
 beforeEach(() => {
   rig.reset().objects.set(SET, {
     metadata: { name, namespace, uid: 'set', generation: 2 },
-    spec: { template: { spec: { containers: [{ name: 'consul' }] } } },
+    spec: {
+      selector: { matchLabels: { app: name } },
+      template: { spec: { containers: [{ name: 'consul' }] } },
+    },
   });
 });
 afterAll(() => rig.close());
