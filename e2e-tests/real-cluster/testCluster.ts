@@ -6,6 +6,7 @@ import {
 import { BackendOptions, startBackend } from './backend/startBackend';
 import { BACKED_UP } from './backups/backupsRestored';
 import { createAccounts } from './cluster/accounts';
+import { installRules, setRules } from './cluster/admissionRules';
 import { readConnection } from './cluster/connection';
 import { OpenCluster } from './cluster/openCluster';
 import { CREATION_NAMESPACES, creationsOf } from './create/creations';
@@ -14,6 +15,7 @@ import { Options } from './options';
 import { PlannedStage } from './plan/PlannedStage';
 import { planStages } from './plan/planStages';
 import { playStages } from './plan/playStages';
+import { rulesEnforced } from './policies/rulesEnforced';
 import { KUBELET_RESTARTED, LONG_GRACE } from './repair/outlivedPod';
 import { REFUSED } from './repair/quorumRepairRefused';
 import { rebuildSettings } from './repair/rebuildCases';
@@ -61,6 +63,10 @@ export async function testCluster(
     FORBIDDEN,
     settings.repairRole,
   );
+  await installRules(kubectl, prefix);
+  await report.check('the admission rules are enforced', () =>
+    rulesEnforced(kubectl, `${prefix}-accounts`),
+  );
   const apps = [...new Set(stages.flatMap(stage => stage.apps))];
   const isReadOnly = stages.some(({ name }) => name === 'read-only');
   for (const app of apps) {
@@ -82,6 +88,8 @@ export async function testCluster(
     await accounts.allowProbing(namespace);
   }
   const created = `${prefix}-${CREATION_NAMESPACES.apply}`;
+  // The course preset has no probe.
+  await setRules(kubectl, created, { probes: 'off' });
   await accounts.allowCreating(created);
   await accounts.allowNarrowProbing(created);
   report.say('the backend');
@@ -154,6 +162,7 @@ export async function testCluster(
         readConsulVersion(run, namespaceOf(run, app), `${app.statefulSet}-0`),
       );
     }
+    if (stages.every(stage => stage.hasOwnBackend)) await backend.stop();
     await playStages(run, stages, signal);
   } finally {
     if (settings.record) {

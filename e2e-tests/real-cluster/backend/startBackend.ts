@@ -44,6 +44,8 @@ export interface BackendOptions {
   isGuestPlainOwner?: boolean;
   /** Where SQLite's files outlive the backend. */
   databaseDirectory?: string;
+  /** Configures the label that the admission rules require. Default: `true`. */
+  hasDefaultLabel?: boolean;
   /** The only clusters to watch. Default: all. */
   watched?: string[];
 }

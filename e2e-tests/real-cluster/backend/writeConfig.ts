@@ -4,6 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { Accounts } from '../cluster/accounts';
+import { TEAM_LABEL } from '../cluster/admissionRules';
 import { Connection } from '../cluster/connection';
 import { allCreations, Creations } from '../create/creations';
 import {
@@ -42,6 +43,7 @@ export async function writeConfig(
     useAppSecrets?: boolean;
     isGuestPlainOwner?: boolean;
     databaseDirectory?: string;
+    hasDefaultLabel?: boolean;
     watched?: string[];
     /**
      * Connection string of a PostgreSQL database, which backends can share.
@@ -131,6 +133,9 @@ export async function writeConfig(
       ],
     },
     statefulApps: {
+      ...(settings.hasDefaultLabel !== false && {
+        defaultLabels: { [TEAM_LABEL]: 'platform' },
+      }),
       ...(settings.watched && {
         watch: { clusters: settings.watched.map(name => ({ name })) },
       }),

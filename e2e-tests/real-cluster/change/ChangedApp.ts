@@ -12,6 +12,8 @@ import {
 import assert from 'node:assert/strict';
 import { appPath } from '../backend/appPath';
 import { CLUSTER } from '../backend/settings';
+import { RuleStates, setRules } from '../cluster/admissionRules';
+import { applyCompliant, barePod, RESOURCES } from '../cluster/compliant';
 import { createApp, post, untilHealthy } from '../create/directCreation';
 import { watchStatuses } from '../repair/watchStatuses';
 import { Run } from '../Run';
@@ -47,16 +49,21 @@ export class ChangedApp {
     return parseConsulInput({
       ...this.ref,
       antiAffinity: { type: 'preferred' },
+      resources: RESOURCES,
       ...input,
     });
   }
 
   nginx(input: object = {}): CreateAppRequest {
-    return parseNginxInput({ ...this.ref, ...input });
+    return parseNginxInput({ ...this.ref, resources: RESOURCES, ...input });
   }
 
   kubectl(...args: string[]): Promise<string> {
     return this.run.kubectl.run(['--namespace', this.ref.namespace, ...args]);
+  }
+
+  rules(states: RuleStates): Promise<void> {
+    return setRules(this.run.kubectl, this.ref.namespace, states);
   }
 
   sh(ordinal: number, script: string): Promise<string> {
@@ -95,6 +102,9 @@ export class ChangedApp {
 
   /** Creates or reruns, and waits for the rollout. */
   async create(request: CreateAppRequest): Promise<CreateAppResult> {
+    const { options } = request;
+    if (options.kind === 'consul' && !options.readinessProbe)
+      await this.rules({ probes: 'off' });
     const result = await createApp(this.run, request);
     await eventually(480_000, () =>
       this.kubectl('rollout', 'status', 'statefulset/app', '--timeout=20s'),
@@ -127,38 +137,60 @@ export class ChangedApp {
     );
   }
 
+  plan(request: RepairRequest): Promise<RepairPlanView> {
+    return this.post('repair-plan', request);
+  }
+
   async refusal(request: RepairRequest): Promise<string> {
-    const { guards, refusedBy } = await this.post<RepairPlanView>(
-      'repair-plan',
-      request,
-    );
+    const { guards, refusedBy } = await this.plan(request);
     return guards.find(it => it.guard === refusedBy)?.sentence ?? '';
   }
 
-  /** Approves an operation once its prechecks pass, and returns its last words. */
-  async operate(
+  /** Waits until this precheck refuses with this quote, and tries to approve anyway. Returns the refusal. */
+  async refused(
     request: RepairRequest,
-    expected: RepairRun['state'] = 'done',
+    guard: string,
+    quote: string,
   ): Promise<string> {
-    const { id } = await eventually(
-      240_000,
+    const refusal = await eventually(
+      90_000,
       async () => {
-        const plan = await this.post<RepairPlanView>('repair-plan', request);
-        return this.post<RepairRun>('repairs', {
-          request,
-          planId: plan.id,
-          expiresAt: plan.expiresAt,
-          name: 'app',
-          acceptsLoss: true,
-          acceptsStaleSurvivor: true,
-          reason: 'A test of changes',
-        });
+        const { guards, refusedBy } = await this.plan(request);
+        const { sentence = '' } = guards.find(it => it.guard === guard) ?? {};
+        assert(
+          refusedBy === guard && sentence.includes(quote),
+          JSON.stringify(guards),
+        );
+        return sentence;
       },
-      5_000,
+      3_000,
     );
+    await this.changesNothing(() =>
+      assert.rejects(this.approve(request), new RegExp(quote)),
+    );
+    return refusal;
+  }
+
+  async approve(
+    request: RepairRequest,
+    acceptsRisks?: string[],
+  ): Promise<RepairRun> {
+    const plan = await this.plan(request);
+    return this.post('repairs', {
+      request,
+      planId: plan.id,
+      expiresAt: plan.expiresAt,
+      name: 'app',
+      acceptsLoss: true,
+      acceptsStaleSurvivor: true,
+      acceptsRisks,
+      reason: 'A test of changes',
+    });
+  }
+
+  async ended(id: string): Promise<RepairRun> {
     const api = await this.run.api.forGuest();
-    const checkStatuses = watchStatuses(api, this.ref);
-    const ended = await eventually(
+    return eventually(
       720_000,
       async () => {
         const run = (await api.get(
@@ -169,6 +201,23 @@ export class ChangedApp {
       },
       3_000,
     );
+  }
+
+  /** Approves an operation once its prechecks pass, and returns its last words. */
+  async operate(
+    request: RepairRequest,
+    expected: RepairRun['state'] = 'done',
+  ): Promise<string> {
+    const { id } = await eventually(
+      240_000,
+      () => this.approve(request),
+      5_000,
+    );
+    const checkStatuses = watchStatuses(
+      await this.run.api.forGuest(),
+      this.ref,
+    );
+    const ended = await this.ended(id);
     const { state, why, steps } = ended;
     assert.equal(state, expected, why);
     await checkStatuses(ended);
@@ -185,6 +234,25 @@ export class ChangedApp {
     assert.deepEqual(await this.pods(), before);
   }
 
+  /** Fails if the StatefulSet, a pod or a PVC is added, changed or deleted. */
+  async changesNothing(attempt: () => Promise<unknown>): Promise<void> {
+    const objects = async () =>
+      (
+        await this.run.kubectl.get([
+          '-n',
+          this.ref.namespace,
+          'statefulsets,pods,pvc',
+        ])
+      ).map(({ metadata, spec }) => [
+        metadata.uid,
+        metadata.deletionTimestamp,
+        spec,
+      ]);
+    const before = await objects();
+    await attempt();
+    assert.deepEqual(await objects(), before);
+  }
+
   /** Fails if Consul loses a write that it acknowledged during the change. */
   async underWrites(
     change: () => Promise<unknown>,
@@ -192,16 +260,12 @@ export class ChangedApp {
   ): Promise<string> {
     const [pod, prefix] = [`writer-${service}`, `w/${service}/`];
     await this.sh(0, `consul kv delete -recurse ${prefix}`);
-    await this.kubectl(
-      'run',
-      pod,
-      '--image=curlimages/curl',
-      '--command',
-      '--',
-      'sh',
-      '-c',
-      writer(service),
-    );
+    await applyCompliant(this.run.kubectl, this.ref.namespace, [
+      barePod(pod, {
+        image: 'curlimages/curl',
+        command: ['sh', '-c', writer(service)],
+      }),
+    ]);
     await this.kubectl('wait', '--for=condition=Ready', `pod/${pod}`);
     await change();
     const lines = (await this.kubectl('logs', pod))

@@ -1,3 +1,4 @@
+import { CLUSTER } from '../backend/settings';
 import {
   courseProtected,
   evicted,
@@ -35,7 +36,7 @@ const SECOND = [
   'scale',
 ] as const;
 
-type Stories = Record<string, (app: ChangedApp) => Promise<void>>;
+export type Stories = Record<string, (app: ChangedApp) => Promise<void>>;
 
 /** The longest first. */
 const STORIES: Stories = {
@@ -111,18 +112,25 @@ async function whatIsMissing(
     !(await has('storageclass/expandable'))
   )
     return 'The cluster has no StorageClass named expandable.';
-  return story === 'snapshots' && !(await has('volumesnapshotclasses'))
+  return story.startsWith('snapshots') && !(await has('volumesnapshotclasses'))
     ? 'The cluster has no VolumeSnapshotClass.'
     : undefined;
 }
 
 /** `CHANGE_STORIES` selects some stories, separated by commas. */
-async function playStories(
+export async function playStories(
   run: Run,
   name: string,
   all: Stories,
 ): Promise<void> {
   const stories = process.env.CHANGE_STORIES?.split(',') ?? Object.keys(all);
+  const unknown = stories.find(story => !(story in all));
+  if (unknown !== undefined)
+    throw new Error(
+      `There is no story "${unknown}"; there are ${Object.keys(all).join(
+        ', ',
+      )}.`,
+    );
   const namespaces = stories.map(story => `${run.prefix}-${story}`);
   for (const namespace of namespaces) {
     await run.kubectl.run(['create', 'namespace', namespace]);
@@ -141,6 +149,7 @@ async function playStories(
     backedUp: namespaces,
     repaired: namespaces,
     useAppSecrets: true,
+    watched: [CLUSTER],
   });
   const work = async () => {
     for (let story = stories.shift(); story; story = stories.shift()) {

@@ -4,6 +4,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
 import { appPath } from '../backend/appPath';
+import { RESOURCES } from '../cluster/compliant';
 import { eventually } from '../settle';
 import { ChangedApp } from './ChangedApp';
 
@@ -19,7 +20,12 @@ export async function failedAndRolledBack(app: ChangedApp): Promise<void> {
     app.operate(
       {
         repair: 'update',
-        settings: { resources: { requests: { cpu: '200' } } },
+        settings: {
+          resources: {
+            ...RESOURCES,
+            requests: { ...RESOURCES.requests, cpu: '200' },
+          },
+        },
       },
       'needs-person',
     ),
@@ -38,7 +44,10 @@ export async function failedAndRolledBack(app: ChangedApp): Promise<void> {
 }
 
 /** The course on one app: the loss of two servers and of all three, and the move onto PVCs. */
-export async function lostAndRecovered(app: ChangedApp): Promise<void> {
+export async function lostAndRecovered(
+  app: ChangedApp,
+  input: object = {},
+): Promise<void> {
   const lose = async (reason: string, ...pods: string[]) => {
     await app.kubectl('delete', 'pod', ...pods, '--force', '--grace-period=0');
     await eventually(180_000, async () =>
@@ -50,7 +59,7 @@ export async function lostAndRecovered(app: ChangedApp): Promise<void> {
     assert.equal(await app.sh(2, 'consul kv get before'), 'kept');
   };
   await app.step('two servers are lost, and repaired', async () => {
-    await app.create(app.consul({ preset: 'course' }));
+    await app.create(app.consul({ preset: 'course', ...input }));
     await app.sh(0, 'consul kv put before kept');
     await lose('QuorumLost', 'app-1', 'app-2');
     await recover({ repair: 'quorum' });
@@ -68,7 +77,9 @@ export async function lostAndRecovered(app: ChangedApp): Promise<void> {
       backup: (await backups()).recovery!.backupId,
     });
   });
-  await app.step('the servers move onto PVCs', () =>
-    recover({ repair: 'add-storage', size: '1Gi' }),
-  );
+  await app.step('the servers move onto PVCs', async () => {
+    // The operation orphans the pods.
+    await app.rules({ owners: 'off' });
+    await recover({ repair: 'add-storage', size: '1Gi' });
+  });
 }

@@ -24,10 +24,12 @@ export async function startReleased(
     (it: { kind: string; input: { tls?: true } }) =>
       it.kind === kind && it.input.tls === tls,
   );
+  // The released template must stay unchanged, and has neither labels nor limits.
+  await app.rules({ 'pod-label': 'off', 'pvc-label': 'off', limits: 'off' });
   const request =
     kind === 'consul'
-      ? app.consul({ antiAffinity: undefined, ...input })
-      : app.nginx(input);
+      ? app.consul({ antiAffinity: undefined, resources: undefined, ...input })
+      : app.nginx({ resources: undefined, ...input });
   // The backend generates the Secrets.
   await createApp(app.run, request);
   await app.kubectl('delete', 'statefulset/app');
@@ -177,6 +179,8 @@ export async function storageAdded(app: ChangedApp): Promise<void> {
     },
   );
   await app.step('a rerun accepts the StorageClass of the PVCs', async () => {
+    // The operation orphans the pods.
+    await app.rules({ owners: 'off' });
     await app.operate({ repair: 'add-storage', size: '1Gi' });
     assert.match(
       await app.findings(course(), 'refusal'),

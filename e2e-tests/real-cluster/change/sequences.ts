@@ -110,6 +110,7 @@ export async function changedInTurn(
   await app.step(
     'a setting that a rollback restored can be removed',
     async () => {
+      await app.rules({ limits: 'off' });
       await app.operate({
         repair: 'update',
         settings: { resources: null, replicas: 2 },

@@ -3,8 +3,9 @@ import {
   RepairRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
-import { manifest, readRbac } from '../cluster/manifest';
+import { allowChangingVolumes } from '../cluster/accounts';
 import { untilHealthy } from '../create/directCreation';
+import { recoverable } from '../policies/recoveryChecks';
 import { eventually } from '../settle';
 import { ChangedApp } from './ChangedApp';
 
@@ -12,7 +13,7 @@ const INDEX = '/usr/share/nginx/html/index.html';
 
 /** Takes snapshots of a created nginx, and restores them through the API and with the printed commands. */
 export async function volumesRestored(app: ChangedApp): Promise<void> {
-  const { kubectl, checkout, prefix } = app.run;
+  const { kubectl } = app.run;
   const pages = () => Promise.all([0, 1].map(it => app.sh(it, `cat ${INDEX}`)));
   const edit = (text: string) =>
     Promise.all([0, 1].map(it => app.sh(it, `echo ${text} ${it} >${INDEX}`)));
@@ -22,13 +23,7 @@ export async function volumesRestored(app: ChangedApp): Promise<void> {
   };
 
   await app.step('a snapshot is taken', async () => {
-    const names = {
-      'namespace: backstage': `namespace: ${prefix}-accounts`,
-      'stateful-apps-repair': `${prefix}-repair`,
-    };
-    await kubectl.apply(
-      manifest(await readRbac(checkout, 'volumes.yaml', names)),
-    );
+    await allowChangingVolumes(app.run);
     await app.create(
       app.nginx({
         replicas: 2,
@@ -39,11 +34,33 @@ export async function volumesRestored(app: ChangedApp): Promise<void> {
     await app.operate({ repair: 'snapshot-volumes', name: 'first' });
     await edit('later');
   });
+  await app.step('the recovery check passes', () =>
+    recoverable(app.run, app.ref, ['restore-volumes']),
+  );
   await app.step('one replica is restored', async () => {
     const [, other] = await app.pods();
     await app.operate({ ...restore, ordinal: 0 });
     assert.deepEqual(await pages(), ['saved 0', 'later 1']);
     assert.equal((await app.pods())[1], other);
+  });
+  await app.step('label tracking would prune no saved data', async () => {
+    const tracked = await kubectl.get([
+      '-n',
+      app.ref.namespace,
+      'pvc,volumesnapshots',
+      '-l=app.kubernetes.io/instance=app',
+    ]);
+    assert.deepEqual(
+      tracked
+        .filter(
+          it =>
+            !it.metadata.annotations?.[
+              'argocd.argoproj.io/sync-options'
+            ]?.includes('Prune=false'),
+        )
+        .map(it => it.metadata.name),
+      ['html-app-0', 'html-app-1'],
+    );
   });
   await app.step('the restore is undone', async () => {
     const [snapshot] = /replaced-v\w+/.exec(await app.kubectl('get', 'pvc'))!;

@@ -123,7 +123,9 @@ export async function corrected(app: ChangedApp): Promise<void> {
   });
   const memory = (value: string) => ({
     repair: 'update' as const,
-    settings: { resources: { requests: { memory: value } } },
+    settings: {
+      resources: { requests: { memory: value }, limits: { memory: value } },
+    },
   });
   await app.step('a failing update stops one server only', async () => {
     const before = await app.pods();
@@ -138,6 +140,6 @@ export async function corrected(app: ChangedApp): Promise<void> {
     return why;
   });
   await app.step('the next update corrects it', () =>
-    app.operate(memory('32Mi')),
+    app.operate(memory('512Mi')),
   );
 }

@@ -143,3 +143,19 @@ export async function createAccounts(
     allowBackingUp: target => bind('backup', target),
   };
 }
+
+/** Lets the repair ServiceAccount change PersistentVolumes. */
+export async function allowChangingVolumes(run: {
+  kubectl: Kubectl;
+  checkout: string;
+  prefix: string;
+}): Promise<void> {
+  const role = await readRbac(run.checkout, 'volumes.yaml', {
+    'namespace: backstage': `namespace: ${run.prefix}-accounts`,
+    'stateful-apps-repair': `${run.prefix}-repair`,
+  });
+  // Server-side, because concurrent stories may each create the role.
+  await run.kubectl.run(['apply', '--server-side', '-f', '-'], {
+    input: manifest(role),
+  });
+}

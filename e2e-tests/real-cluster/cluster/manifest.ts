@@ -38,5 +38,7 @@ export function without(objects: RbacObject[], resource: string): RbacObject[] {
 
 /** One YAML text of several objects. */
 export function manifest(objects: object[]): string {
-  return objects.map(object => stringify(object)).join('---\n');
+  return objects
+    .map(object => stringify(object, { aliasDuplicateObjects: false }))
+    .join('---\n');
 }

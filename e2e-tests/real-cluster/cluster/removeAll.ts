@@ -5,6 +5,11 @@ export async function removeAll(
   kubectl: Kubectl,
   prefix: string,
 ): Promise<void> {
+  await remove(
+    kubectl,
+    prefix,
+    'validatingadmissionpolicybindings,validatingadmissionpolicies,mutatingwebhookconfigurations',
+  );
   await remove(kubectl, prefix, 'namespaces,clusterroles,clusterrolebindings');
   // The read role includes a Role in the namespace of the node Leases.
   const leases = ['--namespace', 'kube-node-lease'];

@@ -6,6 +6,7 @@ import { appPath } from '../backend/appPath';
 import { CLUSTER } from '../backend/settings';
 import { restoredAfterLoss } from '../backups/backupsRestored';
 import { ConsulKeys } from '../backups/ConsulKeys';
+import { RESOURCES } from '../cluster/compliant';
 import { KubectlProxy } from '../cluster/KubectlProxy';
 import { Run } from '../Run';
 import { eventually } from '../settle';
@@ -16,7 +17,13 @@ export async function appSecrets(run: Run, namespace: string): Promise<void> {
   const step = (name: string, test: () => Promise<string | void>) =>
     run.report.check(`app Secrets: ${name}`, test);
   const consul = (name: string, input: object) =>
-    parseConsulInput({ cluster: CLUSTER, namespace, name, ...input });
+    parseConsulInput({
+      cluster: CLUSTER,
+      namespace,
+      name,
+      resources: RESOURCES,
+      ...input,
+    });
   const scheduled = { servers: 1, backupSchedule: '1h' };
   const singles = [
     consul('acls-only', { ...scheduled, acls: true }),

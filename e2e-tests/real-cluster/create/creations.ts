@@ -1,5 +1,6 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { CLUSTER } from '../backend/settings';
+import { RESOURCES } from '../cluster/compliant';
 
 type Input = Record<string, unknown>;
 
@@ -50,7 +51,11 @@ export function creation(
   input: Input = {},
   then: string[] = [],
 ): Creation {
-  const whole = { ...ref, ...input };
+  const whole = {
+    ...ref,
+    ...(action.endsWith(':create') && { resources: RESOURCES }),
+    ...input,
+  };
   const steps = [
     { id: 'run', name: action, action, input: whole },
     ...then.map((next, index) => ({

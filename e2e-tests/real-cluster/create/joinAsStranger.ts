@@ -1,3 +1,4 @@
+import { applyCompliant, barePod } from '../cluster/compliant';
 import { ShellResult } from '../shell';
 import { Run } from '../Run';
 import { inNamespace } from './created';
@@ -21,10 +22,17 @@ export async function joinAsStranger(
   const where = inNamespace(creation);
   const { namespace } = creation.ref;
   const [pod] = await run.kubectl.get([...where, `pod/${creation.ref.name}-0`]);
-  await run.kubectl.run([
-    ...[...where, 'run', name, '--image=hashicorp/consul:1.22'],
-    ...['--restart=Never', '--', 'agent', '-data-dir=/consul/data'],
-    ...[`-retry-join=${pod.status.podIP}`, '-retry-interval=2s', ...args],
+  await applyCompliant(run.kubectl, namespace, [
+    barePod(name, {
+      image: 'hashicorp/consul:1.22',
+      args: [
+        'agent',
+        '-data-dir=/consul/data',
+        `-retry-join=${pod.status.podIP}`,
+        '-retry-interval=2s',
+        ...args,
+      ],
+    }),
   ]);
   try {
     return await look({

@@ -4,6 +4,7 @@ import {
   parseNginxInput,
 } from '@stateful-apps/backstage-plugin-common';
 import { CLUSTER } from '../backend/settings';
+import { setRules } from '../cluster/admissionRules';
 import { manifest, readRbac } from '../cluster/manifest';
 import { Run } from '../Run';
 import { eventually } from '../settle';
@@ -73,6 +74,8 @@ export async function podSecurity(run: Run, namespace: string): Promise<void> {
     return status;
   };
 
+  // The course preset has no probe, and the quota must reject a pod without limits.
+  await setRules(run.kubectl, namespace, { probes: 'off', limits: 'off' });
   const earlier = nginx('earlier');
   await step('an earlier request changes nothing', async () => {
     await createApp(run, earlier);
@@ -155,4 +158,5 @@ export async function podSecurity(run: Run, namespace: string): Promise<void> {
       text: /must specify limits.memory/,
     }).finally(() => kubectl('delete', 'quota', 'compute'));
   });
+  await setRules(run.kubectl, namespace, { probes: 'on', limits: 'on' });
 }

@@ -11,6 +11,7 @@ import assert from 'node:assert/strict';
 import { Api } from '../backend/Api';
 import { appPath } from '../backend/appPath';
 import { CLUSTER } from '../backend/settings';
+import { compliant } from '../cluster/compliant';
 import { manifest } from '../cluster/manifest';
 import { Run } from '../Run';
 import { eventually } from '../settle';
@@ -67,7 +68,11 @@ export class OwnedApp {
     }
     await this.run.kubectl.run(
       ['-n', this.ref.namespace, 'apply', '--server-side', '-f', '-'],
-      { input: manifest(objects) },
+      {
+        input: manifest(
+          await compliant(this.run.kubectl, this.ref.namespace, objects),
+        ),
+      },
     );
   }
 

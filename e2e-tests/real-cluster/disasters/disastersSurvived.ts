@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CLUSTER } from '../backend/settings';
-import { manifest, readRbac } from '../cluster/manifest';
+import { allowChangingVolumes } from '../cluster/accounts';
 import { Run } from '../Run';
 import {
   keptApart,
@@ -30,7 +30,7 @@ const ROUNDS: Array<Record<string, (app: OwnedApp) => Promise<void>>> = [
 
 /** Loses volumes and restores them as a plain owner. `DISASTER_STORIES` selects some stories, separated by commas. */
 export async function disastersSurvived(run: Run): Promise<void> {
-  const { kubectl, checkout, prefix } = run;
+  const { kubectl, prefix } = run;
   const stories =
     process.env.DISASTER_STORIES?.split(',') ?? ROUNDS.flatMap(Object.keys);
   const repaired = stories.map(story => `${prefix}-${story}`);
@@ -38,14 +38,7 @@ export async function disastersSurvived(run: Run): Promise<void> {
     await kubectl.run(['create', 'namespace', namespace]);
     await run.allowRepairing(namespace);
   }
-  await kubectl.apply(
-    manifest(
-      await readRbac(checkout, 'volumes.yaml', {
-        'namespace: backstage': `namespace: ${prefix}-accounts`,
-        'stateful-apps-repair': `${prefix}-repair`,
-      }),
-    ),
-  );
+  await allowChangingVolumes(run);
   const databaseDirectory = await mkdtemp(join(tmpdir(), `${prefix}-`));
   const start = () =>
     run.startBackend({
@@ -53,6 +46,8 @@ export async function disastersSurvived(run: Run): Promise<void> {
       repaired,
       databaseDirectory,
       isGuestPlainOwner: true,
+      // Staging pods and PVCs must get their label from the app.
+      hasDefaultLabel: false,
       watched: [CLUSTER],
     });
   let current = await start();

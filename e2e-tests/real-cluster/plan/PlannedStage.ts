@@ -13,6 +13,8 @@ export interface PlannedStage {
   when: 'together' | 'alone';
   /** The apps that the stage requires. Concurrent stages never share an app. */
   apps: readonly AppUnderTest[];
+  /** Set if the stage does not use the run's backend, whose probes would only add load. */
+  hasOwnBackend?: true;
   /** Run in order. Later steps run even if an earlier one fails. */
   steps: ReadonlyArray<(run: Run) => Promise<void>>;
 }

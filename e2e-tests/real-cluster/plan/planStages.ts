@@ -7,6 +7,8 @@ import { createApps } from '../create/createApps';
 import { withOwnBackend } from '../create/directCreation';
 import { podSecurity } from '../create/podSecurity';
 import { removeCreated } from '../create/removeCreated';
+import { policiesMet } from '../policies/policiesMet';
+import { recoverable } from '../policies/recoveryChecks';
 import { approvalsRefused } from '../repair/approvalsRefused';
 import { kubeletRestarted, longGracePeriod } from '../repair/outlivedPod';
 import { quorumRepairRefused } from '../repair/quorumRepairRefused';
@@ -14,7 +16,7 @@ import { rebuildCases } from '../repair/rebuildCases';
 import { repairedInBrowser } from '../repair/repairedInBrowser';
 import { repairedInPlace } from '../repair/repairedInPlace';
 import { serverCameBack } from '../repair/serverCameBack';
-import { namespaceOf, Run } from '../Run';
+import { namespaceOf, refOf, Run } from '../Run';
 import { abortedStreams } from '../stages/abortedStreams';
 import { adviceHeeded } from '../stages/adviceHeeded';
 import { apiServerLost } from '../stages/apiServerLost';
@@ -79,6 +81,7 @@ const FIRST: readonly PlannedStage[] = [
     apps: READ_ONLY_APPS,
     steps: [readOnly],
   },
+  alone('recovery', [allRecoverable]),
   { name: 'fleet', when: 'alone', apps: [], steps: [fleetListed] },
   { name: 'rights', when: 'alone', apps: [web], steps: [forbiddenKinds] },
   { name: 'streams', when: 'alone', apps: [web], steps: [abortedStreams] },
@@ -132,26 +135,10 @@ const BACKUPS: PlannedStage = {
   steps: [plainRestored, securedRestored],
 };
 
-const CHANGES: PlannedStage = {
-  name: 'changes',
-  when: 'alone',
-  apps: [],
-  steps: [appsChanged],
-};
-
-const EVICTIONS: PlannedStage = {
-  name: 'evictions',
-  when: 'alone',
-  apps: [],
-  steps: [serversEvicted],
-};
-
-const DISASTERS: PlannedStage = {
-  name: 'disasters',
-  when: 'alone',
-  apps: [],
-  steps: [disastersSurvived],
-};
+const CHANGES = stories('changes', appsChanged);
+const EVICTIONS = stories('evictions', serversEvicted);
+const DISASTERS = stories('disasters', disastersSurvived);
+const POLICIES = stories('policies', policiesMet);
 
 const REBUILDS = together('rebuilds', [rebuildCases]);
 
@@ -288,6 +275,7 @@ export function planStages(
 ): PlannedStage[] {
   // Too long for every smoke run, but `--stages` can select them without `--full`.
   const onRequest = [
+    POLICIES,
     DISASTERS,
     CHANGES,
     EVICTIONS,
@@ -298,7 +286,7 @@ export function planStages(
     KUBELET_RESTARTED,
   ].filter(({ name }) => named.includes(name));
   return extent === 'full'
-    ? [...FIRST, ...FULL, ...scenarios, CHANGES, EVICTIONS]
+    ? [...FIRST, ...FULL, ...scenarios, CHANGES, EVICTIONS, POLICIES]
     : [...FIRST, ...SMOKE_TOGETHER, ...scenarios, ...SMOKE_ALONE, ...onRequest];
 }
 
@@ -310,12 +298,28 @@ function alone(name: string, steps: Step[]): PlannedStage {
   return { name, when: 'alone', apps: EVERY_APP, steps };
 }
 
+function stories(name: string, step: Step): PlannedStage {
+  return { name, when: 'alone', apps: [], hasOwnBackend: true, steps: [step] };
+}
+
 function lossesOf(app: AppUnderTest, steps: Step[]): PlannedStage {
   return { name: app.namespace, when: 'together', apps: [app], steps };
 }
 
 async function allSteady(run: Run): Promise<void> {
   await Promise.all(EVERY_APP.map(app => steady(run, app, app.title, 60_000)));
+}
+
+async function allRecoverable(run: Run): Promise<void> {
+  for (const app of EVERY_APP) {
+    await run.report.check(`${app.title}: no recovery is blocked`, () =>
+      recoverable(
+        run,
+        refOf(run, app),
+        app.kind === 'consul' ? ['majority-lost'] : [],
+      ),
+    );
+  }
 }
 
 async function allDiskUse(run: Run): Promise<void> {

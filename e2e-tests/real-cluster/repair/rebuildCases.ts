@@ -2,6 +2,7 @@ import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { writeFile } from 'node:fs/promises';
 import { makeCertificates } from '../../../plugins/kubernetes-backend-module-stateful-apps/src/__testUtils__/makeCertificates';
 import { CLUSTER } from '../backend/settings';
+import { applyCompliant } from '../cluster/compliant';
 import { Run } from '../Run';
 import { eventually } from '../settle';
 import {
@@ -60,7 +61,11 @@ async function rebuild(run: Run, which: RebuildCase): Promise<string> {
   await run.allowProbing(namespace);
   await run.allowConnecting(namespace);
   await run.allowRepairing(namespace);
-  await kubectl.apply(rebuildManifest(which, certificates), namespace);
+  await applyCompliant(
+    kubectl,
+    namespace,
+    rebuildManifest(which, certificates),
+  );
   const address = which.isHttpsOnly
     ? 'https://127.0.0.1:8501'
     : `127.0.0.1:${which.httpPort ?? 8500}`;

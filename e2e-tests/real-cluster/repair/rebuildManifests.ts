@@ -1,5 +1,3 @@
-import { stringify } from 'yaml';
-
 /** A test value: the `initial_management` token of the cases with ACLs. */
 export const MANAGEMENT_TOKEN = '00000000-0000-4000-8000-000000000001';
 
@@ -25,11 +23,11 @@ export interface ServerCertificates {
 
 const IMAGE = 'hashicorp/consul:1.22';
 
-/** The Kubernetes objects of a case, as YAML. */
+/** The Kubernetes objects of a case. */
 export function rebuildManifest(
   which: RebuildCase,
   { ca, server }: ServerCertificates,
-): string {
+): object[] {
   const metadata = { name: 'consul' };
   const labels = { app: 'consul' };
   const tokens = {
@@ -44,7 +42,7 @@ export function rebuildManifest(
       tls: { https: { cert_file: '/tls/cert', key_file: '/tls/key' } },
     }),
   };
-  const objects = [
+  return [
     {
       ...{ apiVersion: 'v1', kind: 'Secret', metadata },
       stringData: { ca, ...server },
@@ -74,7 +72,6 @@ export function rebuildManifest(
     },
     ...(which.hasClient ? [clientPod()] : []),
   ];
-  return objects.map(object => stringify(object)).join('---\n');
 }
 
 function serverPod({ httpPort, isHttpsOnly, hasNodeId }: RebuildCase): object {

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { APPS, AppUnderTest, serversOf } from '../AppUnderTest';
 import { appPath } from '../backend/appPath';
+import { NO_RULES, setRules } from '../cluster/admissionRules';
 import { namespaceOf, refOf, Run } from '../Run';
 import { eventually } from '../settle';
 import { rolledOut } from './applyApps';
@@ -69,6 +70,7 @@ export async function adviceHeeded(run: Run): Promise<void> {
   };
 
   await kubectl.run(['create', 'namespace', namespace]);
+  await setRules(kubectl, namespace, NO_RULES);
   try {
     await run.allowProbing(namespace);
     await kubectl.apply(await readFile(MANIFEST, 'utf8'), namespace);

@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import { AppUnderTest } from '../AppUnderTest';
+import { applyCompliant } from '../cluster/compliant';
 import { Kubectl } from '../cluster/Kubectl';
-import { manifest } from '../cluster/manifest';
 
 /** Applies an app in a dedicated namespace. */
 export async function applyApp(
@@ -21,7 +21,7 @@ export async function applyApp(
     );
     const objects = parseAllDocuments(text).map(each => each.toJS());
     if (app.servers) letShareNodes(objects, app.servers);
-    await kubectl.apply(manifest(objects), namespace);
+    await applyCompliant(kubectl, namespace, objects);
   }
 }
 

@@ -6,6 +6,7 @@ import {
   objectsOf,
 } from '../../../packages/practice-cluster/src/scenarios';
 import { CLUSTER } from '../backend/settings';
+import { NO_RULES, setRules } from '../cluster/admissionRules';
 import { Run } from '../Run';
 import { eventually, Final } from '../settle';
 
@@ -60,6 +61,7 @@ export async function conditionsTold(
     );
   };
   await kubectl.run(['create', 'namespace', namespace]);
+  await setRules(kubectl, namespace, NO_RULES);
   try {
     await run.allowProbing(namespace);
     const items = conditions.flatMap(objectsOf);

@@ -3,6 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CLUSTER } from '../backend/settings';
+import { NO_RULES, setRules } from '../cluster/admissionRules';
 import { Run } from '../Run';
 import { eventually } from '../settle';
 
@@ -104,6 +105,7 @@ export async function foreignManifests(run: Run): Promise<void> {
   };
 
   await kubectl.run(['create', 'namespace', namespace]);
+  await setRules(kubectl, namespace, NO_RULES);
   await run.allowProbing(namespace);
   await run.allowConnecting(namespace);
   try {

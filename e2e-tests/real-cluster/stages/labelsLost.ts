@@ -1,4 +1,5 @@
 import { APPS } from '../AppUnderTest';
+import { setRules } from '../cluster/admissionRules';
 import { namespaceOf, refOf, Run } from '../Run';
 import { eventually } from '../settle';
 import { rolledOut } from './applyApps';
@@ -23,11 +24,14 @@ export async function labelsLost(run: Run): Promise<void> {
       if (reason !== expected) throw new Error(`The reason is ${reason}.`);
     });
 
+  // A released pod has no owner.
+  await setRules(run.kubectl, namespace, { owners: 'off' });
   await kubectl('label', 'pod', POD, 'app-', `${POD_NAME_LABEL}-`);
   await run.report.check('a pod that lost its labels is still seen', () =>
     hasReason('NameTaken'),
   );
   await kubectl('delete', 'pod', POD);
+  await setRules(run.kubectl, namespace, { owners: 'on' });
   // The controller ignores the deletion of a pod that it no longer selects.
   await kubectl('annotate', 'statefulset', app.statefulSet, 'resync=true');
   await kubectl('annotate', 'statefulset', app.statefulSet, 'resync-');
