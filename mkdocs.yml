@@ -6,6 +6,7 @@ nav:
   - Set up:
       - Install: install.md
       - Production: production.md
+      - Admission rules and quotas: admission.md
       - Consul ACLs, TLS and Helm: consul-access.md
       - Alerts: notifications.md
       - Prometheus metrics: metrics.md
@@ -87,5 +88,6 @@ nav:
       - adr/0048-volume-restores-are-planned-from-snapshots.md
       - adr/0049-a-startup-probe-waits-for-the-vote.md
       - adr/0050-a-configuration-test-stops-before-the-join.md
+      - adr/0051-plans-dry-run-their-writes.md
 plugins:
   - techdocs-core
