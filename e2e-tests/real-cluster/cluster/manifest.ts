@@ -36,9 +36,9 @@ export function without(objects: RbacObject[], resource: string): RbacObject[] {
   }));
 }
 
-/** One YAML text of several objects. */
+/** One YAML text of several objects. kubectl reads YAML 1.1, in which a plain `on` is a boolean. */
 export function manifest(objects: object[]): string {
   return objects
-    .map(object => stringify(object, { aliasDuplicateObjects: false }))
+    .map(object => stringify(object, { aliasDuplicateObjects: false, version: '1.1' }))
     .join('---\n');
 }

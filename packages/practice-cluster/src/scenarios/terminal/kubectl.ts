@@ -55,6 +55,17 @@ const VERBS: Readonly<Record<string, Verb>> = {
     if (flags.get('wait') === 'false') end(context, done);
     else waitFor(context, () => objects.every(isGone), done);
   },
+  run(context, { store }, { namespace, operands: [name], flags, command }) {
+    const image = flags.get('image');
+    store.create('pods', {
+      metadata: { name, namespace, labels: { run: name } },
+      spec: {
+        restartPolicy: flags.get('restart'),
+        containers: [{ name, image, command }],
+      },
+    } as unknown as KubeObject);
+    end(context, `pod/${name} created`);
+  },
   wait(context, { store }, { namespace, operands: [target] }) {
     const [, name] = target.split('/');
     const isReady = () => {
