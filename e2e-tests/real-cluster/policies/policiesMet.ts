@@ -80,8 +80,9 @@ async function maintainedWithSidecar(app: ChangedApp): Promise<void> {
   );
   await app.step('a resync is refused if its PVC would be', async () => {
     await app.rules({ 'cost-center': 'on' });
+    const { quorum } = await app.run.api.app(app.ref);
     return app.refused(
-      { repair: 'refresh-volume', ordinal: 1 },
+      { repair: 'refresh-volume', ordinal: quorum?.leader === 'app-1' ? 2 : 1 },
       'Admitted',
       RULES['cost-center'].message,
     );

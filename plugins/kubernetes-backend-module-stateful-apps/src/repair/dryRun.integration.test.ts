@@ -52,7 +52,13 @@ it('reads the memory limit of a pod whose name is taken', async () => {
     { name: 'store', resources: { limits: { memory: '1Ki' } } },
   ];
   answerWith(
-    [409, { message: 'pods "store-0" already exists' }],
+    [
+      409,
+      {
+        message:
+          'pods "store-0" already exists, the server was not able to generate a unique name for the object',
+      },
+    ],
     [201, { spec: { containers } }],
   );
   expect(await (await send({ ...POD, verb: 'create' })).json()).toEqual({

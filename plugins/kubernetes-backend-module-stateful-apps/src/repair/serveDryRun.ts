@@ -125,7 +125,7 @@ export async function sendDryRun(
     if (!(error instanceof GatewayError)) throw error;
     const { reason, message } = error;
     // Admission runs before the name is found to be taken.
-    return reason === 'conflict' && message.endsWith('already exists')
+    return reason === 'conflict' && message.includes('" already exists')
       ? {}
       : { error: { reason, message } };
   }
