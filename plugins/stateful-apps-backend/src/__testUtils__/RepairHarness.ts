@@ -102,6 +102,18 @@ export class RepairHarness {
     await knex.raw(`pragma max_page_count = ${most}`);
   }
 
+  /** Returns a function that puts the journal back to its present state, as loading a dump does. */
+  async dump(): Promise<() => Promise<void>> {
+    const { knex } = this.#database;
+    const [runs, steps] = [await knex('repairs'), await knex('repair_steps')];
+    return async () => {
+      await knex('repair_steps').delete();
+      await knex('repairs').delete();
+      await knex.batchInsert('repairs', runs);
+      await knex.batchInsert('repair_steps', steps);
+    };
+  }
+
   async approve(actions: RepairAction[]): Promise<string> {
     const plan = planOf(this.#inputs, actions);
     return (await this.journal.add(approvedRun(this.#inputs, { plan }))).id;

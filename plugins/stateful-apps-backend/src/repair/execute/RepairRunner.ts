@@ -33,6 +33,7 @@ import {
   RepairJournal,
   UnconfirmedError,
 } from '../journal/RepairJournal';
+import { OutdatedRunError } from '../lock/ClusterLease';
 import { LockCheckingGateway } from '../lock/LockCheckingGateway';
 import { RepairLock } from '../lock/RepairLock';
 import { PlanInputs } from '../PlanInputs';
@@ -147,7 +148,7 @@ export class RepairRunner {
       }
       // Every change also requires the Lease in the cluster.
       const isChange = move.move === 'do' || move.move === 'take-back';
-      if (isChange) await this.#lock.check();
+      if (isChange && !(await this.#isCurrent(run))) return true;
       if (why !== run.why) await journal.writeWhy(this.#lock.hold, why);
       if (move.move === 'wait') {
         await this.#wait(run, move);
@@ -157,6 +158,22 @@ export class RepairRunner {
       if (move.move === 'pass') await this.#pass(run, move);
       else if (!(await this.#do(run, move.step))) return false;
       if (this.#signal.aborted) return false;
+    }
+  }
+
+  /** Confirms the lock, or ends a run that the cluster knows to be over. */
+  async #isCurrent(run: RepairRun): Promise<boolean> {
+    try {
+      await this.#lock.check();
+      return true;
+    } catch (error) {
+      if (!(error instanceof OutdatedRunError)) throw error;
+      await this.#end(run, {
+        move: 'end',
+        state: 'stopped',
+        why: error.message,
+      });
+      return false;
     }
   }
 
@@ -188,6 +205,7 @@ export class RepairRunner {
     this.#tools.onRepairEnd?.(ended);
     await timeline.record(run.ref, describeRepair(ended));
     await this.#audit(run, { actionType: 'end', state }, async () => {});
+    await this.#lock.recordEnd(run);
   }
 
   /** Only `await` and `verify` steps count as started while they wait. */

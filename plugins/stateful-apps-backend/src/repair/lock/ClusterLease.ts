@@ -1,5 +1,7 @@
+import { CustomErrorBase } from '@backstage/errors';
 import {
   AppRef,
+  RepairRun,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { leaseNameOf } from '@stateful-apps/backstage-plugin-common/internal';
@@ -18,7 +20,16 @@ import {
 /** How long a Lease is valid after its last renewal. */
 export const LEASE_SECONDS = 60;
 
+/** On the Lease: the ID and the approval time of the last run that has ended. */
+const ANNOTATION_ENDED = 'stateful-apps.io/ended';
+
+/** The journal lists a run as running that the cluster knows to be over. */
+export class OutdatedRunError extends CustomErrorBase {
+  name = 'OutdatedRunError' as const;
+}
+
 interface LeaseState {
+  ended?: string;
   resourceVersion?: string;
   /** The repair that holds it. */
   holder?: string;
@@ -34,7 +45,10 @@ function leaseRef({ cluster, namespace, name }: AppRef): RepairObjectRef {
 
 function readLease(object: unknown): LeaseState {
   const { metadata, spec } = (object ?? {}) as {
-    metadata?: { resourceVersion?: unknown };
+    metadata?: {
+      resourceVersion?: unknown;
+      annotations?: Record<string, string>;
+    };
     spec?: { holderIdentity?: unknown; leaseTransitions?: unknown };
   };
   const { holderIdentity, leaseTransitions } = spec ?? {};
@@ -42,6 +56,7 @@ function readLease(object: unknown): LeaseState {
   return {
     ...(typeof version === 'string' && { resourceVersion: version }),
     ...(typeof holderIdentity === 'string' && { holder: holderIdentity }),
+    ended: metadata?.annotations?.[ANNOTATION_ENDED],
     fence: Number.isSafeInteger(leaseTransitions)
       ? Number(leaseTransitions)
       : 0,
@@ -89,11 +104,13 @@ export class ClusterLease {
   /**
    * @returns the hold, with a raised fencing token if the Lease had reached the
    * hold's.
-   * @throws Error while another Backstage instance is repairing the app.
+   * @throws Error while another Backstage instance is repairing the app,
+   * and OutdatedRunError.
    */
   async take(hold: RepairHold, signal: AbortSignal): Promise<RepairHold> {
     for (;;) {
       const lease = await this.#read();
+      if (lease?.ended) await this.#requireCurrent(hold, lease.ended);
       if (lease) await this.#requireFree(hold, lease, signal);
       const held =
         lease && lease.fence >= hold.fence
@@ -140,6 +157,34 @@ export class ClusterLease {
       metadata: { resourceVersion },
       spec: { holderIdentity: null },
     });
+  }
+
+  /** A released Lease proves no end, because a backend that shuts down releases it too. */
+  async recordEnd({ id, approvedAt }: RepairRun): Promise<void> {
+    const lease = await this.#read();
+    if (!lease || (lease.holder ?? id) !== id) return;
+    const [, last = ''] = lease.ended?.split(' ') ?? [];
+    if (!lease.holder && last > approvedAt) return;
+    await this.#gateway.patchObject(leaseRef(this.#ref), {
+      metadata: { annotations: { [ANNOTATION_ENDED]: `${id} ${approvedAt}` } },
+    });
+  }
+
+  /** A database that was restored from a dump has forgotten the end of a run, and all later runs. */
+  async #requireCurrent({ id }: RepairHold, ended: string): Promise<void> {
+    const [endedId, approvedAt] = ended.split(' ');
+    if (endedId !== id) {
+      // A run that this journal knows came earlier, whatever the clocks say.
+      if (await this.#journal.find(this.#ref, endedId)) return;
+      const run = await this.#journal.find(this.#ref, id);
+      if (!run || !(Date.parse(approvedAt) > Date.parse(run.approvedAt)))
+        return;
+    }
+    throw new OutdatedRunError(
+      `Lease ${this.#name()} shows that ${
+        endedId === id ? 'this' : 'a later'
+      } operation has already ended, so nothing more was changed. If Backstage's database was restored, the steps shown here are outdated. Check the app's status.`,
+    );
   }
 
   /**

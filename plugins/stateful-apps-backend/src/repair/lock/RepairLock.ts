@@ -1,5 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
+import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
 import { Clock } from '../../lib/clock';
@@ -113,6 +114,18 @@ export class RepairLock {
     // A late response must not revive a lock that was given up meanwhile.
     this.signal.throwIfAborted();
     this.#seenAt = Math.max(this.#seenAt, at);
+  }
+
+  /** Notes in the cluster that the run has ended. Never rejects. */
+  async recordEnd(run: RepairRun): Promise<void> {
+    await this.#lease
+      .recordEnd(run)
+      .catch(error =>
+        this.#logger.warn(
+          `Cannot record the end of repair ${run.id} on its Lease`,
+          toError(error),
+        ),
+      );
   }
 
   /**
