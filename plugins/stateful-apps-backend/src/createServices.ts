@@ -33,6 +33,7 @@ import { CreateAdmission } from './create/CreateAdmission';
 import { DefaultAppCreationService } from './create/DefaultAppCreationService';
 import { findLeftoverOwnership } from './create/findObjects';
 import { RecordedAppCreationService } from './create/RecordedAppCreationService';
+import { RunningOperations } from './create/RunningOperations';
 import { CreateSettings } from './create/settings';
 import { HistoryStore } from './history/HistoryStore';
 import { Clock } from './lib/clock';
@@ -171,6 +172,7 @@ export function createService(options: {
         ...options,
         gateway: options.createGateway,
         repairer: auditedRepairer,
+        operations: new RunningOperations({ ...options, ...options.repairs }),
       }),
     }),
   });

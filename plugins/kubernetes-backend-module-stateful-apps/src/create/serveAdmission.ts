@@ -67,7 +67,12 @@ export async function serveAdmission(
       {
         ...upstream,
         method: isCreated ? 'POST' : 'PATCH',
-        query: { dryRun: 'All', fieldManager: 'stateful-apps' },
+        // A conflict would hide the answer. The dry run of the write itself reports conflicts.
+        query: {
+          dryRun: 'All',
+          fieldManager: 'stateful-apps',
+          force: isCreated ? undefined : 'true',
+        },
         headers: {
           ...upstream.headers,
           'content-type': isCreated

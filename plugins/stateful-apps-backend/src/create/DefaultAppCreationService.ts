@@ -51,6 +51,7 @@ import { deleteApp } from './deleteApp';
 import { describeChoices } from './describeChoices';
 import { listTargets } from './listTargets';
 import { PreparedRequest, prepareRequest } from './preflight/prepareRequest';
+import { RunningOperations } from './RunningOperations';
 import { CreateSettings } from './settings';
 import {
   afterShrinking,
@@ -79,6 +80,7 @@ export class DefaultAppCreationService implements AppCreationService {
   readonly #catalog: CatalogService;
   readonly #auth: AuthService;
   readonly #repairer: RolloutRepairs;
+  readonly #operations?: RunningOperations;
   /** Apps that this process is writing. */
   readonly #busy = new Set<string>();
 
@@ -94,7 +96,9 @@ export class DefaultAppCreationService implements AppCreationService {
     catalog: CatalogService;
     auth: AuthService;
     repairer: RolloutRepairs;
+    operations?: RunningOperations;
   }) {
+    this.#operations = options.operations;
     this.#repairer = options.repairer;
     this.#gateway = options.gateway;
     this.#fleet = options.fleet;
@@ -146,6 +150,14 @@ export class DefaultAppCreationService implements AppCreationService {
     const request = appRequest.read();
     const { ref } = request;
     const { signal } = call;
+    if (!dryRun && (await this.#operations?.find(ref))) {
+      const trial = await this.create({ ...appRequest, dryRun: true }, call);
+      const isUnchanged = trial.changes.every(it =>
+        ['unchanged', 'kept'].includes(it.change),
+      );
+      if (trial.outcome === 'done' && isUnchanged) return { ...trial, dryRun };
+      await this.#operations?.requireNone(ref, signal);
+    }
     const attempt = async (hasShrunk: boolean): Promise<CreateAppResult> => {
       const { facts, manifests, app } = await this.#gather(
         request,
@@ -195,6 +207,7 @@ export class DefaultAppCreationService implements AppCreationService {
     { signal }: CreationCall,
   ): Promise<DeleteAppResult> {
     this.#requireEnabledNamespace(request.ref);
+    if (!dryRun) await this.#operations?.requireNone(request.ref, signal);
     const gateway = this.#gateway;
     const store = this.#watched(request.ref.cluster)?.watcher?.store;
     const snapshots = store && snapshotsNamedAfter(store, request.ref);

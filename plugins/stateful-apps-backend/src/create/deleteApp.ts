@@ -65,6 +65,18 @@ export async function deleteApp(options: {
   return { dryRun, outcome: 'done', changes, ...(loss && { loss }) };
 }
 
+function mountsClaims({ object }: FoundObject): boolean {
+  const { volumeClaimTemplates = [], template } = object.spec as {
+    volumeClaimTemplates?: object[];
+    template?: { spec?: { volumes?: object[] } };
+  };
+  const { volumes = [] } = template?.spec ?? {};
+  return (
+    volumeClaimTemplates.length > 0 ||
+    volumes.some(it => 'persistentVolumeClaim' in it)
+  );
+}
+
 function describeLoss(
   found: FoundObject[],
   { ref, deleteClaims, deleteSecrets }: DeleteAppRequest,
@@ -82,6 +94,14 @@ function describeLoss(
       ? `Deleting ${ref.name} destroys all its data, because it has no PVCs.`
       : undefined;
   }
+  // PVCs of an earlier app of this name keep none of this app's data.
+  const mountsNone = all('statefulsets').some(it => !mountsClaims(it));
+  if (mountsNone)
+    return `Deleting ${
+      ref.name
+    } destroys all its data, because it mounts no PVC.${
+      names && ` The data on the PVCs ${names} is destroyed too.`
+    }`;
   if (deleteClaims && hasSnapshots)
     return `Deleting ${ref.name} destroys the data on the PVCs ${names}. Its VolumeSnapshots are kept, but some storage drivers lose them with their volume.`;
   if (deleteClaims)
