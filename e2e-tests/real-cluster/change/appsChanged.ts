@@ -8,6 +8,12 @@ import { probeAdopted, repairedUnready } from '../nodes/voterProbe';
 import { Skip } from '../Report';
 import { Run } from '../Run';
 import { ChangedApp } from './ChangedApp';
+import {
+  changedTwice,
+  rebuiltAlone,
+  scaledAndLost,
+  shrunkAndLost,
+} from './histories';
 import { failedAndRolledBack, lostAndRecovered } from './interrupted';
 import {
   fromEarlierRelease,
@@ -47,6 +53,10 @@ const STORIES: Stories = {
   corrected,
   course: lostAndRecovered,
   'rolled-back': failedAndRolledBack,
+  scaled: scaledAndLost,
+  shrunk: shrunkAndLost,
+  'one-writer': rebuiltAlone,
+  twice: changedTwice,
   'upgrade-pvc': app => upgraded(app, { backupSchedule: '6h' }),
   'upgrade-bare': app => upgraded(app, { preset: 'course' }),
   'upgrade-helm': upgradedUnderHelm,

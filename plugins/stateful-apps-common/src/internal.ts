@@ -536,10 +536,11 @@ export {
   type RawSet,
   type RawTemplate,
   replicaPod,
-  RESTARTED_AT,
   templateOfRevision,
 } from './repair/writes/setChanges';
 /** @internal */
 export { whyNotAdmitted, withDryRuns } from './repair/writes/withDryRuns';
 /** @internal */
 export { parseQuantity } from './kubernetes/parseQuantity';
+/** @internal */
+export { RESTARTED_AT } from './kubernetes/project/templateHash';

@@ -328,6 +328,8 @@ export interface ControllerRevisionFacts extends ObjectFacts {
   containers?: Array<{ name: string; image: string }>;
   owner?: OwnerFacts;
   revision: number;
+  /** Equal for revisions that differ only by a restart. */
+  templateHash?: number;
   /** The rules that spread the pods of this revision. Absent if they were not checked. */
   separation?: SeparationFacts;
   /** As in {@link WorkloadTraits}. */

@@ -10,6 +10,7 @@ import {
 } from './transitions/abort';
 import { awaitNext } from './transitions/awaitNext';
 import { checkPlanDrift } from './transitions/checkBasis';
+import { isReverted } from './transitions/effects';
 import { pendingSuccessor } from './transitions/failover';
 import { requireOperator } from './transitions/instructions';
 import {
@@ -123,6 +124,11 @@ export function nextMove(
   const returned = forwardOnly && whoReturned(run, inputs);
   if (returned) return fail(returned);
   if (failure) return failStep(failure);
+  if (isReverted(run, inputs, workedMs))
+    return abortHalfway(
+      run,
+      'Something else has reverted the pod template, such as a GitOps sync.',
+    );
   if (!action) return fail('The next step must be run manually.');
   if (!forwardOnly || isUndone || isMaintenance) {
     const {

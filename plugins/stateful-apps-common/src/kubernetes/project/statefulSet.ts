@@ -35,6 +35,7 @@ import { projectMounts, projectVolumes } from './podVolumes';
 import { projectScheduling, projectSeparation } from './separation';
 import { projectBytes, projectCopiedAnnotations } from './storage';
 import { projectStrategyOwner } from './strategyOwner';
+import { hashTemplate } from './templateHash';
 
 /** Projects one entry of `.spec.volumeClaimTemplates`. @internal */
 function projectClaimTemplate(raw: unknown): ClaimTemplateFacts | undefined {
@@ -275,6 +276,7 @@ export function projectControllerRevision(
       labels: projectLabels(asRecord(template?.metadata)?.labels),
     });
     facts.hasReadinessCheck = hasReadinessCheck(podSpec);
+    facts.templateHash = hashTemplate(template);
     facts.containers = asList(podSpec.containers, 64).map(it => ({
       name: asName(asRecord(it)?.name, 63) ?? '',
       image: asName(asRecord(it)?.image, 512) ?? '',

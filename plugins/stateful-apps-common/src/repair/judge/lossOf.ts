@@ -38,9 +38,17 @@ export function lossOf(
     ...new Set(rounds.flatMap(round => lostClaims(subject, round))),
   ].filter(name => !named.has(name));
   const stopped = rounds.flatMap(round => round.stopped);
+  const kept = rounds.flatMap(round => round.keptClaims);
   const edits = describeLostEdits(
     context,
-    stopped.flatMap(({ ordinal }) => identities.get(ordinal) ?? []),
+    stopped
+      .flatMap(({ ordinal }) => identities.get(ordinal) ?? [])
+      .filter(
+        ({ volumes }) =>
+          !volumes.some(
+            it => it.holdsData && kept.includes(it.claim?.name ?? ''),
+          ),
+      ),
   );
   if (claims.length === 0 && !edits) return stated;
   // Raft replicates only the data directory, not the server's other PVCs.

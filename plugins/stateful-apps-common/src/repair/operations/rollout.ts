@@ -4,7 +4,7 @@ import { isReady } from '../../assess/identityState';
 import { assessPatroni } from '../../assess/replication/patroni';
 import { listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
-import { RepairStep } from '../../model';
+import { ControllerRevisionFacts, RepairStep } from '../../model';
 import { consulImage } from '../judge/downgrade';
 import {
   backupStep,
@@ -103,9 +103,20 @@ function planRollBack(subject: OperationCase): OperationResult {
   // After two failed changes, the previous revision is broken too. The pods that work show where to return to.
   const works = (name: string) =>
     Number(inputs.pods.some(pod => pod.revision === name && isReady(pod)));
+  const current = inputs.controllerRevisions.find(
+    it => it.name === set.status.updateRevision,
+  );
+  // A finished restart is no change to take back. An unfinished one is.
+  const differs = ({ templateHash }: ControllerRevisionFacts) =>
+    Number(isStrategyBorrowed(set) || templateHash !== current?.templateHash);
   const [before] = inputs.controllerRevisions
     .filter(({ name }) => name !== set.status.updateRevision)
-    .sort((a, b) => works(b.name) - works(a.name) || b.revision - a.revision);
+    .sort(
+      (a, b) =>
+        works(b.name) - works(a.name) ||
+        differs(b) - differs(a) ||
+        b.revision - a.revision,
+    );
   if (!before) {
     return failedGuard('Applies', `${set.name} has no previous revision.`);
   }
@@ -143,7 +154,7 @@ function planRollBack(subject: OperationCase): OperationResult {
       subject,
       leaving,
       `The pod template of revision ${before.revision} is restored.${
-        image.sentence
+        image.sentence || describeChange(current, before)
       }${
         subject.source &&
         set.templateVolumes.some(it => it.source === 'configMap')
@@ -172,6 +183,23 @@ function planRollBack(subject: OperationCase): OperationResult {
             awaitHealthyStep(subject),
           ],
   };
+}
+
+function describeChange(
+  from: ControllerRevisionFacts | undefined,
+  to: ControllerRevisionFacts,
+): string {
+  if (to.templateHash !== undefined && to.templateHash === from?.templateHash)
+    return ' It differs only by a restart, so no setting changes.';
+  return (to.containers ?? [])
+    .map(({ name, image }) => {
+      const now =
+        from?.containers?.find(it => it.name === name)?.image ?? image;
+      return now === image
+        ? ''
+        : ` The image of ${name} changes from ${now} to ${image}.`;
+    })
+    .join('');
 }
 
 /** Names the Consul images of a rollback, and takes a backup if a running server changes its image. */

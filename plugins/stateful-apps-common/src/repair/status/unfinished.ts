@@ -15,9 +15,18 @@ export type Leftover = Required<
   Pick<AppVerdict, 'sentence' | 'next' | 'evidence'>
 >;
 
-/** The request that continues with the outdated pods. */
-function finishing({ request }: RepairRun): RepairRequest {
-  if (request.repair === 'update') return { repair: 'update', settings: {} };
+/** The request that reaches the run's goal from here. */
+function finishing(run: RepairRun, replicas: number): RepairRequest {
+  const { request } = run;
+  if (request.repair === 'update') {
+    if (stepOf(run, 'apply-settings')?.outcome !== 'done') return request;
+    // That step writes all settings but the number of replicas.
+    const left = Object.entries(request.settings).filter(
+      ([key, value]) =>
+        ['replicas', 'servers'].includes(key) && Number(value) !== replicas,
+    );
+    return { repair: 'update', settings: Object.fromEntries(left) };
+  }
   return request.repair === 'upgrade' || request.repair === 'add-storage'
     ? request
     : { repair: 'restart' };
@@ -92,7 +101,7 @@ function pausedRollout(
             sentence: canRollBack
               ? 'Finish the change, or roll it back.'
               : 'Finish the change.',
-            requests: [finishing(run), ...back],
+            requests: [finishing(run, replicas), ...back],
           },
     evidence: [
       evidence(

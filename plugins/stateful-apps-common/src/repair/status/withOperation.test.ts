@@ -281,3 +281,43 @@ it('keeps a half-written restore until one covers its keys', () => {
     'Healthy',
   ]);
 });
+
+it.each([
+  [1, undefined],
+  [5, 'expand-volumes'],
+])(
+  '%d minutes after an expansion, a full volume suggests %s',
+  (minutes, repair) => {
+    const { inputs } = APPS['nginx on PVCs']();
+    const [{ uid: podUid }] = inputs.pods;
+    const [{ name: claim, actualBytes }] = inputs.claims;
+    inputs.usage = [
+      {
+        podUid,
+        volume: 'www',
+        at: inputs.now,
+        usedBytes: actualBytes,
+        capacityBytes: actualBytes,
+      },
+    ];
+    const action = { type: 'expand-claims', claims: [{ claim }] };
+    const latest = approvedRun(
+      { steps: [{ action }] },
+      {
+        state: 'done',
+        setUid: inputs.statefulSet.uid,
+        endedAt: before(inputs, minutes),
+      },
+    );
+    const { reason, next } = status(inputs, { latest }).verdict;
+    expect([reason, next.requests?.[0].repair]).toEqual(['VolumeFull', repair]);
+  },
+);
+
+it('says that no cluster forms with fewer servers than bootstrap-expect', () => {
+  const inputs = loadFixture('consul-all-lost');
+  inputs.statefulSet.app.bootstrapExpect = 5;
+  expect(status(inputs).verdict.next.sentence).toMatch(
+    /bootstrap-expect is 5.* set it to 3/,
+  );
+});

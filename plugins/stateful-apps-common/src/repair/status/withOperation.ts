@@ -310,5 +310,37 @@ export function withOperation(
   const settling = isSettling && duringRun(run, assessment, { isBlocked });
   if (settling && settling.verdict.reason === 'OperationRunning')
     return settling;
-  return atRest(assessment, stopped.filter(isOwn), held);
+  const rested = atRest(assessment, stopped.filter(isOwn), held);
+  return run ? afterExpansion(rested, run, inputs.now) : rested;
+}
+
+/** The kubelet and Prometheus each report usage up to two minutes late. */
+const USAGE_LAG_MS = 4 * 60_000;
+
+/** An expansion cannot be undone, so usage from before it suggests no further one. */
+function afterExpansion(
+  view: AppView,
+  { state, plan, endedAt = '' }: RepairRun,
+  now: string,
+): AppView {
+  const { verdict, identities } = view;
+  if (
+    state !== 'done' ||
+    !['VolumeFull', 'VolumeFilling'].includes(verdict.reason) ||
+    Date.parse(now) - Date.parse(endedAt) > USAGE_LAG_MS
+  )
+    return view;
+  const expanded = plan.steps.flatMap(({ action }) =>
+    action?.type === 'expand-claims' ? action.claims.map(it => it.claim) : [],
+  );
+  const filled = identities.flatMap(it => it.volumes).filter(it => it.fill);
+  if (
+    expanded.length === 0 ||
+    !filled.every(it => expanded.includes(it.claim?.name ?? ''))
+  )
+    return view;
+  const next = nextStep(
+    'The volumes were just expanded, and their usage is reported up to four minutes late. Wait before you expand them again.',
+  );
+  return { ...view, verdict: { ...verdict, next } };
 }

@@ -92,3 +92,34 @@ export function pendingEffect(
   }
   return undefined;
 }
+
+/** A live watch shows a new revision well within this time. */
+const REVERTED_MS = 60_000;
+
+/** Whether another writer has taken back the pod template that the run wrote. */
+export function isReverted(
+  { plan, steps }: RepairRun,
+  inputs: AppInputs,
+  workedMs: number,
+): boolean {
+  const { statefulSet: set, freshness, now } = inputs;
+  const isCurrent =
+    set.status.observedGeneration === set.generation &&
+    freshness.some(it => it.resource === 'statefulsets' && it.state === 'live');
+  return (
+    isCurrent &&
+    plan.steps.some(({ action }, index) => {
+      const { outcome, endedAt = now } = steps[index];
+      const setsTemplate =
+        action?.type === 'apply-settings' ||
+        (action?.type === 'change-set' && !('replicas' in action.change));
+      return (
+        setsTemplate &&
+        outcome === 'done' &&
+        Math.min(Date.parse(now) - Date.parse(endedAt), workedMs) >
+          REVERTED_MS &&
+        pendingChange(inputs, action)
+      );
+    })
+  );
+}

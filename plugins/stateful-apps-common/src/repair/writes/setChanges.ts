@@ -1,3 +1,4 @@
+import { RESTARTED_AT } from '../../kubernetes/project/templateHash';
 import { asRecord } from '../../lib/json';
 import { RepairAction } from '../../model';
 import { SetManifest } from '../volumes/manifests';
@@ -36,9 +37,6 @@ export interface RawSet {
     }>;
   };
 }
-
-/** @internal */
-export const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
 /**
  * The JSON merge patch from one object to another. Arrays are replaced whole,

@@ -90,13 +90,21 @@ function unreachableData(context: AssessContext): {
 
 function allLost(item: AppCase, consul: ConsulFinding): AppVerdict {
   const highest = item.context.inputs.raft?.highest;
+  const {
+    replicas,
+    app: { bootstrapExpect = 0 },
+  } = item.context.set;
+  const forming =
+    bootstrapExpect > replicas
+      ? `No new cluster forms while bootstrap-expect is ${bootstrapExpect} and only ${replicas} servers start. Unless more join from elsewhere, set it to ${replicas} in the pod template, and delete the empty pods. Do not scale up: leftover PVCs have outdated data.`
+      : 'New servers form an empty cluster automatically.';
   const { words, step } = unreachableData(item.context);
   return {
     state: 'needs-person',
     reason: 'AllLost',
     sentence: `All servers that had the data are lost${words}`,
     next: operatorStep(
-      `${step}New servers form an empty cluster automatically. Then restore a backup. ${describeBackups(
+      `${step}${forming} Then restore a backup. ${describeBackups(
         item.context,
       )}`,
     ),

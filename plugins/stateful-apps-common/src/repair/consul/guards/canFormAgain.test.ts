@@ -166,3 +166,14 @@ describe('canFormAgain', () => {
     expect(planRepair(changedOnDelete(1, 2))!.refusedBy).toBeUndefined();
   });
 });
+
+it('pauses rollouts before it asks for another pod template', () => {
+  const inputs = quorumLostInputs();
+  inputs.statefulSet.app.bootstrapExpect = 5;
+  expect(planRepair(inputs)!.guards.at(-1)).toMatchObject({
+    sentence: expect.stringMatching(
+      /Do not change the pod template yet.* never consul-0/,
+    ),
+    command: expect.stringContaining('"type":"OnDelete"'),
+  });
+});

@@ -4,7 +4,7 @@ import { outsideJoins } from '../../../assess/consul/joinTargets';
 import { locateData } from '../../../assess/volumes/dataLocation';
 import { listNames } from '../../../lib/format';
 import { execCommand, shellCommand } from '../../../lib/shell';
-import { AdviceReason, Evidence } from '../../../model';
+import { Evidence } from '../../../model';
 import { showStatefulSetCommand } from '../../commands';
 import { nextRevision } from '../../judge/startBlockers';
 import { usesAcls } from '../aclPermissions';
@@ -114,10 +114,18 @@ export const canFormAgainGuard: Guard = {
       evidence: facts,
       command,
     });
-    const standing = (sentence: string, ...namedBy: AdviceReason[]) => ({
-      ...refuse(sentence),
-      standing: { namedBy },
-    });
+    // Under a rolling update, a new template would replace the last copy of the data.
+    const changeTemplate = (problem: string, change: string) => {
+      const kept = listNames(survivors.map(it => it.name));
+      const fix = `${change} in the pod template, and delete only the empty pods, never ${kept}.`;
+      const { updateStrategy, namespace } = context.set;
+      return updateStrategy === 'OnDelete'
+        ? refuse(`${problem} Now ${fix}`)
+        : refuse(
+            `${problem} Do not change the pod template yet: that would delete ${kept} and the data. First run the command, which sets the update strategy OnDelete. Then ${fix} Set the strategy back after the repair.`,
+            shellCommand`kubectl -n ${namespace} patch statefulset ${name} --type=merge -p ${'{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'}`,
+          );
+    };
     const members = execCommand(
       context.set,
       survivors[0].name,
@@ -141,13 +149,15 @@ export const canFormAgainGuard: Guard = {
     const hasAcls = usesAcls(inputs);
     const best = inputs.probes.get(survivors[0].pin.podUid);
     if (hasAcls && best?.kind === 'consul' && best.config?.acl === false) {
-      return refuse(
-        `ACLs are enabled for new pods, but ${survivors[0].name} runs without ACLs, so its data has no tokens. Disable ACLs in the pod template, recreate the empty pods, and enable ACLs after the repair.`,
+      return changeTemplate(
+        `ACLs are enabled for new pods, but ${survivors[0].name} runs without ACLs, so its data has no tokens.`,
+        'disable ACLs',
       );
     }
     if (hasAcls && !inputs.hasSnapshotToken) {
       return {
-        ...standing(
+        standing: { namedBy: [] },
+        ...refuse(
           'ACLs are enabled, and a new cluster accepts only its acl.tokens.initial_management token until the restore. Set that token as snapshotToken in statefulApps.clusters[].consul; see dist-packages/docs/consul-access.md.',
         ),
         outcome: inputs.hasSnapshotToken === false ? 'fail' : 'unknown',
@@ -165,10 +175,13 @@ export const canFormAgainGuard: Guard = {
       };
     }
     if (readyBy && podManagementPolicy === 'OrderedReady') {
-      return standing(
-        `With OrderedReady, each pod starts only after the previous pod is ready. ${readyBy} fails without a leader, so the first pod would never become ready. Remove the readiness probe first.`,
-        'ReadinessBlocksStart',
-      );
+      return {
+        ...changeTemplate(
+          `With OrderedReady, each pod starts only after the previous pod is ready. ${readyBy} fails without a leader, so the first pod would never become ready.`,
+          'remove the readiness probe',
+        ),
+        standing: { namedBy: ['ReadinessBlocksStart'] },
+      };
     }
     const changed = changedTemplate(found);
     if (changed) return changed;
@@ -208,10 +221,13 @@ export const canFormAgainGuard: Guard = {
       );
     }
     if (bootstrapExpect !== replicas) {
-      return standing(
-        `bootstrap-expect is ${bootstrapExpect}, but spec.replicas is ${replicas}. Make them equal first, so that a new cluster can form.`,
-        'BootstrapExpectUnlikeReplicas',
-      );
+      return {
+        ...changeTemplate(
+          `bootstrap-expect is ${bootstrapExpect}, but spec.replicas is ${replicas}.`,
+          `set bootstrap-expect to ${replicas}`,
+        ),
+        standing: { namedBy: ['BootstrapExpectUnlikeReplicas'] },
+      };
     }
     const missing = replicas - survivors.length - newcomers.length;
     if (missing > 0) {
