@@ -5,7 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
 import { openDatabase } from '../lib/database/openDatabase';
-import { RepairDependencies } from '../repair/execute/RepairRunner';
+import { RepairDependencies } from '../repair/execute/RepairDependencies';
 import { DatabaseRepairJournal } from '../repair/journal/DatabaseRepairJournal';
 import { approvedRun } from './approvedRun';
 import { FakeRepairGateway } from './FakeRepairGateway';

@@ -5,8 +5,8 @@ import { Recreations } from '../state/Recreations';
 import { DatabaseRepairBackups } from './backup/DatabaseRepairBackups';
 import { withChangeFacts } from './change/withChangeFacts';
 import { DryRunner } from './DryRunner';
+import { RepairDependencies } from './execute/RepairDependencies';
 import { RepairExecutor } from './execute/RepairExecutor';
-import { RepairDependencies } from './execute/RepairRunner';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 import { RepairSettings } from './settings';
 

@@ -11,7 +11,8 @@ import {
   RepairJournal,
 } from '../journal/RepairJournal';
 import { LOCK_TIMEOUT_MS, RepairLock } from '../lock/RepairLock';
-import { RepairDependencies, RepairRunner } from './RepairRunner';
+import { RepairDependencies } from './RepairDependencies';
+import { RepairRunner } from './RepairRunner';
 
 /** Leaves room for a few unrelated crashes, such as evictions, during one step. */
 export const MAX_INTERRUPTIONS = 5;

@@ -1,4 +1,3 @@
-import { AuditorService, LoggerService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
 import {
   AppRef,
@@ -7,15 +6,10 @@ import {
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppInputs,
   describeRepair,
   RepairMove,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
-import { Clock, isoTime, sleep } from '../../lib/clock';
-import { ViewerTracker } from '../../probe/ViewerTracker';
-import { InputsSource } from '../../state/sources';
-import { TimelineRecorder } from '../../timeline/TimelineRecorder';
+import { isoTime, sleep } from '../../lib/clock';
 import { ActionContext } from '../actions/ActionContext';
 import {
   ActionUndoneError,
@@ -26,50 +20,15 @@ import {
 import { performAction } from '../actions/perform';
 import { undoAction } from '../actions/undoAction';
 import { planIdOf } from '../admission';
-import { RepairBackups } from '../backup/RepairBackups';
-import { DryRunner } from '../DryRunner';
-import {
-  LockLostError,
-  RepairJournal,
-  UnconfirmedError,
-} from '../journal/RepairJournal';
+import { LockLostError, UnconfirmedError } from '../journal/RepairJournal';
 import { OutdatedRunError } from '../lock/ClusterLease';
 import { LockCheckingGateway } from '../lock/LockCheckingGateway';
 import { RepairLock } from '../lock/RepairLock';
-import { PlanInputs } from '../PlanInputs';
+import { RepairDependencies } from './RepairDependencies';
 import { withNote, withoutObstacle } from './stepNotes';
 import { WriteRecheck } from './WriteRecheck';
 
 const PAUSE_MS = 1_000;
-
-export interface RepairDependencies {
-  journal: RepairJournal;
-  gateway: RepairGateway;
-  backups: RepairBackups;
-  recreations: ActionContext['recreations'];
-  restoreSource?: ActionContext['restoreSource'];
-  createdApps?: ActionContext['createdApps'];
-  inputs: InputsSource;
-  leases: PlanInputs;
-  dryRunner?: DryRunner;
-  viewers: ViewerTracker;
-  timeline: Pick<TimelineRecorder, 'record'>;
-  auditor: AuditorService;
-  clock: Clock;
-  logger: LoggerService;
-  /** Called once per repair, on the backend replica that ended it. */
-  onRepairEnd?: (run: RepairRun) => void;
-  /** Decides each move. */
-  decide: (
-    run: RepairRun,
-    inputs: AppInputs | undefined,
-    /**
-     * Monotonic time since this process took the repair, or since the app last
-     * appeared or disappeared.
-     */
-    workedMs: number,
-  ) => RepairMove;
-}
 
 /** Runs one repair, move by move, while the lock is held. */
 export class RepairRunner {

@@ -2,7 +2,7 @@ import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUti
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { inOrder, recoverInPlace } from '../../__testUtils__/repairPlans';
 import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
-import { RepairDependencies } from './RepairRunner';
+import { RepairDependencies } from './RepairDependencies';
 
 const inputs = quorumLostInputs();
 const { servers, actions } = recoverInPlace(inputs);

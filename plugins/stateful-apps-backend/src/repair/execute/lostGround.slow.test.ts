@@ -3,7 +3,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { inOrder, recoverInPlace } from '../../__testUtils__/repairPlans';
 import { DatabaseRepairJournal } from '../journal/DatabaseRepairJournal';
-import { RepairDependencies } from './RepairRunner';
+import { RepairDependencies } from './RepairDependencies';
 
 const inputs = quorumLostInputs();
 const { servers, peers, actions } = recoverInPlace(inputs);

@@ -273,6 +273,7 @@ describe('add-storage', () => {
       return create(ref, object);
     };
     expectMoved(await finish(id));
+    expect(refusals).toBe(-1);
   });
 
   describe('if the pods cannot be orphaned', () => {
@@ -303,6 +304,7 @@ describe('add-storage', () => {
     }
 
     it('continues once the rule is lifted', async () => {
+      expect.hasAssertions();
       expectMoved(await finishAfter(() => {}));
     });
 
