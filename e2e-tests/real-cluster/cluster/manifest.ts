@@ -39,6 +39,8 @@ export function without(objects: RbacObject[], resource: string): RbacObject[] {
 /** One YAML text of several objects. kubectl reads YAML 1.1, in which a plain `on` is a boolean. */
 export function manifest(objects: object[]): string {
   return objects
-    .map(object => stringify(object, { aliasDuplicateObjects: false, version: '1.1' }))
+    .map(object =>
+      stringify(object, { aliasDuplicateObjects: false, version: '1.1' }),
+    )
     .join('---\n');
 }

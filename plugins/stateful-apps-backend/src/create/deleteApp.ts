@@ -101,7 +101,7 @@ function describeLoss(
       ref.name
     } destroys all its data, because it mounts no PVC.${
       names && ` The data on the PVCs ${names} is destroyed too.`
-    }`;
+    }${hasSnapshots ? ' Its VolumeSnapshots are kept.' : ''}`;
   if (deleteClaims && hasSnapshots)
     return `Deleting ${ref.name} destroys the data on the PVCs ${names}. Its VolumeSnapshots are kept, but some storage drivers lose them with their volume.`;
   if (deleteClaims)

@@ -40,7 +40,7 @@ function lastToPass(guards: readonly GuardResult[]): GuardResult | undefined {
   return pending.sort((a, b) => a.passesAt!.localeCompare(b.passesAt!)).at(-1);
 }
 
-/** How the surviving servers are recovered. */
+/** How the surviving servers are recovered. @internal */
 export function planStrategy(facts: RepairFacts): {
   strategy: RepairStrategy;
   steps: RepairStep[];

@@ -267,7 +267,12 @@ describe('the new volume', () => {
     ]);
     expect(affinity.podAntiAffinity[REQUIRED]).toContainEqual({
       topologyKey: HOST,
-      labelSelector: { matchLabels: metadata.labels },
+      labelSelector: {
+        matchLabels: {
+          'stateful-apps.io/staging':
+            metadata.labels['stateful-apps.io/staging'],
+        },
+      },
     });
   });
 

@@ -60,18 +60,21 @@ describe('sub-tabs', () => {
       [appView(2), consulQuorumLost()],
       '/?app=practice%2Fcourse%2Fstore&tab=config&repair=run-1',
     );
+    await userEvent.click(
+      await screen.findByRole('button', { name: /^consul / }),
+    );
     const lists = ['consul', 'store'].map(name => `Views of ${name}`);
     const [consul] = await Promise.all(
       lists.map(name => screen.findByRole('tablist', { name })),
     );
-    expect(await selected()).toEqual(['Overview', 'Config']);
+    expect(await selected()).toEqual(['Config', 'Overview']);
     const volumes = within(consul).getByRole('tab', { name: 'Volumes' });
     expect(volumes).toHaveAttribute(
       'href',
       '/?app=practice%2Fcourse%2Fconsul&tab=volumes',
     );
     await userEvent.click(volumes);
-    expect(await selected()).toEqual(['Volumes', 'Config']);
+    expect(await selected()).toEqual(['Config', 'Volumes']);
   });
 
   it('hide the logs of an app for which the permission is denied', async () => {
@@ -94,6 +97,9 @@ describe('sub-tabs', () => {
           ? 'DENY'
           : 'ALLOW',
     });
+    await userEvent.click(
+      await screen.findByRole('button', { name: /^consul / }),
+    );
     const [allowed, denied] = await Promise.all(
       ['consul', 'private'].map(async app => {
         const tabs = await screen.findByLabelText(`Views of ${app}`);

@@ -168,9 +168,9 @@ describe('canFormAgain', () => {
 });
 
 it('pauses rollouts before it asks for another pod template', () => {
-  const inputs = quorumLostInputs();
-  inputs.statefulSet.app.bootstrapExpect = 5;
-  expect(planRepair(inputs)!.guards.at(-1)).toMatchObject({
+  const scaled = quorumLostInputs();
+  scaled.statefulSet.app.bootstrapExpect = 5;
+  expect(planRepair(scaled)!.guards.at(-1)).toMatchObject({
     sentence: expect.stringMatching(
       /Do not change the pod template yet.* never consul-0/,
     ),
