@@ -22,7 +22,10 @@ const HOUR = 3_600_000;
 
 function open(inputs = loadFixture('consul-no-volume'), settings = {}) {
   const { ref } = inputs;
-  inputs.backups = { isScheduled: true };
+  inputs.backups = {
+    isScheduled: true,
+    status: { state: 'ok', lastAt: inputs.now },
+  };
   const clock = new ManualClock(inputs.now);
   const store = new AppStore(clock);
   const results = new RecoveryResults(store);
@@ -93,6 +96,12 @@ it('checks the restore of snapshots, with its RBAC permissions', async () => {
   app.cluster.forbidden = ['patch persistentvolumes'];
   expect(await app.outcomes()).toEqual(['blocked']);
   expect(app.advice()[0].remedy).toContain('cannot patch persistentvolumes');
+});
+
+it('does not pass the loss of all servers without a backup', async () => {
+  const app = open();
+  app.inputs.backups.status = { state: 'none' };
+  expect(await app.outcomes()).toEqual(['passed', 'not-checked']);
 });
 
 it('takes a cordon for no obstacle', async () => {

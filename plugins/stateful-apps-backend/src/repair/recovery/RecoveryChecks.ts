@@ -46,6 +46,7 @@ function fingerprintOf({ statefulSet, view }: AppRecord): string {
     statefulSet.uid,
     statefulSet.generation,
     view.snapshots?.newestAt,
+    Boolean(view.backup?.lastAt),
   ].join();
 }
 

@@ -45,6 +45,7 @@ function resultOf(
     : trial.obstacle ?? rejection ?? access.missing;
   const notChecked = [
     inconclusive,
+    trial.lacks,
     access.unknown &&
       `Whether the repair credential and the tokens work. ${asSentence(
         access.unknown,
@@ -57,7 +58,7 @@ function resultOf(
     const obstacle = asSentence(found);
     return { scenario, outcome: 'blocked', obstacle, notChecked };
   }
-  const isOpen = inconclusive || !guard || isUnanswered(trial);
+  const isOpen = inconclusive || trial.lacks || !guard || isUnanswered(trial);
   return { scenario, outcome: isOpen ? 'not-checked' : 'passed', notChecked };
 }
 

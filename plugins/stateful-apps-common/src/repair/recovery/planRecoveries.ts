@@ -30,6 +30,8 @@ export interface RecoveryPlan {
   obstacle?: string;
   /** Why the check cannot pass, although there is no obstacle to report. */
   inconclusive?: string;
+  /** What the recovery lacks although its steps can be checked, so that it does not pass. */
+  lacks?: string;
   leftOut: string[];
 }
 
@@ -145,8 +147,12 @@ function planConsulRecoveries(
     },
     loss,
     ...(cannotStart ?? (inputs.backups ? whyNoRestore : noBackups)),
+    ...(inputs.backups &&
+      !inputs.backups.status?.lastAt && {
+        lacks: 'The restore itself: no backup is known. Take one.',
+      }),
     leftOut: [
-      'Whether a backup exists, can be read and fits in memory. A rehearsal tests that.',
+      'Whether a backup can be read, and fits in memory. A rehearsal tests that.',
     ],
   };
   // A single server has no majority to lose short of all.

@@ -40,6 +40,7 @@ const useStyles = makeStyles(
       color: toneColor('quiet', theme),
       '& ul': { margin: 0, paddingLeft: theme.spacing(2.5) },
     },
+    button: { textTransform: 'none' },
     footer: { alignItems: 'center', flexWrap: 'wrap' },
   }),
   { name: 'StatefulAppsRecoveryCheck' },
@@ -101,6 +102,7 @@ function Results({ view }: { view: AppView }) {
           <div className={`${classes.row} ${classes.footer}`}>
             {!skipped && (
               <Button
+                className={classes.button}
                 variant="outlined"
                 color="primary"
                 size="small"
