@@ -1,5 +1,6 @@
 import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
+import { RULES, setRules } from '../cluster/admissionRules';
 import { eventually } from '../settle';
 import { OwnedApp } from './OwnedApp';
 
@@ -203,10 +204,18 @@ export async function orderedQuorum(app: OwnedApp): Promise<void> {
       },
       3_000,
     );
-    await app.run.kubectl.script(
-      `cd "$(mktemp -d)" && ${command} && rm -r "$PWD"`,
-      300_000,
-    );
+    const { kubectl } = app.run;
+    const follow = () =>
+      kubectl.script(
+        `saved=$(mktemp -d); trap 'rm -r "$saved"' EXIT; cd "$saved" && ${command}`,
+        300_000,
+      );
+    if (request === RESTORE) {
+      // The command orphans the pods, so it stops at its dry run until that rule is lifted.
+      await assert.rejects(follow(), new RegExp(RULES.owners.message));
+      await setRules(kubectl, app.ref.namespace, { owners: 'off' });
+    }
+    await follow();
   };
   await saved(app, ordered());
   await app.step("the status's command ends the deadlock", async () => {

@@ -89,6 +89,6 @@ export function patchCommands({ type, object, remakes }: PatchPlan): string[] {
   return [
     `${kubectl} get ${resource} ${quote(name)} -o yaml > before.yaml`,
     `kubectl patch --local -f before.yaml ${how} -o yaml > after.yaml`,
-    recreateCommand(kind, 'after.yaml'),
+    recreateCommand(kind, 'after.yaml', object),
   ];
 }

@@ -94,11 +94,27 @@ export function patchSpecCommand(
  *
  * @internal
  */
-export function recreateCommand(kind: string, file: string): string {
+export function recreateCommand(
+  kind: string,
+  file: string,
+  {
+    namespace = '',
+    name,
+    startOrdinal = 0,
+  }: { namespace?: string; name: string; startOrdinal?: number },
+): string {
   const rename = JSON.stringify({ metadata: { name: 'recreate-dry-run' } });
   const keepPods = kind === 'StatefulSet' ? ['--cascade=orphan'] : [];
   const flags = ['--force', ...keepPods];
-  return shellCommand`kubectl patch --local -f ${file} -p ${rename} -o json | kubectl create --dry-run=server -f - && kubectl replace ${flags} -f ${file}`;
+  const replace = shellCommand`kubectl patch --local -f ${file} -p ${rename} -o json | kubectl create --dry-run=server -f - && kubectl replace ${flags} -f ${file}`;
+  if (kind !== 'StatefulSet') return replace;
+  // Under a rule against pods without an owner, the StatefulSet would stay Terminating.
+  const [first, orphan] = [
+    `${name}-${startOrdinal}`,
+    '{"metadata":{"ownerReferences":null}}',
+  ];
+  const check = shellCommand`for pod in $(kubectl -n ${namespace} get pod ${first} --ignore-not-found -o name); do kubectl -n ${namespace} patch "$pod" --dry-run=server --type=merge -p ${orphan}; done`;
+  return `${check} && ${replace}`;
 }
 
 /** Creates an object. `echo` would interpret the backslashes in its JSON. */

@@ -69,7 +69,7 @@ describe('add-storage', () => {
 
   it('prints a dry run that must pass before the StatefulSet is deleted', () => {
     expect(planRepair(consul(), ADD)!.steps[2].commands.at(-1)).toMatch(
-      /--dry-run=server -f - && kubectl replace --force --cascade=orphan/,
+      /"ownerReferences":null.* && .*--dry-run=server -f - && kubectl replace --force --cascade=orphan/,
     );
   });
 

@@ -27,11 +27,8 @@ export function orderedStartWarning(set: StatefulSetFacts): string | undefined {
  * The policy is immutable, so the StatefulSet is recreated twice around its pods.
  * It gets its policy and field managers back even if the pods do not appear.
  */
-function startTogetherCommand({
-  name,
-  namespace,
-  replicas,
-}: StatefulSetFacts): string {
+function startTogetherCommand(set: StatefulSetFacts): string {
+  const { name, namespace, replicas } = set;
   const on = (verb: string) =>
     shellCommand`kubectl -n ${namespace} ${verb} statefulset ${name}`;
   const [ordered, parallel] = [`${name}-ordered.yaml`, `${name}-parallel.yaml`];
@@ -41,11 +38,11 @@ function startTogetherCommand({
     )} --show-managed-fields -o 'jsonpath={.metadata.managedFields}')`,
     `${on('get')} -o yaml > ${quote(ordered)}`,
     shellCommand`kubectl patch --local -f ${ordered} -p ${'{"spec":{"podManagementPolicy":"Parallel"}}'} -o yaml > ${parallel}`,
-    recreateCommand('StatefulSet', parallel),
+    recreateCommand('StatefulSet', parallel, set),
     `{ ${on(
       'wait',
     )} '--for=jsonpath={.status.replicas}=${replicas}' --timeout=2m || true; }`,
-    recreateCommand('StatefulSet', ordered),
+    recreateCommand('StatefulSet', ordered, set),
     `${on('patch')} --type=merge -p "metadata: {managedFields: $managers}"`,
   ].join(' && ');
 }
