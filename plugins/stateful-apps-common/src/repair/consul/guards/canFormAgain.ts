@@ -3,7 +3,11 @@ import { failedCreate } from '../../../assess/checks/identity/podLifecycle';
 import { outsideJoins } from '../../../assess/consul/joinTargets';
 import { locateData } from '../../../assess/volumes/dataLocation';
 import { listNames } from '../../../lib/format';
-import { execCommand, shellCommand } from '../../../lib/shell';
+import {
+  execCommand,
+  patchSpecCommand,
+  shellCommand,
+} from '../../../lib/shell';
 import { Evidence } from '../../../model';
 import { showStatefulSetCommand } from '../../commands';
 import { nextRevision } from '../../judge/startBlockers';
@@ -118,12 +122,13 @@ export const canFormAgainGuard: Guard = {
     const changeTemplate = (problem: string, change: string) => {
       const kept = listNames(survivors.map(it => it.name));
       const fix = `${change} in the pod template, and delete only the empty pods, never ${kept}.`;
-      const { updateStrategy, namespace } = context.set;
-      return updateStrategy === 'OnDelete'
+      return context.set.updateStrategy === 'OnDelete'
         ? refuse(`${problem} Now ${fix}`)
         : refuse(
             `${problem} Do not change the pod template yet: that would delete ${kept} and the data. First run the command, which sets the update strategy OnDelete. Then ${fix} Set the strategy back after the repair.`,
-            shellCommand`kubectl -n ${namespace} patch statefulset ${name} --type=merge -p ${'{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'}`,
+            patchSpecCommand(context.set, {
+              updateStrategy: { type: 'OnDelete', rollingUpdate: null },
+            }),
           );
     };
     const members = execCommand(
