@@ -170,7 +170,7 @@ export function recreateStep(
     commands: [
       shellCommand`kubectl -n ${namespace} get statefulset ${name} -o json > ${before}`,
       shellCommand`kubectl patch --local -f ${before} -p ${change} -o json | kubectl patch --local -f - --type=json -p ${append} -o json > ${after}`,
-      recreateCommand('StatefulSet', after, { name, namespace }),
+      recreateCommand('StatefulSet', after, set),
     ],
     expects:
       '"replaced", and the pods keep running. If the dry run fails, stop here: the StatefulSet is unchanged. Otherwise continue right away: until every pod has its PVC, a lost pod may not be recreated.',
