@@ -544,3 +544,13 @@ export { whyNotAdmitted, withDryRuns } from './repair/writes/withDryRuns';
 export { parseQuantity } from './kubernetes/parseQuantity';
 /** @internal */
 export { RESTARTED_AT } from './kubernetes/project/templateHash';
+/** @internal */
+export { changedSpec } from './repair/writes/setChanges';
+/** @internal */
+export { reopenedServices } from './repair/consul/steps/clients';
+/** @internal */
+export { checkPodOf } from './repair/operations/upgrade';
+/** @internal */
+export { canStopWaiting } from './repair/transitions/progress';
+/** @internal */
+export { stepOf } from './repair/status/activity';

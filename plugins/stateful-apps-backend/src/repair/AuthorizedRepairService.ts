@@ -1,5 +1,5 @@
 import { AuthService } from '@backstage/backend-plugin-api';
-import { NotAllowedError } from '@backstage/errors';
+import { ConflictError, NotAllowedError } from '@backstage/errors';
 import {
   AppRef,
   RepairApproval,
@@ -91,9 +91,7 @@ export class AuthorizedRepairService implements RepairService {
       throw new NotAllowedError(missingAccess);
     const plan = await this.#inner.plan(ref, request, call);
     const denied =
-      missingAccess ??
-      (await this.#whyNoSnapshot(ref, request, plan, call)) ??
-      (await this.#whyNoRestore(ref, request, call));
+      missingAccess ?? (await this.#whyNoData(ref, request, plan, call));
     return denied ? { ...plan, missingAccess: denied } : plan;
   }
 
@@ -107,6 +105,8 @@ export class AuthorizedRepairService implements RepairService {
       (await this.#whyNoRerun(ref, approval.request, call)) ??
       (await this.#whyNoRestore(ref, approval.request, call));
     if (denied) throw new NotAllowedError(denied);
+    if (approval.request.repair === 'finish')
+      await this.#requireFinished(ref, approval, call);
     const checked = await this.#withoutUnusedConsent(ref, approval, call);
     return this.#present(await this.#inner.start(ref, checked, call), call);
   }
@@ -200,6 +200,38 @@ export class AuthorizedRepairService implements RepairService {
         (await may(statefulAppsBackupRestorePermission)));
     if (!decisions.has(setUid)) decisions.set(setUid, maySeeNames());
     return presentRun(run, await decisions.get(setUid)!);
+  }
+
+  /** `finish` requires the permissions of the run that it continues. */
+  async #whyNoData(
+    ref: AppRef,
+    request: RepairRequest,
+    plan: RepairPlanView,
+    call: RepairCall,
+  ): Promise<string | undefined> {
+    const goal = plan.finishes?.request ?? request;
+    return (
+      (await this.#whyNoSnapshot(ref, goal, plan, call)) ??
+      this.#whyNoRestore(ref, goal, call)
+    );
+  }
+
+  /** Unless the approval is for this plan, the run that it continues is unknown, and the strictest permission applies. */
+  async #requireFinished(
+    ref: AppRef,
+    { request, planId }: RepairApproval,
+    call: RepairCall,
+  ): Promise<void> {
+    const plan = await this.#inner.plan(ref, request, call);
+    const denied = await this.#whyNoData(ref, request, plan, call);
+    if (denied) throw new NotAllowedError(denied);
+    if (
+      plan.id !== planId &&
+      (await this.#denialReason(statefulAppsBackupRestorePermission, ref, call))
+    )
+      throw new ConflictError(
+        'The plan has changed. Review it again. Nothing was changed.',
+      );
   }
 
   /** Owning this app gives no access to the snapshots of an earlier app of its name. */

@@ -94,6 +94,7 @@ export function planIdOf(plan: RepairPlan): string {
     survivors,
     acceptedLoss(plan),
     actions,
+    ...(plan.finishes ? [plan.finishes.id] : []),
     ...(plan.risks ?? []).map(({ code }) => code),
   ];
   return createHash('sha256').update(JSON.stringify(approved)).digest('hex');

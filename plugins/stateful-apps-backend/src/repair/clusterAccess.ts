@@ -75,6 +75,8 @@ const RIGHTS: Record<RepairAction['type'], readonly string[]> = {
   'verify-restore': EXEC,
   'accept-loss': ['patch statefulsets'],
   'expand-claims': ['patch persistentvolumeclaims'],
+  // An older role cannot patch PVCs, and must still scale an app whose data fits.
+  'grow-claims': [],
   'take-backup': [],
   'check-image': ['get statefulsets', 'get pods', 'create pods', 'delete pods'],
   'prove-image': [...EXEC, 'get statefulsets', 'create pods', 'delete pods'],
@@ -116,7 +118,9 @@ export function requiredClusterAccess({
   steps: ReadonlyArray<{ action?: Pick<RepairAction, 'type'> }>;
 }): string[] {
   const rights = steps.flatMap(({ action }) =>
-    action ? RIGHTS[action.type] : [],
+    action
+      ? RIGHTS['isRequired' in action ? 'expand-claims' : action.type]
+      : [],
   );
   return [...new Set([...ALWAYS_REQUIRED, ...rights])];
 }

@@ -9,6 +9,7 @@ import { RepairDependencies } from './execute/RepairDependencies';
 import { RepairExecutor } from './execute/RepairExecutor';
 import { DatabaseRepairJournal } from './journal/DatabaseRepairJournal';
 import { RepairSettings } from './settings';
+import { withStoppedRuns } from './withStoppedRuns';
 
 type Options = Omit<
   RepairDependencies,
@@ -22,10 +23,11 @@ type Options = Omit<
 /** Creates the repair journal, the backup storage and the executor. */
 export function createRepairs(options: Options) {
   const { knex, clock, settings, createdApps, decide = nextMove } = options;
-  const leases = createdApps
-    ? withChangeFacts(options.leases, createdApps)
-    : options.leases;
   const journal = new DatabaseRepairJournal(knex);
+  const leases = withStoppedRuns(
+    createdApps ? withChangeFacts(options.leases, createdApps) : options.leases,
+    journal,
+  );
   const backups = new DatabaseRepairBackups({
     knex,
     clock,

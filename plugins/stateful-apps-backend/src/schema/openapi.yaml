@@ -387,6 +387,8 @@ paths:
               - update
               - upgrade
               - renew-certificate
+              - form-cluster
+              - finish
               - restore
         - name: backup
           in: query
@@ -2637,11 +2639,24 @@ components:
             `quorum` recovers from quorum loss with the surviving servers, which
             new servers then join. `free-rollout` unblocks a rollout that a
             broken pod holds up. `restart` replaces all pods. `roll-back`
-            returns to the previous revision.
+            returns to the previous revision. `form-cluster` corrects
+            `bootstrap-expect` for empty servers. `finish` completes a stopped
+            run, and removes what it left.
           additionalProperties: false
           required: [repair]
           properties:
-            repair: { enum: [quorum, free-rollout, restart, roll-back] }
+            repair:
+              {
+                enum:
+                  [
+                    quorum,
+                    free-rollout,
+                    restart,
+                    roll-back,
+                    form-cluster,
+                    finish,
+                  ],
+              }
         - type: object
           description: Changes settings of an app that the plugin created.
           additionalProperties: false
@@ -2827,6 +2842,7 @@ components:
                   - LicenseUnverified
                   - WriteMayBeRejected
                   - MemoryReduced
+                  - EditOverwritten
               sentence: { type: string }
               isRequired:
                 description: Set if even an approval without acceptsRisks is refused.
@@ -2936,6 +2952,13 @@ components:
         revision:
           description: The StatefulSet revision that the plan is valid for.
           type: string
+        finishes:
+          description: For `finish`, the stopped run whose steps it continues.
+          type: object
+          required: [id, request]
+          properties:
+            id: { type: string }
+            request: { $ref: '#/components/schemas/RepairRequest' }
         nextOrdinal:
           description: If the plan adds replicas, the ordinal of the first.
           type: integer

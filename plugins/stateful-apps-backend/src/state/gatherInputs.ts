@@ -2,9 +2,11 @@ import { AppRef, AppView } from '@stateful-apps/backstage-plugin-common';
 import {
   ApiServerSpeed,
   AppInputs,
+  checkPodOf,
   ClaimFacts,
   EventFacts,
   findSiblings,
+  LABEL_RESCUE,
   matchesLabels,
   maySelect,
   MemberProbe,
@@ -96,12 +98,22 @@ export function gatherInputs(
     it => store.podsOf(it.uid),
   );
   const clientPods = clientPodsOf(statefulSet, pods, sources);
+  const formerClaims = store.formerClaimsOf(statefulSet);
+  const rescuePods = [
+    `${statefulSet.name}-rescue`,
+    checkPodOf(statefulSet).rescuePod,
+  ].filter(name => {
+    const pod = store.find('pods', name, namespace);
+    return pod?.labels[LABEL_RESCUE] && !pod.deletionTimestamp;
+  });
   return {
     ref: sources.ref,
     now: isoTime(sources.clock),
     statefulSet,
     pods,
     ...(namesakes.length > 0 && { namesakes }),
+    ...(rescuePods.length > 0 && { rescuePods }),
+    ...(formerClaims.length > 0 && { formerClaims }),
     claims,
     persistentVolumes,
     nodes: nodesOf(pods, persistentVolumes, store),

@@ -68,6 +68,8 @@ export interface ClusterStore {
    * PVCs named after the StatefulSet's volumeClaimTemplates, with any ordinal.
    */
   claimsNamedAfter(set: StatefulSetFacts): ClaimFacts[];
+  /** PVCs with the StatefulSet's name and labels, from a template that no StatefulSet has now. */
+  formerClaimsOf(set: StatefulSetFacts): ClaimFacts[];
   /**
    * The PersistentVolumes of such PVCs, including those retained after a PVC
    * was deleted.

@@ -208,7 +208,7 @@ export function assessWithClock(
     set: setView(context, rollout),
     identities: identities.map(item => item.view),
     otherMembers: consul?.others ?? [],
-    leftoverClaims: leftoverClaims(context),
+    leftoverClaims: leftoverClaims(context, context.inputs.formerClaims),
     settings: context.set.app.settings,
     notLive: inputs.freshness.filter(item => item.state !== 'live'),
     entityRefs: inputs.entityRefs,

@@ -327,6 +327,8 @@ export interface ChangeFacts {
     changes: ObjectChange[];
     /** The pod template afterwards. */
     template?: unknown;
+    /** The edited fields that the change cannot keep. */
+    overwritten?: string[];
   };
   /** For `scale`: whether new replicas would fail without further pages in the ConfigMap. */
   lacksPages?: boolean;

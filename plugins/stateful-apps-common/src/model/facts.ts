@@ -330,6 +330,8 @@ export interface ControllerRevisionFacts extends ObjectFacts {
   revision: number;
   /** Equal for revisions that differ only by a restart. */
   templateHash?: number;
+  /** For a template with `bootstrap-expect`: the same hash, but without the number of servers. */
+  hashWithoutCount?: number;
   /** The rules that spread the pods of this revision. Absent if they were not checked. */
   separation?: SeparationFacts;
   /** As in {@link WorkloadTraits}. */

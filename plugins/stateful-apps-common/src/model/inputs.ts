@@ -22,6 +22,7 @@ import { ConsulConfigFacts, MemberProbe } from './probe';
 import { RaftRecord } from './raftRecord';
 import { RecoveryCheck } from './recovery';
 import { AppRef } from './ref';
+import { RepairRun } from './repairRun';
 import { ReplicationClock, SiblingFacts } from './replication';
 import { ResourceFreshness } from './resources';
 import { SnapshotInputs } from './snapshots';
@@ -193,6 +194,12 @@ export interface AppInputs {
   pods: PodFacts[];
   /** Foreign pods that occupy the name of a replica without a pod. */
   namesakes?: readonly PodFacts[];
+  /** The names of the temporary pods of this app's operations. */
+  rescuePods?: readonly string[];
+  /** PVCs of an earlier StatefulSet of this name, from a PVC template that this one lacks. */
+  formerClaims?: readonly ClaimFacts[];
+  /** The runs that ended early after a change, newest first. Set only to plan `finish`. */
+  stoppedRuns?: readonly RepairRun[];
   /**
    * PVCs in the namespace that the pods or the pod template reference, or whose
    * names match the `volumeClaimTemplates`.

@@ -182,6 +182,8 @@ export interface RepairPlan {
   revision?: string;
   /** If the plan adds replicas: the ordinal of the first. */
   nextOrdinal?: number;
+  /** For `finish`: the stopped run whose steps it continues. */
+  finishes?: { id: string; request: RepairRequest };
   /** Raft IDs of the excluded servers. The repair stops if one returns. */
   leftOut?: string[];
   /** For `update`: the objects that change, with their diffs. */

@@ -96,6 +96,8 @@ export interface UpdateStrategy {
  * - `verify-restore`: compares the cluster with the backup.
  * - `accept-loss`: clears the status of a data loss that the restore has fixed.
  * - `expand-claims`: raises the storage request of these PVCs.
+ * - `grow-claims`: waits for PVCs that the StatefulSet creates from its template,
+ *   and expands them. It is `unfinished` if they do not grow.
  * - `take-backup`: stores a backup, as the schedule would.
  * - `create-claims`: creates empty PVCs and waits until they are bound. If one is
  *   not, it deletes them again.
@@ -150,7 +152,8 @@ export type RepairAction =
         /** Name of the ControllerRevision whose template is restored. */
         | { revision: string }
         /** `from`: the revision before the change. */
-        | { image: string; container: string; from: string };
+        | { image: string; container: string; from: string }
+        | { bootstrapExpect: number; from: string };
       /** Set if the update strategy is `OnDelete` by then, and later steps replace the pods. */
       isPaced?: true;
     }
@@ -170,6 +173,12 @@ export type RepairAction =
       type: 'expand-claims';
       claims: Array<{ claim: string; claimUid: string }>;
       size: string;
+    }
+  | {
+      type: 'grow-claims';
+      claims: Array<{ claim: string; size: string }>;
+      /** Set if the measured data does not fit the template's size. */
+      isRequired?: true;
     }
   | { type: 'take-backup' }
   | {

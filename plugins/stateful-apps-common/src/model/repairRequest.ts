@@ -25,6 +25,10 @@
  * - `upgrade`: moves Consul to another image, one server at a time.
  * - `renew-certificate`: reissues and reloads the server certificate of a Consul
  *   that this plugin created. It requires no leader.
+ * - `form-cluster`: corrects `bootstrap-expect` for empty Consul servers that wait
+ *   for more servers than there are.
+ * - `finish`: completes a stopped rebuild, rescue or volume restore, and removes
+ *   what it left.
  * - `restore`: restores a backup. It waits for a leader.
  *
  * @public
@@ -52,6 +56,7 @@ export type RepairRequest =
   | { repair: 'update'; settings: Record<string, unknown> }
   | { repair: 'upgrade'; image: string }
   | { repair: 'renew-certificate' }
+  | { repair: 'form-cluster' | 'finish' }
   | RestoreRequest;
 
 /** Restores a whole backup, or only `keys` or the keys under `prefix`. @public */
@@ -151,7 +156,9 @@ export interface OperationDefinition {
    */
   permissions: ReadonlyArray<'restore' | 'change' | 'change-repository'>;
   /** The fields of `AppInputs` that are read only for its plan. */
-  facts: ReadonlyArray<'autoscalers' | 'storage' | 'claimUsers' | 'change'>;
+  facts: ReadonlyArray<
+    'autoscalers' | 'storage' | 'claimUsers' | 'change' | 'stoppedRuns'
+  >;
   /**
    * How a started run is checked before each step.
    *
@@ -312,6 +319,21 @@ export const OPERATIONS: Readonly<Record<OperationKind, OperationDefinition>> =
       isConsulOnly: true,
       permissions: ['change-repository'],
       facts: ['change'],
+      transitions: 'paced',
+    },
+    'form-cluster': {
+      phrase: 'form a new, empty cluster',
+      isConsulOnly: true,
+      permissions: [],
+      facts: [],
+      transitions: 'replan',
+    },
+    finish: {
+      phrase: 'finish the stopped operation',
+      needsNewerRole: true,
+      // Its plan names the stopped run, whose permissions apply.
+      permissions: [],
+      facts: ['stoppedRuns'],
       transitions: 'paced',
     },
     'renew-certificate': {

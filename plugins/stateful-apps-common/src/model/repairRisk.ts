@@ -30,6 +30,7 @@ export const REPAIR_RISKS = {
   LicenseUnverified: { isLoss: false },
   WriteMayBeRejected: { isLoss: false },
   MemoryReduced: { isLoss: false },
+  EditOverwritten: { isLoss: false },
 } as const;
 
 /** The code of a risk, stable across versions. @public */

@@ -47,6 +47,7 @@ export const ACTION_TRAITS = {
   'release-locks':      { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
   'reconcile-nodes':    { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
   'expand-claims':      { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: ['VolumeResizing'], acl: [] },
+  'grow-claims':        { change: 'confirmed', isTransfer: true,  isDeferrable: false, rollback: null, disturbs: ['VolumeResizing', 'VolumeResizePending', 'VolumeFilling', 'VolumeFull'], acl: [] },
   'take-backup':        { change: 'none',      isTransfer: true,  isDeferrable: false, rollback: null, disturbs: null, acl: [] },
   'create-claims':      { change: 'confirmed', isTransfer: false, isDeferrable: false, rollback: null, disturbs: null, acl: [] },
   'recreate-set':       { change: 'observed',  isTransfer: false, isDeferrable: false, rollback: null, disturbs: ['Deleting', 'QuorumUnknown'], acl: [] },

@@ -13,7 +13,9 @@ import { checkPlanDrift } from './transitions/checkBasis';
 import { isReverted } from './transitions/effects';
 import { pendingSuccessor } from './transitions/failover';
 import { requireOperator } from './transitions/instructions';
+import { findRemedy } from './transitions/obstacles';
 import {
+  canStopWaiting,
   hasTimedOut,
   isForwardOnly,
   isUntouched,
@@ -29,6 +31,8 @@ import { isBeforeRecreation, recreationMove } from './volumes/recreationMove';
 const ACTION_MS = 10 * 60_000;
 /** How long a repair waits for an unknown precheck to become known. */
 const BASIS_MS = 2 * 60_000;
+/** A cancellation that came just too late must not cost the checks that follow an ordinary wait. */
+const CANCEL_MS = 90_000;
 
 const GONE =
   'The app has not been visible for ten minutes: its StatefulSet was deleted, or its cluster is unreachable.';
@@ -39,7 +43,8 @@ const GONE =
  * Before the point of no return, the plan is checked again before each step. If
  * it no longer applies, the repair is rolled back and stops. After that point,
  * stopping halfway would lose data, so the repair continues even if it is
- * cancelled, or hands over to an operator. A maintenance operation is not
+ * cancelled, or hands over to an operator. Only a long wait can then be cancelled.
+ * A maintenance operation is not
  * rolled back, but its prechecks run again before each further change.
  *
  * Pure; does not throw.
@@ -55,6 +60,29 @@ export function nextMove(
   run: RepairRun,
   inputs: AppInputs | undefined,
   workedMs = Infinity,
+): RepairMove {
+  const move = decideMove(run, inputs, workedMs);
+  if (move.move !== 'wait' || !run.isCancelled || !canStopWaiting(run))
+    return move;
+  const isStuck = inputs
+    ? move.isObstacle ||
+      hasTimedOut(run, move.step, inputs, CANCEL_MS, workedMs) ||
+      findRemedy(run, inputs, 0)
+    : workedMs > CANCEL_MS;
+  return isStuck
+    ? requireOperator(
+        run,
+        move.step,
+        `The wait was cancelled. ${move.why}`,
+        inputs,
+      )
+    : move;
+}
+
+function decideMove(
+  run: RepairRun,
+  inputs: AppInputs | undefined,
+  workedMs: number,
 ): RepairMove {
   if (run.request.repair === 'restore') {
     return nextRestoreMove(run, run.request, inputs, workedMs);
@@ -124,7 +152,7 @@ export function nextMove(
   const returned = forwardOnly && whoReturned(run, inputs);
   if (returned) return fail(returned);
   if (failure) return failStep(failure);
-  if (isReverted(run, inputs, workedMs))
+  if (isMaintenance && isReverted(run, inputs, workedMs))
     return abortHalfway(
       run,
       'Something else has reverted the pod template, such as a GitOps sync.',

@@ -9,6 +9,7 @@ import {
 import { gatherRepairFacts } from './consul/facts/gatherRepairFacts';
 import { RepairFacts } from './consul/facts/RepairFacts';
 import { checkGuards } from './consul/guards/checkGuards';
+import { correctExpect } from './consul/steps/bootstrapExpect';
 import {
   restartInPlaceSteps,
   saveAndRebuildSteps,
@@ -94,13 +95,22 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
     };
     return { ...plan, wait };
   }
+  const notes =
+    strategy === 'save-and-rebuild' ? correctExpect(facts.context).notes : [];
   return {
     ...plan,
     strategy,
     why: WHY[strategy],
     loss,
     steps,
-    untouched: UNTOUCHED[strategy],
+    untouched: steps.some(it =>
+      ['change-set', 'set-strategy', 'grow-claims'].includes(
+        it.action?.type ?? '',
+      ),
+    )
+      ? ['all other settings of the StatefulSet']
+      : UNTOUCHED[strategy],
+    ...(notes.length > 0 && { notes }),
     leftOut: facts.lost.flatMap(({ nodeId }) => nodeId ?? []),
     ...(updateRevision && { revision: updateRevision }),
   };

@@ -23,6 +23,8 @@ export const repairMessages = {
     update: 'Change settings',
     upgrade: 'Upgrade Consul',
     'renew-certificate': 'Renew the certificate',
+    'form-cluster': 'Form a new, empty cluster',
+    finish: 'Finish the operation',
   },
   settings: {
     image: 'Image',
@@ -214,6 +216,9 @@ export const repairMessages = {
     showNotes: 'Notes of step {{step}}',
     hideNotes: 'Hide the notes of step {{step}}',
     cancel: 'Cancel before the next step',
+    stopWaiting: 'Stop waiting',
+    stopsWaiting:
+      'The operation ends unless it can continue within 90 seconds.',
     cancelled: 'The operation stops before its next step.',
     cancelFailed: 'The operation could not be cancelled: {{message}}',
     close: 'Close (keeps running)',

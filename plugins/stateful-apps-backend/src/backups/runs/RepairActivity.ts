@@ -47,7 +47,7 @@ export class RepairActivity {
 
 /** Whether the cluster can be empty or half restored during the repair. */
 export function replacesData({ request }: RepairSummary): boolean {
-  return request.repair === 'quorum' || request.repair === 'restore';
+  return ['quorum', 'restore', 'form-cluster'].includes(request.repair);
 }
 
 export function isOfSet(repair: SetKey, set: SetKey): boolean {
@@ -60,13 +60,25 @@ async function read(query: Knex.QueryBuilder): Promise<RepairSummary[]> {
     cluster: string;
     set_uid: string;
     request: string;
+    plan: string;
     ended_at: string | null;
-  }> = await query.select('id', 'cluster', 'set_uid', 'request', 'ended_at');
+  }> = await query.select(
+    'id',
+    'cluster',
+    'set_uid',
+    'request',
+    'plan',
+    'ended_at',
+  );
   return rows.map(row => ({
     id: row.id,
     cluster: row.cluster,
     setUid: row.set_uid,
-    request: JSON.parse(row.request),
+    // A finished rebuild restores the data like any other.
+    request:
+      (row.request.includes('"finish"') &&
+        JSON.parse(row.plan).finishes?.request) ||
+      JSON.parse(row.request),
     endedAt: row.ended_at ?? undefined,
   }));
 }

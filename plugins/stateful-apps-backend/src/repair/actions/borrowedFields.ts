@@ -144,6 +144,26 @@ export const blockClients: ActionHandler<'hold-clients'> = async (
   return `Blocked client traffic through Service ${services.join(' and ')}.`;
 };
 
+/** Asks the API server first, because the watch can lag behind the run's own patch. */
+export async function blockAgain(
+  services: string[],
+  context: ActionContext,
+): Promise<void> {
+  for (const name of services) {
+    const { spec } = await patch(
+      context,
+      objectRef(context, 'services', name),
+      {},
+    );
+    if (spec.selector?.[LABEL_HELD]) continue;
+    await context.note(
+      `Something else unblocked Service ${name} before the data was back, so clients were let in. Any writes of theirs before the restore are lost.`,
+      { isLoss: true },
+    );
+    await blockClients({ type: 'hold-clients', services: [name] }, context);
+  }
+}
+
 export const unblockClients: ActionHandler<'release-clients'> = async (
   { services },
   context,

@@ -1,16 +1,14 @@
 import {
+  changedSpec,
   mergePatchOf,
   RESTARTED_AT,
   returnTemplate,
+  templateOfRevision,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { objectRef } from './pods';
 import { PINNED_RETRY_MS, retryFor } from './retryFor';
-
-type Json = Record<string, unknown>;
-
-type Template = Record<string, unknown>;
 
 /** The equivalent of `kubectl scale`, `set image`, `rollout restart` and `rollout undo`. */
 export const changeSet: ActionHandler<'change-set'> = async (
@@ -44,31 +42,27 @@ export const changeSet: ActionHandler<'change-set'> = async (
     await patch({ template: { metadata: { annotations } } });
     return `Started a rolling restart of StatefulSet ${name}.`;
   }
-  if ('image' in change) {
-    const { image, container } = change;
-    await retryFor(context, PINNED_RETRY_MS, async () => {
-      const { metadata, spec } = await readSet();
-      const containers = spec.template.spec.containers.map((it: Json) =>
-        it.name === container ? { ...it, image } : it,
-      );
-      await patch(
-        { template: { spec: { containers } } },
-        metadata.resourceVersion,
-      );
-    });
-    return `The pod template of ${name} has the image ${image}.`;
-  }
-  const { revision } = change;
-  const { $patch, ...wanted } = templateOf(
-    (await read(context, 'controllerrevisions', revision)).data,
-  );
+  const restored =
+    'revision' in change
+      ? templateOfRevision(
+          await read(context, 'controllerrevisions', change.revision),
+        )
+      : undefined;
+  if ('revision' in change && !restored)
+    throw new Error(`Revision ${change.revision} has no pod template.`);
   await retryFor(context, PINNED_RETRY_MS, async () => {
-    const set = await readSet();
-    const template = mergePatchOf(templateOf(set), wanted);
-    await patch({ template }, set.metadata.resourceVersion);
+    const { metadata, spec } = await readSet();
+    await patch(
+      mergePatchOf(spec, changedSpec(spec, change, restored)),
+      metadata.resourceVersion,
+    );
   });
+  if ('image' in change)
+    return `The pod template of ${name} has the image ${change.image}.`;
   await retryFor(context, PINNED_RETRY_MS, () => handBackTemplate(context));
-  return `Started the rollback of StatefulSet ${name} to revision ${revision}.`;
+  return 'revision' in change
+    ? `Started the rollback of StatefulSet ${name} to revision ${change.revision}.`
+    : `New servers of ${name} wait for ${change.bootstrapExpect} servers.`;
 };
 
 /** Without this, the next server-side apply after a rollback would report a conflict. */
@@ -95,10 +89,4 @@ async function read(
   const object = await gateway.getObject(ref, { signal });
   if (object) return object;
   throw new GatewayError('not-found', `${resource}/${name} was not found.`);
-}
-
-function templateOf(object: { spec?: { template?: Template } }): Template {
-  const template = object?.spec?.template;
-  if (template) return template;
-  throw new Error('The StatefulSet or its revision has no pod template.');
 }

@@ -14,6 +14,7 @@ import { restoreBackup } from '../restore/restoreBackup';
 import { restoreKeys } from '../restore/restoreKeys';
 import { acceptLoss, verifyRestore } from '../restore/verifyRestore';
 import { createClaims, expandClaims } from '../volumes/claims';
+import { growClaims } from '../volumes/growClaims';
 import { reserveVolumes } from '../volumes/prepareSwap';
 import { recreateSet } from '../volumes/recreateSet';
 import { reserveVolume, restoreReclaim } from '../volumes/rescue';
@@ -68,6 +69,7 @@ const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   'renew-certificate': renewCertificate,
   'reload-certificate': reloadCertificate,
   'expand-claims': expandClaims,
+  'grow-claims': growClaims,
   'take-backup': takeBackup,
   'create-claims': createClaims,
   'recreate-set': recreateSet,

@@ -19,12 +19,12 @@ export const restoreSnapshot: ActionHandler<'restore-snapshot'> = async (
   { pod },
   context,
 ) => {
-  const { backups, hold } = context;
+  const { backups, run } = context;
   const name = provenSnapshot(context);
   await retryFor(context, RESTORE_MS, async () => {
     const target = restoreTarget(context, pod);
     if (await isRestored(context, target)) return;
-    const snapshot = await backups.read(hold.id, name);
+    const snapshot = await backups.read(run.id, name);
     if (!snapshot) throw new Error(`${name} was not saved.`);
     await restoreThrough(context, target, snapshot);
   });

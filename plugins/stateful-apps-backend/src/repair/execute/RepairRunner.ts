@@ -6,11 +6,16 @@ import {
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  AppInputs,
   describeRepair,
+  isForwardOnly,
+  reopenedServices,
   RepairMove,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { isoTime, sleep } from '../../lib/clock';
 import { ActionContext } from '../actions/ActionContext';
+import { blockAgain } from '../actions/borrowedFields';
 import {
   ActionUndoneError,
   isObstacle,
@@ -24,6 +29,7 @@ import { LockLostError, UnconfirmedError } from '../journal/RepairJournal';
 import { OutdatedRunError } from '../lock/ClusterLease';
 import { LockCheckingGateway } from '../lock/LockCheckingGateway';
 import { RepairLock } from '../lock/RepairLock';
+import { asContinued } from '../withStoppedRuns';
 import { RepairDependencies } from './RepairDependencies';
 import { withNote, withoutObstacle } from './stepNotes';
 import { WriteRecheck } from './WriteRecheck';
@@ -109,6 +115,7 @@ export class RepairRunner {
       const isChange = move.move === 'do' || move.move === 'take-back';
       if (isChange && !(await this.#isCurrent(run))) return true;
       if (why !== run.why) await journal.writeWhy(this.#lock.hold, why);
+      if (seen) await this.#keepBlocked(run, seen);
       if (move.move === 'wait') {
         await this.#wait(run, move);
         return false;
@@ -134,6 +141,29 @@ export class RepairRunner {
       });
       return false;
     }
+  }
+
+  /** Blocks the clients again if a deployment has reverted their Service. The rebuild continues even if that fails. */
+  async #keepBlocked(run: RepairRun, inputs: AppInputs): Promise<void> {
+    const services = reopenedServices(run, inputs);
+    // Before the point of no return there is no leader, so no write is acknowledged.
+    if (services.length === 0 || !(isForwardOnly(run) || run.plan.finishes))
+      return;
+    const step = run.plan.steps.findIndex(
+      it => it.action?.type === 'hold-clients',
+    );
+    const held = run.steps[step];
+    const context = this.#context(run, step, (text, more) =>
+      this.#write(step, {
+        ...held,
+        notes: withNote(held.notes, { at: inputs.now, text, ...more }),
+      }),
+    );
+    await this.#audit(run, { actionType: 'hold-clients' }, () =>
+      blockAgain(services, context),
+    ).catch(error => {
+      if (!(error instanceof GatewayError)) throw error;
+    });
   }
 
   #workedMs(isSeen: boolean): number {
@@ -244,6 +274,7 @@ export class RepairRunner {
     const { action } = run.plan.steps[step];
     if (!action) throw new Error(`Step ${step + 1} is a manual step.`);
     const { clock } = this.#tools;
+    const continued = await asContinued(this.#tools.journal, run);
     const { startedAt = isoTime(clock), notes } = run.steps[step];
     let current: RepairStepRun = { startedAt, notes };
     if (!run.steps[step].startedAt)
@@ -259,7 +290,7 @@ export class RepairRunner {
     try {
       const context = this.#context(run, step, note);
       const done = await this.#audit(run, about, () =>
-        performAction(action, context),
+        performAction(action, { ...context, run: continued }),
       );
       await note(done);
     } catch (error) {

@@ -20,7 +20,7 @@ const MAX_MESSAGE_LENGTH = 300;
 
 /** A running operation asks every second. No precheck needs the pods once its PVC is on the way out, or back. */
 function needsClaimUsers(
-  { claims, statefulSet }: AppInputs,
+  { claims, formerClaims = [], statefulSet }: AppInputs,
   request: RepairRequest,
   run: RepairRun | undefined,
 ): boolean {
@@ -30,7 +30,9 @@ function needsClaimUsers(
   if (request.repair === 'snapshot-volumes')
     return !run?.steps[0].startedAt && namedClaims(statefulSet).length > 0;
   if (!('claim' in request)) return !run || !isForwardOnly(run);
-  const claim = claims.find(({ name }) => name === request.claim);
+  const claim = [...claims, ...formerClaims].find(
+    ({ name }) => name === request.claim,
+  );
   const isRescue = request.repair === 'rescue-claim';
   return claim !== undefined && isRescue === Boolean(claim.deletionTimestamp);
 }

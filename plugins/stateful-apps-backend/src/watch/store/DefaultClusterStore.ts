@@ -2,6 +2,7 @@ import { ResourceName } from '@stateful-apps/backstage-plugin-common';
 import {
   ClaimFacts,
   FactsByResource,
+  matchesLabels,
   namedClaims,
   originOfClaim,
   PersistentVolumeFacts,
@@ -93,6 +94,22 @@ export class DefaultClusterStore implements ClusterStore {
 
   revisionsOf(statefulSetUid: string) {
     return this.indexes.revisionsByOwner.get(statefulSetUid);
+  }
+
+  formerClaimsOf(set: StatefulSetFacts): ClaimFacts[] {
+    const { claimsBySetName, setsByClaimStem, setsByClaim, podsByClaim } =
+      this.indexes;
+    const { namespace } = set;
+    return claimsBySetName
+      .get(objectKey(namespace, set.name))
+      .filter(
+        ({ name, labels }) =>
+          setsByClaimStem.get(stemKey(namespace, name)).length === 0 &&
+          [setsByClaim, podsByClaim].every(
+            it => it.get(objectKey(namespace, name)).length === 0,
+          ) &&
+          matchesLabels(set, labels),
+      );
   }
 
   claimsNamedAfter(set: StatefulSetFacts): ClaimFacts[] {

@@ -11,6 +11,7 @@ import {
   PodFacts,
   PodVolumeFacts,
   ServiceFacts,
+  setNameOfClaim,
   StatefulSetFacts,
   StorageClassFacts,
   VolumeAttachmentFacts,
@@ -116,6 +117,10 @@ export class StoreIndexes {
   readonly claimsByStem = new Index<ClaimFacts>(({ namespace, name }) => [
     stemKey(namespace, name),
   ]);
+  readonly claimsBySetName = new Index<ClaimFacts>(claim => {
+    const name = setNameOfClaim(claim);
+    return name ? [objectKey(claim.namespace, name)] : [];
+  });
   readonly volumesByClaimStem = new Index<PersistentVolumeFacts>(({ claim }) =>
     claim ? [stemKey(claim.namespace, claim.name)] : [],
   );
@@ -171,7 +176,7 @@ export class StoreIndexes {
           this.podsByClaim,
         ];
       case 'persistentvolumeclaims':
-        return [this.claimsByStem];
+        return [this.claimsByStem, this.claimsBySetName];
       case 'persistentvolumes':
         return [
           this.volumesByClaimStem,

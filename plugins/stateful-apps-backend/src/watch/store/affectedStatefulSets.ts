@@ -6,6 +6,7 @@ import {
   originOfClaim,
   parseAsideClaim,
   PodFacts,
+  setNameOfClaim,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { DefaultClusterStore } from './DefaultClusterStore';
@@ -30,8 +31,13 @@ const FINDERS: Finders = {
       ? [...ownersOf([pod]), ...byReplicaName(store, pod)]
       : uidsOf(store.indexes.setsByNamespace.get(pod.namespace ?? '')),
 
-  persistentvolumeclaims: (store, { namespace, name }) =>
-    byClaim(store, namespace, name),
+  persistentvolumeclaims: (store, claim) => {
+    const users = byClaim(store, claim.namespace, claim.name);
+    const namesake =
+      users.length === 0 &&
+      store.find('statefulsets', setNameOfClaim(claim) ?? '', claim.namespace);
+    return namesake ? [namesake.uid] : users;
+  },
 
   persistentvolumes: (store, { claim }) =>
     claim ? byClaim(store, claim.namespace, claim.name) : [],

@@ -1,6 +1,7 @@
 import { evidence } from '../../assess/checks/check';
 import { outsideJoins } from '../../assess/consul/joinTargets';
-import { execCommand } from '../../lib/shell';
+import { AssessContext } from '../../assess/context';
+import { execCommand, shellCommand } from '../../lib/shell';
 import { ConsulTraits } from '../../model';
 import { AdviceCheck } from '../AdviceCheck';
 import { addArgument, changeArgument, patchFields } from '../patch';
@@ -18,11 +19,27 @@ export function formatServerCount(count: number): string {
  *
  * @internal
  */
-function bootstrapExpectPatch(consul: ConsulTraits, servers: number): object[] {
+export function bootstrapExpectPatch(
+  consul: ConsulTraits,
+  servers: number,
+): object[] {
   const argument = consul.bootstrapExpect;
   if (!argument || !/\d+$/.test(argument.value)) return [];
   const value = argument.value.replace(/\d+$/, String(servers));
   return changeArgument(consul, argument, value);
+}
+
+/** Servers that start only after others are ready also have their number in the voter probe. @internal */
+export function probeCountCommands({ set, inputs }: AssessContext): string[] {
+  const formsUnready =
+    set.podManagementPolicy === 'Parallel' &&
+    inputs.service?.publishNotReadyAddresses;
+  const edit = String.raw`s/(alive\\" -lt )[0-9]+/\1${set.replicas}/`;
+  return set.app.consul?.waitsForVote && !formsUnready
+    ? [
+        shellCommand`kubectl -n ${set.namespace} get statefulset ${set.name} -o json | sed -E ${edit} | kubectl replace -f -`,
+      ]
+    : [];
 }
 
 /** `bootstrap-expect` differs from the number of servers. @internal */
@@ -65,6 +82,7 @@ export const wrongBootstrapExpect: AdviceCheck = {
       };
     }
     const operations = bootstrapExpectPatch(consul, set.replicas);
+    const commands = probeCountCommands(context);
     return {
       severity: expected > set.replicas ? 'high' : 'medium',
       sentence: `Consul waits for ${expected} servers before it forms a cluster, and the StatefulSet has ${set.replicas}.`,
@@ -92,6 +110,7 @@ export const wrongBootstrapExpect: AdviceCheck = {
       ...(operations.length > 0 && {
         patch: patchFields(subject, operations),
       }),
+      ...(commands.length > 0 && { commands }),
     };
   },
 };

@@ -932,7 +932,7 @@ export interface components {
         };
         RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "DataKept" | "OthersHaveData" | "PrimaryKept" | "QuorumKept" | "DisruptionAllowed" | "CanStart" | "VersionStep" | "BackupCompatible" | "EnoughMemory" | "FederationKept" | "Admitted";
         RepairRequest: {
-            repair: "quorum" | "free-rollout" | "restart" | "roll-back";
+            repair: "quorum" | "free-rollout" | "restart" | "roll-back" | "form-cluster" | "finish";
         } | {
             repair: "update";
             settings: {
@@ -996,7 +996,7 @@ export interface components {
             }[];
             refusedBy?: components["schemas"]["RepairGuard"];
             risks?: {
-                code: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced";
+                code: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten";
                 sentence: string;
                 isRequired?: true;
             }[];
@@ -1041,6 +1041,10 @@ export interface components {
             settings?: Record<string, unknown>;
             untouched: string[];
             revision?: string;
+            finishes?: {
+                id: string;
+                request: components["schemas"]["RepairRequest"];
+            };
             nextOrdinal?: number;
             leftOut?: string[];
             backup?: Record<string, unknown>;
@@ -1893,7 +1897,7 @@ export interface operations {
     GetRepairPlan: {
         parameters: {
             query?: {
-                repair?: "quorum" | "remove-peer" | "force-leave" | "restart-pod" | "refresh-volume" | "release-pod" | "recreate-claim" | "free-rollout" | "restart" | "scale" | "roll-back" | "expand-volumes" | "add-storage" | "rescue-claim" | "delete-claim" | "snapshot-volumes" | "delete-snapshot" | "restore-volumes" | "update" | "upgrade" | "renew-certificate" | "restore";
+                repair?: "quorum" | "remove-peer" | "force-leave" | "restart-pod" | "refresh-volume" | "release-pod" | "recreate-claim" | "free-rollout" | "restart" | "scale" | "roll-back" | "expand-volumes" | "add-storage" | "rescue-claim" | "delete-claim" | "snapshot-volumes" | "delete-snapshot" | "restore-volumes" | "update" | "upgrade" | "renew-certificate" | "form-cluster" | "finish" | "restore";
                 backup?: string;
                 key?: string[];
                 prefix?: string;

@@ -59,7 +59,10 @@ function replacement({ name }: ClaimFacts): Pick<ClaimView, 'replacedIn'> {
 }
 
 /** PVCs that no pod or replica uses: those of scaled-away ordinals, and those that a restore set aside. @internal */
-export function leftoverClaims(context: AssessContext): ClaimView[] {
+export function leftoverClaims(
+  context: AssessContext,
+  former: readonly ClaimFacts[] = [],
+): ClaimView[] {
   const { set, inputs } = context;
   const used = usedClaims(context);
   const isOfSet = (name: string) =>
@@ -76,6 +79,7 @@ export function leftoverClaims(context: AssessContext): ClaimView[] {
         (isOfSet(parseAsideClaim(claim.name)?.claim ?? claim.name) ||
           namedClaims(set).includes(parseAsideClaim(claim.name)?.claim ?? '')),
     )
+    .concat(former)
     .map(claim => ({
       ...claimView(context, claim),
       ...replacement(claim),

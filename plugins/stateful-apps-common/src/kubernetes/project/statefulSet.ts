@@ -15,6 +15,10 @@ import {
   asTextMap,
 } from '../../lib/json';
 import {
+  serverCountOf,
+  withServerCount,
+} from '../../members/consul/serverCount';
+import {
   ClaimTemplateFacts,
   ControllerRevisionFacts,
   FieldManagers,
@@ -277,6 +281,8 @@ export function projectControllerRevision(
     });
     facts.hasReadinessCheck = hasReadinessCheck(podSpec);
     facts.templateHash = hashTemplate(template);
+    if (serverCountOf(template) !== undefined)
+      facts.hashWithoutCount = hashTemplate(withServerCount(template, 0));
     facts.containers = asList(podSpec.containers, 64).map(it => ({
       name: asName(asRecord(it)?.name, 63) ?? '',
       image: asName(asRecord(it)?.image, 512) ?? '',

@@ -84,6 +84,8 @@ function scale({ set, slots }: AssessContext, replicas: number): Effect[] {
 
 const changeSet: EffectsOf<'change-set'> = ({ change, isPaced }, context) => {
   if ('replicas' in change) return scale(context, change.replicas);
+  // The pods start as before, so the checks of the present template apply.
+  if ('bootstrapExpect' in change) return [];
   const revision = 'revision' in change ? change.revision : undefined;
   if (isPaced)
     return [{ type: 'sets-template', revision: revision ?? NEW_REVISION }];
@@ -139,6 +141,7 @@ const EFFECTS: { [T in RepairAction['type']]: EffectsOf<T> } = {
   'renew-certificate': none,
   'reload-certificate': none,
   'expand-claims': none,
+  'grow-claims': none,
   'take-backup': none,
   'create-claims': none,
   // The pods are orphaned, and `OnDelete` keeps the controller from replacing them.

@@ -175,6 +175,7 @@ type JudgedRisk = Exclude<
   | 'AttributesClassDiffers'
   | 'WriteMayBeRejected'
   | 'MemoryReduced'
+  | 'EditOverwritten'
 >;
 
 const CHECKS: Record<JudgedRisk, RiskCheck> = {

@@ -30,7 +30,12 @@ export interface OperationCase extends ForecastCase {
 
 /** The plan of a maintenance operation. @internal */
 export interface OperationPlan
-  extends Pick<RepairPlan, 'loss' | 'untouched' | 'notes' | 'risks'> {
+  extends Pick<
+    RepairPlan,
+    'loss' | 'untouched' | 'notes' | 'risks' | 'finishes'
+  > {
+  /** Set if no majority or PDB is left to keep, so that only the start of its pods is judged. */
+  isRecovery?: true;
   /** Only its own prechecks. `judgePlan` derives the others from the steps. */
   guards: GuardResult[];
   /** The purpose of the operation. */

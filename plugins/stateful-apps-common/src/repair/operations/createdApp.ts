@@ -7,7 +7,9 @@ import {
   describeOverwrite,
   overwrittenReplicas,
 } from '../../create/preflight/rerun';
+import { listNames } from '../../lib/format';
 import { AppOptions, ChangeFacts, GuardResult, RepairStep } from '../../model';
+import { RepairRisk } from '../../model/repairRisk';
 import { NEW_REVISION } from '../judge/effects';
 import { runOnceCommands } from '../objects/scratchPods';
 import { hasLeaderGuard, noOtherActorGuard } from './guards';
@@ -72,6 +74,20 @@ function pullSteps(
       }),
     );
   return steps.length > 0 ? [...steps, removal] : [];
+}
+
+function editRisks(fields: string[] = []): RepairRisk[] {
+  return fields.length > 0
+    ? [
+        {
+          code: 'EditOverwritten',
+          sentence: `The change overwrites or removes edits of ${listNames(
+            fields,
+          )}. The diff shows them.`,
+          isRequired: true,
+        },
+      ]
+    : [];
 }
 
 /**
@@ -144,8 +160,9 @@ function planUpdate(
   };
   return {
     notes: facts.warnings,
-    risks: image?.risks,
+    risks: [...(image?.risks ?? []), ...editRisks(update?.overwritten)],
     guards: [
+      ...(scale?.guards.filter(it => it.guard === 'Applies') ?? []),
       ...(image?.guards ??
         (subject.consul && slots.length > 0 && down.length === 0
           ? [hasLeaderGuard(subject)]

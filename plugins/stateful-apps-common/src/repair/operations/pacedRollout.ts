@@ -9,6 +9,7 @@ import {
   RepairStep,
   UpdateStrategy,
 } from '../../model';
+import { StatefulSetFacts } from '../../model/facts';
 import { SharedCheck } from '../judge/judgePlan';
 import { isUp } from '../judge/Round';
 import { setStrategySteps, usualStrategy } from '../volumes/storageSteps';
@@ -123,6 +124,23 @@ export function pausePatch(saved: UpdateStrategy): {
   };
 }
 
+/** Keeps Kubernetes from replacing pods, unless the app always has `OnDelete`. @internal */
+export function pauseSteps(set: StatefulSetFacts): RepairStep[] {
+  const saved = usualStrategy(set);
+  const pause: RepairStep = {
+    sentence:
+      'Set the update strategy OnDelete, so that Kubernetes replaces no pod on its own.',
+    commands: [
+      shellCommand`kubectl -n ${set.namespace} patch statefulset ${
+        set.name
+      } --type=merge -p ${JSON.stringify(pausePatch(saved))}`,
+    ],
+    expects: 'No pod restarts.',
+    action: { type: 'set-strategy', strategy: { type: 'OnDelete' }, saved },
+  };
+  return saved.type === 'OnDelete' ? [] : [pause];
+}
+
 /**
  * Changes the pod template and replaces the pods. Kubernetes' own rollout
  * continues once a pod is ready, ignores the leader, and waits for broken pods.
@@ -136,18 +154,6 @@ export function pacedRollout(
   slots: readonly IdentitySlot[],
 ): RepairStep[] {
   const { set } = subject.context;
-  const saved = usualStrategy(set);
-  const pause: RepairStep = {
-    sentence:
-      'Set the update strategy OnDelete, so that Kubernetes replaces no pod on its own.',
-    commands: [
-      shellCommand`kubectl -n ${set.namespace} patch statefulset ${
-        set.name
-      } --type=merge -p ${JSON.stringify(pausePatch(saved))}`,
-    ],
-    expects: 'No pod restarts.',
-    action: { type: 'set-strategy', strategy: { type: 'OnDelete' }, saved },
-  };
   const paced = change.map(
     (step): RepairStep =>
       step.action?.type === 'change-set'
@@ -159,7 +165,7 @@ export function pacedRollout(
         : step,
   );
   return [
-    ...(saved.type === 'OnDelete' ? [] : [pause]),
+    ...pauseSteps(set),
     ...paced,
     ...(slots.length > 0
       ? replaceInTurn(subject, slots, true)

@@ -7,7 +7,12 @@ import {
   RepairRequest,
 } from '../../model';
 import { showPodsCommand } from '../commands';
-import { judgePlan, SHARED_CHECKS } from '../judge/judgePlan';
+import {
+  Judgement,
+  judgePlan,
+  judgeRecovery,
+  SHARED_CHECKS,
+} from '../judge/judgePlan';
 import { planWithoutSteps } from '../planWithoutSteps';
 import {
   createOperationCase,
@@ -89,12 +94,22 @@ export function planOperation(
     ({ guard, outcome }) => guard === 'Applies' && outcome !== 'pass',
   );
   if (isInapplicable) return planWith(found.guards);
-  const { guards, notChecked, risks, notes, loss, steps } = judgePlan(
-    subject,
-    found.steps(),
-    found.loss,
-    checksFor(subject, found.steps(), checks),
-  );
+  const { guards, notChecked, risks, notes, loss, steps }: Judgement =
+    found.isRecovery
+      ? {
+          guards: [judgeRecovery(subject, found.steps()) ?? []].flat(),
+          notChecked: [],
+          risks: [],
+          notes: [],
+          loss: found.loss,
+          steps: found.steps(),
+        }
+      : judgePlan(
+          subject,
+          found.steps(),
+          found.loss,
+          checksFor(subject, found.steps(), checks),
+        );
   const plan = planWith([...found.guards, ...guards]);
   if (plan.refusedBy) return plan;
   risks.push(...(found.risks ?? []));
@@ -102,6 +117,7 @@ export function planOperation(
   return {
     ...plan,
     why: found.why,
+    ...(found.finishes && { finishes: found.finishes }),
     ...(steps.some(
       ({ action }) =>
         action?.type === 'change-set' &&

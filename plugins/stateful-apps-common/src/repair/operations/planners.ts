@@ -9,7 +9,9 @@ import { deleteClaimPlanner } from '../volumes/deleteClaim';
 import { expandVolumesPlanner } from '../volumes/expandVolumes';
 import { rescueClaimPlanner } from '../volumes/rescueClaim';
 import { renewCertificatePlanner, updatePlanner } from './createdApp';
+import { finishPlanner } from './finish';
 import { forceLeavePlanner } from './forceLeave';
+import { formClusterPlanner } from './formCluster';
 import { Planner } from './OperationCase';
 import { recreateClaimPlanner } from './recreateClaim';
 import { refreshVolumePlanner } from './refreshVolume';
@@ -39,6 +41,8 @@ export const PLANNERS: { readonly [K in OperationKind]: Planner<K> } = {
   'snapshot-volumes': snapshotVolumesPlanner,
   'delete-snapshot': deleteSnapshotPlanner,
   'restore-volumes': restoreVolumesPlanner,
+  'form-cluster': formClusterPlanner,
+  finish: finishPlanner,
   update: updatePlanner,
   upgrade: upgradePlanner,
   'renew-certificate': renewCertificatePlanner,

@@ -1,5 +1,6 @@
-import { isLive, unknownReason } from '../../assess/contextQueries';
+import { identityAt, isLive, unknownReason } from '../../assess/contextQueries';
 import { isClaimRecreated } from '../consul/facts/serverState';
+import { planClaimSizes } from '../volumes/claimSizes';
 import { hasLeaderGuard, noOtherActorGuard } from './guards';
 import {
   failedGuard,
@@ -52,12 +53,19 @@ function planRecreateClaim(
     );
   }
   const isConsul = view.kind === 'consul';
+  const sizes = planClaimSizes(
+    subject,
+    [identityAt(context, ordinal)],
+    claimName,
+  );
   return {
+    notes: sizes.notes,
     guards: [
       // An empty server can get the data only from a leader.
       ...(isConsul ? [hasLeaderGuard(subject)] : []),
       volumeIsGoneGuard(subject, pod, claimName),
       noOtherActorGuard(subject),
+      ...sizes.guards,
       ...(claim || pod.nodeName
         ? []
         : [
@@ -92,6 +100,7 @@ function planRecreateClaim(
         pod,
         `Delete pod ${pod.name}, so that it is recreated with an empty PVC.`,
       ),
+      ...sizes.steps,
       awaitHealthyStep(subject, {
         pod: subject.servers.find(it => it.ordinal !== ordinal)?.name,
       }),

@@ -1,4 +1,6 @@
+import { identityAt } from '../../assess/contextQueries';
 import { isClaimRecreated } from '../consul/facts/serverState';
+import { planClaimSizes } from '../volumes/claimSizes';
 import { hasLeaderGuard, noOtherActorGuard } from './guards';
 import {
   failedGuard,
@@ -44,8 +46,18 @@ function planRefreshVolume(
   }
   const server = pickServer(subject);
   if ('guard' in server) return server;
+  const sizes = planClaimSizes(
+    subject,
+    [identityAt(context, ordinal)],
+    claim.name,
+  );
   return {
-    guards: [hasLeaderGuard(subject), noOtherActorGuard(subject)],
+    guards: [
+      hasLeaderGuard(subject),
+      noOtherActorGuard(subject),
+      ...sizes.guards,
+    ],
+    notes: sizes.notes,
     why: `${pod.name} restarts on an empty volume and resyncs from the other servers.`,
     loss: {
       sentence: `All data on PVC ${claim.name} is deleted. The other servers have a full copy.`,
@@ -61,6 +73,7 @@ function planRefreshVolume(
         `Delete PVC ${claim.name} and its data. The PVC remains until its pod is deleted.`,
       ),
       ...replaceClaimPodSteps(pod),
+      ...sizes.steps,
       awaitHealthyStep(subject, {
         pod: servers.find(it => it.ordinal !== ordinal)?.name,
       }),

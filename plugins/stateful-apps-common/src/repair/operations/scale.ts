@@ -1,8 +1,11 @@
+import { canCorrectExpect } from '../../assess/consul/bootstrapExpect';
+import { identityAt } from '../../assess/contextQueries';
 import { sharedDataVolume } from '../../assess/volumes/sharedVolumes';
 import { describeMembership } from '../../forecast/describeMembers';
 import { claimsDeletedByScaling } from '../../forecast/questions/scale';
 import { shellCommand } from '../../lib/shell';
 import { RepairStep } from '../../model';
+import { planClaimSizes } from '../volumes/claimSizes';
 import { noOtherActorGuard } from './guards';
 import { transferLeadershipSteps, warnOfElection } from './leadershipTransfer';
 import {
@@ -12,6 +15,22 @@ import {
   Planner,
 } from './OperationCase';
 import { awaitHealthyStep, changeSetStep } from './steps';
+
+function expectNotes(
+  { context, outside }: OperationCase,
+  replicas: number,
+): string[] {
+  const { bootstrapExpect = replicas } = context.set.app;
+  if (bootstrapExpect === replicas || outside.length > 0) return [];
+  // Two halves that cannot reach each other would each have enough servers.
+  const next =
+    canCorrectExpect(context) && 2 * bootstrapExpect > replicas
+      ? 'A recovery corrects it if a new cluster must form.'
+      : `Set it to ${replicas} afterwards. Otherwise empty servers can form no cluster, or two.`;
+  return [
+    `bootstrap-expect stays ${bootstrapExpect}, because a change would replace every server. ${next}`,
+  ];
+}
 
 /** Changes the replica count. @internal */
 export function planScale(
@@ -49,8 +68,14 @@ export function planScale(
   const deleted = claimsDeletedByScaling(context.set, leaving);
   const deletesClaims = deleted.length > 0;
   const membership = describeMembership(subject, replicas);
+  const added = Array.from(
+    { length: Math.max(replicas - before, 0) },
+    (_, index) => identityAt(context, startOrdinal + before + index),
+  );
+  const sizes = planClaimSizes(subject, added);
   return {
-    guards: [noOtherActorGuard(subject, 'set')],
+    guards: [noOtherActorGuard(subject, 'set'), ...sizes.guards],
+    notes: [...sizes.notes, ...expectNotes(subject, replicas)],
     why: warnOfElection(
       subject,
       leaving,
@@ -87,6 +112,7 @@ export function planScale(
         ),
         ...(deletesClaims && { isPointOfNoReturn: true }),
       },
+      ...sizes.steps,
       awaitHealthyStep(subject, { replicas }),
     ],
   };

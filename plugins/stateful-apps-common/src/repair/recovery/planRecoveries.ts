@@ -91,12 +91,15 @@ function startRefusal(
 function formRefusal(
   facts: RepairFacts,
   advised: readonly AdviceReason[],
+  isRestore = false,
 ): Refusal | undefined {
   const result = canFormAgainGuard.check(facts);
   if (!result || result.outcome === 'pass') return undefined;
   const { outcome, sentence, standing } = result;
+  if (isRestore && standing?.isRebuildOnly)
+    return { inconclusive: standing.sentence };
   return outcome === 'fail' && standing
-    ? unlessAdvised(sentence, standing.namedBy, advised)
+    ? unlessAdvised(standing.sentence ?? sentence, standing.namedBy, advised)
     : { inconclusive: sentence };
 }
 
@@ -137,7 +140,7 @@ function planConsulRecoveries(
       "This plugin's backups are not enabled for the app, so it has none to restore.",
   };
   const whyNoRestore = survivor
-    ? formRefusal(withSurvivor(false), advised)
+    ? formRefusal(withSurvivor(false), advised, true)
     : silent;
   const allLost: RecoveryPlan = {
     scenario: 'all-lost',

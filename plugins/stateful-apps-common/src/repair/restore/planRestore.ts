@@ -1,3 +1,4 @@
+import { formingAdvice } from '../../assess/consul/bootstrapExpect';
 import { isLive, unknownReason } from '../../assess/contextQueries';
 import { describeBackupTime } from '../../backups/backupTime';
 import { AUTH_METHOD_ADVICE } from '../../backups/restoreWarnings';
@@ -120,6 +121,9 @@ function checkTarget({ context, view, consul }: ForecastCase): GuardResult {
       '`spec.replicas` is 0. Scale the StatefulSet up first.',
     );
   }
+  const forming = consul?.empty && formingAdvice(context, consul);
+  if (forming && forming.requests.length > 0)
+    return { ...result('fail', forming.sentence), next: forming.requests };
   const noLeader = NO_LEADER_COMING[view.verdict.reason];
   if (noLeader) return result('fail', noLeader);
   if ((consul?.leader.claimants.length ?? 0) > 1) {

@@ -31,6 +31,7 @@ export function currentStep({ steps }: RepairRun): number {
 /** Whether a later run has done the work of a stopped run, or has reverted it. */
 function supersedes(later: RepairRun, run: RepairRun): boolean {
   if (later.state !== 'done') return false;
+  if (later.plan.finishes && later.plan.finishes.id === run.id) return true;
   const [done, stopped] = [later.request, run.request];
   if (done.repair === 'restore' && stopped.repair === 'restore')
     return (

@@ -14,6 +14,7 @@ import {
 } from '../../model';
 import { ACTION_TRAITS } from '../actionTraits';
 import { Effect, effectsOf } from '../judge/effects';
+import { isRecovery } from '../transitions/progress';
 import { stepOf } from './activity';
 
 /** How much later than the runner another backend replica can see the result of a step. */
@@ -102,14 +103,17 @@ function outageReasons(
   const { now } = inputs;
   const { since = now } = view.verdict;
   const isRebuilding =
-    stepOf(run, 'restore-snapshot') && stepOf(run, 'delete-pods')?.startedAt;
+    isRecovery(run) &&
+    (run.request.repair !== 'quorum' || stepOf(run, 'delete-pods')?.startedAt);
   const restore = stepOf(run, 'restore-snapshot', 'restore-backup');
   const isEmpty = isRebuilding || (restore && run.request.repair === 'restore');
   if (run.request.repair !== 'quorum' && !isEmpty) return [];
   const election = stepOf(run, 'await');
   const reasons: FailureMode[] = [];
   if (wasOpen(election, since, 0) && wasOpen(election, now)) {
-    if (run.request.repair === 'quorum') reasons.push(...LEADERLESS);
+    if (isRecovery(run)) reasons.push(...LEADERLESS);
+    if (run.request.repair === 'form-cluster')
+      reasons.push('BootstrapExpectUnmet');
     if (isEmpty) reasons.push('AllLost');
   }
   // The loss is cleared only when the restored data has been observed.
@@ -123,9 +127,9 @@ function outageReasons(
   }
   // An empty server resolves no ACL token without a leader, and a rebuilt cluster knows none before its restore.
   if (
-    run.request.repair === 'quorum' &&
+    isRecovery(run) &&
     inputs.statefulSet.app.consul?.acl !== false &&
-    wasOpen(isRebuilding ? restore : election, now) &&
+    wasOpen((isRebuilding && restore) || election, now) &&
     [...inputs.probes.values()].every(({ errors }) =>
       errors.every(it => !OWN_ACCESS_ERRORS.has(it.kind)),
     ) &&
@@ -187,10 +191,7 @@ function rejoining(
     inputs.raft?.lost ||
     DATA_LOST.includes(inputs.previous?.verdict.reason ?? '') ||
     isLossAccepted({ at: run.approvedAt }, { statefulSet: set });
-  if (
-    run.request.repair !== 'quorum' &&
-    !(hadLoss && stepOf(run, 'restore-backup'))
-  )
+  if (!isRecovery(run) && !(hadLoss && stepOf(run, 'restore-backup')))
     return undefined;
   const electedAt = stepOf(run, 'await')?.endedAt;
   return slots.flatMap(({ ordinal, name, pod }) => {

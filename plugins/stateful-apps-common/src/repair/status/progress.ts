@@ -48,16 +48,16 @@ export function describeData(run: RepairRun): string {
     : `Do not delete or restart ${run.plan.survivors[0]?.name}: its data is being saved.`;
 }
 
-/** Whether clients are served, from what the cluster shows. */
+/** Whether clients are served, from what the cluster shows. Only if the Services are unknown does the journal count. */
 export function describeClients(
   run: RepairRun,
   { quorum, identities, verdict, set }: AppView,
-  isBlocked: boolean,
+  isBlocked: boolean | undefined,
 ): string {
   const isHeld =
     stepOf(run, 'hold-clients')?.startedAt &&
     stepOf(run, 'release-clients')?.outcome !== 'done';
-  if (isBlocked || isHeld) return 'Clients are blocked.';
+  if (isBlocked ?? isHeld) return 'Clients are blocked.';
   const unknown = 'It is unknown whether clients are served.';
   if (['Unreadable', 'ApiServerSlow', 'ViewsDisagree'].includes(verdict.reason))
     return unknown;

@@ -6,9 +6,12 @@ import { isLossAccepted } from '../../assess/consul/history/raftMarks';
 import { listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import { AppVerdict, DATA_LOST, RepairRequest, RepairRun } from '../../model';
+import { AppInputs } from '../../model/inputs';
 import { consulImage } from '../judge/downgrade';
+import { LABEL_RESCUE } from '../objects/scratchPods';
+import { isRecovery } from '../transitions/progress';
 import { awaitsHandBack, hasLeftPartition } from '../volumes/storageSteps';
-import { currentStep, stepOf } from './activity';
+import { stepOf } from './activity';
 
 /** A change that a run left behind, and the way to finish or revert it. */
 export type Leftover = Required<
@@ -16,8 +19,16 @@ export type Leftover = Required<
 >;
 
 /** The request that reaches the run's goal from here. */
-function finishing(run: RepairRun, replicas: number): RepairRequest {
+function finishing(
+  run: RepairRun,
+  replicas: number,
+  isRolledOut: boolean,
+): RepairRequest {
   const { request } = run;
+  if (isRolledOut && (isRecovery(run) || request.repair === 'finish'))
+    return { repair: 'finish' };
+  if (request.repair === 'roll-back' && !stepOf(run, 'change-set')?.startedAt)
+    return request;
   if (request.repair === 'update') {
     if (stepOf(run, 'apply-settings')?.outcome !== 'done') return request;
     // That step writes all settings but the number of replicas.
@@ -79,6 +90,7 @@ function pausedRollout(
       !outdated.some(it => it.uid === pod.uid),
   );
   const canRollBack =
+    !isRecovery(run) &&
     !['add-storage', 'roll-back'].includes(run.request.repair) &&
     (outdated.length > 0 || status.updateRevision !== run.plan.revision);
   const back: RepairRequest[] = canRollBack ? [{ repair: 'roll-back' }] : [];
@@ -101,7 +113,10 @@ function pausedRollout(
             sentence: canRollBack
               ? 'Finish the change, or roll it back.'
               : 'Finish the change.',
-            requests: [finishing(run, replicas), ...back],
+            requests: [
+              finishing(run, replicas, outdated.length === 0),
+              ...back,
+            ],
           },
     evidence: [
       evidence(
@@ -158,18 +173,12 @@ export function leftPartition({
   };
 }
 
-function continueManually(run: RepairRun): Leftover['next'] {
-  const step = currentStep(run);
-  return {
-    sentence: `Open the operation, and continue with the commands of step ${
-      step + 1
-    }: ${run.plan.steps[step].sentence}`,
-  };
-}
+const FINISH: RepairRequest[] = [{ repair: 'finish' }];
 
-function emptyRebuild(
+/** A rebuild that deleted the servers, and did not restore their data. */
+export function emptyRebuild(
   run: RepairRun,
-  { view }: Assessment,
+  { view }: Pick<Assessment, 'view'>,
 ): Leftover | undefined {
   const restore = stepOf(run, 'restore-snapshot');
   const isEmpty =
@@ -183,7 +192,10 @@ function emptyRebuild(
   return isEmpty
     ? {
         sentence: 'Its saved files have the data.',
-        next: continueManually(run),
+        next: {
+          sentence: 'Finish the operation, which restores them.',
+          requests: FINISH,
+        },
         evidence: [],
       }
     : undefined;
@@ -223,9 +235,9 @@ function partialRestore(
 }
 
 /** A volume that a restore or a rescue has reserved, and that lacks its PVC or its reclaim policy. */
-function reservedVolume(
+export function reservedVolume(
   run: RepairRun,
-  { inputs }: Assessment,
+  { inputs }: Pick<Assessment, 'inputs'>,
 ): Leftover | undefined {
   if (
     !stepOf(run, 'reserve-volume', 'reserve-volumes')?.startedAt ||
@@ -248,7 +260,11 @@ function reservedVolume(
   return (
     left && {
       sentence: `PersistentVolume ${left.name} is still reserved.`,
-      next: continueManually(run),
+      next: {
+        sentence:
+          'Finish the operation, which binds the volume and restores its reclaim policy.',
+        requests: FINISH,
+      },
       evidence: [
         evidence(
           `PersistentVolume/${left.name}`,
@@ -286,9 +302,28 @@ export function blockedClients(
     next: {
       sentence: 'Check that the data is back, then unblock the clients.',
       command: shellCommand`kubectl -n ${namespace} patch service ${services} --type=merge -p ${patch}`,
+      requests: FINISH,
     },
     evidence: services.map(name =>
       evidence(`Service/${name}`, 'spec.selector', LABEL_HELD),
     ),
   };
+}
+
+/** Temporary pods that no run will delete. */
+export function leftPods({ rescuePods = [] }: AppInputs): Leftover | undefined {
+  return rescuePods.length > 0
+    ? {
+        sentence: `An earlier operation left pod ${listNames(
+          rescuePods,
+        )}, which can have a copy of the data.`,
+        next: {
+          sentence: 'Finish the operation, which deletes the pod.',
+          requests: FINISH,
+        },
+        evidence: rescuePods.map(name =>
+          evidence(`Pod/${name}`, 'metadata.labels', LABEL_RESCUE),
+        ),
+      }
+    : undefined;
 }

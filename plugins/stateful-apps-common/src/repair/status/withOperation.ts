@@ -1,4 +1,3 @@
-import { LABEL_HELD } from '../../annotations';
 import { Assessment } from '../../assess/assessApp';
 import { evidence } from '../../assess/checks/check';
 import { nextStep, operatorStep } from '../../assess/checks/nextStep';
@@ -13,7 +12,7 @@ import {
   OperationView,
   RepairRun,
 } from '../../model';
-import { selectsPodsOf } from '../consul/steps/clients';
+import { blockedServices } from '../consul/steps/clients';
 import { Activity, currentStep } from './activity';
 import {
   ExpectedEffects,
@@ -35,9 +34,11 @@ import { suggestResync } from './resync';
 import { suggestForStatus } from './suggestions';
 import {
   blockedClients,
+  emptyRebuild,
   findLeftover,
   Leftover,
   leftPartition,
+  leftPods,
 } from './unfinished';
 
 const join = (...sentences: Array<string | undefined>): string =>
@@ -125,7 +126,7 @@ function inProgress(identity: IdentityView, isSwapped: boolean): IdentityView {
 function duringRun(
   run: RepairRun,
   assessment: Assessment,
-  facts: { stall?: string; isBlocked: boolean },
+  facts: { stall?: string; isBlocked?: boolean },
 ): AppView {
   const { inputs, view, replicas } = assessment;
   const { stall, isBlocked } = facts;
@@ -221,7 +222,8 @@ function withLeftover(
     ].includes(verdict.reason);
   // Any other fault comes first, because it would refuse the leftover's operations.
   const isCaused =
-    run?.request.repair === 'quorum' || verdict.reason === 'RolloutStuck';
+    (run && emptyRebuild(run, { view }) && !verdict.next?.requests?.length) ||
+    verdict.reason === 'RolloutStuck';
   return {
     ...view,
     ...(run && { operation: operationView(run, 'unfinished') }),
@@ -268,7 +270,7 @@ function atRest(
   const leftover =
     held.length > 0
       ? blockedClients(view.ref.namespace, held)
-      : leftPartition(assessment);
+      : leftPartition(assessment) ?? leftPods(assessment.inputs);
   return leftover ? withLeftover(view, leftover) : view;
 }
 
@@ -287,14 +289,14 @@ export function withOperation(
   const { latest, stopped = [], isAbandoned } = activity;
   const isOwn = ({ setUid }: RepairRun) =>
     setUid === appUidOf(inputs.statefulSet);
-  const held = [inputs.service ?? [], inputs.services ?? []]
-    .flat()
-    .filter(
-      it => LABEL_HELD in it.selector && selectsPodsOf(inputs.statefulSet, it),
+  const held = blockedServices(inputs);
+  const isBlocked =
+    held.length > 0 ||
+    (inputs.freshness.some(
+      it => it.resource === 'services' && it.state === 'live',
     )
-    .map(it => it.name)
-    .sort();
-  const isBlocked = held.length > 0;
+      ? false
+      : undefined);
   const run = latest && isOwn(latest) ? latest : undefined;
   if (run?.state === 'running') {
     const stall = isAbandoned

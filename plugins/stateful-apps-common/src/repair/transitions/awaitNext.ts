@@ -8,7 +8,12 @@ import {
   continueWithoutInstructions,
   rejoinInstructions,
 } from './instructions';
-import { changedReplicas, findObstacle, findRejectedPod } from './obstacles';
+import {
+  changedReplicas,
+  findObstacle,
+  findRejectedPod,
+  findRemedy,
+} from './obstacles';
 import { checkUpdated } from './paced';
 import { dueSince, hasTimedOut } from './progress';
 
@@ -63,8 +68,9 @@ export function awaitNext(
   const changed = changedReplicas(run, step, inputs, waitedMs);
   if (changed) return { move: 'end', state: 'stopped', why: changed };
   const obstacle =
-    isMaintenance && !isMet && !unseen && ['voters', 'ready'].includes(until)
-      ? findObstacle(run, inputs, waitedMs)
+    !isMet && !unseen && ['voters', 'ready'].includes(until)
+      ? (isMaintenance && findObstacle(run, inputs, waitedMs)) ||
+        findRemedy(run, inputs, waitedMs)
       : undefined;
   if (obstacle?.isLasting) {
     return `The operation cannot finish. ${obstacle.sentence}`;

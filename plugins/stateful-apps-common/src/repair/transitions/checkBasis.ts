@@ -1,3 +1,5 @@
+import { templateWithoutCount } from '../../assess/consul/bootstrapExpect';
+import { isGenerationObserved } from '../../assess/identityState';
 import { appUidOf } from '../../lib/appUid';
 import {
   AppInputs,
@@ -12,12 +14,13 @@ import { roundsOf } from '../judge/Round';
 import { createOperationCase } from '../operations/OperationCase';
 import { isPaced } from '../operations/pacedRollout';
 import { planRepair } from '../planRepair';
-import { pendingChange } from './effects';
+import { stepOf } from '../status/activity';
+import { pendingChange, pendingEffect } from './effects';
 import { staleReports } from './members';
 import { holdFor, PlanDrift } from './obstacles';
 import { checkPacedStep } from './paced';
 import { findChangedPin } from './pins';
-import { isForwardOnly } from './progress';
+import { isForwardOnly, isRecovery } from './progress';
 
 /** Whether there is still something that an action would change. */
 function isLeftToDo(inputs: AppInputs, action: RepairAction): boolean {
@@ -43,7 +46,7 @@ function findNewRisk(
   inputs: AppInputs,
   now: RepairPlan | undefined,
 ): RepairRisk | undefined {
-  if (request.repair === 'quorum') return undefined;
+  if (isRecovery({ plan, request })) return undefined;
   // A rescue that only retains volumes has none of the whole rescue's risks.
   if (plan.steps.every(it => it.action?.type === 'reserve-volume'))
     return undefined;
@@ -84,6 +87,20 @@ function recheckGuards(
   return refusal ? holdFor(refusal, run, step, inputs) : {};
 }
 
+/** A recovery's own change of the StatefulSet must be complete before it is judged, or a pod deleted for it. */
+function pendingTemplate(
+  run: RepairRun,
+  step: number,
+  inputs: AppInputs,
+): string | undefined {
+  if (!stepOf(run, 'set-strategy', 'change-set')?.startedAt) return undefined;
+  const { statefulSet: set } = inputs;
+  return isGenerationObserved(set) &&
+    templateWithoutCount(inputs, set.status.updateRevision) !== undefined
+    ? pendingEffect(run, step, inputs)
+    : 'The controller is still processing the change.';
+}
+
 /** Two plans with the same result keep and exclude the same servers. */
 function choiceOf({ strategy, survivors, leftOut }: RepairPlan): string {
   return JSON.stringify([strategy, survivors, [...(leftOut ?? [])].sort()]);
@@ -100,6 +117,12 @@ function checkRemainingSteps(
   inputs: AppInputs,
 ): PlanDrift {
   const { plan, steps } = run;
+  if (run.request.repair === 'form-cluster') {
+    // Once a pod is replaced, the others must follow, or they would disagree on `bootstrap-expect`.
+    if (isForwardOnly(run)) return {};
+    const wait = pendingTemplate(run, step, inputs);
+    return wait ? { wait } : recheckGuards(run, step, inputs);
+  }
   if (isPaced(run)) return checkPacedStep(run, step, inputs);
   const left = plan.steps
     .filter((_, index) => !steps[index].startedAt)
@@ -137,7 +160,17 @@ export function checkPlanDrift(
   if (hasBegun && request.repair !== 'quorum') {
     return checkRemainingSteps(run, step, inputs);
   }
-  if (plan.revision && plan.revision !== status.updateRevision) {
+  const wait = pendingTemplate(run, step, inputs);
+  if (wait) return { wait };
+  const isCorrected =
+    stepOf(run, 'change-set')?.startedAt &&
+    templateWithoutCount(inputs, plan.revision) ===
+      templateWithoutCount(inputs, status.updateRevision);
+  if (
+    plan.revision &&
+    plan.revision !== status.updateRevision &&
+    !isCorrected
+  ) {
     return { stop: 'The pod template of the StatefulSet was changed.' };
   }
   const moved = findChangedPin(

@@ -7,6 +7,7 @@ import {
   RepairRisk,
   RepairRun,
 } from '../../model';
+import { currentStep } from '../status/activity';
 import { isAwaited } from './conditions';
 import { dueSince } from './progress';
 
@@ -83,6 +84,44 @@ export function findObstacle(
     isLasting:
       Math.min(forMs, waitedMs) > GRACE_MS ||
       (waitedMs > 3 * GRACE_MS && (found.pod?.restarts ?? 0) > 2),
+  };
+}
+
+/** The statuses that only another operation resolves, and that no wait for servers outlasts. */
+const NEEDS_OPERATION: readonly string[] = [
+  'QuorumLost',
+  'AllLost',
+  'VolumeFull',
+  'ClaimLost',
+  'ClaimTerminating',
+  'StuckOnLostNode',
+];
+
+/** A status whose remedy cannot start while this run holds the lock and waits for voters. */
+export function findRemedy(
+  run: RepairRun,
+  inputs: AppInputs,
+  waitedMs: number,
+): Obstacle | undefined {
+  const { action } = run.plan.steps[currentStep(run)];
+  if (
+    action?.type !== 'verify' &&
+    !(action?.type === 'await' && action.until === 'voters')
+  )
+    return undefined;
+  const {
+    state,
+    reason,
+    sentence,
+    next,
+    since = inputs.now,
+  } = assessApp(inputs, 0).verdict;
+  if (state !== 'needs-person' || !NEEDS_OPERATION.includes(reason))
+    return undefined;
+  return {
+    sentence: `${sentence} ${next?.sentence ?? ''}`.trim(),
+    isLasting:
+      Math.min(Date.parse(inputs.now) - Date.parse(since), waitedMs) > GRACE_MS,
   };
 }
 

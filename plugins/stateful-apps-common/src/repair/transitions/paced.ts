@@ -122,7 +122,7 @@ export function describePause({ plan, steps, request }: RepairRun): string {
       ? [action]
       : [],
   );
-  if (!strategies.at(-1)?.saved) return '';
+  if (!strategies.at(-1)?.saved || request.repair === 'quorum') return '';
   const next =
     request.repair === 'roll-back'
       ? 'Fix the cause, and restart all pods to finish.'

@@ -1,4 +1,5 @@
 import { AppInputs, RepairRun, ServerPin } from '../../model';
+import { RepairAction } from '../../model/repairAction';
 import { ACTION_TRAITS } from '../actionTraits';
 import { describePinChange, findChangedPin } from './pins';
 
@@ -110,4 +111,42 @@ export function unfinishedWork({ plan, steps }: RepairRun): string {
       return [notes.at(-1)?.text, byHand].flatMap(words => words || []);
     })
     .join(' ');
+}
+
+/** Whether a run brings back a Consul that has no working cluster. */
+export function isRecovery({
+  request,
+  plan,
+}: Pick<RepairRun, 'request' | 'plan'>): boolean {
+  return (
+    ['quorum', 'form-cluster'].includes(request.repair) ||
+    plan.steps.some(it => it.action?.type === 'restore-snapshot')
+  );
+}
+
+/** Until these steps are done, the data or the StatefulSet is not back. */
+const MUST_FINISH: ReadonlyArray<RepairAction['type']> = [
+  'recover-peers',
+  'restore-snapshot',
+  'release-clients',
+  'swap-volumes',
+  'settle-volumes',
+  'recreate-set',
+];
+
+/** Whether a run that is past its point of no return only waits, and can end without harm. @internal */
+export function canStopWaiting({
+  request,
+  plan,
+  steps,
+  why,
+}: RepairRun): boolean {
+  return (
+    why !== undefined &&
+    request.repair !== 'restore' &&
+    plan.steps.every(
+      ({ action }, index) =>
+        steps[index].outcome || !action || !MUST_FINISH.includes(action.type),
+    )
+  );
 }

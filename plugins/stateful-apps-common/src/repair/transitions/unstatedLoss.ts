@@ -2,6 +2,7 @@ import { findLosses } from '../../advise/checks/volumeLost';
 import { createContext } from '../../assess/createContext';
 import { listFirst } from '../../lib/format';
 import { AppInputs, RepairRun } from '../../model';
+import { isRecovery } from './progress';
 
 /**
  * Describes data that was lost during a maintenance operation, although its plan
@@ -12,7 +13,7 @@ export function findUnstatedLoss(
   { request, plan, approvedAt }: RepairRun,
   inputs: AppInputs,
 ): string | undefined {
-  if (request.repair === 'quorum' || (plan.loss && !plan.loss.hasOtherCopy))
+  if (isRecovery({ request, plan }) || (plan.loss && !plan.loss.hasOtherCopy))
     return undefined;
   // Scaling up from 0 only reveals an earlier loss.
   if (plan.nextOrdinal === inputs.statefulSet.startOrdinal) return undefined;

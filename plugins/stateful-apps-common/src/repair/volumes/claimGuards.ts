@@ -51,6 +51,7 @@ export function claimOf(
   return (
     unreadGuard(subject, 'persistentvolumeclaims') ??
     claims.get(name) ??
+    subject.context.inputs.formerClaims?.find(it => it.name === name) ??
     storageGuard(subject, 'fail', `${set.name} has no PVC ${name}.${hint}`)
   );
 }

@@ -1,5 +1,4 @@
 import { AssessContext } from '../../assess/context';
-import { leftoverClaims } from '../../assess/volumes/claimViews';
 import { replicaOfClaim } from '../../assess/volumes/snapshots';
 import { outlivesClaim } from '../../assess/volumes/survival';
 import { originalLabels } from '../../kubernetes/metadataKeys';
@@ -52,7 +51,7 @@ function planDeleteClaim(
   if (claim.deletionTimestamp) {
     return refuse(`PVC ${name} is already being deleted.`);
   }
-  const leftover = leftoverClaims(context).find(it => it.name === name);
+  const leftover = view.leftoverClaims.find(it => it.name === name);
   if (!leftover) {
     return refuse(
       `PVC ${name} is not a leftover: a replica of ${set.name} mounts it when its pod starts.`,
@@ -76,26 +75,33 @@ function planDeleteClaim(
   const fate = outlivesClaim(context.persistentVolumes.get(volume))
     ? `The data of PVC ${name} stays on PersistentVolume ${volume}, which only a cluster administrator can bind again or delete.`
     : `The data on PVC ${name} is deleted permanently.`;
-  const lastCopy = !view.quorum?.leader && 'It may be the last copy.';
+  const isFormer = !context.claims.has(name);
+  const [origin, consequence] = (isFormer && [
+    `which no PVC template of ${set.name} names`,
+    `No replica of ${set.name} uses this PVC.`,
+  ]) ||
+    (aside && [
+      'which a restore left',
+      'Without this PVC, the restore that left it cannot be undone.',
+    ]) || [
+      'and its ordinal is outside the range of replicas',
+      'A later scale-up gives this replica a new, empty PVC.',
+    ];
+  const lastCopy =
+    (isFormer || !view.quorum?.leader) && 'It may be the last copy.';
   return {
     guards: [
-      storageGuard(
-        subject,
-        'pass',
-        aside
-          ? `No pod mounts PVC ${name}, which a restore left.`
-          : `No pod mounts PVC ${name}, and its ordinal is outside the range of replicas.`,
-      ),
+      storageGuard(subject, 'pass', `No pod mounts PVC ${name}, ${origin}.`),
     ],
-    why: aside
-      ? 'Without this PVC, the restore that left it cannot be undone.'
-      : `A later scale-up gives this replica a new, empty PVC.`,
+    why: consequence,
     loss: {
       sentence: [fate, lastCopy, snapshotWarning(context, claim)]
         .filter(Boolean)
         .join(' '),
       atLeast: 0,
-      replicas: [`${set.name}-${replicaOfClaim(set, aside?.claim ?? name)}`],
+      replicas: isFormer
+        ? []
+        : [`${set.name}-${replicaOfClaim(set, aside?.claim ?? name)}`],
     },
     notes: blockingSnapshotNotes(subject, [claim], 'delete'),
     untouched: ['the StatefulSet and its pods', 'all other PVCs'],

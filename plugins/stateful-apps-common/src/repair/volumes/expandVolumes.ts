@@ -75,7 +75,7 @@ function selectClaims(
 const SET_SIZE = 'Set the size of PVC';
 
 /** PersistentVolume sources for which Kubernetes has no resizer. */
-const FIXED_SOURCES = new Set([
+export const FIXED_SOURCES = new Set([
   'nfs',
   'hostPath',
   'local',
@@ -254,7 +254,7 @@ function planExpandVolumes(
     ],
     why: `The volumes grow under their running pods if the storage driver supports that.${
       context.set.claimTemplates.length > 0
-        ? ` The PVC template is immutable, so new replicas still get its size.${sync}`
+        ? ` The PVC template is immutable, so a PVC that is recreated without an operation gets the old size.${sync}`
         : ''
     }`,
     notes: [

@@ -1,5 +1,6 @@
 import { RESTARTED_AT } from '../../kubernetes/project/templateHash';
 import { asRecord } from '../../lib/json';
+import { withServerCount } from '../../members/consul/serverCount';
 import { RepairAction } from '../../model';
 import { SetManifest } from '../volumes/manifests';
 
@@ -77,6 +78,11 @@ export function changedSpec(
 ): RawSet['spec'] {
   if ('replicas' in change) return { ...spec, replicas: change.replicas };
   if ('revision' in change) return { ...spec, template: restored };
+  if ('bootstrapExpect' in change)
+    return {
+      ...spec,
+      template: withServerCount(spec.template, change.bootstrapExpect),
+    };
   const template = structuredClone(spec.template);
   if ('image' in change) {
     template.spec.containers = template.spec.containers.map(it =>

@@ -184,6 +184,8 @@ const WRITES: { [T in RepairAction['type']]: WritesOf<T> } = {
     ];
   },
   'expand-claims': expandClaims,
+  // The PVCs do not exist yet. If a quota rejects their growth, the step is left to an operator.
+  'grow-claims': none,
   'create-claims': createClaims,
   'recreate-set': recreateSet,
   'reserve-volume': ({ volume }) => [volumePatch(volume, 'Retain', true)],

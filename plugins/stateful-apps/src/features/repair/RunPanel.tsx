@@ -4,7 +4,10 @@ import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
-import { isForwardOnly } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  canStopWaiting,
+  isForwardOnly,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { useEffect, useRef } from 'react';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api';
@@ -31,13 +34,14 @@ function CancelButton({ run }: { run: RepairRun }) {
     () => api.cancelRepair(ref, id),
     [api, ref, id],
   );
-  if (isForwardOnly(run)) {
+  const isLate = isForwardOnly(run);
+  if (isLate && !canStopWaiting(run)) {
     return <span className={classes.note}>{t('repair.run.cannotCancel')}</span>;
   }
   if (run.isCancelled || value) {
     return (
       <span role="status" className={classes.note}>
-        {t('repair.run.cancelled')}
+        {t(isLate ? 'repair.run.stopsWaiting' : 'repair.run.cancelled')}
       </span>
     );
   }
@@ -50,7 +54,7 @@ function CancelButton({ run }: { run: RepairRun }) {
         disabled={loading}
         onClick={cancel}
       >
-        {t('repair.run.cancel')}
+        {t(isLate ? 'repair.run.stopWaiting' : 'repair.run.cancel')}
       </Button>
       {error && (
         <Alert severity="error">

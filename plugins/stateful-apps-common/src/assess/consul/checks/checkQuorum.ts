@@ -6,6 +6,7 @@ import { operatorStep } from '../../checks/nextStep';
 import { AssessContext } from '../../context';
 import { advertisedHost } from '../addresses';
 import { ConsulFinding } from '../assessConsul';
+import { formingAdvice } from '../bootstrapExpect';
 import { leaderFacts, voterFacts } from '../evidence';
 import {
   findFormerServer,
@@ -91,13 +92,9 @@ function unreachableData(context: AssessContext): {
 function allLost(item: AppCase, consul: ConsulFinding): AppVerdict {
   const highest = item.context.inputs.raft?.highest;
   const {
-    replicas,
-    app: { bootstrapExpect = 0 },
-  } = item.context.set;
-  const forming =
-    bootstrapExpect > replicas
-      ? `No new cluster forms while bootstrap-expect is ${bootstrapExpect} and only ${replicas} servers start. Unless more join from elsewhere, set it to ${replicas} in the pod template, and delete the empty pods. Do not scale up: leftover PVCs have outdated data.`
-      : 'New servers form an empty cluster automatically.';
+    sentence: forming = 'New servers form an empty cluster automatically.',
+    requests = [],
+  } = formingAdvice(item.context, consul) ?? {};
   const { words, step } = unreachableData(item.context);
   return {
     state: 'needs-person',
@@ -107,6 +104,8 @@ function allLost(item: AppCase, consul: ConsulFinding): AppVerdict {
       `${step}${forming} Then restore a backup. ${describeBackups(
         item.context,
       )}`,
+      undefined,
+      ...requests,
     ),
     evidence: [
       ...(highest

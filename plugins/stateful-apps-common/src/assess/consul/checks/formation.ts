@@ -4,6 +4,8 @@ import { evidence } from '../../checks/check';
 import { logsCommand, nextStep, operatorStep } from '../../checks/nextStep';
 import { serverContainer, timeSince } from '../../contextQueries';
 import { EXPECTED_DURATIONS } from '../../thresholds';
+import { leftoverClaims } from '../../volumes/claimViews';
+import { formingAdvice } from '../bootstrapExpect';
 import { hasHadTimeToJoin, selfFact } from '../joinFailures';
 import { outsideJoins } from '../joinTargets';
 import { outsideServers } from '../outsideServers';
@@ -107,15 +109,19 @@ export const checkBootstrapExpect: AppCheck = {
         evidence: [selfFact(view, 'bootstrap-expect', expected)],
       };
     }
+    const forming =
+      leftoverClaims(context).length > 0 && formingAdvice(context, consul);
     return {
       state: 'needs-person',
       reason: 'BootstrapExpectUnmet',
       sentence: `Consul waits for ${expected} servers (bootstrap-expect), but the StatefulSet has ${replicas}.`,
-      next: operatorStep(
-        `Scale the StatefulSet to ${expected} replicas.`,
-        shellCommand`kubectl -n ${namespace} scale statefulset ${name} --replicas=${expected}`,
-        { repair: 'scale', replicas: expected },
-      ),
+      next: forming
+        ? operatorStep(forming.sentence, undefined, ...forming.requests)
+        : operatorStep(
+            `Scale the StatefulSet to ${expected} replicas.`,
+            shellCommand`kubectl -n ${namespace} scale statefulset ${name} --replicas=${expected}`,
+            { repair: 'scale', replicas: expected },
+          ),
       evidence: [
         evidence(
           `StatefulSet/${name}`,

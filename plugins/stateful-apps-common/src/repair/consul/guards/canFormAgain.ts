@@ -1,5 +1,9 @@
 import { evidence } from '../../../assess/checks/check';
 import { failedCreate } from '../../../assess/checks/identity/podLifecycle';
+import {
+  canCorrectExpect,
+  templateWithoutCount,
+} from '../../../assess/consul/bootstrapExpect';
 import { outsideJoins } from '../../../assess/consul/joinTargets';
 import { locateData } from '../../../assess/volumes/dataLocation';
 import { listNames } from '../../../lib/format';
@@ -32,14 +36,18 @@ function changedTemplate({
   newcomers,
 }: RepairFacts): ReturnType<Guard['check']> {
   const kept = slots.find(({ ordinal }) => ordinal === best.ordinal)?.pod;
+  const templateOf = (revision?: string) =>
+    templateWithoutCount(inputs, revision) ?? revision;
   const tried = new Set(
     slots.flatMap(({ pod, name }) =>
-      pod && (pod === kept || newcomers.includes(name)) ? [pod.revision] : [],
+      pod && (pod === kept || newcomers.includes(name))
+        ? [templateOf(pod.revision)]
+        : [],
     ),
   );
   const changed = slots.flatMap(({ role, pod, ordinal }) => {
     const next = nextRevision(set, ordinal);
-    const isSame = next === pod?.revision || tried.has(next);
+    const isSame = next === pod?.revision || tried.has(templateOf(next));
     return role === 'replica' && pod && next && !isSame ? [pod] : [];
   });
   if (changed.length === 0) return undefined;
@@ -121,7 +129,7 @@ export const canFormAgainGuard: Guard = {
     // Under a rolling update, a new template would replace the last copy of the data.
     const changeTemplate = (problem: string, change: string) => {
       const kept = listNames(survivors.map(it => it.name));
-      const fix = `${change} in the pod template, and delete only the empty pods, never ${kept}.`;
+      const fix = `${change} in the pod template or its configuration, and delete only the empty pods, never ${kept}.`;
       return context.set.updateStrategy === 'OnDelete'
         ? refuse(`${problem} Now ${fix}`)
         : refuse(
@@ -225,13 +233,17 @@ export const canFormAgainGuard: Guard = {
         `Consul waits for ${bootstrapExpect} servers, and retry-join names servers outside this StatefulSet. A rebuild covers only one StatefulSet. Recover manually: ${RECOVERY_GUIDE_URL}`,
       );
     }
-    if (bootstrapExpect !== replicas) {
+    if (bootstrapExpect !== replicas && !canCorrectExpect(context)) {
       return {
         ...changeTemplate(
           `bootstrap-expect is ${bootstrapExpect}, but spec.replicas is ${replicas}.`,
           `set bootstrap-expect to ${replicas}`,
         ),
-        standing: { namedBy: ['BootstrapExpectUnlikeReplicas'] },
+        standing: {
+          namedBy: [],
+          sentence: `bootstrap-expect is ${bootstrapExpect}, but spec.replicas is ${replicas}, and a repair cannot correct it here. Set it to ${replicas} in the app's source, and restart the servers one at a time.`,
+          isRebuildOnly: bootstrapExpect > 1 && bootstrapExpect < replicas,
+        },
       };
     }
     const missing = replicas - survivors.length - newcomers.length;

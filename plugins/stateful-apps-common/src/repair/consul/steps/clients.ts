@@ -1,6 +1,9 @@
 import { LABEL_HELD } from '../../../annotations';
 import { quote } from '../../../lib/shell';
 import { RepairStep, ServiceFacts, StatefulSetFacts } from '../../../model';
+import { AppInputs } from '../../../model/inputs';
+import { RepairRun } from '../../../model/repairRun';
+import { stepOf } from '../../status/activity';
 import { RepairFacts } from '../facts/RepairFacts';
 
 /**
@@ -78,9 +81,49 @@ export function clientTrafficSteps(
   facts: RepairFacts,
   type: 'hold-clients' | 'release-clients',
 ): RepairStep[] {
-  const services = blockableServices(facts).map(({ name }) => name);
+  return selectorSteps(
+    facts.context.set,
+    blockableServices(facts).map(({ name }) => name),
+    type,
+  );
+}
+
+/** The app's Services that block clients now. */
+export function blockedServices({
+  service,
+  services = [],
+  statefulSet,
+}: AppInputs): string[] {
+  return [service ?? [], services]
+    .flat()
+    .filter(it => LABEL_HELD in it.selector && selectsPodsOf(statefulSet, it))
+    .map(it => it.name)
+    .sort();
+}
+
+/** The Services that something else has unblocked before the data is back. @internal */
+export function reopenedServices(run: RepairRun, inputs: AppInputs): string[] {
+  if (
+    stepOf(run, 'hold-clients')?.outcome !== 'done' ||
+    stepOf(run, 'restore-snapshot')?.outcome ||
+    stepOf(run, 'release-clients')?.startedAt
+  )
+    return [];
+  const held = run.plan.steps.flatMap(({ action }) =>
+    action?.type === 'hold-clients' ? action.services : [],
+  );
+  return [inputs.service ?? [], inputs.services ?? []]
+    .flat()
+    .filter(it => held.includes(it.name) && !(LABEL_HELD in it.selector))
+    .map(it => it.name);
+}
+
+export function selectorSteps(
+  set: StatefulSetFacts,
+  services: string[],
+  type: 'hold-clients' | 'release-clients',
+): RepairStep[] {
   if (services.length === 0) return [];
-  const { set } = facts.context;
   const holds = type === 'hold-clients';
   const selector = { [LABEL_HELD]: holds ? 'true' : null };
   const patch = quote(JSON.stringify({ spec: { selector } }));

@@ -1,6 +1,9 @@
 import { quote, shellCommand } from '../../../lib/shell';
 import { RepairStep } from '../../../model';
+import { StatefulSetFacts } from '../../../model/facts';
+import { findUndersized, growClaimsSteps } from '../../volumes/claimSizes';
 import { RepairFacts } from '../facts/RepairFacts';
+import { correctExpect } from './bootstrapExpect';
 import { cleanCatalogStep } from './cleanCatalog';
 import { clientTrafficSteps } from './clients';
 import {
@@ -53,6 +56,13 @@ export function restartInPlaceSteps(facts: RepairFacts): RepairStep[] {
     },
     awaitLeaderStep(facts, best.name, `${best.name} is the leader.`),
     cleanCatalogStep(facts, best.name, false),
+    ...growClaimsSteps(
+      findUndersized(
+        context,
+        context.slots.filter(it => facts.newcomers.includes(it.name)),
+      ),
+      context.set,
+    ),
     awaitVotersStep(facts, best.name),
     verifyStep(facts),
   ];
@@ -70,11 +80,13 @@ const GRACE_SECONDS = 1;
  * Deletes the empty pods too, because a server that has met a server with peers
  * no longer bootstraps. The best survivor goes last: no new cluster forms while
  * it exists, so resuming this step never deletes a server of the new cluster.
+ *
+ * @internal
  */
-function deletePods({
-  context: { set, slots },
-  survivors,
-}: RepairFacts): RepairStep {
+export function deleteAllPodsStep(
+  { context: { set, slots }, survivors }: RepairFacts,
+  isPaused: boolean,
+): RepairStep {
   const rank = (name: string) =>
     survivors.findIndex(survivor => survivor.name === name);
   const pods = slots
@@ -92,7 +104,16 @@ function deletePods({
       `${kubectl} delete pod ${pods
         .map(({ pod }) => quote(pod))
         .join(' ')} --grace-period=${GRACE_SECONDS}`,
-      `${kubectl} rollout status statefulset/${quote(set.name)} --timeout=5m`,
+      // `rollout status` fails under `OnDelete`.
+      isPaused || set.updateStrategy === 'OnDelete'
+        ? shellCommand`until kubectl -n ${
+            set.namespace
+          } wait ${'--for=jsonpath={.status.phase}=Running'} pod ${pods.map(
+            it => it.pod,
+          )}; do sleep 2; done`
+        : `${kubectl} rollout status statefulset/${quote(
+            set.name,
+          )} --timeout=5m`,
     ],
     expects: 'All pods are running again.',
     isPointOfNoReturn: true,
@@ -100,9 +121,11 @@ function deletePods({
   };
 }
 
-function removeRescue(facts: RepairFacts): RepairStep {
-  const rescuePod = rescuePodOf(facts);
-  const { namespace } = facts.context.set;
+/** @internal */
+export function removeRescueStep(
+  { namespace }: StatefulSetFacts,
+  rescuePod: string,
+): RepairStep {
   return {
     sentence: `Delete the rescue pod ${rescuePod}.`,
     commands: [
@@ -121,6 +144,7 @@ function removeRescue(facts: RepairFacts): RepairStep {
 export function saveAndRebuildSteps(facts: RepairFacts): RepairStep[] {
   const { set, inputs } = facts.context;
   const [{ name }] = facts.survivors;
+  const { before, after } = correctExpect(facts.context);
   const restore = `cat > ${IN_POD} && ${consulCli(
     set,
   )} snapshot restore ${IN_POD}`;
@@ -128,7 +152,8 @@ export function saveAndRebuildSteps(facts: RepairFacts): RepairStep[] {
     saveDataStep(facts),
     verifyCopyStep(facts),
     ...clientTrafficSteps(facts, 'hold-clients'),
-    deletePods(facts),
+    ...before,
+    deleteAllPodsStep(facts, before.length > 0),
     awaitLeaderStep(facts, name, 'The new, empty cluster has a leader.'),
     {
       sentence: 'Restore the snapshot.',
@@ -139,9 +164,10 @@ export function saveAndRebuildSteps(facts: RepairFacts): RepairStep[] {
     },
     cleanCatalogStep(facts, name, true),
     ...clientTrafficSteps(facts, 'release-clients'),
-    removeRescue(facts),
+    removeRescueStep(set, rescuePodOf(facts)),
     ...reconnectClientsStep(facts, name, clientAgentsOf(inputs)),
     awaitVotersStep(facts, name),
     verifyStep(facts),
+    ...after,
   ];
 }
