@@ -58,17 +58,21 @@ function requireCreateNamespaces(
 /**
  * Operations patch a StatefulSet, and Kubernetes counts a patch and an apply as
  * two managers even under one name. A truncated message could hide another
- * manager, so every conflict must be listed.
+ * manager, so every conflict must be listed. The message says `using` of a
+ * manager that has edited a field instead of applying it.
  */
-function isOwnConflict(error: unknown): boolean {
+function canForce(error: unknown, takesEdits = false): boolean {
   if (!(error instanceof GatewayError) || error.reason !== 'conflict')
     return false;
   const { message } = error;
   const [, count] = /Apply failed with (\d+) conflict/.exec(message) ?? [];
-  const managers = message.match(/conflicts? with "[^"]*"/g) ?? [];
+  const managers = message.match(/conflicts? with "[^"]*"( using)?/g) ?? [];
   return (
     message.match(/[:-] \.(spec|metadata)\./g)?.length === Number(count) &&
-    managers.every(it => it.endsWith('"stateful-apps"'))
+    managers.every(
+      it =>
+        it.includes('"stateful-apps"') || (takesEdits && it.endsWith(' using')),
+    )
   );
 }
 
@@ -113,7 +117,7 @@ export async function serveApply(
           body: escapeForYaml(JSON.stringify(body)),
         });
       return apply(false).catch(error => {
-        if (!isOwnConflict(error)) throw error;
+        if (!canForce(error, what.takesEdits)) throw error;
         return apply(true);
       });
     },

@@ -43,7 +43,10 @@ const list = z.object({
       'is not a list of labels',
     ),
 });
-const apply = object.extend({ dryRun });
+const apply = object.extend({
+  dryRun,
+  takesEdits: parameterSchemas.flag.optional(),
+});
 const remove = object.extend({ dryRun, uid });
 
 /** Parses the parameters of the object routes. Throws `InputError`. */

@@ -168,7 +168,7 @@ const WIDTH = Math.max(...Object.values(GUARD_LABELS).map(word => word.length));
 export function logPlan(
   ref: AppRef,
   request: RepairRequest,
-  { guards, steps, loss, risks = [], notes = [] }: RepairPlan,
+  { guards, steps, loss, risks = [], notes = [], changes = [] }: RepairPlan,
   logger: LoggerService,
 ): void {
   logger.info(`Plan to ${nameRepair(request, ref)}:`);
@@ -184,6 +184,10 @@ export function logPlan(
   if (steps.length === 0) return;
   for (const [index, { sentence }] of steps.entries()) {
     logger.info(`  ${index + 1}. ${sentence}`);
+  }
+  for (const { object, diff } of changes) {
+    logger.info(`${object.kind} ${object.name}:`);
+    for (const line of diff) logger.info(`  ${line}`);
   }
   for (const { code, sentence } of risks)
     logger.warn(`Risk ${code}: ${sentence}`);

@@ -100,7 +100,7 @@ export class CreatedApps {
     const app = await this.read(ref);
     const { current } = app;
     if (Object.keys(changed).length === 0) return { current };
-    const { request, manifests } = resolveUpdate(
+    const { request, manifests, overwritten } = resolveUpdate(
       ref,
       app,
       changed,
@@ -111,6 +111,7 @@ export class CreatedApps {
       gateway,
       watched: fleet.clusters().get(ref.cluster),
       readable: () => true,
+      takesEdits: true,
     });
     const findings = [
       ...assessPreflight(facts).findings,
@@ -172,7 +173,13 @@ export class CreatedApps {
         ...sentences('warning'),
         ...minQuorumWarnings(current, request),
       ],
-      update: { wanted: request.options, replacesPods, changes, template },
+      update: {
+        wanted: request.options,
+        replacesPods,
+        changes,
+        template,
+        overwritten,
+      },
     };
   }
 
@@ -197,7 +204,6 @@ export class CreatedApps {
       app,
       action.settings,
       this.options.settings.defaultImages,
-      action.replacesPods,
     );
     setOf(manifests).spec!.replicas = spec?.replicas;
     for (const object of manifests.objects) await this.#write(ref, object);
@@ -281,6 +287,7 @@ export class CreatedApps {
       app,
       object,
       dryRun: false,
+      takesEdits: true,
     });
   }
 }

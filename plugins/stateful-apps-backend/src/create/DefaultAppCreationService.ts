@@ -174,6 +174,11 @@ export class DefaultAppCreationService implements AppCreationService {
           changes: [],
           notes: [],
         };
+      // The preflight takes a while, and did not account for an operation that was approved meanwhile.
+      if (!dryRun && (await this.#operations?.find(ref))) {
+        await this.#operations?.requireNone(ref, signal);
+        return attempt(hasShrunk);
+      }
       const isStaged = app && !dryRun && !hasShrunk && shrinksFirst(facts);
       const written = await writeApp({
         gateway: this.#gateway,

@@ -1,4 +1,7 @@
-import { AppRef } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  KubernetesObject,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   ExistingApp,
   isOurs,
@@ -45,5 +48,7 @@ export async function readExistingApp(
     | { data?: Record<string, string> }
     | undefined;
   const hasBudget = Boolean(await read('poddisruptionbudgets', ref.name));
-  return { set, pages: pages?.data, hasBudget };
+  const config = await read('configmaps', `${ref.name}-nginx-conf`);
+  const configMaps = [pages, config].filter(Boolean) as KubernetesObject[];
+  return { set, pages: pages?.data, hasBudget, configMaps };
 }

@@ -94,12 +94,16 @@ export class CreateGatewayClient implements CreateGateway {
   async applyObject(
     ref: GatewayObjectRef,
     object: object,
-    options: { dryRun: boolean; signal?: AbortSignal },
+    options: { dryRun: boolean; takesEdits?: boolean; signal?: AbortSignal },
   ): Promise<unknown> {
     const answer = await this.#request(
       {
         ...gatewayRoute('createApplyObject', ref),
-        query: { namespace: ref.namespace, dryRun: options.dryRun },
+        query: {
+          namespace: ref.namespace,
+          dryRun: options.dryRun,
+          takesEdits: options.takesEdits,
+        },
         body: object,
         signal: withTimeout(options.signal, TIMEOUT_MS),
       },

@@ -251,16 +251,17 @@ export interface CreateGateway {
   ): Promise<unknown[]>;
 
   /**
-   * Server-side apply with the field manager `stateful-apps`, never forced. A
+   * Server-side apply with the field manager `stateful-apps`. A
    * field of another manager gives `conflict` and a rejected object `invalid`,
    * both with the API server's message.
+   * With `takesEdits`, only a manager that applies a field is a conflict.
    *
    * @returns the object as it is stored, or as it would be in a dry run.
    */
   applyObject(
     ref: GatewayObjectRef,
     object: object,
-    options: { dryRun: boolean; signal?: AbortSignal },
+    options: { dryRun: boolean; takesEdits?: boolean; signal?: AbortSignal },
   ): Promise<unknown>;
 
   /**

@@ -101,7 +101,7 @@ async function readPods(
  * objects.
  */
 async function dryRunChange(
-  gateway: CreateGateway,
+  { gateway, takesEdits }: PreflightSources,
   { cluster, name: app }: { cluster: string; name: string },
   object: KubernetesObject | undefined,
   found: unknown,
@@ -112,7 +112,7 @@ async function dryRunChange(
     const after = await gateway.applyObject(
       gatewayRef(cluster, objectRef(object)),
       desiredObject(object, existing),
-      { dryRun: true },
+      { dryRun: true, takesEdits },
     );
     return { after };
   } catch (error) {
@@ -132,6 +132,8 @@ export interface PreflightSources {
   catalog: CatalogService;
   auth: AuthService;
   readable: OwnerFilter;
+  /** See `CreateGateway.applyObject`. */
+  takesEdits?: boolean;
   signal?: AbortSignal;
 }
 
@@ -182,9 +184,7 @@ export async function gatherPreflightFacts(
       : [],
     objects: holdsObjects
       ? await Promise.all(
-          objects.map(object =>
-            read(gateway, request.ref, manifests, object, signal),
-          ),
+          objects.map(object => read(sources, request.ref, manifests, object)),
         )
       : [],
     ...(verdict && { verdict }),
@@ -257,12 +257,12 @@ async function review(
 }
 
 async function read(
-  gateway: CreateGateway,
+  sources: PreflightSources,
   app: AppRef,
   manifests: AppManifests,
   object: ObjectRef,
-  signal: AbortSignal | undefined,
 ): Promise<StandingObject> {
+  const { gateway, signal } = sources;
   try {
     const found = await gateway.getObject(gatewayRef(app.cluster, object), {
       signal,
@@ -272,7 +272,7 @@ async function read(
       ({ kind, metadata }) =>
         kind === object.kind && metadata.name === object.name,
     );
-    const tried = await dryRunChange(gateway, app, wanted, found);
+    const tried = await dryRunChange(sources, app, wanted, found);
     return { object, state: 'present', found, ...(tried && { tried }) };
   } catch (error) {
     return { object, state: 'unknown', message: clusterErrorMessage(error) };

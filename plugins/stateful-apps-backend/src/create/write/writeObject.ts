@@ -30,10 +30,12 @@ interface WriteObjectOptions {
   /** The only version that may be changed. Default: any. */
   resourceVersion?: string;
   dryRun: boolean;
+  /** See `CreateGateway.applyObject`. */
+  takesEdits?: boolean;
 }
 
 /**
- * Creates or updates one object. Never forces conflicts, and never adopts
+ * Creates or updates one object. It never adopts
  * another app's object: ownership is checked just before the write.
  *
  * @throws WriteProblem or GatewayError.
@@ -70,14 +72,21 @@ async function read({
 }
 
 async function apply(
-  { gateway, cluster, object, resourceVersion, dryRun }: WriteObjectOptions,
+  {
+    gateway,
+    cluster,
+    object,
+    resourceVersion,
+    dryRun,
+    takesEdits,
+  }: WriteObjectOptions,
   before: KubeObject | undefined,
 ): Promise<ObjectChange> {
   const ref = objectRef(object);
   const after = await gateway.applyObject(
     gatewayRef(cluster, ref),
     desiredObject(object, before, resourceVersion),
-    { dryRun },
+    { dryRun, takesEdits },
   );
   if (!before) {
     // Show the requested object without the API server's defaults, which make

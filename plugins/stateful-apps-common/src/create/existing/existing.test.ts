@@ -199,7 +199,7 @@ describe('an update', () => {
     }),
   ])('reads back every setting of app %#', request => {
     const app = created(request);
-    const { manifests } = resolveUpdate(ref, app, {}, {}, true);
+    const { manifests } = resolveUpdate(ref, app, {});
     expect(setOf(manifests).spec.template).toEqual(app.set.spec.template);
     const { objects, secrets } = buildApp(request);
     expect(objects.map(it => it.metadata)).toEqual(

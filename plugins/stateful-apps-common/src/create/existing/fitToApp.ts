@@ -83,8 +83,8 @@ export function fitRequest(
 
 const EXPECT = '-bootstrap-expect=';
 
-/** Copies the parts of the pod template that no setting determines: those of an earlier release, or of an operation. */
-function keepHistory(wanted: SetObject, live: SetObject): void {
+/** Copies the parts of the pod template that no setting determines: those of an earlier release, or of an operation. @internal */
+export function keepHistory(wanted: SetObject, live: SetObject): void {
   const [container] = podSpecOf(wanted).containers;
   const {
     args = [],
@@ -119,8 +119,8 @@ function keepHistory(wanted: SetObject, live: SetObject): void {
   keepChecksum(wanted, live);
 }
 
-/** The checksum in the pod template shows which pages the pods have, whatever the ConfigMap holds. */
-function keepChecksum(wanted: SetObject, live: SetObject): void {
+/** The checksum in the pod template shows which pages the pods have, whatever the ConfigMap holds. @internal */
+export function keepChecksum(wanted: SetObject, live: SetObject): void {
   const init = byName(podSpecOf(wanted).initContainers, 'html');
   if (!init) return;
   const checksum = byName(
@@ -133,7 +133,7 @@ function keepChecksum(wanted: SetObject, live: SetObject): void {
 }
 
 /** Whether the servers are from a release whose pods were ready before they voted. @internal */
-export function lacksVoterProbe(app: ExistingApp): boolean {
+function lacksVoterProbe(app: ExistingApp): boolean {
   const options = readOptions(app);
   return (
     options?.kind === 'consul' &&
@@ -145,13 +145,11 @@ export function lacksVoterProbe(app: ExistingApp): boolean {
 /**
  * Whether a request changes a setting of the pods.
  *
- * @param keepsPages - Whether the request's pages were read from the app.
  * @internal
  */
 export function changesPods(
   request: CreateAppRequest,
   app: ExistingApp,
-  keepsPages = false,
 ): boolean {
   const options = readOptions(app);
   if (options?.kind !== request.options.kind) return true;
@@ -165,7 +163,6 @@ export function changesPods(
   const before = setOf(buildApp({ ...request, options }));
   const after = setOf(buildApp(request));
   keepChecksum(before, app.set);
-  if (keepsPages) keepChecksum(after, app.set);
   return canonical(before.spec?.template) !== canonical(after.spec?.template);
 }
 

@@ -22,6 +22,8 @@ export interface ExistingApp {
   set: SetObject;
   /** nginx: the data of the ConfigMap with the pages. */
   pages?: Record<string, string>;
+  /** nginx: its ConfigMaps. */
+  configMaps?: KubernetesObject[];
   /** The StorageClasses of its PVCs. */
   storageClasses?: string[];
   /** Consul: the setting of its governing Service. */

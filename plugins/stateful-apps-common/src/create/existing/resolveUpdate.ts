@@ -12,6 +12,10 @@ import { didYouMean } from '../../input/text';
 import { asRecord } from '../../lib/json';
 import { shellCommand } from '../../lib/shell';
 import { cleanText } from '../../lib/text';
+import {
+  serverCountOf,
+  withServerCount,
+} from '../../members/consul/serverCount';
 import { AppOptions, AppRef, CreateAppRequest } from '../../model';
 import { resolveConsulOptions } from '../consul/options';
 import { DefaultImages } from '../defaultImages';
@@ -19,18 +23,25 @@ import { describedEntity } from '../describedEntity';
 import { consulInputSchema, nginxInputSchema } from '../input/inputSchemas';
 import { parseWith } from '../input/parse';
 import { findOptionProblems } from '../input/requestSchema';
-import { AppManifests } from '../manifests';
+import { AppManifests, KubernetesObject } from '../manifests';
 import { resolveNginxOptions } from '../nginx/options';
 import { generatePage } from '../nginx/pages';
 import {
   canonical,
-  changesPods,
   fitManifests,
   fitRequest,
-  lacksVoterProbe,
+  keepChecksum,
+  keepHistory,
   setOf,
 } from './fitToApp';
-import { byName, ExistingApp, podSpecOf, readOptions } from './readOptions';
+import { keepEdits } from './keepEdits';
+import {
+  byName,
+  ExistingApp,
+  podSpecOf,
+  readOptions,
+  SetObject,
+} from './readOptions';
 
 type Settings = Record<string, unknown>;
 
@@ -178,43 +189,12 @@ function keepMarks(target: Marked, live: Marked = {}, marks = MARKS): void {
   }
 }
 
-/**
- * Applies changed settings to an app's current ones.
- *
- * @param replaces - Whether the pod template changes, if a plan has decided that.
- * @returns only the objects that settings affect.
- * @throws InputError that names the setting.
- * @internal
- */
-export function resolveUpdate(
-  ref: AppRef,
+/** The objects that settings affect, with the app's own marks. */
+function manifestsOf(
+  request: CreateAppRequest,
   app: ExistingApp,
-  settings: Settings,
-  images?: DefaultImages,
-  replaces?: boolean,
-): { request: CreateAppRequest; manifests: AppManifests } {
-  const options = resolveOptions(ref, readOptions(app)!, settings);
-  const request = fitRequest(
-    {
-      ref,
-      options,
-      defaultedImages: asRecord(settings.html)?.image ? [] : ['git'],
-    },
-    app,
-    images,
-  );
-  const problem = findOptionProblems(request).find(
-    ({ path }) => path[0] in settings,
-  );
-  if (problem)
-    throw new InputError(`${problem.path.join('.')}: ${problem.message}`);
-  const { objects, secrets } = fitManifests(
-    request,
-    app,
-    replaces ??
-      (changesPods(request, app, !('html' in settings)) ||
-        ('readinessProbe' in settings && lacksVoterProbe(app))),
-  );
+): AppManifests {
+  const { objects, secrets } = fitManifests(request, app, true);
   const manifests = {
     secrets,
     objects: objects.filter(
@@ -232,7 +212,97 @@ export function resolveUpdate(
   keepMarks(set.spec!.template.metadata!, app.set.spec!.template.metadata);
   // The preset is inferred, so it must not change the pace of later rollouts.
   set.spec!.minReadySeconds = app.set.spec!.minReadySeconds;
-  return { request: requestOfApp(ref, app, request.options), manifests };
+  return manifests;
+}
+
+/** Takes what no setting records from the app, so that it counts neither as a change nor as an edit. */
+function alignHistory(
+  before: SetObject,
+  after: SetObject,
+  app: ExistingApp,
+  settings: Settings,
+): void {
+  const { set: live } = app;
+  const containerOf = (set: SetObject) =>
+    byName(podSpecOf(set).containers, 'consul');
+  // The voter probe comes with the arguments that it needs.
+  if (
+    'readinessProbe' in settings &&
+    containerOf(after)?.startupProbe &&
+    !containerOf(live)?.startupProbe
+  )
+    keepHistory(before, live);
+  keepChecksum(before, live);
+  if (!('html' in settings)) keepChecksum(after, live);
+  const [init, liveInit] = [before, live].map(set =>
+    byName(podSpecOf(set).initContainers, 'html'),
+  );
+  if ('html' in settings && init && hasEarlierScript(live))
+    init.command = liveInit?.command;
+  const count = serverCountOf(live.spec!.template);
+  if (count === undefined) return;
+  for (const { spec } of before.spec!.replicas === after.spec!.replicas
+    ? [before, after]
+    : [before])
+    spec!.template = withServerCount(spec!.template, count);
+}
+
+/** Before replicas generated their own page, this script failed without one. */
+function hasEarlierScript(set: SetObject): boolean {
+  return String(
+    byName(podSpecOf(set).initContainers, 'html')?.command,
+  ).includes('There is no page for');
+}
+
+/**
+ * Applies changed settings to an app's current ones.
+ *
+ * @returns only the objects that settings affect.
+ * @throws InputError that names the setting.
+ * @internal
+ */
+export function resolveUpdate(
+  ref: AppRef,
+  app: ExistingApp,
+  settings: Settings,
+  images?: DefaultImages,
+): {
+  request: CreateAppRequest;
+  manifests: AppManifests;
+  overwritten: string[];
+} {
+  const options = resolveOptions(ref, readOptions(app)!, settings);
+  const request = fitRequest(
+    {
+      ref,
+      options,
+      defaultedImages: asRecord(settings.html)?.image ? [] : ['git'],
+    },
+    app,
+    images,
+  );
+  const problem = findOptionProblems(request).find(
+    ({ path }) => path[0] in settings,
+  );
+  if (problem)
+    throw new InputError(`${problem.path.join('.')}: ${problem.message}`);
+  const before = manifestsOf({ ...request, options: readOptions(app)! }, app);
+  const after = manifestsOf(request, app);
+  alignHistory(setOf(before), setOf(after), app, settings);
+  const merged = after.objects.map(object => {
+    const isSame = (it: KubernetesObject) =>
+      it.metadata.name === object.metadata.name;
+    return keepEdits(
+      before.objects.find(isSame),
+      object,
+      [app.set, ...(app.configMaps ?? [])].find(isSame),
+    );
+  });
+  return {
+    request: requestOfApp(ref, app, request.options),
+    manifests: { ...after, objects: merged.map(it => it.object) },
+    overwritten: merged.flatMap(it => it.overwritten),
+  };
 }
 
 /** Warns if a new number of servers has another majority than autopilot's `min_quorum`. @internal */
@@ -258,8 +328,7 @@ export function missingPages(
   { set, pages }: ExistingApp,
   replicas: number,
 ): Record<string, string> {
-  const script = byName(podSpecOf(set).initContainers, 'html')?.command?.join();
-  if (!pages || !script?.includes('There is no page for')) return {};
+  if (!pages || !hasEarlierScript(set)) return {};
   return Object.fromEntries(
     Array.from({ length: replicas }, (_, ordinal) => ordinal)
       .filter(ordinal => !(ordinal in pages))
