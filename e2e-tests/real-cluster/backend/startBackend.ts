@@ -23,6 +23,8 @@ export interface Backend {
   /** Holds the probe token of the read-only cluster. */
   probeTokenFile: string;
   backupStore: BackupStore;
+  /** Replaces the process, without waiting for its start. Requires `isRestartable`. */
+  restart(): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -44,6 +46,7 @@ export interface BackendOptions {
   isGuestPlainOwner?: boolean;
   /** Where SQLite's files outlive the backend. */
   databaseDirectory?: string;
+  isRestartable?: boolean;
   /** Configures the label that the admission rules require. Default: `true`. */
   hasDefaultLabel?: boolean;
   /** The only clusters to watch. Default: all. */
@@ -115,32 +118,44 @@ export async function startBackend(
         repairTokenFile: undefined,
       })),
     ],
+    ...(settings.isRestartable && {
+      databaseDirectory: join(directory, 'database'),
+    }),
     ...settings,
   });
   const log = await open(logFile, 'w');
-  const child = spawn(
-    process.execPath,
-    [
-      '--require',
-      require.resolve('@backstage/cli-node/config/nodeTransform.cjs', {
-        paths: [require.resolve('@backstage/cli/package.json')],
-      }),
-      'src/index.ts',
-      '--config',
-      config,
-    ],
-    {
-      cwd: join(checkout, 'packages', 'backend'),
-      env: { ...process.env, NODE_ENV: 'development' },
-      stdio: ['ignore', log.fd, log.fd],
-    },
-  );
-  await log.close();
+  const launch = () =>
+    spawn(
+      process.execPath,
+      [
+        '--require',
+        require.resolve('@backstage/cli-node/config/nodeTransform.cjs', {
+          paths: [require.resolve('@backstage/cli/package.json')],
+        }),
+        'src/index.ts',
+        '--config',
+        config,
+      ],
+      {
+        cwd: join(checkout, 'packages', 'backend'),
+        env: { ...process.env, NODE_ENV: 'development' },
+        stdio: ['ignore', log.fd, log.fd],
+      },
+    );
+  let child = launch();
+  let restarted: Promise<void> | undefined;
+  const restart = () => {
+    restarted ??= ended(child).then(() => {
+      child = launch();
+      restarted = undefined;
+    });
+    return restarted;
+  };
   let stopped: Promise<void> | undefined;
   const stop = () => {
-    stopped ??= ended(child).then(() =>
-      rm(directory, { recursive: true, force: true }),
-    );
+    stopped ??= ended(child)
+      .then(() => log.close())
+      .then(() => rm(directory, { recursive: true, force: true }));
     return stopped;
   };
   stops.push(stop);
@@ -173,6 +188,7 @@ export async function startBackend(
     access,
     probeTokenFile,
     backupStore,
+    restart,
     stop,
   };
 }

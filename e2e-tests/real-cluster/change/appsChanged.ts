@@ -1,4 +1,5 @@
 import { CLUSTER } from '../backend/settings';
+import { Backend } from '../backend/startBackend';
 import {
   courseProtected,
   evicted,
@@ -8,12 +9,7 @@ import { probeAdopted, repairedUnready } from '../nodes/voterProbe';
 import { Skip } from '../Report';
 import { Run } from '../Run';
 import { ChangedApp } from './ChangedApp';
-import {
-  changedTwice,
-  rebuiltAlone,
-  scaledAndLost,
-  shrunkAndLost,
-} from './histories';
+import { changedTwice, editedAndUpdated, rebuiltAlone } from './histories';
 import { failedAndRolledBack, lostAndRecovered } from './interrupted';
 import {
   fromEarlierRelease,
@@ -42,7 +38,10 @@ const SECOND = [
   'scale',
 ] as const;
 
-export type Stories = Record<string, (app: ChangedApp) => Promise<void>>;
+export type Stories = Record<
+  string,
+  (app: ChangedApp, backend: Backend) => Promise<void>
+>;
 
 /** The longest first. */
 const STORIES: Stories = {
@@ -53,8 +52,7 @@ const STORIES: Stories = {
   corrected,
   course: lostAndRecovered,
   'rolled-back': failedAndRolledBack,
-  scaled: scaledAndLost,
-  shrunk: shrunkAndLost,
+  edited: editedAndUpdated,
   'one-writer': rebuiltAlone,
   twice: changedTwice,
   'upgrade-pvc': app => upgraded(app, { backupSchedule: '6h' }),
@@ -118,7 +116,7 @@ async function whatIsMissing(
   const has = async (what: string) =>
     (await kubectl.try(['get', what, '-o=name'])).stdout.trim() !== '';
   if (
-    /^(consul-|nginx-|snapshots)/.test(story) &&
+    /^(consul-|nginx-|snapshots|seed-|expanded)/.test(story) &&
     !(await has('storageclass/expandable'))
   )
     return 'The cluster has no StorageClass named expandable.';
@@ -153,21 +151,23 @@ export async function playStories(
     ])
       await allow(namespace);
   }
-  const { api, stop } = await run.startBackend({
+  const backend = await run.startBackend({
     name,
     namespaces,
     backedUp: namespaces,
     repaired: namespaces,
     useAppSecrets: true,
+    isRestartable: true,
     watched: [CLUSTER],
   });
+  const { api, stop } = backend;
   const work = async () => {
     for (let story = stories.shift(); story; story = stories.shift()) {
       const app = new ChangedApp({ ...run, api }, story);
       const lack = await whatIsMissing(run, story);
       if (lack)
         await run.report.check(story, () => Promise.reject(new Skip(lack)));
-      else await all[story](app);
+      else await all[story](app, backend);
       await app.kubectl(
         'delete',
         'namespace',

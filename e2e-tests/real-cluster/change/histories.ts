@@ -4,95 +4,73 @@ import { createApp, post, untilHealthy } from '../create/directCreation';
 import { eventually } from '../settle';
 import { ChangedApp } from './ChangedApp';
 
-/** Follows the advice to correct `bootstrap-expect`, and to replace the empty pods. */
-async function expectServers(
-  app: ChangedApp,
-  servers: number,
-  empty: string[],
-): Promise<void> {
-  const args: string[] = JSON.parse(
-    await app.field('.spec.template.spec.containers[0].args'),
-  );
-  const value = args.map(it =>
-    it.replace(/(?<=-bootstrap-expect=)\d+/, String(servers)),
-  );
-  const path = '/spec/template/spec/containers/0/args';
-  await app.kubectl(
-    'patch',
-    'statefulset/app',
-    '--type=json',
-    '-p',
-    JSON.stringify([{ op: 'replace', path, value }]),
-  );
-  await app.kubectl(
-    'delete',
-    'pod',
-    ...empty,
-    '--wait=false',
-    '--ignore-not-found',
-  );
-}
-
-/** A scaled Consul without volumes loses its quorum, and its owner follows the refusal. */
-export async function scaledAndLost(app: ChangedApp): Promise<void> {
-  const empty = ['app-1', 'app-2', 'app-3'];
-  await app.step(
-    "following the refusal keeps the survivor's data",
-    async () => {
-      await app.create(app.consul({ preset: 'course' }));
-      await app.sh(0, 'consul kv put before kept');
-      await app.operate({ repair: 'scale', replicas: 4 });
-      await app.kubectl('delete', 'pod', ...empty, '--force');
-      const { command, sentence } = await eventually(
-        180_000,
-        async () => {
-          const { guards } = await app.plan({ repair: 'quorum' });
-          assert.equal(guards[0].outcome, 'pass');
-          return (
-            guards.find(it => it.sentence.includes('bootstrap-expect is 3')) ??
-            assert.fail(JSON.stringify(guards))
-          );
-        },
-        3_000,
-      );
-      await app.run.kubectl.script(command!);
-      await expectServers(app, 4, empty);
-      await app.operate({ repair: 'quorum' });
-      assert.equal(await app.sh(3, 'consul kv get before'), 'kept');
-      return sentence;
-    },
-  );
-}
-
-/** A Consul that was scaled down loses all servers, and its owner follows the status. */
-export async function shrunkAndLost(app: ChangedApp): Promise<void> {
-  const pods = ['app-0', 'app-1', 'app-2'];
-  const status = async () => (await app.run.api.app(app.ref)).verdict;
-  await app.step('following the status forms a new cluster', async () => {
-    await app.create(app.consul({ servers: 5 }));
-    await app.operate({ repair: 'scale', replicas: 3 });
+/** A company edits the StatefulSet with the plugin's field manager, and with kubectl's. */
+export async function editedAndUpdated(app: ChangedApp): Promise<void> {
+  const request = app.consul({
+    servers: 1,
+    preset: 'course',
+    persistence: { type: 'claim' },
+  });
+  const hasEdits = async () =>
+    assert.match(
+      await app.field('.spec.template'),
+      /cost-center.*-log-level=warn.*-disable-host-node-id.*nodeSelector.*dedicated/,
+    );
+  await app.step('an update keeps the edits and the pod', async () => {
+    await app.create(request);
+    const set = JSON.parse(
+      await app.kubectl('get', 'statefulset/app', '-o=json'),
+    );
+    const { metadata, spec } = set.spec.template;
+    delete set.metadata.resourceVersion;
+    delete set.spec.updateStrategy;
+    metadata.labels['cost-center'] = '42';
+    spec.nodeSelector = { 'kubernetes.io/os': 'linux' };
+    spec.tolerations = [{ key: 'dedicated', operator: 'Exists' }];
+    spec.containers[0].args.push('-log-level=warn');
+    await app.run.kubectl.run(
+      ['apply', '--server-side', '--field-manager=stateful-apps', '-f', '-'],
+      { input: JSON.stringify(set) },
+    );
     await app.kubectl(
-      'delete',
-      'pvc',
-      ...pods.map(it => `data-${it}`),
-      '--wait=false',
+      'patch',
+      'statefulset/app',
+      '--type=json',
+      '-p',
+      JSON.stringify([
+        {
+          op: 'add',
+          path: '/spec/template/spec/containers/0/args/-',
+          value: '-disable-host-node-id',
+        },
+      ]),
     );
-    await app.kubectl('delete', 'pod', ...pods, '--force');
-    await eventually(
-      180_000,
-      async () =>
-        assert.match(
-          JSON.stringify(await status()),
-          /while bootstrap-expect is 5/,
-        ),
-      3_000,
+    await eventually(240_000, () =>
+      app.kubectl('rollout', 'status', 'statefulset/app', '--timeout=20s'),
     );
-    await expectServers(app, 3, pods);
-    await eventually(
-      240_000,
-      async () => assert.equal((await status()).reason, 'RecreatedEmpty'),
-      3_000,
+    await untilHealthy(app.run, app.ref);
+    const template = await app.field('.spec.template');
+    await app.keepsPods(() =>
+      app.operate({ repair: 'update', settings: { backupSchedule: '6h' } }),
     );
+    assert.equal(await app.field('.spec.template'), template);
+  });
+  await app.step('an update changes a field that kubectl has set', async () => {
+    await app.kubectl(
+      'set',
+      'resources',
+      'statefulset/app',
+      '--requests=memory=20Mi',
+    );
+    await app.operate({
+      repair: 'update',
+      settings: { resources: { requests: { memory: '24Mi' } } },
+    });
+    assert.deepEqual(
+      await app.pods('.spec.containers[0].resources.requests.memory'),
+      ['24Mi'],
+    );
+    await hasEdits();
   });
 }
 

@@ -1,4 +1,5 @@
 import { appsChanged, serversEvicted } from '../change/appsChanged';
+import { lifetimesPlayed } from '../change/lifetimes';
 import { disastersSurvived } from '../disasters/disastersSurvived';
 import { APPS, AppUnderTest, CONSUL_OF_FIVE } from '../AppUnderTest';
 import { plainRestored, securedRestored } from '../backups/backupsRestored';
@@ -138,6 +139,7 @@ const BACKUPS: PlannedStage = {
 const CHANGES = stories('changes', appsChanged);
 const EVICTIONS = stories('evictions', serversEvicted);
 const DISASTERS = stories('disasters', disastersSurvived);
+const LIFETIMES = stories('lifetimes', lifetimesPlayed);
 const POLICIES = stories('policies', policiesMet);
 
 const REBUILDS = together('rebuilds', [rebuildCases]);
@@ -276,6 +278,7 @@ export function planStages(
   // Too long for every smoke run, but `--stages` can select them without `--full`.
   const onRequest = [
     POLICIES,
+    LIFETIMES,
     DISASTERS,
     CHANGES,
     EVICTIONS,
@@ -286,7 +289,7 @@ export function planStages(
     KUBELET_RESTARTED,
   ].filter(({ name }) => named.includes(name));
   return extent === 'full'
-    ? [...FIRST, ...FULL, ...scenarios, CHANGES, EVICTIONS, POLICIES]
+    ? [...FIRST, ...FULL, ...scenarios, CHANGES, EVICTIONS, POLICIES, LIFETIMES]
     : [...FIRST, ...SMOKE_TOGETHER, ...scenarios, ...SMOKE_ALONE, ...onRequest];
 }
 

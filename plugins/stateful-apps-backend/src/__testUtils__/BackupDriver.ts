@@ -45,6 +45,7 @@ interface Options {
   backups?: JsonObject;
   /** The gateway's `consul` config. */
   consul?: JsonObject[];
+  chain?: Parameters<typeof startChain>[1];
   entities?: Entity[];
   features?: BackendFeature[];
   /** Runs before the first backend starts. */
@@ -124,6 +125,7 @@ export class BackupDriver extends PracticeClusterStage {
       },
     });
     const chain = await startChain(this.cluster, {
+      ...this.#options.chain,
       consul,
       backups: {
         keys: [testKey(1)],

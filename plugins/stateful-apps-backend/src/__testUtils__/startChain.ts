@@ -20,6 +20,7 @@ export async function startChain(
     read?: StandardUser;
     probe?: StandardUser;
     repair?: StandardUser;
+    useAppSecrets?: boolean;
     /** The gateway's `consul` config, for servers with ACLs or TLS. */
     consul?: JsonObject[];
     /** Replacements for the plugin's own services. */
@@ -66,6 +67,7 @@ export async function startChain(
                   name: 'practice',
                   namespaces: ['course', 'lab'],
                   createNamespaces: true,
+                  useAppSecrets: options.useAppSecrets,
                   serviceAccountToken: cluster.tokens.create,
                 },
               ],
