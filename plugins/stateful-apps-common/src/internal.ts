@@ -554,3 +554,5 @@ export { checkPodOf } from './repair/operations/upgrade';
 export { canStopWaiting } from './repair/transitions/progress';
 /** @internal */
 export { stepOf } from './repair/status/activity';
+/** @internal */
+export { whyNotApplied } from './create/existing/resolveUpdate';

@@ -23,6 +23,7 @@ import {
   replicasOf,
   resolveUpdate,
   setOf,
+  whyNotApplied,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { CreateGateway, Gateway } from '@stateful-apps/backstage-plugin-node';
 import { Clock, isoTime } from '../lib/clock';
@@ -160,6 +161,13 @@ export class CreatedApps {
       } else if (it.tried && 'after' in it.tried) {
         const diff = diffObject(it.found, it.tried.after);
         if (diff.length > 0) changes.push({ object, change: 'changed', diff });
+        if (object.kind === 'StatefulSet')
+          refusals.push(
+            ...whyNotApplied(request.options, {
+              ...app,
+              set: it.tried.after as ExistingApp['set'],
+            }),
+          );
         template ??= templateOf(it.tried.after);
         replacesPods ||=
           diffObject(templateOf(it.found), templateOf(it.tried.after)).length >

@@ -32,6 +32,7 @@ import {
   fitRequest,
   keepChecksum,
   keepHistory,
+  replicasOf,
   setOf,
 } from './fitToApp';
 import { keepEdits } from './keepEdits';
@@ -241,9 +242,7 @@ function alignHistory(
     init.command = liveInit?.command;
   const count = serverCountOf(live.spec!.template);
   if (count === undefined) return;
-  for (const { spec } of before.spec!.replicas === after.spec!.replicas
-    ? [before, after]
-    : [before])
+  for (const { spec } of [before, after])
     spec!.template = withServerCount(spec!.template, count);
 }
 
@@ -298,11 +297,38 @@ export function resolveUpdate(
       [app.set, ...(app.configMaps ?? [])].find(isSame),
     );
   });
+  const manifests = { ...after, objects: merged.map(it => it.object) };
+  const spec = setOf(manifests).spec!;
+  // Also for an unchanged number, because scaling leaves `bootstrap-expect` behind.
+  if ('servers' in settings)
+    spec.template = withServerCount(spec.template, replicasOf(options));
   return {
     request: requestOfApp(ref, app, request.options),
-    manifests: { ...after, objects: merged.map(it => it.object) },
+    manifests,
     overwritten: merged.flatMap(it => it.overwritten),
   };
+}
+
+/** An apply removes no field that another manager has, so the result of its dry run must be read back. @internal */
+export function whyNotApplied(
+  wanted: AppOptions,
+  result: ExistingApp,
+): string[] {
+  const [asked, got]: Settings[] = [{ ...wanted }, { ...readOptions(result) }];
+  return [
+    'resources',
+    'imagePullSecrets',
+    'backupSchedule',
+    'readinessProbe',
+    'leave',
+  ]
+    .filter(name => canonical(asked[name]) !== canonical(got[name]))
+    .map(
+      name =>
+        `${name} would be ${JSON.stringify(
+          got[name],
+        )}, because another field manager has set a part of it. Remove that part with kubectl edit first.`,
+    );
 }
 
 /** Warns if a new number of servers has another majority than autopilot's `min_quorum`. @internal */

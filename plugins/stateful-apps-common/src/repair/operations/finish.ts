@@ -5,7 +5,11 @@ import { blockedServices, selectorSteps } from '../consul/steps/clients';
 import { removeRescueStep } from '../consul/steps/strategies';
 import { knownLosses } from '../dataLoss';
 import { currentStep, stepOf } from '../status/activity';
-import { emptyRebuild, reservedVolume } from '../status/unfinished';
+import {
+  emptyRebuild,
+  pausedRollout,
+  reservedVolume,
+} from '../status/unfinished';
 import { isForwardOnly } from '../transitions/progress';
 import { storageGuard, unreadGuard } from '../volumes/claimGuards';
 import { isStrategyBorrowed, setStrategySteps } from '../volumes/storageSteps';
@@ -68,7 +72,23 @@ function finishSwap(subject: OperationCase, run: RepairRun): OperationResult {
   const swaps = run.plan.steps.flatMap(({ action }) =>
     action?.type === 'settle-volumes' ? action.swaps : [],
   );
-  for (const { claim, volume } of incoming) {
+  const gone = incoming.filter(
+    it => !subject.context.persistentVolumes.has(it.volume),
+  );
+  const steps = run.plan.steps.map(step =>
+    step.action && 'swaps' in step.action
+      ? {
+          ...step,
+          action: {
+            ...step.action,
+            swaps: swaps.filter(it =>
+              gone.every(({ claim }) => claim !== it.claim),
+            ),
+          },
+        }
+      : step,
+  );
+  for (const { claim, volume } of incoming.filter(it => !gone.includes(it))) {
     const bound = subject.context.claims.get(claim)?.volumeName ?? volume;
     // The restored volume may have the newest data by now, and the rollback would delete it.
     if (bound !== volume && swaps.every(it => it.volume !== bound))
@@ -85,18 +105,20 @@ function finishSwap(subject: OperationCase, run: RepairRun): OperationResult {
     untouched: ['the snapshots', 'the data on the earlier volumes'],
     steps: () =>
       isForward
-        ? run.plan.steps
+        ? steps
             .slice(currentStep(run))
             .map((step, index) =>
               index === 0
                 ? { ...step, isPointOfNoReturn: true as const }
                 : step,
             )
-        : stepsOfType(run, 'settle-volumes').map(step => ({
-            ...step,
-            sentence: 'Release the reserved volumes.',
-            commands: [],
-          })),
+        : steps
+            .filter(it => it.action?.type === 'settle-volumes')
+            .map(step => ({
+              ...step,
+              sentence: 'Release the reserved volumes.',
+              commands: [],
+            })),
   };
 }
 
@@ -143,8 +165,23 @@ function cleanUp(subject: OperationCase): OperationResult {
     ...selectorSteps(set, blockedServices(inputs), 'release-clients'),
     ...(inputs.rescuePods ?? []).map(name => removeRescueStep(set, name)),
   ];
+  // A paused rollout is finished by its own operation, which also reaches the rest of its goal.
+  const next = (inputs.stoppedRuns ?? [])
+    .flatMap(
+      run =>
+        pausedRollout(run, { view: subject.view, inputs })?.next.requests ?? [],
+    )
+    .filter(it => it.repair !== 'finish');
+  if (next.length > 0 && removals.length === 0)
+    return failedGuard(
+      'Applies',
+      'A rollout is paused. Finish that change, or roll it back.',
+      { next },
+    );
   const canResume =
-    isStrategyBorrowed(set) && outdatedSlots(subject).length === 0;
+    next.length === 0 &&
+    isStrategyBorrowed(set) &&
+    outdatedSlots(subject).length === 0;
   const steps = [...removals, ...(canResume ? setStrategySteps(set) : [])];
   if (steps.length === 0)
     return failedGuard(
@@ -181,9 +218,12 @@ function cleanUp(subject: OperationCase): OperationResult {
 }
 
 function planFinish(subject: OperationCase): OperationResult {
-  const { inputs } = subject.context;
+  const {
+    view,
+    context: { inputs },
+  } = subject;
   for (const run of inputs.stoppedRuns ?? []) {
-    if (emptyRebuild(run, subject)) return finishRebuild(subject, run);
+    if (emptyRebuild(run, { view, inputs })) return finishRebuild(subject, run);
     if (!reservedVolume(run, { inputs })) continue;
     return (
       unreadGuard(subject, 'persistentvolumeclaims') ??

@@ -28,6 +28,16 @@ export function currentStep({ steps }: RepairRun): number {
   return index < 0 ? steps.length - 1 : index;
 }
 
+/** Whether a rebuild has deleted the servers, and has not restored their data. */
+export function isUnrestored(run: RepairRun): boolean {
+  const restore = stepOf(run, 'restore-snapshot');
+  return Boolean(
+    restore &&
+      restore.outcome !== 'done' &&
+      stepOf(run, 'delete-pods')?.startedAt,
+  );
+}
+
 /** Whether a later run has done the work of a stopped run, or has reverted it. */
 function supersedes(later: RepairRun, run: RepairRun): boolean {
   if (later.state !== 'done') return false;
@@ -40,7 +50,8 @@ function supersedes(later: RepairRun, run: RepairRun): boolean {
         String(done.keys) === String(stopped.keys))
     );
   return (
-    [later, run].every(it => stepOf(it, 'set-strategy')) ||
+    (!isUnrestored(run) &&
+      [later, run].every(it => stepOf(it, 'set-strategy'))) ||
     [later, run].every(it => stepOf(it, 'restore-snapshot', 'restore-backup'))
   );
 }

@@ -11,12 +11,15 @@ import { consulImage } from '../judge/downgrade';
 import { LABEL_RESCUE } from '../objects/scratchPods';
 import { isRecovery } from '../transitions/progress';
 import { awaitsHandBack, hasLeftPartition } from '../volumes/storageSteps';
-import { stepOf } from './activity';
+import { isUnrestored, stepOf } from './activity';
 
 /** A change that a run left behind, and the way to finish or revert it. */
 export type Leftover = Required<
   Pick<AppVerdict, 'sentence' | 'next' | 'evidence'>
->;
+> & {
+  /** Set if it explains the app's fault, so that its remedy comes first. */
+  isCause?: true;
+};
 
 /** The request that reaches the run's goal from here. */
 function finishing(
@@ -50,9 +53,9 @@ export function repeatOf(request: RepairRequest): RepairRequest {
   return repeated;
 }
 
-function pausedRollout(
+export function pausedRollout(
   run: RepairRun,
-  { inputs, view }: Assessment,
+  { inputs, view }: Pick<Assessment, 'view' | 'inputs'>,
 ): Leftover | undefined {
   const { name, annotations, updateStrategy, status, replicas } =
     inputs.statefulSet;
@@ -101,7 +104,13 @@ function pausedRollout(
   return {
     sentence:
       outdated.length > 0
-        ? `Rollouts are paused, with ${outdated.length} of ${replicas} pods on the earlier revision.`
+        ? `Rollouts are paused, with ${
+            outdated.length
+          } of ${replicas} pods on the earlier revision.${
+            view.verdict.reason === 'QuorumLost'
+              ? ' Do not resume them before the repair: that would replace the surviving server.'
+              : ''
+          }`
         : 'Rollouts are still paused.',
     next:
       isBroken && canRollBack
@@ -175,23 +184,24 @@ export function leftPartition({
 
 const FINISH: RepairRequest[] = [{ repair: 'finish' }];
 
-/** A rebuild that deleted the servers, and did not restore their data. */
+/** A rebuild whose data the cluster still lacks. */
 export function emptyRebuild(
   run: RepairRun,
-  { view }: Pick<Assessment, 'view'>,
+  { view: { verdict }, inputs }: Pick<Assessment, 'view' | 'inputs'>,
 ): Leftover | undefined {
-  const restore = stepOf(run, 'restore-snapshot');
-  const isEmpty =
-    restore &&
-    restore.outcome !== 'done' &&
-    stepOf(run, 'delete-pods')?.startedAt &&
-    DATA_LOST.includes(view.verdict.reason) &&
-    // A much later loss is another outage.
-    Date.parse(view.verdict.since ?? '') <
-      Date.parse(run.endedAt ?? '') + 3_600_000;
+  if (!isUnrestored(run)) return undefined;
+  const isLost = DATA_LOST.includes(verdict.reason) || inputs.raft?.lost;
+  const isEmpty = inputs.rescuePods
+    ? // An empty cluster rejects the token with which the loss would be seen.
+      isLost || verdict.reason === 'AccessPrevented'
+    : // A much later loss is another outage.
+      isLost &&
+      Date.parse(verdict.since ?? '') <
+        Date.parse(run.endedAt ?? '') + 3_600_000;
   return isEmpty
     ? {
         sentence: 'Its saved files have the data.',
+        isCause: true,
         next: {
           sentence: 'Finish the operation, which restores them.',
           requests: FINISH,
@@ -262,7 +272,7 @@ export function reservedVolume(
       sentence: `PersistentVolume ${left.name} is still reserved.`,
       next: {
         sentence:
-          'Finish the operation, which binds the volume and restores its reclaim policy.',
+          'Finish the operation, which gives the bound volume its reclaim policy back.',
         requests: FINISH,
       },
       evidence: [

@@ -34,7 +34,6 @@ import { suggestResync } from './resync';
 import { suggestForStatus } from './suggestions';
 import {
   blockedClients,
-  emptyRebuild,
   findLeftover,
   Leftover,
   leftPartition,
@@ -222,7 +221,7 @@ function withLeftover(
     ].includes(verdict.reason);
   // Any other fault comes first, because it would refuse the leftover's operations.
   const isCaused =
-    (run && emptyRebuild(run, { view }) && !verdict.next?.requests?.length) ||
+    (leftover.isCause && !verdict.next?.requests?.length) ||
     verdict.reason === 'RolloutStuck';
   return {
     ...view,

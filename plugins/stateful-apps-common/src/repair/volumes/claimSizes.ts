@@ -1,4 +1,5 @@
 import { AssessContext, IdentitySlot } from '../../assess/context';
+import { isLive } from '../../assess/contextQueries';
 import { followsPrimary } from '../../assess/replication/roles';
 import { volumeViews } from '../../assess/volumes/volumeViews';
 import { sizeText } from '../../assess/volumes/wording';
@@ -51,11 +52,17 @@ export function findUndersized(
         set.app.kind === 'consul' || sizes.length === 0
           ? Math.max(0, ...sizes)
           : Math.min(...sizes);
-      const canGrow = inputs.storageClasses.every(
-        it =>
-          it.allowVolumeExpansion ||
-          it.name !== (storageClassName ?? peers[0]?.claim?.storageClass),
-      );
+      const className = storageClassName ?? peers[0]?.claim?.storageClass;
+      // Tenants often cannot read StorageClasses. A peer that was expanded then shows that it works.
+      const canGrow = isLive(context, 'storageclasses')
+        ? inputs.storageClasses.some(
+            it => it.name === className && it.allowVolumeExpansion,
+          )
+        : peers.some(
+            it =>
+              (it.claim!.requestedBytes ?? it.claim!.actualBytes!) >
+              requestedBytes,
+          );
       // Without expansion, a larger volume for the template's request is the driver's choice, which it repeats.
       if (
         !canGrow &&
