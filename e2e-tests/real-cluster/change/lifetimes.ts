@@ -13,6 +13,7 @@ import {
 import { Api } from '../backend/Api';
 import { appPath } from '../backend/appPath';
 import { Backend } from '../backend/startBackend';
+import { allowChangingVolumes } from '../cluster/accounts';
 import { RESOURCES } from '../cluster/compliant';
 import { Run } from '../Run';
 import { eventually } from '../settle';
@@ -111,7 +112,7 @@ async function outgrow(lifetime: Lifetime, app: ChangedApp): Promise<void> {
   await lifetime.play({ repair: 'expand-volumes', size: '256Mi' });
   await app.sh(
     0,
-    'for i in $(seq 70); do head -c 500000 /dev/urandom | curl -sf -XPUT --data-binary @- localhost:8500/v1/kv/fill/$i; done',
+    'for i in $(seq 70); do head -c 500000 /dev/zero | curl -sf -XPUT --data-binary @- localhost:8500/v1/kv/fill/$i; done',
   );
 }
 
@@ -121,7 +122,13 @@ const HISTORIES: Stories = {
     { shape: 'recommended', input: SMALL },
     async (lifetime, app) => {
       await outgrow(lifetime, app);
-      await lifetime.play({ repair: 'refresh-volume', ordinal: 1 });
+      const isLeader = (await app.sh(1, 'consul info')).includes(
+        'state = Leader',
+      );
+      await lifetime.play({
+        repair: 'refresh-volume',
+        ordinal: isLeader ? 2 : 1,
+      });
       await lifetime.play({ act: 'lose', pods: [1, 2] });
       await lifetime.play({ repair: 'scale', replicas: 4 });
       assert.equal(
@@ -221,7 +228,8 @@ const HISTORIES: Stories = {
 };
 
 /** Plays random lifetimes, and the histories that a random one rarely reaches. */
-export function lifetimesPlayed(run: Run): Promise<void> {
+export async function lifetimesPlayed(run: Run): Promise<void> {
+  await allowChangingVolumes(run);
   const seeded = seedsToPlay('0,1,4').map(([seed, shape]) => [
     `seed-${seed}`,
     story(

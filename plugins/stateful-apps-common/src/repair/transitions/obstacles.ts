@@ -7,6 +7,7 @@ import {
   RepairRisk,
   RepairRun,
 } from '../../model';
+import { FailureMode } from '../../model/failureModes';
 import { currentStep } from '../status/activity';
 import { isAwaited } from './conditions';
 import { dueSince } from './progress';
@@ -88,13 +89,12 @@ export function findObstacle(
 }
 
 /** The statuses that only another operation resolves, and that no wait for servers outlasts. */
-const NEEDS_OPERATION: readonly string[] = [
+const NEEDS_OPERATION: readonly FailureMode[] = [
   'QuorumLost',
   'AllLost',
   'VolumeFull',
-  'ClaimLost',
-  'ClaimTerminating',
-  'StuckOnLostNode',
+  'VolumeTerminating',
+  'TerminatingStuck',
 ];
 
 /** A status whose remedy cannot start while this run holds the lock and waits for voters. */

@@ -5,6 +5,7 @@ import {
   templateWithoutCount,
 } from '../../../assess/consul/bootstrapExpect';
 import { outsideJoins } from '../../../assess/consul/joinTargets';
+import { isReady } from '../../../assess/identityState';
 import { locateData } from '../../../assess/volumes/dataLocation';
 import { listNames } from '../../../lib/format';
 import {
@@ -95,6 +96,25 @@ function describeAbsentServers({
         : [],
     );
   });
+}
+
+/**
+ * After a scale-up with `OrderedReady`, the voter probe lets only the old number
+ * of empty servers start. The rebuild corrects that number, so the others follow.
+ */
+function countHeldBack({ context, newcomers, consul }: RepairFacts): number {
+  const { set, slots } = context;
+  const isHolding = consul.views.some(
+    ({ slot, probe }) =>
+      newcomers.includes(slot.name) &&
+      !isReady(slot.pod!) &&
+      (probe.config?.bootstrapExpect ?? Infinity) < set.replicas,
+  );
+  return isHolding &&
+    set.podManagementPolicy === 'OrderedReady' &&
+    set.app.consul?.waitsForVote
+    ? slots.filter(it => !it.pod && !failedCreate(context, it.name)).length
+    : 0;
 }
 
 /**
@@ -246,7 +266,8 @@ export const canFormAgainGuard: Guard = {
         },
       };
     }
-    const missing = replicas - survivors.length - newcomers.length;
+    const missing =
+      replicas - survivors.length - newcomers.length - countHeldBack(found);
     if (missing > 0) {
       return {
         ...refuse(
@@ -260,7 +281,9 @@ export const canFormAgainGuard: Guard = {
     }
     return {
       outcome: 'pass',
-      sentence: `All ${replicas} servers are running, ${newcomers.length} of them empty.`,
+      sentence: `All ${
+        survivors.length + newcomers.length
+      } servers are running, ${newcomers.length} of them empty.`,
       evidence: facts,
       command: members,
     };
