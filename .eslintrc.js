@@ -56,7 +56,7 @@ const LAYERS = {
     ['state'],
     ['auth'],
     ['apps', 'create', 'repair', 'backups', 'logs', 'trends', 'setup'],
-    ['actions', 'metrics'],
+    ['actions', 'activity', 'metrics'],
   ],
   gateway: [
     ['config'],

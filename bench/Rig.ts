@@ -16,6 +16,8 @@ export class Backend {
   constructor(
     readonly process: Child,
     readonly url: string,
+    /** Holds its SQLite files. */
+    readonly databaseDirectory: string,
     private readonly profileDirectory?: string,
   ) {}
 
@@ -100,7 +102,14 @@ export class Rig {
     try {
       const settings = { side, apiServerUrl, tokens, directory };
       const url = await child.call('start', settings);
-      return await work(new Backend(child, url, this.options.profile));
+      return await work(
+        new Backend(
+          child,
+          url,
+          join(directory, 'database'),
+          this.options.profile,
+        ),
+      );
     } finally {
       await child.stop();
       await rm(directory, { recursive: true, force: true });

@@ -21,6 +21,7 @@ import { measureForecast } from './measures/forecast';
 import { measureBaselineLoad, measureLoad } from './measures/load';
 import { measureOtherPods } from './measures/otherPods';
 import { measurePatroni } from './measures/patroni';
+import { measureQueries } from './measures/queries';
 import { measureSlowApiServer } from './measures/slowApiServer';
 import { Measure, Options, parseOptions } from './options';
 import { toCsv, toText } from './results/format';
@@ -132,6 +133,7 @@ async function main(): Promise<number> {
   await run.measure('other-pods', () => measureOtherPods(options));
   await run.measure('patroni', () => measurePatroni(options));
   await run.measure('forecast', () => measureForecast(options));
+  await run.measure('queries', () => measureQueries(options));
   await run.measure('scale', async () =>
     measureScale(options, await run.heapWithOneApp()),
   );

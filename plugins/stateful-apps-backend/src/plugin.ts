@@ -17,6 +17,8 @@ import { memberHealthExtensionPoint } from '@stateful-apps/backstage-plugin-node
 import { Handler } from 'express';
 import { actionsRegistryServiceRef } from './actions/actionsRegistry';
 import { registerActions } from './actions/registerActions';
+import { ActivityService } from './activity/ActivityService';
+import { createActivityRouter } from './activity/router';
 import { createRouter } from './apps/router';
 import { createAccessRouter } from './auth/router';
 import { SnapshotOwners } from './auth/SnapshotOwners';
@@ -370,6 +372,13 @@ export const statefulAppsPlugin = createBackendPlugin({
           snapshotOwners,
         });
         httpRouter.use(createLeftoversRouter({ httpAuth, leftovers }));
+        const activity = new ActivityService({
+          ...deps,
+          ...access,
+          knex,
+          store,
+        });
+        httpRouter.use(createActivityRouter({ httpAuth, activity }));
         httpRouter.use(createAccessRouter({ httpAuth, ...access }));
         httpRouter.use(createSetupRouter({ ...deps, ...access, checker }));
         httpRouter.use(createCreationRouter({ httpAuth, creator }));

@@ -190,6 +190,7 @@ export {
   type RecoveryScenario,
   type Rehearsal,
   type RepairAction,
+  type ActivityView,
   type RepairApproval,
   type RepairBackup,
   type RepairBackupsView,

@@ -556,3 +556,11 @@ export { canStopWaiting } from './repair/transitions/progress';
 export { stepOf } from './repair/status/activity';
 /** @internal */
 export { whyNotApplied } from './create/existing/resolveUpdate';
+/** @internal */
+export { detailsOf } from './assess/summarizeApp';
+/** @internal */
+export { ADVICE_REASONS } from './model/advice';
+/** @internal */
+export { overviewOf } from './advise/advise';
+/** @internal */
+export { titleOfRun } from './repair/describeRun';

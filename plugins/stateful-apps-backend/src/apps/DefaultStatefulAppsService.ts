@@ -23,6 +23,7 @@ import {
   advise,
   appUidOf,
   compareServerViews,
+  detailsOf,
   drainOrder,
   forecast,
   notCheckedByForecast,
@@ -156,11 +157,14 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     if (usesOwners) await this.#owners.load(records);
     const claims =
       request.mine && (await this.#control.ownerClaims(credentials));
-    const matching = records.filter(it => {
+    const searched = request.search
+      ? await this.#entities.of(records, credentials)
+      : [];
+    const matching = records.filter((it, index) => {
       const owners = usesOwners ? this.#owners.of(it) : [];
       return (
         (!claims || owners.some(owner => claims.includes(owner))) &&
-        matchesQuery(it, request, now, owners)
+        matchesQuery(it, request, now, owners, searched[index])
       );
     });
     const rows = states?.length
@@ -174,8 +178,9 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     const owners = page.map(it => [...new Set(this.#owners.of(it))]);
     const allProblems = [...clusters.problems, ...problems];
     return {
-      items: page.map(({ summary }, index) => ({
+      items: page.map(({ summary, view }, index) => ({
         ...summary,
+        ...((request.details || entityRef) && { details: detailsOf(view) }),
         entityRefs: entityRefs[index].length ? entityRefs[index] : undefined,
         owners: owners[index].length ? owners[index] : undefined,
       })),

@@ -64,6 +64,10 @@ export interface ListAppsRequest {
   singleCopy?: boolean;
   /** Only apps for which `hasNoRecentBackup` is true. */
   noRecentBackup?: boolean;
+  /** Only apps with one of these recommendations. */
+  recommendations?: string[];
+  /** Adds `details` to each row. */
+  details?: boolean;
   /** Default: `state`. */
   sort?: AppSortKey;
   /** Default: `asc`. */

@@ -49,11 +49,17 @@ export function matchesQuery(
   query: ListAppsRequest,
   nowMs: number,
   owners: readonly string[] = [],
+  entityRefs: readonly string[] = [],
 ): boolean {
   const { ref, kind, verdict } = view;
   if (!isOneOf(ref.cluster, query.clusters)) return false;
   if (!isOneOf(ref.namespace, query.namespaces)) return false;
   if (!isOneOf(kind, query.kinds)) return false;
+  if (
+    query.recommendations &&
+    !view.adviceReasons?.some(it => isOneOf<string>(it, query.recommendations))
+  )
+    return false;
   if (query.singleCopy && !summary.hasSingleCopy) return false;
   if (query.dataAtRisk && !isDataAtRisk(summary)) return false;
   if (query.noRecentBackup && !hasNoRecentBackup(summary, nowMs)) return false;
@@ -67,16 +73,24 @@ export function matchesQuery(
   if (query.nodes && !nodes.some(it => isOneOf(it, query.nodes))) return false;
   if (!query.search) return true;
   // Otherwise, a search for the namespace `default` would match nearly every owner.
-  const ownerNames = query.search.includes(':')
-    ? owners.flatMap(spellingsOf)
-    : owners.map(it => it.split('/').at(-1));
+  const refs = [...owners, ...entityRefs];
+  const names = query.search.includes(':')
+    ? refs.flatMap(spellingsOf)
+    : refs.map(it => it.split('/').at(-1));
   const text = [
     stringifyAppRef(ref),
     verdict.sentence,
     ...nodes,
-    ...ownerNames,
+    ...names,
+    verdict.reason,
+    ...view.identities.map(it => it.pod?.image),
   ].join(' ');
-  return text.toLowerCase().includes(query.search.toLowerCase());
+  const search = query.search.trim().toLowerCase();
+  // Most apps have several recommendations, so a part of a code would match too many.
+  return (
+    text.toLowerCase().includes(search) ||
+    (view.adviceReasons ?? []).some(it => it.toLowerCase() === search)
+  );
 }
 
 /** An entity reference can omit its kind and the default namespace. */

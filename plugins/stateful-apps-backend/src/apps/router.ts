@@ -90,6 +90,8 @@ export function createRouter(options: {
         dataAtRisk: query.dataAtRisk,
         singleCopy: query.singleCopy,
         noRecentBackup: query.noRecentBackup,
+        recommendations: query.recommendation,
+        details: query.details,
         sort: query.sort,
         order: query.order,
         limit: query.limit,

@@ -27,6 +27,7 @@ const backupId = z.object({
     .regex(/^[\w-]{1,64}$/, 'must be the ID of a backup'),
 });
 const runId = z.object({ runId: z.guid('must be the ID of a backup run') });
+const listQuery = z.object({ deleted: flag });
 const createQuery = z.object({ wait: flag });
 const diffQuery = z.object({
   prefix: z.string().max(2048).optional(),
@@ -59,7 +60,10 @@ export function createBackupRouter(options: {
   );
 
   forUsersAndServices(`GET ${BACKUPS}`, (request, call) =>
-    service.list(appRefFromPath(request), call),
+    service.list(appRefFromPath(request), {
+      ...call,
+      ...readQuery(listQuery, request.query),
+    }),
   );
 
   forUsers(

@@ -52,6 +52,9 @@ export interface BackupRepository {
   /** Backups of every StatefulSet that has had this name, newest first. */
   list(app: AppRef): Promise<BackupManifest[]>;
 
+  /** The apps that have a backup. */
+  listApps(): Promise<AppRef[]>;
+
   /** A backup of any app. */
   find(id: string): Promise<BackupManifest | undefined>;
 

@@ -1,5 +1,8 @@
 import { HEALTH_STATES } from '@stateful-apps/backstage-plugin-common';
-import { APP_SORT_KEYS } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  ADVICE_REASONS,
+  APP_SORT_KEYS,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 
 const DNS_LABEL = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
@@ -58,6 +61,8 @@ export const listQuerySchema = z
     dataAtRisk: flag,
     singleCopy: flag,
     noRecentBackup: flag,
+    recommendation: several(z.enum(ADVICE_REASONS)),
+    details: flag,
     sort: z.enum(APP_SORT_KEYS).optional(),
     order: z.enum(['asc', 'desc']).optional(),
     limit: z.coerce.number().int().min(1).max(200).default(50),

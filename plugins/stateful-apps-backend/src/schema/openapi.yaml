@@ -73,6 +73,20 @@ paths:
           allowReserved: true
           description: If true, only apps with hasSingleCopy.
           schema: { type: boolean, default: false }
+        - name: recommendation
+          in: query
+          allowReserved: true
+          description: Only apps with one of these recommendations.
+          schema:
+            {
+              type: array,
+              items: { $ref: '#/components/schemas/AdviceReason' },
+            }
+        - name: details
+          in: query
+          allowReserved: true
+          description: If true, each row has `details`.
+          schema: { type: boolean, default: false }
         - name: noRecentBackup
           in: query
           allowReserved: true
@@ -658,6 +672,12 @@ paths:
       summary: The app's backups, recent runs and schedule
       description: >-
         Requires stateful-apps.app.read. Lists a foreign backup only to users with stateful-apps.snapshot.download on its source. If backups are disabled for the app, `disabled` gives the reason.
+      parameters:
+        - name: deleted
+          in: query
+          allowReserved: true
+          description: If true, `items` has the backups of deleted apps that the caller can restore here.
+          schema: { type: boolean, default: false }
       responses:
         '200':
           description: Verified backups, newest first
@@ -1131,6 +1151,33 @@ paths:
         '400': { $ref: '#/components/responses/Error' }
         '401': { $ref: '#/components/responses/Error' }
 
+  /activity:
+    get:
+      operationId: ListActivity
+      summary: The running and past operations of all apps, newest first
+      description: Lists only the runs that the caller can read on each app's page.
+      parameters:
+        - name: cluster
+          in: query
+          allowReserved: true
+          schema: { type: string, maxLength: 253 }
+        - name: limit
+          in: query
+          allowReserved: true
+          schema: { type: integer, minimum: 1, maximum: 200, default: 50 }
+        - name: cursor
+          in: query
+          allowReserved: true
+          schema: { type: string, maxLength: 400 }
+      responses:
+        '200':
+          description: One page
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/ActivityView' }
+        '400': { $ref: '#/components/responses/Error' }
+        '401': { $ref: '#/components/responses/Error' }
+
   /access:
     get:
       operationId: GetAccess
@@ -1484,6 +1531,20 @@ components:
           type: string
         canLose: { $ref: '#/components/schemas/Count' }
         storage: { $ref: '#/components/schemas/Survival' }
+        copies: { $ref: '#/components/schemas/Count' }
+        since:
+          description: Since when the status has held, unless the app is healthy.
+          type: string
+        details:
+          description: Only with `details=true` or `entityRef`.
+          type: object
+          required: [reason, replicas, readyReplicas, images, recommendations]
+          properties:
+            reason: { type: string }
+            replicas: { $ref: '#/components/schemas/Count' }
+            readyReplicas: { $ref: '#/components/schemas/Count' }
+            images: { type: array, items: { type: string } }
+            recommendations: { type: array, items: { type: string } }
         hasSingleCopy:
           description: Some data is on one replica only, and has no known snapshot or backup.
           const: true
@@ -2026,6 +2087,16 @@ components:
           type: integer
           minimum: 0
         backup: { $ref: '#/components/schemas/BackupStatus' }
+        adviceReasons:
+          type: array
+          items: { $ref: '#/components/schemas/AdviceReason' }
+        copies:
+          description: On how many separate disks the ready replicas keep the data, if on several.
+          type: integer
+        keptStorage: { $ref: '#/components/schemas/Survival' }
+        hasOneRevision:
+          description: There is no revision to roll back to.
+          const: true
         advice:
           description: Number of recommendations by severity.
           type: object
@@ -2035,6 +2106,30 @@ components:
             high: { $ref: '#/components/schemas/Count' }
             medium: { $ref: '#/components/schemas/Count' }
             low: { $ref: '#/components/schemas/Count' }
+
+    ActivityView:
+      type: object
+      required: [items]
+      properties:
+        nextCursor: { type: string }
+        items:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required:
+              [id, ref, repair, title, state, approvedBy, reason, approvedAt]
+            properties:
+              id: { type: string }
+              ref: { $ref: '#/components/schemas/AppRef' }
+              repair: { type: string }
+              title: { type: string }
+              state: { enum: [running, done, stopped, needs-person] }
+              why: { type: string }
+              approvedBy: { type: string }
+              reason: { type: string }
+              approvedAt: { type: string }
+              endedAt: { type: string }
 
     AdviceReason:
       description: The code of a recommendation, stable across versions.

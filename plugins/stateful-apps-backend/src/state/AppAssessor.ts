@@ -3,9 +3,8 @@ import {
   AppInputs,
   assessWithClock,
   completedSet,
-  countAdvice,
-  hasSingleCopy,
   ObjectMetadata,
+  overviewOf,
   PodFacts,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -140,8 +139,7 @@ export class AppAssessor {
       view: {
         ...view,
         ...(inputs.probingOff && { probingOff: inputs.probingOff }),
-        advice: countAdvice({ ...inputs, history: observed.history }),
-        ...(hasSingleCopy(inputs) && { hasSingleCopy: true }),
+        ...overviewOf({ ...inputs, history: observed.history }),
         ...(inputs.backups?.status && { backup: inputs.backups.status }),
       },
     };

@@ -6,8 +6,14 @@ import {
 } from '../assess/consul/outsideServers';
 import { AssessContext } from '../assess/context';
 import { createContext } from '../assess/createContext';
+import { dataSurvival } from '../assess/dataSurvival';
 import { findSource } from '../assess/findSource';
-import { singleCopies } from '../assess/volumes/copies';
+import {
+  lastingCopies,
+  singleCopies,
+  slotsWithData,
+} from '../assess/volumes/copies';
+import { volumeViews } from '../assess/volumes/volumeViews';
 import { toYaml } from '../create/toYaml';
 import { splitNames } from '../lib/text';
 import { listFirst } from '../lib/format';
@@ -20,6 +26,7 @@ import {
   AdviceReason,
   AppInputs,
 } from '../model';
+import { AppView } from '../model/view';
 import { whyNotReplacePods } from '../repair/judge/vetAdvice';
 import {
   AdviceCase,
@@ -185,12 +192,43 @@ function runChecks(subject: AdviceCase): {
  * @public
  */
 export function countAdvice(inputs: AppInputs): AdviceCounts {
-  const counts: AdviceCounts = { high: 0, medium: 0, low: 0 };
-  const { findings } = runChecks(createAdviceCase(inputs));
-  for (const { reason, severity, isDismissed } of findings) {
-    if (reason !== 'ManagedBySource' && !isDismissed) counts[severity] += 1;
-  }
-  return counts;
+  return overviewOf(inputs).advice;
+}
+
+/** What the board and the fleet show beside an app's status. @internal */
+export function overviewOf(
+  inputs: AppInputs,
+): { advice: AdviceCounts } & Pick<
+  AppView,
+  | 'adviceReasons'
+  | 'hasSingleCopy'
+  | 'copies'
+  | 'keptStorage'
+  | 'hasOneRevision'
+> {
+  const subject = createAdviceCase(inputs);
+  const { context } = subject;
+  const open = runChecks(subject).findings.filter(
+    it => it.reason !== 'ManagedBySource' && !it.isDismissed,
+  );
+  const advice: AdviceCounts = { high: 0, medium: 0, low: 0 };
+  for (const { severity } of open) advice[severity] += 1;
+  const copies = lastingCopies(context);
+  const kept = context.slots.length === 0 ? slotsWithData(context) : [];
+  return {
+    advice,
+    ...(open.length > 0 && { adviceReasons: open.map(it => it.reason) }),
+    ...(singleCopies(context).length > 0 && { hasSingleCopy: true }),
+    ...(copies > 1 && { copies }),
+    ...(kept.length > 0 && {
+      keptStorage: dataSurvival(
+        kept.map(slot => ({
+          volumes: volumeViews(context, slot).filter(it => it.claim),
+        })),
+      ),
+    }),
+    ...(inputs.controllerRevisions.length === 1 && { hasOneRevision: true }),
+  };
 }
 
 /** Whether any of the app's data has no known second copy. @internal */

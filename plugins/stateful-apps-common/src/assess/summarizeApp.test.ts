@@ -55,7 +55,7 @@ describe('summarizeApp', () => {
     inputs.pods = [];
     expect(summarizeApp(assessApp(inputs, 1))).toMatchObject({
       state: 'healthy',
-      sentence: 'Scaled to 0: no pods are expected.',
+      sentence: 'Stopped. 2 PVCs keep their data.',
       identities: '',
     });
   });

@@ -35,12 +35,33 @@ export function summarizeApp(view: AppView): AppSummary {
     state: verdict.state,
     ...(needsSentence(view) && { sentence: verdict.sentence }),
     ...(quorum?.canLose !== undefined && { canLose: quorum.canLose }),
-    storage: dataSurvival(identities),
+    storage: view.keptStorage ?? dataSurvival(identities),
+    ...(view.copies && { copies: view.copies }),
+    ...(verdict.state !== 'healthy' &&
+      verdict.since && { since: verdict.since }),
     ...(usedPercent !== undefined && { usedPercent }),
     identities: encodeIdentityStates(identities),
     ...(entityRefs.length > 0 && { entityRefs }),
     ...(view.hasSingleCopy && { hasSingleCopy: true }),
     ...(view.backup && { backup: view.backup }),
     ...(view.snapshots?.newestAt && { snapshotAt: view.snapshots.newestAt }),
+  };
+}
+
+/** What compares one environment of a service with another. @internal */
+export function detailsOf({
+  verdict,
+  set,
+  identities,
+  adviceReasons = [],
+}: AppView): NonNullable<AppSummary['details']> {
+  const { replicas, readyReplicas } = set;
+  const images = [...new Set(identities.flatMap(it => it.pod?.image ?? []))];
+  return {
+    reason: verdict.reason,
+    replicas,
+    readyReplicas,
+    images,
+    recommendations: adviceReasons,
   };
 }

@@ -50,6 +50,18 @@ export interface AppSummary {
   snapshotAt?: string;
   /** As in {@link AppView}. */
   hasSingleCopy?: true;
+  /** As in {@link AppView}. */
+  copies?: number;
+  /** Since when the status has held. Absent if the app is healthy, or if that is unknown. */
+  since?: string;
+  /** Only in a list with `details=true` or `entityRef=`. */
+  details?: {
+    reason: string;
+    replicas: number;
+    readyReplicas: number;
+    images: string[];
+    recommendations: string[];
+  };
 }
 
 /** The connection status of one cluster. @public */

@@ -215,3 +215,28 @@ export type RepairMove =
   | { move: 'wait'; step: number; why: string; isObstacle?: boolean }
   | { move: 'take-back'; step: number; why: string }
   | { move: 'end'; state: Exclude<RepairState, 'running'>; why: string };
+
+/** Response of `GET /activity`: the operations of all apps. @public */
+export interface ActivityView {
+  /** Newest first. */
+  items: Array<
+    Pick<
+      RepairRun,
+      | 'id'
+      | 'ref'
+      | 'state'
+      | 'why'
+      | 'approvedBy'
+      | 'reason'
+      | 'approvedAt'
+      | 'endedAt'
+    > & {
+      /** The operation's name in the API. */
+      repair: string;
+      /** The request as a phrase, such as "Scale to 5 replicas". */
+      title: string;
+    }
+  >;
+  /** Pass this as `cursor=` to get older operations. Absent on the last page. */
+  nextCursor?: string;
+}

@@ -1,4 +1,4 @@
-import { AdviceCounts, AdviceSource } from './advice';
+import { AdviceCounts, AdviceReason, AdviceSource } from './advice';
 import { BackupStatus } from './backup';
 import { AppKindName, DetectedSetting } from './detected';
 import { AppVerdict, HealthState, NextStep } from './health';
@@ -8,7 +8,7 @@ import { AppAddress, AppRef } from './ref';
 import { RoleView, SiblingView } from './replication';
 import { ResourceFreshness } from './resources';
 import { SnapshotsView } from './snapshots';
-import { ClaimView, VolumeView } from './volumeView';
+import { ClaimView, Survival, VolumeView } from './volumeView';
 
 /**
  * API responses. They are small and contain no secrets: environment values and
@@ -300,6 +300,14 @@ export interface AppView {
    * have their own route.
    */
   advice?: AdviceCounts;
+  /** The recommendations that `advice` counts. Absent if there are none. */
+  adviceReasons?: AdviceReason[];
+  /** For an app that replicates: on how many separate disks its ready replicas keep the data. Absent below 2. */
+  copies?: number;
+  /** For an app without replicas: the durability of the PVCs that it keeps. */
+  keptStorage?: Survival;
+  /** Set if the StatefulSet is known to have no revision to roll back to. */
+  hasOneRevision?: true;
   /** Absent unless backups are enabled for the app. */
   backup?: BackupStatus;
   snapshots?: SnapshotsView;

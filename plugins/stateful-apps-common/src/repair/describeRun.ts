@@ -34,8 +34,11 @@ export function nameRepair(
     .replace(/ 1 replicas$/, ' 1 replica');
 }
 
-/** The name of a run's operation, to start a heading or a sentence. */
-export function titleOfRun({ request, ref }: RepairRun): string {
+/** The name of a run's operation, to start a heading or a sentence. @internal */
+export function titleOfRun({
+  request,
+  ref,
+}: Pick<RepairRun, 'request' | 'ref'>): string {
   return nameRepair(request, ref).replace(/^./, first => first.toUpperCase());
 }
 

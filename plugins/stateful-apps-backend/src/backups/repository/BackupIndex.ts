@@ -85,6 +85,12 @@ export class BackupIndex {
     return rows.map(row => JSON.parse(row.manifest!));
   }
 
+  verifiedApps(): Promise<AppRef[]> {
+    return this.#table()
+      .where({ state: 'verified' })
+      .distinct('cluster', 'namespace', 'name');
+  }
+
   async find(id: string): Promise<BackupManifest | undefined> {
     const row = await this.#table()
       .where({ id })

@@ -114,6 +114,11 @@ export class DefaultBackupRepository implements BackupRepository {
     }
   }
 
+  async listApps(): Promise<AppRef[]> {
+    await this.#options.indexed();
+    return this.#options.index.verifiedApps();
+  }
+
   async list(app: AppRef): Promise<BackupManifest[]> {
     await this.#options.indexed();
     return this.#options.index.list(app, 'verified');

@@ -54,6 +54,18 @@ export class BackupAccess {
     return this.#reachable(ref, backups, credentials);
   }
 
+  /** The backups of apps that are no longer seen, which `resolve` would give the caller for this app. */
+  async listDeleted(
+    ref: AppRef,
+    credentials: BackstageCredentials,
+  ): Promise<BackupView[]> {
+    const { repository, store } = this.options;
+    const backups: BackupManifest[] = [];
+    for (const app of await repository.listApps())
+      if (!store.get(app)) backups.push(...(await repository.list(app)));
+    return this.#reachable(ref, backups, credentials);
+  }
+
   /** A backup that the caller may not see gives the same error as one that does not exist. */
   async resolve(
     ref: AppRef,

@@ -36,7 +36,10 @@ export interface DiffOptions {
 
 /** The backups API. Failures are errors of `@backstage/errors`. */
 export interface BackupService {
-  list(ref: AppRef, call: BackupCall): Promise<BackupsView>;
+  list(
+    ref: AppRef,
+    call: BackupCall & { deleted?: boolean },
+  ): Promise<BackupsView>;
 
   /** Starts a backup. With `wait`, returns when the run has ended. */
   create(

@@ -82,7 +82,10 @@ export class DefaultBackupService implements BackupService {
     },
   ) {}
 
-  async list(ref: AppRef, { credentials }: BackupCall): Promise<BackupsView> {
+  async list(
+    ref: AppRef,
+    { credentials, deleted }: BackupCall & { deleted?: boolean },
+  ): Promise<BackupsView> {
     const { settings, store, apps, runs, states } = this.options;
     const { access, storage, rehearsals, monitor } = this.options;
     const found = store.get(ref);
@@ -91,7 +94,9 @@ export class DefaultBackupService implements BackupService {
     const backups = await access.list(ref, credentials);
     const rehearsed = await rehearsals.latest(ref);
     const listed = {
-      items: backups.map(it => ({ ...it, rehearsal: rehearsed.get(it.id) })),
+      items: deleted
+        ? await access.listDeleted(ref, credentials)
+        : backups.map(it => ({ ...it, rehearsal: rehearsed.get(it.id) })),
       runs: attempts.map(toRunView),
       warnings: [...(await storage.warnings(ref)), ...settings.warnings],
       denied: {},

@@ -319,6 +319,11 @@ export interface paths {
         };
         get: operations["ListLeftoverClaims"];
     };
+    "/activity": {
+        parameters: {
+        };
+        get: operations["ListActivity"];
+    };
     "/access": {
         parameters: {
         };
@@ -429,6 +434,15 @@ export interface components {
             sentence?: string;
             canLose?: components["schemas"]["Count"];
             storage: components["schemas"]["Survival"];
+            copies?: components["schemas"]["Count"];
+            since?: string;
+            details?: {
+                reason: string;
+                replicas: components["schemas"]["Count"];
+                readyReplicas: components["schemas"]["Count"];
+                images: string[];
+                recommendations: string[];
+            };
             hasSingleCopy?: true;
             snapshotAt?: string;
             usedPercent?: components["schemas"]["Count"];
@@ -705,11 +719,30 @@ export interface components {
             pointedAt?: string[];
             timeline?: number;
             backup?: components["schemas"]["BackupStatus"];
+            adviceReasons?: components["schemas"]["AdviceReason"][];
+            copies?: number;
+            keptStorage?: components["schemas"]["Survival"];
+            hasOneRevision?: true;
             advice?: {
                 high: components["schemas"]["Count"];
                 medium: components["schemas"]["Count"];
                 low: components["schemas"]["Count"];
             };
+        };
+        ActivityView: {
+            nextCursor?: string;
+            items: {
+                id: string;
+                ref: components["schemas"]["AppRef"];
+                repair: string;
+                title: string;
+                state: "running" | "done" | "stopped" | "needs-person";
+                why?: string;
+                approvedBy: string;
+                reason: string;
+                approvedAt: string;
+                endedAt?: string;
+            }[];
         };
         AdviceReason: "ManagedBySource" | "VolumeLost" | "CertificateExpires" | "RecoveryBlocked" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "DisruptionBudgetBlocks" | "NoReadinessProbe" | "ReadyBeforeVoting" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "SingleCopy" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
         AdviceItem: {
@@ -1642,6 +1675,8 @@ export interface operations {
                 mine?: boolean;
                 node?: string[];
                 singleCopy?: boolean;
+                recommendation?: components["schemas"]["AdviceReason"][];
+                details?: boolean;
                 noRecentBackup?: boolean;
                 sort?: "state" | "name" | "cluster" | "namespace" | "kind" | "replicas" | "canLose" | "storage" | "usage" | "backup" | "changed";
                 order?: "asc" | "desc";
@@ -2120,6 +2155,9 @@ export interface operations {
     };
     ListBackups: {
         parameters: {
+            query?: {
+                deleted?: boolean;
+            };
             path: {
                 cluster: components["parameters"]["cluster"];
                 namespace: components["parameters"]["namespace"];
@@ -2611,6 +2649,27 @@ export interface operations {
                 };
                 content: {
                     "application/json": Conforming<model.LeftoverClaimsView, components["schemas"]["LeftoverClaimsView"]>;
+                };
+            };
+            400: components["responses"]["Error"];
+            401: components["responses"]["Error"];
+        };
+    };
+    ListActivity: {
+        parameters: {
+            query?: {
+                cluster?: string;
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Conforming<model.ActivityView, components["schemas"]["ActivityView"]>;
                 };
             };
             400: components["responses"]["Error"];

@@ -1,9 +1,12 @@
 import { ANNOTATION_SNAPSHOTS } from '../../annotations';
 import { VolumeView } from '../../model';
+import { parseAsideClaim } from '../../model/snapshots';
 import { AssessContext, IdentitySlot } from '../context';
+import { identityAt } from '../contextQueries';
+import { isReady } from '../identityState';
 import { followsPrimary } from '../replication/roles';
 import { formsQuorum } from '../workload';
-import { usableSnapshots } from './snapshots';
+import { replicaOfClaim, usableSnapshots } from './snapshots';
 import { volumeViews } from './volumeViews';
 
 /** Whether the app copies its data between replicas, as far as its kind, image or peer list shows. @internal */
@@ -51,14 +54,43 @@ function countCopies(context: AssessContext): number {
   return new Set(places).size + Number(hasOutside);
 }
 
+/** The replicas or, for an app that is scaled to 0, those whose PVCs it keeps. @internal */
+export function slotsWithData(context: AssessContext): readonly IdentitySlot[] {
+  const { set, slots, inputs } = context;
+  if (slots.length > 0) return slots;
+  const ordinals = inputs.claims
+    .filter(it => it.phase === 'Bound' && !parseAsideClaim(it.name))
+    .map(it => replicaOfClaim(set, it.name));
+  return [...new Set(ordinals)].map(ordinal => identityAt(context, ordinal));
+}
+
+/** The copies that outlive their pods, of an app whose replicas each have all data. @internal */
+export function lastingCopies(context: AssessContext): number {
+  if (!replicates(context) || context.set.workload?.image?.hasShards) return 0;
+  const slots = context.slots.filter(
+    slot =>
+      slot.pod &&
+      isReady(slot.pod) &&
+      dataVolumes(context, slot).some(it =>
+        ['survives-pod', 'dies-with-node'].includes(it.survival),
+      ),
+  );
+  return Math.min(countCopies({ ...context, slots }), slots.length);
+}
+
 /** The replicas whose data has no known second copy: no other replica, snapshot or backup. @internal */
 export function singleCopies(context: AssessContext): IdentitySlot[] {
-  const { set, inputs, slots } = context;
+  const { set, inputs } = context;
+  const slots = slotsWithData(context);
   const hasBackup =
     set.annotations[ANNOTATION_SNAPSHOTS] ||
     set.app.consul?.snapshotAgent ||
     inputs.backups?.status?.lastAt;
-  if (hasBackup || (replicates(context) && countCopies(context) > 1)) return [];
+  if (
+    hasBackup ||
+    (replicates(context) && countCopies({ ...context, slots }) > 1)
+  )
+    return [];
   const saved = new Set(usableSnapshots(context).map(it => it.claim));
   return slots.filter(slot => {
     const claims = dataClaims(context, slot);

@@ -140,10 +140,16 @@ export const checkScaledToZero: AppCheck = {
   modes: ['ScaledToZero'],
   check({ context, identities }) {
     if (context.set.replicas > 0 || identities.length > 0) return undefined;
+    const kept = context.inputs.claims.filter(
+      it => it.phase === 'Bound' && !it.deletionTimestamp,
+    ).length;
+    const claims =
+      kept === 1 ? '1 PVC keeps its data' : `${kept} PVCs keep their data`;
     return {
       state: 'healthy',
       reason: 'ScaledToZero',
-      sentence: 'Scaled to 0: no pods are expected.',
+      sentence:
+        kept > 0 ? `Stopped. ${claims}.` : 'Scaled to 0: no pods are expected.',
       evidence: [
         evidence(`StatefulSet/${context.set.name}`, 'spec.replicas', 0),
       ],

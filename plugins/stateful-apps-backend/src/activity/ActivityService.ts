@@ -1,0 +1,161 @@
+import { AuditorService, AuthService } from '@backstage/backend-plugin-api';
+import {
+  ActivityView,
+  statefulAppsAppReadPermission,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  appUidOf,
+  titleOfRun,
+  withoutStoredOutput,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { Knex } from 'knex';
+import { z } from 'zod';
+import { decodeCursor, encodeCursor } from '../apps/query';
+import { CallOptions } from '../apps/StatefulAppsService';
+import { CallAuditor } from '../auth/CallAuditor';
+import { AppAccess } from '../createServices';
+import { appColumns } from '../lib/database/queries';
+import { RepairRow } from '../repair/journal/rows';
+import { AppStore } from '../state/AppStore';
+
+/** How many runs are read at once for a caller who may read only some. */
+const BATCH = 2_000;
+
+type Position = [approvedAt: string, id: string];
+type Key = Pick<
+  RepairRow,
+  'id' | 'cluster' | 'namespace' | 'name' | 'set_uid' | 'approved_at'
+>;
+
+interface ActivityQuery {
+  cluster?: string;
+  limit: number;
+  cursor?: string;
+}
+
+/** Lists the journal's runs of all apps, each to the callers who can read it on its app's page. */
+export class ActivityService {
+  readonly #audit: CallAuditor;
+
+  constructor(
+    private readonly options: Pick<AppAccess, 'authorizer' | 'owners'> & {
+      knex: Knex;
+      store: AppStore;
+      auditor: AuditorService;
+      auth: AuthService;
+    },
+  ) {
+    this.#audit = new CallAuditor(options);
+  }
+
+  list(query: ActivityQuery, caller: CallOptions): Promise<ActivityView> {
+    return this.#audit.audit(
+      { eventId: 'app-read', severityLevel: 'low' },
+      { queryType: 'activity' },
+      caller,
+      () => this.#read(query, caller),
+    );
+  }
+
+  async #read(
+    query: ActivityQuery,
+    caller: CallOptions,
+  ): Promise<ActivityView> {
+    const keys = await this.#readable(query, caller);
+    const page = keys.slice(0, query.limit);
+    const rows = await this.#newestFirst()
+      .whereIn(
+        'id',
+        page.map(it => it.id),
+      )
+      .select(
+        'id',
+        'cluster',
+        'namespace',
+        'name',
+        'request',
+        'state',
+        'why',
+        'approved_by',
+        'reason',
+        'approved_at',
+        'ended_at',
+      );
+    const last = keys.length > page.length && page.at(-1);
+    return {
+      // A container's output requires the logs permission, which the run's own page checks.
+      items: withoutStoredOutput(
+        rows.map(row => {
+          const { id, state, reason, why } = row;
+          const [ref, request] = [appColumns(row), JSON.parse(row.request)];
+          return {
+            id,
+            ref,
+            repair: request.repair,
+            title: titleOfRun({ ref, request }),
+            state,
+            reason,
+            why: why ?? undefined,
+            approvedBy: row.approved_by,
+            approvedAt: row.approved_at,
+            endedAt: row.ended_at ?? undefined,
+          };
+        }),
+      ),
+      ...(last && { nextCursor: encodeCursor([last.approved_at, last.id]) }),
+    };
+  }
+
+  /** More than a page of readable runs, if there are so many. A cursor thus never names a hidden run. */
+  async #readable(
+    { cluster, limit, cursor }: ActivityQuery,
+    { credentials }: CallOptions,
+  ): Promise<Key[]> {
+    const { authorizer, owners, store } = this.options;
+    const mayRead = await authorizer.matcher(
+      statefulAppsAppReadPermission,
+      credentials,
+    );
+    let before: Position | undefined = cursor
+      ? decodeCursor(z.tuple([z.string(), z.string()]), cursor)
+      : undefined;
+    const found: Key[] = [];
+    for (let size = limit + 1; found.length <= limit; size = BATCH) {
+      const query = this.#newestFirst()
+        .where(cluster ? { cluster } : {})
+        .limit(size);
+      if (before) query.whereRaw('(approved_at, id) < (?, ?)', before);
+      const keys: Key[] = await query.select(
+        'id',
+        'cluster',
+        'namespace',
+        'name',
+        'set_uid',
+        'approved_at',
+      );
+      // Owning an app gives no access to the runs of an earlier one of its name.
+      const records = keys.map(key => {
+        const record = store.get(key);
+        return record && appUidOf(record.statefulSet) === key.set_uid
+          ? record
+          : undefined;
+      });
+      await owners.load([...new Set(records)]);
+      found.push(
+        ...keys.filter((key, index) =>
+          mayRead({ ref: appColumns(key), owners: owners.of(records[index]) }),
+        ),
+      );
+      if (keys.length < size) break;
+      before = [keys[size - 1].approved_at, keys[size - 1].id];
+    }
+    return found;
+  }
+
+  #newestFirst() {
+    return this.options
+      .knex<RepairRow>('repairs')
+      .orderBy('approved_at', 'desc')
+      .orderBy('id', 'desc');
+  }
+}

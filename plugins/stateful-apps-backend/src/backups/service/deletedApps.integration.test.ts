@@ -1,0 +1,24 @@
+import { BackupDriver } from '../../__testUtils__/BackupDriver';
+
+it("offers a deleted app's backups to those who may download them", async () => {
+  const stage = await BackupDriver.start();
+  try {
+    const { backupId } = await stage.backUp();
+    const offered = async () =>
+      (
+        await stage.api('/backups?deleted=true', undefined, {
+          app: 'consul-persistent',
+        })
+      ).body.items.map(it => it.id);
+    expect(await offered()).toEqual([]);
+    stage.world.store.delete('statefulsets', 'course', 'consul');
+    await stage.until(async () => (await stage.api('')).status === 404);
+    expect(await offered()).toContain(backupId);
+    stage.policy = name => ({
+      result: name.endsWith('download') ? 'DENY' : 'ALLOW',
+    });
+    expect(await offered()).toEqual([]);
+  } finally {
+    await stage.stop();
+  }
+}, 120_000);
