@@ -1,6 +1,6 @@
 import { defineConfig, devices } from '@playwright/test';
 
-const ports = (process.env.E2E_PORTS ?? '7117,7118').split(',');
+const ports = (process.env.E2E_PORTS ?? '7117,7118,7119').split(',');
 const isRoot = process.getuid?.() === 0;
 
 /**
@@ -10,9 +10,13 @@ const isRoot = process.getuid?.() === 0;
 const CHANGES =
   /(backups|repair|sizes|states|volumes|whenAllAreLost)\.test\.ts$/;
 
+/** These have two clusters with the same apps. */
+const CLUSTERS = /clusters\.test\.ts$/;
+
 const projects = [
-  { name: 'pages', testIgnore: CHANGES },
+  { name: 'pages', testIgnore: [CHANGES, CLUSTERS] },
   { name: 'changes', testMatch: CHANGES },
+  { name: 'clusters', testMatch: CLUSTERS },
 ].map((project, at) => ({
   ...project,
   // One cluster stands behind its tests, and some of them disturb it.
@@ -31,7 +35,7 @@ export default defineConfig({
   timeout: 90_000,
   expect: { timeout: 20_000 },
   projects,
-  workers: projects.length,
+  workers: 2,
   forbidOnly: !!process.env.CI,
   reporter: [['list']],
   use: {
@@ -50,7 +54,9 @@ export default defineConfig({
     },
   },
   webServer: projects.map(({ name, use: { baseURL } }, at) => ({
-    command: `exec node scripts/run.js serve --name ${name} --port ${ports[at]}`,
+    command: `exec node scripts/run.js serve --name ${name} --port ${
+      ports[at]
+    }${name === 'clusters' ? ' --clusters prod,staging' : ''}`,
     url: `${baseURL}/.backstage/health/v1/readiness`,
     timeout: 300_000,
     reuseExistingServer: false,

@@ -37,7 +37,6 @@ test('three Consul servers without volumes: pods, data lost with the container, 
   await expect(board.table).toBeInViewport({ ratio: 1 });
   await expect(board.root).toContainText(/as of \d+ s ago\s*· live/);
   await expectAccessible();
-  await picture('tab');
 });
 
 test('three Consul servers with PVCs: each bound, with size and StorageClass, surviving the pod @main', async ({

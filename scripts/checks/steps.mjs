@@ -105,7 +105,9 @@ async function browserTests(tier) {
     env: {
       ...env,
       PLAYWRIGHT_CHROMIUM: executable,
-      E2E_PORTS: (await Promise.all([freePort(), freePort()])).join(),
+      E2E_PORTS: (
+        await Promise.all([freePort(), freePort(), freePort()])
+      ).join(),
     },
   });
   if (!existsSync(file)) return { ok };

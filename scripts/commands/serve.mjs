@@ -13,6 +13,28 @@ import { writeConfig } from '../stack/writeConfig.mjs';
 
 const LIMIT_MS = 280_000;
 
+/** Starts a practice cluster for each name, with its files in a folder of that name. */
+async function namedClusters(folder, names) {
+  const started = await Promise.all(
+    names.map(name =>
+      practiceClusters({ folder: join(folder, name), port: 0 }),
+    ),
+  );
+  return {
+    clusters: names.map((name, at) => ({
+      ...started[at].clusters[0],
+      name,
+      title: name,
+    })),
+    programs: Object.fromEntries(
+      names.map((name, at) => [
+        `Cluster ${name}`,
+        Object.values(started[at].programs)[0],
+      ]),
+    ),
+  };
+}
+
 /**
  * Serves the built app, a backend with a fresh database and a practice cluster
  * until interrupted. Used by the browser tests.
@@ -20,6 +42,7 @@ const LIMIT_MS = 280_000;
 export default async function serve(args) {
   const options = readOptions(args, {
     name: { type: 'string', default: 'pages' },
+    clusters: { type: 'string' },
     port: { type: 'string', default: '7117' },
   });
   if (!/^[a-z]+$/.test(options.name)) {
@@ -34,7 +57,9 @@ export default async function serve(args) {
   }
   const folder = join(cache, 'e2e', options.name);
   rmSync(folder, { recursive: true, force: true });
-  const { clusters, programs } = await practiceClusters({ folder, port: 0 });
+  const { clusters, programs } = options.clusters
+    ? await namedClusters(folder, options.clusters.split(','))
+    : await practiceClusters({ folder, port: 0 });
   const configFile = join(folder, 'app-config.local-clusters.yaml');
   const { backendUrl } = writeConfig(configFile, {
     appPort: port,

@@ -35,27 +35,68 @@ spec:
           ui:options:
             catalogFilter:
               kind: [Group, User]
-        # Not a RepoUrlPicker, which cannot be left empty: it fills in a host
-        # and then requires the other parts.
-        repository:
-          title: Repository for catalog-info.yaml
-          description: >-
-            Optional. A new GitHub repository, as owner/repository. Requires a
-            GitHub integration. It is not created if the component is already in
-            the catalog. Default: the catalog reads the component from the
-            cluster.
+        delivery:
+          title: Delivery
           type: string
-          pattern: '^[-\w]+/[-.\w]+$'
-          maxLength: 140
-        pullRequest:
-          title: Open a pull request instead of applying
-          description: >-
-            Optional. An existing GitHub repository, as owner/repository. The
-            pull request adds one folder with the manifests and catalog-info.yaml.
-            Nothing is written to the cluster, and no repository is created.
-          type: string
-          pattern: '^[-\w]+/[-.\w]+$'
-          maxLength: 140
+          default: apply
+          enum: [apply, repository, pullRequest]
+          enumNames:
+            - Apply to the cluster
+            - Apply, and keep catalog-info.yaml in a new repository
+            - Open a pull request, and change no cluster
+          ui:widget: radio
+      # The steps go by these two fields, which API callers can send alone.
+      allOf:
+        - if:
+            anyOf:
+              - required: [repository]
+              - {
+                  required: [delivery],
+                  properties: { delivery: { const: repository } },
+                }
+          then:
+            required: [repository]
+            properties:
+              repository:
+                title: Repository for catalog-info.yaml
+                description: >-
+                  A new GitHub repository, as owner/repository. It is not created if the component is already in the catalog.
+                type: string
+                pattern: '^[-\w]+/[-.\w]+$'
+                maxLength: 140
+        - if:
+            required: [delivery, repository]
+            not: { properties: { delivery: { const: repository } } }
+          then:
+            properties:
+              repository:
+                not: {}
+                errorMessage: Clear this field, or choose its delivery.
+        - if:
+            anyOf:
+              - required: [pullRequest]
+              - {
+                  required: [delivery],
+                  properties: { delivery: { const: pullRequest } },
+                }
+          then:
+            required: [pullRequest]
+            properties:
+              pullRequest:
+                title: Repository for the pull request
+                description: >-
+                  An existing GitHub repository, as owner/repository. The pull request adds one folder with the manifests and catalog-info.yaml.
+                type: string
+                pattern: '^[-\w]+/[-.\w]+$'
+                maxLength: 140
+        - if:
+            required: [delivery, pullRequest]
+            not: { properties: { delivery: { const: pullRequest } } }
+          then:
+            properties:
+              pullRequest:
+                not: {}
+                errorMessage: Clear this field, or choose its delivery.
     - title: Cluster and storage
       required: [place, storage]
       properties:
@@ -87,8 +128,7 @@ spec:
             Recommended: servers start in parallel, each is ready once it is a
             voter, and autopilot enforces min_quorum. Course: small and
             unprotected, for training; servers start one at a time, without a
-            probe. To match the course exactly, also choose no volume and disable
-            gossip encryption.
+            probe.
           type: string
           default: recommended
           enum: [recommended, course]

@@ -21,9 +21,14 @@ export class ClusterApi {
     private readonly token: string,
   ) {}
 
-  /** The cluster of the running test's project. */
-  static create(): ClusterApi {
-    const file = join(STACKS, test.info().project.name, 'practice.kubeconfig');
+  /** The cluster of the running test's project, by name if it has several. */
+  static create(cluster = ''): ClusterApi {
+    const file = join(
+      STACKS,
+      test.info().project.name,
+      cluster,
+      'practice.kubeconfig',
+    );
     const { clusters, users } = parse(readFileSync(file, 'utf8'));
     return new ClusterApi(clusters[0].cluster.server, users[0].user.token);
   }
@@ -53,6 +58,14 @@ export class ClusterApi {
       'DELETE',
       `/apis/apps/v1/namespaces/${namespace}/statefulsets/${name}`,
     );
+  }
+
+  async replicas(namespace: string, name: string): Promise<number> {
+    const set = await this.request(
+      'GET',
+      `/apis/apps/v1/namespaces/${namespace}/statefulsets/${name}`,
+    );
+    return set.spec.replicas;
   }
 
   /** Sets a StatefulSet's replica count. */

@@ -1,6 +1,8 @@
 import { createApiRef } from '@backstage/core-plugin-api';
 import {
   AccessView,
+  ActivityView,
+  AdviceReason,
   AdviceView,
   AppKindName,
   AppListView,
@@ -64,6 +66,10 @@ export interface AppListQuery {
   node?: string;
   /** Only apps for which `hasNoRecentBackup` is true. */
   noRecentBackup?: boolean;
+  /** Only apps with this recommendation. */
+  recommendation?: AdviceReason;
+  /** Adds `details` to each row. */
+  details?: boolean;
   /** The column to sort by. Default: `state`. */
   sort?: AppSortKey;
   /** Default: `asc`. `appSortValue` defines which values come first. */
@@ -152,6 +158,15 @@ export interface StatefulAppsApi {
     filter: Partial<AppRef>,
     options?: RequestOptions,
   ): Promise<LeftoverClaimsView>;
+
+  /** The operations of all apps, newest first. */
+  listActivity?(
+    query: { cluster?: string; cursor?: string },
+    options?: RequestOptions,
+  ): Promise<ActivityView>;
+
+  /** The backups of deleted apps that the user can restore into this app. */
+  listDeletedBackups?(ref: AppRef): Promise<BackupView[]>;
 
   /** The user's permissions on an app, or on all apps. If an implementation omits this, the pages ignore `statefulApps.access`. */
   getAccess?(ref?: AppRef, options?: RequestOptions): Promise<AccessView>;

@@ -2,11 +2,13 @@
 import { DiscoveryApi, FetchApi } from '@backstage/core-plugin-api';
 import {
   AccessView,
+  ActivityView,
   AdviceView,
   AppListView,
   AppRef,
   AppStreamMessage,
   AppView,
+  BackupView,
   ClusterForecastRequest,
   ClusterForecastView,
   CreateAppRequest,
@@ -157,6 +159,21 @@ export class StatefulAppsClient implements StatefulAppsApi {
     options?: RequestOptions,
   ): Promise<LeftoverClaimsView> {
     return this.#json('GET /leftover-claims', { query }, options);
+  }
+
+  /** {@inheritDoc StatefulAppsApi.listActivity} */
+  async listActivity(
+    query: { cluster?: string; cursor?: string },
+    options?: RequestOptions,
+  ): Promise<ActivityView> {
+    return this.#json('GET /activity', { query: withoutEmpty(query) }, options);
+  }
+
+  /** {@inheritDoc StatefulAppsApi.listDeletedBackups} */
+  async listDeletedBackups(path: AppRef): Promise<BackupView[]> {
+    const query = { deleted: true };
+    return (await this.#api.json(`GET ${APP_PATH}/backups`, { path, query }))
+      .items;
   }
 
   /** {@inheritDoc StatefulAppsApi.listNodes} */

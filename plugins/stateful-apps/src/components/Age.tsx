@@ -1,7 +1,8 @@
 import { useContext } from 'react';
 import { ServerClock, useNow } from '../hooks/useNow';
 import { useText } from '../hooks/useText';
-import { formatAge } from '../model/format';
+import { formatAge, formatTime } from '../model/format';
+import { useToneStyles } from './useToneStyles';
 
 /** The age of a backend timestamp, kept up to date. */
 export function Age(props: { instant: string }) {
@@ -13,6 +14,24 @@ export function Age(props: { instant: string }) {
   return (
     <time dateTime={props.instant} title={new Date(instant).toLocaleString()}>
       {age}
+    </time>
+  );
+}
+
+/** For how long a status has held. A screen reader does not announce its ticks. */
+export function HeldFor({ since }: { since: string }) {
+  const t = useText();
+  const tones = useToneStyles();
+  const ahead = useContext(ServerClock);
+  const age = useNow(now => formatAge(now + ahead - Date.parse(since), t));
+  return (
+    <time
+      dateTime={since}
+      title={formatTime(since)}
+      aria-live="off"
+      className={tones.quiet}
+    >
+      {t('state.heldFor', { age })}
     </time>
   );
 }

@@ -6,6 +6,8 @@ import { stateAppearance } from '../model/appearance';
 import { useToneStyles } from './useToneStyles';
 
 const SIZE = 12;
+/** Two rows of the fleet's column. */
+const MAX_SQUARES = 8;
 
 const useStyles = makeStyles(
   {
@@ -51,6 +53,18 @@ export function ReplicaSquares(props: { identities: string }) {
   const tones = useToneStyles();
   const t = useText();
   const identities = decodeIdentityStates(props.identities);
+  if (identities.length === 0) return <>0</>;
+  if (identities.length > MAX_SQUARES) {
+    const counts = {
+      healthy: String(identities.filter(it => it.state === 'healthy').length),
+      total: String(identities.length),
+    };
+    return (
+      <span title={t('board.scrollHint', counts)}>
+        {t('fleet.healthyOf', counts)}
+      </span>
+    );
+  }
   const label = identities
     .map(({ ordinal, state }) =>
       t('fleet.identityLabel', {

@@ -127,7 +127,7 @@ export class LiveStore<TData, TMessage extends { revision: number }> {
  * Without HTTP/2 a browser has six connections per host, and ordinary requests
  * need some of them.
  */
-const MAX_STREAMS = 4;
+export const MAX_STREAMS = 4;
 
 interface Shared {
   /**
@@ -148,7 +148,7 @@ export function sharedStore<TData, TMessage extends { revision: number }>(
 ): LiveStore<TData, TMessage> {
   let shared = sharedOf.get(owner);
   if (!shared) {
-    shared = { stores: new Map(), slots: new StreamSlots(MAX_STREAMS) };
+    shared = { stores: new Map(), slots: new StreamSlots(MAX_STREAMS, true) };
     sharedOf.set(owner, shared);
   }
   const { stores, slots } = shared;

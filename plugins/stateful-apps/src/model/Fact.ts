@@ -29,6 +29,8 @@ export interface Fact {
    * The value changes even in an idle app, so its changes are not highlighted.
    */
   restless?: boolean;
+  /** The text on the condensed board. */
+  brief?: string;
   /** Extra text for the tooltip. */
   detail?: string;
   sources: FactSource[];

@@ -1,4 +1,9 @@
-import { HealthState, Survival } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppSummary,
+  HealthState,
+  Survival,
+} from '@stateful-apps/backstage-plugin-common';
+import { isDataAtRisk } from '@stateful-apps/backstage-plugin-common/internal';
 import { Translate } from '../translations/Translate';
 
 const TONES: Record<HealthState, Tone> = {
@@ -47,3 +52,29 @@ export type Tone =
   | 'unknown'
   | 'warn'
   | 'bad';
+
+/** The label and tone of a status that may no longer be true. */
+export function lastKnown(
+  { word }: { word: string },
+  t: Translate,
+): { word: string; tone: Tone } {
+  return { word: t('state.lastKnown', { state: word }), tone: 'unknown' };
+}
+
+/** Where an app's data is kept. The loss of a node is no cause for a warning if other nodes have a copy. */
+export function storageAppearance(
+  summary: AppSummary,
+  t: Translate,
+): { text: string; tone: Tone } {
+  const { storage, copies } = summary;
+  if (copies && ['survives-pod', 'dies-with-node'].includes(storage))
+    return {
+      text: t('app.strip.copies', { copies: String(copies) }),
+      tone: 'plain',
+    };
+  const tone = storage === 'unknown' ? 'unknown' : 'warn';
+  return {
+    text: survivalText(storage, t),
+    tone: isDataAtRisk(summary) ? tone : 'plain',
+  };
+}

@@ -7,7 +7,7 @@ import { formatAge } from './format';
  * Live data is confirmed every 10 s, and the backend needs up to 5 s more to
  * notice that it is not.
  */
-const OLD_MS = 20_000;
+export const OLD_MS = 20_000;
 
 /** Whether the data is old although the connection is alive. */
 export function isStale(state: LiveState<unknown>, now: number): boolean {

@@ -18,8 +18,7 @@ export const boardMessages = {
   identity: 'Replica',
   state: 'Status',
   inside: 'Inspect',
-  scrollHint:
-    '{{total}} replicas. Scroll to see all of them, or sort by status to see the worst first.',
+  scrollHint: '{{healthy}} of {{total}} replicas are healthy.',
   sortBy: 'Sort by {{column}}',
   missing: 'missing',
   condemned: 'to be removed',
@@ -248,6 +247,7 @@ export const boardMessages = {
     copy: 'Copy the command that links the StatefulSet',
   },
   notices: {
+    many: '{{total}} resource types',
     title: 'Some resources could not be read',
     loadingTitle: 'Some resources are still loading',
     forbidden: 'Permission denied: cannot {{verb}} {{resource}}',

@@ -33,6 +33,8 @@ export const messages = {
     healthy: 'Healthy',
     healing: 'Healing',
     unknown: 'Unknown',
+    lastKnown: 'Last known: {{state}}',
+    heldFor: 'for {{age}}',
     needsPerson: 'Action required',
   },
   kind: { consul: 'Consul', web: 'Web', other: 'Other' },
@@ -78,6 +80,8 @@ export const messages = {
       'This requires the permission {{permission}}. Ask your Backstage administrator, or link the StatefulSet to an entity that you own.',
   },
   notFound: {
+    stateless:
+      'Its Kubernetes annotations match no StatefulSet. A stateless service needs none.',
     title: 'No StatefulSet found for {{entity}}',
     description:
       'The annotations below match nothing in any readable cluster. Check the names, that the StatefulSet runs in one of these clusters, and that you have the permission {{permission}}.',
@@ -112,7 +116,9 @@ export const messages = {
   apps: {
     heading_one: '{{count}} stateful app',
     heading_other: '{{count}} stateful apps',
-    unlisted: 'The link is for {{app}}, which this entity does not list.',
+    unlisted:
+      'The link is for {{app}}, which this entity does not list. It may be deleted, or its cluster unreachable.',
+    which: 'The link does not say which app it is for. Choose one.',
     openUnlisted: 'Open that app.',
     showListed: 'Show the apps of this entity.',
   },

@@ -12,6 +12,8 @@ export const timelineMessages = {
   stale:
     'The timeline could not be refreshed: {{message}}. Showing data from {{time}}.',
   older: 'Show older entries',
+  unfold: 'Show its events ({{total}})',
+  fold: 'Hide its events ({{total}})',
   openRun: 'Steps and report',
   export: 'Save as Markdown',
   exportFailed: 'The timeline could not be saved: {{message}}',

@@ -17,6 +17,7 @@ import {
   offerVolumeOperations,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { ReactNode, useMemo } from 'react';
+import { Helmet } from 'react-helmet';
 import { statefulAppsApiRef } from '../../api/StatefulAppsApi';
 import { BoardSkeleton } from '../../components/BoardSkeleton';
 import { Collapsible } from '../../components/Collapsible';
@@ -24,9 +25,11 @@ import { LiveAge } from '../../components/LiveAge';
 import { LoadError } from '../../components/LoadError';
 import { toneColor } from '../../components/useToneStyles';
 import { useAccess } from '../../hooks/useAccess';
+import { OUTDATED, useIsOutdated } from '../../hooks/useIsOutdated';
 import { ServerClock } from '../../hooks/useNow';
 import { useStatefulApp } from '../../hooks/useStatefulApp';
 import { useText } from '../../hooks/useText';
+import { lastKnown } from '../../model/appearance';
 import { headlineModel } from '../../model/headlineModel';
 import { visibleText } from '../../model/text';
 import { OpenRepair } from '../repair/OpenRepair';
@@ -96,8 +99,8 @@ const useStyles = makeStyles(
 interface Placement {
   /** The entity whose page shows the app. */
   entityRef?: string;
-  /** Whether the page shows other apps too. */
-  isOneOfSeveral?: boolean;
+  /** Whether Backstage has other clusters, which an approval could be mistaken for. */
+  hasOtherClusters?: boolean;
 }
 
 /** One app, live: its status and summary, and its sub-tabs below them. */
@@ -108,7 +111,7 @@ export function AppBoard(
     links?: ReactNode;
   },
 ) {
-  const { app, links, ...placement } = props;
+  const { app, links, hasOtherClusters, ...placement } = props;
   const classes = useStyles();
   const t = useText();
   const state = useStatefulApp(app);
@@ -121,10 +124,13 @@ export function AppBoard(
     (mayDelete || isCreator) &&
     !isDenied(statefulAppsAppCreatePermission) &&
     !isDenied(statefulAppsRepairExecutePermission);
+  const isOutdated = useIsOutdated(state);
   const isGone = state.status === 'gone';
   const offers = useMemo(
     () => ({
       app: view?.ref,
+      hasOtherClusters,
+      cannotRollBack: view?.hasOneRevision,
       canDelete:
         mayDelete && view?.set.isCreated && api.deleteApp !== undefined,
       requests:
@@ -134,12 +140,13 @@ export function AppBoard(
             )
           : [],
     }),
-    [view, isGone, api, mayDelete, mayUpdate],
+    [view, isGone, api, mayDelete, mayUpdate, hasOtherClusters],
   );
   if (state.status === 'connecting') return <BoardSkeleton />;
   if (state.status === 'failed') return <LoadError error={state.error} />;
   return (
     <Paper variant="outlined" component="article" className={classes.root}>
+      <Helmet title={t('board.subtitle', { ...app })} />
       <RepairOffers.Provider value={offers}>
         <header className={classes.head}>
           <Typography component="h2" className={classes.title}>
@@ -163,7 +170,14 @@ export function AppBoard(
         {state.status === 'gone' && <DeletedSets filter={app} />}
         {view && (
           <ServerClock.Provider value={state.ahead ?? 0}>
-            <AppBoardBody view={view} isGone={isGone} {...placement} />
+            <div style={isOutdated ? OUTDATED : undefined}>
+              <AppBoardBody
+                view={view}
+                isGone={isGone}
+                isOutdated={isOutdated}
+                {...placement}
+              />
+            </div>
           </ServerClock.Provider>
         )}
       </RepairOffers.Provider>
@@ -171,11 +185,14 @@ export function AppBoard(
   );
 }
 
-function AppBoardBody(props: Placement & { view: AppView; isGone: boolean }) {
-  const { view, entityRef, isOneOfSeveral = false } = props;
+function AppBoardBody(
+  props: Placement & { view: AppView; isGone: boolean; isOutdated: boolean },
+) {
+  const { view, entityRef } = props;
   const t = useText();
   const repairs = useRepairs(view);
-  const tabs = useSubTabs(view, isOneOfSeveral);
+  const tabs = useSubTabs(view);
+  const headline = headlineModel(view, t);
   const subTabs = (
     <SubTabBar view={view} tabs={tabs}>
       <SubTabPanel
@@ -202,7 +219,12 @@ function AppBoardBody(props: Placement & { view: AppView; isGone: boolean }) {
   return (
     <>
       <Headline
-        headline={headlineModel(view, t)}
+        headline={
+          props.isOutdated
+            ? { ...headline, ...lastKnown(headline, t) }
+            : headline
+        }
+        since={props.isOutdated ? undefined : view.verdict.since}
         reason={view.verdict.reason}
         aside={<SummaryStrip view={view} tabs={tabs} />}
       >

@@ -2,6 +2,7 @@ import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
 import { ReactNode, useState } from 'react';
+import { HeldFor } from '../../components/Age';
 import { CopyButton } from '../../components/Copy';
 import { EvidenceTable } from '../../components/EvidenceTable';
 import { StepTime } from '../../components/StepTime';
@@ -115,6 +116,7 @@ export function Headline(props: {
   headline: HeadlineModel;
   /** The reason code of the status. It is hidden if it only repeats the state. */
   reason: string;
+  since?: string;
   /** Actions for this status. */
   children?: ReactNode;
   /** Shown beside the status message, outside its live region. */
@@ -140,7 +142,10 @@ export function Headline(props: {
               <span className={classNames(classes.word, tones[tone])}>
                 {word}
               </span>{' '}
-              {props.reason !== word && <ReasonLink reason={props.reason} />}
+              {props.reason !== 'Healthy' && (
+                <ReasonLink reason={props.reason} />
+              )}
+              {props.since && <HeldFor since={props.since} />}
             </div>
             <p className={classes.sentence}>
               <GuideLinks text={sentence} />

@@ -1,4 +1,5 @@
 import { Progress } from '@backstage/core-components';
+import Box from '@material-ui/core/Box';
 import { makeStyles } from '@material-ui/core/styles';
 import { AppView, RepairsView } from '@stateful-apps/backstage-plugin-common';
 import { pointBackCommand } from '@stateful-apps/backstage-plugin-common/internal';
@@ -24,6 +25,7 @@ import { Placement } from '../placement/Placement';
 import { PastRepairs } from '../repair/PastRepairs';
 import { ServerViews } from '../serverViews/ServerViews';
 import { Timeline } from '../timeline/Timeline';
+import { ClaimTable } from '../volumes/ClaimTable';
 import { Volumes } from '../volumes/Volumes';
 import { NoOwner } from './NoOwner';
 import { SubTabs } from './subTabs';
@@ -74,9 +76,6 @@ const RaftTrends = lazy(() =>
 const VolumeTrends = lazy(() =>
   import('../trends/VolumeTrends').then(it => ({ default: it.VolumeTrends })),
 );
-const BackupTrends = lazy(() =>
-  import('../trends/BackupTrends').then(it => ({ default: it.BackupTrends })),
-);
 
 interface PanelProps {
   view: AppView;
@@ -113,19 +112,14 @@ export function SubTabPanel(props: PanelProps) {
         </>
       );
     case 'backups':
-      return (
-        <>
-          <BackupsSection view={view} />
-          <Suspense fallback={loading}>
-            <BackupTrends view={view} />
-          </Suspense>
-        </>
-      );
+      return <BackupsSection view={view} />;
     case 'logs':
       return (
         <Logs
           view={view}
           pods={tabs.pods}
+          filter={tabs.logFilter}
+          onFilter={tabs.setLogFilter}
           onPods={pods =>
             navigate(tabs.linkTo('logs', pods), { replace: true })
           }
@@ -165,14 +159,25 @@ function Overview({ view, tabs, repairs, entityRef }: PanelProps) {
   const board = useMemo(() => boardModel(view, t), [view, t]);
   return (
     <>
-      <Board
-        app={view.ref}
-        caption={t('board.caption', { app: view.ref.name })}
-        board={board}
-        asOf={view.asOf}
-        hasLogs={tabs.available.includes('logs')}
-        onLogs={pod => navigate(tabs.linkTo('logs', [pod]))}
-      />
+      {view.identities.length === 0 ? (
+        view.leftoverClaims.length > 0 && (
+          <Box px={1}>
+            <ClaimTable
+              label={t('overview.kept')}
+              claims={view.leftoverClaims}
+            />
+          </Box>
+        )
+      ) : (
+        <Board
+          app={view.ref}
+          caption={t('board.caption', { app: view.ref.name })}
+          board={board}
+          asOf={view.asOf}
+          hasLogs={tabs.available.includes('logs')}
+          onLogs={pod => navigate(tabs.linkTo('logs', [pod]))}
+        />
+      )}
       {/* Shows the error: without the list, it is unknown whether a repair is running. */}
       {repairs.error && !repairs.value && (
         <PastRepairs view={view} repairs={repairs} />

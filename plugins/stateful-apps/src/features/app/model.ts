@@ -8,6 +8,7 @@ import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 
+const MAX_NAMED = 3;
 const READ_ALL = '--read-all';
 
 /** One thing that could not be read, and why. */
@@ -20,19 +21,29 @@ export interface Notice {
   command?: string;
 }
 
-/** Everything about an app that is not live, one sentence each. Denials share one. */
+/** Everything about an app that is not live, one sentence for each cause. */
 export function noticesModel(
   view: Pick<AppView, 'notLive' | 'probingOff'> & Partial<Pick<AppView, 'ref'>>,
   t: Translate,
 ): Notice[] {
   const denials = view.notLive.filter(({ state }) => state === 'forbidden');
-  const notices: Notice[] = view.notLive
-    .filter(it => !denials.includes(it))
-    .map(freshness => ({
-      key: freshness.resource as string,
-      text: visibleText(freshnessText(freshness, t)),
-      isLoading: freshness.state === 'loading',
-    }));
+  const causes = new Map<string, ResourceFreshness[]>();
+  for (const it of view.notLive.filter(each => !denials.includes(each))) {
+    const cause = `${it.state} ${it.message?.replaceAll(it.resource, '')}`;
+    causes.set(cause, [...(causes.get(cause) ?? []), it]);
+  }
+  const notices: Notice[] = [...causes.values()].map(alike => {
+    const [first] = alike;
+    const resource =
+      alike.length > MAX_NAMED
+        ? t('board.notices.many', { total: String(alike.length) })
+        : alike.map(it => it.resource).join(', ');
+    return {
+      key: first.resource,
+      text: visibleText(freshnessText(first, resource, t)),
+      isLoading: first.state === 'loading',
+    };
+  });
   const { ref, probingOff } = view;
   // A cluster that is read as a whole must not shrink to this app's namespace.
   const isClusterWide = denials.some(it => it.message?.includes(READ_ALL));
@@ -63,8 +74,12 @@ export function noticesModel(
   return notices;
 }
 
-function freshnessText(freshness: ResourceFreshness, t: Translate): string {
-  const { resource, state, since, message } = freshness;
+function freshnessText(
+  freshness: ResourceFreshness,
+  resource: string,
+  t: Translate,
+): string {
+  const { state, since, message } = freshness;
   const time = formatTime(since);
   const texts = {
     partial: t('board.notices.partial', { resource }),

@@ -4,7 +4,9 @@ import { NOW } from '../../__testUtils__/now';
 import { consulQuorumLost } from '../../__testUtils__/scenes';
 import { boardModel } from '../board/model/board';
 import { overviewModel } from '../board/overviewModel';
+import { timelineModel } from '../timeline/model';
 import { retentionFacts, volumeRows } from '../volumes/model';
+import { noticesModel } from './model';
 import { stripModel } from './stripModel';
 
 const texts = facts => facts.map(({ text }) => text);
@@ -13,13 +15,15 @@ describe('overviewModel', () => {
   const overview = view => overviewModel(boardModel(view, t), t);
   const names = rows => rows.map(({ aspect }) => aspect);
 
-  it('omits identifiers, and states once what all replicas share', () => {
+  it('omits identifiers, and names each PVC with its size and usage', () => {
     const { aspects, shared, identities } = overview(consulView(3));
-    expect(names(aspects)).toEqual(['member', 'pod', 'place']);
+    expect(names(aspects)).toEqual(['member', 'volumes', 'pod', 'place']);
     expect(texts(identities[1].cells.member)).toEqual(['follower, voter']);
     expect(texts(identities[1].cells.place)).toEqual(['node-2', 'zone b']);
-    expect(names(shared)).toEqual(['volumes']);
-    expect(texts(shared[0].facts)).toEqual(['/data: survives pod deletion']);
+    expect(shared).toEqual([]);
+    expect(texts(identities[1].cells.volumes).join()).toMatch(
+      /-1,1 GiB,\d+% used$/,
+    );
   });
 
   it('never hides a problem or an unknown fact of one replica', () => {
@@ -29,10 +33,8 @@ describe('overviewModel', () => {
     view.identities[2].member.seenAliveBy = [2];
     const { aspects, shared, identities } = overview(view);
     expect(shared).toEqual([]);
-    expect(names(aspects).slice(3)).toEqual(['volumes', 'name', 'seenAlive']);
-    expect(texts(identities[0].cells.volumes)).toContain(
-      '1000 MiB of 1 GiB used',
-    );
+    expect(names(aspects).slice(4)).toEqual(['name', 'seenAlive']);
+    expect(texts(identities[0].cells.volumes)).toContain('98% used');
   });
 });
 
@@ -122,4 +124,40 @@ describe('the Volumes model', () => {
       ],
     );
   });
+});
+
+it('states one cause once, however many resources it affects', () => {
+  const notLive = ['pods', 'nodes', 'events', 'services'].map(resource => ({
+    resource,
+    state: 'stale',
+    since: NOW,
+    message: 'It is down.',
+  }));
+  expect(noticesModel({ notLive }, t)).toHaveLength(1);
+});
+
+it("folds an operation's events into its row, except for an alarm", () => {
+  const entry = (sentence, more) => ({
+    at: NOW,
+    lane: 'member',
+    sentence,
+    evidence: [],
+    ...more,
+  });
+  const run = { lane: 'action', evidence: [{ object: 'repair/1' }] };
+  const { rows } = timelineModel(
+    consulView(3),
+    [
+      entry('ended', run),
+      entry('joined'),
+      entry('alarm', { state: 'needs-person' }),
+      entry('started', run),
+      entry('earlier'),
+    ],
+    t,
+  );
+  expect(rows.filter(it => it.within).map(it => it.what.text)).toEqual([
+    'joined',
+  ]);
+  expect(rows[0].folds).toBe(1);
 });

@@ -1,9 +1,8 @@
 import { AppView, BackupStatus } from '@stateful-apps/backstage-plugin-common';
 import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
-import { survivalText, Tone } from '../../model/appearance';
+import { storageAppearance, Tone } from '../../model/appearance';
 import { formatAge } from '../../model/format';
 import { Translate } from '../../translations/Translate';
-import { SURVIVAL_TONES } from '../board/model/volumes';
 import { SubTab } from './subTabs';
 
 /** One entry of the summary strip. */
@@ -27,7 +26,6 @@ export function stripModel(
   now: number,
   t: Translate,
 ): StripEntry[] {
-  const { storage } = summarizeApp(view);
   const { readyReplicas, replicas } = view.set;
   const first: StripEntry[] =
     view.kind === 'consul'
@@ -68,8 +66,7 @@ export function stripModel(
     {
       tab: 'volumes',
       label: t('app.strip.storage'),
-      text: survivalText(storage, t),
-      tone: storage === 'survives-pod' ? 'plain' : SURVIVAL_TONES[storage],
+      ...storage(view, t),
     },
     {
       tab: 'recommendations',
@@ -77,6 +74,35 @@ export function stripModel(
       ...recommendations(view, t),
     },
   ];
+}
+
+/** The worst fact about the app's volumes. */
+function storage(view: AppView, t: Translate): Value {
+  const problems = view.identities
+    .flatMap(it => it.volumes)
+    .flatMap(({ name, claim, fill }): Value[] => {
+      const isLost =
+        claim?.phase === 'Lost' ||
+        (claim?.phase === 'Missing' && !claim.comesWithPod);
+      const state = claim?.deletionAt ? 'deleted' : fill;
+      const problem = state ? t(`app.strip.${state}`) : isLost && claim.phase;
+      return problem
+        ? [
+            {
+              text: t('app.strip.claim', {
+                name: claim?.name ?? name,
+                problem,
+              }),
+              tone: state === 'filling' ? 'warn' : 'bad',
+            },
+          ]
+        : [];
+    });
+  return (
+    problems.find(it => it.tone === 'bad') ??
+    problems[0] ??
+    storageAppearance(summarizeApp(view), t)
+  );
 }
 
 function quorum(view: AppView, t: Translate): Value {

@@ -10,7 +10,7 @@ import { useSearchParams } from 'react-router-dom';
 import useAsync from 'react-use/esm/useAsync';
 import { useAccess } from '../../hooks/useAccess';
 import { useSupportsBackups } from '../backups/useBackups';
-import { writeOpenRepair } from '../repair/useOpenRepair';
+import { LogTopic } from '../logs/model';
 
 const SUB_TABS = [
   'overview',
@@ -36,6 +36,8 @@ export interface SubTabs {
   whyUnowned?: string;
   /** The pods that the logs are filtered by. */
   pods: string[];
+  logFilter: { search: string; topics: readonly LogTopic[] };
+  setLogFilter(filter: SubTabs['logFilter']): void;
   linkTo(tab: SubTab, pods?: readonly string[]): string;
 }
 
@@ -59,10 +61,8 @@ function useAreLogsDenied(resourceRef: string): boolean {
 /**
  * Reads the sub-tab from `?tab=`. A query parameter needs no route, so it works
  * in both frontend systems and wherever an adopter mounts the page.
- *
- * @param isOneOfSeveral - Whether the page shows other apps too. Links then name the app in `?app=`.
  */
-export function useSubTabs(view: AppView, isOneOfSeveral: boolean): SubTabs {
+export function useSubTabs(view: AppView): SubTabs {
   const [parameters] = useSearchParams();
   const id = stringifyAppRef(view.ref);
   const areLogsDenied = useAreLogsDenied(id);
@@ -77,27 +77,24 @@ export function useSubTabs(view: AppView, isOneOfSeveral: boolean): SubTabs {
     'what-if': view.identities.length > 0,
   };
   const available = SUB_TABS.filter(tab => applies[tab] ?? true);
-  const isAddressed = (parameters.get('app') ?? id) === id;
-
-  // While the URL addresses another app, this app stays on its last sub-tab.
-  const [wanted, setWanted] = useState<string>();
-  const inUrl = parameters.get('tab')?.trim().toLowerCase();
-  if (isAddressed && inUrl !== wanted) setWanted(inUrl);
-
+  const wanted = parameters.get('tab')?.trim().toLowerCase();
+  // Not in the URL, because a search can be for a secret.
+  const [logFilter, setLogFilter] = useState<SubTabs['logFilter']>({
+    search: '',
+    topics: [],
+  });
   return {
     available,
     mayLackOwners: !access.isLoading && !access.ownersFrom,
     whyUnowned: access.whyUnowned,
     current: available.find(tab => tab === wanted) ?? 'overview',
-    pods: (isAddressed ? parameters.getAll('pod') : []).filter(pod =>
-      view.identities.some(({ name }) => name === pod),
-    ),
-    linkTo(tab, pods = []) {
-      // Another app's `repair` parameter must not open a plan for this app.
-      const next = isAddressed
-        ? new URLSearchParams(parameters)
-        : writeOpenRepair(parameters, view.ref, undefined);
-      if (isOneOfSeveral) next.set('app', id);
+    pods: parameters
+      .getAll('pod')
+      .filter(pod => view.identities.some(({ name }) => name === pod)),
+    logFilter,
+    setLogFilter,
+    linkTo(tab, pods = parameters.getAll('pod')) {
+      const next = new URLSearchParams(parameters);
       next.set('tab', tab);
       next.delete('pod');
       for (const pod of pods) next.append('pod', pod);

@@ -5,12 +5,15 @@ import DialogContent from '@material-ui/core/DialogContent';
 import DialogTitle from '@material-ui/core/DialogTitle';
 import {
   AppRef,
+  BackupView,
   parseAppId,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { useId, useState } from 'react';
 import { errorMessage } from '../../api/errors';
+import { StatefulAppsApi } from '../../api/StatefulAppsApi';
 import { ChoiceSelect } from '../../components/ChoiceSelect';
+import { useAppQuery } from '../../hooks/useAppQuery';
 import { useKnownApps } from '../../hooks/useKnownApps';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
@@ -20,18 +23,23 @@ import { useBackupStyles } from './useBackupStyles';
 
 function BackupSelect(props: {
   source: AppRef;
+  /** Set if the app is deleted. */
+  items?: BackupView[];
   value?: string;
   onChange: (backup: string) => void;
 }) {
   const t = useText();
   const id = useId();
-  const { value: backups, error } = useBackups({ ref: props.source });
+  const { value: backups, error } = useBackups(
+    { ref: props.source },
+    !props.items,
+  );
   return (
     <ChoiceSelect
       id={id}
       label={t('backups.other.backup')}
       value={props.value}
-      choices={(backups?.items ?? []).map(it => ({
+      choices={(props.items ?? backups?.items ?? []).map(it => ({
         value: it.id,
         label: [
           formatTime(it.createdAt),
@@ -53,6 +61,9 @@ function BackupSelect(props: {
   );
 }
 
+const loadDeleted = async (api: StatefulAppsApi, app: AppRef) =>
+  api.listDeletedBackups?.(app);
+
 /** Chooses a backup of another Consul, to restore it into `target`. */
 export function OtherBackupDialog(props: {
   target: AppRef;
@@ -62,10 +73,15 @@ export function OtherBackupDialog(props: {
   const shared = useBackupStyles();
   const t = useText();
   const id = useId();
-  const { list, error } = useKnownApps('consul');
+  const { list, ...known } = useKnownApps('consul');
   const [{ app, backup }, choose] = useState<{ app?: string; backup?: string }>(
     {},
   );
+  const deleted = useAppQuery(props.target, 0, loadDeleted);
+  const deletedIds = [
+    ...new Set(deleted.value?.map(it => stringifyAppRef(it.app))),
+  ];
+  const error = known.error ?? deleted.error;
   const others = list?.items.filter(
     it => it.id !== stringifyAppRef(props.target),
   );
@@ -77,9 +93,17 @@ export function OtherBackupDialog(props: {
           id={`${id}-app`}
           label={t('backups.other.app')}
           value={app}
-          choices={(others ?? []).map(it => ({ value: it.id, label: it.id }))}
+          choices={[
+            ...(others ?? []).map(it => ({ value: it.id, label: it.id })),
+            ...deletedIds.map(value => ({
+              value,
+              label: t('backups.other.deleted', { app: value }),
+            })),
+          ]}
           help={t(
-            others?.length === 0 ? 'backups.other.none' : 'backups.other.help',
+            others?.length === 0 && deletedIds.length === 0
+              ? 'backups.other.none'
+              : 'backups.other.help',
           )}
           error={
             error &&
@@ -93,6 +117,11 @@ export function OtherBackupDialog(props: {
           <BackupSelect
             key={app}
             source={parseAppId(app)}
+            items={
+              deletedIds.includes(app)
+                ? deleted.value?.filter(it => stringifyAppRef(it.app) === app)
+                : undefined
+            }
             value={backup}
             onChange={next => choose({ app, backup: next })}
           />

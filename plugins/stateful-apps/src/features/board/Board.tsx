@@ -1,5 +1,7 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
-import { lazy, Suspense, useCallback, useMemo, useState } from 'react';
+import { lazy, Suspense, useCallback, useMemo } from 'react';
+import { useSearchParams } from 'react-router-dom';
+import useMeasure from 'react-use/esm/useMeasure';
 import { useText } from '../../hooks/useText';
 import { ColumnBoard } from './ColumnBoard';
 import { Inspected, Inspection } from './InspectButtons';
@@ -9,6 +11,10 @@ import { RowBoard } from './RowBoard';
 
 /** With more replicas than this, the columns would be too narrow to read. */
 const MAX_COLUMNS = 6;
+/** In pixels, as in `ColumnBoard`. */
+const [LABEL_WIDTH, COLUMN_WIDTH] = [84, 180];
+
+const INSPECTIONS: readonly Inspected[] = ['details', 'yaml', 'events'];
 
 const Inspector = lazy(() =>
   import('../inspect/Inspector').then(module => ({
@@ -17,8 +23,8 @@ const Inspector = lazy(() =>
 );
 
 /**
- * The board of one app, with replicas as columns or as rows depending on their
- * number.
+ * The board of one app, with replicas as columns or as rows depending on how
+ * many fit.
  */
 export function Board(props: {
   app: AppRef;
@@ -32,24 +38,42 @@ export function Board(props: {
   const { app, board, onLogs } = props;
   const t = useText();
   const overview = useMemo(() => overviewModel(board, t), [board, t]);
-  const [inspected, setInspected] = useState<{
-    ordinal: number;
-    inspection: Inspected;
-  }>();
-  const onInspect = useCallback(
-    ({ ordinal, name }: IdentityModel, inspection: Inspection) => {
-      if (inspection === 'logs') onLogs(name);
-      else setInspected({ ordinal, inspection });
+  const [parameters, setParameters] = useSearchParams();
+  const [box, { width }] = useMeasure<HTMLDivElement>();
+  const inspected =
+    INSPECTIONS.find(it => it === parameters.get('inspect')) ?? 'details';
+  const inspect = useCallback(
+    (name?: string, inspection = 'details') => {
+      const next = new URLSearchParams(parameters);
+      for (const [key, value] of Object.entries({
+        replica: name ?? '',
+        inspect: inspection,
+      })) {
+        if (name) next.set(key, value);
+        else next.delete(key);
+      }
+      // Back closes the drawer, whichever of its tabs were open.
+      setParameters(next, { replace: parameters.has('replica') });
     },
-    [onLogs],
+    [parameters, setParameters],
   );
-  const Oriented =
-    board.identities.length > MAX_COLUMNS ? RowBoard : ColumnBoard;
+  const onInspect = useCallback(
+    ({ name }: IdentityModel, inspection: Inspection) => {
+      if (inspection === 'logs') onLogs(name);
+      else inspect(name, inspection);
+    },
+    [onLogs, inspect],
+  );
+  const columns = Math.min(
+    MAX_COLUMNS,
+    width ? (width - LABEL_WIDTH) / COLUMN_WIDTH : Infinity,
+  );
+  const Oriented = board.identities.length > columns ? RowBoard : ColumnBoard;
   const identity = board.identities.find(
-    ({ ordinal }) => ordinal === inspected?.ordinal,
+    ({ name }) => name === parameters.get('replica'),
   );
   return (
-    <>
+    <div ref={box}>
       <Oriented
         caption={props.caption}
         board={overview}
@@ -57,19 +81,19 @@ export function Board(props: {
         hasLogs={props.hasLogs}
         onInspect={onInspect}
       />
-      {inspected && identity && (
+      {identity && (
         <Suspense fallback={null}>
           <Inspector
             app={app}
             identity={identity}
             aspects={board.aspects}
             asOf={props.asOf}
-            inspection={inspected.inspection}
-            onChange={inspection => setInspected({ ...inspected, inspection })}
-            onClose={() => setInspected(undefined)}
+            inspection={inspected}
+            onChange={inspection => inspect(identity.name, inspection)}
+            onClose={() => inspect()}
           />
         </Suspense>
       )}
-    </>
+    </div>
   );
 }

@@ -3,6 +3,7 @@ import TableSortLabel from '@material-ui/core/TableSortLabel';
 import { useVirtualizer } from '@tanstack/react-virtual';
 import classNames from 'classnames';
 import { forwardRef, useMemo, useRef, useState } from 'react';
+import { NARROW } from '../../components/DataTable';
 import { useFactNavigation } from '../../components/useFactNavigation';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
@@ -81,7 +82,7 @@ const WIDTHS = {
   place: 14,
   role: 14,
   name: 17,
-  volumes: 22,
+  volumes: 32,
   member: 16,
   page: 24,
   seenAlive: 10,
@@ -113,6 +114,16 @@ const useRowBoardStyles = makeStyles(
         fontWeight: 600,
         color: toneColor('quiet', theme),
         backgroundColor: theme.palette.background.paper,
+      },
+      [NARROW]: {
+        minWidth: 0,
+        '& thead': { display: 'none' },
+        '& tbody th, & tbody td': {
+          display: 'block',
+          paddingTop: 2,
+          paddingBottom: 2,
+        },
+        '& tbody th, & tbody td:not(:last-child)': { border: 0 },
       },
     },
 
@@ -164,7 +175,7 @@ export function RowBoard(props: {
   const [{ order, descending }, setSort] = useState<{
     order: IdentityOrder;
     descending: boolean;
-  }>({ order: 'identity', descending: false });
+  }>({ order: 'state', descending: false });
   const identities = useMemo(
     () => sortIdentities(board.identities, order, descending),
     [board, order, descending],
@@ -277,7 +288,12 @@ export function RowBoard(props: {
       </div>
       {/* Many browsers show no scroll bar, and the box may end just below a row. */}
       <p className={classes.count}>
-        {t('board.scrollHint', { total: String(identities.length) })}
+        {t('board.scrollHint', {
+          healthy: String(
+            identities.filter(it => it.state === 'healthy').length,
+          ),
+          total: String(identities.length),
+        })}
       </p>
     </>
   );

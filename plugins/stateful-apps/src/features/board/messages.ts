@@ -2,6 +2,9 @@
 export const overviewMessages = {
   all: 'All {{total}} replicas',
   volume: '{{path}}: {{survival}}',
+  kept: 'Kept PVCs',
+  usage: '{{percent}}% used',
+  usageOfDisk: 'disk {{percent}}% used',
   replaced: 'replaced',
   queryFailed: 'query failed',
 } as const;

@@ -6,9 +6,9 @@ const ROW_ORDER: BoardAspect[] = [
   'role',
   'member',
   'page',
+  'volumes',
   'pod',
   'place',
-  'volumes',
   'name',
   'seenAlive',
 ];
@@ -102,13 +102,19 @@ function keyFacts(aspect: BoardAspect, facts: Fact[], t: Translate): Fact[] {
     });
 }
 
-/** Each data volume's durability and its problems. Sizes and usage are on the Volumes sub-tab. */
+/** Each PVC with its size and usage, the durability of other data, and all problems. */
 function keyVolumeFacts(facts: Fact[], t: Translate): Fact[] {
   const result = facts.flatMap((fact, at): Fact[] => {
-    const { key, tone, text } = fact;
+    const { key, tone, text, brief } = fact;
+    const hasClaim = facts.some(it => it.key === `${key.split('/')[0]}/claim`);
+    if (hasClaim && brief)
+      return [{ ...fact, text: brief, detail: text, gauge: undefined }];
+    // The summary above the board states the durability of the PVCs.
+    if (hasClaim && key.endsWith('/survival')) return [];
     if (key.endsWith('/why')) return [fact];
     if (tone === 'quiet' || key.endsWith('/path')) return [];
-    if (key.endsWith('/used') && tone === 'unknown') return [];
+    if (key.endsWith('/used') && tone === 'unknown')
+      return [{ ...fact, tone: 'quiet' }];
     if (!key.endsWith('/survival')) return [fact];
     const path = facts[at - 1].text;
     return [{ ...fact, text: t('overview.volume', { path, survival: text }) }];

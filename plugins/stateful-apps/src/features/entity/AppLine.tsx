@@ -1,13 +1,16 @@
+import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
 import { AppSummary, parseAppId } from '@stateful-apps/backstage-plugin-common';
+import { appLink } from '@stateful-apps/backstage-plugin-common/internal';
 import classNames from 'classnames';
 import { ReactNode } from 'react';
 import { ChangingText } from '../../components/ChangingText';
 import { ReplicaSquares } from '../../components/ReplicaSquares';
 import { ToneIcon } from '../../components/ToneIcon';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { OUTDATED } from '../../hooks/useIsOutdated';
 import { useText } from '../../hooks/useText';
-import { stateAppearance } from '../../model/appearance';
+import { lastKnown, stateAppearance } from '../../model/appearance';
 import { summarySentence } from '../../model/text';
 import { BackupAge } from '../backups/BackupAge';
 
@@ -43,6 +46,9 @@ const useStyles = makeStyles(
  */
 export function AppLine(props: {
   summary: AppSummary;
+  /** The path of the entity's Stateful tab. */
+  tabPath: string;
+  isOutdated: boolean;
   /** Shown below the summary. */
   children?: ReactNode;
 }) {
@@ -51,13 +57,23 @@ export function AppLine(props: {
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();
-  const { word, tone } = stateAppearance(summary.state, t);
+  const look = stateAppearance(summary.state, t);
+  const { word, tone } = props.isOutdated ? lastKnown(look, t) : look;
   return (
-    <div className={classes.root}>
+    <div
+      className={classes.root}
+      style={props.isOutdated ? OUTDATED : undefined}
+    >
       <ToneIcon tone={tone} className={classNames(classes.icon, tones[tone])} />
       <div className={classes.text}>
         <div className={classes.head}>
-          <span className={classes.name}>{ref.name}</span>{' '}
+          <Link
+            className={classes.name}
+            to={appLink(ref, props.tabPath)}
+            aria-label={t('board.subtitle', { ...ref })}
+          >
+            {ref.name}
+          </Link>{' '}
           <span className={classNames(classes.word, tones[tone])}>
             <ChangingText text={word} />
           </span>{' '}

@@ -26,12 +26,12 @@ describe('EntityApps', () => {
 
   it.each(['queue', 'store'])('opens only the linked app %s', async name => {
     follow(appList([namedApp(name)]).items[0].id);
-    const [first, second] = await screen.findAllByRole('button', {
-      name: /^(store|queue) /,
-    });
-    expect(first).toHaveTextContent(name);
-    expect(first).toHaveAttribute('aria-expanded', 'true');
-    expect(second).toHaveAttribute('aria-expanded', 'false');
+    expect(
+      await screen.findByRole('link', { current: true }),
+    ).toHaveTextContent(name);
+    expect(await screen.findByRole('heading', { level: 2 })).toHaveTextContent(
+      name,
+    );
   });
 
   it('opens no other app if the linked one is not listed', async () => {
@@ -42,12 +42,12 @@ describe('EntityApps', () => {
       'href',
       '/stateful-apps/staging/course/store?app=staging/course/store',
     );
-    expect(screen.queryByText('2 stateful apps')).toBeNull();
+    expect(screen.queryByRole('article')).toBeNull();
   });
 
-  it('keeps the order when another app gets worse', async () => {
-    const before = [namedApp('store'), namedApp('queue')];
-    const { verdict } = before[1];
+  it('keeps the selection when another app gets worse', async () => {
+    const before = [namedApp('store')];
+    const { verdict } = before[0];
     const worse = { ...verdict, state: 'needs-person' as const };
     const after = [
       before[0],
@@ -67,18 +67,15 @@ describe('EntityApps', () => {
         </>
       );
     }
-    const names = () =>
-      screen
-        .getAllByRole('button', { name: /^(store|queue|cache) / })
-        .map(({ textContent }) => /^\w+/.exec(textContent!)?.[0]);
-
     renderWithBackend(<Changing />);
-    const read = await screen.findByRole('button', { name: /^store / });
-    read.focus();
+    await screen.findByRole('article');
     expect(appList(after).items[0].id).toMatch(/queue$/);
     fireEvent.click(screen.getByRole('button', { name: 'Time passes' }));
-    expect(await screen.findByText('3 stateful apps')).toBeInTheDocument();
-    expect(names()).toEqual(['store', 'queue', 'cache']);
-    expect(read).toHaveFocus();
+    expect(
+      await screen.findByRole('link', { name: /queue Action required/ }),
+    ).not.toHaveAttribute('aria-current');
+    expect(screen.getByRole('link', { current: true })).toHaveTextContent(
+      'store',
+    );
   });
 });

@@ -1,120 +1,91 @@
-import Accordion from '@material-ui/core/Accordion';
-import AccordionDetails from '@material-ui/core/AccordionDetails';
-import AccordionSummary from '@material-ui/core/AccordionSummary';
-import { makeStyles } from '@material-ui/core/styles';
-import Typography from '@material-ui/core/Typography';
-import ExpandMoreIcon from '@material-ui/icons/ExpandMore';
+import Box from '@material-ui/core/Box';
+import Alert from '@material-ui/lab/Alert';
 import {
   AppListView,
-  AppSummary,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
-import { ReactNode, useState } from 'react';
-import { useSearchParams } from 'react-router-dom';
+import { ReactNode, useEffect, useState } from 'react';
+import { useLocation, useNavigate, useSearchParams } from 'react-router-dom';
 import { useText } from '../../hooks/useText';
 import { AppBoard } from '../app/AppBoard';
-import { preserveOrder } from '../fleet/fleetData';
-import { AppLine } from './AppLine';
-
-const useAppAccordionStyles = makeStyles(
-  { details: { display: 'block', padding: 0 } },
-  { name: 'StatefulAppsAccordion' },
-);
+import { AppSwitcher } from './AppSwitcher';
+import { UnlistedApp } from './UnlistedApp';
 
 /**
- * One of several apps. Its board and stream exist only while it is expanded.
- */
-function AppAccordion(props: {
-  summary: AppSummary;
-  entityRef: string;
-  isFirst: boolean;
-}) {
-  const { summary, entityRef } = props;
-  const classes = useAppAccordionStyles();
-  const [parameters] = useSearchParams();
-  // The URL can link into this app, for example to one of its repairs.
-  const isInUrl = parameters.get('app') === summary.id;
-  const [isOpen, setOpen] = useState(props.isFirst || isInUrl);
-  return (
-    <Accordion
-      variant="outlined"
-      expanded={isOpen}
-      onChange={(_event, open) => setOpen(open)}
-      TransitionProps={{ unmountOnExit: true, timeout: 150 }}
-    >
-      <AccordionSummary expandIcon={<ExpandMoreIcon />}>
-        <AppLine summary={summary} />
-      </AccordionSummary>
-      <AccordionDetails className={classes.details}>
-        <AppBoard
-          app={parseAppId(summary.id)}
-          entityRef={entityRef}
-          isOneOfSeveral
-        />
-      </AccordionDetails>
-    </Accordion>
-  );
-}
-
-const useEntityAppsStyles = makeStyles(
-  theme => ({
-    head: { display: 'flex', justifyContent: 'space-between' },
-    heading: {
-      marginBottom: theme.spacing(1),
-      fontSize: '1rem',
-      fontWeight: 600,
-    },
-  }),
-  { name: 'StatefulAppsEntityApps' },
-);
-
-/**
- * An entity's apps: a single board, or a list that keeps its order. It starts
- * with the app that the URL names, or else with the worst, expanded.
+ * The board of one of an entity's apps: the one that the URL names, or else the
+ * worst. Only the user changes that choice, even if the app is deleted.
  */
 export function EntityApps(props: {
   list: AppListView;
   entityRef: string;
+  isOutdated: boolean;
   links?: ReactNode;
 }) {
-  const { list, entityRef, links } = props;
-  const classes = useEntityAppsStyles();
+  const {
+    list: { items, clusters },
+    entityRef,
+    isOutdated,
+    links,
+  } = props;
   const t = useText();
-  const linked = useSearchParams()[0].get('app');
-  const [{ items, of }, setShown] = useState(() => ({
-    items: [...list.items].sort(
-      (a, b) => Number(b.id === linked) - Number(a.id === linked),
-    ),
-    of: list,
-  }));
-  if (of !== list) {
-    setShown({ items: preserveOrder(list.items, items), of: list });
-  }
-  if (items.length === 1) {
-    return (
-      <AppBoard
-        app={parseAppId(items[0].id)}
-        entityRef={entityRef}
-        links={links}
-      />
-    );
-  }
+  const navigate = useNavigate();
+  const { hash } = useLocation();
+  const [parameters] = useSearchParams();
+  const [shown, setShown] = useState<string>();
+  const linked = parameters.get('app') || undefined;
+  // A cluster that cannot be read may have another app of this entity.
+  const mayHaveSeveral =
+    items.length > 1 ||
+    (clusters.length > 1 &&
+      clusters.some(it => it.state === 'failed' || it.state === 'loading'));
+  const isAmbiguous = !linked && mayHaveSeveral && parameters.has('repair');
+  const wanted = isAmbiguous ? undefined : linked ?? shown ?? items[0].id;
+  const selected =
+    wanted === shown || items.some(it => it.id === wanted) ? wanted : undefined;
+  if (selected && selected !== shown) setShown(selected);
+
+  const withApp = (id: string) => {
+    const next = new URLSearchParams(parameters);
+    next.set('app', id);
+    return `?${next}${hash}`;
+  };
+  const named = !linked && selected && items.length > 1 && withApp(selected);
+  useEffect(() => {
+    if (named) navigate(named, { replace: true });
+  }, [named, navigate]);
+  // A plan or a drawer of one app must not open for another.
+  const tab = parameters.get('tab');
+  const switchTo = (app: string) =>
+    `?${new URLSearchParams({ app, ...(tab && { tab }) })}`;
+
   return (
     <>
-      <div className={classes.head}>
-        <Typography component="h2" className={classes.heading}>
-          {t('apps.heading', { count: items.length })}
-        </Typography>
-        {links}
-      </div>
-      {items.map((summary, index) => (
-        <AppAccordion
-          key={summary.id}
-          summary={summary}
-          entityRef={entityRef}
-          isFirst={index === 0}
+      {!selected && (
+        <Box mb={1}>
+          {linked ? (
+            <UnlistedApp id={linked} />
+          ) : (
+            <Alert severity="info">{t('apps.which')}</Alert>
+          )}
+        </Box>
+      )}
+      {items.some(it => it.id !== selected) && (
+        <AppSwitcher
+          items={items}
+          selected={selected}
+          isOutdated={isOutdated}
+          linkTo={isAmbiguous ? withApp : switchTo}
         />
-      ))}
+      )}
+      {selected && (
+        <AppBoard
+          key={selected}
+          app={parseAppId(selected)}
+          entityRef={entityRef}
+          hasOtherClusters={clusters.length > 1}
+          links={links}
+        />
+      )}
     </>
   );
 }

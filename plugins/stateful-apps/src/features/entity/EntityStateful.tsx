@@ -11,8 +11,10 @@ import { ListProblems } from '../../components/ListProblems';
 import { LoadError } from '../../components/LoadError';
 import { useEntityLink } from '../../components/useEntityLink';
 import { hasKubernetesTab } from '../../hasKubernetesTab';
+import { useIsOutdated } from '../../hooks/useIsOutdated';
 import { useText } from '../../hooks/useText';
 import { isStatefulAppsAvailable } from '../../isStatefulAppsAvailable';
+import { ClusterProblems } from '../fleet/ClusterProblems';
 import { OpenManual } from '../manual/ReasonLink';
 import { EntityApps } from './EntityApps';
 import { entityAnnotations } from './model';
@@ -69,6 +71,7 @@ function AnnotatedEntity(props: { entity: Entity }) {
   const { entity } = props;
   const state = useEntityApps(entity);
   const linked = useSearchParams()[0].get('app');
+  const isOutdated = useIsOutdated(state);
   const [lastFound, setLastFound] = useState<AppListView>();
   const current = 'data' in state ? state.data : undefined;
   if (current?.items.length && current !== lastFound) setLastFound(current);
@@ -88,9 +91,9 @@ function AnnotatedEntity(props: { entity: Entity }) {
     );
   }
   // The board of an app that was just deleted says what happened to its data.
-  const list = lastFound?.items.length === 1 ? lastFound : current;
+  const list = current?.items.length ? current : lastFound ?? current;
   if (!list) return <BoardSkeleton />;
-  if (linked && !list.items.some(it => it.id === linked)) {
+  if (linked && list.items.length === 0) {
     return (
       <>
         <ListProblems problems={list.problems} />
@@ -108,9 +111,13 @@ function AnnotatedEntity(props: { entity: Entity }) {
   }
   return (
     <>
-      {' '}
-      <ListProblems problems={list.problems} />
+      {/* An app of a cluster that was never read is missing from the list. */}
+      <ClusterProblems
+        clusters={list.clusters.filter(it => it.state === 'failed')}
+        problems={list.problems}
+      />
       <EntityApps
+        isOutdated={isOutdated}
         list={list}
         entityRef={stringifyEntityRef(entity)}
         links={link}

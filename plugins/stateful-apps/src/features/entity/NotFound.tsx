@@ -26,7 +26,7 @@ import {
   rootRouteRef,
   templateRouteRef,
 } from '../../routes';
-import { entityAnnotations } from './model';
+import { entityAnnotations, namesStatefulSet } from './model';
 
 /**
  * The URL of the templates page, if it is installed. Always `undefined` in the
@@ -163,9 +163,13 @@ export function NotFound(props: { entity: Entity; list: AppListView }) {
         message ? `: ${message}` : ''
       })`,
   );
+  const isExpected = namesStatefulSet(entity) || problems.length > 0;
+  const description = isExpected
+    ? 'notFound.description'
+    : 'notFound.stateless';
   return (
     <StateMessage
-      tone="warn"
+      tone={isExpected ? 'warn' : 'unknown'}
       title={t(seesOnlySome ? 'notFound.hiddenTitle' : 'notFound.title', {
         entity: entity.metadata.name,
       })}
@@ -185,7 +189,7 @@ export function NotFound(props: { entity: Entity; list: AppListView }) {
         </>
       )}
       <Typography paragraph>
-        {t(seesOnlySome ? 'notFound.hidden' : 'notFound.description', {
+        {t(seesOnlySome ? 'notFound.hidden' : description, {
           permission: statefulAppsAppReadPermission.name,
         })}
       </Typography>
@@ -200,14 +204,16 @@ export function NotFound(props: { entity: Entity; list: AppListView }) {
           />
         </div>
       )}
-      <Typography paragraph>
-        {t('notFound.pods')}{' '}
-        {nginxLink && (
-          <Link to={nginxLink} underline="always">
-            {t('notFound.nginx')}
-          </Link>
-        )}
-      </Typography>
+      {isExpected && (
+        <Typography paragraph>
+          {t('notFound.pods')}{' '}
+          {nginxLink && (
+            <Link to={nginxLink} underline="always">
+              {t('notFound.nginx')}
+            </Link>
+          )}
+        </Typography>
+      )}
       <Typography component="h3" variant="subtitle2">
         {t('notFound.annotations')}
       </Typography>

@@ -8,6 +8,7 @@ import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { ListProblems } from '../../components/ListProblems';
 import { LiveAge } from '../../components/LiveAge';
 import { useEntityLink } from '../../components/useEntityLink';
+import { useIsOutdated } from '../../hooks/useIsOutdated';
 import { ServerClock } from '../../hooks/useNow';
 import { useStatefulApp } from '../../hooks/useStatefulApp';
 import { useText } from '../../hooks/useText';
@@ -15,16 +16,22 @@ import { failureModel } from '../../model/failureModel';
 import { ENTITY_TAB_PATH } from '../../routes';
 import { ClusterProblems } from '../fleet/ClusterProblems';
 import { AppLine } from './AppLine';
+import { namesStatefulSet } from './model';
 import { useEntityApps } from './useEntityApps';
 
 /** A live summary of one app. It shares its stream with the board. */
-function LiveAppLine(props: { summary: AppSummary }) {
+function LiveAppLine(props: { summary: AppSummary; tabPath: string }) {
   const state = useStatefulApp(parseAppId(props.summary.id));
   const view = 'data' in state ? state.data : undefined;
+  const isOutdated = useIsOutdated(state);
   const ahead = 'data' in state ? state.ahead : undefined;
   return (
     <ServerClock.Provider value={ahead ?? 0}>
-      <AppLine summary={view ? summarizeApp(view) : props.summary}>
+      <AppLine
+        tabPath={props.tabPath}
+        isOutdated={isOutdated}
+        summary={view ? summarizeApp(view) : props.summary}
+      >
         <LiveAge state={state} />
       </AppLine>
     </ServerClock.Provider>
@@ -36,14 +43,17 @@ const MAX_LIVE_LINES = 2;
 
 /** The apps of an entity on its overview page, one line each. */
 export function StatefulCard(props: {
-  /** Shows no card if the entity is known to have no StatefulSet. */
+  /** Shows no card if the entity is known to have no StatefulSet, even if it names one. */
   hideIfEmpty?: boolean;
 }) {
   const { entity } = useEntity();
   const t = useText();
   const entityLink = useEntityLink();
   const state = useEntityApps(entity);
-  if (props.hideIfEmpty && state.status !== 'failed') {
+  if (
+    (props.hideIfEmpty || !namesStatefulSet(entity)) &&
+    state.status !== 'failed'
+  ) {
     const list = state.status === 'connecting' ? undefined : state.data;
     // An unreadable cluster may hold the entity's apps, so its warning stays.
     const isEmpty =
@@ -68,6 +78,11 @@ export function StatefulCard(props: {
 
 function CardBody(props: { entity: Entity }) {
   const state = useEntityApps(props.entity);
+  const isOutdated = useIsOutdated(state);
+  const tabPath = useEntityLink()(
+    stringifyEntityRef(props.entity),
+    ENTITY_TAB_PATH,
+  );
   const t = useText();
   if (state.status === 'failed') {
     const { title, next } = failureModel(state.error, t);
@@ -99,7 +114,14 @@ function CardBody(props: { entity: Entity }) {
       <ListProblems problems={problems} />
       {items.map((summary, index) => {
         const Line = index < MAX_LIVE_LINES ? LiveAppLine : AppLine;
-        return <Line key={summary.id} summary={summary} />;
+        return (
+          <Line
+            key={summary.id}
+            summary={summary}
+            tabPath={tabPath}
+            isOutdated={isOutdated}
+          />
+        );
       })}
     </>
   );

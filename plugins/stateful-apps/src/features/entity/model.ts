@@ -23,3 +23,8 @@ export function entityAnnotations(entity: Entity): Array<[string, string]> {
     return value === undefined ? [] : [[name, value]];
   });
 }
+
+/** Whether an entity expects a StatefulSet. The Kubernetes plugin's annotations are on stateless services too. */
+export function namesStatefulSet({ metadata }: Entity): boolean {
+  return Boolean(metadata.annotations?.[ANNOTATION_STATEFULSET]);
+}

@@ -9,10 +9,12 @@ import { LiveState } from '../../live/LiveState';
 import { sharedStore } from '../../live/LiveStore';
 
 const POLL_MS = 10_000;
+/** Of several apps, only the open one has a stream. */
+const SEVERAL_POLL_MS = 3_000;
 
 /**
  * An entity's apps, worst first. Polling is enough: StatefulSets are rarely
- * added or removed, and each app has its own stream.
+ * added or removed.
  */
 export function useEntityApps(entity: Entity): LiveState<AppListView> {
   const api = useApi(statefulAppsApiRef);
@@ -27,11 +29,15 @@ function entitySource(
   api: StatefulAppsApi,
   entityRef: string,
 ): LiveSource<AppListView, never> {
+  let pollMs = POLL_MS;
   return {
     load: async signal => {
       const data = await listKnownApps(api, { entityRef }, signal);
+      pollMs = data.items.length > 1 ? SEVERAL_POLL_MS : POLL_MS;
       return { data, revision: data.revision, ...sendTimeOf(data) };
     },
-    pollMs: POLL_MS,
+    get pollMs() {
+      return pollMs;
+    },
   };
 }

@@ -8,8 +8,10 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { useParams } from 'react-router-dom';
+import { StatefulAppsApi } from '../../api/StatefulAppsApi';
 import { CopyButton } from '../../components/Copy';
 import { toneColor } from '../../components/useToneStyles';
+import { useAppQuery } from '../../hooks/useAppQuery';
 import { useStatefulApp } from '../../hooks/useStatefulApp';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
@@ -64,12 +66,16 @@ function AppOwner(props: { app: AppRef; entityRefs: string[] }) {
   );
 }
 
+const countClusters = async (api: StatefulAppsApi) =>
+  (await api.listApps({ limit: 1 })).clusters.length;
+
 /** The board of the app that the URL names, with or without an entity. */
 export function AppPage() {
   const { cluster = '', namespace = '', name = '' } = useParams();
   const app: AppRef = { cluster, namespace, name };
   const t = useText();
   const state = useStatefulApp(app);
+  const { value: clusters } = useAppQuery(app, 0, countClusters);
   const view = 'data' in state ? state.data : undefined;
   return (
     <Content>
@@ -78,7 +84,11 @@ export function AppPage() {
       >
         {view && <AppOwner app={app} entityRefs={view.entityRefs} />}
       </ContentHeader>
-      <AppBoard app={app} />
+      <AppBoard
+        key={stringifyAppRef(app)}
+        app={app}
+        hasOtherClusters={clusters !== 1}
+      />
       <OpenManual />
     </Content>
   );

@@ -36,7 +36,9 @@ export function ClusterProblems(props: {
       />
       {troubled.map(cluster => {
         const { name, title, state, message, notLive } = cluster;
-        const notices = noticesModel({ notLive }, t);
+        // A cluster that cannot be read has one cause, which its message states.
+        const isDown = message && (state === 'stale' || state === 'failed');
+        const notices = isDown ? [] : noticesModel({ notLive }, t);
         // Loading is not a problem. A warning would flash at every start.
         const isLoading =
           state === 'loading' ||

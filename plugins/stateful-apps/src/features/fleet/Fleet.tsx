@@ -7,12 +7,14 @@ import Skeleton from '@material-ui/lab/Skeleton';
 import { useState } from 'react';
 import { LiveAge } from '../../components/LiveAge';
 import { LoadError } from '../../components/LoadError';
+import { useIsOutdated } from '../../hooks/useIsOutdated';
 import { ServerClock } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
 import { SetupLink } from '../setup/SetupLink';
 import { DeletedSets } from '../volumes/DeletedSets';
 import { ClusterProblems } from './ClusterProblems';
+import { ExportButton } from './ExportButton';
 import { FleetFilterBar } from './FleetFilterBar';
 import { FleetData } from './fleetData';
 import { FleetStrip } from './FleetStrip';
@@ -108,9 +110,14 @@ export function Fleet() {
     state.status === 'connecting' && last.restriction === restriction;
   const shown = isSorting ? last.data : data;
   const isFiltered = Object.values(restrictions).some(Boolean);
+  const isOutdated = useIsOutdated(state);
+  const clusters = (shown?.clusters ?? []).filter(
+    ({ name }) => name === (filters.cluster ?? name),
+  );
   const isSetupInDoubt =
     state.status === 'failed' ||
-    (shown !== undefined && suggestsSetupProblem(shown, isFiltered));
+    (shown !== undefined &&
+      suggestsSetupProblem({ ...shown, clusters }, isFiltered));
   return (
     <Content>
       <FleetViews current="apps" cluster={filters.cluster} />
@@ -124,6 +131,7 @@ export function Fleet() {
         }
       >
         <LiveAge state={state} />
+        <ExportButton filters={filters} />
       </ContentHeader>
       <FleetFilterBar
         filters={filters}
@@ -148,29 +156,20 @@ export function Fleet() {
       {state.status === 'failed' && <LoadError error={state.error} />}
       {shown && (
         <ServerClock.Provider value={known?.ahead ?? 0}>
-          <ClusterProblems
-            clusters={shown.clusters}
-            problems={shown.problems}
-          />
+          <ClusterProblems clusters={clusters} problems={shown.problems} />
           <FleetTable
             data={shown}
             isSorting={isSorting}
+            isOutdated={isOutdated}
             sorting={{ sort, order }}
             onSort={setFilters}
             isFiltered={isFiltered}
             onClearFilters={() =>
-              setFilters({
-                cluster: undefined,
-                namespace: undefined,
-                kind: undefined,
-                state: undefined,
-                search: undefined,
-                owner: undefined,
-                mine: undefined,
-                node: undefined,
-                singleCopy: undefined,
-                noRecentBackup: undefined,
-              })
+              setFilters(
+                Object.fromEntries(
+                  Object.keys(restrictions).map(name => [name, undefined]),
+                ),
+              )
             }
             onSortAgain={sortAgain}
             onMore={showMore}

@@ -1,3 +1,4 @@
+import Button from '@material-ui/core/Button';
 import Checkbox from '@material-ui/core/Checkbox';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
 import Typography from '@material-ui/core/Typography';
@@ -8,18 +9,20 @@ import { makeStyles } from '@material-ui/core/styles';
 import ClearIcon from '@material-ui/icons/Clear';
 import SearchIcon from '@material-ui/icons/Search';
 import {
+  AdviceReason,
   AppKindName,
   AppSummary,
   ClusterStatusView,
-  HEALTH_STATES,
-  HealthState,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
+import { ADVICE_REASONS } from '@stateful-apps/backstage-plugin-common/internal';
+import classNames from 'classnames';
+import { useState } from 'react';
 import useDebounce from 'react-use/esm/useDebounce';
+import { NARROW } from '../../components/DataTable';
 import { toneColor } from '../../components/useToneStyles';
 import { useTypedValue } from '../../hooks/useTypedValue';
 import { useText } from '../../hooks/useText';
-import { stateAppearance } from '../../model/appearance';
 import { FilterSelect, TextFilter } from './filters';
 import { APP_KINDS, FleetFilters } from './useFleetFilters';
 
@@ -31,6 +34,13 @@ const useStyles = makeStyles(
       gap: theme.spacing(1.5),
       marginBottom: theme.spacing(2),
     },
+    toggle: {
+      display: 'none',
+      textTransform: 'none',
+      [NARROW]: { display: 'block' },
+    },
+    filters: { display: 'contents' },
+    folded: { [NARROW]: { display: 'none' } },
     risks: {
       display: 'flex',
       flexWrap: 'wrap',
@@ -63,6 +73,11 @@ export function FleetFilterBar(props: {
     onChange({ search }),
   );
   useDebounce(() => apply(typed), TYPING_PAUSE_MS, [typed]);
+  const [isOpen, setOpen] = useState(false);
+  const active = Object.entries(filters).filter(
+    ([name, value]) =>
+      value && !['search', 'state', 'sort', 'order'].includes(name),
+  ).length;
   const namespaces = [
     ...new Set(items.map(({ id }) => parseAppId(id).namespace)),
   ].sort();
@@ -95,80 +110,91 @@ export function FleetFilterBar(props: {
           ),
         }}
       />
-      <FilterSelect
-        id="stateful-apps-cluster"
-        label={t('fleet.cluster')}
-        value={filters.cluster}
-        options={clusters.map(({ name, title }) => ({
-          value: name,
-          label: title ?? name,
-        }))}
-        onChange={cluster => onChange({ cluster })}
-      />
-      <TextFilter
-        name="namespace"
-        value={filters.namespace}
-        listed={namespaces}
-        onChange={namespace => onChange({ namespace })}
-      />
-      <TextFilter
-        name="owner"
-        value={filters.owner}
-        listed={[...new Set(items.flatMap(it => it.owners ?? []))].sort()}
-        onChange={owner => onChange({ owner })}
-      />
-      <TextFilter
-        name="node"
-        value={filters.node}
-        listed={[]}
-        onChange={node => onChange({ node })}
-      />
-      <FilterSelect
-        id="stateful-apps-kind"
-        label={t('fleet.kind')}
-        value={filters.kind}
-        options={APP_KINDS.map(kind => ({
-          value: kind,
-          label: t(`kind.${kind}`),
-        }))}
-        onChange={kind => onChange({ kind: kind as AppKindName | undefined })}
-      />
-      <FilterSelect
-        id="stateful-apps-state"
-        label={t('fleet.state')}
-        value={filters.state}
-        options={HEALTH_STATES.map(state => ({
-          value: state,
-          label: stateAppearance(state, t).word,
-        }))}
-        onChange={state =>
-          onChange({ state: state as HealthState | undefined })
-        }
-      />
-      <div className={classes.risks}>
-        {(
-          [
-            ['mine', 'mine'],
-            ['singleCopy', 'dataAtRisk'],
-            ['noRecentBackup', 'noRecentBackup'],
-          ] as const
-        ).map(([name, text]) => (
-          <FormControlLabel
-            key={name}
-            title={t(`fleet.${text}Help`)}
-            label={
-              <Typography variant="body2">{t(`fleet.${text}`)}</Typography>
-            }
-            control={
-              <Checkbox
-                size="small"
-                color="primary"
-                checked={filters[name] ?? false}
-                onChange={(_event, checked) => onChange({ [name]: checked })}
-              />
-            }
-          />
-        ))}
+      <Button
+        color="primary"
+        className={classes.toggle}
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {t('fleet.showFilters', { total: String(active) })}
+      </Button>
+      <div
+        className={classNames(classes.filters, { [classes.folded]: !isOpen })}
+      >
+        <FilterSelect
+          id="stateful-apps-cluster"
+          label={t('fleet.cluster')}
+          value={filters.cluster}
+          options={clusters.map(({ name, title }) => ({
+            value: name,
+            label: title ?? name,
+          }))}
+          onChange={cluster => onChange({ cluster })}
+        />
+        <TextFilter
+          name="namespace"
+          value={filters.namespace}
+          listed={namespaces}
+          onChange={namespace => onChange({ namespace })}
+        />
+        <TextFilter
+          name="owner"
+          value={filters.owner}
+          listed={[...new Set(items.flatMap(it => it.owners ?? []))].sort()}
+          onChange={owner => onChange({ owner })}
+        />
+        <TextFilter
+          name="node"
+          value={filters.node}
+          listed={[]}
+          onChange={node => onChange({ node })}
+        />
+        <FilterSelect
+          id="stateful-apps-kind"
+          label={t('fleet.kind')}
+          value={filters.kind}
+          options={APP_KINDS.map(kind => ({
+            value: kind,
+            label: t(`kind.${kind}`),
+          }))}
+          onChange={kind => onChange({ kind: kind as AppKindName | undefined })}
+        />
+        <FilterSelect
+          id="stateful-apps-recommendation"
+          label={t('fleet.recommendation')}
+          value={filters.recommendation}
+          options={ADVICE_REASONS.filter(it => it !== 'ManagedBySource')
+            .sort()
+            .map(value => ({ value, label: value }))}
+          onChange={value =>
+            onChange({ recommendation: value as AdviceReason | undefined })
+          }
+        />
+        <div className={classes.risks}>
+          {(
+            [
+              ['mine', 'mine'],
+              ['singleCopy', 'dataAtRisk'],
+              ['noRecentBackup', 'noRecentBackup'],
+            ] as const
+          ).map(([name, text]) => (
+            <FormControlLabel
+              key={name}
+              title={t(`fleet.${text}Help`)}
+              label={
+                <Typography variant="body2">{t(`fleet.${text}`)}</Typography>
+              }
+              control={
+                <Checkbox
+                  size="small"
+                  color="primary"
+                  checked={filters[name] ?? false}
+                  onChange={(_event, checked) => onChange({ [name]: checked })}
+                />
+              }
+            />
+          ))}
+        </div>
       </div>
     </div>
   );

@@ -6,8 +6,10 @@ import { makeStyles } from '@material-ui/core/styles';
 import { AppSortKey } from '@stateful-apps/backstage-plugin-common';
 import { useMemo } from 'react';
 import { AppListQuery } from '../../api';
+import { DataTable } from '../../components/DataTable';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
+import { lastKnown } from '../../model/appearance';
 import { FleetData } from './fleetData';
 import { fleetOrder } from './FleetList';
 import { FleetTableRow } from './FleetTableRow';
@@ -51,34 +53,15 @@ const COLUMNS: ReadonlyArray<{
 function cellsOf(...ids: Array<(typeof COLUMNS)[number]['id']>): string {
   return ids
     .map(id => COLUMNS.findIndex(column => column.id === id) + 1)
-    .map(position => `& tr > :nth-child(${position})`)
+    .map(position => `&& tr > :nth-child(${position})`)
     .join(', ');
 }
 
 const useStyles = makeStyles(
   theme => ({
-    scroll: { overflowX: 'auto' },
     table: {
-      width: '100%',
-      minWidth: 720,
       tableLayout: 'fixed',
-      fontFamily: theme.typography.fontFamily,
-      borderCollapse: 'collapse',
-      '& th, & td': {
-        padding: theme.spacing(1),
-        textAlign: 'left',
-        verticalAlign: 'top',
-        fontSize: '0.875rem',
-        overflowWrap: 'anywhere',
-        borderBottom: `1px solid ${theme.palette.divider}`,
-      },
-      '& thead th': {
-        fontSize: '0.8125rem',
-        fontWeight: 600,
-        color: toneColor('quiet', theme),
-        overflowWrap: 'normal',
-        verticalAlign: 'bottom',
-      },
+      '@media (min-width: 700px)': { minWidth: 720 },
       // Beside Backstage's sidebar, all columns fit only on a wide screen.
       '@media (max-width: 1499px)': {
         [cellsOf('kind', 'changed')]: { display: 'none' },
@@ -137,6 +120,8 @@ export function FleetTable(props: {
   onClearFilters: () => void;
   onSortAgain: () => void;
   onMore: () => void;
+  /** Whether the rows may no longer be true. */
+  isOutdated?: boolean;
 }) {
   const { items, total, nextCursor } = props.data;
   const classes = useStyles();
@@ -148,6 +133,8 @@ export function FleetTable(props: {
     (item, at) => at === 0 || compare(items[at - 1], item) <= 0,
   );
   const direction = order === 'asc' ? 'ascending' : 'descending';
+  const labelOf = (id: (typeof COLUMNS)[number]['id']) =>
+    t(id === 'state' ? 'fleet.state' : `fleet.columns.${id}`);
   if (rows.length === 0) {
     return (
       <Paper variant="outlined" className={classes.empty}>
@@ -169,57 +156,51 @@ export function FleetTable(props: {
   }
   return (
     <Paper variant="outlined">
-      <div className={classes.scroll}>
-        <table
-          className={classes.table}
-          aria-label={t('fleet.caption')}
-          aria-busy={props.isSorting}
-        >
-          <thead>
-            <tr>
-              {COLUMNS.map(({ id, key, width }) => {
-                const label = t(
-                  id === 'state' ? 'fleet.state' : `fleet.columns.${id}`,
-                );
-                return (
-                  <th
-                    key={id}
-                    scope="col"
-                    style={{ width }}
-                    aria-sort={key === sort ? direction : undefined}
-                  >
-                    {key ? (
-                      <TableSortLabel
-                        active={key === sort}
-                        direction={key === sort ? order : 'asc'}
-                        className={classes.sort}
-                        onClick={() =>
-                          props.onSort({
-                            sort: key,
-                            order:
-                              key === sort && order === 'asc'
-                                ? 'desc'
-                                : undefined,
-                          })
-                        }
-                      >
-                        {label}
-                      </TableSortLabel>
-                    ) : (
-                      label
-                    )}
-                  </th>
-                );
-              })}
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map(row => (
-              <FleetTableRow key={row.key} row={row} />
-            ))}
-          </tbody>
-        </table>
-      </div>
+      <DataTable
+        columns={COLUMNS.map(({ id }) => labelOf(id))}
+        className={classes.table}
+        aria-label={t('fleet.caption')}
+        aria-busy={props.isSorting}
+        head={COLUMNS.map(({ id, key, width }) => {
+          const label = labelOf(id);
+          return (
+            <th
+              key={id}
+              scope="col"
+              style={{ width }}
+              data-sorts={key}
+              aria-sort={key === sort ? direction : undefined}
+            >
+              {key ? (
+                <TableSortLabel
+                  active={key === sort}
+                  direction={key === sort ? order : 'asc'}
+                  className={classes.sort}
+                  onClick={() =>
+                    props.onSort({
+                      sort: key,
+                      order:
+                        key === sort && order === 'asc' ? 'desc' : undefined,
+                    })
+                  }
+                >
+                  {label}
+                </TableSortLabel>
+              ) : (
+                label
+              )}
+            </th>
+          );
+        })}
+      >
+        {rows.map(row => (
+          <FleetTableRow
+            key={row.key}
+            row={props.isOutdated ? { ...row, ...lastKnown(row, t) } : row}
+            isOutdated={props.isOutdated}
+          />
+        ))}
+      </DataTable>
       <div className={classes.foot}>
         <span>
           {t('fleet.shown', {

@@ -4,7 +4,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import { parseAppId } from '@stateful-apps/backstage-plugin-common';
 import { appLink } from '@stateful-apps/backstage-plugin-common/internal';
 import classNames from 'classnames';
-import { Age } from '../../components/Age';
+import { Age, HeldFor } from '../../components/Age';
 import { ChangingText } from '../../components/ChangingText';
 import { CopyButton } from '../../components/Copy';
 import { Owners } from '../../components/Owners';
@@ -12,6 +12,7 @@ import { ReplicaSquares } from '../../components/ReplicaSquares';
 import { ToneIcon } from '../../components/ToneIcon';
 import { useEntityLink } from '../../components/useEntityLink';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { OUTDATED } from '../../hooks/useIsOutdated';
 import { useText } from '../../hooks/useText';
 import { ENTITY_TAB_PATH } from '../../routes';
 import { BackupAge } from '../backups/BackupAge';
@@ -44,7 +45,7 @@ const useStyles = makeStyles(
 );
 
 /** One app of the fleet. */
-export function FleetTableRow(props: { row: FleetRow }) {
+export function FleetTableRow(props: { row: FleetRow; isOutdated?: boolean }) {
   const { row } = props;
   const classes = useStyles();
   const tones = useToneStyles();
@@ -52,7 +53,7 @@ export function FleetTableRow(props: { row: FleetRow }) {
   const entityLink = useEntityLink();
   const [entityRef] = row.entityRefs;
   return (
-    <tr>
+    <tr style={props.isOutdated ? OUTDATED : undefined}>
       <th
         scope="row"
         className={classes.name}
@@ -77,6 +78,7 @@ export function FleetTableRow(props: { row: FleetRow }) {
           <ToneIcon tone={row.tone} className={classes.icon} />
           <ChangingText text={row.word} />
         </div>
+        {row.since && !props.isOutdated && <HeldFor since={row.since} />}
         <div className={classes.sentence} title={row.sentence}>
           <ChangingText text={row.sentence} />
         </div>

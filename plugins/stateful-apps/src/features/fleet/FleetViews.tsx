@@ -16,12 +16,12 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsFleetViews' },
 );
 
-/** Switches between the app list and the nodes, and keeps the chosen cluster. */
+/** Switches between the apps, the nodes and the activity, and keeps the chosen cluster. */
 export function FleetViews({
   current,
   cluster,
 }: {
-  current: 'apps' | 'nodes';
+  current: 'apps' | 'nodes' | 'activity';
   cluster?: string;
 }) {
   const api = useApi(statefulAppsApiRef);
@@ -33,6 +33,15 @@ export function FleetViews({
   const views = [
     { view: 'apps', label: t('nodes.apps'), pathname: root },
     { view: 'nodes', label: t('nodes.title'), pathname: `${root}/nodes` },
+    ...(api.listActivity
+      ? [
+          {
+            view: 'activity',
+            label: t('fleet.activity.title'),
+            pathname: `${root}/activity`,
+          },
+        ]
+      : []),
   ];
   return (
     <nav className={classes.root} aria-label={t('nodes.views')}>

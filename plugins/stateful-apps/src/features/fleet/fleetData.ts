@@ -77,8 +77,9 @@ export function matchesFleetQuery(
   query: AppListQuery,
   now: number,
 ): boolean {
-  // A streamed row has neither owners nor nodes.
-  if (query.owner || query.mine || query.node) return false;
+  // A streamed row has no owners, nodes or recommendations.
+  if (query.owner || query.mine || query.node || query.recommendation)
+    return false;
   const { id, kind, state, sentence = '' } = row;
   const { cluster, namespace } = parseAppId(id);
   const text = `${id} ${sentence}`.toLowerCase();

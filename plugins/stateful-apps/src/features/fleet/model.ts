@@ -4,8 +4,11 @@ import {
   BackupStatus,
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
-import { isDataAtRisk } from '@stateful-apps/backstage-plugin-common/internal';
-import { stateAppearance, survivalText, Tone } from '../../model/appearance';
+import {
+  stateAppearance,
+  storageAppearance,
+  Tone,
+} from '../../model/appearance';
 import { summarySentence, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 import { NEARLY_FULL } from '../board/model/usage';
@@ -38,6 +41,8 @@ export interface FleetRow {
    */
   claimLine?: string;
   changedAt?: string;
+  /** Since when an app that is not healthy has had its status. */
+  since?: string;
   backup?: BackupStatus;
   /** Shown if there is no `backup`. */
   noBackup: string;
@@ -57,6 +62,7 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
   } = summary;
   const ref = parseAppId(id);
   const look = stateAppearance(state, t);
+  const storage = storageAppearance(summary, t);
   let loss: string = t('fleet.canLoseNone');
   if (canLose !== undefined) loss = String(canLose);
   else if (kind === 'consul' || provider) loss = t('fleet.canLoseUnknown');
@@ -70,8 +76,9 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
     sentence: summarySentence(summary, t),
     identities: summary.identities,
     canLose: loss,
-    storage: survivalText(summary.storage, t),
-    storageTone: isDataAtRisk(summary) ? 'warn' : 'plain',
+    storage: storage.text,
+    storageTone: storage.tone,
+    since: state === 'healthy' ? undefined : summary.since ?? summary.changedAt,
     usage:
       usedPercent === undefined ? t('fleet.notChanged') : `${usedPercent}%`,
     usageTone: (usedPercent ?? 0) >= 100 * NEARLY_FULL ? 'warn' : 'plain',

@@ -2,7 +2,8 @@ import { useApi } from '@backstage/core-plugin-api';
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import { AppListQuery, statefulAppsApiRef } from '../../api';
 import { LiveState } from '../../live/LiveState';
-import { LiveStore } from '../../live/LiveStore';
+import { LiveStore, MAX_STREAMS } from '../../live/LiveStore';
+import { StreamSlots } from '../../live/StreamSlots';
 import { FleetData } from './fleetData';
 import { FleetList } from './FleetList';
 
@@ -25,7 +26,11 @@ export function useFleet(query: AppListQuery): {
     const fleetList = new FleetList(api, JSON.parse(queryKey) as AppListQuery);
     // The store is not shared and streams are scarce, so close the stream at
     // once.
-    const options = { source: fleetList, lingerMs: 0 };
+    const options = {
+      source: fleetList,
+      lingerMs: 0,
+      slots: new StreamSlots(MAX_STREAMS, true),
+    };
     return { list: fleetList, store: new LiveStore(options) };
   }, [api, queryKey]);
   const state = useSyncExternalStore(store.subscribe, store.getState);

@@ -3,7 +3,10 @@ import {
   HEALTH_STATES,
   HealthState,
 } from '@stateful-apps/backstage-plugin-common';
-import { APP_SORT_KEYS } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  ADVICE_REASONS,
+  APP_SORT_KEYS,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { useMemo } from 'react';
 import { useSearchParams } from 'react-router-dom';
 import { AppListQuery } from '../../api';
@@ -21,6 +24,7 @@ export type FleetFilters = Pick<
   | 'node'
   | 'singleCopy'
   | 'noRecentBackup'
+  | 'recommendation'
   | 'sort'
   | 'order'
 >;
@@ -30,7 +34,7 @@ export const APP_KINDS: readonly AppKindName[] = ['consul', 'web', 'other'];
 
 /** A value in the URL that a filter does not know. */
 export interface UnknownFilter {
-  name: 'kind' | 'state' | 'sort' | 'order';
+  name: 'recommendation' | 'kind' | 'state' | 'sort' | 'order';
   value: string;
 }
 
@@ -58,6 +62,9 @@ export function useFleetFilters(): [
       node: parameters.get('node') || undefined,
       singleCopy: parameters.get('dataAtRisk') === 'true' || undefined,
       noRecentBackup: parameters.get('noRecentBackup') === 'true' || undefined,
+      recommendation: ADVICE_REASONS.find(
+        it => it === parameters.get('recommendation'),
+      ),
       sort: APP_SORT_KEYS.find(key => key === parameters.get('sort')),
       order: (['asc', 'desc'] as const).find(
         order => order === parameters.get('order'),
@@ -79,11 +86,11 @@ export function useFleetFilters(): [
       },
       { replace: true },
     );
-  const unknown = (['kind', 'state', 'sort', 'order'] as const).flatMap(
-    name => {
-      const value = parameters.get(name);
-      return value && !filters[name] ? [{ name, value }] : [];
-    },
-  );
+  const unknown = (
+    ['kind', 'state', 'recommendation', 'sort', 'order'] as const
+  ).flatMap(name => {
+    const value = parameters.get(name);
+    return value && !filters[name] ? [{ name, value }] : [];
+  });
   return [filters, setFilters, unknown];
 }

@@ -11,6 +11,7 @@ import {
   ForecastQuestion,
 } from '@stateful-apps/backstage-plugin-common';
 import { FormEvent, useId, useState } from 'react';
+import { useSearchParams } from 'react-router-dom';
 import { ChoiceSelect } from '../../components/ChoiceSelect';
 import { useText } from '../../hooks/useText';
 import { ForecastAnswer } from './ForecastAnswer';
@@ -150,17 +151,45 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsQuestions' },
 );
 
+/** The scenario of `?scenario=drain-node&target=node-1`. */
+function readDraft(
+  parameters: URLSearchParams,
+  draft: QuestionDraft,
+): QuestionDraft {
+  const type = TYPES.find(it => it === parameters.get('scenario'));
+  const target = parameters.get('target') ?? '';
+  if (!type) return draft;
+  return {
+    ...draft,
+    type,
+    ...(type.endsWith('-pods') && {
+      ordinals: target.match(/\d+/g)?.map(Number) ?? [],
+    }),
+    ...(type.endsWith('-node') && { node: target }),
+    ...(type === 'zone-outage' && { zone: target }),
+    ...(type === 'scale' && { replicas: target }),
+  };
+}
+
 /** The scenario form, with its forecast below it. */
 export function ScenarioForm({ view }: { view: AppView }) {
   const classes = useStyles();
   const t = useText();
   const id = useId();
-  const [draft, setDraft] = useState(() => firstDraft(view));
-  const [submitted, setAsked] = useState<ForecastQuestion>();
+  const [parameters, setParameters] = useSearchParams();
+  const [draft, setDraft] = useState(() =>
+    readDraft(parameters, firstDraft(view)),
+  );
+  const submitted =
+    parameters.has('scenario') && draftQuestion(readDraft(parameters, draft));
   const question = draftQuestion(draft);
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    setAsked(question);
+    const { type, ...target } = question!;
+    const next = new URLSearchParams(parameters);
+    next.set('scenario', type);
+    next.set('target', Object.values(target).join());
+    setParameters(next, { replace: true });
   };
   return (
     <>

@@ -2,6 +2,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import { useVirtualizer } from '@tanstack/react-virtual';
 import classNames from 'classnames';
 import { CSSProperties, forwardRef, useLayoutEffect, useRef } from 'react';
+import { NARROW } from '../../components/DataTable';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
@@ -10,7 +11,7 @@ import { ShownLogEntry } from './useLogs';
 
 const useLogLineStyles = makeStyles(
   theme => ({
-    line: { display: 'flex', gap: '1ch' },
+    line: { display: 'flex', gap: '0 1ch', [NARROW]: { flexWrap: 'wrap' } },
     time: { flex: 'none', color: toneColor('quiet', theme) },
     name: { flex: 'none', minWidth: 'var(--name-width)', fontWeight: 600 },
     note: { fontStyle: 'italic', color: toneColor('quiet', theme) },

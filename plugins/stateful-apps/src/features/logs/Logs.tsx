@@ -3,6 +3,7 @@ import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { lazy, Suspense } from 'react';
 import { Section } from '../../components/Section';
 import { useText } from '../../hooks/useText';
+import { LogTopic } from './model';
 
 const LogsPanel = lazy(() =>
   import('./LogsPanel').then(module => ({ default: module.LogsPanel })),
@@ -14,6 +15,8 @@ export function Logs(props: {
   /** The pods to filter by; empty for all. */
   pods: readonly string[];
   onPods: (pods: readonly string[]) => void;
+  filter: { search: string; topics: readonly LogTopic[] };
+  onFilter: (filter: { search: string; topics: readonly LogTopic[] }) => void;
 }) {
   const t = useText();
   return (

@@ -58,17 +58,17 @@ export function LogsPanel(props: {
   view: AppView;
   pods: readonly string[];
   onPods: (pods: readonly string[]) => void;
+  filter: { search: string; topics: readonly LogTopic[] };
+  onFilter: (filter: { search: string; topics: readonly LogTopic[] }) => void;
 }) {
   const { view, pods, onPods } = props;
   const t = useText();
   const [isPrevious, setPrevious] = useState(false);
   const [isWrapped, setWrapped] = useState(true);
-  const [search, setSearch] = useState('');
-  const [topics, setTopics] = useState<readonly LogTopic[]>([]);
   const state = useLogs(view.ref, isPrevious);
   const names = view.identities.map(({ name }) => name);
   const colors = useIdentityColors(names);
-  const selection = { search, pods, topics };
+  const selection = { ...props.filter, pods };
   const data = 'data' in state ? state.data : undefined;
   return (
     <>
@@ -78,8 +78,7 @@ export function LogsPanel(props: {
         hasTopics={view.kind === 'consul'}
         selection={selection}
         onSelect={next => {
-          setSearch(next.search);
-          setTopics(next.topics);
+          props.onFilter(next);
           onPods(next.pods);
         }}
         isPrevious={isPrevious}

@@ -8,19 +8,8 @@ import Alert from '@material-ui/lab/Alert';
 import useAsync from 'react-use/esm/useAsync';
 import { useSnippetStyles } from '../../components/Copy';
 import { useText } from '../../hooks/useText';
-import failureModes from './failure-modes.md';
 import { manualSection, resolveLinks } from './markdown';
-import repair from './repair.md';
-
-/**
- * The pages that ship with the plugin, as URLs of static assets. The files are
- * symlinks into `docs/`. Shipping them needs no TechDocs and no internet access,
- * and the text matches the installed version.
- */
-const PAGES = new Map<string, string>([
-  ['failure-modes', failureModes],
-  ['repair', repair],
-]);
+import { PAGES } from './pages';
 
 const useStyles = makeStyles(
   theme => ({

@@ -36,7 +36,7 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsReasonLink' },
 );
 
-function useManualLink(): (page: string | undefined) => string {
+export function useManualLink(): (page: string | undefined) => string {
   const [parameters] = useSearchParams();
   return page => {
     const next = new URLSearchParams(parameters);

@@ -1,3 +1,27 @@
+/** The pages of `docs/` that ship with the plugin. Only the drawer loads their files. */
+export const PAGE_NAMES = [
+  'admission',
+  'advice',
+  'backup-restore',
+  'change',
+  'charts',
+  'consul-access',
+  'databases',
+  'failure-modes',
+  'forecast',
+  'helm-gitops',
+  'member-health',
+  'node-upgrade',
+  'operations',
+  'permissions',
+  'repair',
+  'repair-reference',
+  'rotate',
+  'snapshots',
+  'troubleshooting',
+  'volumes',
+] as const;
+
 const HEADING = /^(#{1,6}) +(.*)$/;
 const LINK = /(!?)\[([^\]\n]*)\]\(([^)\s]*)\)/g;
 const PAGE = /^(?:([\w/.-]+)\.md)?(#.*)?$/;

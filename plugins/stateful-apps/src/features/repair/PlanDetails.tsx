@@ -113,6 +113,8 @@ export function PlanDetails(props: {
   /** Why the repair cannot be started from Backstage. */
   off?: string;
   isAnother: boolean;
+  /** Whether the plan stops the app. */
+  isOutage?: boolean;
   /** Whether the plan has no loss to describe and needs no consent. */
   isHarmless: boolean;
   /** Omitted if the plan cannot be approved. */
@@ -136,7 +138,7 @@ export function PlanDetails(props: {
       )}
       <Alert
         className={classes.alert}
-        severity={model.isRefused ? 'warning' : 'info'}
+        severity={model.isRefused || props.isOutage ? 'warning' : 'info'}
       >
         {waitsUntil && (
           <>
@@ -166,7 +168,11 @@ export function PlanDetails(props: {
       >
         {hasOutcome && (
           <Part
-            title={t(waitsUntil ? 'repair.wait.loss' : 'repair.loss')}
+            title={
+              model.loss
+                ? t(waitsUntil ? 'repair.wait.loss' : 'repair.loss')
+                : t('repair.approval')
+            }
             className={classes.approval}
           >
             <Typography variant="body2" gutterBottom>

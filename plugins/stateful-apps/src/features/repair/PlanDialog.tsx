@@ -32,6 +32,7 @@ import { Consent, PlanActions } from './Consent';
 import { needsConsent } from './model/plan';
 import { repairName } from './model/repairName';
 import { PlanDetails } from './PlanDetails';
+import { RepairOffers } from './RepairMenu';
 import { SizeForm } from './SizeForm';
 import { useApproval } from './useApproval';
 import { useOpenRepair } from './useOpenRepair';
@@ -197,7 +198,10 @@ export function PlanDialog(props: {
     !isUnedited;
   const canStart = hasForm && !plan.refusedBy;
   const isHarmless = plan !== undefined && !needsConsent(request, plan);
-  const name = repairName(request, ref, t);
+  const what = repairName(request, ref, t);
+  const name = useContext(RepairOffers).hasOtherClusters
+    ? t('repair.onCluster', { what, ...ref })
+    : what;
   return (
     <Dialog
       open
@@ -258,13 +262,14 @@ export function PlanDialog(props: {
         )}
         <AsyncContent answer={{ ...answer, value: plan }} of="repair">
           {shown =>
-            isUnedited ? (
+            isUnedited || !isInputValid ? (
               <Alert severity="info">{t('repair.settings.prompt')}</Alert>
             ) : (
               <PlanDetails
                 plan={shown}
                 off={off}
                 isHarmless={isHarmless}
+                isOutage={request.repair === 'scale' && request.replicas === 0}
                 isAnother={displayed.isAnother}
                 approval={canStart ? approval : undefined}
               >

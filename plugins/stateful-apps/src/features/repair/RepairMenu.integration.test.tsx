@@ -102,7 +102,7 @@ describe('RepairMenu', () => {
     );
     expect(names).toEqual(['Delete pod consul-1 to restart it…']);
     expect([...backend.plansAsked]).toEqual(['?repair=restart-pod&ordinal=1']);
-    expect(dialog).toHaveTextContent('None: no step can lose data.');
+    expect(dialog).toHaveTextContent('No step can lose data.');
     expect(within(dialog).queryByRole('checkbox')).toBeNull();
     await user.type(within(dialog).getByLabelText(/^Name of the/), 'consul');
     await user.type(within(dialog).getByLabelText(/^Reason/), 'It hangs');

@@ -22,6 +22,8 @@ import { useOpenRepair } from './useOpenRepair';
 export const RepairOffers = createContext<{
   app?: AppRef;
   canDelete?: boolean;
+  hasOtherClusters?: boolean;
+  cannotRollBack?: boolean;
   requests: readonly RepairRequest[];
 }>({ requests: [] });
 
@@ -90,7 +92,7 @@ function OfferedMenu(props: {
   const id = useId();
   const { show } = useOpenRepair(app);
   const [anchor, setAnchor] = useState<HTMLElement>();
-  const { canDelete } = useContext(RepairOffers);
+  const { canDelete, cannotRollBack } = useContext(RepairOffers);
   const close = () => setAnchor(undefined);
   const label = t('repair.change', { name });
   return (
@@ -128,6 +130,7 @@ function OfferedMenu(props: {
           {requests.map(request => (
             <MenuItem
               key={JSON.stringify(request)}
+              disabled={request.repair === 'roll-back' && cannotRollBack}
               dense
               onClick={() => {
                 close();

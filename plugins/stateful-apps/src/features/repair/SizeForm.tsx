@@ -1,4 +1,3 @@
-import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import TextField from '@material-ui/core/TextField';
 import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
@@ -6,7 +5,8 @@ import {
   checkQuantity,
   normalizeQuantity,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { FormEvent, useId, useState } from 'react';
+import { useId, useState } from 'react';
+import useDebounce from 'react-use/esm/useDebounce';
 import { useText } from '../../hooks/useText';
 
 const useStyles = makeStyles(
@@ -19,10 +19,12 @@ const useStyles = makeStyles(
       marginBottom: theme.spacing(2),
     },
     field: { width: 240 },
-    button: { textTransform: 'none' },
   }),
   { name: 'StatefulAppsSizeForm' },
 );
+
+/** Each plan is dry-run, so none is requested for half a size. */
+const TYPING_PAUSE_MS = 400;
 
 /** The size of a volume operation, and its StorageClass if it creates PVCs. */
 export function SizeForm(props: {
@@ -42,18 +44,16 @@ export function SizeForm(props: {
   const [draft, setDraft] = useState(asked);
   const size = normalizeQuantity(draft.size);
   const problem = checkQuantity(size, 'bytes');
+  const [isPending, setPending] = useState(false);
   const edit = (change: Partial<typeof draft>) => {
-    const next = { ...draft, ...change };
-    setDraft(next);
-    onEdit(
-      next.size === asked.size && next.storageClass === asked.storageClass,
-    );
+    setDraft({ ...draft, ...change });
+    setPending(true);
+    onEdit(false);
   };
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    if (problem) return;
+  const replan = () => {
+    if (problem || !isPending) return;
     const storageClass = draft.storageClass.trim().toLowerCase();
-    setDraft({ size, storageClass });
+    setPending(false);
     onEdit(true);
     onAsk(
       request.repair === 'add-storage'
@@ -61,8 +61,9 @@ export function SizeForm(props: {
         : { ...request, size },
     );
   };
+  useDebounce(replan, TYPING_PAUSE_MS, [draft]);
   return (
-    <form className={classes.root} onSubmit={submit}>
+    <div className={classes.root}>
       <TextField
         id={`${id}-size`}
         margin="dense"
@@ -86,15 +87,6 @@ export function SizeForm(props: {
           onChange={({ target }) => edit({ storageClass: target.value })}
         />
       )}
-      <Button
-        type="submit"
-        variant="outlined"
-        color="primary"
-        className={classes.button}
-        disabled={problem !== undefined}
-      >
-        {t('repair.size.review')}
-      </Button>
-    </form>
+    </div>
   );
 }

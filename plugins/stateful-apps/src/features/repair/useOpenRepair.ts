@@ -16,7 +16,6 @@ import { repairQuery } from '../../api/repairQuery';
 type OpenRepair = { request: RepairRequest } | { id: string };
 
 const REPAIR_PARAMETERS = [
-  'app',
   'repair',
   ...Object.keys(OPERATION_PARAMETERS),
   'backup',
@@ -89,15 +88,7 @@ export function writeOpenRepair(
 ): URLSearchParams {
   const next = new URLSearchParams(parameters);
   const id = stringifyAppRef(app);
-  const addressed = parameters.get('app');
   for (const name of REPAIR_PARAMETERS) next.delete(name);
-  // `tab` and `pod` belong to the app that `app` names.
-  if (addressed && addressed !== id) {
-    next.delete('tab');
-    next.delete('pod');
-  } else if (addressed && next.has('tab')) {
-    next.set('app', id);
-  }
   if (!open) return next;
   next.set('app', id);
   if ('id' in open) next.set('repair', open.id);

@@ -4,8 +4,9 @@ import Typography from '@material-ui/core/Typography';
 import { SetupCheck } from '@stateful-apps/backstage-plugin-common';
 import { useId } from 'react';
 import { CopyBlock } from '../../components/Copy';
+import { DataTable } from '../../components/DataTable';
 import { ToneIcon } from '../../components/ToneIcon';
-import { toneColor, useToneStyles } from '../../components/useToneStyles';
+import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
 import { SETUP_TONES } from './model';
@@ -19,23 +20,10 @@ const useStyles = makeStyles(
       fontWeight: 600,
     },
     table: {
-      width: '100%',
       tableLayout: 'fixed',
-      borderCollapse: 'collapse',
-      fontFamily: theme.typography.fontFamily,
-      fontSize: '0.875rem',
-      lineHeight: 1.5,
-      '& th, & td': {
-        padding: theme.spacing(1, 0, 1, 2),
-        textAlign: 'left',
-        verticalAlign: 'top',
-      },
-      '& td:last-child': { paddingRight: theme.spacing(2) },
-      '& thead th': { fontWeight: 400, color: toneColor('quiet', theme) },
-      '& tbody tr': { borderTop: `1px solid ${theme.palette.divider}` },
+      '& thead th:nth-child(1)': { width: '8.5rem' },
+      '& thead th:nth-child(2)': { width: '22%' },
     },
-    statusColumn: { width: 'min(8.5rem, 25vw)' },
-    checkColumn: { width: '22%' },
     status: { display: 'flex', gap: theme.spacing(0.5), fontWeight: 600 },
     icon: { fontSize: '1.25rem' },
     fix: { margin: theme.spacing(0.5, 0) },
@@ -55,50 +43,40 @@ export function CheckTable(props: { cluster?: string; checks: SetupCheck[] }) {
       <Typography id={titleId} component="h3" className={classes.title}>
         {cluster ? t('setup.cluster', { name: cluster }) : t('setup.backend')}
       </Typography>
-      <table className={classes.table} aria-labelledby={titleId}>
-        <thead>
-          <tr>
-            <th scope="col" className={classes.statusColumn}>
-              {t('setup.columns.status')}
-            </th>
-            <th scope="col" className={classes.checkColumn}>
-              {t('setup.columns.check')}
-            </th>
-            <th scope="col">{t('setup.columns.result')}</th>
+      <DataTable
+        className={classes.table}
+        aria-labelledby={titleId}
+        columns={(['status', 'check', 'result'] as const).map(it =>
+          t(`setup.columns.${it}`),
+        )}
+      >
+        {props.checks.map(({ id, title, status, message, fix, commands }) => (
+          <tr key={id}>
+            <td className={tones[SETUP_TONES[status]]}>
+              <span className={classes.status}>
+                <ToneIcon tone={SETUP_TONES[status]} className={classes.icon} />
+                {t(`setup.status.${status}`)}
+              </span>
+            </td>
+            <th scope="row">{visibleText(title)}</th>
+            <td>
+              {visibleText(message)}
+              {fix && (
+                <p className={classes.fix}>
+                  <strong>{t('setup.fix')}</strong> {visibleText(fix)}
+                </p>
+              )}
+              {commands && (
+                <CopyBlock
+                  title={t('setup.commands', { cluster })}
+                  text={commands.join('\n')}
+                  copyLabel={t('setup.copy', { check: title, cluster })}
+                />
+              )}
+            </td>
           </tr>
-        </thead>
-        <tbody>
-          {props.checks.map(({ id, title, status, message, fix, commands }) => (
-            <tr key={id}>
-              <td className={tones[SETUP_TONES[status]]}>
-                <span className={classes.status}>
-                  <ToneIcon
-                    tone={SETUP_TONES[status]}
-                    className={classes.icon}
-                  />
-                  {t(`setup.status.${status}`)}
-                </span>
-              </td>
-              <th scope="row">{visibleText(title)}</th>
-              <td>
-                {visibleText(message)}
-                {fix && (
-                  <p className={classes.fix}>
-                    <strong>{t('setup.fix')}</strong> {visibleText(fix)}
-                  </p>
-                )}
-                {commands && (
-                  <CopyBlock
-                    title={t('setup.commands', { cluster })}
-                    text={commands.join('\n')}
-                    copyLabel={t('setup.copy', { check: title, cluster })}
-                  />
-                )}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </DataTable>
     </Paper>
   );
 }

@@ -2,8 +2,11 @@ import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import classNames from 'classnames';
-import { memo } from 'react';
+import { memo, ReactNode } from 'react';
+import useSet from 'react-use/esm/useSet';
+import { DataTable } from '../../components/DataTable';
 import { FactLine } from '../../components/FactLine';
+import { TextButton } from '../../components/TextButton';
 import { ToneIcon } from '../../components/ToneIcon';
 import { useFactNavigation } from '../../components/useFactNavigation';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
@@ -82,7 +85,12 @@ const useTimelineRowStyles = makeStyles(
 
 /** One entry of a timeline. */
 const TimelineRow = memo(
-  (props: { row: TimelineRowModel; lanes: number; link?: string }) => {
+  (props: {
+    row: TimelineRowModel;
+    lanes: number;
+    link?: string;
+    fold?: ReactNode;
+  }) => {
     const { time, at, state, lane, about, what } = props.row;
     const { lanes, link } = props;
     const t = useText();
@@ -117,7 +125,8 @@ const TimelineRow = memo(
             <Link to={link} className={classes.link}>
               {t('timeline.openRun')}
             </Link>
-          )}
+          )}{' '}
+          {props.fold}
         </td>
       </tr>
     );
@@ -126,29 +135,6 @@ const TimelineRow = memo(
 
 TimelineRow.displayName = 'TimelineRow';
 
-const useTimelineTableStyles = makeStyles(
-  theme => ({
-    scroll: { overflowX: 'auto' },
-    table: {
-      width: '100%',
-      borderCollapse: 'collapse',
-      fontSize: '0.875rem',
-      lineHeight: 1.45,
-      '& th, & td': {
-        padding: theme.spacing(0.5, 1.5),
-        textAlign: 'left',
-        verticalAlign: 'top',
-      },
-      '& th': {
-        fontWeight: 600,
-        color: toneColor('quiet', theme),
-        whiteSpace: 'nowrap',
-      },
-    },
-  }),
-  { name: 'StatefulAppsTimelineTable' },
-);
-
 /**
  * The entries, newest first, with the status as a band and one lane per
  * subject.
@@ -156,35 +142,39 @@ const useTimelineTableStyles = makeStyles(
 export function TimelineTable(props: { app: AppRef; timeline: TimelineModel }) {
   const { app, timeline } = props;
   const { linkTo } = useOpenRepair(app);
-  const classes = useTimelineTableStyles();
+  const [unfolded, { toggle }] = useSet(new Set<string>());
   const t = useText();
   const navigation = useFactNavigation();
   return (
-    <div className={classes.scroll}>
-      <table
-        {...navigation}
-        className={classes.table}
-        aria-label={t('timeline.title')}
-      >
-        <thead>
-          <tr>
-            <th scope="col">{t('timeline.when')}</th>
-            <th scope="col">{t('timeline.state')}</th>
-            <th scope="col">{t('timeline.lane')}</th>
-            <th scope="col">{t('timeline.what')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {timeline.rows.map(({ key, ...row }) => (
-            <TimelineRow
-              key={key}
-              row={{ key, ...row }}
-              lanes={timeline.lanes}
-              link={row.run && linkTo({ id: row.run })}
-            />
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <DataTable
+      {...navigation}
+      aria-label={t('timeline.title')}
+      columns={(['when', 'state', 'lane', 'what'] as const).map(it =>
+        t(`timeline.${it}`),
+      )}
+    >
+      {timeline.rows
+        .filter(({ within }) => !within || unfolded.has(within))
+        .map(({ key, ...row }) => (
+          <TimelineRow
+            key={key}
+            row={{ key, ...row }}
+            lanes={timeline.lanes}
+            fold={
+              row.folds && (
+                <TextButton
+                  aria-expanded={unfolded.has(key)}
+                  onClick={() => toggle(key)}
+                >
+                  {t(unfolded.has(key) ? 'timeline.fold' : 'timeline.unfold', {
+                    total: String(row.folds),
+                  })}
+                </TextButton>
+              )
+            }
+            link={row.run && linkTo({ id: row.run })}
+          />
+        ))}
+    </DataTable>
   );
 }

@@ -36,6 +36,10 @@ export interface TimelineRowModel {
   what: Fact;
   /** ID of the operation that the entry starts or ends. */
   run?: string;
+  /** The key of the operation's row that this one is folded into. */
+  within?: string;
+  /** How many rows are folded into this one. */
+  folds?: number;
 }
 
 /** A timeline, ready to be shown. */
@@ -56,27 +60,47 @@ export function timelineModel(
   const states = statesAt(entries);
   return {
     lanes: lanes.size,
-    rows: entries.map((entry, index) => {
-      const { at, lane, ordinal, reason, evidence } = entry;
-      const state = states[index];
-      const position = lanes.get(laneKey(lane, ordinal)) ?? lanes.get(lane);
-      return {
-        key: [at, lane, ordinal, reason, entry.sentence].join(' '),
-        at,
-        time: formatTime(at),
-        ...(state && {
-          state: {
-            ...stateAppearance(state, t),
-            isNew: entry.state !== undefined,
-          },
-        }),
-        ...(position !== undefined && { lane: position }),
-        about: entrySubject(ref.name, entry, t),
-        what: createFact('what', entrySentence(entry, t), evidence),
-        run: /^repair\/(.+)/.exec(evidence[0]?.object ?? '')?.[1],
-      };
-    }),
+    rows: withFolds(
+      entries,
+      entries.map((entry, index) => {
+        const { at, lane, ordinal, reason, evidence } = entry;
+        const state = states[index];
+        const position = lanes.get(laneKey(lane, ordinal)) ?? lanes.get(lane);
+        return {
+          key: [at, lane, ordinal, reason, entry.sentence].join(' '),
+          at,
+          time: formatTime(at),
+          ...(state && {
+            state: {
+              ...stateAppearance(state, t),
+              isNew: entry.state !== undefined,
+            },
+          }),
+          ...(position !== undefined && { lane: position }),
+          about: entrySubject(ref.name, entry, t),
+          what: createFact('what', entrySentence(entry, t), evidence),
+          run: /^repair\/(.+)/.exec(evidence[0]?.object ?? '')?.[1],
+        };
+      }),
+    ),
   };
+}
+
+/** Folds what happened during an operation into the row of its end. An alarm or another action stays in view. */
+function withFolds(
+  entries: readonly TimelineEntry[],
+  rows: TimelineRowModel[],
+): TimelineRowModel[] {
+  for (const [end, row] of rows.entries()) {
+    const start = row.run ? rows.findLastIndex(it => it.run === row.run) : end;
+    for (let at = end + 1; at < start; at++) {
+      if (entries[at].lane === 'action' || entries[at].state === 'needs-person')
+        continue;
+      rows[at].within = row.key;
+      row.folds = (row.folds ?? 0) + 1;
+    }
+  }
+  return rows;
 }
 
 /** An entry's text, with its initiator. */

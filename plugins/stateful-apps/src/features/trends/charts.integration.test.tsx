@@ -9,9 +9,9 @@ import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { HistoryLanes } from '../history/HistoryLanes';
-import { BackupTrends } from './BackupTrends';
 import { axisMax } from './chartModel';
 import { RaftTrends } from './RaftTrends';
+import { VolumeTrends } from './VolumeTrends';
 
 const server = setupServer();
 registerMswTestHooks(server);
@@ -109,19 +109,16 @@ describe('the trend charts', () => {
   });
 
   it('share the range in the URL', async () => {
-    const view = consulView(3, { backup: { state: 'ok', lastAt: NOW } });
-    const backend = serve(view, { backupSize: metric([null, 2048, null]) });
+    const view = consulView(3);
+    const backend = serve(view, {});
     renderWithBackend(
       <>
-        <BackupTrends view={view} />
+        <VolumeTrends view={view} />
         <RaftTrends view={view} />
       </>,
       { path: '/?range=24h' },
     );
-    expect(await slider('Backup size')).toHaveAttribute(
-      'aria-valuetext',
-      expect.stringContaining('2 KiB'),
-    );
+    await waitFor(() => expect(backend.trendsAsked).toHaveLength(2));
     await user.click(screen.getAllByRole('button', { name: '7 d' })[0]);
     await waitFor(() =>
       expect(backend.trendsAsked).toEqual(['24h', '24h', '7d', '7d']),

@@ -29,11 +29,4 @@ export const trendsMessages = {
     usageUnit: 'Space used',
     empty: 'No samples in this range.',
   },
-  backups: {
-    title: 'Backup trends',
-    description: 'Each bar is the largest backup in its interval.',
-    size: 'Backup size',
-    sizeUnit: 'Size of successful backups',
-    empty: 'No backup succeeded in this range.',
-  },
 } as const;

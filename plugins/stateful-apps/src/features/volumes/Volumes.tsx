@@ -1,6 +1,7 @@
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import { AppView, ClaimView } from '@stateful-apps/backstage-plugin-common';
+import { DataTable } from '../../components/DataTable';
 import { FactList } from '../../components/FactLine';
 import { Section } from '../../components/Section';
 import { useFactNavigation } from '../../components/useFactNavigation';
@@ -47,19 +48,6 @@ const COLUMNS = [
 
 const useStyles = makeStyles(
   theme => ({
-    scroll: { overflowX: 'auto', marginTop: theme.spacing(0.5) },
-    table: {
-      width: '100%',
-      borderCollapse: 'collapse',
-      fontSize: '0.875rem',
-      '& th, & td': {
-        padding: theme.spacing(0.75, 1.5, 0.75, 0),
-        textAlign: 'left',
-        verticalAlign: 'top',
-        borderBottom: `1px solid ${theme.palette.divider}`,
-      },
-      '& [data-fact]': { overflowWrap: 'normal' },
-    },
     label: {
       fontSize: '0.8125rem',
       fontWeight: 600,
@@ -116,44 +104,31 @@ function VolumeTable({ rows, asOf }: { rows: VolumeRow[]; asOf: string }) {
   const t = useText();
   const navigation = useFactNavigation();
   return (
-    <div className={classes.scroll}>
-      <table
-        {...navigation}
-        className={classes.table}
-        aria-label={t('volumes.title')}
-      >
-        <thead>
-          <tr>
-            {COLUMNS.map(column => (
-              <th key={column} scope="col" className={classes.label}>
-                {t(`volumes.${column}`)}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map(row => (
-            <tr key={row.key}>
-              <td>
-                <FactList facts={row.volume} asOf={asOf} />
-              </td>
-              <td>
-                <FactList facts={row.usage} asOf={asOf} />
-                {row.usage.length === 0 && '–'}
-              </td>
-              <td className={classes.durability}>
-                {' '}
-                <FactList facts={row.durability} asOf={asOf} />
-              </td>
-              <td>{row.replicas}</td>
-              <td className={classes.size}>{row.size}</td>
-              <td>{row.storageClass}</td>
-              <td>{row.reclaimPolicy}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <DataTable
+      {...navigation}
+      aria-label={t('volumes.title')}
+      columns={COLUMNS.map(column => t(`volumes.${column}`))}
+    >
+      {rows.map(row => (
+        <tr key={row.key}>
+          <td>
+            <FactList facts={row.volume} asOf={asOf} />
+          </td>
+          <td>
+            <FactList facts={row.usage} asOf={asOf} />
+            {row.usage.length === 0 && '–'}
+          </td>
+          <td className={classes.durability}>
+            {' '}
+            <FactList facts={row.durability} asOf={asOf} />
+          </td>
+          <td>{row.replicas}</td>
+          <td className={classes.size}>{row.size}</td>
+          <td>{row.storageClass}</td>
+          <td>{row.reclaimPolicy}</td>
+        </tr>
+      ))}
+    </DataTable>
   );
 }
 

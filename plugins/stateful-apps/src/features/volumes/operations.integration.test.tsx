@@ -43,7 +43,6 @@ describe('volume operations', () => {
     await user.clear(screen.getByLabelText('New size'));
     await user.type(screen.getByLabelText('New size'), '5 GiB');
     expect(screen.queryByLabelText(/^Reason/)).toBeNull();
-    await user.click(screen.getByText('Review plan'));
     await waitFor(() =>
       expect(backend.plansAsked).toContain('?repair=expand-volumes&size=5Gi'),
     );

@@ -59,6 +59,15 @@ export function usageFacts(
         ),
         { object, field: `kubelet stats, volume ${name}` },
         {
+          brief: t(
+            volume.sharedDisk ? 'overview.usageOfDisk' : 'overview.usage',
+            {
+              percent: String(
+                volume.usedPercent ??
+                  Math.round((100 * usedBytes) / capacityBytes),
+              ),
+            },
+          ),
           tone: usageTone(volume),
           gauge: { used: usedBytes, whole: capacityBytes },
           detail: inodesKnown

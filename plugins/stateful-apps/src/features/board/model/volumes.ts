@@ -12,7 +12,7 @@ import { claimSize, formatBytes } from '../../../model/format';
 import { Translate } from '../../../translations/Translate';
 import { unknownUsageFacts, usageFacts } from './usage';
 
-export const SURVIVAL_TONES: Record<Survival, Tone> = {
+const SURVIVAL_TONES: Record<Survival, Tone> = {
   'survives-pod': 'good',
   'dies-with-node': 'warn',
   'dies-with-pod': 'warn',
@@ -48,7 +48,7 @@ function durability(
 /** A replica's volumes, each with its durability. */
 export function volumeFacts(
   identity: IdentityView,
-  { usageUnknown }: Pick<AppView, 'usageUnknown'>,
+  { usageUnknown, copies }: Pick<AppView, 'usageUnknown' | 'copies'>,
   t: Translate,
 ): Fact[] {
   const object = `Pod/${identity.name}`;
@@ -59,7 +59,15 @@ export function volumeFacts(
     ];
   }
   return identity.volumes.flatMap(volume => [
-    ...factsOfVolume(volume, object, t),
+    ...factsOfVolume(volume, object, t).map(fact =>
+      // Other nodes have the data too, so nobody needs to act.
+      copies &&
+      volume.holdsData &&
+      volume.survival === 'dies-with-node' &&
+      fact.key.endsWith('/survival')
+        ? { ...fact, tone: 'plain' as const }
+        : fact,
+    ),
     ...(identity.pod ? unknownUsageFacts(volume, object, usageUnknown, t) : []),
   ]);
 }
@@ -104,7 +112,11 @@ function claimFacts(volume: string, claim: ClaimView, t: Translate): Fact[] {
         ? t('board.volumes.claimMissing', { name: claim.name })
         : t('board.volumes.claim', { name: claim.name, phase: claim.phase }),
       { object, field: missing ? 'metadata.name' : 'status.phase' },
-      { tone: claimTone(claim), detail: claim.why },
+      {
+        tone: claimTone(claim),
+        detail: claim.why,
+        brief: claim.phase === 'Bound' ? claim.name : undefined,
+      },
     ),
   ];
   if (claim.why) {
@@ -141,7 +153,7 @@ function claimFacts(volume: string, claim: ClaimView, t: Translate): Fact[] {
           'status.capacity.storage',
           'spec.storageClassName',
         ].map(field => ({ object, field })),
-        { tone: 'quiet', detail: claimDetail(claim) },
+        { tone: 'quiet', detail: claimDetail(claim), brief: size },
       ),
     );
   }

@@ -89,15 +89,19 @@ export function repairModel(plan: RepairPlanView, t: Translate): RepairModel {
       evidence: evidenceRows(evidence, plan.asOf),
     }),
   );
-  const refused = guards.find(({ key }) => key === plan.refusedBy);
+  const refused = guards.find(
+    ({ key, tone }) => key === plan.refusedBy && tone !== 'good',
+  );
   const { wait, loss = wait?.loss } = plan;
   const refusal =
-    refused &&
-    t('repair.refused', {
-      guard: refused.title,
-      outcome: refused.word,
-      sentence: refused.sentence,
-    });
+    refused?.key === 'Applies'
+      ? refused.sentence
+      : refused &&
+        t('repair.refused', {
+          guard: refused.title,
+          outcome: refused.word,
+          sentence: refused.sentence,
+        });
   return {
     isRefused: refused !== undefined && !wait,
     waitsUntil: wait?.until,

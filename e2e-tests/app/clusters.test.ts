@@ -1,0 +1,231 @@
+import { readFileSync } from 'node:fs';
+import { ClusterApi } from './support/ClusterApi';
+import { consent } from './support/consent';
+import { expect, test } from './support/test';
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+const entity = name => `/catalog/default/component/${name}`;
+const entry = (page, cluster) =>
+  page
+    .getByRole('navigation', { name: '2 stateful apps' })
+    .getByRole('link', { name: new RegExp(`^${cluster}`) });
+const replicas = () =>
+  Promise.all(
+    ['prod', 'staging'].map(it =>
+      ClusterApi.create(it).replicas('course', 'web'),
+    ),
+  );
+
+/** Approves the open plan of `scale`, and waits for its end. */
+async function scale(page, cluster, count) {
+  const name = `Scale the StatefulSet: web on ${cluster}`;
+  const dialog = page.getByRole('dialog', { name });
+  await dialog.getByRole('spinbutton').fill(String(count));
+  await expect(dialog).toContainText(`Scale web to ${count}.`);
+  for (const risk of await dialog.getByRole('checkbox').all())
+    await risk.check();
+  await dialog.getByLabel(/^Name of the StatefulSet/).fill('web');
+  await dialog.getByLabel(/^Reason/).fill(`Only on ${cluster}`);
+  await dialog.getByRole('button', { name }).click();
+  await expect(
+    page.getByRole('region', { name: 'Operation', exact: true }),
+  ).toContainText(`web has ${count} replica`, { timeout: 60_000 });
+}
+
+async function openScale(page) {
+  await page.locator('article > header').getByText('Actions').click();
+  await page.getByRole('menuitem', { name: /^Scale/ }).click();
+}
+
+test('compares the environments above one board with its PVCs @main', async ({
+  page,
+  open,
+  picture,
+  expectAccessible,
+}) => {
+  await open(`${entity('consul-persistent')}/stateful`);
+  await expect(page).toHaveURL(/app=/);
+  await entry(page, 'prod').click();
+  for (const cluster of ['prod', 'staging'])
+    await expect(entry(page, cluster)).toContainText(
+      /Healthy · 3 of 3 ready · 1\./,
+    );
+  await expect(page).toHaveTitle(/course\/consul-persistent on prod/);
+  await expect(
+    page.getByRole('cell', { name: /data-consul-persistent-2.*GiB.*% used/ }),
+  ).toBeInViewport();
+  await expect(page.getByRole('link', { name: /^Storage/ })).toContainText(
+    '3 copies',
+  );
+  await expectAccessible();
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await picture('tab');
+  await page
+    .getByRole('button', { name: /Details.*consul-persistent-1/ })
+    .click();
+  await page.reload();
+  await expect(page.getByRole('dialog')).toContainText('consul-persistent-1');
+  await page.goBack();
+  await expect(entry(page, 'prod')).toHaveAttribute('aria-current', 'true');
+});
+
+test('changes the cluster that each kind of link names', async ({
+  page,
+  open,
+  expectAccessible,
+}) => {
+  test.slow();
+  await open('/stateful-apps?cluster=staging');
+  await page.getByRole('rowheader').getByRole('link', { name: 'web' }).click();
+  await openScale(page);
+  await scale(page, 'staging', 0);
+  expect(await replicas()).toEqual([2, 0]);
+  await expect(
+    page.getByText('Stopped. 2 PVCs keep their data.').first(),
+  ).toBeVisible();
+  await expect(page.getByRole('table', { name: 'Kept PVCs' })).toContainText(
+    'www-web-1',
+  );
+  await open(
+    '/stateful-apps?cluster=staging&dataAtRisk=true&noRecentBackup=true',
+  );
+  await expect(page.getByRole('rowheader', { name: /^web/ })).toBeVisible();
+
+  await open(`${entity('web')}/stateful?repair=scale&replicas=1`);
+  await expect(page.getByText('Choose one.')).toBeVisible();
+  await entry(page, 'prod').click();
+  await scale(page, 'prod', 1);
+  expect(await replicas()).toEqual([1, 0]);
+
+  await open(entity('web'));
+  await page.getByRole('link', { name: 'course/web on staging' }).click();
+  await openScale(page);
+  await scale(page, 'staging', 2);
+  expect(await replicas()).toEqual([1, 2]);
+
+  await open('/stateful-apps/activity');
+  const row = page.getByRole('row', {
+    name: /web on prod.*guest.*Only on prod.*Done/i,
+  });
+  await expect(row).toBeVisible();
+  await expectAccessible();
+  await row.getByRole('link', { name: /^Scale/ }).click();
+  await openScale(page);
+  await scale(page, 'prod', 2);
+  expect(await replicas()).toEqual([2, 2]);
+
+  await open(`${entity('web')}/stateful?app=dev/course/web&repair=restart`);
+  await expect(page.getByText('The link is for dev/course/web')).toBeVisible();
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+});
+
+test('shows an outage elsewhere, keeps the selection, and repairs from the alert', async ({
+  page,
+  open,
+}) => {
+  test.slow();
+  const [prod, staging] = ['prod', 'staging'].map(it => ClusterApi.create(it));
+  const uidIn = async cluster =>
+    (await cluster.getPod('course', 'consul-0')).metadata.uid;
+  const before = [await uidIn(prod), await uidIn(staging)];
+  await open(`${entity('consul')}/stateful?app=prod/course/consul`);
+  await expect(entry(page, 'staging')).toContainText('Healthy');
+  await Promise.all(
+    ['consul-1', 'consul-2'].map(it => staging.losePod('course', it)),
+  );
+  await expect(entry(page, 'staging')).toContainText('Action required', {
+    timeout: 60_000,
+  });
+  await expect(entry(page, 'prod')).toHaveAttribute('aria-current', 'true');
+  await open(`${entity('consul')}/stateful`);
+  await expect(page).toHaveURL(/app=staging/);
+  await expect(page.getByText(/^for \d+ (s|min)$/)).toBeVisible();
+
+  await expect(async () => {
+    await open('/notifications');
+    await page
+      .getByRole('link', { name: /course\/consul on staging requires/ })
+      .click({ timeout: 10_000 });
+  }).toPass({ timeout: 120_000 });
+  await expect(page).toHaveURL(/app=staging/);
+  if (!page.url().includes('repair='))
+    await page
+      .getByRole('button', { name: /^Recover from quorum loss/ })
+      .click();
+  const name = 'Recover from quorum loss: consul on staging';
+  const dialog = page.getByRole('dialog', { name });
+  await expect(dialog).toContainText('Possible data loss', { timeout: 90_000 });
+  await consent(dialog, 'consul');
+  await dialog.getByRole('button', { name }).click();
+  await expect
+    .poll(() => uidIn(staging).catch(() => ''), { timeout: 90_000 })
+    .not.toBe(before[1]);
+  expect(await uidIn(prod)).toBe(before[0]);
+});
+
+test('finds apps by image, entity and recommendation, and exports them', async ({
+  page,
+  open,
+}) => {
+  for (const query of [
+    'search=nginx:',
+    'search=component:consul-persistent',
+    'recommendation=NoPersistence',
+  ]) {
+    await open(`/stateful-apps?${query}`);
+    await expect(page.getByRole('rowheader')).toHaveCount(2);
+  }
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Export CSV' }).click();
+  expect(readFileSync(await (await download).path(), 'utf8')).toMatch(
+    /\n"prod","course","consul",.*NoPersistence.*\r\n"staging"/,
+  );
+});
+
+test('leaves connections for a plan beside three windows of logs', async ({
+  page,
+  context,
+  open,
+}) => {
+  const logs = '/stateful-apps/prod/course/consul?tab=logs';
+  await open(logs);
+  for (const other of [await context.newPage(), await context.newPage()]) {
+    await other.goto(logs);
+    await expect(other.getByText(/agent/).first()).toBeVisible();
+  }
+  await openScale(page);
+  await page.getByRole('spinbutton').fill('2');
+  await expect(page.getByRole('dialog')).toContainText('Prechecks');
+});
+
+test('puts the broken one of 30 replicas first, and fits a phone', async ({
+  page,
+  open,
+  expectAccessible,
+}) => {
+  test.slow();
+  const prod = ClusterApi.create('prod');
+  await prod.scale('course', 'web', 30);
+  await expect(() => prod.fillVolume('course', 'www-web-23', 100)).toPass({
+    timeout: 180_000,
+  });
+  await open('/stateful-apps/prod/course/web');
+  await expect(page.getByText('29 of 30 replicas are healthy.')).toBeAttached({
+    timeout: 120_000,
+  });
+  await expect(page.getByRole('link', { name: /^Storage/ })).toContainText(
+    'www-web-23: full',
+    { timeout: 90_000 },
+  );
+  await expect(
+    page.getByRole('rowheader', { name: /web-23/ }),
+  ).toBeInViewport();
+  await page.setViewportSize({ width: 390, height: 800 });
+  for (const path of ['', '/prod/course/web?tab=history', '/prod/course/web']) {
+    await open(`/stateful-apps${path}`);
+    const { x, width } = await page.getByRole('table').last().boundingBox();
+    expect(x + width).toBeLessThanOrEqual(390);
+    await expectAccessible('main');
+  }
+});
