@@ -290,7 +290,7 @@ spec:
       - title: Open the Stateful tab
         if: ${{ not parameters.pullRequest }}
         icon: dashboard
-        url: ${{ steps.create.output.tabPath }}
+        url: ${{ steps.create.output.appPath }}
       - title: Open in the catalog
         if: ${{ not parameters.pullRequest }}
         icon: catalog

@@ -13,6 +13,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   addMetadata,
+  appLink,
   clientAddress,
   DefaultImages,
   describeAddress,
@@ -64,6 +65,10 @@ export const createOutput = z.object({
     .describe(
       "The entity's Stateful tab, for example /catalog/default/component/web/stateful",
     ),
+  appPath: z
+    .string()
+    .optional()
+    .describe("The entity's Stateful tab with this app selected"),
   address: z.string().describe('URL of the app inside the cluster'),
   portForward: z
     .string()
@@ -259,8 +264,9 @@ export async function createStep(
     ctx.output('entityRef', entityRef);
     ctx.output('entityPath', entityPath);
     ctx.output('tabPath', tabPath);
+    ctx.output('appPath', appLink(ref, tabPath));
     if (mode === 'apply' && !ctx.isDryRun) {
-      ctx.logger.info(`Stateful tab: ${tabPath}`);
+      ctx.logger.info(`Stateful tab: ${appLink(ref, tabPath)}`);
     }
   }
 }

@@ -45,10 +45,6 @@ export async function notifyOwners(
   const entityRef = await to.owners.recipientsOf(app);
   if (entityRef.length === 0) return;
   const payload = toPayload(app.view, notice, topic, incident);
-  if (notice.repair) {
-    const query = { app: stringifyAppRef(app.view.ref), repair: notice.repair };
-    payload.link += `?${new URLSearchParams(query)}`;
-  }
   await to.notifications.send({
     recipients: { type: 'entity', entityRef },
     payload,
@@ -61,7 +57,7 @@ export async function notifyOwners(
  */
 function toPayload(
   { ref, entityRefs }: Pick<AppView, 'ref' | 'entityRefs'>,
-  { title, description, severity }: Notice,
+  { title, description, severity, repair }: Notice & { repair?: string },
   topic: 'verdict' | 'backup' | 'certificate',
   incident: string | undefined,
 ): NotificationSendOptions['payload'] {
@@ -76,6 +72,7 @@ function toPayload(
     link: appLink(
       ref,
       entityRefs[0] && entityPaths(parseEntityRef(entityRefs[0])).tabPath,
+      new URLSearchParams(repair && { repair }),
     ),
     topic,
     scope: scope.slice(-MAX_SCOPE),

@@ -41,7 +41,7 @@ export const backupsMessages = {
   other: {
     title: 'Restore from another app',
     app: 'App that has the backup',
-    deleted: '{{app}} (deleted)',
+    deleted: '{{app}} (deleted or unreachable)',
     help: 'That app is not changed.',
     none: 'You can see no other Consul app.',
     backup: 'Backup',

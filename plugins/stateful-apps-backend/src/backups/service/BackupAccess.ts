@@ -61,8 +61,13 @@ export class BackupAccess {
   ): Promise<BackupView[]> {
     const { repository, store } = this.options;
     const backups: BackupManifest[] = [];
-    for (const app of await repository.listApps())
-      if (!store.get(app)) backups.push(...(await repository.list(app)));
+    for (const app of await repository.listApps()) {
+      const successor = store.get(app)?.statefulSet;
+      const all = await repository.list(app);
+      backups.push(
+        ...all.filter(it => !successor || it.setUid !== appUidOf(successor)),
+      );
+    }
     return this.#reachable(ref, backups, credentials);
   }
 

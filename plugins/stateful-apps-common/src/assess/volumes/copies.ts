@@ -39,19 +39,23 @@ export function dataClaims(
 }
 
 /** Replicas on the disks of one node, or on one PVC, are one copy. */
-function countCopies(context: AssessContext): number {
-  const places = context.slots.map(slot => {
+function countPlaces(context: AssessContext, slots = context.slots): number {
+  const places = slots.map(slot => {
     const [volume] = dataVolumes(context, slot);
     return volume?.survival === 'survives-pod'
       ? dataClaims(context, slot)[0] ?? volume.name
       : volume?.claim?.pinnedTo?.[0] ?? slot.pod?.nodeName ?? slot.name;
   });
+  return new Set(places).size;
+}
+
+function countCopies(context: AssessContext): number {
   // A follower's primary is in another StatefulSet, and other Consul servers can be.
   const { set, inputs, slots } = context;
   const hasOutside =
     set.workload?.image?.replication === 'follower' ||
     (inputs.raft?.servers?.length ?? 0) > slots.length;
-  return new Set(places).size + Number(hasOutside);
+  return countPlaces(context) + Number(hasOutside);
 }
 
 /** The replicas or, for an app that is scaled to 0, those whose PVCs it keeps. @internal */
@@ -75,7 +79,7 @@ export function lastingCopies(context: AssessContext): number {
         ['survives-pod', 'dies-with-node'].includes(it.survival),
       ),
   );
-  return Math.min(countCopies({ ...context, slots }), slots.length);
+  return countPlaces(context, slots);
 }
 
 /** The replicas whose data has no known second copy: no other replica, snapshot or backup. @internal */

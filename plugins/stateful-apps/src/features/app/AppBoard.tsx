@@ -34,6 +34,8 @@ import { headlineModel } from '../../model/headlineModel';
 import { visibleText } from '../../model/text';
 import { OpenRepair } from '../repair/OpenRepair';
 import { RepairMenu, RepairOffers } from '../repair/RepairMenu';
+import { RunPanel } from '../repair/RunPanel';
+import { useOpenRepair } from '../repair/useOpenRepair';
 import { useRepairs } from '../repair/useRepairs';
 import { DeletedSets } from '../volumes/DeletedSets';
 import { Headline } from './Headline';
@@ -125,6 +127,7 @@ export function AppBoard(
     !isDenied(statefulAppsAppCreatePermission) &&
     !isDenied(statefulAppsRepairExecutePermission);
   const isOutdated = useIsOutdated(state);
+  const { open, show } = useOpenRepair(app);
   const isGone = state.status === 'gone';
   const offers = useMemo(
     () => ({
@@ -168,6 +171,9 @@ export function AppBoard(
           />
         )}
         {state.status === 'gone' && <DeletedSets filter={app} />}
+        {!view && open && 'id' in open && (
+          <RunPanel app={app} id={open.id} onClose={() => show(undefined)} />
+        )}
         {view && (
           <ServerClock.Provider value={state.ahead ?? 0}>
             <div style={isOutdated ? OUTDATED : undefined}>

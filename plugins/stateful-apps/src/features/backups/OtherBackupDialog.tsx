@@ -61,6 +61,9 @@ function BackupSelect(props: {
   );
 }
 
+/** Tells a deleted app from a successor of its name. */
+const DELETED = 'deleted:';
+
 const loadDeleted = async (api: StatefulAppsApi, app: AppRef) =>
   api.listDeletedBackups?.(app);
 
@@ -79,7 +82,7 @@ export function OtherBackupDialog(props: {
   );
   const deleted = useAppQuery(props.target, 0, loadDeleted);
   const deletedIds = [
-    ...new Set(deleted.value?.map(it => stringifyAppRef(it.app))),
+    ...new Set(deleted.value?.map(it => DELETED + stringifyAppRef(it.app))),
   ];
   const error = known.error ?? deleted.error;
   const others = list?.items.filter(
@@ -97,7 +100,9 @@ export function OtherBackupDialog(props: {
             ...(others ?? []).map(it => ({ value: it.id, label: it.id })),
             ...deletedIds.map(value => ({
               value,
-              label: t('backups.other.deleted', { app: value }),
+              label: t('backups.other.deleted', {
+                app: value.slice(DELETED.length),
+              }),
             })),
           ]}
           help={t(
@@ -119,7 +124,9 @@ export function OtherBackupDialog(props: {
             source={parseAppId(app)}
             items={
               deletedIds.includes(app)
-                ? deleted.value?.filter(it => stringifyAppRef(it.app) === app)
+                ? deleted.value?.filter(
+                    it => DELETED + stringifyAppRef(it.app) === app,
+                  )
                 : undefined
             }
             value={backup}

@@ -36,8 +36,8 @@ export function EntityApps(props: {
   // A cluster that cannot be read may have another app of this entity.
   const mayHaveSeveral =
     items.length > 1 ||
-    (clusters.length > 1 &&
-      clusters.some(it => it.state === 'failed' || it.state === 'loading'));
+    props.list.loading ||
+    (clusters.length > 1 && clusters.some(it => it.state !== 'live'));
   const isAmbiguous = !linked && mayHaveSeveral && parameters.has('repair');
   const wanted = isAmbiguous ? undefined : linked ?? shown ?? items[0].id;
   const selected =

@@ -113,11 +113,13 @@ function AnnotatedEntity(props: { entity: Entity }) {
     <>
       {/* An app of a cluster that was never read is missing from the list. */}
       <ClusterProblems
-        clusters={list.clusters.filter(it => it.state === 'failed')}
+        clusters={(current ?? list).clusters.filter(
+          it => it.state === 'failed',
+        )}
         problems={list.problems}
       />
       <EntityApps
-        isOutdated={isOutdated}
+        isOutdated={isOutdated || list !== current}
         list={list}
         entityRef={stringifyEntityRef(entity)}
         links={link}

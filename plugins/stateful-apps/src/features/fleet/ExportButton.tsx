@@ -30,7 +30,7 @@ const COLUMNS: Record<string, (app: AppSummary) => unknown> = {
   images: it => it.details?.images,
   storage: it => it.storage,
   usedPercent: it => it.usedPercent,
-  dataAtRisk: it => Boolean(it.hasSingleCopy),
+  dataAtRisk: it => it.hasSingleCopy ?? (it.storage === 'unknown' ? '' : false),
   lastBackup: it => it.backup?.lastAt,
   lastSnapshot: it => it.snapshotAt,
   recommendations: it => it.details?.recommendations,
@@ -76,16 +76,22 @@ export async function fleetCsv(
 }
 
 /** Saves the apps that match the filters. */
-export function ExportButton({ filters }: { filters: FleetFilters }) {
+export function ExportButton({
+  filters,
+  isIncomplete,
+}: {
+  filters: FleetFilters;
+  isIncomplete: boolean;
+}) {
   const api = useApi(statefulAppsApiRef);
   const t = useText();
   const [{ loading, error }, save] = useAsyncFn(
     async () =>
       saveFile(
-        'stateful-apps.csv',
+        `stateful-apps${isIncomplete ? '-incomplete' : ''}.csv`,
         new Blob([await fleetCsv(api, filters)], { type: 'text/csv' }),
       ),
-    [api, filters],
+    [api, filters, isIncomplete],
   );
   return (
     <Box ml={2}>

@@ -7,7 +7,7 @@ import Skeleton from '@material-ui/lab/Skeleton';
 import { useState } from 'react';
 import { LiveAge } from '../../components/LiveAge';
 import { LoadError } from '../../components/LoadError';
-import { useIsOutdated } from '../../hooks/useIsOutdated';
+import { OUTDATED, useIsOutdated } from '../../hooks/useIsOutdated';
 import { ServerClock } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
@@ -123,15 +123,23 @@ export function Fleet() {
       <FleetViews current="apps" cluster={filters.cluster} />
       <ContentHeader
         titleComponent={
-          <FleetStrip
-            counts={counts}
-            chosen={filters.state}
-            onChoose={chosen => setFilters({ state: chosen })}
-          />
+          <div style={isOutdated ? OUTDATED : undefined}>
+            <FleetStrip
+              counts={counts}
+              chosen={filters.state}
+              onChoose={chosen => setFilters({ state: chosen })}
+            />
+          </div>
         }
       >
         <LiveAge state={state} />
-        <ExportButton filters={filters} />
+        <ExportButton
+          filters={filters}
+          isIncomplete={
+            Boolean(shown?.problems?.length) ||
+            clusters.some(it => it.state !== 'live')
+          }
+        />
       </ContentHeader>
       <FleetFilterBar
         filters={filters}

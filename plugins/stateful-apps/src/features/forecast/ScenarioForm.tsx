@@ -10,7 +10,7 @@ import {
   AppView,
   ForecastQuestion,
 } from '@stateful-apps/backstage-plugin-common';
-import { FormEvent, useId, useState } from 'react';
+import { FormEvent, useId, useMemo, useState } from 'react';
 import { useSearchParams } from 'react-router-dom';
 import { ChoiceSelect } from '../../components/ChoiceSelect';
 import { useText } from '../../hooks/useText';
@@ -182,7 +182,7 @@ export function ScenarioForm({ view }: { view: AppView }) {
   );
   const submitted =
     parameters.has('scenario') && draftQuestion(readDraft(parameters, draft));
-  const question = draftQuestion(draft);
+  const question = useMemo(() => draftQuestion(draft), [draft]);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const { type, ...target } = question!;
@@ -229,7 +229,7 @@ export function ScenarioForm({ view }: { view: AppView }) {
         <ForecastAnswer
           key={JSON.stringify(submitted)}
           view={view}
-          question={submitted}
+          question={question!}
         />
       )}
     </>

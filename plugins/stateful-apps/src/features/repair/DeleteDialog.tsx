@@ -74,7 +74,11 @@ function Deleted({ changes }: { changes: ObjectChange[] }) {
 }
 
 /** Deletes an app that the plugin created, after a dry run has listed what is destroyed and what is kept. */
-export function DeleteDialog(props: { app: AppRef; onClose: () => void }) {
+export function DeleteDialog(props: {
+  app: AppRef;
+  hasOtherClusters?: boolean;
+  onClose: () => void;
+}) {
   const {
     app: { cluster, namespace, name },
     onClose,
@@ -83,6 +87,7 @@ export function DeleteDialog(props: { app: AppRef; onClose: () => void }) {
   const api = useApi(statefulAppsApiRef);
   const t = useText();
   const id = useId();
+  const { hasOtherClusters } = props;
   const [deleteClaims, setDeleteClaims] = useState(false);
   const [deleteSecrets, setDeleteSecrets] = useState(false);
   const [typed, setTyped] = useState('');
@@ -102,7 +107,9 @@ export function DeleteDialog(props: { app: AppRef; onClose: () => void }) {
   // The result for other choices would show data as kept that is destroyed.
   const preview = dryRun.loading ? undefined : dryRun.value;
   const error = deletion.error ?? dryRun.error;
-  const title = t('repair.deletion.name', { name });
+  const title = t('repair.deletion.name', {
+    name: hasOtherClusters ? t('board.subtitle', { ...props.app }) : name,
+  });
   const heading = (
     <DialogTitle id={id}>
       {title}{' '}

@@ -49,7 +49,7 @@ const useStyles = makeStyles(
  * its plan.
  */
 export function RepairMenu(props: { name: string; ordinal?: number }) {
-  const { app, requests } = useContext(RepairOffers);
+  const { app, requests, hasOtherClusters } = useContext(RepairOffers);
   const offered = requests.filter(
     request =>
       // There can be many leftover PVCs and snapshots, so the Volumes sub-tab offers their operations.
@@ -72,7 +72,11 @@ export function RepairMenu(props: { name: string; ordinal?: number }) {
       )}
       {isDeleting && (
         <Suspense fallback={null}>
-          <DeleteDialog app={app} onClose={() => setDeleting(false)} />
+          <DeleteDialog
+            app={app}
+            hasOtherClusters={hasOtherClusters}
+            onClose={() => setDeleting(false)}
+          />
         </Suspense>
       )}
     </>
