@@ -13,6 +13,7 @@ nav:
       - Member health for etcd: member-health.md
       - Add member health for your app: add-member-health.md
       - Templates: templates.md
+      - Recipes: recipes.md
   - Operate:
       - The Stateful tab: stateful-tab.md
       - Recover from quorum loss: repair.md

@@ -49,6 +49,27 @@ export interface Config {
        */
       allowedImages?: string[] | string;
 
+      /**
+       * The settings of new apps whose request leaves them open: `labels`, `podAnnotations`,
+       * `nodeSelector`, `tolerations`, `priorityClassName`, `resources`, `datacenter` and
+       * `extraConfig`. Those under `consul` or `nginx` apply to that kind only. Existing apps keep theirs.
+       */
+      defaults?: { [setting: string]: unknown };
+
+      /** What a request may write to a cluster. In an entry, `*` matches any text. Default: nothing. */
+      allowedSettings?: {
+        /** The keys of labels. */
+        labels?: string[] | string;
+        /** The keys of pod annotations. */
+        podAnnotations?: string[] | string;
+        /** The keys of node labels. */
+        nodeSelector?: string[] | string;
+        /** The keys of taints. */
+        tolerations?: string[] | string;
+        /** The names of PriorityClasses. */
+        priorityClassName?: string[] | string;
+      };
+
       /** The images of new apps whose request names none. Existing apps keep theirs. */
       defaultImages?: {
         /** Default: `hashicorp/consul:1.22`. */
@@ -271,6 +292,18 @@ export interface Config {
       create?: Array<{
         /** Groups or users, or `*` for every user. */
         groups: string[] | string;
+
+        /** Names, or patterns such as `team-*`. */
+        namespaces: string[] | string;
+
+        /** Cluster names. Default: all clusters. */
+        clusters?: string[] | string;
+      }>;
+
+      /** Where service tokens may back up, snapshot, rehearse and restart. Default: nowhere. */
+      services?: Array<{
+        /** The subjects of tokens in `backend.auth.externalAccess`. */
+        subjects: string[] | string;
 
         /** Names, or patterns such as `team-*`. */
         namespaces: string[] | string;

@@ -8,6 +8,9 @@ metadata:
 spec:
   owner: maintainers
   type: service
+  # Enables Retry. A repeated step resumes from its checkpoints.
+  EXPERIMENTAL_recovery:
+    EXPERIMENTAL_strategy: startOver
   parameters:
     - title: App and owner
       required: [name, owner]
@@ -174,6 +177,16 @@ spec:
             schedule in Backstage's config.
           type: string
           maxLength: 200
+        cpu:
+          title: CPU request
+          description: 'Optional. For each pod, such as 100m. Default: the value in Backstage’s config, or a small one.'
+          type: string
+          maxLength: 32
+        memory:
+          title: Memory request
+          description: 'Optional. For each pod, such as 256Mi. Default: the value in Backstage’s config, or a small one.'
+          type: string
+          maxLength: 32
         image:
           title: Image
           description: >-
@@ -229,6 +242,8 @@ spec:
               acls: '{acls}'
               backupSchedule: '{backupSchedule}'
               podSecurity: '{podSecurity}'
+              resources:
+                requests: { cpu: '{cpu}', memory: '{memory}' }
               image: '{image}'
               imagePullSecrets: ['{imagePullSecret}']
               ifExists: refuse
@@ -263,6 +278,10 @@ spec:
         acls: ${{ parameters.acls }}
         backupSchedule: ${{ parameters.backupSchedule }}
         podSecurity: ${{ parameters.podSecurity }}
+        resources:
+          requests:
+            cpu: ${{ parameters.cpu }}
+            memory: ${{ parameters.memory }}
         image: ${{ parameters.image }}
         imagePullSecrets: ${{ [parameters.imagePullSecret] if parameters.imagePullSecret else undefined }}
         ifExists: refuse

@@ -8,6 +8,9 @@ metadata:
 spec:
   owner: maintainers
   type: website
+  # Enables Retry. A repeated step resumes from its checkpoints.
+  EXPERIMENTAL_recovery:
+    EXPERIMENTAL_strategy: startOver
   parameters:
     - title: App and owner
       required: [name, owner]
@@ -138,6 +141,16 @@ spec:
             source: { title: Pages, type: string }
             repository: { title: Repository, type: string }
             ref: { title: 'Branch, tag or commit', type: string }
+        cpu:
+          title: CPU request
+          description: 'Optional. For each pod, such as 100m. Default: the value in Backstage’s config, or a small one.'
+          type: string
+          maxLength: 32
+        memory:
+          title: Memory request
+          description: 'Optional. For each pod, such as 256Mi. Default: the value in Backstage’s config, or a small one.'
+          type: string
+          maxLength: 32
         image:
           title: Image
           description: >-
@@ -186,6 +199,8 @@ spec:
               volume: '{storage}'
               html: '{html}'
               podSecurity: '{podSecurity}'
+              resources:
+                requests: { cpu: '{cpu}', memory: '{memory}' }
               image: '{image}'
               imagePullSecrets: ['{imagePullSecret}']
               ifExists: refuse
@@ -214,6 +229,10 @@ spec:
         volume: ${{ parameters.storage }}
         html: ${{ parameters.html }}
         podSecurity: ${{ parameters.podSecurity }}
+        resources:
+          requests:
+            cpu: ${{ parameters.cpu }}
+            memory: ${{ parameters.memory }}
         image: ${{ parameters.image }}
         imagePullSecrets: ${{ [parameters.imagePullSecret] if parameters.imagePullSecret else undefined }}
         ifExists: refuse

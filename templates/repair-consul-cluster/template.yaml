@@ -8,6 +8,9 @@ metadata:
 spec:
   owner: maintainers
   type: operation
+  # Enables Retry. A repeated step resumes from its checkpoints.
+  EXPERIMENTAL_recovery:
+    EXPERIMENTAL_strategy: startOver
   parameters:
     - title: Cluster to repair
       required: [app]

@@ -51,6 +51,8 @@ export interface BackendOptions {
   hasDefaultLabel?: boolean;
   /** The only clusters to watch. Default: all. */
   watched?: string[];
+  /** Further config. Its lists are appended. */
+  configs?: object[];
 }
 
 /** The stop function of each started backend. */

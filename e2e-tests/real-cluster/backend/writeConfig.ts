@@ -45,6 +45,7 @@ export async function writeConfig(
     databaseDirectory?: string;
     hasDefaultLabel?: boolean;
     watched?: string[];
+    configs?: object[];
     /**
      * Connection string of a PostgreSQL database, which backends can share.
      * Default: SQLite.
@@ -199,6 +200,21 @@ export async function writeConfig(
   const file = join(directory, 'app-config.yaml');
   // Both hold tokens.
   await writeFile(probeTokenFile, accounts.boundProbe, { mode: 0o600 });
-  await writeFile(file, stringify(config), { mode: 0o600 });
+  await writeFile(
+    file,
+    stringify([config, ...(settings.configs ?? [])].reduce(merge)),
+    { mode: 0o600 },
+  );
   return file;
+}
+
+function merge(base: any, added: any): any {
+  if (Array.isArray(base)) return base.concat(added);
+  if (typeof base !== 'object') return added;
+  return {
+    ...base,
+    ...Object.fromEntries(
+      Object.entries(added).map(([key, it]) => [key, merge(base[key], it)]),
+    ),
+  };
 }

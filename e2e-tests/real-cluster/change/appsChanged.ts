@@ -1,5 +1,5 @@
 import { CLUSTER } from '../backend/settings';
-import { Backend } from '../backend/startBackend';
+import { Backend, BackendOptions } from '../backend/startBackend';
 import {
   courseProtected,
   evicted,
@@ -130,6 +130,7 @@ export async function playStories(
   run: Run,
   name: string,
   all: Stories,
+  options: BackendOptions = {},
 ): Promise<void> {
   const stories = process.env.CHANGE_STORIES?.split(',') ?? Object.keys(all);
   const unknown = stories.find(story => !(story in all));
@@ -159,6 +160,7 @@ export async function playStories(
     useAppSecrets: true,
     isRestartable: true,
     watched: [CLUSTER],
+    ...options,
   });
   const { api, stop } = backend;
   const work = async () => {

@@ -36,12 +36,15 @@ export class Scaffolder {
   constructor(private readonly baseUrl: string) {}
 
   /** Runs one of the templates of this run, and follows it to its end. */
-  async run(creation: Creation): Promise<TaskEnd> {
+  async run(
+    creation: Pick<Creation, 'name' | 'ref'>,
+    values: object = {},
+  ): Promise<TaskEnd> {
     const token = await signIn(this.baseUrl);
     const { id } = await eventually(60_000, () =>
       this.#send<{ id: string }>('/v2/tasks', token, {
         templateRef: `template:default/${creation.name}`,
-        values: {},
+        values,
       }),
     );
     const events: TaskEvent[] = [];

@@ -26,7 +26,7 @@ async function operate(
   return result;
 }
 
-async function loseTwoAndRepair(app: ChangedApp): Promise<string> {
+export async function loseTwoAndRepair(app: ChangedApp): Promise<string> {
   await app.kubectl(
     'delete',
     'pvc',

@@ -8,6 +8,7 @@ import { createApps } from '../create/createApps';
 import { withOwnBackend } from '../create/directCreation';
 import { podSecurity } from '../create/podSecurity';
 import { removeCreated } from '../create/removeCreated';
+import { companyServed } from '../policies/companyServed';
 import { policiesMet } from '../policies/policiesMet';
 import { recoverable } from '../policies/recoveryChecks';
 import { approvalsRefused } from '../repair/approvalsRefused';
@@ -140,6 +141,7 @@ const CHANGES = stories('changes', appsChanged);
 const EVICTIONS = stories('evictions', serversEvicted);
 const DISASTERS = stories('disasters', disastersSurvived);
 const LIFETIMES = stories('lifetimes', lifetimesPlayed);
+const COMPANY = stories('company', companyServed);
 const POLICIES = stories('policies', policiesMet);
 
 const REBUILDS = together('rebuilds', [rebuildCases]);
@@ -279,6 +281,7 @@ export function planStages(
   const onRequest = [
     POLICIES,
     LIFETIMES,
+    COMPANY,
     DISASTERS,
     CHANGES,
     EVICTIONS,
@@ -289,7 +292,16 @@ export function planStages(
     KUBELET_RESTARTED,
   ].filter(({ name }) => named.includes(name));
   return extent === 'full'
-    ? [...FIRST, ...FULL, ...scenarios, CHANGES, EVICTIONS, POLICIES, LIFETIMES]
+    ? [
+        ...FIRST,
+        ...FULL,
+        ...scenarios,
+        CHANGES,
+        EVICTIONS,
+        POLICIES,
+        LIFETIMES,
+        COMPANY,
+      ]
     : [...FIRST, ...SMOKE_TOGETHER, ...scenarios, ...SMOKE_ALONE, ...onRequest];
 }
 

@@ -62,7 +62,7 @@ function componentOf(
   appId: string,
 ): ComponentEntityV1alpha1 {
   const { name, namespace } = parseEntityRef(entityRef);
-  const { title, description: text, owner, system } = description;
+  const { title, description: text, owner, system, tags } = description;
   const location = `${ORIGIN_PREFIX}${appId}`;
   return {
     apiVersion: 'backstage.io/v1alpha1',
@@ -72,6 +72,7 @@ function componentOf(
       namespace,
       ...(title && { title }),
       ...(text && { description: text }),
+      ...(tags && { tags }),
       annotations: {
         [ANNOTATION_LOCATION]: location,
         [ANNOTATION_ORIGIN_LOCATION]: location,
@@ -83,7 +84,7 @@ function componentOf(
     },
     spec: {
       type: 'service',
-      lifecycle: 'experimental',
+      lifecycle: description.lifecycle ?? 'experimental',
       owner,
       ...(system && { system }),
     },

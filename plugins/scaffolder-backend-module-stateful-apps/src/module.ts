@@ -26,16 +26,19 @@ export const scaffolderModuleStatefulApps = createBackendModule({
       deps: {
         actions: scaffolderActionsExtensionPoint,
         apps: statefulAppsServiceRef,
+        auth: coreServices.auth,
         catalog: catalogServiceRef,
         config: coreServices.rootConfig,
       },
-      async init({ actions, apps, catalog, config }) {
+      async init({ actions, apps, auth, catalog, config }) {
         const url = config.getOptionalString('app.baseUrl') ?? '';
         const appUrl = url.replace(/\/$/, '');
         actions.addActions(
           ...createActions({
             apps,
+            auth,
             catalog,
+            defaults: config.getOptional('statefulApps.create.defaults'),
             clock: systemClock,
             appUrl,
             defaultImages: readDefaultImages(config),

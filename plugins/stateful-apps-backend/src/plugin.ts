@@ -70,6 +70,7 @@ import { readRepairSettings } from './repair/settings';
 import { withVolumeFacts } from './repair/volumes/withVolumeFacts';
 import { withPodStart } from './repair/withPodStart';
 import { withSnapshotToken } from './repair/withSnapshotToken';
+import { createSchemaRouter } from './schema/router';
 import { createSetupRouter } from './setup/router';
 import { SetupChecker } from './setup/SetupChecker';
 import { AppLookup } from './state/AppLookup';
@@ -364,6 +365,7 @@ export const statefulAppsPlugin = createBackendPlugin({
         httpRouter.use(
           createRouter({ httpAuth, service, shutdown: shutdown.signal }),
         );
+        httpRouter.use(createSchemaRouter());
         httpRouter.use(createTrendsRouter({ httpAuth, trends }));
         const leftovers = new LeftoversService({
           ...deps,

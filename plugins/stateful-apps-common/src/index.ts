@@ -189,6 +189,7 @@ export {
   type RecoveryResult,
   type RecoveryScenario,
   type Rehearsal,
+  type PodOptions,
   type RepairAction,
   type ActivityView,
   type RepairApproval,

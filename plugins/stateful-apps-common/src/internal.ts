@@ -564,3 +564,25 @@ export { ADVICE_REASONS } from './model/advice';
 export { overviewOf } from './advise/advise';
 /** @internal */
 export { titleOfRun } from './repair/describeRun';
+/** @internal */
+export { defaultsFor } from './create/companyDefaults';
+/** @internal */
+export { recordDefaults } from './create/companyDefaults';
+/** @internal */
+export { withDefaults } from './create/companyDefaults';
+/** @internal */
+export { recordedDefaults } from './create/companyDefaults';
+/** @internal */
+export { checkCompanyRules } from './create/preflight/companyRules';
+/** @internal */
+export type { AllowedSettings } from './create/preflight/companyRules';
+/** @internal */
+export { POD_OPTIONS } from './create/podOptions';
+/** @internal */
+export { isPullStuck } from './kubernetes/pullFailures';
+/** @internal */
+export { annotateCommand } from './kubernetes/annotateCommand';
+/** @internal */
+export { progressOf, whyNotForServices } from './repair/pipelines';
+/** @internal */
+export { SERVICE_PREFIX } from './model/callers';

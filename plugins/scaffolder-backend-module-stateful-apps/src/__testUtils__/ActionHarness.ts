@@ -1,4 +1,4 @@
-import { mockCredentials } from '@backstage/backend-test-utils';
+import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { ActionContext } from '@backstage/plugin-scaffolder-node';
@@ -55,6 +55,7 @@ export class ActionHarness {
     const actions = createActions({
       apps: this.#apps,
       catalog: this.catalog,
+      auth: mockServices.auth({ pluginId: 'scaffolder' }),
       clock: this.#clock,
       appUrl: 'https://backstage.example.com',
       defaultMetadata: { labels: { 'cost-center': 'shop' }, annotations: {} },

@@ -18,12 +18,14 @@ import { testKey } from '../../../stateful-apps-backend/src/backups/repository/_
  */
 export async function startRealApps(
   cluster: PracticeCluster,
+  options: Parameters<typeof startChain>[1] = {},
 ): Promise<{ apps: StatefulAppsService; stop: () => Promise<void> }> {
   let apps: StatefulAppsService | undefined;
   // Repairs are refused with an in-memory database, which would lose their
   // journal.
   const directory = await mkdtemp(join(tmpdir(), 'stateful-apps-'));
   const chain = await startChain(cluster, {
+    ...options,
     database: { client: 'better-sqlite3', connection: { directory } },
     backups: {
       keys: [testKey(1)],

@@ -1,3 +1,4 @@
+import { AuthService } from '@backstage/backend-plugin-api';
 import {
   DefaultImages,
   ObjectMetadata,
@@ -7,6 +8,10 @@ import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 /** The dependencies that all actions share. */
 export interface ActionDependencies {
   apps: StatefulAppsService;
+  /** Gives the scaffolder's own credentials, which outlast the user's. */
+  auth?: AuthService;
+  /** The value of `statefulApps.create.defaults`, for `mode: render` with `useDefaults`. */
+  defaults?: unknown;
   /** Base URL of the frontend. A task's log links only absolute URLs. */
   appUrl?: string;
   /** For `mode: render`, which never reaches the backend. */

@@ -1,7 +1,4 @@
-import { LoggerService } from '@backstage/backend-plugin-api';
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import { BatchedLogger } from '../lib/BatchedLogger';
-import { withoutStack } from '../lib/errors';
 import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
 import { createBackupAction } from './backups/backupAction';
@@ -17,6 +14,7 @@ import { createRemovePeerAction } from './removePeer';
 import { createRepairConsulAction } from './repairConsul';
 import { createRestartPodAction } from './restartPod';
 import { createWaitReadyAction } from './waitReady';
+import { createHabits } from './withHabits';
 
 /** Every action of the module. */
 export function createActions(
@@ -27,37 +25,18 @@ export function createActions(
   },
 ) {
   return [
-    withPlainErrors(createNginxAction(dependencies)),
-    withPlainErrors(createConsulAction(dependencies)),
-    withPlainErrors(createWaitReadyAction(dependencies)),
-    withPlainErrors(createConsulHealthAction(dependencies)),
-    withPlainErrors(createDeleteAction(dependencies)),
-    withPlainErrors(createRepairConsulAction(dependencies)),
-    withPlainErrors(createRejoinAction(dependencies)),
-    withPlainErrors(createRemovePeerAction(dependencies)),
-    withPlainErrors(createRestartPodAction(dependencies)),
-    withPlainErrors(createOperationAction(dependencies)),
-    withPlainErrors(createBackupAction(dependencies)),
-    withPlainErrors(createRestoreAction(dependencies)),
-    withPlainErrors(createRehearseAction(dependencies)),
-  ];
-}
-
-/** Also keeps the lines of the action's log in order. */
-function withPlainErrors<T extends { handler(ctx: never): Promise<void> }>(
-  action: T,
-): T {
-  return {
-    ...action,
-    async handler(ctx: { logger: LoggerService }) {
-      const logger = new BatchedLogger(ctx.logger);
-      try {
-        await action.handler({ ...ctx, logger } as never);
-      } catch (error) {
-        throw withoutStack(error);
-      } finally {
-        logger.flush();
-      }
-    },
-  };
+    createNginxAction(dependencies),
+    createConsulAction(dependencies),
+    createWaitReadyAction(dependencies),
+    createConsulHealthAction(dependencies),
+    createDeleteAction(dependencies),
+    createRepairConsulAction(dependencies),
+    createRejoinAction(dependencies),
+    createRemovePeerAction(dependencies),
+    createRestartPodAction(dependencies),
+    createOperationAction(dependencies),
+    createBackupAction(dependencies),
+    createRestoreAction(dependencies),
+    createRehearseAction(dependencies),
+  ].map(createHabits(dependencies));
 }

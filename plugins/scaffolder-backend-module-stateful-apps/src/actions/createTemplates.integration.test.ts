@@ -128,6 +128,8 @@ describe('the templates that create apps', () => {
   });
 
   let gitHub;
+  let server;
+  let lastTask;
 
   afterAll(() => gitHub.stop());
 
@@ -149,7 +151,7 @@ describe('the templates that create apps', () => {
     for (const name of Object.keys(TEMPLATES)) {
       entities.set(`template:default/${name}`, readTemplate(name));
     }
-    await startTestBackend({
+    ({ server } = await startTestBackend({
       features: [
         scaffolderPlugin,
         scaffolderModuleStatefulApps,
@@ -185,7 +187,7 @@ describe('the templates that create apps', () => {
           factory: () => catalog as unknown as CatalogService,
         }),
       ],
-    });
+    }));
   });
 
   beforeEach(() => {
@@ -201,11 +203,16 @@ describe('the templates that create apps', () => {
     };
     const values = { ...formOf(parameters), description, ...more };
     const { taskId } = await scaffolder.scaffold({ templateRef, values }, anna);
-    let after: number | undefined;
+    return follow(taskId);
+  }
+
+  async function follow(taskId: string, since?: number) {
+    let after = since;
     for (;;) {
       const events = await scaffolder.getLogs({ taskId, after }, anna);
       const end = events.find(({ type }) => type === 'completion');
       if (end) {
+        lastTask = [taskId, end.id];
         const { output, error } = end.body as typeof end.body & TaskEnd;
         if (error) throw new Error(error.message);
         return output;
@@ -224,7 +231,9 @@ describe('the templates that create apps', () => {
       ]);
       expect(repositories.size).toBe(0);
       expect(output?.links).toMatchObject([
-        { url: `/catalog/default/component/${name}/stateful` },
+        {
+          url: `/catalog/default/component/${name}/stateful?app=practice%2Fcourse%2F${name}`,
+        },
         { entityRef: `component:default/${name}` },
       ]);
       expect(output?.text).toEqual([
@@ -258,6 +267,7 @@ describe('the templates that create apps', () => {
     async template => {
       const output = await run(template, {
         name: 'shop',
+        delivery: 'pullRequest',
         pullRequest: 'acme/deploy',
         podSecurity: 'arbitrary-uid',
         image: 'mirror/app:1.22',
@@ -303,6 +313,61 @@ describe('the templates that create apps', () => {
     );
   });
 
+  const post = (path, body) =>
+    fetch(`http://127.0.0.1:${server.port()}/api/scaffolder/v2/${path}`, {
+      method: 'POST',
+      headers: {
+        'Content-Type': 'application/json',
+        Authorization: mockCredentials.user.header('user:default/anna'),
+      },
+      body: JSON.stringify(body),
+    });
+
+  it.each(Object.keys(TEMPLATES))(
+    '%s can be retried after its create step',
+    async template => {
+      expect(readTemplate(template).spec.EXPERIMENTAL_recovery).toEqual({
+        EXPERIMENTAL_strategy: 'startOver',
+      });
+      jest
+        .spyOn(apps, 'getApp')
+        .mockRejectedValueOnce(
+          await ResponseError.fromResponse(new Response('', { status: 401 })),
+        );
+      await expect(
+        run(template, { name: `${template}-retried`, memory: '1Gi' }),
+      ).rejects.toThrow(/expired/);
+      expect(requests[0].options.resources).toEqual({
+        requests: { memory: '1Gi' },
+      });
+      await post(`tasks/${lastTask[0]}/retry`, {});
+      expect(await follow(...lastTask)).toHaveProperty('links');
+      expect(new Set(requests.map(it => it.taskId))).toEqual(
+        new Set([lastTask[0]]),
+      );
+    },
+  );
+
+  it('skips the dry run of steps for an app that does not exist yet', async () => {
+    const ref = { cluster: 'practice', namespace: 'course', name: 'planned' };
+    const steps = [
+      {
+        action: 'stateful-apps:consul:create',
+        input: { ...ref, servers: '3', persistence: { size: '1Gi' } },
+      },
+      { action: 'stateful-apps:consul:backup', input: ref },
+    ];
+    const response = await post('dry-run', {
+      template: {
+        ...readTemplate('consul-cluster'),
+        spec: { type: 'service', steps },
+      },
+      values: {},
+      directoryContents: [],
+    });
+    expect(await response.text()).toContain('Dry run: skipped');
+  });
+
   it('passes the backup schedule on only if the form has one', async () => {
     await run('consul-cluster', { name: 'hourly', backupSchedule: '1h' });
     await run('consul-cluster', { name: 'unscheduled' });
@@ -315,7 +380,7 @@ describe('the templates that create apps', () => {
     async template => {
       const name = `${template}-kept`;
       const repository = `course/${name}`;
-      await run(template, { name, repository });
+      await run(template, { name, delivery: 'repository', repository });
       const [{ ref, entity }] = requests;
       expect(entity).toBeUndefined();
       const file = parse(repositories.get(repository)!);
@@ -335,7 +400,8 @@ describe('the templates that create apps', () => {
       });
       expect(entities.get(`component:default/${name}`)).toEqual(file);
       // The git host takes no second repository of this name.
-      await run(template, { name, repository });
+      // A caller of 0.4.0 sends no delivery.
+      await run(template, { name, delivery: undefined, repository });
       expect(requests).toHaveLength(2);
     },
   );

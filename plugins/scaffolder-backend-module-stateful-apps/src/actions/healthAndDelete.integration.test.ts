@@ -60,6 +60,7 @@ describe('stateful-apps:delete', () => {
     await rig.run(DELETE, input);
     expect(rig.outputs).toEqual({
       appId: 'practice/course/consul',
+      changed: true,
       changes: 1,
       kept: ['Secret course/consul-gossip'],
     });

@@ -18,7 +18,6 @@ import {
   REPAIR_RISKS,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
-import { callApps } from '../lib/errors';
 import { appRefShape, parseInput, reasonShape } from '../lib/input';
 import { runRepair } from '../lib/runRepair';
 import { Clock } from '../lib/wait';
@@ -96,6 +95,11 @@ const inputSchema = z
   .strict();
 
 const outputSchema = z.object({
+  changed: z.boolean().optional(),
+  snapshotName: z
+    .string()
+    .optional()
+    .describe('For snapshot-volumes: the name of the set'),
   appId: z.string().describe('cluster/namespace/name'),
   repairId: z
     .string()
@@ -117,8 +121,7 @@ function requestOf(
     throw invalid(`operation: must be one of ${NAMES.join(', ')}.${hint}`);
   }
   const { required, optional = [] } = operation;
-  // A form sends an empty string for a field that was left blank.
-  const given = Object.entries(values).filter(([, it]) => (it ?? '') !== '');
+  const given = Object.entries(values).filter(([, it]) => it !== undefined);
   const names = given.map(([name]) => name);
   if (required && !names.includes(required)) {
     throw invalid(`${required}: is required for ${repair}`);
@@ -148,6 +151,7 @@ function riskCodeOf(given: string): string {
 /** `stateful-apps:operation`: runs any maintenance operation that loses no data. */
 export function createOperationAction({
   apps,
+  auth,
   appUrl,
   clock,
 }: ActionDependencies & { clock: Clock }) {
@@ -175,20 +179,30 @@ export function createOperationAction({
       const { logger, signal } = ctx;
       const credentials = await ctx.getInitiatorCredentials();
       const appId = stringifyAppRef(ref);
-      const view = await callApps(`${appId} was not changed`, () =>
-        apps.getApp(ref, { credentials, signal }),
-      );
-      const context = { apps, appUrl, clock, credentials, ctx, logger, signal };
-      const run = await runRepair(view, request, reason, {
+      const context = {
+        apps,
+        auth,
+        appUrl,
+        clock,
+        credentials,
+        ctx,
+        logger,
+        signal,
+      };
+      const run = await runRepair({ ref }, request, reason, {
         ...context,
+        onChange: () => ctx.output('changed', true),
         acceptsRisks: acceptsRisks?.map(riskCodeOf),
       });
       if (run?.why) logger.info(run.why);
       ctx.output('appId', appId);
       ctx.output('repairId', run?.id);
+      ctx.output('snapshotName', run?.plan.snapshotName);
       ctx.output(
         'report',
-        run ? describeRun(run) : 'This was a dry run. Nothing was changed.',
+        run
+          ? describeRun(run)
+          : `${ctx.isDryRun ? 'This was a dry run. ' : ''}Nothing was changed.`,
       );
     },
   });

@@ -50,6 +50,7 @@ const outputSchema = z.object({
 /** `stateful-apps:consul:rejoin`: waits until all servers are voters. */
 export function createRejoinAction({
   apps,
+  auth,
   appUrl,
   clock,
 }: ActionDependencies & { clock: Clock }) {
@@ -71,7 +72,16 @@ export function createRejoinAction({
       }
       const credentials = await ctx.getInitiatorCredentials();
       const deadline = clock.now() + timeoutSeconds * 1_000;
-      const context = { apps, appUrl, clock, credentials, ctx, logger, signal };
+      const context = {
+        apps,
+        auth,
+        appUrl,
+        clock,
+        credentials,
+        ctx,
+        logger,
+        signal,
+      };
       logger.info(`Waiting until all servers of ${appId} are voters:`);
       const { view, removed } = await awaitVoters(ref, reason, {
         ...context,

@@ -51,6 +51,7 @@ const outputSchema = z.object({
 /** `stateful-apps:consul:remove-peer`: removes stale Raft peers. */
 export function createRemovePeerAction({
   apps,
+  auth,
   appUrl,
   clock,
 }: ActionDependencies & { clock: Clock }) {
@@ -71,7 +72,16 @@ export function createRemovePeerAction({
         apps.getApp(ref, { credentials, signal }),
       );
       requireConsul(view);
-      const context = { apps, appUrl, clock, credentials, ctx, logger, signal };
+      const context = {
+        apps,
+        auth,
+        appUrl,
+        clock,
+        credentials,
+        ctx,
+        logger,
+        signal,
+      };
       const removed: string[] = [];
       for (const peerId of nodeId ? [nodeId] : stalePeerIds(view)) {
         const request = { repair: 'remove-peer', nodeId: peerId } as const;

@@ -69,6 +69,7 @@ const outputSchema = z.object({
  */
 export function createRepairConsulAction({
   apps,
+  auth,
   clock,
   appUrl,
 }: ActionDependencies & {
@@ -89,7 +90,7 @@ export function createRepairConsulAction({
       const { logger, signal } = ctx;
       const appId = stringifyAppRef(ref);
       const credentials = await ctx.getInitiatorCredentials();
-      const context = { apps, clock, credentials, logger, signal };
+      const context = { apps, auth, clock, credentials, logger, signal };
       const view = await callApps(`${appId} was not changed`, () =>
         apps.getApp(ref, { credentials, signal }),
       );

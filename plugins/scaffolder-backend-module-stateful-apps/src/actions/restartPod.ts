@@ -4,7 +4,6 @@ import {
 } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { callApps } from '../lib/errors';
 import { appRefShape, parseInput, reasonShape } from '../lib/input';
 import { runRepair } from '../lib/runRepair';
 import { Clock } from '../lib/wait';
@@ -50,6 +49,7 @@ const outputSchema = z.object({
 /** `stateful-apps:pod:restart`: deletes one pod if the app tolerates it. */
 export function createRestartPodAction({
   apps,
+  auth,
   appUrl,
   clock,
 }: ActionDependencies & { clock: Clock }) {
@@ -66,14 +66,11 @@ export function createRestartPodAction({
       const { logger, signal } = ctx;
       const credentials = await ctx.getInitiatorCredentials();
       const appId = stringifyAppRef(ref);
-      const view = await callApps(`${appId} was not changed`, () =>
-        apps.getApp(ref, { credentials, signal }),
-      );
       const run = await runRepair(
-        view,
+        { ref },
         { repair: 'restart-pod', ordinal },
         reason,
-        { apps, appUrl, clock, credentials, ctx, logger, signal },
+        { apps, auth, appUrl, clock, credentials, ctx, logger, signal },
       );
       if (run) logger.info(`${ref.name}-${ordinal} was restarted. ${run.why}`);
       ctx.output('appId', appId);

@@ -193,7 +193,7 @@ describe('stateful-apps:wait-ready', () => {
     await expect(
       rig.run(WAIT, { ...input, timeoutSeconds: 60 }),
     ).rejects.toThrow(
-      /not become ready in time. consul-headless-2 is not yet scheduled: .* stateful-apps:delete/,
+      /not become ready in time. consul-headless-2 is not yet scheduled: .* Its status: Healthy/,
     );
     expect(rig.now).toBe(60_000);
   });

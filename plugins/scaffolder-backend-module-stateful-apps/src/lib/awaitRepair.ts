@@ -10,7 +10,7 @@ import {
 import { describeProgress } from '@stateful-apps/backstage-plugin-common/internal';
 import { callApps } from './errors';
 import { ProgressLog } from './progress';
-import { RepairContext, stalePeerIds } from './repair';
+import { readProgress, RepairContext, stalePeerIds } from './repair';
 import { requireConsul } from './requireConsul';
 import { runRepair } from './runRepair';
 import { pollUntil } from './wait';
@@ -31,7 +31,7 @@ export async function awaitApproval(
     matches: (request: RepairRequest) => boolean;
   },
 ): Promise<RepairRun> {
-  const { apps, credentials, signal, clock, deadline, matches } = options;
+  const { apps, clock, matches } = options;
   const since = clock.now();
   const counts = ({ id, state, endedAt }: RepairRun) =>
     state === 'running' ||
@@ -42,11 +42,11 @@ export async function awaitApproval(
     async () => {
       const { repairs } = await callApps(
         'Cannot check whether the repair was approved',
-        () => apps.getRepairs(ref, { credentials, signal }),
+        () => readProgress(options, it => apps.getRepairs(ref, it)),
       );
       return repairs.find(run => matches(run.request) && counts(run));
     },
-    { clock, signal, deadline, intervalMs: APPROVAL_POLL_MS },
+    { ...options, intervalMs: APPROVAL_POLL_MS },
   );
   if (approved) return approved;
   throw new Error(
@@ -105,7 +105,7 @@ export async function awaitVoters(
       }
       return undefined;
     },
-    { clock, deadline, signal, intervalMs: VOTERS_POLL_MS },
+    { clock, deadline, signal, logger, intervalMs: VOTERS_POLL_MS },
   );
   if (view) return { view, removed };
   throw new Error(

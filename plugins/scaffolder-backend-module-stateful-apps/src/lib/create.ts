@@ -16,14 +16,17 @@ import {
   appLink,
   clientAddress,
   DefaultImages,
+  defaultsFor,
   describeAddress,
   entityPaths,
   ObjectMetadata,
+  recordDefaults,
   setOf,
   withDefaultImages,
+  withDefaults,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { z } from 'zod/v3';
 import { explainError, isTransient } from './errors';
@@ -189,6 +192,11 @@ async function renderApp(
     const relative = join(targetPath, path);
     const absolute = resolveSafeChildPath(workspacePath, relative);
     await mkdir(dirname(absolute), { recursive: true });
+    const before = await readFile(absolute, 'utf8').catch(() => undefined);
+    if (before !== undefined)
+      logger.warn(
+        `${relative} exists and is replaced. If it is another app's, give each app its own targetPath.`,
+      );
     await writeFile(absolute, content);
     paths.push(relative);
   }
@@ -212,6 +220,7 @@ export async function createStep(
     mode?: 'apply' | 'render';
     targetPath?: string;
     useDefaults?: boolean;
+    defaults?: unknown;
     defaultImages?: DefaultImages;
     defaultMetadata?: ObjectMetadata;
     apps: StatefulAppsService;
@@ -224,8 +233,17 @@ export async function createStep(
   let files: string[] = [];
   if (mode === 'render') {
     ctx.logger.info(`Rendering ${appId}:`);
-    const manifests = buildApp(
-      withDefaultImages(request, options.defaultImages),
+    const defaults = options.useDefaults
+      ? defaultsFor(request.options, options.defaults)
+      : {};
+    const manifests = recordDefaults(
+      buildApp(
+        withDefaultImages(
+          withDefaults(request, defaults),
+          options.defaultImages,
+        ),
+      ),
+      defaults,
     );
     if (options.useDefaults) addMetadata(manifests, options.defaultMetadata);
     // The entity may be registered long after the deployment, and would then give no ownership.

@@ -2,9 +2,21 @@ import { InputError, ResponseError, stringifyError } from '@backstage/errors';
 
 /** The backend's error message, without the HTTP wrapper. */
 export function explainError(error: unknown): string {
+  if (isSignInExpired(error))
+    return 'Your sign-in expired while the task ran. Select Retry, or start the template again.';
   if (error instanceof ResponseError) return error.cause.message;
   return stringifyError(error);
 }
+
+/** A task keeps the token that started it, which may have had only minutes left. */
+export function isSignInExpired(error: unknown): boolean {
+  return error instanceof ResponseError
+    ? error.statusCode === 401
+    : (error as Error)?.name === 'AuthenticationError';
+}
+
+/** A failed call of the backend, with the original error as its cause. */
+export class CallError extends Error {}
 
 /**
  * Calls the backend.
@@ -18,7 +30,7 @@ export async function callApps<T>(
   try {
     return await call();
   } catch (error) {
-    throw new Error(`${failure}: ${explainError(error)}`, { cause: error });
+    throw new CallError(`${failure}: ${explainError(error)}`, { cause: error });
   }
 }
 
@@ -45,6 +57,7 @@ function isPlain(error: unknown): error is Error {
  * or a 5xx.
  */
 export function isTransient(error: unknown): boolean {
+  if (isSignInExpired(error)) return false;
   return (
     !(error instanceof ResponseError) ||
     error.statusCode === 429 ||

@@ -1,8 +1,8 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { withoutStoredOutput } from '@stateful-apps/backstage-plugin-common/internal';
-import { explainError, isTransient } from './errors';
-import { RepairContext } from './repair';
+import { callApps } from './errors';
+import { readProgress, RepairContext } from './repair';
 import { pollUntil } from './wait';
 
 /** Logs each step of a repair once when it starts, and then its new notes. */
@@ -50,36 +50,23 @@ export async function followRepair(
   id: string,
   context: RepairContext,
 ): Promise<RepairRun> {
-  const { apps, clock, credentials, logger, signal } = context;
+  const { apps, clock, logger, signal } = context;
   const log = new RunLog(logger);
-  let failure: string | undefined;
   const ended = await pollUntil(
     async () => {
-      let run: RepairRun;
-      try {
-        // Users without the logs permission can read a task's log and output.
-        run = withoutStoredOutput(
-          await apps.getRepair(ref, id, { credentials, signal }),
-        );
-      } catch (error) {
-        signal?.throwIfAborted();
-        const message = explainError(error);
-        if (!isTransient(error)) {
-          throw new Error(`Cannot follow repair ${id}: ${message}`, {
-            cause: error,
-          });
-        }
-        if (message !== failure) logger.warn(`  ${message} Retrying.`);
-        failure = message;
-        return undefined;
-      }
-      failure = undefined;
+      // Users without the logs permission can read a task's log and output.
+      const run = withoutStoredOutput(
+        await callApps(`Cannot follow repair ${id}`, () =>
+          readProgress(context, it => apps.getRepair(ref, id, it)),
+        ),
+      );
       log.log(run);
       return run.state === 'running' ? undefined : run;
     },
     {
       clock,
       signal,
+      logger,
       intervalMs: INTERVAL_MS,
       deadline: clock.now() + LONGEST_MS,
     },

@@ -1,4 +1,5 @@
 import {
+  AuthService,
   BackstageCredentials,
   LoggerService,
 } from '@backstage/backend-plugin-api';
@@ -20,7 +21,7 @@ import {
   offerRepairs,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
-import { callApps } from './errors';
+import { callApps, isSignInExpired } from './errors';
 import { Clock, pollUntil } from './wait';
 
 /**
@@ -29,6 +30,7 @@ import { Clock, pollUntil } from './wait';
 export interface RepairContext {
   apps: StatefulAppsService;
   credentials: BackstageCredentials;
+  auth?: AuthService;
   clock: Clock;
   logger: LoggerService;
   signal?: AbortSignal;
@@ -150,6 +152,7 @@ export async function plannedRepair(
     {
       clock,
       signal,
+      logger,
       intervalMs: INTERVAL_MS,
       deadline: clock.now() + patienceMs,
     },
@@ -194,4 +197,18 @@ export function logPlan(
   for (const note of notes) logger.info(note);
   if (loss) logger.info(`Data loss: ${loss.sentence}`);
   else if (risks.length + notes.length === 0) logger.info('No data is lost.');
+}
+
+/** Reads the progress of what the user has started, also after their token has expired. Never use it for anything else. */
+export function readProgress<T>(
+  { auth, credentials, signal }: RepairContext,
+  read: (options: {
+    credentials: BackstageCredentials;
+    signal?: AbortSignal;
+  }) => Promise<T>,
+): Promise<T> {
+  return read({ credentials, signal }).catch(async error => {
+    if (!auth || !isSignInExpired(error)) throw error;
+    return read({ credentials: await auth.getOwnServiceCredentials(), signal });
+  });
 }

@@ -14,7 +14,13 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { callApps } from './errors';
 import { followRepair } from './followRepair';
-import { logPlan, RepairContext, repairPath, requireDone } from './repair';
+import {
+  logPlan,
+  readProgress,
+  RepairContext,
+  repairPath,
+  requireDone,
+} from './repair';
 import { runOnce } from './runOnce';
 
 interface TaskContext extends RepairContext {
@@ -22,6 +28,8 @@ interface TaskContext extends RepairContext {
   /** The codes of the risks that the template accepts. */
   acceptsRisks?: string[];
   appUrl?: string;
+  /** Called if there is something to change, also in a dry run. */
+  onChange?: () => void;
 }
 
 /**
@@ -31,26 +39,33 @@ interface TaskContext extends RepairContext {
  * Cancelling the task leaves the repair running: the scaffolder does not report
  * who cancelled, and that user may lack the permission to stop the repair.
  *
- * @returns `undefined` for a dry run.
+ * @returns `undefined` for a dry run, and if there is nothing to change.
  * @throws Error if the repair is refused, does not complete, or would lose
  * data, which only an operator can accept on the app's page.
  */
 export async function runRepair(
-  view: AppView,
+  { ref }: Pick<AppView, 'ref'>,
   request: RepairRequest,
   reason: string,
   context: TaskContext,
 ): Promise<RepairRun | undefined> {
   const { apps, credentials, ctx, logger, signal } = context;
-  const { ref } = view;
   const appId = stringifyAppRef(ref);
   const what = nameRepair(request, ref);
   const options = { credentials, signal };
 
   const begin = async () => {
+    const view = await callApps(`${appId} was not changed`, () =>
+      apps.getApp(ref, options),
+    );
     const plan = await callApps(`Cannot plan to ${what}`, () =>
       apps.getRepairPlan(ref, request, options),
     );
+    const unchanged = plan.guards.find(it => it.isUnchanged);
+    if (unchanged) {
+      logger.info(`Nothing to change. ${unchanged.sentence}`);
+      return {};
+    }
     logPlan(ref, request, plan, logger);
     const refusal = plan.guards.find(({ guard }) => guard === plan.refusedBy);
     if (refusal) {
@@ -68,6 +83,7 @@ export async function runRepair(
     if (plan.missingAccess) {
       throw new Error(`${appId} was not changed. ${plan.missingAccess}`);
     }
+    context.onChange?.();
     if (ctx.isDryRun) return {};
     const { id } = await callApps(`${appId} was not changed`, () =>
       apps.approveRepair(
@@ -131,7 +147,7 @@ async function beginOnce(
   ref: AppRef,
   context: TaskContext,
 ): Promise<string | undefined> {
-  const { apps, credentials, ctx, signal } = context;
+  const { apps, ctx } = context;
   let isNew = false;
   const { id } = await runOnce<{ id?: string }>(ctx, key, () => {
     isNew = true;
@@ -140,7 +156,7 @@ async function beginOnce(
   if (!id || isNew) return id;
   const { state } = await callApps(
     `Cannot read the state of repair ${id}`,
-    () => apps.getRepair(ref, id, { credentials, signal }),
+    () => readProgress(context, it => apps.getRepair(ref, id, it)),
   );
   return state === 'stopped'
     ? beginOnce(`${key}.after.${id}`, begin, ref, context)

@@ -1,6 +1,10 @@
-import { BackstageCredentials } from '@backstage/backend-plugin-api';
+import {
+  BackstageCredentials,
+  LoggerService,
+} from '@backstage/backend-plugin-api';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { setTimeout } from 'node:timers/promises';
+import { callApps, CallError, explainError, isTransient } from './errors';
 
 /** An injectable clock, so that tests can step time. */
 export interface Clock {
@@ -22,22 +26,35 @@ export interface WaitOptions {
   intervalMs: number;
   /** When to give up, in milliseconds since the epoch. */
   deadline: number;
+  logger?: LoggerService;
   signal?: AbortSignal;
 }
 
 /**
- * Polls until `poll` returns a value.
+ * Polls until `poll` returns a value. It outlasts a backend that restarts.
  *
  * @returns that value, or `undefined` at the deadline.
  * @throws what `poll` throws, or the signal's reason.
  */
 export async function pollUntil<T>(
   poll: () => Promise<T | undefined>,
-  { clock, intervalMs, deadline, signal }: WaitOptions,
+  { clock, intervalMs, deadline, signal, logger }: WaitOptions,
 ): Promise<T | undefined> {
+  let warned: string | undefined;
   for (;;) {
     signal?.throwIfAborted();
-    const found = await poll();
+    const found = await poll().catch(error => {
+      signal?.throwIfAborted();
+      if (
+        !(error instanceof CallError && isTransient(error.cause)) ||
+        clock.now() >= deadline
+      )
+        throw error;
+      if (error.message !== warned)
+        logger?.warn(`  ${explainError(error.cause)} Retrying.`);
+      warned = error.message;
+      return undefined;
+    });
     if (found !== undefined) return found;
     const left = deadline - clock.now();
     if (left <= 0) return undefined;
@@ -59,7 +76,10 @@ export async function waitForEntity(
 ): Promise<void> {
   const { catalog, credentials } = options;
   const entity = await pollUntil(
-    () => catalog.getEntityByRef(entityRef, { credentials }),
+    () =>
+      callApps('Cannot read the catalog', () =>
+        catalog.getEntityByRef(entityRef, { credentials }),
+      ),
     options,
   );
   if (entity) return;

@@ -54,6 +54,7 @@ export async function waitForApp(
   const reader = new ProgressReader(options);
   let progress: AppProgress | undefined;
   let failure: string | undefined;
+  let status = '';
   let loggedFailure: string | undefined;
 
   await clock.sleep(SEEN_MS, signal);
@@ -76,6 +77,8 @@ export async function waitForApp(
       return undefined;
     }
     failure = undefined;
+    const { sentence, next } = read.verdict;
+    status = ` Its status: ${sentence} ${next?.sentence ?? ''}`.trimEnd();
     progress = await reader.read(read);
     log.log(progress);
     // During a rollout, the pods of the previous revision may all be ready.
@@ -87,7 +90,7 @@ export async function waitForApp(
     `${appId} did not become ready in time. ${whatIsMissing(
       progress,
       failure,
-    )} The app still exists: check its tab, wait again, or remove it with stateful-apps:delete.`,
+    )}${status}`,
   );
 }
 

@@ -21,6 +21,10 @@ export async function startChain(
     probe?: StandardUser;
     repair?: StandardUser;
     useAppSecrets?: boolean;
+    /** `statefulApps.access`. */
+    access?: JsonObject;
+    /** Further keys of `statefulApps.create`. */
+    create?: JsonObject;
     /** The gateway's `consul` config, for servers with ACLs or TLS. */
     consul?: JsonObject[];
     /** Replacements for the plugin's own services. */
@@ -60,8 +64,10 @@ export async function startChain(
           ...(options.database && { backend: { database: options.database } }),
           permission: { enabled: true },
           statefulApps: {
+            access: options.access,
             create: {
               enabled: true,
+              ...options.create,
               clusters: [
                 {
                   name: 'practice',

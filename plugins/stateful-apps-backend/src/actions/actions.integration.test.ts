@@ -114,6 +114,15 @@ describe('the actions', () => {
     ]);
   });
 
+  it.each([
+    [{ cluster: 'onw' }, 1],
+    [{ namespace: 'unwatched' }, 1],
+    [{ cluster: 'one', search: 'nothing' }, 0],
+  ])('list no app for %j, with %i problems', async (filter, count) => {
+    const { output } = await invoke('list-stateful-apps', filter);
+    expect([output.total, output.problems.length]).toEqual([0, count]);
+  });
+
   it('get one app as data, with only the declared fields', async () => {
     const ref = { cluster: 'one', namespace: 'course', name: 'web' };
     const { output } = await invoke('get-stateful-app', ref);

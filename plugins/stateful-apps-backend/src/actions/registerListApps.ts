@@ -93,15 +93,30 @@ An app must match all filters. Only apps that the caller may read are listed.`,
     ],
     async action({ input, credentials }) {
       const { state, cluster, namespace, ...rest } = input;
+      const place = {
+        clusters: cluster ? [cluster] : undefined,
+        namespaces: namespace ? [namespace] : undefined,
+      };
       const list = await service.listApps(
         {
           ...rest,
           states: state && [state],
-          clusters: cluster ? [cluster] : undefined,
-          namespaces: namespace ? [namespace] : undefined,
+          ...place,
         },
         { credentials },
       );
+      // A hidden place gets the same answer as a mistyped one.
+      const isEmptyPlace =
+        list.total === 0 &&
+        (cluster || namespace) &&
+        (await service.listApps({ ...place, limit: 1 }, { credentials }))
+          .total === 0;
+      const where = [
+        namespace && `namespace ${namespace}`,
+        cluster && `cluster ${cluster}`,
+      ]
+        .filter(Boolean)
+        .join(' of ');
       return {
         output: {
           apps: list.items.map(({ id, ...row }) => ({
@@ -110,7 +125,11 @@ An app must match all filters. Only apps that the caller may read are listed.`,
           })),
           total: list.total,
           ...(list.nextCursor && { nextCursor: list.nextCursor }),
-          problems: list.problems ?? [],
+          problems: (list.problems ?? []).concat(
+            isEmptyPlace
+              ? `No app that you can read is known in ${where}. Check the spelling, and whether Backstage watches it.`
+              : [],
+          ),
         },
       };
     },

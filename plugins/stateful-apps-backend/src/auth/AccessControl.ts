@@ -31,6 +31,7 @@ import {
   inNamespace,
   statefulAppsConditions,
 } from '@stateful-apps/backstage-plugin-node';
+import { PIPELINE_PERMISSIONS } from './callers';
 import { ParentGroups } from './ParentGroups';
 
 type Criteria = PermissionCriteria<PermissionCondition>;
@@ -63,6 +64,23 @@ function criteriaOf({
   return clusters
     ? { allOf: [inNamespaces, statefulAppsConditions.inCluster({ clusters })] }
     : inNamespaces;
+}
+
+function limitTo(
+  decision: PolicyDecision,
+  [first, ...others]: Criteria[],
+): PolicyDecision {
+  if (!first) return { result: AuthorizeResult.DENY };
+  const allowed: Criteria = { anyOf: [first, ...others] };
+  return {
+    result: AuthorizeResult.CONDITIONAL,
+    pluginId: 'stateful-apps',
+    resourceType: RESOURCE_TYPE_STATEFUL_APP,
+    conditions:
+      decision.result === AuthorizeResult.CONDITIONAL
+        ? { allOf: [decision.conditions, allowed] }
+        : allowed,
+  };
 }
 
 /** A policy names the user's own groups as owners, so their ancestors are added there too. */
@@ -122,7 +140,17 @@ export class AccessControl {
         ? { ...given, conditions: await withParents(given.conditions, parents) }
         : given;
     if (decision.result === AuthorizeResult.DENY) return decision;
-    if (auth.isPrincipal(credentials, 'service')) return decision;
+    if (auth.isPrincipal(credentials, 'service')) {
+      if (!this.#rules || !PIPELINE_PERMISSIONS.includes(permission))
+        return decision;
+      const { subject } = credentials.principal;
+      return limitTo(
+        decision,
+        this.#rules.services
+          .filter(it => it.subjects.includes(subject))
+          .map(criteriaOf),
+      );
+    }
     if (!this.#rules) {
       // A policy answers only for users, so the warning waits for the first one.
       if (!this.#isPolicyTested) void this.describe(credentials);
@@ -133,21 +161,12 @@ export class AccessControl {
     const claims = (await parents?.withAncestors(own)) ?? own;
     const scope = accessScope(this.#rules, permission, own, claims);
     if (scope === 'all') return decision;
-    const [first, ...others]: Criteria[] =
+    return limitTo(
+      decision,
       scope === 'owned'
         ? [statefulAppsConditions.isEntityOwner({ claims })]
-        : scope.map(criteriaOf);
-    if (!first) return { result: AuthorizeResult.DENY };
-    const allowed: Criteria = { anyOf: [first, ...others] };
-    return {
-      result: AuthorizeResult.CONDITIONAL,
-      pluginId: 'stateful-apps',
-      resourceType: RESOURCE_TYPE_STATEFUL_APP,
-      conditions:
-        decision.result === AuthorizeResult.CONDITIONAL
-          ? { allOf: [decision.conditions, allowed] }
-          : allowed,
-    };
+        : scope.map(criteriaOf),
+    );
   }
 
   /** The owners that a caller acts as. A service owns nothing. */
@@ -166,9 +185,11 @@ export class AccessControl {
   }
 
   /** A sentence to append to a refusal, because granting the permission in the policy may not be enough. */
-  hint(permission: string): string {
+  hint(permission: string, credentials?: BackstageCredentials): string {
     if (!this.#rules || permission === statefulAppsAppReadPermission.name)
       return '';
+    if (credentials && this.options.auth.isPrincipal(credentials, 'service'))
+      return ` It also requires a rule for the subject ${credentials.principal.subject} and this namespace in statefulApps.access.services.`;
     if (permission === statefulAppsAppCreatePermission.name)
       return ' It also requires a rule for your group and this namespace in statefulApps.access.create: "node dist-packages/connect.mjs --add --creators <group>=<namespace> --write".';
     return accessScope(this.#rules, permission, []) === 'owned'

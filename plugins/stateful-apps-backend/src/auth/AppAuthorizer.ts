@@ -168,7 +168,7 @@ export class AppAuthorizer {
     const then = isEarlier ? ' as it was before it was recreated' : '';
     return `Permission denied: cannot ${verb} ${name}${then}. Ask your Backstage administrator for the permission ${
       permission.name
-    } on this app.${this.hint(permission)}${
+    } on this app.${this.#control?.hint(permission.name, credentials) ?? ''}${
       isConditional &&
       !isEarlier &&
       permission !== statefulAppsAppReadPermission

@@ -5,6 +5,7 @@ import {
 } from '@backstage/backend-plugin-api';
 import { JsonObject } from '@backstage/types';
 import { Request } from 'express';
+import { callerOf } from './callers';
 
 /** The outcome of a call that did not throw. */
 export interface Outcome {
@@ -36,9 +37,9 @@ export class CallAuditor {
     run: () => Promise<T>,
     outcome: (result: T) => Outcome = () => ({ meta: {} }),
   ): Promise<T> {
-    const initiator = this.#auth.isPrincipal(credentials, 'user')
-      ? credentials.principal.userEntityRef
-      : undefined;
+    const initiator = this.#auth.isPrincipal(credentials, 'none')
+      ? undefined
+      : callerOf(credentials);
     const audited = await this.#auditor.createEvent({
       ...event,
       request,

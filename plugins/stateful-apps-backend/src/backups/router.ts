@@ -66,7 +66,7 @@ export function createBackupRouter(options: {
     }),
   );
 
-  forUsers(
+  forUsersAndServices(
     `POST ${BACKUPS}`,
     (request, call) => {
       const query = readQuery(createQuery, request.query);
@@ -122,7 +122,7 @@ export function createBackupRouter(options: {
     return service.diff(appRefFromPath(request), id, query, call);
   });
 
-  forUsers(
+  forUsersAndServices(
     `POST ${BACKUPS}/{id}/rehearsals`,
     (request, call) => {
       const { id } = readQuery(backupId, request.params);

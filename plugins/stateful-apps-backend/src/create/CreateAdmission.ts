@@ -111,6 +111,7 @@ export class CreateAdmission {
     const findings = [
       ...hideCatalogDetails(facts, report.findings, mayRead),
       ...(await this.#entityFindings(facts, set)),
+      ...(facts.refusals ?? []),
       ...disallowedImages(facts, this.options.settings.allowedImages),
     ];
     const isRefused = (check?: string) =>

@@ -33,6 +33,7 @@ import { AppStore } from '../state/AppStore';
 import { FleetWatcher } from '../watch/types';
 import { disallowedImages, matchesImage } from './allowedImages';
 import { gatherPreflightFacts } from './preflight/gatherPreflightFacts';
+import { brokenRules } from './preflight/prepareRequest';
 import { readExistingApp } from './readExistingApp';
 import { SecretProvisioner } from './secrets/SecretProvisioner';
 import { readSecretValues } from './secrets/values';
@@ -116,6 +117,10 @@ export class CreatedApps {
     });
     const findings = [
       ...assessPreflight(facts).findings,
+      ...brokenRules(request, app, {
+        settings,
+        watched: fleet.clusters().get(ref.cluster),
+      }),
       ...disallowedImages(facts, settings.allowedImages),
     ]
       .filter(it => !SKIPPED_CHECKS.includes(it.check))

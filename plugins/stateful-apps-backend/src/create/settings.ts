@@ -1,11 +1,13 @@
 import { Config } from '@backstage/config';
 import {
+  AllowedSettings,
   connectCommand,
   DefaultImages,
   matchesNamespace,
   ObjectMetadata,
   parseDefaultMetadata,
   parseNamespaceList,
+  POD_OPTIONS,
   readDefaultImages,
   splitList,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -31,6 +33,9 @@ export interface CreateSettings {
   /** Image references and patterns. If absent, any image is allowed. */
   allowedImages?: string[];
   defaultImages?: DefaultImages;
+  /** The value of `statefulApps.create.defaults`. */
+  defaults?: unknown;
+  allowedSettings?: AllowedSettings;
   /** The labels and annotations of new apps. */
   defaultMetadata?: ObjectMetadata;
 }
@@ -81,6 +86,15 @@ export function readCreateSettings(config: Config): CreateSettings {
     return {
       clusters,
       allowedImages: readAllowedImages(config),
+      defaults: config.getOptional(`${PATH}.defaults`),
+      ...(config.has(`${PATH}.allowedSettings`) && {
+        allowedSettings: Object.fromEntries(
+          POD_OPTIONS.map(it => [
+            it,
+            readList(config, `${PATH}.allowedSettings.${it}`),
+          ]),
+        ),
+      }),
       defaultMetadata: parseDefaultMetadata(config.getOptional('statefulApps')),
       ...(config.has(`${PATH}.defaultImages`) && {
         defaultImages: readDefaultImages(config),
@@ -97,7 +111,10 @@ export function readCreateSettings(config: Config): CreateSettings {
 
 /** Also applies to upgrades where creating apps is disabled. */
 export function readAllowedImages(config: Config): string[] | undefined {
-  const key = `${PATH}.allowedImages`;
+  return readList(config, `${PATH}.allowedImages`);
+}
+
+function readList(config: Config, key: string): string[] | undefined {
   const value = config.getOptional(key);
   return typeof value === 'string'
     ? splitList(value)

@@ -21,7 +21,10 @@ import {
   findOperation,
   OperationDefinition,
   parseImage,
+  progressOf,
   resolveImage,
+  SERVICE_PREFIX,
+  whyNotForServices,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   AppAuthorizer,
@@ -29,6 +32,7 @@ import {
   EARLIER_APP,
   isCreatorOf,
 } from '../auth/AppAuthorizer';
+import { callerOf, whyNotGranted } from '../auth/callers';
 import { LogsAccess } from '../auth/LogsAccess';
 import { InputsSource } from '../state/sources';
 import { notesOf, presentRun } from './journal/restricted';
@@ -39,6 +43,10 @@ const EXECUTE = statefulAppsRepairExecutePermission;
 const CREATE = statefulAppsAppCreatePermission;
 const DELETE = statefulAppsAppDeletePermission;
 const DOWNLOAD = statefulAppsSnapshotDownloadPermission;
+
+/** A task follows its run with the scaffolder's own token once the user's has expired. */
+const isTask = ({ credentials }: RepairCall): boolean =>
+  callerOf(credentials) === `${SERVICE_PREFIX}plugin:scaffolder`;
 
 function requires(
   { repair }: RepairRequest,
@@ -85,13 +93,17 @@ export class AuthorizedRepairService implements RepairService {
     call: RepairCall,
   ): Promise<RepairPlanView> {
     await this.#requireRead(ref, call);
+    const isService = await this.#admitService(ref, call, request);
     const missingAccess = await this.#whyNoRerun(ref, request, call);
     // This plan shows objects that are read with the create credential.
     if (missingAccess && requires(request, 'change'))
       throw new NotAllowedError(missingAccess);
     const plan = await this.#inner.plan(ref, request, call);
     const denied =
-      missingAccess ?? (await this.#whyNoData(ref, request, plan, call));
+      missingAccess ??
+      (isService
+        ? whyNotForServices(request, plan)
+        : await this.#whyNoData(ref, request, plan, call));
     return denied ? { ...plan, missingAccess: denied } : plan;
   }
 
@@ -101,6 +113,7 @@ export class AuthorizedRepairService implements RepairService {
     call: RepairCall,
   ): Promise<RepairRun> {
     await this.#requirePermission(EXECUTE, ref, call);
+    await this.#admitService(ref, call, approval.request);
     const denied =
       (await this.#whyNoRerun(ref, approval.request, call)) ??
       (await this.#whyNoRestore(ref, approval.request, call));
@@ -117,6 +130,7 @@ export class AuthorizedRepairService implements RepairService {
     cursor?: string,
   ): Promise<RepairsView> {
     await this.#requireRead(ref, call);
+    if (!isTask(call)) await this.#admitService(ref, call);
     const all = await this.#inner.list(ref, call, cursor);
     const { readsEarlier, present } = await this.#authorizer.readableSets(
       ref,
@@ -142,6 +156,7 @@ export class AuthorizedRepairService implements RepairService {
 
   async get(ref: AppRef, id: string, call: RepairCall): Promise<RepairRun> {
     await this.#requireRead(ref, call);
+    if (!isTask(call)) await this.#admitService(ref, call);
     const run = await this.#inner.get(ref, id, call);
     await this.#requireRead(ref, call, run.setUid);
     return this.#present(run, call);
@@ -149,7 +164,14 @@ export class AuthorizedRepairService implements RepairService {
 
   async cancel(ref: AppRef, id: string, call: RepairCall): Promise<RepairRun> {
     await this.#requirePermission(EXECUTE, ref, call);
-    const { setUid } = await this.#inner.get(ref, id, call);
+    const { setUid, approvedBy } = await this.#inner.get(ref, id, call);
+    if (
+      (await this.#admitService(ref, call)) &&
+      approvedBy !== callerOf(call.credentials)
+    )
+      throw new NotAllowedError(
+        'A service token can cancel only its own runs.',
+      );
     await this.#requirePermission(EXECUTE, ref, call, setUid);
     return this.#present(await this.#inner.cancel(ref, id, call), call);
   }
@@ -159,6 +181,7 @@ export class AuthorizedRepairService implements RepairService {
     id: string,
     call: RepairCall,
   ): Promise<RepairBackupsView> {
+    await this.#admitService(ref, call);
     const { setUid } = await this.get(ref, id, call);
     const view = await this.#inner.listBackups(ref, id, call);
     const off = await this.#denialReason(DOWNLOAD, ref, call, setUid);
@@ -191,6 +214,7 @@ export class AuthorizedRepairService implements RepairService {
   ): Promise<RepairRun> {
     const { ref, setUid } = stored;
     const run = await this.#logs.filter(stored, ref, call.credentials, setUid);
+    if (isTask(call)) return progressOf(presentRun(run, false));
     if (!notesOf(run).some(({ restricted }) => restricted)) return run;
     const may = async (permission: AppPermission) =>
       (await this.#denialReason(permission, ref, call, setUid)) === undefined;
@@ -335,7 +359,19 @@ export class AuthorizedRepairService implements RepairService {
     if (why !== undefined) throw new NotAllowedError(why);
   }
 
-  /** Refuses services, because they bypass the permission policy. */
+  /** @returns whether the caller is a service. It then has the grant, and the request is one that it may run. */
+  async #admitService(
+    ref: AppRef,
+    call: RepairCall,
+    request?: RepairRequest,
+  ): Promise<boolean> {
+    if (this.#auth.isPrincipal(call.credentials, 'user')) return false;
+    await this.#requirePermission(EXECUTE, ref, call);
+    const why = request && whyNotForServices(request);
+    if (why) throw new NotAllowedError(why);
+    return true;
+  }
+
   async #denialReason(
     permission: AppPermission,
     ref: AppRef,
@@ -344,9 +380,9 @@ export class AuthorizedRepairService implements RepairService {
   ): Promise<string | undefined> {
     const off = repairDisabledReason(this.#settings, ref);
     if (off !== undefined) return off;
-    if (!this.#auth.isPrincipal(credentials, 'user')) {
-      return "Only users can repair apps. Call the API with the approving user's credentials.";
-    }
-    return this.#authorizer.refusalOf(permission, ref, credentials, setUid);
+    return (
+      whyNotGranted(permission.name, credentials) ??
+      this.#authorizer.refusalOf(permission, ref, credentials, setUid)
+    );
   }
 }

@@ -26,11 +26,13 @@ import {
   planRepair,
   selectRuns,
   suggestAfterRun,
+  whyNotForServices,
   withOperation,
   withWaysForward,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
 import { randomUUID } from 'node:crypto';
+import { callerOf } from '../auth/callers';
 import { RestoreSource } from '../backups/types';
 import { Clock, isoTime } from '../lib/clock';
 import { ViewerTracker } from '../probe/ViewerTracker';
@@ -136,7 +138,7 @@ export class DefaultRepairService implements RepairService {
     call: RepairCall,
   ): Promise<RepairRun> {
     const { id = randomUUID(), planId, request, reason } = approval;
-    const approvedBy = this.#userOf(call);
+    const approvedBy = callerOf(call.credentials);
     const approved = { ref, planId, approvedBy };
     // Check for a repeated request first: a started repair changes the app, and
     // with it the plan.
@@ -272,6 +274,10 @@ export class DefaultRepairService implements RepairService {
         `The plan for ${name} has changed because the app's state has changed. Review it again.${refusal} Nothing was changed.`,
       );
     }
+    const forUsers =
+      !this.#auth.isPrincipal(call.credentials, 'user') &&
+      whyNotForServices(approval.request, plan);
+    if (forUsers) throw new NotAllowedError(forUsers);
     requireConsent(ref, plan, approval);
     if (plan.refusedBy) {
       throw new ConflictError(
@@ -339,14 +345,5 @@ export class DefaultRepairService implements RepairService {
       );
     }
     return this.#restoreSource.resolveBackup(ref, backup, credentials);
-  }
-
-  #userOf({ credentials }: RepairCall): string {
-    if (this.#auth.isPrincipal(credentials, 'user')) {
-      return credentials.principal.userEntityRef;
-    }
-    throw new NotAllowedError(
-      "Only users can approve repairs. Call the API with the approving user's credentials.",
-    );
   }
 }

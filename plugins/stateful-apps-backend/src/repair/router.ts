@@ -44,7 +44,7 @@ export function createRepairRouter(options: {
 
   async function callOf(request: Request): Promise<RepairCall> {
     const credentials = await httpAuth.credentials(request, {
-      allow: ['user'],
+      allow: ['user', 'service'],
     });
     return { credentials, request };
   }

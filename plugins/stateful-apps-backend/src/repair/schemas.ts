@@ -181,7 +181,7 @@ export const approvalSchema = z
     planId: z.string().regex(/^[0-9a-f]{64}$/, 'must be the ID of a plan'),
     expiresAt: z.iso.datetime(),
     name: z.string().max(253),
-    acceptsLoss: z.boolean(),
+    acceptsLoss: z.boolean().default(false),
     acceptsStaleSurvivor: z.boolean().optional(),
     acceptsForeignBackup: z.boolean().optional(),
     acceptsRisks: z.array(z.string().trim().max(64)).max(32).optional(),

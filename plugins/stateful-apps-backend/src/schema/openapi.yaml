@@ -1509,7 +1509,7 @@ components:
           items: { type: string }
         ownersFrom: { enum: [namespace, kubernetes-id] }
         whyUnowned: { type: string }
-        isCreator: { type: boolean, enum: [true] }
+        isCreator: { type: boolean }
 
     AppSummary:
       type: object
@@ -1547,7 +1547,7 @@ components:
             recommendations: { type: array, items: { type: string } }
         hasSingleCopy:
           description: Some data is on one replica only, and has no known snapshot or backup.
-          const: true
+          type: boolean
         snapshotAt:
           description: When the newest ready VolumeSnapshot was taken. It is not a verified backup.
           type: string
@@ -1670,7 +1670,7 @@ components:
               deletionPolicy: { type: string }
               isForeign:
                 description: It is from an earlier app of the same name, and not known to have the same owner.
-                const: true
+                type: boolean
         omitted: { $ref: '#/components/schemas/Count' }
         unavailable:
           description: What is missing for snapshots of this app.
@@ -1751,7 +1751,7 @@ components:
           enum: [scratch, maybe-data]
         isGuess:
           description: Set if holdsData or content is inferred from names and mount paths.
-          enum: [true]
+          type: boolean
 
     MemberView:
       type: object
@@ -1860,7 +1860,7 @@ components:
           required: [name]
           properties:
             name: { type: string }
-            isPrimary: { enum: [true] }
+            isPrimary: { type: boolean }
             timeline: { type: integer }
             lagBytes: { type: integer }
         probeOutput:
@@ -1898,7 +1898,7 @@ components:
         startOrdinal: { $ref: '#/components/schemas/Count' }
         isCreated:
           description: The plugin created the app, and so can change and delete it.
-          const: true
+          type: boolean
         address:
           description: The Service through which clients reach the app.
           type: object
@@ -1908,7 +1908,7 @@ components:
             service: { type: string }
             scheme: { enum: [http, https] }
             port: { type: integer }
-            isHeadless: { const: true }
+            isHeadless: { type: boolean }
         podManagementPolicy:
           description: Omitted for the default, OrderedReady.
           enum: [Parallel]
@@ -1941,7 +1941,7 @@ components:
           properties:
             tool: { enum: [Argo CD, Flux, Helm, Operator] }
             name: { type: string }
-            isInferred: { enum: [true] }
+            isInferred: { type: boolean }
         serviceHeadless: { enum: ['yes', 'no', missing, unknown] }
         budgets:
           description: PodDisruptionBudgets. Omitted if empty.
@@ -2035,7 +2035,7 @@ components:
             properties:
               name: { type: string }
               readyPods: { type: integer }
-              isReadable: { enum: [true] }
+              isReadable: { type: boolean }
         certificateExpiresAt: { $ref: '#/components/schemas/Instant' }
         identities:
           type: array
@@ -2047,7 +2047,7 @@ components:
           items: { $ref: '#/components/schemas/MemberView' }
         hasSingleCopy:
           description: Some data is on one replica only, and has no known snapshot or backup.
-          const: true
+          type: boolean
         snapshots: { $ref: '#/components/schemas/SnapshotsView' }
         leftoverClaims:
           description: PVCs of ordinals that no longer exist, and those that a restore set aside. Omitted if empty.
@@ -2096,7 +2096,7 @@ components:
         keptStorage: { $ref: '#/components/schemas/Survival' }
         hasOneRevision:
           description: There is no revision to roll back to.
-          const: true
+          type: boolean
         advice:
           description: Number of recommendations by severity.
           type: object
@@ -2203,7 +2203,7 @@ components:
           items: { $ref: '#/components/schemas/RepairRequest' }
         isDismissed:
           description: Set if stateful-apps.io/dismissed-recommendations names its code.
-          enum: [true]
+          type: boolean
 
     AdviceView:
       type: object
@@ -2381,7 +2381,7 @@ components:
         state: { $ref: '#/components/schemas/HealthState' }
         outcome: { $ref: '#/components/schemas/ForecastOutcome' }
         sentence: { type: string }
-        staysAvailable: { const: true }
+        staysAvailable: { type: boolean }
 
     NodesView:
       type: object
@@ -2488,7 +2488,7 @@ components:
           items: { $ref: '#/components/schemas/ForecastStep' }
         staysAvailable:
           description: With interrupted, set if other replicas serve throughout.
-          enum: [true]
+          type: boolean
         notKnown:
           description: Unknown facts. The steps assume the worst for each.
           type: array
@@ -2542,7 +2542,6 @@ components:
                   isUnanswered:
                     description: Set if the cluster did not answer every request.
                     type: boolean
-                    const: true
             podRejection:
               description: The API server's message, if it would reject a replica's next pod.
               type: string
@@ -2897,6 +2896,9 @@ components:
                 description: Operations that resolve a failed precheck, or that apply instead.
                 type: array
                 items: { $ref: '#/components/schemas/RepairRequest' }
+              isUnchanged:
+                description: Set if it fails only because the app is already as requested.
+                type: boolean
               passesAt:
                 description: When it is expected to pass. Set if only time is missing.
                 type: string
@@ -2941,7 +2943,7 @@ components:
               sentence: { type: string }
               isRequired:
                 description: Set if even an approval without acceptsRisks is refused.
-                enum: [true]
+                type: boolean
         notes:
           description: Expected effects that need no consent.
           type: array
@@ -3054,6 +3056,9 @@ components:
           properties:
             id: { type: string }
             request: { $ref: '#/components/schemas/RepairRequest' }
+        snapshotName:
+          description: For `snapshot-volumes`, the name of the new set.
+          type: string
         nextOrdinal:
           description: If the plan adds replicas, the ordinal of the first.
           type: integer
@@ -3086,7 +3091,7 @@ components:
     RepairApproval:
       type: object
       additionalProperties: false
-      required: [request, planId, expiresAt, name, acceptsLoss, reason]
+      required: [request, planId, expiresAt, name, reason]
       properties:
         id:
           description: >-
@@ -3109,7 +3114,7 @@ components:
           type: string
           maxLength: 253
         acceptsLoss:
-          description: Accepts the data loss that the plan describes. Must be true.
+          description: Must be true if the plan has a `loss`, or a risk with `isLoss`.
           type: boolean
         acceptsStaleSurvivor:
           description: >-
@@ -3412,7 +3417,7 @@ components:
                     change: { enum: [added, changed, removed] }
         areNamesHidden:
           description: The caller may neither restore nor download, so `names` and `items` are omitted.
-          const: true
+          type: boolean
 
     RepairBackupsView:
       type: object
@@ -3510,7 +3515,7 @@ components:
                         policy: { type: string }
                     isLoss:
                       description: The note reports data that the step lost.
-                      const: true
+                      type: boolean
         approvedBy: { type: string }
         reason: { type: string }
         approvedAt: { $ref: '#/components/schemas/Instant' }
@@ -3521,14 +3526,14 @@ components:
           type: string
         isSafetyBackupFailed:
           description: The restore stopped because its safety backup failed.
-          const: true
+          type: boolean
         next:
           description: Operations that finish, roll back or repeat a run that ended early.
           type: array
           items: { $ref: '#/components/schemas/RepairRequest' }
         isBackupRefused:
           description: The restore stopped because the backup failed verification or Consul refused it.
-          const: true
+          type: boolean
         changes: { $ref: '#/components/schemas/RestoreChanges' }
 
     Bytes:
@@ -3732,7 +3737,7 @@ components:
                     from: { $ref: '#/components/schemas/Instant' }
                     to: { $ref: '#/components/schemas/Instant' }
                     state: { $ref: '#/components/schemas/HealthState' }
-                    isLeader: { const: true }
+                    isLeader: { type: boolean }
         events:
           description: Oldest first. Each step has at most one backup and one failed backup.
           type: array
@@ -4012,6 +4017,22 @@ components:
         servers: { enum: [1, 3, 5, 7, 9] }
         backupSchedule: { type: string, maxLength: 200 }
         imagePullSecrets: { type: array, maxItems: 16, items: { type: string } }
+        datacenter: { type: string }
+        extraConfig: { type: object, additionalProperties: true }
+        labels: { type: object, additionalProperties: { type: string } }
+        podAnnotations: { type: object, additionalProperties: { type: string } }
+        nodeSelector: { type: object, additionalProperties: { type: string } }
+        tolerations:
+          type: array
+          items:
+            type: object
+            properties:
+              key: { type: string }
+              operator: { enum: [Equal, Exists] }
+              value: { type: string }
+              effect: { enum: [NoSchedule, PreferNoSchedule, NoExecute] }
+              tolerationSeconds: { type: integer }
+        priorityClassName: { type: string }
         gossipSecret: { type: string }
         podSecurity: { type: string, enum: [restricted, arbitrary-uid] }
         image: { type: string, minLength: 1, maxLength: 512 }
@@ -4076,6 +4097,20 @@ components:
         podSecurity: { type: string, enum: [restricted, arbitrary-uid] }
         kind: { const: nginx }
         imagePullSecrets: { type: array, maxItems: 16, items: { type: string } }
+        labels: { type: object, additionalProperties: { type: string } }
+        podAnnotations: { type: object, additionalProperties: { type: string } }
+        nodeSelector: { type: object, additionalProperties: { type: string } }
+        tolerations:
+          type: array
+          items:
+            type: object
+            properties:
+              key: { type: string }
+              operator: { enum: [Equal, Exists] }
+              value: { type: string }
+              effect: { enum: [NoSchedule, PreferNoSchedule, NoExecute] }
+              tolerationSeconds: { type: integer }
+        priorityClassName: { type: string }
         replicas: { type: integer, minimum: 1, maximum: 50 }
         image: { type: string, minLength: 1, maxLength: 512 }
         html: { $ref: '#/components/schemas/HtmlOptions' }
@@ -4095,6 +4130,8 @@ components:
         title: { type: string, minLength: 1, maxLength: 100 }
         description: { type: string, minLength: 1, maxLength: 500 }
         system: { type: string }
+        lifecycle: { type: string }
+        tags: { type: array, items: { type: string } }
 
     DescribedEntitiesView:
       type: object

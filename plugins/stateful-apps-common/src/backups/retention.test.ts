@@ -39,6 +39,18 @@ describe('expiredBackups', () => {
     ]);
   });
 
+  it('lets no pipeline displace the backups of others', () => {
+    const [ci, older, other] = ['ci', 'ci', 'cd'].map((subject, i) =>
+      backup(i * HOUR, { trigger: 'manual', createdBy: `service:${subject}` }),
+    );
+    const scheduled = backup(DAY);
+    expect(kept([ci, older, other, scheduled], ONLY_ONE)).toEqual([
+      ci,
+      other,
+      scheduled,
+    ]);
+  });
+
   it('does not count days without a backup', () => {
     const rare = [100, 200, 300].map(days => backup(days * DAY));
     expect(kept(rare, { ...ONLY_ONE, daily: 2 })).toEqual(rare.slice(0, 2));

@@ -1,4 +1,5 @@
 import { BackupManifest } from '../model';
+import { SERVICE_PREFIX } from '../model/callers';
 import { findKeyDrops, KeyDrop, keysOf } from './keyDrops';
 
 const HOUR_MS = 3_600_000;
@@ -25,7 +26,7 @@ export interface RetentionPolicy {
  * The policy applies to each series separately, so a backup only displaces
  * backups of the same data. A series has one StatefulSet UID, one set of
  * owners and one `afterLossAt`. Uploads, safety backups, backups taken without
- * a quorum and backups without any key form series of their own.
+ * a quorum, backups without any key and those of each service token form series of their own.
  * The backups on both sides of a sharp drop in keys are kept beyond the policy.
  *
  * @param backups - The verified backups of one app name.
@@ -43,7 +44,10 @@ export function expiredBackups(
     .sort((a, b) => timeOf(b) - timeOf(a) || (a.id < b.id ? 1 : -1));
   const losses = new Set(backups.flatMap(each => each.afterLossAt ?? []));
 
-  const kept = new Set<BackupManifest | undefined>(keepDrops(newestFirst));
+  const kept = new Set<BackupManifest | undefined>([
+    ...keepDrops(newestFirst),
+    ...keepDrops(newestFirst.filter(it => !serviceOf(it))),
+  ]);
   for (const series of groupBy(newestFirst, seriesKey)) {
     const keptByPolicy =
       series[0].trigger === 'safety'
@@ -92,6 +96,7 @@ function keepSafety(
     other =>
       kindOf(other) === 'regular' &&
       !other.afterLossAt &&
+      !serviceOf(other) &&
       sourceKey(other) === sourceKey(newest) &&
       timeOf(other) > timeOf(newest),
   );
@@ -105,7 +110,12 @@ function seriesKey(backup: BackupManifest): string {
     sourceKey(backup),
     backup.afterLossAt,
     kindOf(backup),
+    serviceOf(backup),
   ]);
+}
+
+function serviceOf({ createdBy }: BackupManifest): string | undefined {
+  return createdBy?.startsWith(SERVICE_PREFIX) ? createdBy : undefined;
 }
 
 function sourceKey({ setUid, owners }: BackupManifest): string {

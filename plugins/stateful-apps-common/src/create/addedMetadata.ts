@@ -1,6 +1,5 @@
 import { ObjectMetadata } from '../model';
-import { SetObject } from './existing/readOptions';
-import { AppManifests } from './manifests';
+import { AppManifests, KubernetesObject } from './manifests';
 
 type Metadata = Partial<ObjectMetadata>;
 
@@ -15,8 +14,8 @@ const KEY_LISTS = {
   annotations: 'stateful-apps.io/added-annotations',
 };
 
-/** The target's own values win. The maps are replaced, because objects share them. */
-function fill(target: Metadata, added: Metadata): void {
+/** The target's own values win. The maps are replaced, because objects share them. @internal */
+export function fill(target: Metadata, added: Metadata): void {
   for (const field of FIELDS) {
     if (Object.keys(added[field] ?? {}).length > 0)
       target[field] = { ...added[field], ...target[field] };
@@ -54,7 +53,7 @@ export function addMetadata(
 /** Keeps what {@link addMetadata} gave an existing app, with the values that it has now. @internal */
 export function keepAddedMetadata(
   manifests: AppManifests,
-  live: SetObject,
+  live: Extract<KubernetesObject, { kind: 'StatefulSet' }>,
 ): void {
   const addedIn = (metadata: Metadata = {}): Metadata =>
     Object.fromEntries(

@@ -2,6 +2,7 @@ import { CreateAppRequest } from '../model';
 import { buildConsulApp } from './consul/buildConsulApp';
 import { AppManifests } from './manifests';
 import { buildNginxApp } from './nginx/buildNginxApp';
+import { withPodOptions } from './podOptions';
 
 /**
  * Builds the manifests of a requested app of any kind.
@@ -12,7 +13,10 @@ import { buildNginxApp } from './nginx/buildNginxApp';
  */
 export function buildApp(request: CreateAppRequest): AppManifests {
   const { options } = request;
-  return options.kind === 'consul'
-    ? buildConsulApp({ ...request, options })
-    : buildNginxApp({ ...request, options });
+  return withPodOptions(
+    options.kind === 'consul'
+      ? buildConsulApp({ ...request, options })
+      : buildNginxApp({ ...request, options }),
+    options,
+  );
 }

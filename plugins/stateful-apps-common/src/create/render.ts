@@ -1,7 +1,7 @@
 import { LABEL_GOSSIP_KEY } from '../annotations';
 import { shellCommand } from '../lib/shell';
 import { reloadCommand } from './consul/secrets';
-import { AppManifests, SecretNeed } from './manifests';
+import { AppManifests, KubernetesObject, SecretNeed } from './manifests';
 import { secretCommand } from './secretCommand';
 import { toYaml } from './toYaml';
 
@@ -118,7 +118,23 @@ export function renderYaml(manifests: AppManifests): RenderedFile[] {
   const name = manifests.objects[0].metadata.labels?.app;
   const path = `${name}.yaml`;
   return [
-    { path, content: manifests.objects.map(toYaml).join('---\n') },
+    {
+      path,
+      content: manifests.objects
+        .map(withoutSubstitution)
+        .map(toYaml)
+        .join('---\n'),
+    },
     { path: `${name}.md`, content: renderNotes(manifests, path) },
   ];
+}
+
+/** Flux's `postBuild` would replace each `${…}` in a script or a page, even with a Secret's value. */
+function withoutSubstitution(object: KubernetesObject): KubernetesObject {
+  if (!JSON.stringify(object).includes('${')) return object;
+  const annotations = {
+    ...object.metadata.annotations,
+    'kustomize.toolkit.fluxcd.io/substitute': 'disabled',
+  };
+  return { ...object, metadata: { ...object.metadata, annotations } };
 }

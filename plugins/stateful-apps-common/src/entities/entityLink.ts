@@ -1,6 +1,8 @@
 import { ANNOTATION_ENTITY, LABEL_ENTITY } from '../annotations';
+import { annotateCommand } from '../kubernetes/annotateCommand';
 import { shellCommand } from '../lib/shell';
 import { AppRef, StatefulSetFacts } from '../model';
+import { AdviceSource } from '../model/advice';
 
 const ENTITY_REF = /^(?:([^:/]+):)?(?:([^:/]+)\/)?([^:/]+)$/;
 
@@ -73,9 +75,9 @@ export function pointsBackAt(
  * @public
  */
 export function pointBackCommand(
-  { namespace, name }: AppRef,
+  app: AppRef & { source?: AdviceSource },
   entityRefs: readonly string[],
 ): string {
   const mark = `${ANNOTATION_ENTITY}=${entityRefs.join(',')}`;
-  return shellCommand`kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${mark}`;
+  return annotateCommand(app, shellCommand`${mark}`);
 }

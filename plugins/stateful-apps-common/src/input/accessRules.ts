@@ -18,6 +18,8 @@ interface CreateRule {
 export interface AccessRules {
   adminGroups: string[];
   create: CreateRule[];
+  /** Where each service token may write. */
+  services: Array<Omit<CreateRule, 'groups'> & { subjects: string[] }>;
 }
 
 /** One entry of `statefulApps.ownership.namespaces`. @internal */
@@ -31,7 +33,6 @@ export interface NamespaceOwners {
 type Report = (problem: string) => void;
 
 const GROUP = /^(?:(group|user):)?(?:([\w.-]+)\/)?([\w.@+-]+)$/;
-const RULE_KEYS = ['groups', 'clusters', 'namespaces'];
 
 function parseGroups(value: unknown, at: string, report?: Report): string[] {
   const items =
@@ -61,39 +62,49 @@ export function parseAccessRules(
   report?: Report,
 ): AccessRules | undefined {
   if (value === undefined || value === null) return undefined;
-  const { adminGroups, create } = asRecord(value) ?? {};
-  return {
-    adminGroups: parseGroups(
-      adminGroups,
-      'statefulApps.access.adminGroups',
-      report,
-    ),
-    create: [create ?? []].flat().flatMap((item, index) => {
-      const at = `statefulApps.access.create[${index}]`;
-      const rule = asRecord(item) ?? {};
+  const access = asRecord(value) ?? {};
+  const names = (list: unknown) =>
+    [list].flat().map(name => String(name).trim());
+  const rulesOf = (key: string, who: string) =>
+    [access[key] ?? []].flat().flatMap((item, index) => {
+      const at = `statefulApps.access.${key}[${index}]`;
+      const {
+        [who]: callers,
+        clusters,
+        namespaces,
+        ...unknown
+      } = asRecord(item) ?? {};
       // A misspelt key or an unset variable must not open the rule to everyone.
-      const isValid =
-        rule.groups &&
-        rule.namespaces &&
-        Object.keys(rule).every(key => RULE_KEYS.includes(key));
-      if (!isValid) {
+      if (!callers || !namespaces || Object.keys(unknown).length > 0) {
         report?.(
-          `${at} is ignored. A rule requires groups ('*' for all users) and namespaces, and may have clusters.`,
+          `${at} is ignored. A rule requires ${who}${
+            who === 'groups' ? " ('*' for all users)" : ''
+          } and namespaces, and may have clusters.`,
         );
         return [];
       }
-      const isForAll = [rule.groups].flat().includes('*');
-      return {
-        groups: isForAll
-          ? undefined
-          : parseGroups(rule.groups, `${at}.groups`, report),
-        clusters:
-          rule.clusters === undefined
-            ? undefined
-            : [rule.clusters].flat().map(name => String(name).trim()),
-        namespaces: parseNamespaceList(rule.namespaces),
+      const place = {
+        clusters: clusters === undefined ? undefined : names(clusters),
+        namespaces: parseNamespaceList(namespaces),
       };
-    }),
+      return { at, callers, place };
+    });
+  return {
+    adminGroups: parseGroups(
+      access.adminGroups,
+      'statefulApps.access.adminGroups',
+      report,
+    ),
+    create: rulesOf('create', 'groups').map(({ at, callers, place }) => ({
+      groups: names(callers).includes('*')
+        ? undefined
+        : parseGroups(callers, `${at}.groups`, report),
+      ...place,
+    })),
+    services: rulesOf('services', 'subjects').map(({ callers, place }) => ({
+      subjects: names(callers),
+      ...place,
+    })),
   };
 }
 

@@ -24,6 +24,7 @@ export const CONFIG_KEYS: ConfigKeys = {
   access: {
     adminGroups: true,
     create: keys('groups', 'clusters', 'namespaces'),
+    services: keys('subjects', 'clusters', 'namespaces'),
   },
   allowMissingTokens: true,
   clusters: {
@@ -47,7 +48,14 @@ export const CONFIG_KEYS: ConfigKeys = {
   ...keys('defaultLabels', 'defaultAnnotations'),
   watch: { clusters: keys('name', 'namespaces') },
   create: {
-    ...keys('enabled', 'allowedImages'),
+    ...keys('enabled', 'allowedImages', 'defaults'),
+    allowedSettings: keys(
+      'labels',
+      'podAnnotations',
+      'nodeSelector',
+      'tolerations',
+      'priorityClassName',
+    ),
     defaultImages: keys('consul', 'nginx', 'git'),
     clusters: {
       ...writableCluster,

@@ -9,7 +9,7 @@ type Setting = 'defaultLabels' | 'defaultAnnotations';
 
 const OWNERSHIP = [KUBERNETES_ID_ANNOTATION, LABEL_MANAGED_BY];
 
-function whyInvalid(
+export function whyInvalidEntry(
   setting: Setting,
   key: string,
   value: unknown,
@@ -43,7 +43,7 @@ export function parseDefaultMetadata(
     if (!map) report(path, `${path} must be a map, such as { team: shop }.`);
     return Object.fromEntries(
       Object.entries(map ?? {}).flatMap(([key, value]) => {
-        const why = whyInvalid(setting, key, value);
+        const why = whyInvalidEntry(setting, key, value);
         if (!why) return [[key, String(value)]];
         report(path, `${path}: ${quoteValue(key)} is ignored, because ${why}.`);
         return [];

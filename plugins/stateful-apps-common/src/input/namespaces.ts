@@ -48,7 +48,7 @@ export function matchesNamespace(
   );
 }
 
-function matchesPattern(pattern: string, text: string): boolean {
+export function matchesPattern(pattern: string, text: string): boolean {
   const [prefix, ...middle] = pattern.split('*');
   const suffix = middle.pop() ?? '';
   if (!text.startsWith(prefix)) return false;

@@ -36,7 +36,11 @@ export interface ResourceOptions {
 export type PodSecurity = 'restricted' | 'arbitrary-uid';
 
 /** The options of a Consul cluster, with all defaults applied. @public */
-export interface ConsulOptions {
+export interface ConsulOptions extends PodOptions {
+  /** Default: `dc1`. */
+  datacenter?: string;
+  /** Further settings of Consul, from a fixed list of keys. */
+  extraConfig?: Record<string, any>;
   kind: 'consul';
   preset: 'course' | 'recommended';
   /** Odd, 1 to 9. */
@@ -84,7 +88,7 @@ export type HtmlOptions =
   | { source: 'git'; repository: string; ref?: string; image: string };
 
 /** The options of an nginx web app, with all defaults applied. @public */
-export interface NginxOptions {
+export interface NginxOptions extends PodOptions {
   kind: 'nginx';
   /** 1 to 50. */
   replicas: number;
@@ -114,6 +118,9 @@ export interface EntityDescription {
   description?: string;
   /** Entity reference of a system. */
   system?: string;
+  /** Default: `experimental`. */
+  lifecycle?: string;
+  tags?: string[];
 }
 
 /** @public */
@@ -332,4 +339,20 @@ export interface ChangeFacts {
   };
   /** For `scale`: whether new replicas would fail without further pages in the ConfigMap. */
   lacksPages?: boolean;
+}
+
+/** The labels, annotations and placement that a company gives its apps. @public */
+export interface PodOptions {
+  /** For all objects, pods and PVCs. Selectors are unchanged. */
+  labels?: Record<string, string>;
+  podAnnotations?: Record<string, string>;
+  nodeSelector?: Record<string, string>;
+  tolerations?: Array<{
+    key?: string;
+    operator?: 'Equal' | 'Exists';
+    value?: string;
+    effect?: 'NoSchedule' | 'PreferNoSchedule' | 'NoExecute';
+    tolerationSeconds?: number;
+  }>;
+  priorityClassName?: string;
 }

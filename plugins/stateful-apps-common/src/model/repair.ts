@@ -64,6 +64,8 @@ export interface GuardResult {
   command?: string;
   /** When it is expected to pass, ISO 8601. Set if only time is missing. */
   passesAt?: string;
+  /** Set if it fails only because the app is already as requested. */
+  isUnchanged?: boolean;
   /** Operations that resolve a failed precheck, or that apply instead. */
   next?: RepairRequest[];
 }
@@ -182,6 +184,8 @@ export interface RepairPlan {
   revision?: string;
   /** If the plan adds replicas: the ordinal of the first. */
   nextOrdinal?: number;
+  /** For `snapshot-volumes`: the name of the new set. */
+  snapshotName?: string;
   /** For `finish`: the stopped run whose steps it continues. */
   finishes?: { id: string; request: RepairRequest };
   /** Raft IDs of the excluded servers. The repair stops if one returns. */

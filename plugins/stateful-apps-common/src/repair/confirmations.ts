@@ -5,6 +5,7 @@ import {
 } from '../annotations';
 import { evidence } from '../assess/checks/check';
 import { AssessContext } from '../assess/context';
+import { annotateCommand } from '../kubernetes/annotateCommand';
 import { quote, shellCommand } from '../lib/shell';
 import { AdviceSource, Evidence, StatefulSetFacts } from '../model';
 
@@ -22,12 +23,12 @@ const WHO = `who=$(kubectl auth whoami -o jsonpath='{.status.userInfo.username}'
  *
  * @internal
  */
-function annotateCommand(
-  { namespace, name }: StatefulSetFacts,
+function confirmCommand(
+  set: StatefulSetFacts,
   annotation: string,
   words: string,
 ): string {
-  const annotate = shellCommand`kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${annotation}`;
+  const annotate = annotateCommand(set, shellCommand`${annotation}`);
   return `${WHO} && ${annotate}=${words}"$who"`;
 }
 
@@ -82,7 +83,7 @@ export function hostOffCommand(
     .filter(word => context.nodes.get(word.node)?.ready !== 'True')
     .map(word => `${word.node}@${word.outage} by ${word.who},`);
   const words = quote(`${others.join('')}${node}@${outage} by `);
-  return annotateCommand(context.set, ANNOTATION_MACHINES_OFF, words);
+  return confirmCommand(context.set, ANNOTATION_MACHINES_OFF, words);
 }
 
 /**
@@ -114,7 +115,7 @@ export function findSourcePause(
     name === source.name && Math.abs(now - Date.parse(at)) < PAUSE_VALID_MS;
   const subject = quote(`${source.name}@`);
   const words = `${subject}"$(date -u +%FT%TZ)"' by '`;
-  const confirm = annotateCommand(set, ANNOTATION_SOURCE_PAUSED, words);
+  const confirm = confirmCommand(set, ANNOTATION_SOURCE_PAUSED, words);
   return {
     ...(isValid && { saidBy: who }),
     // No command pauses every operator, and an inferred Application may not exist.

@@ -1,4 +1,5 @@
 import { RepairApproval, RepairPlan } from '../model';
+import { REPAIR_RISKS } from '../model/repairRisk';
 
 /**
  * Checks that an approval names the app and accepts every loss and risk in the plan.
@@ -23,7 +24,10 @@ export function whyNoConsent(
   if (approval.name !== name) {
     return `The name does not match the StatefulSet. Type ${name}.`;
   }
-  if (!approval.acceptsLoss) {
+  if (
+    (loss || risks.some(it => REPAIR_RISKS[it.code].isLoss)) &&
+    !approval.acceptsLoss
+  ) {
     return 'Accept the data loss that the plan describes, with `acceptsLoss`.';
   }
   if (loss?.isForeignBackup && !approval.acceptsForeignBackup) {

@@ -155,7 +155,7 @@ describe('a restore', () => {
   it.each([
     [{ keys: ['a,b', 'c&d', 'a,b'] }, { keys: ['a,b', 'c&d'] }],
     [{ prefix: ' /config/\n' }, { prefix: 'config/' }],
-    [{ prefix: '' }, {}],
+    [{}, {}],
   ])('links to the plan of %j', async (input, scope) => {
     await rig.run(RESTORE, { ...ref, backup: ' older ', ...input });
     expect(requested()).toEqual([

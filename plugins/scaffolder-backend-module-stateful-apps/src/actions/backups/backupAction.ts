@@ -3,6 +3,7 @@ import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput } from '../../lib/input';
+import { readProgress } from '../../lib/repair';
 import { Clock } from '../../lib/wait';
 import { ActionDependencies } from '../ActionDependencies';
 import { backupExamples } from './examples';
@@ -27,6 +28,7 @@ const outputSchema = z.object({
 /** `stateful-apps:consul:backup`: takes a backup and waits until it is verified. */
 export function createBackupAction({
   apps,
+  auth,
   clock,
 }: ActionDependencies & { clock: Clock }) {
   return createTemplateAction({
@@ -41,7 +43,7 @@ export function createBackupAction({
       const { logger, signal } = ctx;
       const appId = stringifyAppRef(ref);
       const credentials = await ctx.getInitiatorCredentials();
-      const context = { apps, clock, credentials, ctx, logger, signal };
+      const context = { apps, auth, clock, credentials, ctx, logger, signal };
       const { service, backups } = await loadBackups(ref, context, 'create');
       ctx.output('appId', appId);
       for (const warning of backups.warnings) logger.warn(warning);
@@ -57,13 +59,18 @@ export function createBackupAction({
           timeoutSeconds,
           start: () => service.create(ref, { credentials, signal }),
           read: id =>
-            service.getRun(ref, id, { credentials, signal }).catch(error => {
-              // The backend keeps only recent runs.
-              if (error instanceof ResponseError && error.statusCode === 404) {
-                return undefined;
-              }
-              throw error;
-            }),
+            readProgress(context, it => service.getRun(ref, id, it)).catch(
+              error => {
+                // The backend keeps only recent runs.
+                if (
+                  error instanceof ResponseError &&
+                  error.statusCode === 404
+                ) {
+                  return undefined;
+                }
+                throw error;
+              },
+            ),
         },
         context,
       );

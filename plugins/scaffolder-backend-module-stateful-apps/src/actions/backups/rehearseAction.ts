@@ -2,6 +2,7 @@ import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput } from '../../lib/input';
+import { readProgress } from '../../lib/repair';
 import { runOnce } from '../../lib/runOnce';
 import { Clock } from '../../lib/wait';
 import { ActionDependencies } from '../ActionDependencies';
@@ -40,6 +41,7 @@ const outputSchema = z.object({
 /** `stateful-apps:consul:rehearse`: restores a backup into a scratch pod. */
 export function createRehearseAction({
   apps,
+  auth,
   clock,
 }: ActionDependencies & { clock: Clock }) {
   return createTemplateAction({
@@ -55,7 +57,7 @@ export function createRehearseAction({
       const { logger, signal } = ctx;
       const appId = stringifyAppRef(ref);
       const credentials = await ctx.getInitiatorCredentials();
-      const context = { apps, clock, credentials, ctx, logger, signal };
+      const context = { apps, auth, clock, credentials, ctx, logger, signal };
       const { service, backups } = await loadBackups(ref, context, 'rehearse');
       // A recovered task keeps its choice, even if a newer backup exists by then.
       const backupId =
@@ -83,7 +85,9 @@ export function createRehearseAction({
           timeoutSeconds,
           start: () => service.rehearse(ref, backupId, { credentials, signal }),
           read: async id => {
-            const { items } = await service.list(ref, { credentials, signal });
+            const { items } = await readProgress(context, it =>
+              service.list(ref, it),
+            );
             return items.find(item => item.rehearsal?.id === id)?.rehearsal;
           },
         },

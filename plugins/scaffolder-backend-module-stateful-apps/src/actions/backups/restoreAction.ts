@@ -94,6 +94,7 @@ function backupToRestore(ref: AppRef, backups: BackupsView): string {
 /** `stateful-apps:consul:restore`: plans a restore, waits for its approval, and follows it. */
 export function createRestoreAction({
   apps,
+  auth,
   clock,
   appUrl,
 }: ActionDependencies & {
@@ -114,7 +115,7 @@ export function createRestoreAction({
       const { logger, signal } = ctx;
       const appId = stringifyAppRef(ref);
       const credentials = await ctx.getInitiatorCredentials();
-      const context = { apps, clock, credentials, logger, signal };
+      const context = { apps, auth, clock, credentials, logger, signal };
       const { view, backups } = await loadBackups(ref, context);
       // A recovered task keeps its choice, even if a newer backup exists by then.
       const backupId =

@@ -9,7 +9,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { BackupsService } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod/v3';
-import { callApps, explainError, isTransient } from '../../lib/errors';
+import { callApps } from '../../lib/errors';
 import { RepairContext } from '../../lib/repair';
 import { requireConsul } from '../../lib/requireConsul';
 import { runOnce } from '../../lib/runOnce';
@@ -137,23 +137,10 @@ export async function runJob<TJob extends Job>(
     }
   }
 
-  let lastFailure: string | undefined;
   const poll = async () => {
-    let current: TJob | undefined;
-    try {
-      current = await job.read(id);
-    } catch (error) {
-      signal?.throwIfAborted();
-      const message = explainError(error);
-      if (!isTransient(error)) {
-        throw new Error(`${job.name} could not be read: ${message}`, {
-          cause: error,
-        });
-      }
-      if (message !== lastFailure) logger.warn(`${message} Retrying.`);
-      lastFailure = message;
-      return undefined;
-    }
+    const current = await callApps(`${job.name} could not be read`, () =>
+      job.read(id),
+    );
     if (!current) {
       throw new Error(
         `${job.name} is no longer listed, so its result is unknown. Run the step again.`,
@@ -166,6 +153,7 @@ export async function runJob<TJob extends Job>(
     clock,
     signal,
     deadline,
+    logger,
     intervalMs: POLL_MS,
   });
   if (ended) return ended;

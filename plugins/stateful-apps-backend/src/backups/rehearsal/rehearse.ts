@@ -5,6 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   compareRestored,
+  isPullStuck,
   KnownApp,
   projectObject,
   rehearsalPod,
@@ -183,7 +184,7 @@ export async function startScratchPod(
       state.waiting?.reason ??
       status?.conditions?.find(it => it.type === 'PodScheduled')?.message ??
       'no reason was reported';
-    if (trial && state.waiting?.reason === 'ImagePullBackOff')
+    if (trial && isPullStuck(state.waiting?.reason))
       throw new PodEndedError(`The image cannot be pulled: ${cause}`);
     throw new Error(
       `The scratch pod did not start within ${

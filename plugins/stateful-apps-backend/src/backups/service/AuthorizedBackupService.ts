@@ -16,6 +16,7 @@ import {
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppAuthorizer, AppPermission } from '../../auth/AppAuthorizer';
+import { whyNotGranted } from '../../auth/callers';
 import { AppStore } from '../../state/AppStore';
 import { BackupSettings, whyDisabled } from '../settings';
 import {
@@ -156,12 +157,14 @@ export class AuthorizedBackupService implements BackupService {
     // Without the StatefulSet, so that the reason does not reveal whether the app exists.
     const disabled = whyDisabled(settings, ref);
     if (disabled !== undefined) return disabled;
-    // Policies are never asked about services, so a service would pass.
-    if (!auth.isPrincipal(credentials, 'user')) {
+    const isForPipelines = operation === 'create' || operation === 'rehearse';
+    if (!isForPipelines && !auth.isPrincipal(credentials, 'user')) {
       return "This operation requires a user's credentials.";
     }
     for (const permission of PERMISSIONS[operation]) {
-      const refusal = await authorizer.refusalOf(permission, ref, credentials);
+      const refusal =
+        whyNotGranted(permission.name, credentials) ??
+        (await authorizer.refusalOf(permission, ref, credentials));
       if (refusal !== undefined) return refusal;
     }
     const needsRepairs = operation === 'restore' || operation === 'rehearse';

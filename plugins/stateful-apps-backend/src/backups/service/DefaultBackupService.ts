@@ -18,9 +18,11 @@ import {
 import {
   appUidOf,
   recoveryOffer,
+  SERVICE_PREFIX,
   withoutNames,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { callerOf } from '../../auth/callers';
 import { Clock, isoTime } from '../../lib/clock';
 import { TooManyOpenError } from '../../lib/errors';
 import { AppLookup } from '../../state/AppLookup';
@@ -136,8 +138,13 @@ export class DefaultBackupService implements BackupService {
         )} is being rebuilt or restored, so its data can be incomplete. A backup is taken automatically when that is done.`,
       );
     }
+    // Pipelines cannot use up the users' runs.
+    const isUser = this.options.auth.isPrincipal(call.credentials, 'user');
     const running = (await runs.list(set)).filter(
-      ({ state, trigger }) => state === 'running' && trigger === 'manual',
+      ({ state, trigger, createdBy }) =>
+        state === 'running' &&
+        trigger === 'manual' &&
+        !(isUser && createdBy?.startsWith(SERVICE_PREFIX)),
     );
     if (running.length >= MAX_MANUAL_RUNS) {
       throw new TooManyOpenError(
@@ -148,7 +155,7 @@ export class DefaultBackupService implements BackupService {
     }
     const started = await runner.start(ref, {
       trigger: 'manual',
-      createdBy: this.#userOf(call),
+      createdBy: callerOf(call.credentials),
     });
     return toRunView((wait ? await started.outcome : started).run);
   }
@@ -180,7 +187,7 @@ export class DefaultBackupService implements BackupService {
         setUid: appUidOf(record.statefulSet),
         owners: await access.ownersOf(record),
         trigger: 'upload',
-        createdBy: this.#userOf(call),
+        createdBy: callerOf(call.credentials),
         consul: {},
       },
       bytes,
@@ -247,7 +254,7 @@ export class DefaultBackupService implements BackupService {
   ): Promise<Rehearsal> {
     const { access, rehearsals } = this.options;
     const backup = await access.resolve(ref, id, call.credentials);
-    return rehearsals.start(ref, backup, this.#userOf(call));
+    return rehearsals.start(ref, backup, callerOf(call.credentials));
   }
 
   #scheduleView(
@@ -260,11 +267,5 @@ export class DefaultBackupService implements BackupService {
     if (parsed.type === 'invalid') return { text, source, error: parsed.error };
     const dueAt = isActive(schedule) ? state.backup_due_at : null;
     return { text, source, nextAt: dueAt ?? undefined };
-  }
-
-  #userOf({ credentials }: BackupCall): string | undefined {
-    return this.options.auth.isPrincipal(credentials, 'user')
-      ? credentials.principal.userEntityRef
-      : undefined;
   }
 }

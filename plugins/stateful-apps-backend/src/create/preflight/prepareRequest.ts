@@ -1,21 +1,27 @@
 import {
   AppManifests,
   CreateAppRequest,
+  PreflightFinding,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppInputs,
   addMetadata,
+  AppInputs,
   appliedOptions,
   changesPods,
+  checkCompanyRules,
+  defaultsFor,
   ExistingApp,
   fitManifests,
   fitRequest,
   matchesNamespace,
   PreflightFacts,
   readOptions,
+  recordDefaults,
+  recordedDefaults,
+  withDefaults,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { readExistingApp } from '../readExistingApp';
-import { clusterErrorMessage } from './clusterReads';
+import { clusterErrorMessage, knownObjects } from './clusterReads';
 import { gatherPreflightFacts, PreflightSources } from './gatherPreflightFacts';
 
 export interface PreparedRequest {
@@ -47,8 +53,18 @@ export async function prepareRequest(
     ...found,
     storageClasses: observed?.claims.flatMap(it => it.storageClassName ?? []),
   };
-  const request = fitRequest(asked, app, settings.defaultImages);
-  let manifests = fitManifests(request, app, hasShrunk || undefined);
+  const defaults = app
+    ? recordedDefaults(app.set)
+    : defaultsFor(asked.options, settings.defaults);
+  const request = fitRequest(
+    withDefaults(asked, defaults),
+    app,
+    settings.defaultImages,
+  );
+  let manifests = recordDefaults(
+    fitManifests(request, app, hasShrunk || undefined),
+    defaults,
+  );
   if (!app) addMetadata(manifests, settings.defaultMetadata);
   let facts = await gatherPreflightFacts(request, manifests, sources);
   // Only the dry run shows that a setting which the request omits stays anyway.
@@ -58,7 +74,7 @@ export async function prepareRequest(
     changesPods(request, app) &&
     !changesPods({ ...request, options: appliedOptions(facts) }, app)
   ) {
-    manifests = fitManifests(request, app, false);
+    manifests = recordDefaults(fitManifests(request, app, false), defaults);
     facts = await gatherPreflightFacts(request, manifests, sources);
   }
   // Without the current settings, the request would replace the running image with the default.
@@ -71,8 +87,35 @@ export async function prepareRequest(
     facts.cluster.unreachable = unread;
   }
   return {
-    facts: { ...facts, current: app && readOptions(app), observed },
+    facts: {
+      ...facts,
+      current: app && readOptions(app),
+      observed,
+      refusals: brokenRules(request, app, sources),
+    },
     manifests,
     app,
   };
+}
+
+/** The settings of a request that config does not allow. */
+export function brokenRules(
+  request: CreateAppRequest,
+  app: ExistingApp | undefined,
+  { settings, watched }: Pick<PreflightSources, 'settings' | 'watched'>,
+): PreflightFinding[] {
+  const { namespace } = request.ref;
+  const defaults = app
+    ? recordedDefaults(app.set)
+    : defaultsFor(request.options, settings.defaults);
+  return checkCompanyRules(request, {
+    current: app && readOptions(app),
+    defaults: {
+      ...defaults,
+      labels: { ...settings.defaultMetadata?.labels, ...defaults.labels },
+    },
+    allowed: settings.allowedSettings,
+    services: knownObjects(watched, 'services', namespace),
+    budgets: knownObjects(watched, 'poddisruptionbudgets', namespace),
+  });
 }

@@ -1,5 +1,6 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import {
+  isPullStuck,
   podOfAction,
   readConfigCheck,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -16,8 +17,6 @@ type Action = Extract<RepairAction, { type: 'check-image' }>;
 /** Long enough to pull a large image. */
 const LIMIT_MS = 180_000;
 const POLL_MS = 1_000;
-
-const NOT_PULLED = /^(ImagePullBackOff|InvalidImageName|ErrImageNeverPull)$/;
 
 /** The test has run, and the image has failed it. */
 class ImageError extends Error {}
@@ -42,7 +41,7 @@ async function awaitEnd(
       return { log: terminated.message, reason: terminated.reason };
     if (waiting?.reason?.startsWith('CreateContainer'))
       return { reason: waiting.message };
-    if (NOT_PULLED.test(waiting?.reason ?? ''))
+    if (isPullStuck(waiting?.reason ?? ''))
       throw new ImageError(`The image cannot be pulled: ${waiting?.message}`);
     const unscheduled = status?.conditions?.find(
       it => it.type === 'PodScheduled',

@@ -3,6 +3,7 @@ import {
   ANNOTATION_SNAPSHOTS,
 } from '../../annotations';
 import { evidence } from '../../assess/checks/check';
+import { annotateCommand } from '../../kubernetes/annotateCommand';
 import { quote, shellCommand } from '../../lib/shell';
 import { AdviceCase, AdviceCheck } from '../AdviceCheck';
 import { snapshotJob } from './snapshotJob';
@@ -29,9 +30,10 @@ function commandsAfter({ set }: AdviceCase, jobName: string): string[] {
   const kubectl = shellCommand`kubectl -n ${set.namespace}`;
   return [
     `${kubectl} create job ${job}-first --from=cronjob/${job}`,
-    `${kubectl} wait job/${job}-first --for=condition=complete --timeout=5m && ${kubectl} annotate statefulset ${quote(
-      set.name,
-    )} ${ANNOTATION_SNAPSHOTS}=cronjob/${job}`,
+    `${kubectl} wait job/${job}-first --for=condition=complete --timeout=5m && ${annotateCommand(
+      set,
+      `${ANNOTATION_SNAPSHOTS}=cronjob/${job}`,
+    )}`,
   ];
 }
 
@@ -52,9 +54,7 @@ function noSchedule({
         'no valid backup schedule applies',
       ),
     ],
-    commands: [
-      shellCommand`kubectl -n ${set.namespace} annotate statefulset ${set.name} --overwrite ${ANNOTATION_BACKUP_SCHEDULE}=1h`,
-    ],
+    commands: [annotateCommand(set, `${ANNOTATION_BACKUP_SCHEDULE}=1h`)],
   };
 }
 

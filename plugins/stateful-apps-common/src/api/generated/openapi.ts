@@ -423,7 +423,7 @@ export interface components {
             permissions: string[];
             ownersFrom?: "namespace" | "kubernetes-id";
             whyUnowned?: string;
-            isCreator?: true;
+            isCreator?: boolean;
         };
         AppSummary: {
             owners?: string[];
@@ -443,7 +443,7 @@ export interface components {
                 images: string[];
                 recommendations: string[];
             };
-            hasSingleCopy?: true;
+            hasSingleCopy?: boolean;
             snapshotAt?: string;
             usedPercent?: components["schemas"]["Count"];
             identities: string;
@@ -503,7 +503,7 @@ export interface components {
                 set?: string;
                 scheduledSet?: string;
                 deletionPolicy?: string;
-                isForeign?: true;
+                isForeign?: boolean;
             }[];
             omitted?: components["schemas"]["Count"];
             unavailable?: string;
@@ -549,7 +549,7 @@ export interface components {
             fullInSeconds?: components["schemas"]["Count"];
             holdsData?: boolean;
             content?: "scratch" | "maybe-data";
-            isGuess?: true;
+            isGuess?: boolean;
         };
         MemberView: {
             name?: string;
@@ -616,7 +616,7 @@ export interface components {
             dns?: components["schemas"]["DnsView"];
             appRole?: {
                 name: string;
-                isPrimary?: true;
+                isPrimary?: boolean;
                 timeline?: number;
                 lagBytes?: number;
             };
@@ -636,12 +636,12 @@ export interface components {
             replicas: components["schemas"]["Count"];
             readyReplicas: components["schemas"]["Count"];
             startOrdinal: components["schemas"]["Count"];
-            isCreated?: true;
+            isCreated?: boolean;
             address?: {
                 service: string;
                 scheme: "http" | "https";
                 port: number;
-                isHeadless?: true;
+                isHeadless?: boolean;
             };
             podManagementPolicy?: "Parallel";
             updateStrategy?: "OnDelete";
@@ -658,7 +658,7 @@ export interface components {
             source?: {
                 tool: "Argo CD" | "Flux" | "Helm" | "Operator";
                 name: string;
-                isInferred?: true;
+                isInferred?: boolean;
             };
             serviceHeadless: "yes" | "no" | "missing" | "unknown";
             budgets?: {
@@ -703,12 +703,12 @@ export interface components {
             siblings?: {
                 name: string;
                 readyPods: number;
-                isReadable?: true;
+                isReadable?: boolean;
             }[];
             certificateExpiresAt?: components["schemas"]["Instant"];
             identities: components["schemas"]["IdentityView"][];
             otherMembers?: components["schemas"]["MemberView"][];
-            hasSingleCopy?: true;
+            hasSingleCopy?: boolean;
             snapshots?: components["schemas"]["SnapshotsView"];
             leftoverClaims?: components["schemas"]["ClaimView"][];
             settings?: components["schemas"]["DetectedSetting"][];
@@ -722,7 +722,7 @@ export interface components {
             adviceReasons?: components["schemas"]["AdviceReason"][];
             copies?: number;
             keptStorage?: components["schemas"]["Survival"];
-            hasOneRevision?: true;
+            hasOneRevision?: boolean;
             advice?: {
                 high: components["schemas"]["Count"];
                 medium: components["schemas"]["Count"];
@@ -761,7 +761,7 @@ export interface components {
             };
             commands?: string[];
             requests?: components["schemas"]["RepairRequest"][];
-            isDismissed?: true;
+            isDismissed?: boolean;
         };
         AdviceView: {
             items: components["schemas"]["AdviceItem"][];
@@ -844,7 +844,7 @@ export interface components {
             state: components["schemas"]["HealthState"];
             outcome: components["schemas"]["ForecastOutcome"];
             sentence: string;
-            staysAvailable?: true;
+            staysAvailable?: boolean;
         };
         NodesView: {
             items: components["schemas"]["NodeSummary"][];
@@ -883,7 +883,7 @@ export interface components {
             sentence: string;
             verdict?: string;
             steps: components["schemas"]["ForecastStep"][];
-            staysAvailable?: true;
+            staysAvailable?: boolean;
             notKnown: string[];
         };
         ForecastView: components["schemas"]["Forecast"] & {
@@ -899,7 +899,7 @@ export interface components {
                     outcome: "passed" | "blocked" | "not-checked";
                     obstacle?: string;
                     notChecked: string[];
-                    isUnanswered?: true;
+                    isUnanswered?: boolean;
                 }[];
                 podRejection?: string;
             };
@@ -1025,13 +1025,14 @@ export interface components {
                 evidence: components["schemas"]["Evidence"][];
                 command?: string;
                 next?: components["schemas"]["RepairRequest"][];
+                isUnchanged?: boolean;
                 passesAt?: string;
             }[];
             refusedBy?: components["schemas"]["RepairGuard"];
             risks?: {
                 code: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten";
                 sentence: string;
-                isRequired?: true;
+                isRequired?: boolean;
             }[];
             notes?: string[];
             notChecked?: string[];
@@ -1078,6 +1079,7 @@ export interface components {
                 id: string;
                 request: components["schemas"]["RepairRequest"];
             };
+            snapshotName?: string;
             nextOrdinal?: number;
             leftOut?: string[];
             backup?: Record<string, unknown>;
@@ -1095,7 +1097,7 @@ export interface components {
             planId: string;
             expiresAt: string;
             name: string;
-            acceptsLoss: boolean;
+            acceptsLoss?: boolean;
             acceptsStaleSurvivor?: boolean;
             acceptsRisks?: string[];
             acceptsForeignBackup?: boolean;
@@ -1249,7 +1251,7 @@ export interface components {
                     change: "added" | "changed" | "removed";
                 }[];
             }[];
-            areNamesHidden?: true;
+            areNamesHidden?: boolean;
         };
         RepairBackupsView: {
             backups: {
@@ -1284,7 +1286,7 @@ export interface components {
                         volume: string;
                         policy: string;
                     };
-                    isLoss?: true;
+                    isLoss?: boolean;
                 }[];
             }[];
             approvedBy: string;
@@ -1293,9 +1295,9 @@ export interface components {
             endedAt?: components["schemas"]["Instant"];
             isCancelled: boolean;
             safetyBackup?: string;
-            isSafetyBackupFailed?: true;
+            isSafetyBackupFailed?: boolean;
             next?: components["schemas"]["RepairRequest"][];
-            isBackupRefused?: true;
+            isBackupRefused?: boolean;
             changes?: components["schemas"]["RestoreChanges"];
         };
         Bytes: string;
@@ -1370,7 +1372,7 @@ export interface components {
                     from: components["schemas"]["Instant"];
                     to: components["schemas"]["Instant"];
                     state: components["schemas"]["HealthState"];
-                    isLeader?: true;
+                    isLeader?: boolean;
                 }[];
             }[];
             events: {
@@ -1487,6 +1489,27 @@ export interface components {
             servers: 1 | 3 | 5 | 7 | 9;
             backupSchedule?: string;
             imagePullSecrets?: string[];
+            datacenter?: string;
+            extraConfig?: {
+                [key: string]: unknown;
+            };
+            labels?: {
+                [key: string]: string;
+            };
+            podAnnotations?: {
+                [key: string]: string;
+            };
+            nodeSelector?: {
+                [key: string]: string;
+            };
+            tolerations?: {
+                key?: string;
+                operator?: "Equal" | "Exists";
+                value?: string;
+                effect?: "NoSchedule" | "PreferNoSchedule" | "NoExecute";
+                tolerationSeconds?: number;
+            }[];
+            priorityClassName?: string;
             gossipSecret?: string;
             podSecurity?: "restricted" | "arbitrary-uid";
             image: string;
@@ -1525,6 +1548,23 @@ export interface components {
             podSecurity?: "restricted" | "arbitrary-uid";
             kind: "nginx";
             imagePullSecrets?: string[];
+            labels?: {
+                [key: string]: string;
+            };
+            podAnnotations?: {
+                [key: string]: string;
+            };
+            nodeSelector?: {
+                [key: string]: string;
+            };
+            tolerations?: {
+                key?: string;
+                operator?: "Equal" | "Exists";
+                value?: string;
+                effect?: "NoSchedule" | "PreferNoSchedule" | "NoExecute";
+                tolerationSeconds?: number;
+            }[];
+            priorityClassName?: string;
             replicas: number;
             image: string;
             html: components["schemas"]["HtmlOptions"];
@@ -1536,6 +1576,8 @@ export interface components {
             title?: string;
             description?: string;
             system?: string;
+            lifecycle?: string;
+            tags?: string[];
         };
         DescribedEntitiesView: {
             items: {

@@ -1,4 +1,5 @@
 import { CreateAppRequest, EntityDescription } from '../../model';
+import { PodOptions } from '../../model/create';
 import { parseConsulInput, parseNginxInput } from '../input/parse';
 import { ConsulInput, NginxInput } from '../input/types';
 import { pairwise } from './pairwise';
@@ -19,6 +20,9 @@ type Varied<T> = Required<{
     | 'podSecurity'
     | 'ifExists'
     | 'imagePullSecrets'
+    | keyof PodOptions
+    | 'datacenter'
+    | 'extraConfig'
     | 'gossipSecret'
   >]: T[K];
 }> & { entity: EntityDescription | 'no description' | 'no entity' };

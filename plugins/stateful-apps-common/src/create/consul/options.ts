@@ -2,6 +2,7 @@ import { ConsulOptions } from '../../model';
 import { resolveClaim } from '../buildObjects';
 import { DEFAULT_IMAGES } from '../defaultImages';
 import { ConsulInput } from '../input/types';
+import { resolvePodOptions } from '../podOptions';
 import { resolvePodSecurity } from '../podSecurity';
 import { COURSE_GRACE_SECONDS } from './layout';
 
@@ -78,6 +79,11 @@ export function resolveConsulOptions(choices: ConsulChoices): ConsulOptions {
       imagePullSecrets: choices.imagePullSecrets,
     }),
     ...(choices.gossipSecret && { gossipSecret: choices.gossipSecret }),
+    ...resolvePodOptions(choices),
+    ...(choices.datacenter && { datacenter: choices.datacenter }),
+    ...(Object.keys(choices.extraConfig ?? {}).length > 0 && {
+      extraConfig: choices.extraConfig,
+    }),
     ...resolvePodSecurity(choices.podSecurity),
   };
 }

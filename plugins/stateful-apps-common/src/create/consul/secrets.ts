@@ -11,7 +11,7 @@ import { CONSUL_PATHS, isUnprivileged } from './layout';
  */
 const GROUP_READS = 0o440;
 
-/** The name that servers verify in each other's certificates. */
+/** The name that the gateway verifies in any datacenter. Servers verify that of their own. */
 const SERVER_NAME = 'server.dc1.consul';
 
 function dnsNames({ name, namespace }: BuildContext): string[] {
@@ -61,7 +61,12 @@ export function consulSecrets(
         purpose: 'server-certificate',
         authority: `${name}-ca`,
         commonName: SERVER_NAME,
-        dnsNames: dnsNames(context),
+        dnsNames: [
+          ...new Set([
+            ...dnsNames(context),
+            `server.${options.datacenter ?? 'dc1'}.consul`,
+          ]),
+        ],
         ipAddresses: ['127.0.0.1'],
       },
     );

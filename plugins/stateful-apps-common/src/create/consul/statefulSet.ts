@@ -11,6 +11,7 @@ import { BuildContext } from '../buildContext';
 import { buildAffinity, buildPullSecrets, buildVolume } from '../buildObjects';
 import { KubernetesObject } from '../manifests';
 import { RESTRICTED_CONTAINER, restrictedPod } from '../podSecurity';
+import { agentArgs } from './agentOptions';
 import {
   apiPort,
   CONSUL_PATHS,
@@ -86,6 +87,7 @@ function consulArgs(name: string, options: ConsulOptions): string[] {
     '-ui',
     ADVERTISE_POD_IP,
     ...fragments(options).map(fragment => `-hcl=${fragment}`),
+    ...agentArgs(options),
     ...files.map(file => `-config-file=${file}`),
   ];
 }

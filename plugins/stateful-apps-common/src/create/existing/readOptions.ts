@@ -7,12 +7,14 @@ import {
   ResourceOptions,
 } from '../../model';
 import { resolveClaim } from '../buildObjects';
+import { readAgentOptions } from '../consul/agentOptions';
 import { ConsulChoices, resolveConsulOptions } from '../consul/options';
 import { gossipSecret } from '../consul/secrets';
 import { ClaimInput } from '../input/types';
 import { KubernetesObject, LABEL_NAME } from '../manifests';
 import { NginxChoices, resolveNginxOptions } from '../nginx/options';
 import { generatePage, typedPage } from '../nginx/pages';
+import { readPodOptions } from '../podOptions';
 
 /** @internal */
 export type SetObject = Extract<KubernetesObject, { kind: 'StatefulSet' }>;
@@ -105,6 +107,7 @@ function readConsul(set: SetObject): ConsulChoices {
   return {
     preset: isRecommended ? 'recommended' : 'course',
     servers: replicas,
+    ...readAgentOptions(args),
     persistence: readClaim(set) ?? {
       type: byName(pod.volumes, 'data') ? 'emptyDir' : 'none',
     },
@@ -161,6 +164,7 @@ export function readOptions(app: ExistingApp): AppOptions | undefined {
   const container = byName(pod?.containers, kind ?? '');
   if (!pod || !container) return undefined;
   const shared = {
+    ...readPodOptions(set),
     image: container.image,
     resources: readResources(container.resources),
     imagePullSecrets: pod.imagePullSecrets?.flatMap(({ name }) => name ?? []),

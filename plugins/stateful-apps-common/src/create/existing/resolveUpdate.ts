@@ -26,6 +26,7 @@ import { findOptionProblems } from '../input/requestSchema';
 import { AppManifests, KubernetesObject } from '../manifests';
 import { resolveNginxOptions } from '../nginx/options';
 import { generatePage } from '../nginx/pages';
+import { POD_OPTIONS } from '../podOptions';
 import {
   canonical,
   fitManifests,
@@ -46,7 +47,13 @@ import {
 
 type Settings = Record<string, unknown>;
 
-const SHARED = ['image', 'imagePullSecrets', 'resources', 'podSecurity'];
+const SHARED = [
+  'image',
+  'imagePullSecrets',
+  'resources',
+  'podSecurity',
+  ...POD_OPTIONS,
+];
 
 /** The settings that a running app can change. */
 const CHANGEABLE = {
@@ -58,6 +65,7 @@ const CHANGEABLE = {
     'readinessProbe',
     'backupSchedule',
     'gossipSecret',
+    'extraConfig',
   ],
   nginx: [...SHARED, 'replicas', 'html'],
 };
@@ -87,9 +95,12 @@ function requireChangeable(
   name: string,
 ): void {
   const allowed = CHANGEABLE[current.kind];
-  const before: Settings = { ...current };
+  const before: Settings = {
+    ...(current.kind === 'consul' && { datacenter: 'dc1' }),
+    ...current,
+  };
   if (allowed.includes(name)) return;
-  if (!Object.hasOwn(current, name)) {
+  if (!Object.hasOwn(before, name)) {
     throw new InputError(
       `${cleanText(name, 64)} is not a setting. Use one of ${allowed.join(
         ', ',
@@ -233,6 +244,15 @@ function alignHistory(
     !containerOf(live)?.startupProbe
   )
     keepHistory(before, live);
+  after.spec!.volumeClaimTemplates = before.spec!.volumeClaimTemplates;
+  // These may be another manager's, which an apply would start to share.
+  for (const name of [
+    'nodeSelector',
+    'tolerations',
+    'priorityClassName',
+  ] as const)
+    for (const set of name in settings ? [] : [before, after])
+      delete podSpecOf(set)[name];
   keepChecksum(before, live);
   if (!('html' in settings)) keepChecksum(after, live);
   const [init, liveInit] = [before, live].map(set =>
@@ -321,6 +341,9 @@ export function whyNotApplied(
     'backupSchedule',
     'readinessProbe',
     'leave',
+    'nodeSelector',
+    'tolerations',
+    'priorityClassName',
   ]
     .filter(name => canonical(asked[name]) !== canonical(got[name]))
     .map(

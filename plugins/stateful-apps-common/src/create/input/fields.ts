@@ -10,6 +10,7 @@ import {
   checkObjectName,
 } from './checkNames';
 import { checkQuantity, checkTopologyKey } from './checkPodSettings';
+import { podFields } from './companyFields';
 
 /**
  * Turns a check that returns an error message into a Zod refinement.
@@ -146,6 +147,22 @@ export const fields = {
       description: line(500)
         .describe('One-line description, for example `Greets visitors`.')
         .optional(),
+      lifecycle: line(63).describe('Default: experimental').optional(),
+      tags: z
+        .array(
+          z
+            .string()
+            .trim()
+            .toLowerCase()
+            .max(63)
+            .regex(
+              /^[a-z0-9:+#]+(-[a-z0-9:+#]+)*$/,
+              'Use letters, digits and dashes, such as key-value.',
+            ),
+        )
+        .max(10)
+        .describe('Further tags of the component')
+        .optional(),
       system: z
         .string()
         .trim()
@@ -273,6 +290,7 @@ export const createFields = {
     .optional(),
   ifExists: fields.ifExists.optional(),
   imagePullSecrets: fields.imagePullSecrets.optional(),
+  ...podFields,
   resources: fields.resources.optional(),
   podSecurity: z
     .enum(['default', 'restricted', 'arbitrary-uid'])

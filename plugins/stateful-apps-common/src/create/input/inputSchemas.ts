@@ -1,4 +1,5 @@
 import { z } from 'zod/v3';
+import { agentFields } from './companyFields';
 import { claimField, createFields, fields, imageField } from './fields';
 import { ConsulInput, NginxInput } from './types';
 
@@ -57,6 +58,7 @@ export const consulInputSchema: z.ZodType<ConsulInput> = z
       )
       .optional(),
     gossipSecret: fields.gossipSecret.optional(),
+    ...agentFields,
     tls: z
       .boolean()
       .describe(

@@ -11,6 +11,7 @@ import {
 import { COURSE_GRACE_SECONDS } from '../consul/layout';
 import { gossipSecret } from '../consul/secrets';
 import { checkPages } from './checkPages';
+import { agentFields, podFields } from './companyFields';
 import { expectedOwnerField, fields } from './fields';
 
 interface OptionProblem {
@@ -143,6 +144,8 @@ const consulOptions = z
     backupSchedule: z.string().optional(),
     imagePullSecrets: fields.imagePullSecrets.optional(),
     gossipSecret: fields.gossipSecret.optional(),
+    ...podFields,
+    ...agentFields,
   })
   .strict();
 
@@ -150,6 +153,7 @@ const nginxOptions = z
   .object({
     kind: z.literal('nginx'),
     replicas: fields.replicas,
+    ...podFields,
     imagePullSecrets: fields.imagePullSecrets.optional(),
     image: fields.image,
     html: z.discriminatedUnion('source', [

@@ -6,6 +6,7 @@ import {
   PodSecurity,
   ResourceOptions,
 } from '../../model';
+import { PodOptions } from '../../model/create';
 
 /** PVC options in which only `type` is required. @public */
 export type ClaimInput = { type: 'claim' } & Partial<
@@ -13,7 +14,7 @@ export type ClaimInput = { type: 'claim' } & Partial<
 >;
 
 /** What the inputs of all create actions have in common. @public */
-export interface CreateInput {
+export interface CreateInput extends PodOptions {
   cluster: string;
   namespace: string;
   name: string;
@@ -57,6 +58,8 @@ export interface ConsulInput
         | 'podManagementPolicy'
         | 'publishNotReadyAddresses'
         | 'minQuorum'
+        | 'datacenter'
+        | 'extraConfig'
         | 'backupSchedule'
         | 'gossipSecret'
       >

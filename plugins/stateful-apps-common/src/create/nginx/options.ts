@@ -2,6 +2,7 @@ import { HtmlOptions, NginxOptions } from '../../model';
 import { resolveClaim } from '../buildObjects';
 import { DEFAULT_IMAGES } from '../defaultImages';
 import { NginxInput } from '../input/types';
+import { resolvePodOptions } from '../podOptions';
 import { resolvePodSecurity } from '../podSecurity';
 
 /** The action's input without cluster, namespace and name. @public */
@@ -31,6 +32,7 @@ export function resolveNginxOptions(choices: NginxChoices): NginxOptions {
     ...(choices.imagePullSecrets?.length && {
       imagePullSecrets: choices.imagePullSecrets,
     }),
+    ...resolvePodOptions(choices),
     ...resolvePodSecurity(choices.podSecurity),
   };
 }

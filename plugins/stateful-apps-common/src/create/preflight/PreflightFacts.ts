@@ -9,6 +9,7 @@ import {
   StorageClassFacts,
   Verdict,
 } from '../../model';
+import { PreflightFinding } from '../../model/create';
 
 /** The objects of one kind, or why they could not be listed. @public */
 export type Known<T> =
@@ -99,6 +100,8 @@ export interface AdmissionFacts {
  */
 export interface PreflightFacts {
   request: CreateAppRequest;
+  /** The request's settings that config does not allow. */
+  refusals?: PreflightFinding[];
   cluster: {
     /** Whether the config allows creating apps in this cluster. */
     enabled: boolean;

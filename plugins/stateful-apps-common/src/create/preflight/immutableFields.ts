@@ -5,6 +5,7 @@ import {
 } from '../../annotations';
 import { sizeText } from '../../assess/volumes/wording';
 import { pointsBackAt } from '../../entities/entityLink';
+import { annotateCommand } from '../../kubernetes/annotateCommand';
 import { projectObject } from '../../kubernetes/projectObject';
 import { shellCommand } from '../../lib/shell';
 import {
@@ -184,7 +185,10 @@ function entityProblems(
     return [
       {
         sentence: `StatefulSet ${namespace}/${name} is not linked to an entity, and a rerun cannot give it to the owners of ${entityRef}.`,
-        next: `Omit \`entityRef\`, or link the StatefulSet first: \`${shellCommand`kubectl -n ${namespace} annotate statefulset ${name} ${ANNOTATION_ENTITY}=${entityRef}`}\`.`,
+        next: `Omit \`entityRef\`, or link the StatefulSet first: \`${annotateCommand(
+          existing,
+          shellCommand`${ANNOTATION_ENTITY}=${entityRef}`,
+        )}\`.`,
       },
     ];
   }

@@ -1,4 +1,5 @@
 import { placeOf, takesPods } from '../../assess/placement';
+import { tolerates } from '../../forecast/placement';
 import { shellCommand } from '../../lib/shell';
 import { NodeFacts, PreflightFinding } from '../../model';
 import { PreflightFacts } from './PreflightFacts';
@@ -80,7 +81,33 @@ export function nodesFindings({
       },
     ];
   }
-  const able = nodes.items.filter(takesPods);
+  const { nodeSelector = {}, tolerations = [] } = options;
+  const selector = Object.entries(nodeSelector);
+  const able = nodes.items.filter(
+    node =>
+      selector.every(([key, value]) => node.labels?.[key] === value) &&
+      takesPods({
+        ...node,
+        taints: node.taints.filter(
+          taint =>
+            !tolerations.some(it =>
+              tolerates({ operator: 'Equal', ...it }, taint),
+            ),
+        ),
+      }),
+  );
+  // An autoscaler can keep a dedicated pool empty until a pod asks for it.
+  if (able.length === 0 && selector.length > 0)
+    return [
+      {
+        check,
+        level: 'warning',
+        sentence: `No schedulable node has ${selector
+          .map(it => it.join('='))
+          .join(' and ')}, so the pods stay Pending until one is added.`,
+        next: 'Check nodeSelector and tolerations.',
+      },
+    ];
   if (options.kind === 'consul' && options.antiAffinity.type !== 'off') {
     const { type, topologyKey } = options.antiAffinity;
     return [apartFindings(able, options.servers, { type, topologyKey })];

@@ -3,6 +3,7 @@ import { AssessContext } from '../../assess/context';
 import { isLive, timeSince } from '../../assess/contextQueries';
 import { isReady } from '../../assess/identityState';
 import { identityVolumes } from '../../assess/volumes/dataLocation';
+import { PULL_FAILURES } from '../../kubernetes/pullFailures';
 import { listNames } from '../../lib/format';
 import { asSentence } from '../../lib/json';
 import { shellCommand } from '../../lib/shell';
@@ -152,10 +153,7 @@ function rejectedPod(
 
 /** Waiting reasons that the pod template causes, and not one replica's data. */
 const BY_TEMPLATE = new Set([
-  'ErrImagePull',
-  'ImagePullBackOff',
-  'ErrImageNeverPull',
-  'InvalidImageName',
+  ...PULL_FAILURES.keys(),
   'CreateContainerConfigError',
 ]);
 

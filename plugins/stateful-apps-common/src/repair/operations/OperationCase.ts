@@ -32,7 +32,7 @@ export interface OperationCase extends ForecastCase {
 export interface OperationPlan
   extends Pick<
     RepairPlan,
-    'loss' | 'untouched' | 'notes' | 'risks' | 'finishes'
+    'loss' | 'untouched' | 'notes' | 'risks' | 'finishes' | 'snapshotName'
   > {
   /** Set if no majority or PDB is left to keep, so that only the start of its pods is judged. */
   isRecovery?: true;
@@ -82,7 +82,10 @@ export function failedGuard(
   guard: RepairGuard,
   sentence: string,
   more: Partial<
-    Pick<GuardResult, 'evidence' | 'command' | 'outcome' | 'next'>
+    Pick<
+      GuardResult,
+      'evidence' | 'command' | 'outcome' | 'next' | 'isUnchanged'
+    >
   > = {},
 ): GuardResult {
   return { guard, outcome: 'fail', sentence, evidence: [], ...more };

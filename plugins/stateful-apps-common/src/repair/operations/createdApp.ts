@@ -109,7 +109,11 @@ function planUpdate(
     (isUnfinished ||
       (set.updateStrategy === 'OnDelete' && outdatedSlots(subject).length > 0));
   if (!update?.changes.length && !isUnfinished && !isFinishing)
-    return failedGuard('Applies', 'No setting differs from its current value.');
+    return failedGuard(
+      'Applies',
+      'No setting differs from its current value.',
+      { isUnchanged: true },
+    );
   const { wanted = current, replacesPods = false } = update ?? {};
   const replicas = update ? replicasOf(wanted) : set.replicas;
   const scale =

@@ -117,6 +117,7 @@ export function planOperation(
   return {
     ...plan,
     why: found.why,
+    ...(found.snapshotName && { snapshotName: found.snapshotName }),
     ...(found.finishes && { finishes: found.finishes }),
     ...(steps.some(
       ({ action }) =>

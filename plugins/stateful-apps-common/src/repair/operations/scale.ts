@@ -40,7 +40,9 @@ export function planScale(
   const { context, view } = subject;
   const { name, replicas: before, startOrdinal } = context.set;
   if (replicas === before) {
-    return failedGuard('Applies', `${name} is already scaled to ${before}.`);
+    return failedGuard('Applies', `${name} is already scaled to ${before}.`, {
+      isUnchanged: true,
+    });
   }
   if (view.quorum && replicas === 0) {
     return failedGuard(

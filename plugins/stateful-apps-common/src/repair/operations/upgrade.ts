@@ -241,6 +241,7 @@ function planUpgrade(
     return failedGuard(
       'Applies',
       `All servers already run ${image}. Enter another version.`,
+      { isUnchanged: true },
     );
   }
   const { guards, steps, risks } = prepareImage(subject, image);

@@ -1,11 +1,7 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '../../annotations';
 import { AssessContext } from '../../assess/context';
-import {
-  quote,
-  serverPath,
-  serverRequestCommand,
-  shellCommand,
-} from '../../lib/shell';
+import { annotateCommand } from '../../kubernetes/annotateCommand';
+import { quote, serverPath, serverRequestCommand } from '../../lib/shell';
 import { RepairStep, RestoreRequest } from '../../model';
 import { usesAcls } from '../consul/aclPermissions';
 import { consulCli, execWithToken } from '../consul/steps/commands';
@@ -116,7 +112,10 @@ export function restoreSteps(
   const acceptLoss: RepairStep = {
     sentence: 'Clear the data loss status, if the app has one.',
     commands: [
-      shellCommand`kubectl -n ${set.namespace} annotate statefulset ${set.name} --overwrite ${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`,
+      annotateCommand(
+        set,
+        `${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`,
+      ),
     ],
     expects: 'The status is no longer RecreatedEmpty.',
     action: { type: 'accept-loss', setUid: set.uid },

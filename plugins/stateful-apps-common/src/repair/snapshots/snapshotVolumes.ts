@@ -223,6 +223,7 @@ function planSnapshotVolumes(
       ),
     ],
     why: `The set ${name} gets one VolumeSnapshot per PVC.`,
+    snapshotName: name,
     notes: [
       ...skipped,
       'Each snapshot is crash-consistent on its own, like a disk after a power cut. It is not a verified backup.',

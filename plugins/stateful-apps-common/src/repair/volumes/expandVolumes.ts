@@ -214,11 +214,14 @@ function planExpandVolumes(
   const smaller = bound.filter(({ actualBytes = 0 }) => actualBytes < bytes);
   if (smaller.length === 0) {
     const least = Math.min(...bound.map(it => it.actualBytes ?? 0));
-    return refuse(
-      `Every PVC already has at least ${sizeText(
-        least,
-      )}, and a volume cannot be shrunk. Choose a larger size.`,
-    );
+    return {
+      isUnchanged: true,
+      ...refuse(
+        `Every PVC already has at least ${sizeText(
+          least,
+        )}, and a volume cannot be shrunk. Choose a larger size.`,
+      ),
+    };
   }
   for (const claim of smaller) {
     const { name, requestedBytes = 0 } = claim;

@@ -1,23 +1,33 @@
 import Alert from '@material-ui/lab/Alert';
 import {
+  AdviceSource,
   ANNOTATION_EXPECTED_OWNER,
   AppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { connectCommand } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  annotateCommand,
+  connectCommand,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Collapsible } from '../../components/Collapsible';
 import { CopyBlock } from '../../components/Copy';
 import { useText } from '../../hooks/useText';
 
 /** Says why an app has no owner, and how to give it one. */
-export function NoOwner({ app, why }: { app: AppRef; why: string }) {
+export function NoOwner({
+  app,
+  why,
+}: {
+  app: AppRef & { source?: AdviceSource };
+  why: string;
+}) {
   const t = useText();
-  const { cluster, namespace, name } = app;
+  const { cluster, namespace } = app;
   const commands = {
     namespace: connectCommand(
       { cluster },
       `--add --namespace-owners ${namespace}=<group>`,
     ),
-    app: `kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${ANNOTATION_EXPECTED_OWNER}=<group>`,
+    app: annotateCommand(app, `${ANNOTATION_EXPECTED_OWNER}=<group>`),
   };
   return (
     <Alert severity="info" role="note" style={{ overflowWrap: 'anywhere' }}>

@@ -55,7 +55,10 @@ function MissingEntityLinkNotice(props: { view: AppView; entityRef: string }) {
   const t = useText();
   const { ref, entityRefs, pointedAt = entityRefs } = view;
   if (pointedAt.includes(entityRef)) return null;
-  const command = pointBackCommand(ref, [...pointedAt, entityRef]);
+  const command = pointBackCommand({ ...ref, source: view.set.source }, [
+    ...pointedAt,
+    entityRef,
+  ]);
   return (
     <div className={classes.root}>
       <p className={classes.text}>
@@ -185,7 +188,12 @@ function Overview({ view, tabs, repairs, entityRef }: PanelProps) {
       <Suspense fallback={null}>
         <HistoryLanes view={view} compact />
       </Suspense>
-      {tabs.whyUnowned && <NoOwner app={view.ref} why={tabs.whyUnowned} />}
+      {tabs.whyUnowned && (
+        <NoOwner
+          app={{ ...view.ref, source: view.set.source }}
+          why={tabs.whyUnowned}
+        />
+      )}
       {entityRef && tabs.mayLackOwners && !tabs.whyUnowned && (
         <MissingEntityLinkNotice view={view} entityRef={entityRef} />
       )}

@@ -85,10 +85,16 @@ function EnabledBackups(props: {
   const [compared, setCompared] = useState<BackupView>();
   return (
     <>
-      <MissingData app={view.ref} backups={backups} onCompare={setCompared} />
+      <MissingData
+        app={{ ...view.ref, source: view.set.source }}
+        backups={backups}
+        onCompare={setCompared}
+      />
       <Problems backups={backups} />
       <Facts backups={backups} />
-      {!backups.schedule && <SetSchedule app={view.ref} />}
+      {!backups.schedule && (
+        <SetSchedule app={{ ...view.ref, source: view.set.source }} />
+      )}
       <BackupToolbar app={view.ref} backups={backups} actions={actions} />
       {actions.error && (
         <Alert className={shared.alert} severity="error">

@@ -1,12 +1,13 @@
 import Button from '@material-ui/core/Button';
 import Alert from '@material-ui/lab/Alert';
 import {
+  AdviceSource,
   ANNOTATION_ACCEPTED_LOSS,
   AppRef,
   BackupsView,
   BackupView,
 } from '@stateful-apps/backstage-plugin-common';
-import { shellCommand } from '@stateful-apps/backstage-plugin-common/internal';
+import { annotateCommand } from '@stateful-apps/backstage-plugin-common/internal';
 import { CopyButton } from '../../components/Copy';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
@@ -15,7 +16,7 @@ import { useBackupStyles } from './useBackupStyles';
 
 /** Points to the backup that holds data which the cluster lacks. */
 export function MissingData(props: {
-  app: AppRef;
+  app: AppRef & { source?: AdviceSource };
   backups: BackupsView;
   onCompare: (backup: BackupView) => void;
 }) {
@@ -25,7 +26,10 @@ export function MissingData(props: {
   const { missingData } = backups.status;
   if (!missingData) return null;
   const backup = backups.items.find(({ id }) => id === missingData.backupId);
-  const accept = shellCommand`kubectl -n ${app.namespace} annotate statefulset ${app.name} --overwrite ${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`;
+  const accept = annotateCommand(
+    app,
+    `${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`,
+  );
   return (
     <Alert className={shared.alert} severity="warning">
       {visibleSentence(missingData.message)}

@@ -1,7 +1,9 @@
 import {
+  AdviceSource,
   ANNOTATION_BACKUP_SCHEDULE,
   AppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { annotateCommand } from '@stateful-apps/backstage-plugin-common/internal';
 import { useContext } from 'react';
 import { Collapsible } from '../../components/Collapsible';
 import { CopyBlock } from '../../components/Copy';
@@ -12,7 +14,11 @@ import { RepairOffers } from '../repair/RepairMenu';
 const SCHEDULE = '1h';
 
 /** Opens Change settings for a created app, and shows the command for any other. */
-export function SetSchedule({ app }: { app: AppRef }) {
+export function SetSchedule({
+  app,
+}: {
+  app: AppRef & { source?: AdviceSource };
+}) {
   const t = useText();
   const { requests } = useContext(RepairOffers);
   const label = t('backups.setSchedule.show');
@@ -30,7 +36,10 @@ export function SetSchedule({ app }: { app: AppRef }) {
           <CopyBlock
             title={t('backups.setSchedule.title')}
             copyLabel={t('backups.setSchedule.copy')}
-            text={`kubectl -n ${app.namespace} annotate statefulset ${app.name} --overwrite ${ANNOTATION_BACKUP_SCHEDULE}=${SCHEDULE}`}
+            text={annotateCommand(
+              app,
+              `${ANNOTATION_BACKUP_SCHEDULE}=${SCHEDULE}`,
+            )}
           />
         </Collapsible>
       )}

@@ -10,6 +10,7 @@ import {
 import {
   appLink,
   cleanText,
+  SERVICE_PREFIX,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { useSyncExternalStore } from 'react';
 import { useSearchParams } from 'react-router-dom';
@@ -83,7 +84,11 @@ export function ActivityPage() {
     >
       {visibleText(run.title)}
     </Link>,
-    <Owners owners={[run.approvedBy]} />,
+    run.approvedBy.startsWith(SERVICE_PREFIX) ? (
+      visibleText(run.approvedBy)
+    ) : (
+      <Owners owners={[run.approvedBy]} />
+    ),
     visibleText(run.reason),
     <>
       <b className={tones[TONES[run.state]]}>

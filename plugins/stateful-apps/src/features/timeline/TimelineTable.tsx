@@ -125,8 +125,8 @@ const TimelineRow = memo(
             <Link to={link} className={classes.link}>
               {t('timeline.openRun')}
             </Link>
-          )}{' '}
-          {props.fold}
+          )}
+          {props.fold && <> {props.fold}</>}
         </td>
       </tr>
     );

@@ -1,5 +1,5 @@
 import { ANNOTATION_SAME_PAGE } from '../../../annotations';
-import { shellCommand } from '../../../lib/shell';
+import { annotateCommand } from '../../../kubernetes/annotateCommand';
 import { PageView } from '../../../model';
 import {
   answerStep,
@@ -103,7 +103,7 @@ function samePage(item: IdentityCase, page: PageView): IdentityVerdict {
     )}, although each replica has its own volume.`,
     next: operatorStep(
       `Give each replica its own page. If the same page is intended, set the annotation ${ANNOTATION_SAME_PAGE}=intended.`,
-      shellCommand`kubectl -n ${set.namespace} annotate statefulset ${set.name} ${ANNOTATION_SAME_PAGE}=intended`,
+      annotateCommand(set, `${ANNOTATION_SAME_PAGE}=intended`),
     ),
     evidence: [
       evidence(

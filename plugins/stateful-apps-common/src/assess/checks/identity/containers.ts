@@ -1,3 +1,4 @@
+import { PULL_FAILURES } from '../../../kubernetes/pullFailures';
 import { ContainerFacts, FailureMode, NextStep } from '../../../model';
 import { timeSince } from '../../contextQueries';
 import { THRESHOLDS } from '../../thresholds';
@@ -9,16 +10,9 @@ import { KubernetesReason } from './ReplicaReason';
 /** Container waiting reasons that do not clear with time. */
 const FAILURES = new Map<string, [FailureMode, string]>([
   ['CrashLoopBackOff', ['CrashLoopBackOff', 'keeps crashing']],
-  ['ImagePullBackOff', ['ImagePullBackOff', 'cannot pull its image']],
-  ['ErrImagePull', ['ImagePullBackOff', 'cannot pull its image']],
-  [
-    'ErrImageNeverPull',
-    [
-      'ImagePullBackOff',
-      'has imagePullPolicy Never, and the node lacks its image',
-    ],
-  ],
-  ['InvalidImageName', ['ImagePullBackOff', 'has an invalid image name']],
+  ...[...PULL_FAILURES].map<[string, [FailureMode, string]]>(
+    ([reason, problem]) => [reason, ['ImagePullBackOff', problem]],
+  ),
   [
     'CreateContainerConfigError',
     ['ContainerFails', 'has missing or invalid configuration'],
@@ -30,7 +24,7 @@ const FAILURES = new Map<string, [FailureMode, string]>([
 function remedyOf(
   { context, slot }: IdentityCase,
   mode: FailureMode,
-  { name, image }: ContainerFacts,
+  { name, image, reason }: ContainerFacts,
 ): NextStep {
   switch (mode) {
     case 'CrashLoopBackOff':
@@ -40,7 +34,9 @@ function remedyOf(
       );
     case 'ImagePullBackOff':
       return operatorStep(
-        `Correct the image ${image}, or make sure that the node can pull it.`,
+        reason === 'ImageInspectError'
+          ? `Name the image ${image} with its registry, because CRI-O can reject a short name. For new apps, set statefulApps.create.defaultImages.`
+          : `Correct the image ${image}, or make sure that the node can pull it.`,
       );
     default:
       return operatorStep(

@@ -1,6 +1,6 @@
 import { ANNOTATION_ACCEPTED_LOSS } from '../../../annotations';
+import { annotateCommand } from '../../../kubernetes/annotateCommand';
 import { wholeSeconds } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
 import { AppVerdict, RaftMark, StatefulSetFacts } from '../../../model';
 import { AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
@@ -13,11 +13,11 @@ import { describeBackups } from './describeBackups';
  *
  * @internal
  */
-export function acceptLossCommand({
-  namespace,
-  name,
-}: StatefulSetFacts): string {
-  return shellCommand`kubectl -n ${namespace} annotate statefulset ${name} --overwrite ${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`;
+export function acceptLossCommand(set: StatefulSetFacts): string {
+  return annotateCommand(
+    set,
+    `${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`,
+  );
 }
 
 /**

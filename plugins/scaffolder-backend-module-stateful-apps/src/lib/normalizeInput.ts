@@ -1,0 +1,167 @@
+import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
+import { InputError } from '@backstage/errors';
+import { JsonObject } from '@backstage/types';
+
+/** The part of JSON Schema that zod derives for an action's input. */
+export interface Schema {
+  type?: string | string[];
+  description?: string;
+  default?: unknown;
+  const?: unknown;
+  enum?: unknown[];
+  anyOf?: Schema[];
+  properties?: Record<string, Schema>;
+  additionalProperties?: Schema | boolean;
+  items?: Schema;
+  $ref?: string;
+}
+
+/** Resolves references, and merges the variants of a union into one object. */
+function flatten(schema: Schema, root: Schema): Schema {
+  const { $ref, anyOf, ...rest } = schema;
+  if ($ref)
+    return {
+      ...flatten(
+        $ref
+          .split('/')
+          .slice(1)
+          .reduce((at: any, key) => at[key], root),
+        root,
+      ),
+      ...rest,
+    };
+  return anyOf
+    ? {
+        ...rest,
+        type: 'object',
+        properties: Object.assign(
+          {},
+          ...anyOf.map(it => flatten(it, root).properties),
+        ),
+      }
+    : schema;
+}
+
+const mapValues = <T, U>(
+  record: Record<string, T>,
+  map: (value: T, key: string) => U,
+): Record<string, U> =>
+  Object.fromEntries(
+    Object.entries(record).map(([key, value]) => [key, map(value, key)]),
+  );
+
+/** The schema to publish. The scaffolder checks it before the action runs, and its messages name no fix. */
+export function loosen(schema: Schema, root = schema): Schema {
+  const {
+    type,
+    description,
+    default: usual,
+    enum: choices,
+    properties,
+    items,
+  } = flatten(schema, root);
+  return JSON.parse(
+    JSON.stringify({
+      type:
+        schema === root
+          ? type
+          : type && [
+              ...new Set(
+                [
+                  type,
+                  'string',
+                  type === 'string' ? 'number' : [],
+                  'null',
+                ].flat(),
+              ),
+            ],
+      description,
+      default: usual,
+      enum: choices && [...choices, '', null],
+      properties: properties && mapValues(properties, it => loosen(it, root)),
+      items: items && loosen(items, root),
+    }),
+  );
+}
+
+const isBlank = (value: unknown): boolean =>
+  value === null || (typeof value === 'string' && value.trim() === '');
+
+/** Converts numbers and Booleans as the schema expects them, and drops blank fields. */
+function convert(value: unknown, schema: Schema, root: Schema): any {
+  const {
+    type,
+    properties,
+    additionalProperties: values,
+    items = {},
+  } = flatten(schema, root);
+  if (Array.isArray(value)) return value.map(it => convert(it, items, root));
+  if (value && typeof value === 'object') {
+    const given = Object.entries(value).filter(
+      ([, it]) => it !== undefined && !(properties && isBlank(it)),
+    );
+    return mapValues(Object.fromEntries(given), (it, key) =>
+      convert(
+        it,
+        properties?.[key] ?? (typeof values === 'object' ? values : {}),
+        root,
+      ),
+    );
+  }
+  const text = String(value).trim().toLowerCase();
+  if (type === 'string' && value !== null) return String(value);
+  if (type === 'array' && typeof value === 'string') return [value];
+  if (type === 'boolean' && /^(true|false)$/.test(text)) return text === 'true';
+  return (type === 'integer' || type === 'number') && /^-?\d+$/.test(text)
+    ? Number(text)
+    : value;
+}
+
+/** Completes a short reference, such as `guests`. */
+function completeRef(target: any, key: string, defaultKind: string): void {
+  const text = target?.[key];
+  if (typeof text !== 'string' || !/^\s*(\w+:|[-\w]+\/)?[-.\w]+\s*$/.test(text))
+    return;
+  target[key] = stringifyEntityRef(
+    parseEntityRef(text.trim(), { defaultKind }),
+  );
+}
+
+/**
+ * An action's input in its clean form.
+ *
+ * @throws InputError for a blank value whose absence would make the action touch more.
+ */
+export function normalizeInput(given: JsonObject, schema: Schema): JsonObject {
+  const narrowing = [
+    'prefix',
+    'keys',
+    ...(/(snapshot|restore)-volumes/i.test(String(given.operation))
+      ? ['ordinal']
+      : []),
+  ];
+  const input = convert(given, schema, schema);
+  const blank = narrowing.find(it => isBlank(given[it]));
+  if (blank && narrowing.every(it => input[it] === undefined))
+    throw new InputError(
+      `The input is not valid. ${blank}: is blank. Give a value, or omit it to include everything.`,
+    );
+  if (typeof input.reason === 'string')
+    input.reason = input.reason.replace(/\s+/g, ' ');
+  for (const name of ['persistence', 'volume']) {
+    if (typeof input[name] !== 'object') continue;
+    const { storageClassName: storageClass, ...volume } = input[name];
+    const isEmpty = !storageClass && Object.keys(volume).length === 0;
+    input[name] = isEmpty
+      ? undefined
+      : { type: 'claim', ...(storageClass && { storageClass }), ...volume };
+  }
+  if (typeof input.antiAffinity === 'object')
+    input.antiAffinity.type ??= 'required';
+  if (typeof input.leave === 'object') input.leave.enabled ??= true;
+  completeRef(input, 'entityRef', 'component');
+  completeRef(input, 'expectedOwner', 'group');
+  completeRef(input.entity, 'owner', 'group');
+  completeRef(input.entity, 'system', 'system');
+  return input;
+}

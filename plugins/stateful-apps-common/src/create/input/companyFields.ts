@@ -1,0 +1,137 @@
+import { z } from 'zod/v3';
+import { whyInvalidEntry } from '../../input/defaultMetadata';
+import { KEY_PATTERN, VALUE_PATTERN } from '../../lib/labels';
+import { cleanText } from '../../lib/text';
+
+const MAX_ENTRIES = 32;
+
+function mapOf(whyInvalid: (key: string, value: string) => string | undefined) {
+  return z.record(z.string().max(4096)).superRefine((map, context) => {
+    const entries = Object.entries(map);
+    if (entries.length > MAX_ENTRIES)
+      context.addIssue({
+        code: 'custom',
+        message: `Must have at most ${MAX_ENTRIES} entries.`,
+      });
+    for (const [key, value] of entries.slice(0, MAX_ENTRIES)) {
+      const why = KEY_PATTERN.test(key)
+        ? whyInvalid(key, value)
+        : 'it is not a valid key. Use a name such as example.com/team';
+      if (why)
+        context.addIssue({
+          code: 'custom',
+          message: `${cleanText(key, 100)} is refused, because ${why}.`,
+        });
+    }
+  });
+}
+
+const toleration = z
+  .object({
+    key: z
+      .string()
+      .trim()
+      .regex(KEY_PATTERN, 'Must be the key of a taint.')
+      .optional(),
+    operator: z.enum(['Equal', 'Exists']).optional(),
+    value: z
+      .string()
+      .trim()
+      .regex(VALUE_PATTERN, 'Must be the value of a taint.')
+      .optional(),
+    effect: z.enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute']).optional(),
+    tolerationSeconds: z.number().int().min(0).optional(),
+  })
+  .strict()
+  .refine(
+    ({ key, operator, value }) => (operator === 'Exists' ? !value : key),
+    'Give a key and a value, or the operator Exists without a value.',
+  );
+
+/** The fields of `PodOptions`. @internal */
+export const podFields = {
+  labels: mapOf((key, value) => whyInvalidEntry('defaultLabels', key, value))
+    .describe('Labels of all objects, pods and PVCs')
+    .optional(),
+  podAnnotations: mapOf(key =>
+    key.startsWith('stateful-apps.io/')
+      ? 'it is reserved for this plugin. Remove it'
+      : undefined,
+  )
+    .describe('Annotations of the pods')
+    .optional(),
+  nodeSelector: mapOf((_, value) =>
+    VALUE_PATTERN.test(value) ? undefined : 'its value is not that of a label',
+  )
+    .describe('Labels that the nodes of the pods must have')
+    .optional(),
+  tolerations: z
+    .array(toleration)
+    .max(MAX_ENTRIES)
+    .describe('Taints that the pods tolerate')
+    .optional(),
+  priorityClassName: z
+    .string()
+    .trim()
+    .toLowerCase()
+    .max(253)
+    .regex(
+      /^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$/,
+      'Must be the name of a PriorityClass.',
+    )
+    .describe('PriorityClass of the pods')
+    .optional(),
+};
+
+const duration = z
+  .string()
+  .trim()
+  .regex(/^(\d{1,6}(ms|s|m|h)){1,3}$/, 'Must be a duration, such as 1m.');
+const connections = z.number().int().min(100).max(1_000_000);
+
+const section = <T extends z.ZodRawShape>(shape: T) =>
+  z
+    .object(shape)
+    .partial()
+    .strict(`Only these keys are supported: ${Object.keys(shape).join(', ')}.`);
+
+/** No key is a command, an address, a path or a secret, and no value is free text. */
+const extraConfig = section({
+  log_level: z
+    .string()
+    .trim()
+    .toLowerCase()
+    .regex(/^(debug|info|warn|error)$/, 'Must be debug, info, warn or error.'),
+  disable_update_check: z.boolean(),
+  telemetry: section({
+    prometheus_retention_time: duration,
+    disable_hostname: z.boolean(),
+  }),
+  performance: section({ raft_multiplier: z.number().int().min(1).max(10) }),
+  limits: section({
+    http_max_conns_per_client: connections,
+    rpc_max_conns_per_client: connections,
+  }),
+  dns_config: section({
+    allow_stale: z.boolean(),
+    only_passing: z.boolean(),
+    node_ttl: duration,
+  }),
+});
+
+/** @internal */
+export const agentFields = {
+  datacenter: z
+    .string()
+    .trim()
+    .toLowerCase()
+    .regex(
+      /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/,
+      'Use letters, digits and dashes, such as eu1.',
+    )
+    .describe("Consul's datacenter, which cannot change later. Default: dc1")
+    .optional(),
+  extraConfig: extraConfig
+    .describe('Further settings of Consul, as in its configuration file')
+    .optional(),
+};

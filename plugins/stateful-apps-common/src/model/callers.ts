@@ -1,0 +1,2 @@
+/** Precedes a token's subject where a user's entity reference would stand. @internal */
+export const SERVICE_PREFIX = 'service:';
