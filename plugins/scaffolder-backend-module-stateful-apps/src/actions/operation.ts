@@ -191,6 +191,7 @@ export function createOperationAction({
       };
       const run = await runRepair({ ref }, request, reason, {
         ...context,
+
         onChange: () => ctx.output('changed', true),
         acceptsRisks: acceptsRisks?.map(riskCodeOf),
       });

@@ -42,6 +42,7 @@ const inputSchema = z
   .strict();
 
 const outputSchema = z.object({
+  changed: z.boolean(),
   appId: z.string().describe('cluster/namespace/name'),
   removed: z
     .array(z.string())
@@ -81,6 +82,7 @@ export function createRemovePeerAction({
         ctx,
         logger,
         signal,
+        onChange: () => ctx.output('changed', true),
       };
       const removed: string[] = [];
       for (const peerId of nodeId ? [nodeId] : stalePeerIds(view)) {

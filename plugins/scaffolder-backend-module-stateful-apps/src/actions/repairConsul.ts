@@ -17,7 +17,7 @@ import { followRepair } from '../lib/followRepair';
 import { appRefShape, parseInput } from '../lib/input';
 import { logPlan, plannedRepair, repairPath, requireDone } from '../lib/repair';
 import { requireConsul } from '../lib/requireConsul';
-import { runOnce } from '../lib/runOnce';
+import { prepareOrResume, runOnce } from '../lib/runOnce';
 import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
@@ -52,6 +52,7 @@ const inputSchema = z
   .strict();
 
 const outputSchema = z.object({
+  changed: z.boolean(),
   appId: z.string().describe('cluster/namespace/name'),
   repaired: z
     .boolean()
@@ -91,60 +92,75 @@ export function createRepairConsulAction({
       const appId = stringifyAppRef(ref);
       const credentials = await ctx.getInitiatorCredentials();
       const context = { apps, auth, clock, credentials, logger, signal };
-      const view = await callApps(`${appId} was not changed`, () =>
-        apps.getApp(ref, { credentials, signal }),
-      );
-      requireConsul(view);
       ctx.output('appId', appId);
-      const { repairs, off, isOffForAll } = await callApps(
-        `The repairs of ${appId} could not be listed`,
-        () => apps.getRepairs(ref, { credentials, signal }),
-      );
-      // Checkpointed, so that a recovered task still recognizes a new approval.
-      const before = await runOnce(ctx, `repair.${appId}.before`, async () =>
-        repairs.filter(({ state }) => state !== 'running').map(({ id }) => id),
-      );
+      const earlier = await prepareOrResume(
+        ctx,
+        `repair.${appId}.prepared`,
+        async () => {
+          const view = await callApps(`${appId} was not changed`, () =>
+            apps.getApp(ref, { credentials, signal }),
+          );
+          requireConsul(view);
 
-      const { plan, refusal } = await plannedRepair(
-        view,
-        QUORUM,
-        context,
-        // If no user can approve the plan, do not wait for pending prechecks.
-        isOffForAll ? 0 : undefined,
+          const { repairs, off, isOffForAll } = await callApps(
+            `The repairs of ${appId} could not be listed`,
+            () => apps.getRepairs(ref, { credentials, signal }),
+          );
+          // Checkpointed, so that a recovered task still recognizes a new approval.
+          const before = await runOnce(
+            ctx,
+            `repair.${appId}.before`,
+            async () =>
+              repairs
+                .filter(({ state }) => state !== 'running')
+                .map(({ id }) => id),
+          );
+
+          const { plan, refusal } = await plannedRepair(
+            view,
+            QUORUM,
+            context,
+            // If no user can approve the plan, do not wait for pending prechecks.
+            isOffForAll ? 0 : undefined,
+          );
+          // During a rebuild, an empty cluster has a leader, so the task follows that repair.
+          const isRepairing = repairs.some(
+            it => it.state === 'running' && it.request.repair === 'quorum',
+          );
+          if (
+            !isRepairing &&
+            refusal?.guard === 'QuorumLost' &&
+            refusal.outcome === 'fail'
+          ) {
+            logger.info(`No quorum repair is needed. ${refusal.sentence}`);
+            ctx.output('repaired', false);
+            ctx.output('report', escapeMarkdown(refusal.sentence));
+            return undefined;
+          }
+          logPlan(ref, QUORUM, plan, logger);
+          const page = `${appUrl}${repairPath(view, QUORUM)}`;
+          if (isOffForAll) {
+            throw new Error(
+              `${appId} was not changed: no user can approve the repair. ${off} The plan: ${page}`,
+            );
+          }
+          if (refusal && !isRepairing) {
+            throw new Error(
+              `${appId} was not changed: a precheck blocks the repair. ${refusal.sentence}`,
+            );
+          }
+          if (ctx.isDryRun) {
+            logger.info('Dry run: nothing is repaired.');
+            ctx.output('changed', true);
+            return undefined;
+          }
+          if (off) logger.warn(`You cannot approve it yourself. ${off}`);
+          logger.info(`Review and approve the plan: ${page}`);
+          return before;
+        },
       );
-      // During a rebuild, an empty cluster has a leader, so the task follows that repair.
-      const isRepairing = repairs.some(
-        it => it.state === 'running' && it.request.repair === 'quorum',
-      );
-      if (
-        !isRepairing &&
-        refusal?.guard === 'QuorumLost' &&
-        refusal.outcome === 'fail'
-      ) {
-        logger.info(`No quorum repair is needed. ${refusal.sentence}`);
-        ctx.output('repaired', false);
-        ctx.output('report', escapeMarkdown(refusal.sentence));
-        return;
-      }
-      logPlan(ref, QUORUM, plan, logger);
-      const page = `${appUrl}${repairPath(view, QUORUM)}`;
-      if (isOffForAll) {
-        throw new Error(
-          `${appId} was not changed: no user can approve the repair. ${off} The plan: ${page}`,
-        );
-      }
-      if (refusal && !isRepairing) {
-        throw new Error(
-          `${appId} was not changed: a precheck blocks the repair. ${refusal.sentence}`,
-        );
-      }
-      if (ctx.isDryRun) {
-        logger.info('Dry run: nothing is repaired.');
-        return;
-      }
-      if (off) logger.warn(`You cannot approve it yourself. ${off}`);
-      logger.info(`Review and approve the plan: ${page}`);
-      const { id, approvedBy } = await awaitApproval(view, before, {
+      if (!earlier) return;
+      const { id, approvedBy } = await awaitApproval({ ref }, earlier, {
         ...context,
         matches: ({ repair }) => repair === 'quorum',
         deadline: clock.now() + timeoutSeconds * 1_000,

@@ -39,6 +39,7 @@ const inputSchema = z
   .strict();
 
 const outputSchema = z.object({
+  changed: z.boolean(),
   appId: z.string().describe('cluster/namespace/name'),
   repairId: z
     .string()
@@ -74,6 +75,7 @@ export function createRestartPodAction({
       );
       if (run) logger.info(`${ref.name}-${ordinal} was restarted. ${run.why}`);
       ctx.output('appId', appId);
+      ctx.output('changed', true);
       ctx.output('repairId', run?.id);
     },
   });

@@ -56,7 +56,7 @@ export function createHabits({
       missing.length > 0 ? entityRef : stringifyAppRef(wanted as AppRef);
     if (ctx.isDryRun && planned.includes(`${ctx.workspacePath} ${target}`)) {
       ctx.logger.info(
-        `Dry run: skipped, because an earlier step would create or change ${target}.`,
+        `Dry run: skipped, because an earlier step would create ${target}.`,
       );
       return undefined;
     }
@@ -132,7 +132,7 @@ export function createHabits({
                   it => outputs[it]?.length ?? outputs[it],
                 ),
             );
-          if (isCreation && ctx.isDryRun && outputs.changes > 0)
+          if (isCreation && ctx.isDryRun && outputs.created)
             planned = [
               ...planned,
               ...[outputs.appId, outputs.entityRef].map(

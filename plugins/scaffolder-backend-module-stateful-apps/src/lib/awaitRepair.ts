@@ -24,7 +24,7 @@ const APPROVAL_POLL_MS = 3_000;
  * @throws Error on timeout.
  */
 export async function awaitApproval(
-  { ref }: AppView,
+  { ref }: Pick<AppView, 'ref'>,
   before: readonly string[],
   options: RepairContext & {
     deadline: number;

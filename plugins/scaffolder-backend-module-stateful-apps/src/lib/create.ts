@@ -46,6 +46,10 @@ type CreateContext = Pick<
 
 /** The output of both create actions. */
 export const createOutput = z.object({
+  created: z
+    .boolean()
+    .optional()
+    .describe('In a dry run, whether the StatefulSet would be new'),
   cluster: z.string().describe('Cluster of the app'),
   namespace: z.string().describe('Namespace of the app'),
   name: z.string().describe("Name of the app's StatefulSet"),
@@ -102,7 +106,7 @@ type CreateOutput = z.infer<typeof createOutput>;
  * @throws Error that states what exists and how to continue.
  */
 async function applyApp(
-  ctx: CreateContext,
+  ctx: CreateContext & { output(name: 'created', value: boolean): void },
   request: CreateAppRequest,
   apps: StatefulAppsService,
 ): Promise<number> {
@@ -122,6 +126,13 @@ async function applyApp(
         );
       });
     logResult(ctx, appId, answer);
+    if (dryRun)
+      ctx.output(
+        'created',
+        answer.changes.some(
+          it => it.object.kind === 'StatefulSet' && it.change === 'created',
+        ),
+      );
     return countChanges(answer.changes);
   });
 }
@@ -193,7 +204,7 @@ async function renderApp(
     const absolute = resolveSafeChildPath(workspacePath, relative);
     await mkdir(dirname(absolute), { recursive: true });
     const before = await readFile(absolute, 'utf8').catch(() => undefined);
-    if (before !== undefined)
+    if (before !== undefined && before !== content)
       logger.warn(
         `${relative} exists and is replaced. If it is another app's, give each app its own targetPath.`,
       );

@@ -136,6 +136,7 @@ export function normalizeInput(given: JsonObject, schema: Schema): JsonObject {
   const narrowing = [
     'prefix',
     'keys',
+    ...('operation' in given ? [] : ['nodeId']),
     ...(/(snapshot|restore)-volumes/i.test(String(given.operation))
       ? ['ordinal']
       : []),

@@ -1,5 +1,6 @@
 import { ActionContext } from '@backstage/plugin-scaffolder-node';
 import { JsonObject, JsonValue } from '@backstage/types';
+import { isSignInExpired } from './errors';
 
 /**
  * Runs a write in a checkpoint, so that a task recovered after a scaffolder
@@ -20,4 +21,23 @@ export async function runOnce<TResult>(
     fn: async () => (await write()) as JsonValue,
   });
   return stored as TResult;
+}
+
+/**
+ * Runs the reads that precede a wait. A task that is recovered after its user's
+ * token has expired cannot repeat them, and gets their earlier result.
+ */
+export async function prepareOrResume<TResult>(
+  ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun'>,
+  key: string,
+  prepare: () => Promise<TResult>,
+): Promise<TResult> {
+  try {
+    const result = await prepare();
+    if (result) await runOnce(ctx, key, async () => result);
+    return result;
+  } catch (error) {
+    if (!isSignInExpired((error as Error).cause)) throw error;
+    return runOnce(ctx, key, () => Promise.reject(error));
+  }
 }

@@ -1,5 +1,6 @@
 import { listFirst } from '../lib/format';
 import { ApartView, NodeFacts, SeparationFacts } from '../model';
+import { TolerationFacts } from '../model/facts';
 import { AssessContext, IdentitySlot } from './context';
 
 /**
@@ -150,4 +151,30 @@ export function apartView(context: AssessContext): ApartView | undefined {
     verdict: 'by-chance',
     sentence: `No two pods share a node now, but ${whyByChance(rule)}.`,
   };
+}
+
+/** Whether a toleration matches a taint. @internal */
+export function tolerates(
+  { key, operator, value, effect }: TolerationFacts,
+  taint: NodeFacts['taints'][number],
+): boolean {
+  return (
+    (key === undefined || key === taint.key) &&
+    (effect === undefined || effect === taint.effect) &&
+    (operator === 'Exists' || value === taint.value)
+  );
+}
+
+/** Whether a pod with these tolerations can be scheduled on a node. @internal */
+export function admits(
+  node: NodeFacts,
+  tolerations: readonly TolerationFacts[] = [],
+): boolean {
+  if (node.taints.length === 0) return takesPods(node);
+  return takesPods({
+    ...node,
+    taints: node.taints.filter(
+      taint => !tolerations.some(it => tolerates(it, taint)),
+    ),
+  });
 }

@@ -1,15 +1,10 @@
 import { AssessContext, IdentitySlot } from '../assess/context';
 import { hasData, unknownReason } from '../assess/contextQueries';
-import { placeOf, takesPods } from '../assess/placement';
+import { admits, placeOf, tolerates } from '../assess/placement';
 import { identityVolumes } from '../assess/volumes/dataLocation';
 import { isPinnedTo } from '../assess/volumes/nodeAffinity';
 import { matchesLabels } from '../lib/labels';
-import {
-  ForecastBlocker,
-  NodeFacts,
-  SeparationFacts,
-  TolerationFacts,
-} from '../model';
+import { ForecastBlocker, NodeFacts, SeparationFacts } from '../model';
 import { joinNames } from './wording';
 
 /** Where a replica's next pod could run. @internal */
@@ -34,18 +29,6 @@ interface Occupancy {
   returned?: ReadonlySet<string>;
 }
 
-/** Whether a toleration matches a taint. @internal */
-export function tolerates(
-  { key, operator, value, effect }: TolerationFacts,
-  taint: NodeFacts['taints'][number],
-): boolean {
-  return (
-    (key === undefined || key === taint.key) &&
-    (effect === undefined || effect === taint.effect) &&
-    (operator === 'Exists' || value === taint.value)
-  );
-}
-
 /**
  * The nodes that can run a new pod. Uses the tolerations of the highest
  * ordinal, because a rollout updates that pod first.
@@ -58,14 +41,9 @@ function schedulableNodes(
 ): NodeFacts[] {
   const last = slots.findLast(({ pod }) => pod)?.pod;
   const tolerations = last?.tolerations ?? [];
-  return inputs.nodes.filter(node => {
-    if (closed.has(node.name)) return false;
-    if (node.taints.length === 0) return takesPods(node);
-    const taints = node.taints.filter(
-      taint => !tolerations.some(each => tolerates(each, taint)),
-    );
-    return takesPods({ ...node, taints });
-  });
+  return inputs.nodes.filter(
+    node => !closed.has(node.name) && admits(node, tolerations),
+  );
 }
 
 /** The nodes that can mount a replica's volumes. @internal */

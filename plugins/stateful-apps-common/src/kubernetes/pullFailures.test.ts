@@ -1,9 +1,9 @@
 import { assessApp } from '../assess/assessApp';
-import { loadFixture } from '../__testUtils__/fixtures';
+import { loadFixture } from '../__fixtures__/loadFixture';
 
 describe('an image that CRI-O rejects', () => {
   it('requires action, and names the setting', () => {
-    const inputs = structuredClone(loadFixture('web-healthy'));
+    const inputs = structuredClone(loadFixture('web-two-identities'));
     const [pod] = inputs.pods;
     Object.assign(pod, { phase: 'Pending', ready: false });
     Object.assign(pod.containers[0], {

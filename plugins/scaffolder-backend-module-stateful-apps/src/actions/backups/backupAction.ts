@@ -4,6 +4,7 @@ import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput } from '../../lib/input';
 import { readProgress } from '../../lib/repair';
+import { prepareOrResume } from '../../lib/runOnce';
 import { Clock } from '../../lib/wait';
 import { ActionDependencies } from '../ActionDependencies';
 import { backupExamples } from './examples';
@@ -44,9 +45,17 @@ export function createBackupAction({
       const appId = stringifyAppRef(ref);
       const credentials = await ctx.getInitiatorCredentials();
       const context = { apps, auth, clock, credentials, ctx, logger, signal };
-      const { service, backups } = await loadBackups(ref, context, 'create');
+      const warnings = await prepareOrResume(
+        ctx,
+        `backup.${appId}.prepared`,
+        async () =>
+          (
+            await loadBackups(ref, context, 'create')
+          ).backups.warnings,
+      );
+      const service = apps.backups!;
       ctx.output('appId', appId);
-      for (const warning of backups.warnings) logger.warn(warning);
+      for (const warning of warnings) logger.warn(warning);
       if (ctx.isDryRun) {
         logger.info(`Dry run: ${appId} would be backed up.`);
         return;

@@ -3,7 +3,7 @@ import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput } from '../../lib/input';
 import { readProgress } from '../../lib/repair';
-import { runOnce } from '../../lib/runOnce';
+import { prepareOrResume, runOnce } from '../../lib/runOnce';
 import { Clock } from '../../lib/wait';
 import { ActionDependencies } from '../ActionDependencies';
 import { rehearseExamples } from './examples';
@@ -58,18 +58,26 @@ export function createRehearseAction({
       const appId = stringifyAppRef(ref);
       const credentials = await ctx.getInitiatorCredentials();
       const context = { apps, auth, clock, credentials, ctx, logger, signal };
-      const { service, backups } = await loadBackups(ref, context, 'rehearse');
-      // A recovered task keeps its choice, even if a newer backup exists by then.
-      const backupId =
-        backup ||
-        (await runOnce(ctx, `rehearse.${appId}.backup`, async () =>
-          defaultBackupId(ref, backups),
-        ));
-      if (!backups.items.some(({ id }) => id === backupId)) {
-        throw new Error(
-          `${appId} has no backup ${backupId}. Check the input \`backup\`.`,
-        );
-      }
+      const backupId = await prepareOrResume(
+        ctx,
+        `rehearse.${appId}.prepared`,
+        async () => {
+          const { backups } = await loadBackups(ref, context, 'rehearse');
+          // A recovered task keeps its choice, even if a newer backup exists by then.
+          const chosen =
+            backup ||
+            (await runOnce(ctx, `rehearse.${appId}.backup`, async () =>
+              defaultBackupId(ref, backups),
+            ));
+          if (!backups.items.some(({ id }) => id === chosen)) {
+            throw new Error(
+              `${appId} has no backup ${chosen}. Check the input \`backup\`.`,
+            );
+          }
+          return chosen;
+        },
+      );
+      const service = apps.backups!;
       ctx.output('appId', appId);
       ctx.output('backupId', backupId);
       if (ctx.isDryRun) {

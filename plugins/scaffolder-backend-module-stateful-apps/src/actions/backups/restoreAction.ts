@@ -24,7 +24,7 @@ import {
   repairPath,
   requireDone,
 } from '../../lib/repair';
-import { runOnce } from '../../lib/runOnce';
+import { prepareOrResume, runOnce } from '../../lib/runOnce';
 import { Clock } from '../../lib/wait';
 import { ActionDependencies } from '../ActionDependencies';
 import { restoreExamples } from './examples';
@@ -66,6 +66,7 @@ const consistentInput = inputSchema.refine(
 );
 
 const outputSchema = z.object({
+  changed: z.boolean(),
   appId: z.string().describe('cluster/namespace/name'),
   backupId: z.string().describe('ID of the restored backup'),
   repairId: z
@@ -116,58 +117,70 @@ export function createRestoreAction({
       const appId = stringifyAppRef(ref);
       const credentials = await ctx.getInitiatorCredentials();
       const context = { apps, auth, clock, credentials, logger, signal };
-      const { view, backups } = await loadBackups(ref, context);
-      // A recovered task keeps its choice, even if a newer backup exists by then.
-      const backupId =
-        backup ||
-        (await runOnce(ctx, `restore.${appId}.backup`, async () =>
-          backupToRestore(ref, backups),
-        ));
-      // No Consul key starts with a slash, and `consul kv` drops it too.
-      const prefix = typed?.replace(/^\/+/, '');
-      const request: RestoreRequest = {
-        repair: 'restore',
-        backup: backupId,
-        ...(keys && { keys: [...new Set(keys)] }),
-        ...(prefix && { prefix }),
-      };
-      const matches = (other: RepairRequest) => isSameRestore(request, other);
+      const prepared = await prepareOrResume(
+        ctx,
+        `restore.${appId}.prepared`,
+        async () => {
+          const { view, backups } = await loadBackups(ref, context);
+          // A recovered task keeps its choice, even if a newer backup exists by then.
+          const chosen =
+            backup ||
+            (await runOnce(ctx, `restore.${appId}.backup`, async () =>
+              backupToRestore(ref, backups),
+            ));
+          // No Consul key starts with a slash, and `consul kv` drops it too.
+          const prefix = typed?.replace(/^\/+/, '');
+          const request: RestoreRequest = {
+            repair: 'restore',
+            backup: chosen,
+            ...(keys && { keys: [...new Set(keys)] }),
+            ...(prefix && { prefix }),
+          };
+
+          const repairs = await callApps(
+            `The repairs of ${appId} could not be listed`,
+            () => apps.getRepairs(ref, { credentials, signal }),
+          );
+          const before = await runOnce(
+            ctx,
+            `restore.${appId}.before`,
+            async () =>
+              repairs.repairs
+                .filter(({ state }) => state !== 'running')
+                .map(({ id }) => id),
+          );
+          const isApproved = repairs.repairs.some(
+            ({ id, state, request: other }) =>
+              isSameRestore(request, other) &&
+              !before.includes(id) &&
+              (state === 'running' || state === 'done'),
+          );
+          if (!isApproved || ctx.isDryRun) {
+            await logRestorePlan(view, request, repairs, context);
+            if (ctx.isDryRun) return { request, before };
+            const denied = repairs.off ?? backups.denied.restore;
+            if (denied)
+              logger.warn(`You cannot approve it yourself. ${denied}`);
+            const page = `${appUrl}${repairPath(view, request)}`;
+            logger.info(`Review the changes and approve the plan: ${page}`);
+          }
+          return { request, before };
+        },
+      );
+      const { backup: backupId } = prepared.request;
       ctx.output('appId', appId);
       ctx.output('backupId', backupId);
-
-      const repairs = await callApps(
-        `The repairs of ${appId} could not be listed`,
-        () => apps.getRepairs(ref, { credentials, signal }),
-      );
-      const before = await runOnce(ctx, `restore.${appId}.before`, async () =>
-        repairs.repairs
-          .filter(({ state }) => state !== 'running')
-          .map(({ id }) => id),
-      );
-      let approved = repairs.repairs.find(
-        ({ id, state, request: other }) =>
-          matches(other) &&
-          !before.includes(id) &&
-          (state === 'running' || state === 'done'),
-      );
-      if (!approved || ctx.isDryRun) {
-        await logRestorePlan(view, request, repairs, context);
-        if (ctx.isDryRun) {
-          logger.info('Dry run: nothing is restored.');
-          ctx.output('report', 'Dry run: nothing was restored.');
-          return;
-        }
-        const denied = repairs.off ?? backups.denied.restore;
-        if (denied) logger.warn(`You cannot approve it yourself. ${denied}`);
-        const page = `${appUrl}${repairPath(view, request)}`;
-        logger.info(`Review the changes and approve the plan: ${page}`);
-        approved = await awaitApproval(view, before, {
-          ...context,
-          matches,
-          deadline: clock.now() + timeoutSeconds * 1_000,
-        });
+      if (ctx.isDryRun) {
+        logger.info('Dry run: nothing is restored.');
+        ctx.output('report', 'Dry run: nothing was restored.');
+        ctx.output('changed', true);
+        return;
       }
-
+      const approved = await awaitApproval({ ref }, prepared.before, {
+        ...context,
+        matches: other => isSameRestore(prepared.request, other),
+        deadline: clock.now() + timeoutSeconds * 1_000,
+      });
       logger.info(`Approved by ${approved.approvedBy}:`);
       const run = await followRepair(ref, approved.id, context);
       ctx.output('repairId', run.id);

@@ -35,7 +35,7 @@ export function replicasOf(options: AppOptions): number {
 export function canonical(value: unknown): string | undefined {
   return JSON.stringify(value, (key, it) => {
     if (key === 'cpu' || key === 'memory')
-      return parseQuantity(it)?.toPrecision(12);
+      return parseQuantity(it)?.toPrecision(12) ?? it;
     const record = asRecord(it);
     return record
       ? Object.fromEntries(

@@ -37,6 +37,7 @@ import {
   setOf,
 } from './fitToApp';
 import { keepEdits } from './keepEdits';
+import { mergePatch } from './mergePatch';
 import {
   byName,
   ExistingApp,
@@ -69,25 +70,6 @@ const CHANGEABLE = {
   ],
   nginx: [...SHARED, 'replicas', 'html'],
 };
-
-/** Deeper than any setting, so the validation refuses what is not merged. */
-const MAX_DEPTH = 4;
-
-/** RFC 7386, except that a blank form field also removes a value. */
-function mergePatch(before: unknown, patch: unknown, depth = 0): unknown {
-  const changes = asRecord(patch);
-  if (!changes || depth > MAX_DEPTH)
-    return patch === '' ? undefined : patch ?? undefined;
-  const old = asRecord(before) ?? {};
-  // The fields of one source of pages are invalid for another.
-  const merged = new Map(
-    Object.entries((changes.source ?? old.source) === old.source ? old : {}),
-  );
-  for (const [key, value] of Object.entries(changes))
-    merged.set(key, mergePatch(merged.get(key), value, depth + 1));
-  const entries = [...merged].filter(([, value]) => value !== undefined);
-  return entries.length > 0 ? Object.fromEntries(entries) : undefined;
-}
 
 function requireChangeable(
   current: AppOptions,

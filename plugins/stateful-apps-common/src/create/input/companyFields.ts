@@ -38,6 +38,8 @@ const toleration = z
       .string()
       .trim()
       .regex(VALUE_PATTERN, 'Must be the value of a taint.')
+      // The API server omits an empty value.
+      .transform(it => it || undefined)
       .optional(),
     effect: z.enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute']).optional(),
     tolerationSeconds: z.number().int().min(0).optional(),

@@ -89,22 +89,31 @@ export function checkCompanyRules(
         ),
       );
   }
-  const keys = added('labels');
-  if (keys.length === 0 || findings.length > 0) return findings;
+  const labelsOf = (from: PodOptions | undefined) =>
+    setOf(
+      buildApp({ ...request, options: { ...options, labels: from?.labels } }),
+    ).spec!.template.metadata!.labels!;
+  if (
+    canonical(current?.labels) === canonical(options.labels) ||
+    findings.length > 0
+  )
+    return findings;
   if (!services.known || !budgets.known)
-    return [
-      refusal(
-        'labels: the Services and PDBs of the namespace cannot be read, so one of them may select the pods.',
-        'Try again when the setup check passes.',
-      ),
-    ];
-  const labels = {
-    ...defaults?.labels,
-    ...setOf(buildApp(request)).spec!.template.metadata!.labels,
-  };
-  const others = Object.fromEntries(
-    Object.entries(labels).filter(([key]) => !keys.includes(key)),
+    return added('labels').length === 0
+      ? []
+      : [
+          refusal(
+            'labels: the Services and PDBs of the namespace cannot be read, so one of them may select the pods.',
+            'Try again when the setup check passes.',
+          ),
+        ];
+  const configured = Object.entries(defaults?.labels ?? {}).filter(
+    ([key]) => !(key in { ...current?.labels, ...options.labels }),
   );
+  const [others, labels] = [current, options].map(it => ({
+    ...Object.fromEntries(configured),
+    ...labelsOf(it),
+  }));
   return [
     ...services.items.map(it => ({
       name: `Service ${it.name}`,

@@ -1,5 +1,4 @@
-import { placeOf, takesPods } from '../../assess/placement';
-import { tolerates } from '../../forecast/placement';
+import { admits, placeOf } from '../../assess/placement';
 import { shellCommand } from '../../lib/shell';
 import { NodeFacts, PreflightFinding } from '../../model';
 import { PreflightFacts } from './PreflightFacts';
@@ -86,15 +85,10 @@ export function nodesFindings({
   const able = nodes.items.filter(
     node =>
       selector.every(([key, value]) => node.labels?.[key] === value) &&
-      takesPods({
-        ...node,
-        taints: node.taints.filter(
-          taint =>
-            !tolerations.some(it =>
-              tolerates({ operator: 'Equal', ...it }, taint),
-            ),
-        ),
-      }),
+      admits(
+        node,
+        tolerations.map(it => ({ operator: 'Equal', ...it })),
+      ),
   );
   // An autoscaler can keep a dedicated pool empty until a pod asks for it.
   if (able.length === 0 && selector.length > 0)

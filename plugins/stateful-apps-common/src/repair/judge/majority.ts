@@ -1,7 +1,7 @@
 import { evidence } from '../../assess/checks/check';
 import { assessPatroni } from '../../assess/replication/patroni';
 import { isDataInferred } from '../../assess/volumes/volumeViews';
-import { takesPods } from '../../assess/placement';
+import { admits } from '../../assess/placement';
 import { isOpaque } from '../../assess/workload';
 import { answerQuestion, runQuestion } from '../../forecast/forecast';
 import { createForecastCase, ForecastCase } from '../../forecast/ForecastCase';
@@ -129,7 +129,7 @@ function movesReplicas(app: ForecastCase, { stopped }: Round): boolean {
   const up = stopped.filter(slot => isUp(app, slot));
   const staying = up.filter(({ pod }) => {
     const node = app.context.nodes.get(pod?.nodeName ?? '');
-    return node && takesPods(node);
+    return node && admits(node, pod?.tolerations);
   });
   return (
     staying.length < stopped.length &&

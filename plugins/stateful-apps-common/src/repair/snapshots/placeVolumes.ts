@@ -1,7 +1,7 @@
 import { AssessContext, IdentitySlot } from '../../assess/context';
-import { takesPods } from '../../assess/placement';
+import { takesPods, tolerates } from '../../assess/placement';
 import { pinnedNodes } from '../../assess/volumes/nodeAffinity';
-import { findPlacement, tolerates } from '../../forecast/placement';
+import { findPlacement } from '../../forecast/placement';
 import { projectSelector } from '../../kubernetes/project/metadata';
 import { projectTolerations } from '../../kubernetes/project/pod';
 import { matchesLabels } from '../../lib/labels';

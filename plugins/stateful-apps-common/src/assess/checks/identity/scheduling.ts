@@ -3,7 +3,7 @@ import { returnMode } from '../../consul/checks/memberFailureModes';
 import { AssessContext, IdentitySlot } from '../../context';
 import { timeSince } from '../../contextQueries';
 import { remainingCopies } from '../../deletionCost';
-import { takesPods } from '../../placement';
+import { admits } from '../../placement';
 import { THRESHOLDS } from '../../thresholds';
 import { namedClaims } from '../../volumes/sharedVolumes';
 import { evidence } from '../check';
@@ -100,7 +100,10 @@ function causeOnOwnNode(
   }
   if (
     /pod anti-affinity|pods anti-affinity/i.test(message) &&
-    takesPods(node)
+    admits(
+      node,
+      context.slots.find(it => it.name === view.name)?.pod?.tolerations,
+    )
   ) {
     const sibling = context.slots.find(({ pod }) => pod?.nodeName === name);
     if (sibling)
