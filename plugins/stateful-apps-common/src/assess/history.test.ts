@@ -249,3 +249,13 @@ describe('nextHistory', () => {
     expect(nextHistory(incarnations, inputs).changes).toEqual([]);
   });
 });
+
+it('does not give a pod the PVC of its successor, whose event came first', () => {
+  const inputs = loadFixture('consul-persistent-healthy');
+  const { incarnations } = nextHistory({}, inputs);
+  Object.assign(inputs.claims[1], {
+    uid: 'next',
+    creationTimestamp: inputs.now,
+  });
+  expect(nextHistory(incarnations, inputs).incarnations).toBe(incarnations);
+});

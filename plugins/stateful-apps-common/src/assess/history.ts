@@ -100,6 +100,27 @@ function incarnationOf(
   };
 }
 
+/** The watch on PVCs can be ahead of that on pods, and show the next pod's PVC beside this one. */
+function withOwnClaims(
+  inputs: AppInputs,
+  pod: PodFacts,
+  before?: IdentityIncarnation,
+): AppInputs {
+  const { startTime, creationTimestamp = '' } = pod;
+  if (before?.podUid !== pod.uid || !startTime) return inputs;
+  const claims = pod.volumes.flatMap(({ name, claimName }) => {
+    const claim = inputs.claims.find(it => it.name === claimName);
+    const at = claim?.creationTimestamp ?? '';
+    const isSuccessor =
+      name in before.claimUids &&
+      before.claimUids[name] !== claim?.uid &&
+      at > startTime &&
+      at > creationTimestamp;
+    return claim && !isSuccessor ? claim : [];
+  });
+  return { ...inputs, claims };
+}
+
 /** What one observation adds to the history. @public */
 export interface NextHistory {
   /** Pass this to the next call. It is the same object if nothing changed. */
@@ -244,7 +265,10 @@ export function nextHistory(
       continue;
     }
     const before = incarnations[ordinal];
-    const to = merge(before, incarnationOf(inputs, pod, app));
+    const to = merge(
+      before,
+      incarnationOf(withOwnClaims(inputs, pod, before), pod, app),
+    );
     if (isSame(before, to)) continue;
     incarnations = { ...incarnations, [ordinal]: to };
     if (!before) continue;

@@ -10,6 +10,7 @@ describe('summarizeApp', () => {
       id: 'course/common-fixtures/consul-headless',
       kind: 'consul',
       state: 'healing',
+      since: '2026-11-22T14:34:52Z',
       sentence:
         'consul-headless-2: The server is joining; it is not in Raft yet. One more server failure stops writes.',
       canLose: 0,
