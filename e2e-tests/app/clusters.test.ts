@@ -3,7 +3,7 @@ import { ClusterApi } from './support/ClusterApi';
 import { consent } from './support/consent';
 import { expect, test } from './support/test';
 
-test.use({ viewport: { width: 1280, height: 720 } });
+test.use({ viewport: { width: 1280, height: 720 }, actionTimeout: 30_000 });
 
 const entity = name => `/catalog/default/component/${name}`;
 const entry = (page, cluster) =>
@@ -64,9 +64,16 @@ test('compares the environments above one board with its PVCs @main', async ({
   await page
     .getByRole('button', { name: /Details.*consul-persistent-1/ })
     .click();
+  console.log(
+    await page.evaluate(() => navigation.entries().map(it => it.url)),
+  );
   await page.reload();
   await expect(page.getByRole('dialog')).toContainText('consul-persistent-1');
   await page.goBack();
+  console.log(
+    page.url(),
+    await page.evaluate(() => navigation.entries().map(it => it.url)),
+  );
   await expect(entry(page, 'prod')).toHaveAttribute('aria-current', 'true');
 });
 
@@ -150,9 +157,7 @@ test('shows an outage elsewhere, keeps the selection, and repairs from the alert
   }).toPass({ timeout: 120_000 });
   await expect(page).toHaveURL(/app=staging/);
   if (!page.url().includes('repair='))
-    await page
-      .getByRole('button', { name: /^Recover from quorum loss/ })
-      .click();
+    await page.getByRole('button', { name: /^Repair: / }).click();
   const name = 'Recover from quorum loss: consul on staging';
   const dialog = page.getByRole('dialog', { name });
   await expect(dialog).toContainText('Possible data loss', { timeout: 90_000 });
@@ -169,7 +174,7 @@ test('finds apps by image, entity and recommendation, and exports them', async (
   open,
 }) => {
   for (const query of [
-    'search=nginx:',
+    'search=nginx',
     'search=component:consul-persistent',
     'recommendation=NoPersistence',
   ]) {

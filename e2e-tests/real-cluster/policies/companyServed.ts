@@ -190,7 +190,17 @@ export async function companyServed(run: Run): Promise<void> {
             await samplesOf('templates.md')
           ).filter(it => it.statefulApps?.create?.defaults),
           {
-            catalog: { locations },
+            catalog: {
+              locations,
+              providers: {
+                statefulApps: {
+                  schedule: {
+                    frequency: { seconds: 10 },
+                    timeout: { minutes: 1 },
+                  },
+                },
+              },
+            },
             statefulApps: { access: { adminGroups: ['guests'] } },
           },
         ],

@@ -22,7 +22,16 @@ describe('renderYaml', () => {
       const documents = parseAllDocuments(content);
       expect(documents.flatMap(({ errors }) => errors)).toEqual([]);
       expect(documents.map(document => document.toJSON())).toEqual(
-        JSON.parse(JSON.stringify(manifests.objects)),
+        manifests.objects.map(object => {
+          const text = JSON.stringify(object);
+          const copy = JSON.parse(text);
+          if (text.includes('${'))
+            copy.metadata.annotations = {
+              ...copy.metadata.annotations,
+              'kustomize.toolkit.fluxcd.io/substitute': 'disabled',
+            };
+          return copy;
+        }),
       );
     }
   });

@@ -109,3 +109,14 @@ it('lists and deletes the PVCs of a predecessor with another template', () =>
       { name: 'html-app-1' },
     ]);
   }));
+
+it('checks the admission of a rerun after a scale', () =>
+  story('nginx', {}, async ({ app, stage }) => {
+    await app.play({ repair: 'scale', replicas: 1 });
+    const { findings } = await stage.api(
+      '/../../../../create/preflight',
+      app.owner.request,
+    );
+    expect(findings.map(it => it.check)).toContain('admission');
+    expect(JSON.stringify(findings)).not.toMatch(/conflict/i);
+  }));

@@ -103,21 +103,39 @@ const extraConfig = section({
     .string()
     .trim()
     .toLowerCase()
-    .regex(/^(debug|info|warn|error)$/, 'Must be debug, info, warn or error.'),
-  disable_update_check: z.boolean(),
+    .regex(/^(debug|info|warn|error)$/, 'Must be debug, info, warn or error.')
+    .describe('How much Consul logs'),
+  disable_update_check: z
+    .boolean()
+    .describe('Stops the check for new releases'),
   telemetry: section({
-    prometheus_retention_time: duration,
-    disable_hostname: z.boolean(),
+    prometheus_retention_time: duration.describe(
+      'Enables Prometheus metrics, and keeps them this long',
+    ),
+    disable_hostname: z.boolean().describe('Omits the hostname from gauges'),
   }),
-  performance: section({ raft_multiplier: z.number().int().min(1).max(10) }),
+  performance: section({
+    raft_multiplier: z
+      .number()
+      .int()
+      .min(1)
+      .max(10)
+      .describe('Scales the timeouts of Raft'),
+  }),
   limits: section({
-    http_max_conns_per_client: connections,
-    rpc_max_conns_per_client: connections,
+    http_max_conns_per_client: connections.describe(
+      'HTTP connections per client address',
+    ),
+    rpc_max_conns_per_client: connections.describe(
+      'RPC connections per client address',
+    ),
   }),
   dns_config: section({
-    allow_stale: z.boolean(),
-    only_passing: z.boolean(),
-    node_ttl: duration,
+    allow_stale: z.boolean().describe('Lets followers answer DNS queries'),
+    only_passing: z
+      .boolean()
+      .describe('Omits services with a warning from DNS'),
+    node_ttl: duration.describe('TTL of DNS answers about nodes'),
   }),
 });
 

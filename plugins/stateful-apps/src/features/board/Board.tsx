@@ -41,13 +41,14 @@ export function Board(props: {
   const [parameters, setParameters] = useSearchParams();
   const [box, { width }] = useMeasure<HTMLDivElement>();
   const inspected =
-    INSPECTIONS.find(it => it === parameters.get('inspect')) ?? 'details';
+    INSPECTIONS.find(it => it === parameters.get('replicaTab')) ?? 'details';
   const inspect = useCallback(
     (name?: string, inspection = 'details') => {
       const next = new URLSearchParams(parameters);
       for (const [key, value] of Object.entries({
         replica: name ?? '',
-        inspect: inspection,
+        // Not `inspect`, which opens the entity page's own dialog.
+        replicaTab: inspection,
       })) {
         if (name) next.set(key, value);
         else next.delete(key);
