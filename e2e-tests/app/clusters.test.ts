@@ -233,4 +233,5 @@ test('puts the broken one of 30 replicas first, and fits a phone', async ({
     expect(x + width).toBeLessThanOrEqual(390);
     await expectAccessible('main');
   }
+  await expect(page.getByRole('rowheader', { name: /web-23/ })).toBeVisible();
 });

@@ -62,6 +62,10 @@ export async function editedAndUpdated(app: ChangedApp): Promise<void> {
       'statefulset/app',
       '--requests=memory=20Mi',
     );
+    await eventually(240_000, () =>
+      app.kubectl('rollout', 'status', 'statefulset/app', '--timeout=20s'),
+    );
+    await untilHealthy(app.run, app.ref);
     await app.operate({
       repair: 'update',
       settings: { resources: { requests: { memory: '24Mi' } } },

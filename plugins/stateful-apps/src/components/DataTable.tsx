@@ -37,6 +37,7 @@ const useStyles = makeStyles(
           overflowX: 'auto',
           whiteSpace: 'nowrap',
         },
+        '& thead th': { minWidth: 'max-content' },
         // Headers that sort stay. The others become the labels of the cells.
         '& thead th:not([data-sorts]), && tbody td:empty': { display: 'none' },
         '& tbody tr': { padding: theme.spacing(0.75, 0) },

@@ -93,7 +93,12 @@ const SHARED_WIDTH = 80;
 
 const useRowBoardStyles = makeStyles(
   theme => ({
-    scroll: { overflow: 'auto', maxHeight: 'max(420px, 60vh)' },
+    // In a box without height, no row would be visible, and so none rendered.
+    scroll: {
+      overflow: 'auto',
+      minHeight: ROW_HEIGHT,
+      maxHeight: 'max(420px, 60vh)',
+    },
     table: {
       width: '100%',
       minWidth: 720,
