@@ -110,7 +110,9 @@ describe('the API', () => {
       features: [feature],
     });
     await other.stop();
-    expect(routesOf('stateful-apps')).toEqual([...describedPaths].sort());
+    expect(routesOf('stateful-apps')).toEqual(
+      [...describedPaths, 'GET /openapi.json'].sort(),
+    );
   });
 
   it('lists the apps of all clusters, worst first', async () => {

@@ -180,7 +180,7 @@ describe('statefulApps.access', () => {
     },
   );
 
-  it('narrows a policy that allows everything, except for viewing and services', async () => {
+  it('narrows a policy that allows everything, except for viewing', async () => {
     const { allowed } = await prepare(settings);
     expect(await allowed('billing')).toEqual(['app.read']);
     expect(await allowed('shop')).toEqual(
@@ -189,7 +189,13 @@ describe('statefulApps.access', () => {
       ),
     );
     expect(await allowed('platform')).toEqual(ALL);
-    expect(await allowed()).toEqual(ALL);
+    // A service has no rule here.
+    expect(await allowed()).toEqual(
+      ALL.filter(
+        it =>
+          !['backup.create', 'backup.rehearse', 'repair.execute'].includes(it),
+      ),
+    );
   });
 
   it("keeps the policy's denials and conditions, also for administrators", async () => {

@@ -29,6 +29,8 @@ describe('changing an existing Consul cluster', () => {
         'nodes',
         'storageclasses',
         'persistentvolumeclaims',
+        'services',
+        'poddisruptionbudgets',
       ].map(resource => ({
         resource,
         state: resourceState(resource, ignoreReconnects),

@@ -21,8 +21,8 @@ const defaultsSchema = shared.extend(agentFields).strict();
 /** The settings of a new app whose request leaves them open. @internal */
 export type AppDefaults = z.infer<typeof defaultsSchema>;
 
-/** Keeps the defaults that an app was created with, so that its rerun does not get today's. */
-const ANNOTATION = 'stateful-apps.io/defaults';
+/** Keeps the defaults that an app was created with, so that its rerun does not get today's. @internal */
+export const ANNOTATION_DEFAULTS = 'stateful-apps.io/defaults';
 
 /** Small enough for most LimitRanges. A pod without requests is evicted first, and a quota rejects it. */
 const REQUESTS = {
@@ -80,11 +80,11 @@ function withText({
 export function recordedDefaults({ metadata }: SetObject): AppDefaults {
   try {
     return defaultsSchema.parse(
-      JSON.parse(metadata.annotations?.[ANNOTATION] ?? '{}'),
+      JSON.parse(metadata.annotations?.[ANNOTATION_DEFAULTS] ?? '{}'),
     );
   } catch {
     throw new InputError(
-      `The annotation ${ANNOTATION} of StatefulSet ${metadata.name} is invalid. Correct or remove it.`,
+      `The annotation ${ANNOTATION_DEFAULTS} of StatefulSet ${metadata.name} is invalid. Correct or remove it.`,
     );
   }
 }
@@ -97,7 +97,7 @@ export function recordDefaults(
   if (Object.keys(defaults).length > 0)
     fill(setOf(manifests).metadata, {
       annotations: {
-        [ANNOTATION]: JSON.stringify(defaultsSchema.parse(defaults)),
+        [ANNOTATION_DEFAULTS]: JSON.stringify(defaultsSchema.parse(defaults)),
       },
     });
   return manifests;

@@ -110,12 +110,12 @@ it('takes a cordon for no obstacle', async () => {
   expect(await app.outcomes()).toEqual(['passed', 'passed']);
 });
 
-it('reports a failed precheck, unless a recommendation names its cause', () => {
+it('reports a bootstrap-expect that blocks a repair, also beside its recommendation', () => {
   const { inputs } = open();
   inputs.statefulSet.app.bootstrapExpect = 5;
   const obstacle = (...advised) => planRecoveries(inputs, advised)[0].obstacle;
   expect(obstacle()).toContain('bootstrap-expect is 5');
-  expect(obstacle('BootstrapExpectUnlikeReplicas')).toBeUndefined();
+  expect(obstacle('BootstrapExpectUnlikeReplicas')).toBe(obstacle());
 });
 
 it('forgets the result of a deleted app', async () => {

@@ -17,6 +17,7 @@ import {
   withServerCount,
 } from '../../members/consul/serverCount';
 import { AppOptions, AppRef, CreateAppRequest } from '../../model';
+import { ANNOTATION_DEFAULTS } from '../companyDefaults';
 import { resolveConsulOptions } from '../consul/options';
 import { DefaultImages } from '../defaultImages';
 import { describedEntity } from '../describedEntity';
@@ -169,7 +170,11 @@ const MARKS = {
 };
 const SET_MARKS = {
   labels: [LABEL_ENTITY],
-  annotations: [ANNOTATION_CATALOG_INFO, ANNOTATION_EXPECTED_OWNER],
+  annotations: [
+    ANNOTATION_CATALOG_INFO,
+    ANNOTATION_EXPECTED_OWNER,
+    ANNOTATION_DEFAULTS,
+  ],
 };
 
 type Marked = Partial<Record<keyof typeof MARKS, Record<string, string>>>;

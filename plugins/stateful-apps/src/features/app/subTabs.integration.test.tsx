@@ -55,26 +55,19 @@ describe('sub-tabs', () => {
     await expectNoViolations(container);
   });
 
-  it('of several apps are independent, and carry no repair to another app', async () => {
+  it('stay open in another app, which gets no repair', async () => {
     show(
       [appView(2), consulQuorumLost()],
       '/?app=practice%2Fcourse%2Fstore&tab=config&repair=run-1',
     );
-    await userEvent.click(
-      await screen.findByRole('button', { name: /^consul / }),
-    );
-    const lists = ['consul', 'store'].map(name => `Views of ${name}`);
-    const [consul] = await Promise.all(
-      lists.map(name => screen.findByRole('tablist', { name })),
-    );
-    expect(await selected()).toEqual(['Config', 'Overview']);
-    const volumes = within(consul).getByRole('tab', { name: 'Volumes' });
-    expect(volumes).toHaveAttribute(
+    const other = await screen.findByRole('link', { name: /^practice consul/ });
+    expect(other).toHaveAttribute(
       'href',
-      '/?app=practice%2Fcourse%2Fconsul&tab=volumes',
+      '/?app=practice%2Fcourse%2Fconsul&tab=config',
     );
-    await userEvent.click(volumes);
-    expect(await selected()).toEqual(['Config', 'Volumes']);
+    await userEvent.click(other);
+    await screen.findByRole('tablist', { name: 'Views of consul' });
+    expect(await selected()).toEqual(['Config']);
   });
 
   it('hide the logs of an app for which the permission is denied', async () => {
@@ -97,28 +90,29 @@ describe('sub-tabs', () => {
           ? 'DENY'
           : 'ALLOW',
     });
-    await userEvent.click(
-      await screen.findByRole('button', { name: /^consul / }),
-    );
-    const [allowed, denied] = await Promise.all(
-      ['consul', 'private'].map(async app => {
-        const tabs = await screen.findByLabelText(`Views of ${app}`);
-        return within(tabs.closest('article'));
-      }),
+    const denied = within(
+      (await screen.findByLabelText('Views of private')).closest('article'),
     );
     // Covers the sub-tab and the button of each replica.
     await waitFor(() => expect(denied.queryAllByText('Logs')).toEqual([]));
     expect(denied.getAllByText('YAML')).toHaveLength(2);
-    expect(allowed.getAllByText('Logs')).toHaveLength(4);
+    await userEvent.click(
+      screen.getByRole('link', { name: /^practice consul/ }),
+    );
+    await waitFor(() => expect(screen.getAllByText('Logs')).toHaveLength(4));
   });
 
-  it('stay with their app when a repair is closed or opened elsewhere', () => {
+  it('stay open when a repair is closed or opened', () => {
     const url = new URLSearchParams('app=c/n/a&tab=raft&repair=quorum');
     const ref = name => ({ cluster: 'c', namespace: 'n', name });
     const write = (name, open) =>
       Object.fromEntries(writeOpenRepair(url, ref(name), open));
     expect(write('a', undefined)).toEqual({ app: 'c/n/a', tab: 'raft' });
-    expect(write('b', { id: '1' })).toEqual({ app: 'c/n/b', repair: '1' });
+    expect(write('b', { id: '1' })).toEqual({
+      app: 'c/n/b',
+      tab: 'raft',
+      repair: '1',
+    });
   });
 });
 

@@ -75,7 +75,14 @@ describe('RepairMenu', () => {
       const backend = new FakeBackend([view]);
       backend.repairPlan = {
         ...plan,
-        guards: [{ ...plan.guards[0], guard: 'Applies', outcome: 'fail' }],
+        guards: [
+          {
+            ...plan.guards[0],
+            guard: 'Applies',
+            outcome: 'fail',
+            sentence: 'Not this value.',
+          },
+        ],
         refusedBy: 'Applies',
         steps: [],
       };
@@ -85,12 +92,12 @@ describe('RepairMenu', () => {
         path: `/?repair=${query}`,
       });
       await screen.findByText(/^Change a value/);
-      expect(screen.queryByText(/Blocked by a precheck/)).toBeNull();
+      expect(screen.queryByText(/Not this value/)).toBeNull();
       await user.type(
         within(screen.getByRole('dialog')).getByLabelText(label),
         '1{Enter}',
       );
-      expect(await screen.findByText(/Blocked by a precheck/)).toBeVisible();
+      expect((await screen.findAllByText(/Not this value/))[0]).toBeVisible();
       expect(screen.getByText(plan.guards[0].command)).toBeVisible();
     },
   );

@@ -66,7 +66,20 @@ describe('taking a snapshot', () => {
   });
 
   it.each([
-    [{ refusedBy: 'Applies' }, /Blocked by a precheck/],
+    [
+      {
+        refusedBy: 'NobodyElseActs',
+        guards: [
+          {
+            guard: 'NobodyElseActs',
+            outcome: 'fail',
+            sentence: 'Busy.',
+            evidence: [],
+          },
+        ],
+      },
+      /Blocked by a precheck/,
+    ],
     [{ missingAccess: 'No role.' }, /No role/],
     [{ risks: [{ code: 'FieldManaged', sentence: '' }] }, /Accept each risk/],
   ])('opens a plan with %j instead', async (more, text) => {
