@@ -64,16 +64,9 @@ test('compares the environments above one board with its PVCs @main', async ({
   await page
     .getByRole('button', { name: /Details.*consul-persistent-1/ })
     .click();
-  console.log(
-    await page.evaluate(() => navigation.entries().map(it => it.url)),
-  );
   await page.reload();
   await expect(page.getByRole('dialog')).toContainText('consul-persistent-1');
   await page.goBack();
-  console.log(
-    page.url(),
-    await page.evaluate(() => navigation.entries().map(it => it.url)),
-  );
   await expect(entry(page, 'prod')).toHaveAttribute('aria-current', 'true');
 });
 

@@ -71,7 +71,7 @@ test('a template creates nginx with two replicas, each with its own page', async
   await expectAccessible();
 
   await form.openTab();
-  await expect(page).toHaveURL(/\/component\/greetings\/stateful$/);
+  await expect(page).toHaveURL(/\/component\/greetings\/stateful\?app=/);
   const board = new AppBoard(page, 'greetings');
   await expect(board.identities()).toHaveText([/^greetings-0/, /^greetings-1/]);
   await expect(board.cell('Page', 0)).toContainText('differs');
@@ -118,7 +118,7 @@ test('a template creates a Consul cluster with three live servers @main', async 
   }
 
   await form.openTab();
-  await expect(page).toHaveURL(/\/component\/registry\/stateful$/);
+  await expect(page).toHaveURL(/\/component\/registry\/stateful\?app=/);
   const board = new AppBoard(page, 'registry');
   for (const ordinal of [0, 1, 2]) {
     await expect(board.cell('Member', ordinal)).toContainText(/voter/, {

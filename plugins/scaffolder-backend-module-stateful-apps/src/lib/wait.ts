@@ -41,20 +41,21 @@ export async function pollUntil<T>(
   { clock, intervalMs, deadline, signal, logger }: WaitOptions,
 ): Promise<T | undefined> {
   let warned: string | undefined;
+  const tolerate = (error: unknown): undefined => {
+    signal?.throwIfAborted();
+    if (
+      !(error instanceof CallError && isTransient(error.cause)) ||
+      clock.now() >= deadline
+    )
+      throw error;
+    if (error.message !== warned)
+      logger?.warn(`  ${explainError(error.cause)} Retrying.`);
+    warned = error.message;
+    return undefined;
+  };
   for (;;) {
     signal?.throwIfAborted();
-    const found = await poll().catch(error => {
-      signal?.throwIfAborted();
-      if (
-        !(error instanceof CallError && isTransient(error.cause)) ||
-        clock.now() >= deadline
-      )
-        throw error;
-      if (error.message !== warned)
-        logger?.warn(`  ${explainError(error.cause)} Retrying.`);
-      warned = error.message;
-      return undefined;
-    });
+    const found = await poll().catch(tolerate);
     if (found !== undefined) return found;
     const left = deadline - clock.now();
     if (left <= 0) return undefined;

@@ -78,7 +78,10 @@ export class Owner {
       : await stage.list('persistentvolumeclaims'))
       if (claims.includes(metadata.name) && metadata.deletionTimestamp)
         ledger.discard([ordinalOf(metadata.name)]);
-    if (act === 'delete-pod') return await stage.remove('pods', pods);
+    if (act === 'delete-pod') {
+      await stage.remove('pods', pods);
+      return;
+    }
     if (this.#isConsul)
       await Promise.all(
         incident.pods.map(it => stage.sh(it, 'kill -STOP $(pidof consul)')),

@@ -16,7 +16,7 @@ it.each(seedsToPlay('5,6,7,9'))(
       expect(lifetime.owner.ledger.writes).toBeGreaterThan(0);
       if (process.env.LIFETIME_SEEDS)
         process.stdout.write(`Seed ${seed}: ${lifetime.summary}\n`);
-    }).catch(error => {
+    }).then(undefined, error => {
       // A long run shows its failures before it ends.
       if (process.env.LIFETIME_SEEDS)
         process.stdout.write(`Seed ${seed} failed: ${error.message}\n`);

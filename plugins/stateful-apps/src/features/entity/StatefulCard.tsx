@@ -8,7 +8,7 @@ import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { ListProblems } from '../../components/ListProblems';
 import { LiveAge } from '../../components/LiveAge';
 import { useEntityLink } from '../../components/useEntityLink';
-import { useIsOutdated } from '../../hooks/useIsOutdated';
+import { useIsOutdated } from '../../components/useIsOutdated';
 import { ServerClock } from '../../hooks/useNow';
 import { useStatefulApp } from '../../hooks/useStatefulApp';
 import { useText } from '../../hooks/useText';

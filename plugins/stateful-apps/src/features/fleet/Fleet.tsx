@@ -7,7 +7,7 @@ import Skeleton from '@material-ui/lab/Skeleton';
 import { useState } from 'react';
 import { LiveAge } from '../../components/LiveAge';
 import { LoadError } from '../../components/LoadError';
-import { OUTDATED, useIsOutdated } from '../../hooks/useIsOutdated';
+import { OUTDATED, useIsOutdated } from '../../components/useIsOutdated';
 import { ServerClock } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';

@@ -1,4 +1,4 @@
-import { assessApp } from '../assess/assessApp';
+import { assessApp } from './assessApp';
 import { loadFixture } from '../__fixtures__/loadFixture';
 
 describe('an image that CRI-O rejects', () => {

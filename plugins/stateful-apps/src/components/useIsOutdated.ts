@@ -1,6 +1,6 @@
+import { useNow } from '../hooks/useNow';
 import { LiveState } from '../live/LiveState';
 import { OLD_MS } from '../model/liveText';
-import { useNow } from './useNow';
 
 /** Whether the backend has not confirmed the data for a while. A brief reconnection does not count. */
 export function useIsOutdated(state: LiveState<unknown>): boolean {
