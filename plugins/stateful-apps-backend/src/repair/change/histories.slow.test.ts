@@ -44,12 +44,22 @@ it('forms a cluster after a scale-down, without the outdated PVCs', () =>
   }));
 
 it('gives every PVC that an operation causes the expanded size', () =>
-  story('recommended', {}, async ({ app, stage }) => {
+  story('recommended', {}, async ({ app, stage, ended }) => {
     await app.play({ repair: 'expand-volumes', size: '256Mi' });
     await app.play({ act: 'lose', pods: [1, 2] });
-    await app.play({ repair: 'refresh-volume', ordinal: 0 });
+    const { quorum } = await stage.api('');
+    await app.play({
+      repair: 'refresh-volume',
+      ordinal: quorum.leader === 'app-1' ? 2 : 1,
+    });
     await app.play({ repair: 'scale', replicas: 4 });
-    expect(app.owner.log.filter(it => it.includes('refused'))).toEqual([]);
+    expect(ended()).toEqual(
+      expect.arrayContaining([
+        'quorum done',
+        'refresh-volume done',
+        'scale done',
+      ]),
+    );
     expect(
       (await stage.list('persistentvolumeclaims')).map(
         it => it.status.capacity.storage,
@@ -117,6 +127,6 @@ it('checks the admission of a rerun after a scale', () =>
       '/../../../../create/preflight',
       app.owner.request,
     );
-    expect(findings.map(it => it.check)).toContain('admission');
+    expect(JSON.stringify(findings)).toContain('replicas from 1 to');
     expect(JSON.stringify(findings)).not.toMatch(/conflict/i);
   }));

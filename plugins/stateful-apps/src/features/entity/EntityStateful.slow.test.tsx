@@ -61,7 +61,7 @@ describe('EntityStateful', () => {
 
     expect(row('Pod')).toHaveTextContent('Running, ready');
     expect(row('Node')).toHaveTextContent('node-2');
-    expect(row('Volumes')).toHaveTextContent('survives pod deletion');
+    expect(row('Volumes')).toHaveTextContent(/data-consul-0.*1 GiB.*30% used/);
     expect(screen.getByText('Can lose 1 more server.')).toBeInTheDocument();
     await expectNoViolations(container);
   });
@@ -226,6 +226,8 @@ describe('EntityStateful', () => {
     const { backend, container } = show([consulView(3)]);
     await board();
     await backend.streamOpened();
+    // The page reloads a missing app, and must not find it again.
+    backend.views.length = 0;
     await act(async () =>
       backend.send({ type: 'gone', revision: 2, reason: 'It was deleted.' }),
     );
@@ -257,13 +259,14 @@ describe('EntityStateful', () => {
       within(table)
         .getAllByRole('rowheader')
         .map(({ textContent }) => /store-\d+/.exec(textContent ?? '')?.[0]);
-    expect(names().slice(0, 2)).toEqual(['store-0', 'store-1']);
-    expect(names().length).toBeLessThan(20);
-    expect(screen.getByText(/^50 replicas\. Scroll/)).toBeInTheDocument();
-
-    await userEvent.click(screen.getByRole('button', { name: 'Status' }));
     expect(names().slice(0, 2)).toEqual(['store-12', 'store-0']);
+    expect(names().length).toBeLessThan(20);
+    expect(
+      screen.getByText(/^49 of 50 replicas are healthy/),
+    ).toBeInTheDocument();
+
     await userEvent.click(screen.getByRole('button', { name: 'Replica' }));
+    expect(names().slice(0, 2)).toEqual(['store-0', 'store-1']);
     await userEvent.click(screen.getByRole('button', { name: 'Replica' }));
     expect(names()[0]).toBe('store-49');
     await expectNoViolations(container);
@@ -289,7 +292,9 @@ describe('EntityStateful', () => {
       await userEvent.tab();
     }
     expect(document.activeElement).toHaveTextContent('leader, voter');
-    await userEvent.keyboard('{ArrowRight}{ArrowDown}{ArrowDown}');
+    await userEvent.keyboard('{ArrowRight}{ArrowDown}');
+    expect(document.activeElement).toHaveTextContent('data-consul-1');
+    await userEvent.keyboard('{ArrowDown>4/}');
     const [, second] = within(row('Pod')).getAllByRole('cell');
     expect(second).toContainElement(document.activeElement as HTMLElement);
     expect(document.activeElement).toHaveTextContent('2 restarts');
@@ -302,23 +307,18 @@ describe('EntityStateful', () => {
     expect(table.querySelectorAll('[tabindex="0"][data-fact]')).toHaveLength(1);
   });
 
-  it('lists several apps with the worst expanded', async () => {
+  it('lists several apps with the worst selected', async () => {
     show([appView(2), consulQuorumLost()]);
     expect(
-      await screen.findByRole('heading', { name: /2 stateful apps/ }),
+      await screen.findByRole('navigation', { name: /2 stateful apps/ }),
     ).toBeInTheDocument();
     expect(await board()).toHaveAccessibleName('Replicas of consul');
-    expect(screen.getByRole('button', { name: /^consul / })).toHaveAttribute(
-      'aria-expanded',
-      'true',
-    );
-    expect(screen.getByRole('button', { name: /^store / })).toHaveAttribute(
-      'aria-expanded',
-      'false',
+    expect(screen.getByRole('link', { current: true })).toHaveTextContent(
+      'consul',
     );
   });
 
-  it('expands the app that the URL names', async () => {
+  it('selects the app that the URL names', async () => {
     const backend = new FakeBackend([appView(2), consulQuorumLost()]);
     server.use(...backend.handlers);
     renderWithBackend(<EntityStateful />, {
