@@ -33,7 +33,7 @@ test('boards of one, twelve and twenty replicas', async ({
     await expect(board.table).toHaveAttribute('aria-rowcount', '13', {
       timeout: 120_000,
     });
-    const last = board.table.getByRole('row').filter({ hasText: 'web-11' });
+    const last = board.table.getByRole('row', { name: /^web-11 / });
     await expect(async () => {
       await board.table.getByRole('row').last().scrollIntoViewIfNeeded();
       await expect(last).toContainText('Running, ready', { timeout: 2_000 });
