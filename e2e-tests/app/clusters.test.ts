@@ -120,6 +120,25 @@ test('changes the cluster that each kind of link names', async ({
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
+test('finds apps by image, entity and recommendation, and exports them', async ({
+  page,
+  open,
+}) => {
+  for (const query of [
+    'search=nginx',
+    'search=component:consul-persistent',
+    'recommendation=NoPersistence',
+  ]) {
+    await open(`/stateful-apps?${query}`);
+    await expect(page.getByRole('rowheader')).toHaveCount(2);
+  }
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Export CSV' }).click();
+  expect(readFileSync(await (await download).path(), 'utf8')).toMatch(
+    /\n"prod","course","consul",.*NoPersistence.*\r\n"staging"/,
+  );
+});
+
 test('shows an outage elsewhere, keeps the selection, and repairs from the alert', async ({
   page,
   open,
@@ -160,25 +179,6 @@ test('shows an outage elsewhere, keeps the selection, and repairs from the alert
     .poll(() => uidIn(staging).catch(() => ''), { timeout: 90_000 })
     .not.toBe(before[1]);
   expect(await uidIn(prod)).toBe(before[0]);
-});
-
-test('finds apps by image, entity and recommendation, and exports them', async ({
-  page,
-  open,
-}) => {
-  for (const query of [
-    'search=nginx',
-    'search=component:consul-persistent',
-    'recommendation=NoPersistence',
-  ]) {
-    await open(`/stateful-apps?${query}`);
-    await expect(page.getByRole('rowheader')).toHaveCount(2);
-  }
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Export CSV' }).click();
-  expect(readFileSync(await (await download).path(), 'utf8')).toMatch(
-    /\n"prod","course","consul",.*NoPersistence.*\r\n"staging"/,
-  );
 });
 
 test('leaves connections for a plan beside three windows of logs', async ({
