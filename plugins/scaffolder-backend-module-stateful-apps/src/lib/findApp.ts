@@ -1,7 +1,4 @@
-import {
-  AuthService,
-  BackstageCredentials,
-} from '@backstage/backend-plugin-api';
+import { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   AppListView,
   AppRef,
@@ -29,9 +26,7 @@ const isUnread = ({ state, notLive }: ClusterStatusView): boolean =>
 export async function findApp(
   entityRef: string,
   wanted: Partial<AppRef>,
-  context: Pick<RepairContext, 'apps' | 'credentials'> & {
-    auth?: AuthService;
-  },
+  context: Pick<RepairContext, 'apps' | 'auth' | 'credentials'>,
 ): Promise<AppRef> {
   const { apps, auth } = context;
   const list = (query: object, credentials: BackstageCredentials) =>

@@ -41,7 +41,7 @@ async function awaitEnd(
       return { log: terminated.message, reason: terminated.reason };
     if (waiting?.reason?.startsWith('CreateContainer'))
       return { reason: waiting.message };
-    if (isPullStuck(waiting?.reason ?? ''))
+    if (isPullStuck(waiting?.reason))
       throw new ImageError(`The image cannot be pulled: ${waiting?.message}`);
     const unscheduled = status?.conditions?.find(
       it => it.type === 'PodScheduled',

@@ -1,6 +1,5 @@
-import { ANNOTATION_ACCEPTED_LOSS } from '../../annotations';
+import { acceptLossCommand } from '../../assess/consul/checks/recreated';
 import { AssessContext } from '../../assess/context';
-import { annotateCommand } from '../../kubernetes/annotateCommand';
 import { quote, serverPath, serverRequestCommand } from '../../lib/shell';
 import { RepairStep, RestoreRequest } from '../../model';
 import { usesAcls } from '../consul/aclPermissions';
@@ -111,12 +110,7 @@ export function restoreSteps(
   }
   const acceptLoss: RepairStep = {
     sentence: 'Clear the data loss status, if the app has one.',
-    commands: [
-      annotateCommand(
-        set,
-        `${ANNOTATION_ACCEPTED_LOSS}=$(date -u +%Y-%m-%dT%H:%M:%SZ)`,
-      ),
-    ],
+    commands: [acceptLossCommand(set)],
     expects: 'The status is no longer RecreatedEmpty.',
     action: { type: 'accept-loss', setUid: set.uid },
   };
