@@ -12,6 +12,7 @@ import {
   coldStartRows,
   heapWithOneApp,
   informerRows,
+  measureOneNamespace,
   measureScale,
   parsingSeconds,
   settledHeap,
@@ -134,6 +135,7 @@ async function main(): Promise<number> {
   await run.measure('patroni', () => measurePatroni(options));
   await run.measure('forecast', () => measureForecast(options));
   await run.measure('queries', () => measureQueries(options));
+  await run.measure('namespace', () => measureOneNamespace(options));
   await run.measure('scale', async () =>
     measureScale(options, await run.heapWithOneApp()),
   );

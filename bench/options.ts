@@ -11,6 +11,7 @@ const MEASURES = [
   'patroni',
   'forecast',
   'queries',
+  'namespace',
   'scale',
   'bundle',
 ] as const;

@@ -7,6 +7,8 @@ import { Copy, Template } from './Template';
 export interface ClusterSize {
   /** StatefulSets, each in its own namespace. */
   apps: number;
+  /** Puts all apps into one namespace. Requires that none runs Consul. */
+  isOneNamespace?: boolean;
   /** How many of them, counted from the first, run Consul. */
   consulApps: number;
   /** Pods of Deployments, in the same namespaces. */
@@ -32,7 +34,13 @@ export class FakeCluster {
   private readonly leaderless = new Set<string>();
   private version = 1000;
 
-  constructor({ apps, consulApps, otherPods = 0, nodes }: ClusterSize) {
+  constructor({
+    apps,
+    consulApps,
+    otherPods = 0,
+    nodes,
+    isOneNamespace,
+  }: ClusterSize) {
     const { perApp, perCluster } = this.recorded;
     // Local volumes have no attachments, but the empty list is still watched.
     this.tables.set(
@@ -41,7 +49,8 @@ export class FakeCluster {
     );
     const copies = Array.from({ length: apps }, (_, id) => ({
       id,
-      namespace: namespaceOf(id),
+      namespace: namespaceOf(isOneNamespace ? 0 : id),
+      suffix: isOneNamespace ? `${id}x` : undefined,
       nodes: nodes
         ? [0, 1, 2].map(it => `host-${(id + it) % nodes}`)
         : undefined,

@@ -5,6 +5,8 @@ export interface Copy {
   namespace: string;
   /** The name of the copy's Deployment, if it is one. */
   deployment?: string;
+  /** Makes the app's names unique, if copies share a namespace. */
+  suffix?: string;
   /** The names that replace the three recorded nodes. */
   nodes?: string[];
 }
@@ -34,14 +36,14 @@ export class Template {
   }
 
   render(
-    { id, namespace, deployment, nodes }: Copy,
+    { id, namespace, deployment, nodes, suffix }: Copy,
     resourceVersion = 0,
   ): string {
     const mask = Math.imul(id, 2654435761);
     const minute = new Date(Date.parse(`${MINUTE_PLACEHOLDER}Z`) - id * 60_000)
       .toISOString()
       .slice(0, MINUTE_PLACEHOLDER.length);
-    return this.parts
+    const text = this.parts
       .map((part, index) => {
         if (index % 2 === 0) return part;
         if (part === NAMESPACE_PLACEHOLDER) return namespace;
@@ -54,5 +56,6 @@ export class Template {
         return idStart.toString(16).padStart(8, '0');
       })
       .join('');
+    return suffix ? text.replaceAll('database', `database${suffix}`) : text;
   }
 }

@@ -224,3 +224,25 @@ export function measureScale(
     }),
   );
 }
+
+/** Apps that share a namespace are searched for siblings, which must not take quadratic time. */
+export async function measureOneNamespace(options: Options): Promise<Result[]> {
+  const apps = 2 * options.apps;
+  const start = (isOneNamespace: boolean) =>
+    Rig.with({ apps, consulApps: 0, isOneNamespace }, options, rig =>
+      rig.withBackend('plugin', backend => coldStart(rig, backend)),
+    );
+  const apart = await start(false);
+  const together = await start(true);
+  return [
+    {
+      id: 'B19',
+      measure:
+        'CPU time of the cold start in one namespace, relative to one each',
+      size: counted(apps, 'StatefulSet'),
+      unit: '×',
+      plugin: together.cpuSeconds / apart.cpuSeconds,
+      goal: { atMost: 1.5 },
+    },
+  ];
+}

@@ -21,6 +21,39 @@ groups:
             Statuses, notifications and backups may have stopped.
             Check the backend's log and the Stateful apps page for the cause.
 
+      # A feature or the whole plugin failed to start.
+      - alert: StatefulAppsFeatureFailed
+        expr: max by (feature) (stateful_apps_feature_failed) == 1
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: The Stateful apps feature {{ $labels.feature }} failed to start.
+          description: >-
+            Backstage runs without it. Open /stateful-apps/setup or the backend's log for the cause.
+
+      # An app has the status Action required.
+      - alert: StatefulAppActionRequired
+        # A replica that has just started does not know the owners yet, and must not page again.
+        expr: |
+          max by (k8s_cluster_name, k8s_namespace_name, k8s_statefulset_name, owner) (
+            stateful_apps_app_state{owner!=""}
+          ) == 2
+            or ignoring (owner)
+          max by (k8s_cluster_name, k8s_namespace_name, k8s_statefulset_name) (
+            stateful_apps_app_state
+          ) == 2
+        for: 2m
+        # Bridges a restart of the only backend replica. Requires Prometheus 2.42.
+        keep_firing_for: 3m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ $labels.k8s_cluster_name }}/{{ $labels.k8s_namespace_name }}/{{ $labels.k8s_statefulset_name }}
+            does not recover automatically.
+          description: Open the app's Stateful tab for the cause and the next step.
+
       # A token in the config expires within 14 days, or a token file has expired.
       - alert: StatefulAppsTokenExpiring
         # A token file may be renewed every hour, so it counts only once it has expired.

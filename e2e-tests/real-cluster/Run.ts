@@ -71,3 +71,13 @@ export function failuresOf(run: Run): ClusterTool {
   if (!run.tool) throw new Skip(run.noFailures);
   return run.tool;
 }
+
+/** The database that `npm run test:cluster` has started. Skips the check if there is none. */
+export function requirePostgres(): string {
+  const [, url] =
+    Object.entries(process.env).find(([name]) =>
+      /^BACKSTAGE_TEST_DATABASE_POSTGRES\d+_CONNECTION_STRING$/.test(name),
+    ) ?? [];
+  if (!url) throw new Skip('No PostgreSQL is installed.');
+  return url;
+}

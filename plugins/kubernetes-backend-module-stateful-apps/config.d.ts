@@ -1,8 +1,7 @@
 export interface Config {
   statefulApps?: {
     /**
-     * Lets Backstage start if a token for creation, repairs or backups is unset. That feature
-     * then fails in that cluster, and the log and the setup check report it. Default: `false`.
+     * Has no effect: a missing token always disables only its feature.
      */
     allowMissingTokens?: boolean;
 

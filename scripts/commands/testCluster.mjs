@@ -14,8 +14,10 @@ const PATIENCE_MS = 120_000;
 export default async function testCluster(args) {
   const { executable } = await findChromium();
   if (executable) process.env.PLAYWRIGHT_CHROMIUM = executable;
-  // Only the full run has a stage in which two backends share a database.
-  const postgres = args.includes('--full') ? await startPostgres() : undefined;
+  // Two backends share a database in the full run and in the stage `restarts`.
+  const postgres = args.some(it => /^--full$|restarts/.test(it))
+    ? await startPostgres()
+    : undefined;
   Object.assign(process.env, postgres?.env);
   const code = await runTypeScript(
     join(root, 'e2e-tests', 'real-cluster', 'main.ts'),

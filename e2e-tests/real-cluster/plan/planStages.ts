@@ -23,6 +23,7 @@ import { abortedStreams } from '../stages/abortedStreams';
 import { adviceHeeded } from '../stages/adviceHeeded';
 import { apiServerLost } from '../stages/apiServerLost';
 import { backendAsleep } from '../stages/backendAsleep';
+import { backendsRestarted } from '../stages/backendsRestarted';
 import { conditionsTold } from '../stages/conditionsTold';
 import { containerRestarted } from '../stages/containerRestarted';
 import { diskUse } from '../stages/diskUse';
@@ -135,6 +136,13 @@ const BACKUPS: PlannedStage = {
   when: 'alone',
   apps: [],
   steps: [plainRestored, securedRestored],
+};
+
+const RESTARTS: PlannedStage = {
+  name: 'restarts',
+  when: 'alone',
+  apps: [consulEmptyDir],
+  steps: [run => backendsRestarted(run, consulEmptyDir)],
 };
 
 const CHANGES = stories('changes', appsChanged);
@@ -253,6 +261,7 @@ const FULL: readonly PlannedStage[] = [
     apps: [consulEmptyDir],
     steps: [run => backendAsleep(run, consulEmptyDir)],
   },
+  RESTARTS,
   // Only scenarios, which have their own apps, may follow. A rebooted node
   // reuses its pod addresses, so an old leader would send its log to any empty
   // server that got a voter's address.
@@ -279,6 +288,7 @@ export function planStages(
 ): PlannedStage[] {
   // Too long for every smoke run, but `--stages` can select them without `--full`.
   const onRequest = [
+    RESTARTS,
     POLICIES,
     LIFETIMES,
     COMPANY,

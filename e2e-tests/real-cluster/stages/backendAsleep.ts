@@ -1,16 +1,12 @@
 import { AppUnderTest, serversOf } from '../AppUnderTest';
 import { Backend } from '../backend/startBackend';
 import { RepairApiDriver } from '../repair/RepairApiDriver';
-import { Skip } from '../Report';
-import { namespaceOf, refOf, Run } from '../Run';
+import { namespaceOf, refOf, requirePostgres, Run } from '../Run';
 import { calledHealthy } from './calledHealthy';
 import { consulWhole, makeWhole } from './consulWhole';
 import { writeKept } from './writeKept';
 
 const REQUEST = { repair: 'quorum' } as const;
-
-/** Names the database that `npm run test:cluster` has started. */
-const POSTGRES = /^BACKSTAGE_TEST_DATABASE_POSTGRES\d+_CONNECTION_STRING$/;
 
 /**
  * Two backends share a PostgreSQL database. One is suspended during a repair,
@@ -23,9 +19,7 @@ export async function backendAsleep(
   await run.report.check(
     `${app.title}, two backends: one that slept while the other repaired changes nothing`,
     async () => {
-      const variable = Object.keys(process.env).find(it => POSTGRES.test(it));
-      if (!variable) throw new Skip('No PostgreSQL is installed.');
-      const database = process.env[variable];
+      const database = requirePostgres();
       const backends: Backend[] = [];
       const start = async (name: string) => {
         const backend = await run.startBackend({ database, name });

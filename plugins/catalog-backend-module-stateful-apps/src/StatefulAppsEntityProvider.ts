@@ -126,7 +126,7 @@ function originOf({ metadata }: Entity): string | undefined {
   return metadata.annotations?.[ANNOTATION_ORIGIN_LOCATION];
 }
 
-const NAME = 'stateful-apps';
+export const ENTITY_PROVIDER = 'stateful-apps';
 
 /**
  * Provides the components that created StatefulSets describe. They are stored
@@ -156,7 +156,7 @@ export class StatefulAppsEntityProvider implements EntityProvider {
   }
 
   getProviderName(): string {
-    return NAME;
+    return ENTITY_PROVIDER;
   }
 
   async connect(connection: EntityProviderConnection): Promise<void> {
@@ -185,7 +185,10 @@ export class StatefulAppsEntityProvider implements EntityProvider {
       this.#catalog,
       credentials,
     );
-    const entities = components.map(entity => ({ entity, locationKey: NAME }));
+    const entities = components.map(entity => ({
+      entity,
+      locationKey: ENTITY_PROVIDER,
+    }));
     await connection.applyMutation(
       // Only a complete list proves that a missing component was removed.
       answer.complete

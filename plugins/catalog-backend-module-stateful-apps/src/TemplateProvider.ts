@@ -13,6 +13,8 @@ import {
 } from '@backstage/plugin-catalog-node';
 import { parse } from 'yaml';
 
+export const TEMPLATE_PROVIDER = 'stateful-apps-templates';
+
 /** A production image starts in the repository's root, and a development backend in its package. */
 const FOLDERS = ['templates', '../../templates'];
 
@@ -34,7 +36,7 @@ export class TemplateProvider implements EntityProvider {
   ) {}
 
   getProviderName(): string {
-    return 'stateful-apps-templates';
+    return TEMPLATE_PROVIDER;
   }
 
   async connect(connection: EntityProviderConnection): Promise<void> {

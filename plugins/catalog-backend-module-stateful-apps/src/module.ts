@@ -2,15 +2,23 @@ import {
   coreServices,
   createBackendModule,
   readSchedulerServiceTaskScheduleDefinitionFromConfig,
+  RootConfigService,
 } from '@backstage/backend-plugin-api';
 import {
   catalogProcessingExtensionPoint,
   catalogServiceRef,
+  EntityProvider,
 } from '@backstage/plugin-catalog-node';
-import { parseAccessRules } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  FaultBoundary,
+  parseAccessRules,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { statefulAppsServiceRef } from '@stateful-apps/backstage-plugin-node';
-import { StatefulAppsEntityProvider } from './StatefulAppsEntityProvider';
-import { TemplateProvider } from './TemplateProvider';
+import {
+  ENTITY_PROVIDER,
+  StatefulAppsEntityProvider,
+} from './StatefulAppsEntityProvider';
+import { TEMPLATE_PROVIDER, TemplateProvider } from './TemplateProvider';
 
 /**
  * Provides the components that StatefulSets describe, if
@@ -34,33 +42,50 @@ export const catalogModuleStatefulApps = createBackendModule({
         scheduler: coreServices.scheduler,
       },
       async init({ config, processing, scheduler, ...deps }) {
-        const templates = config.getOptionalConfig(
+        const boundary = new FaultBoundary({ config, logger: deps.logger });
+        // A provider with invalid settings stays registered, or the catalog would delete its entities.
+        const add = (
+          name: string,
+          key: string,
+          create: (settings: RootConfigService) => EntityProvider,
+        ): void => {
+          if (boundary.attempt('catalog', () => config.has(key)) === false)
+            return;
+          processing.addEntityProvider({
+            getProviderName: () => name,
+            async connect(connection) {
+              try {
+                await create(config.getConfig(key)).connect(connection);
+              } catch (error) {
+                boundary.report('catalog', error);
+              }
+            },
+          });
+        };
+        add(
+          TEMPLATE_PROVIDER,
           'catalog.providers.statefulAppsTemplates',
-        );
-        if (templates) {
-          const [admin] =
-            parseAccessRules(config.getOptional('statefulApps.access'))
-              ?.adminGroups ?? [];
-          processing.addEntityProvider(
+          settings =>
             new TemplateProvider({
-              names: templates.getStringArray('names'),
-              owner: templates.getOptionalString('owner') ?? admin,
+              names: settings.getStringArray('names'),
+              owner:
+                settings.getOptionalString('owner') ??
+                parseAccessRules(config.getOptional('statefulApps.access'))
+                  ?.adminGroups[0],
               cwd: process.cwd(),
               logger: deps.logger,
             }),
-          );
-        }
-        const schedule = config.getOptionalConfig(
-          'catalog.providers.statefulApps.schedule',
         );
-        if (!schedule) return;
-        processing.addEntityProvider(
-          new StatefulAppsEntityProvider({
-            ...deps,
-            runner: scheduler.createScheduledTaskRunner(
-              readSchedulerServiceTaskScheduleDefinitionFromConfig(schedule),
-            ),
-          }),
+        add(
+          ENTITY_PROVIDER,
+          'catalog.providers.statefulApps.schedule',
+          schedule =>
+            new StatefulAppsEntityProvider({
+              ...deps,
+              runner: scheduler.createScheduledTaskRunner(
+                readSchedulerServiceTaskScheduleDefinitionFromConfig(schedule),
+              ),
+            }),
         );
       },
     });

@@ -7,6 +7,7 @@ import {
   kubernetesRouterExtensionPoint,
   KubernetesRouterFactory,
 } from '@backstage/plugin-kubernetes-node';
+import { FaultBoundary } from '@stateful-apps/backstage-plugin-common/internal';
 import PromiseRouter from 'express-promise-router';
 import { createGatewayRouter } from './router';
 
@@ -50,12 +51,14 @@ export const kubernetesModuleStatefulApps = createBackendModule({
         lifecycle: coreServices.lifecycle,
       },
       async init({ slot, ...services }) {
-        claimRouterSlot(slot, ({ getDefault, ...kubernetes }) => {
-          const router = PromiseRouter();
-          router.use(createGatewayRouter({ ...services, ...kubernetes }));
-          router.use(getDefault());
-          return router;
-        });
+        new FaultBoundary(services).attempt('plugin', () =>
+          claimRouterSlot(slot, ({ getDefault, ...kubernetes }) => {
+            const router = PromiseRouter();
+            router.use(createGatewayRouter({ ...services, ...kubernetes }));
+            router.use(getDefault());
+            return router;
+          }),
+        );
       },
     });
   },

@@ -12,6 +12,10 @@ import {
   KubernetesClustersSupplier,
 } from '@backstage/plugin-kubernetes-node';
 import {
+  FaultBoundary,
+  summarizeFault,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import {
   GATEWAY_HEADER,
   GATEWAY_PATH,
   GATEWAY_ROUTES,
@@ -24,7 +28,13 @@ import { ApiServerClient } from './apiServer/ApiServerClient';
 import { ClusterDirectory } from './config/ClusterDirectory';
 import { readClusterSettings } from './config/clusterSettings';
 import { CredentialSource } from './config/CredentialSource';
-import { readWriteSettings, WRITE_USES } from './config/writeSettings';
+import {
+  describeMissingToken,
+  readWriteSettings,
+  WRITE_USES,
+  WriteConfig,
+  WriteUse,
+} from './config/writeSettings';
 import { AppSecrets } from './consul/AppSecrets';
 import { MemberClient } from './consul/MemberClient';
 import { MemberTunnels } from './consul/tunnel/MemberTunnels';
@@ -76,8 +86,8 @@ export interface GatewayRouterOptions {
  * your own router factory if another module also needs that plugin's only
  * router slot.
  *
- * The routes admit only the service `plugin:stateful-apps`. Throws if the
- * `statefulApps` config is invalid.
+ * The routes admit only the service `plugin:stateful-apps`.  A mistake in the
+ * `statefulApps` config disables the feature that it affects.
  *
  * @public
  */
@@ -92,28 +102,23 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
     tunnels.close();
     client.close();
   });
-  const create = readWriteSettings(config, 'create');
-  const repair = readWriteSettings(config, 'repair');
-  const backup = readWriteSettings(config, 'backup');
+  const boundary = new FaultBoundary(options);
+  const [create, repair, backup] = (
+    ['create', 'repair', 'backup'] as const
+  ).map(use => readUse(use, boundary, options));
   const off = { create: create.off, repair: repair.off, backup: backup.off };
-  for (const use of ['create', 'repair', 'backup'] as const) {
-    const reason = off[use];
-    if (
-      reason &&
-      config.getOptionalBoolean(`${WRITE_USES[use].path}.enabled`)
-    ) {
-      logger.warn(reason);
-    }
-  }
   const context: GatewayContext = {
     directory: new ClusterDirectory({
       clusterSupplier: options.clusterSupplier,
       authStrategyMap: options.authStrategyMap,
-      settings: readClusterSettings(config, {
-        create: create.clusters,
-        repair: repair.clusters,
-        backup: backup.clusters,
-      }),
+      settings: boundary.attempt('cluster', () =>
+        readClusterSettings(config, boundary, {
+          create: create.clusters,
+          repair: repair.clusters,
+          backup: backup.clusters,
+        }),
+      ),
+      faults: boundary.faults,
       auth,
       logger,
       config,
@@ -149,4 +154,20 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
   const router = PromiseRouter();
   router.use(GATEWAY_PATH, gateway);
   return router;
+}
+
+function readUse(
+  use: WriteUse,
+  boundary: FaultBoundary,
+  { config, logger }: GatewayRouterOptions,
+): WriteConfig {
+  const read = boundary.attempt(use, () => readWriteSettings(config, use));
+  if (!read) return { off: summarizeFault(use), clusters: new Map() };
+  if (read.off && config.getOptionalBoolean(`${WRITE_USES[use].path}.enabled`))
+    logger.warn(read.off);
+  for (const [cluster, { token }] of read.clusters) {
+    if (!token)
+      boundary.report('token', new Error(describeMissingToken(use, cluster)));
+  }
+  return read;
 }

@@ -5,6 +5,7 @@ import {
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
 import { scaffolderActionsExtensionPoint } from '@backstage/plugin-scaffolder-node';
 import {
+  FaultBoundary,
   parseDefaultMetadata,
   readDefaultImages,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -29,19 +30,25 @@ export const scaffolderModuleStatefulApps = createBackendModule({
         auth: coreServices.auth,
         catalog: catalogServiceRef,
         config: coreServices.rootConfig,
+        logger: coreServices.logger,
       },
-      async init({ actions, apps, auth, catalog, config }) {
+      async init({ actions, apps, auth, catalog, config, logger }) {
         const url = config.getOptionalString('app.baseUrl') ?? '';
         const appUrl = url.replace(/\/$/, '');
+        const boundary = new FaultBoundary({ config, logger });
         actions.addActions(
           ...createActions({
             apps,
             auth,
             catalog,
-            defaults: config.getOptional('statefulApps.create.defaults'),
+            defaults: boundary.attempt('create', () =>
+              config.getOptional('statefulApps.create.defaults'),
+            ),
             clock: systemClock,
             appUrl,
-            defaultImages: readDefaultImages(config),
+            defaultImages: boundary.attempt('create', () =>
+              readDefaultImages(config),
+            ),
             defaultMetadata: parseDefaultMetadata(
               config.getOptional('statefulApps'),
             ),

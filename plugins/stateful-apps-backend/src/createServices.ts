@@ -64,6 +64,8 @@ export interface AppAccess {
 
 /** Registers the resource type with the permission framework, so call it once. */
 export function createAppAccess(options: {
+  /** Set if the grace period is unreadable. A link is permanent, so none is decided by a guess. */
+  holdsLinks?: boolean;
   store: AppStore;
   settings: CreateSettings;
   knex: Knex;
@@ -76,7 +78,9 @@ export function createAppAccess(options: {
   permissionsRegistry: PermissionsRegistryService;
   userInfo: UserInfoService;
 }): AppAccess {
-  const graceMs = readDuration(options.config, 'ownership.gracePeriod').ms;
+  const graceMs = options.holdsLinks
+    ? undefined
+    : readDuration(options.config, 'ownership.gracePeriod').ms;
   const entities = new EntityOwners(options);
   const ids = new KubernetesIds(options);
   const links = new EntityLinks({ ...options, entities, ids, graceMs });

@@ -586,3 +586,23 @@ export { annotateCommand } from './kubernetes/annotateCommand';
 export { progressOf, whyNotForServices } from './repair/pipelines';
 /** @internal */
 export { SERVICE_PREFIX } from './model/callers';
+/** @internal */
+export {
+  FAULT_EFFECTS,
+  FaultBoundary,
+  summarizeFault,
+  type Feature,
+  type StartupFault,
+} from './input/FaultBoundary';
+/** @internal */
+export { requireNamespaceList } from './input/namespaces';
+/** @internal */
+export { canRun } from './repair/transitions/awaitNext';
+/** @internal */
+export { STATUS_MARK, UNKNOWN_SINCE_MARK } from './timeline/appTracks';
+/** @internal */
+export { GROUP_LABELS } from './assess/replication/siblings';
+/** @internal */
+export { selects } from './assess/replication/selectors';
+/** @internal */
+export { CONFIG_KEYS } from './input/configKeys';

@@ -11,6 +11,8 @@ import {
   describeConfigProblems,
   findConfigProblems,
   shellCommand,
+  StartupFault,
+  summarizeFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayCluster,
@@ -18,7 +20,6 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { authProviderOf, ClusterSettings } from './clusterSettings';
 import { TokenLifetimes } from './TokenLifetimes';
-import { describeMissingToken, WRITE_USES } from './writeSettings';
 
 /** Whether two entries have the same address and the same TLS verification. */
 function isSameCluster(a: ClusterDetails, b: ClusterDetails): boolean {
@@ -43,20 +44,6 @@ function findTwin(
   );
   const message = `The Kubernetes plugin has cluster '${name}' under another name, so its apps can appear twice. Run "${command}".`;
   return [{ setting: 'statefulApps.clusters.url', cluster: name, message }];
-}
-
-function findMissingTokens(
-  settings: ReadonlyMap<string, ClusterSettings>,
-): ConfigProblem[] {
-  return [...settings].flatMap(([cluster, uses]) =>
-    (['create', 'repair', 'backup'] as const)
-      .filter(use => uses[use] && !uses[use].token)
-      .map(use => ({
-        setting: `${WRITE_USES[use].path}.clusters`,
-        cluster,
-        message: describeMissingToken(use, cluster),
-      })),
-  );
 }
 
 /** Providers whose credential is a token that the user's browser sends along. */
@@ -119,7 +106,9 @@ export class ClusterDirectory {
     private readonly options: {
       clusterSupplier: KubernetesClustersSupplier;
       authStrategyMap: { [provider: string]: AuthenticationStrategy };
-      settings: ReadonlyMap<string, ClusterSettings>;
+      /** Absent if `statefulApps.clusters` cannot be read. */
+      settings?: ReadonlyMap<string, ClusterSettings>;
+      faults?: StartupFault[];
       auth: AuthService;
       logger: LoggerService;
       /** The app config, to check it for mistakes. */
@@ -132,6 +121,7 @@ export class ClusterDirectory {
 
   async list(): Promise<GatewayCluster[]> {
     const clusters = await this.#clusters();
+    const { faults = [] } = this.options;
     const listed = [...clusters.values()].map(
       async (named): Promise<GatewayCluster> => {
         const [cluster] = named;
@@ -166,6 +156,7 @@ export class ClusterDirectory {
           }),
           ...(expiringTokens.length > 0 && { expiringTokens }),
           ...(configProblems.length > 0 && { configProblems }),
+          ...(faults.length > 0 && { faults }),
         };
       },
     );
@@ -190,6 +181,7 @@ export class ClusterDirectory {
   }
 
   settingsOf(name: string): ClusterSettings {
+    if (!this.options.settings) return { ...NO_SETTINGS, isInvalid: true };
     const settings = this.options.settings.get(name) ?? NO_SETTINGS;
     // A configured probe token was used, so a 403 is a matter of RBAC.
     if (settings.probe) return settings;
@@ -225,9 +217,12 @@ export class ClusterDirectory {
       if (known.some(other => isSameCluster(other, cluster))) continue;
       named.set(cluster.name, [...known, cluster]);
     }
-    const own = [...this.options.settings.values()].flatMap(
-      it => it.details ?? [],
-    );
+    const settings = [...(this.options.settings ?? [])];
+    const own = settings.flatMap(([, it]) => it.details ?? []);
+    // A cluster with an invalid entry stays listed, so that its apps count as unknown, not as deleted.
+    for (const [name, { isInvalid }] of settings) {
+      if (isInvalid) named.set(name, [{ name, url: '', authMetadata: {} }]);
+    }
     // The address beside a token wins, so a catalog entity cannot redirect the token.
     for (const cluster of own) named.set(cluster.name, [cluster]);
     this.#checkConfig(
@@ -238,7 +233,8 @@ export class ClusterDirectory {
   }
 
   #whyNotReadable(named: readonly ClusterDetails[]): string | undefined {
-    const { read, details } = this.settingsOf(named[0].name);
+    const { read, details, isInvalid } = this.settingsOf(named[0].name);
+    if (isInvalid) return summarizeFault('cluster');
     if (
       details &&
       !(/^https?:\/\//i.test(details.url) && URL.canParse(details.url))
@@ -258,7 +254,6 @@ export class ClusterDirectory {
     this.#problems = [
       ...findConfigProblems(config?.getOptional(), clusters),
       ...others,
-      ...findMissingTokens(this.options.settings),
     ];
     for (const { message } of this.#problems) {
       if (!this.#reported.has(message)) logger.warn(message);

@@ -1,6 +1,7 @@
 import { Config } from '@backstage/config';
 import { ANNOTATION_KUBERNETES_AUTH_PROVIDER } from '@backstage/plugin-kubernetes-common';
 import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
+import { FaultBoundary } from '@stateful-apps/backstage-plugin-common/internal';
 import { ConsulAccess, readConsulAccess } from './consulAccess';
 import {
   PrometheusSettings,
@@ -16,6 +17,8 @@ export function authProviderOf(cluster: ClusterDetails): string {
 
 /** The `statefulApps` settings of one cluster. */
 export interface ClusterSettings {
+  /** Set if the cluster's entry is invalid. No credential is then used for it. */
+  isInvalid?: true;
   /** The cluster's address, if it does not come from the Kubernetes plugin. */
   details?: ClusterDetails;
   /** Lists and watches the cluster in place of the Kubernetes plugin's credential. */
@@ -37,10 +40,11 @@ export interface ClusterSettings {
 
 /**
  * Merges `statefulApps.clusters` with the write settings, by cluster name.
- * Throws if the config is invalid.
+ * Throws if an entry has no name.
  */
 export function readClusterSettings(
   config: Config,
+  boundary: FaultBoundary,
   writes: Partial<Record<WriteUse, ReadonlyMap<string, WriteSettings>>> = {},
 ): ReadonlyMap<string, ClusterSettings> {
   const settings = new Map<string, ClusterSettings>();
@@ -48,32 +52,15 @@ export function readClusterSettings(
   const entries = config.getOptionalConfigArray(path) ?? [];
   for (const cluster of entries) {
     const name = readClusterName(cluster, entries);
-    if (settings.has(name)) {
-      throw new Error(`${path} lists the cluster '${name}' twice`);
-    }
-    const url = cluster.getOptionalString('url')?.trim().replace(/\/+$/, '');
-    settings.set(name, {
-      ...(url && {
-        details: {
-          name,
-          url,
-          caData: cluster.getOptionalString('caData'),
-          skipTLSVerify: cluster.getOptionalBoolean('skipTLSVerify'),
-          authMetadata: {},
-        },
-      }),
-      read: readTokenSetting(
-        cluster.getOptionalConfig('read'),
-        `${path}['${name}'].read`,
-      ),
-      probe: readTokenSetting(
-        cluster.getOptionalConfig('probe'),
-        `${path}['${name}'].probe`,
-      ),
-      kubeletStats: cluster.getOptionalBoolean('usage.kubeletStats') ?? false,
-      prometheus: readPrometheusSettings(cluster, `${path}['${name}']`),
-      consul: readConsulAccess(cluster, `${path}['${name}']`),
+    const read = boundary.attempt('cluster', () => {
+      if (settings.has(name))
+        throw new Error(`${path} lists the cluster '${name}' twice`);
+      return readCluster(cluster, name, boundary);
     });
+    settings.set(
+      name,
+      read ?? { isInvalid: true, kubeletStats: false, consul: [] },
+    );
   }
   for (const use of ['create', 'repair', 'backup'] as const) {
     for (const [name, value] of writes[use] ?? []) {
@@ -86,6 +73,31 @@ export function readClusterSettings(
     }
   }
   return settings;
+}
+
+function readCluster(
+  cluster: Config,
+  name: string,
+  boundary: FaultBoundary,
+): ClusterSettings {
+  const at = `statefulApps.clusters['${name}']`;
+  const url = cluster.getOptionalString('url')?.trim().replace(/\/+$/, '');
+  return {
+    ...(url && {
+      details: {
+        name,
+        url,
+        caData: cluster.getOptionalString('caData'),
+        skipTLSVerify: cluster.getOptionalBoolean('skipTLSVerify'),
+        authMetadata: {},
+      },
+    }),
+    read: readTokenSetting(cluster.getOptionalConfig('read'), `${at}.read`),
+    probe: readTokenSetting(cluster.getOptionalConfig('probe'), `${at}.probe`),
+    kubeletStats: cluster.getOptionalBoolean('usage.kubeletStats') ?? false,
+    prometheus: readPrometheusSettings(cluster, at),
+    consul: readConsulAccess(cluster, at, boundary),
+  };
 }
 
 /** The Consul access settings of one StatefulSet. */

@@ -1,4 +1,5 @@
 import { Config } from '@backstage/config';
+import { FaultBoundary } from '@stateful-apps/backstage-plugin-common/internal';
 import { readTextSetting, TextSetting } from './secretSetting';
 
 /**
@@ -34,20 +35,23 @@ const DNS_NAME =
   /^(?=.{1,253}$)(?!.*\.\d+$)[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/i;
 
 /**
- * Reads `consul` of one entry in `statefulApps.clusters`. Throws if it is
- * invalid.
+ * Reads `consul` of one entry in `statefulApps.clusters`, without its invalid
+ * entries.
  */
 export function readConsulAccess(
   cluster: Config,
   path: string,
+  boundary: FaultBoundary,
 ): ConsulAccess[] {
   const all: ConsulAccess[] = [];
   for (const config of cluster.getOptionalConfigArray('consul') ?? []) {
-    const access = readOne(config, path);
-    if (all.some(({ at }) => at === access.at)) {
-      throw new Error(`${access.at} is listed twice`);
-    }
-    all.push(access);
+    boundary.attempt('consul-access', () => {
+      const access = readOne(config, path);
+      if (all.some(({ at }) => at === access.at)) {
+        throw new Error(`${access.at} is listed twice`);
+      }
+      all.push(access);
+    });
   }
   return all;
 }

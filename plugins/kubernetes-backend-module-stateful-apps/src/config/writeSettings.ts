@@ -1,8 +1,7 @@
 import { Config } from '@backstage/config';
 import {
   matchesNamespace,
-  namespaceEntryType,
-  parseNamespaceList,
+  requireNamespaceList,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { readTokenSetting, TextSetting } from './secretSetting';
 
@@ -27,7 +26,7 @@ interface NamespaceList extends Iterable<string> {
  * The namespaces in which a use is allowed in one cluster, and its credential.
  */
 export interface WriteSettings {
-  /** Absent only with `statefulApps.allowMissingTokens`. */
+  /** If absent, the use fails in this cluster. It never borrows the Kubernetes plugin's credential. */
   token?: TextSetting;
   namespaces: NamespaceList;
   createNamespaces: boolean;
@@ -65,14 +64,6 @@ export function readWriteSettings(config: Config, use: WriteUse): WriteConfig {
       throw new Error(`${path}.clusters lists the cluster '${name}' twice`);
     }
     const token = readTokenSetting(cluster, at);
-    if (
-      !token &&
-      !config.getOptionalBoolean('statefulApps.allowMissingTokens')
-    ) {
-      throw new Error(
-        `${at} requires serviceAccountToken or serviceAccountTokenFile: apps are never ${done} with the Kubernetes plugin's credential. If the token comes from an environment variable, set the variable. To start without this feature instead, set statefulApps.allowMissingTokens.`,
-      );
-    }
     clusters.set(name, {
       token,
       namespaces: readNamespaces(cluster, at),
@@ -93,14 +84,10 @@ export function describeMissingToken(use: WriteUse, cluster: string): string {
 }
 
 function readNamespaces(cluster: Config, at: string): NamespaceList {
-  const namespaces = parseNamespaceList(cluster.get('namespaces'));
-  for (const name of namespaces) {
-    if (namespaceEntryType(name) === 'invalid') {
-      throw new Error(
-        `${at}.namespaces: '${name}' is not a namespace name or a pattern such as team-*`,
-      );
-    }
-  }
+  const namespaces = requireNamespaceList(
+    cluster.get('namespaces'),
+    `${at}.namespaces`,
+  );
   return {
     has: namespace => matchesNamespace(namespaces, namespace),
     [Symbol.iterator]: () => namespaces.values(),

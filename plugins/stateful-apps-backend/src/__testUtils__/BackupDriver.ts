@@ -41,6 +41,8 @@ const TURN_MS = 100;
 
 interface Options {
   data?: DataPlace;
+  /** Default: a SQLite file. */
+  knex?: Knex;
   /** Added to `statefulApps.backups`. */
   backups?: JsonObject;
   /** The gateway's `consul` config. */
@@ -110,7 +112,7 @@ export class BackupDriver extends PracticeClusterStage {
   }
 
   get knex(): Knex {
-    return this.#database.knex;
+    return this.#options.knex ?? this.#database.knex;
   }
 
   /** Starts another replica. `api` calls the first one in `backends`. */

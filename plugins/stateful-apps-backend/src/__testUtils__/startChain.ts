@@ -21,6 +21,8 @@ export async function startChain(
     probe?: StandardUser;
     repair?: StandardUser;
     useAppSecrets?: boolean;
+    /** Edits the whole config. */
+    configure?: (config: any) => JsonObject;
     /** `statefulApps.access`. */
     access?: JsonObject;
     /** Further keys of `statefulApps.create`. */
@@ -60,7 +62,7 @@ export async function startChain(
           type: 'bearer token',
           token: cluster.tokens[read],
         }),
-        config: {
+        config: (options.configure ?? (it => it))({
           ...(options.database && { backend: { database: options.database } }),
           permission: { enabled: true },
           statefulApps: {
@@ -113,7 +115,7 @@ export async function startChain(
               },
             ],
           },
-        },
+        }),
       }),
     ],
   });

@@ -1,4 +1,4 @@
-import { InputError } from '@backstage/errors';
+import { InputError, ServiceUnavailableError } from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   AdviceView,
@@ -292,6 +292,9 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     readable,
     mayKnow,
   }: ListEntitiesRequest): Promise<DescribedEntitiesView> {
+    // An empty answer would remove the components from the catalog.
+    if (this.#settings.fault)
+      throw new ServiceUnavailableError(this.#settings.fault);
     const items = [...this.#store.records()].flatMap(record => {
       const { ref } = record.view;
       const described = describedComponent(record, this.#settings);

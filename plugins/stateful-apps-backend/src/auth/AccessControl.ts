@@ -25,6 +25,7 @@ import {
   matchesNamespace,
   parseAccessRules,
   SetupFacts,
+  summarizeFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   AppResource,
@@ -188,6 +189,7 @@ export class AccessControl {
   hint(permission: string, credentials?: BackstageCredentials): string {
     if (!this.#rules || permission === statefulAppsAppReadPermission.name)
       return '';
+    if (this.#rules.isUnreadable) return ` ${summarizeFault('access')}`;
     if (credentials && this.options.auth.isPrincipal(credentials, 'service'))
       return ` It also requires a rule for the subject ${credentials.principal.subject} and this namespace in statefulApps.access.services.`;
     if (permission === statefulAppsAppCreatePermission.name)

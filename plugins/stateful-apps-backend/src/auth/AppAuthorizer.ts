@@ -33,6 +33,7 @@ import {
 import { AppStore } from '../state/AppStore';
 import { Recreations } from '../state/Recreations';
 import { AccessControl, namespacePatternRule } from './AccessControl';
+import { decide } from './decide';
 import { AppOwners, OwnedApp } from './owners';
 
 /** Applies a decision to one app. */
@@ -271,12 +272,10 @@ export class AppAuthorizer {
     permission: AppPermission,
     credentials: BackstageCredentials,
   ): Promise<PolicyDecision> {
-    const [decision] = await this.#permissions.authorizeConditional(
-      [{ permission }],
-      { credentials },
-    );
-    return (
-      this.#control?.narrow(decision, permission.name, credentials) ?? decision
+    return decide(
+      { permissions: this.#permissions, control: this.#control },
+      permission,
+      credentials,
     );
   }
 

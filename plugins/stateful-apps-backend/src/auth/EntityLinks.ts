@@ -84,7 +84,8 @@ export class EntityLinks {
       ids: KubernetesIds;
       clock: Clock;
       logger: LoggerService;
-      graceMs: number;
+      /** If absent, no link changes. */
+      graceMs?: number;
     },
   ) {}
 
@@ -225,6 +226,7 @@ export class EntityLinks {
     if (link.expected) return { type: 'expected', owners: link.expected };
     const { clock, graceMs } = this.options;
     const entity = this.#entityOf(link, state);
+    if (graceMs === undefined) return state;
     return entity && nextState(state, entity, { now: clock.now(), graceMs });
   }
 

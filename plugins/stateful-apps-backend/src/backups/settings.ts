@@ -7,6 +7,7 @@ import {
 import {
   BackupSchedule,
   matchesNamespace,
+  namespaceEntryType,
   parseBackupSchedule,
   parseDuration,
   StatefulSetFacts,
@@ -53,12 +54,6 @@ export function readBackupSettings(config: Config): BackupSettings {
   if (config.getOptionalBoolean('permission.enabled') !== true) {
     return disabled(
       'Backups are disabled, because every signed-in user could download and restore them. Set permission.enabled to true.',
-    );
-  }
-  const hasKey = [config.getOptional(`${PATH}.keys`)].flat().some(Boolean);
-  if (!hasKey && config.getOptionalBoolean('statefulApps.allowMissingTokens')) {
-    return disabled(
-      `Backups are disabled, because ${PATH}.keys is empty. If the key comes from an environment variable, set the variable and restart the backend.`,
     );
   }
   const clusters = readNamespacesByCluster(
@@ -231,4 +226,24 @@ export function whyDisabled(
   return set && set.app.kind !== 'consul'
     ? 'Only Consul servers can be backed up.'
     : undefined;
+}
+
+/** Which apps a config with a mistake was meant to back up. If even that is unreadable, every Consul. */
+export function readIntendedBackups(
+  config: Config,
+): (ref: AppRef, set: StatefulSetFacts) => boolean {
+  try {
+    const settings = readBackupSettings(config);
+    if (settings.disabled) return () => true;
+    const isClear = [...settings.clusters.values()].every(
+      list =>
+        list.length > 0 &&
+        list.every(it => namespaceEntryType(it) !== 'invalid'),
+    );
+    return (ref, set) =>
+      isActive(scheduleOf(settings, set)) &&
+      !(isClear && whyDisabled(settings, ref, set));
+  } catch {
+    return () => true;
+  }
 }

@@ -28,6 +28,8 @@ interface CreateClusterSettings {
 export interface CreateSettings {
   /** Why creation is disabled, and the fix. Absent if it is enabled. */
   off?: string;
+  /** Set if a mistake in the config disabled it. Which components the apps describe is then unknown. */
+  fault?: string;
   /** By the cluster's name in the Kubernetes plugin. */
   clusters: ReadonlyMap<string, CreateClusterSettings>;
   /** Image references and patterns. If absent, any image is allowed. */

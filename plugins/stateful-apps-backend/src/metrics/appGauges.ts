@@ -1,9 +1,14 @@
 import {
+  AppRef,
   AppView,
   HEALTH_STATES,
   HealthState,
 } from '@stateful-apps/backstage-plugin-common';
-import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  StatefulSetFacts,
+  summarizeApp,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { AppOwners } from '../auth/owners';
 import { BackupStatuses } from '../backups/runs/BackupStatuses';
 import { Clock } from '../lib/clock';
 import { AppRecord, AppStore } from '../state/AppStore';
@@ -14,17 +19,31 @@ import { clusterAttributes, Gauge, NO_VALUE, Sample } from './gauges';
 /** A backup status is read every few seconds. An older one means that backups are not running. */
 const BACKUP_STATUS_VALID_MS = 5 * 60_000;
 
+/** Unknown is lowest, so that `max` ignores a replica that is starting or cut off. */
+const STATE_VALUES: Record<HealthState, number> = {
+  unknown: NO_VALUE,
+  healthy: 0,
+  healing: 1,
+  'needs-person': 2,
+};
+
 export interface AppSources {
   fleet: FleetWatcher;
   store: AppStore;
   backups: BackupStatuses;
+  /** Set if backups failed to start: whether an app was meant to have them. */
+  missesBackups?: (ref: AppRef, set: StatefulSetFacts) => boolean;
+  owners?: Pick<AppOwners, 'of'>;
   clock: Clock;
 }
 
-/** The gauges about apps. Only apps with a quorum or measured PVCs get their own series, because a cluster can have 10,000 StatefulSets. */
+/** The gauges about apps. Only the state has a series for every app, because a cluster can have 10,000 StatefulSets. */
 export function appGauges(sources: AppSources): Gauge[] {
   const { store, backups, clock } = sources;
-  const perApp = (value: (record: AppRecord) => number | undefined) =>
+  const perApp = (
+    value: (record: AppRecord) => number | undefined,
+    labels?: (record: AppRecord) => Sample[1],
+  ) =>
     [...store.records()].flatMap((record): Sample[] => {
       const { ref } = record.view;
       const measured = value(record);
@@ -33,6 +52,7 @@ export function appGauges(sources: AppSources): Gauge[] {
         ...clusterAttributes(ref.cluster),
         'k8s.namespace.name': ref.namespace,
         'k8s.statefulset.name': ref.name,
+        ...labels?.(record),
       };
       return [[measured, attributes]];
     });
@@ -48,6 +68,20 @@ export function appGauges(sources: AppSources): Gauge[] {
       unit: '{app}',
       finalValue: 0,
       read: () => countApps(sources),
+    },
+    {
+      name: 'stateful_apps.app.state',
+      description:
+        '0 for Healthy, 1 for Healing, 2 for Action required, -1 for Unknown.',
+      read() {
+        const stateOf = currentStates(sources);
+        return perApp(
+          ({ view }) => STATE_VALUES[stateOf(view)],
+          record => ({
+            owner: [...new Set(sources.owners?.of(record))].sort().join(),
+          }),
+        );
+      },
     },
     {
       name: 'stateful_apps.failure_tolerance',
@@ -144,8 +178,10 @@ function countApps(sources: AppSources): Sample[] {
 /** `undefined` if backups are disabled for the app. */
 function backupOk(
   { view, statefulSet }: AppRecord,
-  { backups, clock }: AppSources,
+  { backups, missesBackups, clock }: AppSources,
 ): number | undefined {
+  if (statefulSet.replicas > 0 && missesBackups?.(view.ref, statefulSet))
+    return 0;
   const known = backups.of(view.ref, statefulSet);
   if (!known) return undefined;
   const state = known.status?.state;

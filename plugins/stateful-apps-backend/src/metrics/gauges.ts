@@ -1,3 +1,7 @@
+import {
+  FAULT_EFFECTS,
+  StartupFault,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { MetricAttributes, MetricsService } from './metricsService';
 
 /**
@@ -52,4 +56,19 @@ export function observeGauge(
  */
 export function clusterAttributes(cluster: string): MetricAttributes {
   return { 'k8s.cluster.name': cluster };
+}
+
+/** The only gauge that a disabled plugin still reports. */
+export function faultGauge(faults: () => readonly StartupFault[]): Gauge {
+  return {
+    name: 'stateful_apps.feature.failed',
+    description: '1 if the feature failed to start, otherwise 0.',
+    read() {
+      const failed = new Set(faults().map(it => it.feature));
+      return Object.keys(FAULT_EFFECTS).map(feature => [
+        Number(failed.has(feature)),
+        { feature },
+      ]);
+    },
+  };
 }

@@ -54,9 +54,9 @@ describe('metrics of a backend on the practice cluster', () => {
     expect(scrape.values('probe_errors_total', { error_type: 'tls' })).toEqual([
       0,
     ]);
-    const named = scrape.series.flatMap(
-      it => it.labels.k8s_statefulset_name ?? [],
-    );
+    const named = scrape.series
+      .filter(it => it.name !== 'stateful_apps_app_state')
+      .flatMap(it => it.labels.k8s_statefulset_name ?? []);
     expect(sets.map(it => it.metadata.name)).toContain('web');
     expect(named).not.toContain('web');
   });
@@ -97,7 +97,7 @@ describe('metrics of a backend on the practice cluster', () => {
       const names = rule.expr.match(/stateful_apps_\w+/g);
       expect(Object.keys(scraped)).toEqual(expect.arrayContaining(names));
       expect(names.flatMap(name => scraped[name])).toEqual(
-        expect.arrayContaining(JSON.stringify(rule).match(/k8s_\w+/g)),
+        expect.arrayContaining(JSON.stringify(rule).match(/k8s_\w+/g) ?? []),
       );
     }
   });

@@ -3,10 +3,11 @@ import {
   MemberProbe,
   OPERATIONS,
   ProbeErrorKind,
+  StartupFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { appGauges, AppSources } from './appGauges';
 import { clusterGauges } from './clusterGauges';
-import { clusterAttributes, observeGauge } from './gauges';
+import { clusterAttributes, faultGauge, observeGauge } from './gauges';
 import { MetricsService } from './metricsService';
 
 // Every counter starts at 0, or Prometheus's `increase` would miss its first
@@ -42,9 +43,12 @@ export interface Metrics {
 
 /** Exports the metrics of docs/metrics.md. Without an OpenTelemetry SDK, no gauge is ever read. */
 export function startMetrics(
-  options: AppSources & { metrics: MetricsService },
+  options: AppSources & {
+    metrics: MetricsService;
+    faults?: readonly StartupFault[];
+  },
 ): Metrics {
-  const { metrics, fleet } = options;
+  const { metrics, fleet, faults = [] } = options;
   const probes = metrics.createCounter('stateful_apps.probes', {
     description: 'Probes of the members of apps.',
     unit: '{probe}',
@@ -74,9 +78,13 @@ export function startMetrics(
   };
   startProbeCounters();
 
+  const failed = faultGauge(() => [
+    ...faults,
+    ...[...fleet.clusters().values()].flatMap(it => it.cluster.faults ?? []),
+  ]);
   const stops = [
     fleet.subscribe(({ type }) => type === 'clusters' && startProbeCounters()),
-    ...[...clusterGauges(options), ...appGauges(options)].map(gauge =>
+    ...[failed, ...clusterGauges(options), ...appGauges(options)].map(gauge =>
       observeGauge(metrics, gauge),
     ),
   ];

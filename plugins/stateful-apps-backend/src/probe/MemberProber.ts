@@ -65,6 +65,10 @@ export class MemberProber {
     return this.#app(ref)?.off;
   }
 
+  isViewed(ref: AppRef): boolean {
+    return this.#tools.viewers.has(ref);
+  }
+
   get apiServerSpeed(): ApiServerSpeed | undefined {
     return this.#tools.latency?.speed;
   }

@@ -8,6 +8,8 @@ import {
   findConfigProblems,
   SetupClusterFacts,
   SetupFacts,
+  StartupFault,
+  summarizeFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
@@ -46,6 +48,7 @@ interface Options extends ClusterCheckOptions {
   storage?: Storage;
   owners?: Pick<AppOwners, 'listUnowned'>;
   recoveryChecks?: RecoveryChecks;
+  faults?: readonly StartupFault[];
   knex: Knex;
   config: Config;
   clock: Clock;
@@ -71,12 +74,13 @@ export class SetupChecker {
   readonly #testStore = singleFlight(checkStore);
 
   async #gather(): Promise<SetupFacts> {
-    const { clock, config, storage, owners } = this.#options;
+    const { clock, config, storage, owners, faults = [] } = this.#options;
     const { createSettings, repairSettings, backupSettings } = this.#options;
     const now = isoTime(clock);
     const budget = new TimeBudget(clock, RUN_MS);
     const feature = (section: string, off: string | undefined) => ({
       isRequested:
+        faults.some(it => summarizeFault(it.feature) === off) ||
         config.getOptionalBoolean(`statefulApps.${section}.enabled`) === true,
       off,
     });
@@ -109,7 +113,7 @@ export class SetupChecker {
       'clusters' | 'gatewayFailure' | 'configProblems' | 'configWarnings'
     >
   > {
-    const { gateway, config } = this.#options;
+    const { gateway, config, faults = [] } = this.#options;
     const { value: listed, failure } = await budget.attempt(signal =>
       gateway.listClusters({ signal }),
     );
@@ -123,6 +127,7 @@ export class SetupChecker {
       ],
       // The gateway can run in another backend, with a config of its own.
       configProblems: [
+        ...[...faults, ...(listed?.[0]?.faults ?? [])].map(it => it.message),
         ...problems.filter(it => !it.isWarning).map(it => it.message),
         ...(listed ?? []).flatMap(({ configProblems = [] }) => configProblems),
       ],

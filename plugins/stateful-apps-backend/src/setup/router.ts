@@ -4,18 +4,25 @@ import {
   BackstageCredentials,
   HttpAuthService,
 } from '@backstage/backend-plugin-api';
-import { NotAllowedError } from '@backstage/errors';
+import { NotAllowedError, ServiceUnavailableError } from '@backstage/errors';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import {
+  SetupCheck,
   statefulAppsAppReadPermission,
   statefulAppsSetupCheckPermission,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  StartupFault,
+  summarizeFault,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import express from 'express';
 import Router from 'express-promise-router';
 import { AccessControl } from '../auth/AccessControl';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { CallAuditor } from '../auth/CallAuditor';
+import { decide } from '../auth/decide';
 import { jsonRoutes } from '../lib/apiRoutes';
+import { Clock, isoTime } from '../lib/clock';
 import { SetupChecker } from './SetupChecker';
 
 /**
@@ -24,7 +31,7 @@ import { SetupChecker } from './SetupChecker';
  * some apps, so reading must be unconditional too.
  */
 async function authorize(
-  authorizer: AppAuthorizer,
+  authorizer: Pick<AppAuthorizer, 'decide' | 'hint'>,
   credentials: BackstageCredentials,
 ): Promise<void> {
   for (const permission of [
@@ -69,5 +76,48 @@ export function createSetupRouter(options: {
       ({ status }) => ({ meta: { status } }),
     ),
   );
+  return router;
+}
+
+/** The only routes of a plugin that failed to start: the setup check gives the cause, and all others answer 503. */
+export function createDisabledRouter(
+  options: ConstructorParameters<typeof AccessControl>[0] & {
+    httpAuth: HttpAuthService;
+    clock: Clock;
+  },
+  faults: readonly StartupFault[],
+): express.Router {
+  const { httpAuth, clock } = options;
+  const router = Router();
+  const json = jsonRoutes(router, request =>
+    httpAuth.credentials(request, { allow: ['user', 'service'] }),
+  );
+  const disabled = () => new ServiceUnavailableError(summarizeFault('plugin'));
+  json('POST /setup/check', async (_request, credentials) => {
+    if (faults.some(it => it.feature === 'access')) throw disabled();
+    const control = new AccessControl(options);
+    await authorize(
+      {
+        decide: permission =>
+          decide({ ...options, control }, permission, credentials),
+        hint: ({ name }) => control.hint(name),
+      },
+      credentials,
+    );
+    const check: SetupCheck = {
+      id: 'startup',
+      title: 'Startup',
+      status: 'failed',
+      message: faults.map(it => it.message).join(' '),
+      fix: 'Correct the cause, and restart the backend.',
+    };
+    return {
+      asOf: isoTime(clock),
+      status: check.status,
+      checks: [check],
+      clusters: [],
+    };
+  });
+  router.use((_request, _response, next) => next(disabled()));
   return router;
 }

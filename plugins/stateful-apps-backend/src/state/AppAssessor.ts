@@ -26,12 +26,17 @@ import { BackupLookup, InheritanceLookup, RepairLookup } from './sources';
 import { Observation, StatusPublisher } from './StatusPublisher';
 import { withoutProbeFix } from './withoutProbeFix';
 
+/** A probe that stays queued must not hide the answers of the others. */
+const FIRST_ROUND_MS = 60_000;
 const LAGGING_MS = 15_000;
+const VIEWED_LAGGING_MS = 2_000;
 
 /** Gathers the inputs of one cluster's apps, and keeps what each assessment passes to the next. */
 export class AppAssessor {
   /** A fingerprint of each app's pods and nodes at its last assessment. */
   readonly #fingerprints = new Map<string, string>();
+  /** When each app's first round of probes ended, or ends at the latest, by `Clock.elapsed`. */
+  readonly #firstRounds = new Map<string, number>();
   readonly #clocks = new Map<
     string,
     Pick<AppInputs, 'outageClock' | 'replicationClock'>
@@ -59,6 +64,7 @@ export class AppAssessor {
   forget(uid: string): void {
     this.#fingerprints.delete(uid);
     this.#clocks.delete(uid);
+    this.#firstRounds.delete(uid);
   }
 
   gather(
@@ -76,6 +82,9 @@ export class AppAssessor {
       }),
       clock: this.sources.clock,
       probes: this.sources.prober.probes(ref),
+      isFirstRound:
+        this.sources.clock.elapsed() < (this.#firstRounds.get(uid) ?? Infinity),
+      answeredAt: this.sources.watcher.answeredAt(),
       probingOff: this.sources.prober.probingOff(ref),
       apiServerSpeed: this.sources.prober.apiServerSpeed,
       causes: this.sources.causes?.of(ref),
@@ -106,6 +115,12 @@ export class AppAssessor {
 
   assess(app: AssessmentScheduler, set: StatefulSetFacts): Observation {
     const inputs = this.gather(app, set, { ignoreReconnects: true });
+    if (!inputs.isProbePending) this.#firstRounds.set(app.uid, 0);
+    else if (!this.#firstRounds.has(app.uid))
+      this.#firstRounds.set(
+        app.uid,
+        this.sources.clock.elapsed() + FIRST_ROUND_MS,
+      );
     // Repairs rely on the history, so it records only what open watches show.
     const freshness = freshnessFor(
       this.sources.watcher.freshness({ namespace: app.ref.namespace }),
@@ -119,15 +134,15 @@ export class AppAssessor {
     };
     observed.lineage = this.sources.lineages?.observe(observed);
     const { revision } = this.sources.apps;
-    const { view, replicas, outageClock, replicationClock } = assessWithClock(
-      observed,
-      revision,
-    );
+    const { context, view, replicas, outageClock, replicationClock } =
+      assessWithClock(observed, revision);
     if (outageClock || replicationClock)
       this.#clocks.set(app.uid, { outageClock, replicationClock });
-    // A replica that is stuck behind an idle primary causes no event.
+    // Neither a replica that is stuck nor one that catches up causes an assessment.
     if (view.identities.some(it => it.appRole?.lagBytes))
-      app.scheduleWithOthers(LAGGING_MS);
+      app.scheduleWithOthers(
+        this.sources.prober.isViewed(app.ref) ? VIEWED_LAGGING_MS : LAGGING_MS,
+      );
     this.sources.causes?.observe(inputs, view);
     return {
       inputs,
@@ -139,7 +154,7 @@ export class AppAssessor {
       view: {
         ...view,
         ...(inputs.probingOff && { probingOff: inputs.probingOff }),
-        ...overviewOf({ ...inputs, history: observed.history }),
+        ...overviewOf(observed, context),
         ...(inputs.backups?.status && { backup: inputs.backups.status }),
       },
     };

@@ -10,6 +10,7 @@ import {
   AppInputs,
   knownAsOf,
   ObjectMetadata,
+  StartupFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { HistoryRecorder } from '../history/HistoryRecorder';
@@ -67,6 +68,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
   readonly #defaultMetadata?: ObjectMetadata;
   readonly #providers: readonly MemberParser[];
   readonly #onProbe?: (cluster: string, probe: Probe) => void;
+  readonly #faults?: readonly StartupFault[];
   readonly #clock: Clock;
   readonly #logger: LoggerService;
   readonly #queue: SlicedQueue;
@@ -90,6 +92,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     inheritance?: InheritanceLookup;
     defaultMetadata?: ObjectMetadata;
     providers?: readonly MemberParser[];
+    faults?: readonly StartupFault[];
     /** Called with every probe that was not cancelled. */
     onProbe?: (cluster: string, probe: Probe) => void;
     clock: Clock;
@@ -110,6 +113,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     this.#defaultMetadata = options.defaultMetadata;
     this.#providers = options.providers ?? [];
     this.#onProbe = options.onProbe;
+    this.#faults = options.faults;
     this.#clock = options.clock;
     this.#logger = options.logger;
     this.#queue = new SlicedQueue(options.clock);
@@ -128,7 +132,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
 
   statuses(): ClusterStatusView[] {
     return [...this.#fleet.clusters().values()]
-      .map(watched => clusterStatus(watched))
+      .map(watched => clusterStatus(watched, undefined, this.#faults))
       .sort((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
   }
 

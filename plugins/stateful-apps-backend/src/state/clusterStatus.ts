@@ -4,6 +4,10 @@ import {
   ResourceName,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  StartupFault,
+  summarizeFault,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import {
   ClusterWatcher,
   WatchedCluster,
   WatchedFreshness,
@@ -31,12 +35,21 @@ export function redactObjectNames({
 export function clusterStatus(
   watched: WatchedCluster,
   namespace?: string,
+  faults: readonly StartupFault[] = [],
 ): ClusterStatusView {
   const { cluster, watcher } = watched;
+  const configProblems = [
+    ...new Set(
+      [...faults, ...(cluster.faults ?? [])].map(it =>
+        summarizeFault(it.feature),
+      ),
+    ),
+    ...(cluster.configProblems ?? []),
+  ];
   const about = {
     name: cluster.name,
     ...(cluster.title && { title: cluster.title }),
-    ...(cluster.configProblems && { configProblems: cluster.configProblems }),
+    ...(configProblems.length > 0 && { configProblems }),
     ...(watcher?.namespaces().length ? { isLimited: true } : {}),
   };
   if (!watcher) {

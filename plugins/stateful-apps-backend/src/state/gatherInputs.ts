@@ -5,10 +5,9 @@ import {
   checkPodOf,
   ClaimFacts,
   EventFacts,
-  findSiblings,
+  knownAsOf,
   LABEL_RESCUE,
   matchesLabels,
-  maySelect,
   MemberProbe,
   NodeFacts,
   parseAsideClaim,
@@ -20,9 +19,10 @@ import {
   VolumeUsageFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, isoTime } from '../lib/clock';
-import { Probe } from '../probe/probeTargets';
+import { Probe, probeTargets } from '../probe/probeTargets';
 import { ClusterStore, WatchedFreshness } from '../watch/types';
 import { freshnessFor } from './freshnessFor';
+import { neighborsOf } from './neighborsOf';
 
 /** What an assessment draws on, besides the objects of the cluster. */
 export interface AppSources {
@@ -32,6 +32,10 @@ export interface AppSources {
   clock: Pick<Clock, 'now'>;
   /** The newest probe of each pod, by pod uid. */
   probes: ReadonlyMap<string, Probe>;
+  /** Whether this backend has yet to finish its first round of probes of the app. */
+  isFirstRound?: boolean;
+  /** When the API server last responded. */
+  answeredAt?: string;
   probingOff?: string;
   apiServerSpeed?: ApiServerSpeed;
   causes?: AppInputs['causes'];
@@ -75,7 +79,8 @@ const MAX_NAMES = 3000;
 
 /**
  * The only place that reads the store, clock and probes for an assessment. It
- * makes no decisions.
+ * passes on only what this backend has seen: no probes until each member has
+ * been queried once, and the time at which the API server fell silent.
  */
 export function gatherInputs(
   statefulSet: StatefulSetFacts,
@@ -87,15 +92,10 @@ export function gatherInputs(
   const namesakes = namesakesOf(statefulSet, pods, store);
   const claims = claimsOf(statefulSet, pods, store);
   const persistentVolumes = volumesOf(statefulSet, claims, store);
-  const service = store.find('services', statefulSet.serviceName, namespace);
-  const services = store
-    .servicesIn(namespace)
-    .filter(it => it !== service && maySelect(it.selector, statefulSet));
-  const disruptionBudgets = store.budgetsIn(namespace);
-  const siblings = findSiblings(
-    { statefulSet, pods, service, services, disruptionBudgets },
-    store.setsIn(namespace),
-    it => store.podsOf(it.uid),
+  const { service, services, disruptionBudgets, siblings } = neighborsOf(
+    statefulSet,
+    pods,
+    store,
   );
   const clientPods = clientPodsOf(statefulSet, pods, sources);
   const formerClaims = store.formerClaimsOf(statefulSet);
@@ -106,9 +106,18 @@ export function gatherInputs(
     const pod = store.find('pods', name, namespace);
     return pod?.labels[LABEL_RESCUE] && !pod.deletionTimestamp;
   });
+  const now = isoTime(sources.clock);
+  const knownAt = knownAsOf(sources.freshness, now, sources.answeredAt);
+  const isProbePending =
+    sources.isFirstRound &&
+    probeTargets(sources.ref, statefulSet, pods).some(
+      it => !sources.probes.has(it.podUid),
+    );
   return {
     ref: sources.ref,
-    now: isoTime(sources.clock),
+    now,
+    ...(knownAt !== now && { silentSince: knownAt }),
+    ...(isProbePending && { isProbePending }),
     statefulSet,
     pods,
     ...(namesakes.length > 0 && { namesakes }),
@@ -133,7 +142,7 @@ export function gatherInputs(
       pods,
       claims,
     }),
-    ...splitProbes(statefulSet, sources.probes),
+    ...splitProbes(statefulSet, isProbePending ? new Map() : sources.probes),
     ...(clientPods.length > 0 && { clientPods }),
     ...(sources.apiServerSpeed && { apiServerSpeed: sources.apiServerSpeed }),
     ...(sources.probingOff && { probingOff: sources.probingOff }),

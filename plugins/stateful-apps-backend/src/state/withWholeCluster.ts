@@ -35,7 +35,7 @@ export function withWholeCluster(
   });
   return {
     ...inputs,
-    nodes: [...store.all('nodes')],
+    nodes: store.nodes(),
     services: store
       .servicesIn(namespace)
       .filter(it => it.name !== inputs.statefulSet.serviceName),

@@ -3,7 +3,10 @@ import {
   stringifyAppRef,
   TimelineEntry,
 } from '@stateful-apps/backstage-plugin-common';
-import { TimelineChange } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  STATUS_MARK,
+  TimelineChange,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { CommitGroup } from '../lib/database/CommitGroup';
 import {
@@ -66,6 +69,18 @@ export class DatabaseTimelineStore implements TimelineStore {
   async load(ref: AppRef): Promise<KnownTimeline> {
     const { marks = '[]', last } = await this.#knownOf(ref);
     return { marks: new Map(JSON.parse(marks)), last };
+  }
+
+  async listUnknown(): Promise<Array<{ ref: AppRef; status: string }>> {
+    const rows = await this.#knex<MarksRow>(MARKS).where(
+      'marks',
+      'like',
+      `%["${STATUS_MARK}","unknown %`,
+    );
+    return rows.map(row => ({
+      ref: appColumns(row),
+      status: new Map<string, string>(JSON.parse(row.marks)).get(STATUS_MARK)!,
+    }));
   }
 
   keep(ref: AppRef, delta: TimelineDelta): Promise<Kept> {
@@ -164,10 +179,21 @@ async function keepAll(
   const news = deltas.map(delta => {
     const row = rows.get(stringifyAppRef(delta.ref))!;
     const marks = new Map<string, string>(JSON.parse(row.marks));
+    // Another replica sees the app, so a new reason for this one's blindness is no news.
+    const isCorrected =
+      marks.get(STATUS_MARK)?.startsWith('unknown') === false &&
+      delta.changes.every(
+        ({ mark, entry }) =>
+          mark !== STATUS_MARK ||
+          (entry.was === 'unknown' && entry.state === 'unknown'),
+      ) &&
+      delta.marks.get(STATUS_MARK)?.startsWith('unknown');
+    const ignored = isCorrected ? STATUS_MARK : undefined;
     const unsaved = delta.changes.filter(
-      ({ mark, value }) => marks.get(mark) !== value,
+      ({ mark, value }) => mark !== ignored && marks.get(mark) !== value,
     );
     for (const [mark, value] of delta.marks) {
+      if (mark === ignored) continue;
       if (value === undefined) marks.delete(mark);
       else marks.set(mark, value);
     }

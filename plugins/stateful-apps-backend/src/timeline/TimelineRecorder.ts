@@ -9,9 +9,12 @@ import {
 import {
   AppInputs,
   nextTimeline,
+  STATUS_MARK,
   TimelineChange,
   TimelineMarks,
+  UNKNOWN_SINCE_MARK,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { Clock } from '../lib/clock';
 import { compact } from '../lib/compact';
 import { OutageLog } from '../lib/database/OutageLog';
 import { TimelineStore } from './TimelineStore';
@@ -33,6 +36,8 @@ function diffMarks(
 
 /** How many changes are buffered during a database outage. */
 const MAX_WAITING = 100;
+
+const CORRECTION_MS = 60_000;
 
 /** The event that subscribers receive. */
 export interface TimelineUpdate {
@@ -144,6 +149,38 @@ export class TimelineRecorder {
     this.#emit({ ref, entries: [entry] });
   }
 
+  /**
+   * Keeps replacing the Unknown status that a replica without current data has
+   * stored, if this replica knows better. Returns a function that stops that.
+   */
+  correctUnknown(clock: Clock): () => void {
+    const correct = async (): Promise<void> => {
+      for (const { ref, status } of await this.#store.listUnknown()) {
+        const app = this.#apps.get(stringifyAppRef(ref));
+        if (
+          !app?.marks ||
+          app.isBusy ||
+          app.marks !== app.saved ||
+          app.marks.has(UNKNOWN_SINCE_MARK)
+        )
+          continue;
+        app.saved = new Map(app.marks).set(STATUS_MARK, status);
+        app.marks = app.saved;
+        // The update causes an assessment, which finds the difference.
+        this.#emit({ ref, entries: [] });
+      }
+    };
+    let cancel: () => void;
+    const schedule = (): void => {
+      cancel = clock.after(CORRECTION_MS, () => {
+        schedule();
+        correct().catch(error => this.#outage.failed(error));
+      });
+    };
+    schedule();
+    return () => cancel();
+  }
+
   /** Stops tracking the app. Its stored timeline stays. */
   close(ref: AppRef): void {
     this.#apps.delete(stringifyAppRef(ref));
@@ -188,6 +225,8 @@ export class TimelineRecorder {
     app.marks = marks;
     // A copy, which forces one save and so updates `seen_at`.
     app.saved = new Map(marks);
+    // Another process wrote this mark, and nobody has watched since.
+    marks.delete(UNKNOWN_SINCE_MARK);
     app.last = last;
     if (app.pending) advance(app, marks, app.pending.inputs, app.pending.view);
     app.pending = undefined;

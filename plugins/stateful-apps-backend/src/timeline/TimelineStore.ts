@@ -38,6 +38,8 @@ export interface TimelinePage {
 /** Persists timelines across restarts, shared by all backend replicas. */
 export interface TimelineStore {
   load(ref: AppRef): Promise<KnownTimeline>;
+  /** The apps whose stored status is unknown, each with that status. */
+  listUnknown(): Promise<Array<{ ref: AppRef; status: string }>>;
 
   /**
    * Saves the changes that no other backend replica has saved.

@@ -76,6 +76,7 @@ export class TrendRecorder {
     const startedAt = clock.elapsed();
     let savedAt = startedAt;
     const sample = (view: AppView) => {
+      if (view.verdict.reason === 'StillLoading') return;
       const now = clock.now();
       // While the API server is unreachable, the view only repeats old data.
       const asOf = clusters.asOf(view.ref.cluster, view.ref.namespace);

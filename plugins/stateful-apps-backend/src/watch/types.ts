@@ -10,6 +10,7 @@ import {
   EndpointSliceFacts,
   EventFacts,
   FactsByResource,
+  NodeFacts,
   PersistentVolumeFacts,
   PodFacts,
   PodQuery,
@@ -26,6 +27,7 @@ import {
   GatewaySelectors,
 } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../lib/clock';
+import { Labels } from './store/LabelIndex';
 import { UnreadableObject } from './UnreadableObjects';
 
 /** A number in [0, 1), as `Math.random` gives it. */
@@ -78,9 +80,13 @@ export interface ClusterStore {
   /** The VolumeSnapshots of such PVCs. */
   snapshotsOf(set: StatefulSetFacts): VolumeSnapshotFacts[];
   attachmentsOf(persistentVolumeName: string): VolumeAttachmentFacts[];
-  budgetsIn(namespace: string): DisruptionBudgetFacts[];
-  setsIn(namespace: string): StatefulSetFacts[];
-  servicesIn(namespace: string): ServiceFacts[];
+  budgetsIn(namespace: string, labels?: Labels): DisruptionBudgetFacts[];
+  /** Here and for Services and PDBs, labels narrow the search, but the result can have objects that do not match. */
+  setsIn(namespace: string, selector?: Labels): StatefulSetFacts[];
+  setsGovernedBy(namespace: string, service: string): StatefulSetFacts[];
+  /** The same frozen array until a node changes, so that what is derived from it can be cached. */
+  nodes(): NodeFacts[];
+  servicesIn(namespace: string, labels?: Labels): ServiceFacts[];
   slicesOf(namespace: string, serviceName: string): EndpointSliceFacts[];
   /** Events about the object with this uid, newest last. */
   eventsOf(involvedUid: string): EventFacts[];

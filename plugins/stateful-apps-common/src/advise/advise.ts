@@ -82,8 +82,7 @@ function isSelfContained({ inputs, slots }: AssessContext): boolean {
 }
 
 /** @internal */
-function createAdviceCase(inputs: AppInputs): AdviceCase {
-  const context = createContext(inputs);
+function createAdviceCase(context: AssessContext): AdviceCase {
   const { set } = context;
   const found = findSource(set);
   const outside =
@@ -198,6 +197,7 @@ export function countAdvice(inputs: AppInputs): AdviceCounts {
 /** What the board and the fleet show beside an app's status. @internal */
 export function overviewOf(
   inputs: AppInputs,
+  context = createContext(inputs),
 ): { advice: AdviceCounts } & Pick<
   AppView,
   | 'adviceReasons'
@@ -206,8 +206,7 @@ export function overviewOf(
   | 'keptStorage'
   | 'hasOneRevision'
 > {
-  const subject = createAdviceCase(inputs);
-  const { context } = subject;
+  const subject = createAdviceCase(context);
   const open = runChecks(subject).findings.filter(
     it => it.reason !== 'ManagedBySource' && !it.isDismissed,
   );
@@ -301,7 +300,7 @@ function toItem(
  * @public
  */
 export function advise(inputs: AppInputs): Advice {
-  const subject = createAdviceCase(inputs);
+  const subject = createAdviceCase(createContext(inputs));
   const { findings, notChecked } = runChecks(subject);
   const unknown = dismissedCodes(subject).filter(
     code => !ADVICE_REASONS.some(it => it === code),

@@ -135,6 +135,7 @@ export function assessWithClock(
   inputs: AppInputs,
   revision: number,
 ): Assessment & {
+  context: AssessContext;
   outageClock?: OutageClock;
   replicationClock?: ReplicationClock;
 } {
@@ -233,6 +234,7 @@ export function assessWithClock(
   return {
     inputs,
     view,
+    context,
     replicas,
     outageClock,
     replicationClock: assessPatroni(context)?.clock,

@@ -26,7 +26,7 @@ export interface AssessContext {
   inputs: AppInputs;
   /** The StatefulSet, completed with the settings that its servers report. */
   set: StatefulSetFacts;
-  /** The time of the assessment, in milliseconds since the epoch. */
+  /** The time up to which the inputs are known to be current, in milliseconds since the epoch. */
   now: number;
   freshness: ReadonlyMap<ResourceName, ResourceFreshness>;
   /** All replicas in ordinal order, including those being scaled away. */

@@ -1,9 +1,11 @@
+import { memoizeFrozen } from '../lib/memoize';
 import {
   AppInputs,
   ResourceFreshness,
   ResourceName,
   StatefulSetFacts,
 } from '../model';
+import { NodeFacts } from '../model/facts';
 import { completeSet } from './completeSet';
 import { AssessContext, IdentitySlot } from './context';
 
@@ -47,6 +49,10 @@ function byName<T extends { name: string }>(items: readonly T[]) {
   return map;
 }
 
+const nodesByName = memoizeFrozen((nodes: readonly NodeFacts[]) =>
+  byName(nodes),
+);
+
 function byResource(items: readonly ResourceFreshness[]) {
   const map = new Map<ResourceName, ResourceFreshness>();
   for (const item of items) map.set(item.resource, item);
@@ -59,12 +65,12 @@ export function createContext(inputs: AppInputs): AssessContext {
   return {
     inputs,
     set: completeSet(inputs, slots),
-    now: Date.parse(inputs.now),
+    now: Date.parse(inputs.silentSince ?? inputs.now),
     freshness: byResource(inputs.freshness),
     slots,
     claims: byName(inputs.claims),
     persistentVolumes: byName(inputs.persistentVolumes),
-    nodes: byName(inputs.nodes),
+    nodes: nodesByName(inputs.nodes),
   };
 }
 

@@ -1,8 +1,7 @@
-import { assessApp } from '../assess/assessApp';
+import { assessWithClock } from '../assess/assessApp';
 import { assessConsul, ConsulFinding } from '../assess/consul/assessConsul';
 import { OutsideServer, outsideServers } from '../assess/consul/outsideServers';
 import { AssessContext } from '../assess/context';
-import { createContext } from '../assess/createContext';
 import { assessMembers, MembersFinding } from '../assess/members/assessMembers';
 import { AppInputs, AppView, IdentityView } from '../model';
 
@@ -22,8 +21,7 @@ export interface ForecastCase {
 
 /** @internal */
 export function createForecastCase(inputs: AppInputs): ForecastCase {
-  const context = createContext(inputs);
-  const view = assessApp(inputs, 0);
+  const { context, view } = assessWithClock(inputs, 0);
   const consul = view.kind === 'consul' ? assessConsul(context) : undefined;
   return {
     context,

@@ -1,6 +1,17 @@
 import { matchesLabels, parseLabelSelector } from '../lib/labels';
+import { memoize, memoizeFrozen } from '../lib/memoize';
 import { cleanText } from '../lib/text';
 import { NodeFacts, NodeQuestion } from '../model';
+
+interface Selection {
+  names: Set<string>;
+  error?: string;
+}
+
+/** A cluster's forecast asks the same question for each app. */
+const selections = memoizeFrozen((nodes: readonly NodeFacts[]) =>
+  memoize((question: NodeQuestion) => findNodes(nodes, question)),
+);
 
 /**
  * The names of the nodes that a scenario affects, or why there are none.
@@ -10,7 +21,14 @@ import { NodeFacts, NodeQuestion } from '../model';
 export function selectNodes(
   nodes: readonly NodeFacts[],
   question: NodeQuestion,
-): { names: Set<string>; error?: string } {
+): Selection {
+  return selections(nodes)(question);
+}
+
+function findNodes(
+  nodes: readonly NodeFacts[],
+  question: NodeQuestion,
+): Selection {
   const select = (
     matches: (node: NodeFacts) => boolean,
     error: () => string,

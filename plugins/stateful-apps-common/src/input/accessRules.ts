@@ -16,6 +16,8 @@ interface CreateRule {
 
 /** `statefulApps.access`, with groups as entity references. @internal */
 export interface AccessRules {
+  /** Set if the section or its administrators cannot be read. Users can then only view. */
+  isUnreadable?: true;
   adminGroups: string[];
   create: CreateRule[];
   /** Where each service token may write. */
@@ -89,12 +91,17 @@ export function parseAccessRules(
       };
       return { at, callers, place };
     });
+  const adminGroups = parseGroups(
+    access.adminGroups,
+    'statefulApps.access.adminGroups',
+    report,
+  );
+  const isUnreadable =
+    !asRecord(value) ||
+    (adminGroups.length === 0 && [access.adminGroups ?? []].flat().length > 0);
   return {
-    adminGroups: parseGroups(
-      access.adminGroups,
-      'statefulApps.access.adminGroups',
-      report,
-    ),
+    ...(isUnreadable && { isUnreadable }),
+    adminGroups,
     create: rulesOf('create', 'groups').map(({ at, callers, place }) => ({
       groups: names(callers).includes('*')
         ? undefined
@@ -175,11 +182,12 @@ const OWNER_PERMISSIONS = [
  * @internal
  */
 export function accessScope(
-  { adminGroups, create }: AccessRules,
+  { adminGroups, create, isUnreadable }: AccessRules,
   permission: string,
   claims: readonly string[],
   inherited = claims,
 ): 'all' | 'owned' | AccessRules['create'] {
+  if (isUnreadable) return [];
   if (adminGroups.some(it => claims.includes(it))) return 'all';
   if (OWNER_PERMISSIONS.includes(permission)) return 'owned';
   if (permission === 'stateful-apps.app.create') {

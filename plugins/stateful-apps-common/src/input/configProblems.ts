@@ -26,6 +26,8 @@ export interface ConfigProblem {
   message: string;
   /** Set if the setting is used all the same. */
   isWarning?: true;
+  /** Set if a value is ignored because its key is misspelt or misplaced. */
+  isMisspelt?: true;
 }
 
 /** Where a value is: `path` as written, `setting` and `cluster` as meant. */
@@ -88,10 +90,18 @@ function* checkRoot(config: Entries): Iterable<ConfigProblem> {
     if (key === ROOT) continue;
     if (nearest(key, [ROOT])) {
       const message = `Unknown config key ${key}. Did you mean "${ROOT}"?`;
-      yield { setting: ROOT, message };
+      yield {
+        setting: ROOT,
+        message,
+        isMisspelt: true,
+      };
     } else if (isObject(value) && ROOT in value) {
       const message = `${key}.${ROOT} is ignored. Move ${ROOT} to the top level of the config.`;
-      yield { setting: ROOT, message };
+      yield {
+        setting: ROOT,
+        message,
+        ...(!(ROOT in config) && { isMisspelt: true }),
+      };
     }
   }
   const { catalog } = config;
@@ -205,10 +215,11 @@ function unknownKey(key: string, valid: string[], at: Location): ConfigProblem {
   const fix = match
     ? `Did you mean "${match}"?`
     : `Valid keys: ${valid.join(', ')}.`;
-  return problem(
+  const found = problem(
     { ...at, setting: match ? `${at.setting}.${match}` : at.setting },
     `Unknown config key ${at.path}.${shown}. ${fix}`,
   );
+  return match ? { ...found, isMisspelt: true } : found;
 }
 
 /** Does not list the other clusters, because the reader may not be allowed to see them. */

@@ -60,3 +60,20 @@ export function matchesPattern(pattern: string, text: string): boolean {
   }
   return text.slice(position).endsWith(suffix);
 }
+
+/** Reads a list that allows writes. Throws unless every entry is a name or a pattern. */
+export function requireNamespaceList(value: unknown, at: string): string[] {
+  if ([value].flat().some(it => !['string', 'number'].includes(typeof it)))
+    throw new Error(
+      `${at} must be a list of namespaces, such as [shop, team-*]`,
+    );
+  const namespaces = parseNamespaceList(value);
+  const invalid = namespaces.find(it => namespaceEntryType(it) === 'invalid');
+  if (invalid === undefined) return namespaces;
+  throw new Error(
+    `${at}: '${invalid.slice(
+      0,
+      63,
+    )}' is not a namespace name or a pattern such as team-*`,
+  );
+}

@@ -253,6 +253,10 @@ export interface AppInputs {
   reports?: ReadonlyMap<string, ProviderProbe>;
   /** UIDs of pods that the servers of another app list as client agents. */
   clientPods?: readonly string[];
+  /** Set until this backend has queried every member once. `probes` and `reports` are empty until then. */
+  isProbePending?: boolean;
+  /** When the API server last responded, if it has been silent for too long. Deadlines stop there. */
+  silentSince?: string;
   /** Why members are not probed, if probing is disabled. */
   probingOff?: string;
   /** Absent while the API server responds at normal speed. */

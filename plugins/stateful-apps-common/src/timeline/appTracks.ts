@@ -44,13 +44,16 @@ export const setTrack: Track = {
 };
 
 /**
- * A shorter unknown status is ignored, as after a backend start or while a
- * watch reconnects.
+ * A shorter unknown status is ignored, as while a watch reconnects.
  */
 const UNKNOWN_MS = 30_000;
 
 const STATE = 'state';
 const UNKNOWN_SINCE = 'unknown-since';
+
+/** The marks of the status, and of the start of an unknown status. */
+export const STATUS_MARK = `verdict ${STATE}`;
+export const UNKNOWN_SINCE_MARK = `verdict ${UNKNOWN_SINCE}`;
 
 /**
  * A healing app passes through many reasons, which the pod and member tracks
@@ -79,7 +82,8 @@ export const verdictTrack: Track = {
       inputs.isUsagePending &&
       view.verdict.state === 'healthy' &&
       / Volume(Full|Filling)$/.test(before(STATE) ?? '');
-    if (isUnconfirmed) return undefined;
+    if (isUnconfirmed || view.verdict.reason === 'StillLoading')
+      return undefined;
     if (view.verdict.state !== 'unknown') return new Map([[STATE, value]]);
     const since = before(UNKNOWN_SINCE) ?? inputs.now;
     const lasts = Date.parse(inputs.now) - Date.parse(since) >= UNKNOWN_MS;

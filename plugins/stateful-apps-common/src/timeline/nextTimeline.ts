@@ -60,6 +60,7 @@ export function nextTimeline(
   inputs: AppInputs,
   view: AppView,
 ): NextTimeline {
+  if (inputs.isProbePending) return { marks: previous, changes: [] };
   const now: Observation = { inputs, view, pods: podsByOrdinal(inputs) };
   const marks = new Map(previous);
   const changes = TRACKS.flatMap(track => follow(track, marks, now));

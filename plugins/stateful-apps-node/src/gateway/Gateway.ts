@@ -31,6 +31,8 @@ export interface GatewayCluster {
   expiringTokens?: ExpiringToken[];
   /** Mistakes in `statefulApps` that may affect this cluster. Absent if there are none. */
   configProblems?: string[];
+  /** The gateway's features that failed to start, in any cluster. A message is only for administrators. */
+  faults?: Array<{ feature: string; message: string }>;
 }
 
 /** When a configured token expires, from its own claims. @public */

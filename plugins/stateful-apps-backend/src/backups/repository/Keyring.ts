@@ -39,7 +39,7 @@ export class Keyring {
     }
     if (identities.size === 0) {
       throw new Error(
-        `Backups require an encryption key. Create one with age-keygen and add it to ${KEYS_SETTING}.`,
+        `Backups require an encryption key. Create one with age-keygen and add it to ${KEYS_SETTING}. If the key comes from an environment variable, set the variable.`,
       );
     }
     return new Keyring(identities);

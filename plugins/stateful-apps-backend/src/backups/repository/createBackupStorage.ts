@@ -44,7 +44,7 @@ export async function createBackupStorage(options: {
   const { config, knex, clock, logger } = options;
   const keys = await Keyring.fromConfig(config);
   const retention = readRetention(config);
-  const maxBytes = (readCount(config, 'maxSnapshotMiB', 1) ?? 4096) * 2 ** 20;
+  const maxBytes = readMaxSnapshotBytes(config);
   const { store, warning } = options.store
     ? { store: options.store, warning: undefined }
     : readBackupStore(config);
@@ -77,7 +77,11 @@ export async function createBackupStorage(options: {
   };
 }
 
-function readRetention(config: Config): RetentionPolicy {
+export function readMaxSnapshotBytes(config: Config): number {
+  return (readCount(config, 'maxSnapshotMiB', 1) ?? 4096) * 2 ** 20;
+}
+
+export function readRetention(config: Config): RetentionPolicy {
   const policy = {
     last: readCount(config, 'retention.last', 1) ?? 24,
     daily: readCount(config, 'retention.daily', 0) ?? 7,

@@ -1,9 +1,12 @@
 import {
   DatabaseService,
+  LoggerService,
   resolvePackagePath,
 } from '@backstage/backend-plugin-api';
+import { NotImplementedError, toError } from '@backstage/errors';
 import { Knex } from 'knex';
-import { statfs } from 'node:fs/promises';
+import { readdir, statfs } from 'node:fs/promises';
+import { Clock } from '../clock';
 
 export function isSqlite(knex: Knex): boolean {
   return /sqlite/.test(knex.client.config.client);
@@ -37,16 +40,64 @@ export async function freeBytes(knex: Knex): Promise<number | undefined> {
   return bavail * bsize + pages * size;
 }
 
-/** Opens the plugin's database and runs its migrations. */
+/** A migration that earlier releases cannot run beside says so in its name, which the database records. */
+const INCOMPATIBLE = /_incompatible\.js$/;
+
+/** Opens the plugin's database and runs its migrations. It accepts the migrations of later releases. */
 export async function openDatabase(database: DatabaseService): Promise<Knex> {
   const knex = await database.getClient();
-  if (!database.migrations?.skip) {
-    await knex.migrate.latest({
-      directory: resolvePackagePath(
-        '@stateful-apps/backstage-plugin-backend',
-        'migrations',
-      ),
-    });
+  // MySQL lacks the partial index that allows only one running repair per app.
+  if (knex.client.dialect === 'mysql') {
+    throw new NotImplementedError(
+      'MySQL is not supported. Set client (pg or better-sqlite3) and connection under backend.database.plugin.stateful-apps to give the plugin its own database.',
+    );
   }
+  const directory = resolvePackagePath(
+    '@stateful-apps/backstage-plugin-backend',
+    'migrations',
+  );
+  const own = await readdir(directory);
+  const table = knex.client.config.migrations?.tableName ?? 'knex_migrations';
+  const applied: string[] = (await knex.schema.hasTable(table))
+    ? await knex(table).pluck('name')
+    : [];
+  const obstacle = applied.find(
+    name => INCOMPATIBLE.test(name) && !own.includes(name),
+  );
+  if (obstacle) {
+    throw new NotImplementedError(
+      `A later release has migrated the database, and this release cannot use it (${obstacle}). Deploy that release again, or restore the database from before the upgrade.`,
+    );
+  }
+  // Without a pending migration, a lock that a crashed replica left does not matter.
+  if (!database.migrations?.skip && own.some(name => !applied.includes(name)))
+    await knex.migrate.latest({
+      directory,
+      disableMigrationsListValidation: true,
+    });
   return knex;
+}
+
+const RETRY_MS = 2_000;
+/** Backstage is not ready meanwhile, so the wait is limited. */
+const STARTUP_MS = 60_000;
+
+/** Repeats a step of the startup while the database is unreachable, or another replica migrates it. */
+export async function retryAtStartup<T>(
+  { clock, logger }: { clock: Clock; logger: LoggerService },
+  step: () => Promise<T>,
+): Promise<T> {
+  const end = clock.elapsed() + STARTUP_MS;
+  for (;;) {
+    try {
+      return await step();
+    } catch (error) {
+      if (error instanceof NotImplementedError || clock.elapsed() >= end)
+        throw error;
+      logger.warn(
+        `The database is not ready. Retrying. ${toError(error).message}`,
+      );
+      await new Promise<void>(resolve => clock.after(RETRY_MS, resolve));
+    }
+  }
 }

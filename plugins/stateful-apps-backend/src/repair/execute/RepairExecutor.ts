@@ -4,6 +4,7 @@ import {
   RepairStepRun,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { canRun } from '@stateful-apps/backstage-plugin-common/internal';
 import { isoTime, sleep } from '../../lib/clock';
 import {
   OpenRepair,
@@ -63,6 +64,8 @@ export class RepairExecutor {
    * When each other holder's heartbeat last changed, by this replica's clock.
    */
   readonly #lastBeats = new Map<string, { seen: OpenRepair; since: number }>();
+  /** Repairs of a later release, which are left to that release. */
+  readonly #foreign = new Set<string>();
   #wake = new AbortController();
   #polling: Promise<void> = Promise.resolve();
 
@@ -106,7 +109,7 @@ export class RepairExecutor {
 
   #isFree(seen: OpenRepair): boolean {
     const { id, holder, beats } = seen;
-    if (this.#running.has(id)) return false;
+    if (this.#running.has(id) || this.#foreign.has(id)) return false;
     if (!holder) return true;
     const now = this.#tools.clock.elapsed();
     const last = this.#lastBeats.get(id);
@@ -133,6 +136,13 @@ export class RepairExecutor {
   }
 
   async #execute(seen: OpenRepair): Promise<void> {
+    const run = await this.#tools.journal.find(seen.ref, seen.id);
+    if (run && !canRun(run)) {
+      this.#foreign.add(seen.id);
+      throw new Error(
+        'A later release planned it, with steps that this release does not know. Deploy that release to finish it.',
+      );
+    }
     const lock = await RepairLock.take({ ...this.#tools, seen });
     if (!lock) return;
     const { signal } = this.#stop;

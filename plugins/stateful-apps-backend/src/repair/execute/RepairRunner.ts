@@ -95,6 +95,7 @@ export class RepairRunner {
       const run = await journal.find(this.#ref, this.#lock.hold.id);
       if (run?.state !== 'running') return true;
       const known = inputs.inputsOf(this.#ref);
+      if (known?.isProbePending) return false;
       const workedMs = this.#workedMs(known !== undefined);
       const seen = known && (await leases.addTo(known, run.request, run));
       const move = decide(run, seen && { ...seen, writeRefusal }, workedMs);

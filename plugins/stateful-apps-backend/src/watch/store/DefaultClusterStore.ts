@@ -4,6 +4,7 @@ import {
   FactsByResource,
   matchesLabels,
   namedClaims,
+  NodeFacts,
   originOfClaim,
   PersistentVolumeFacts,
   PodFacts,
@@ -15,7 +16,9 @@ import { compact } from '../../lib/compact';
 import { ClusterStore } from '../types';
 import { EventLog } from './EventLog';
 import { claimPrefixesOf, objectKey } from './keys';
-import { Index, stemKey, StoreIndexes } from './StoreIndexes';
+import { Labels } from './LabelIndex';
+import { Index } from './ObjectIndex';
+import { stemKey, StoreIndexes } from './StoreIndexes';
 
 type Facts = FactsByResource[ResourceName];
 
@@ -43,6 +46,7 @@ export class DefaultClusterStore implements ClusterStore {
   readonly events = new EventLog();
   readonly #byUid = new Map<ResourceName, Map<string, Facts>>();
   readonly #byName = new Map<ResourceName, Map<string, Facts>>();
+  #nodes?: NodeFacts[];
 
   constructor() {
     for (const { name: resource } of Object.values(RESOURCES)) {
@@ -128,16 +132,31 @@ export class DefaultClusterStore implements ClusterStore {
     return this.indexes.attachmentsByVolume.get(persistentVolumeName);
   }
 
-  budgetsIn(namespace: string) {
-    return this.indexes.budgetsByNamespace.get(namespace);
+  budgetsIn(namespace: string, labels: Labels = {}) {
+    return this.indexes.budgetsByNamespace.near(namespace, labels);
   }
 
-  setsIn(namespace: string) {
-    return this.indexes.setsByNamespace.get(namespace);
+  setsIn(namespace: string, selector: Labels = {}): StatefulSetFacts[] {
+    const { setsByNamespace, podsByNamespace } = this.indexes;
+    const sets = setsByNamespace.near(namespace, selector);
+    if (sets.length === setsByNamespace.count(namespace)) return sets;
+    const owners = podsByNamespace
+      .near(namespace, selector)
+      .flatMap(it => this.get('statefulsets', it.owner?.uid ?? '') ?? []);
+    return [...new Set([...sets, ...owners])];
   }
 
-  servicesIn(namespace: string) {
-    return this.indexes.servicesByNamespace.get(namespace);
+  setsGovernedBy(namespace: string, service: string): StatefulSetFacts[] {
+    return this.indexes.setsByService.get(objectKey(namespace, service));
+  }
+
+  servicesIn(namespace: string, labels: Labels = {}) {
+    return this.indexes.servicesByNamespace.near(namespace, labels);
+  }
+
+  nodes(): NodeFacts[] {
+    this.#nodes ??= Object.freeze([...this.all('nodes')]) as NodeFacts[];
+    return this.#nodes;
   }
 
   slicesOf(namespace: string, serviceName: string) {
@@ -156,12 +175,14 @@ export class DefaultClusterStore implements ClusterStore {
   put(resource: ResourceName, facts: Facts, before: Facts | undefined): void {
     if (before) this.drop(resource, before);
     compact(facts);
+    if (resource === 'nodes') this.#nodes = undefined;
     this.#objects(resource).set(facts.uid, facts);
     this.#names(resource).set(objectKey(facts.namespace, facts.name), facts);
     for (const index of this.indexes.of(resource)) index.add(facts);
   }
 
   drop(resource: ResourceName, facts: Facts): void {
+    if (resource === 'nodes') this.#nodes = undefined;
     this.#objects(resource).delete(facts.uid);
     this.#names(resource).delete(objectKey(facts.namespace, facts.name));
     for (const index of this.indexes.of(resource)) index.remove(facts);

@@ -1,6 +1,6 @@
 import { EventFacts } from '@stateful-apps/backstage-plugin-common/internal';
 import { compact } from '../../lib/compact';
-import { Index } from './StoreIndexes';
+import { Index } from './ObjectIndex';
 
 /** Events kept per object. */
 const MAX_PER_OBJECT = 200;

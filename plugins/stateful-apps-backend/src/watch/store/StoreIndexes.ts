@@ -18,64 +18,8 @@ import {
   VolumeSnapshotFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { claimPrefixesOf, objectKey } from './keys';
-
-/**
- * Most keys have a few objects, for which a `Map` takes four times the memory
- * of an array. Above this size, searching an array would be slow.
- */
-const MAX_ARRAY_SIZE = 16;
-
-/** Finds objects by keys that are read from them. An object has any number of keys. */
-export class Index<T extends { uid: string }> {
-  readonly #keysOf: (object: T) => string[];
-  readonly #byKey = new Map<string, T[] | Map<string, T>>();
-
-  constructor(keysOf: (object: T) => string[]) {
-    this.#keysOf = keysOf;
-  }
-
-  add(object: T): void {
-    for (const key of this.#keysOf(object)) {
-      const bucket = this.#byKey.get(key) ?? [];
-      if (!Array.isArray(bucket)) {
-        bucket.set(object.uid, object);
-        continue;
-      }
-      const position = bucket.findIndex(({ uid }) => uid === object.uid);
-      if (position >= 0) {
-        bucket[position] = object;
-        continue;
-      }
-      // Unlike `push`, `concat` reserves no spare room.
-      const objects = bucket.concat([object]);
-      this.#byKey.set(
-        key,
-        objects.length > MAX_ARRAY_SIZE
-          ? new Map(objects.map(each => [each.uid, each]))
-          : objects,
-      );
-    }
-  }
-
-  /** `object` as it was added. */
-  remove(object: T): void {
-    for (const key of this.#keysOf(object)) {
-      const bucket = this.#byKey.get(key) ?? [];
-      if (Array.isArray(bucket)) {
-        const position = bucket.findIndex(({ uid }) => uid === object.uid);
-        if (position >= 0) bucket.splice(position, 1);
-      } else bucket.delete(object.uid);
-      const size = Array.isArray(bucket) ? bucket.length : bucket.size;
-      if (size === 0) this.#byKey.delete(key);
-    }
-  }
-
-  /** In the order in which they were added. */
-  get(key: string): T[] {
-    const bucket = this.#byKey.get(key) ?? [];
-    return Array.isArray(bucket) ? bucket.slice() : [...bucket.values()];
-  }
-}
+import { LabelIndex } from './LabelIndex';
+import { Index } from './ObjectIndex';
 
 /** The key for templates without a StorageClass. It is not a valid name. */
 const DEFAULT_CLASS = '';
@@ -107,9 +51,10 @@ export class StoreIndexes {
   readonly setsByClaim = new Index<StatefulSetFacts>(set =>
     claimKeys(set.namespace, set.templateVolumes),
   );
-  readonly setsByNamespace = new Index<StatefulSetFacts>(set => [
-    set.namespace ?? '',
-  ]);
+  readonly setsByNamespace = new LabelIndex<StatefulSetFacts>(
+    set => set.templateLabels,
+  );
+  readonly podsByNamespace = new LabelIndex<PodFacts>(pod => pod.labels);
   readonly setsByService = new Index<StatefulSetFacts>(set => [
     objectKey(set.namespace, set.serviceName),
   ]);
@@ -140,12 +85,12 @@ export class StoreIndexes {
   readonly revisionsByOwner = new Index<ControllerRevisionFacts>(revision =>
     revision.owner ? [revision.owner.uid] : [],
   );
-  readonly budgetsByNamespace = new Index<DisruptionBudgetFacts>(budget => [
-    budget.namespace ?? '',
-  ]);
-  readonly servicesByNamespace = new Index<ServiceFacts>(service => [
-    service.namespace ?? '',
-  ]);
+  readonly budgetsByNamespace = new LabelIndex<DisruptionBudgetFacts>(
+    budget => budget.matchLabels,
+  );
+  readonly servicesByNamespace = new LabelIndex<ServiceFacts>(
+    service => service.selector,
+  );
   readonly slicesByService = new Index<EndpointSliceFacts>(slice =>
     slice.serviceName ? [objectKey(slice.namespace, slice.serviceName)] : [],
   );
@@ -171,6 +116,7 @@ export class StoreIndexes {
       case 'pods':
         return [
           this.podsByOwner,
+          this.podsByNamespace,
           this.podsWithoutOwner,
           this.podsByNode,
           this.podsByClaim,

@@ -129,7 +129,9 @@ function bySelector(
   selector: Readonly<Record<string, string>>,
 ): string[] {
   return uidsOf(
-    store.setsIn(namespace ?? '').filter(set => maySelect(selector, set)),
+    store
+      .setsIn(namespace ?? '', selector)
+      .filter(set => maySelect(selector, set)),
   );
 }
 

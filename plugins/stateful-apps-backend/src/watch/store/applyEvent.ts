@@ -88,7 +88,14 @@ function upsert<R extends ResourceName>(
   if (namesake && namesake.uid !== facts.uid) {
     remove(store, resource, namesake.uid, touched);
   }
-  const changed = !before || !sameApartFromVersion(before, facts);
+  const changed =
+    !before ||
+    !sameApartFromVersion(
+      resource === 'pods'
+        ? withProgress(before as PodFacts, facts as PodFacts)
+        : before,
+      facts,
+    );
   if (before && changed) touch(store, resource, before, touched);
   store.put(resource, facts, before);
   if (changed) touch(store, resource, facts, touched);
@@ -126,6 +133,17 @@ function isOlder(
     known.resourceVersion,
   );
   return order !== undefined && order < 0;
+}
+
+/**
+ * Each Patroni member reports its position every 10 s. A streaming replica's
+ * progress can wait for the assessment that the primary's report causes.
+ */
+function withProgress(before: PodFacts, { patroni }: PodFacts): PodFacts {
+  const { position = 0, isStreaming } = patroni ?? {};
+  return isStreaming && position > (before.patroni?.position ?? Infinity)
+    ? { ...before, patroni: { ...before.patroni, position } }
+    : before;
 }
 
 /**

@@ -61,7 +61,7 @@ export const noDisruptionBudget: AdviceCheck = {
         evidence(
           `Namespace/${set.namespace}`,
           'poddisruptionbudgets',
-          `${context.inputs.disruptionBudgets.length}, none of which selects the pods`,
+          'none selects the pods',
         ),
       ],
       patch: {

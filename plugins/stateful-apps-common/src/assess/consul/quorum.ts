@@ -133,7 +133,10 @@ export function quorumView(
     alive.get(entry) && !cutOff.has(entry);
   const { view, lost } = countQuorum(
     voters.map(counts),
-    leader.entry !== undefined,
+    // Only a server's answer can show that there is no leader.
+    leader.entry || leader.named.size > 0 || leader.claimants.length > 0
+      ? leader.entry !== undefined
+      : undefined,
   );
   // A leader without a quorum has not yet noticed that it lost its majority.
   const leads = view.aliveVoters >= view.needed && leader.entry?.name;

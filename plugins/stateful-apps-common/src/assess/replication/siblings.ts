@@ -14,12 +14,15 @@ import { selects, servicesOf } from './selectors';
 /** A PodDisruptionBudget can cover a whole namespace. */
 const MAX_SIBLINGS = 50;
 
+/** The labels by which StatefulSets can be siblings without a common selector. */
+export const GROUP_LABELS = ['cluster-name'];
+
 type Labels = PodFacts['labels'];
 
 /**
  * The StatefulSets that share a client Service, a PodDisruptionBudget or a peer list with an app.
  *
- * @param sets - All StatefulSets of its namespace.
+ * @param sets - The candidates in its namespace, with the app itself.
  * @internal
  */
 export function findSiblings(

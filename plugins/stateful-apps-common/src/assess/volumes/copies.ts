@@ -49,13 +49,16 @@ function countPlaces(context: AssessContext, slots = context.slots): number {
   return new Set(places).size;
 }
 
-function countCopies(context: AssessContext): number {
+function countCopies(
+  context: AssessContext,
+  slots: readonly IdentitySlot[],
+): number {
   // A follower's primary is in another StatefulSet, and other Consul servers can be.
-  const { set, inputs, slots } = context;
+  const { set, inputs } = context;
   const hasOutside =
     set.workload?.image?.replication === 'follower' ||
     (inputs.raft?.servers?.length ?? 0) > slots.length;
-  return countPlaces(context) + Number(hasOutside);
+  return countPlaces(context, slots) + Number(hasOutside);
 }
 
 /** The replicas or, for an app that is scaled to 0, those whose PVCs it keeps. @internal */
@@ -90,10 +93,7 @@ export function singleCopies(context: AssessContext): IdentitySlot[] {
     set.annotations[ANNOTATION_SNAPSHOTS] ||
     set.app.consul?.snapshotAgent ||
     inputs.backups?.status?.lastAt;
-  if (
-    hasBackup ||
-    (replicates(context) && countCopies({ ...context, slots }) > 1)
-  )
+  if (hasBackup || (replicates(context) && countCopies(context, slots) > 1))
     return [];
   const saved = new Set(usableSnapshots(context).map(it => it.claim));
   return slots.filter(slot => {

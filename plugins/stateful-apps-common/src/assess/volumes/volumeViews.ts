@@ -1,3 +1,4 @@
+import { memoize } from '../../lib/memoize';
 import { StatefulSetFacts, VolumeMountFacts, VolumeView } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
 import { classifyVolumes, VolumeUse } from './classifyVolumes';
@@ -122,11 +123,19 @@ function inferredViews(
   return views.sort((a, b) => Number(!a.holdsData) - Number(!b.holdsData));
 }
 
+const cachedViews = memoize((context: AssessContext) =>
+  memoize((slot: IdentitySlot) => findViews(context, slot)),
+);
+
 /** A replica's volumes, with the data volume first. @internal */
 export function volumeViews(
   context: AssessContext,
   slot: IdentitySlot,
 ): VolumeView[] {
+  return cachedViews(context)(slot);
+}
+
+function findViews(context: AssessContext, slot: IdentitySlot): VolumeView[] {
   if (isDataInferred(context.set)) return inferredViews(context, slot);
   const { volumes, mounts } = identityVolumes(context, slot);
   const location = locateData(context, slot);

@@ -15,7 +15,7 @@ export const CONSUL_RIGHTS = [
 export type ConsulRight = (typeof CONSUL_RIGHTS)[number];
 
 function rightsOf({ type }: RepairAction): readonly ConsulRight[] {
-  return ACTION_TRAITS[type].acl;
+  return ACTION_TRAITS[type]?.acl ?? [];
 }
 
 /**
@@ -45,7 +45,7 @@ export function canGoWithoutToken({
     ({ action }) =>
       !action ||
       rightsOf(action).length === 0 ||
-      ACTION_TRAITS[action.type].isDeferrable,
+      ACTION_TRAITS[action.type]?.isDeferrable,
   );
 }
 

@@ -33,6 +33,15 @@ export function hasLeaderGuard(subject: OperationCase): GuardResult {
       'consul operator raft list-peers -stale',
     ),
   };
+  if (!consul?.views.length && !consul?.quorumLost) {
+    return {
+      guard: 'HasLeader',
+      outcome: 'unknown',
+      sentence:
+        'No server has answered, so the leader is unknown. This operation requires a leader.',
+      ...found,
+    };
+  }
   return leader
     ? {
         guard: 'HasLeader',
@@ -42,9 +51,7 @@ export function hasLeaderGuard(subject: OperationCase): GuardResult {
       }
     : failedGuard(
         'HasLeader',
-        `${
-          consul?.quorum.sentence ?? 'No server could be queried.'
-        } This operation requires a leader.`,
+        `${consul.quorum.sentence} This operation requires a leader.`,
         found,
       );
 }

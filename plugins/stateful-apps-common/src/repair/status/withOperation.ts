@@ -300,7 +300,8 @@ export function withOperation(
   if (run?.state === 'running') {
     const stall = isAbandoned
       ? 'No backend is working on it.'
-      : whyBlocked(run, inputs.now) ?? whyOverdue(run, inputs.now);
+      : whyBlocked(run, inputs.now) ??
+        whyOverdue(run, inputs.silentSince ?? inputs.now);
     if (stall || isDisturbing(run, createContext(inputs)))
       return duringRun(run, assessment, { stall, isBlocked });
   }

@@ -1,4 +1,6 @@
 import { AppInputs, RepairCondition, RepairMove, RepairRun } from '../../model';
+import { OPERATIONS } from '../../model/repairRequest';
+import { ACTION_TRAITS } from '../actionTraits';
 import { expandedCondition, reboundCondition } from '../volumes/conditions';
 import { Condition } from './Condition';
 import { leaderCondition, readyCondition, votersCondition } from './conditions';
@@ -86,4 +88,17 @@ export function awaitNext(
       ? continueWithoutInstructions(run, now) || bootstrapInstructions(run)
       : rejoinInstructions(run, now);
   return `${why} The step timed out.${instructions}`;
+}
+
+/** Whether this release can run an operation, which a later release may have planned. */
+export function canRun({ request: { repair }, plan }: RepairRun): boolean {
+  return (
+    (repair === 'quorum' || repair === 'restore' || repair in OPERATIONS) &&
+    plan.steps.every(
+      ({ action }) =>
+        !action ||
+        (action.type in ACTION_TRAITS &&
+          (action.type !== 'await' || action.until in CONDITIONS)),
+    )
+  );
 }

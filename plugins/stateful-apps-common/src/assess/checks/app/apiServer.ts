@@ -1,3 +1,4 @@
+import { wholeSeconds } from '../../../lib/format';
 import { AppVerdict } from '../../../model';
 import { isLive } from '../../contextQueries';
 import { evidence } from '../check';
@@ -42,11 +43,26 @@ export const checkSlowWatch: AppCheck = {
   },
 };
 
-/** Adds a slow API server to an unknown status, as its possible cause. @internal */
+/** Accounts for an API server that is silent, or slow enough to explain an unknown status. @internal */
 export function withSlowApiServer(
   { context }: AppCase,
   verdict: AppVerdict,
 ): AppVerdict {
+  const { silentSince, ref } = context.inputs;
+  // The app may have recovered since, or failed to.
+  if (silentSince && verdict.state === 'healing') {
+    return {
+      state: 'unknown',
+      reason: 'ApiServerSlow',
+      since: wholeSeconds(silentSince),
+      sentence: `Unknown: the API server of cluster ${ref.cluster} does not respond. The app itself may be healthy.`,
+      next: operatorStep(
+        'Check the control plane, and the route from Backstage to it.',
+        "kubectl get --raw '/readyz?verbose'",
+      ),
+      evidence: [evidence('API server', 'last response', silentSince)],
+    };
+  }
   return verdict.state === 'unknown' && context.inputs.apiServerSpeed === 'slow'
     ? { ...verdict, sentence: `${verdict.sentence} The API server is slow.` }
     : verdict;

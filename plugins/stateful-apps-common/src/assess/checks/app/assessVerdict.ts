@@ -38,6 +38,7 @@ import { AppCase, AppCheck } from './AppCheck';
 import {
   checkDeleting,
   checkLoaded,
+  checkQueried,
   checkReadable,
   checkScaledToZero,
 } from './availability';
@@ -55,6 +56,7 @@ export const APP_CHECKS: readonly AppCheck[] = [
   checkReadable,
   checkDeleting,
   checkScaledToZero,
+  checkQueried,
 
   checkMerged,
   checkTwoLeaders,

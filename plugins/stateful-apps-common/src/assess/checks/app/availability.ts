@@ -156,3 +156,18 @@ export const checkScaledToZero: AppCheck = {
     };
   },
 };
+
+/** What is remembered of the members says nothing about the present. @internal */
+export const checkQueried: AppCheck = {
+  modes: ['StillLoading'],
+  check: ({ context: { inputs, set } }) =>
+    inputs.isProbePending
+      ? {
+          state: 'unknown',
+          reason: 'StillLoading',
+          sentence:
+            'Unknown: the members are being queried for the first time.',
+          evidence: [evidence(`StatefulSet/${set.name}`, 'probes', 'pending')],
+        }
+      : undefined,
+};

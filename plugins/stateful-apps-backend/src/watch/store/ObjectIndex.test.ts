@@ -1,4 +1,4 @@
-import { Index } from './StoreIndexes';
+import { Index } from './ObjectIndex';
 
 describe('Index', () => {
   it.each([1, 3, 16, 17, 40])(

@@ -1,0 +1,125 @@
+import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
+import createKnex from 'knex';
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
+import { ManualClock } from '../../__testUtils__/ManualClock';
+import { Teardown } from '../Teardown';
+import { discardSilentConnections } from './discardSilentConnections';
+import { openDatabase, retryAtStartup } from './openDatabase';
+
+jest.setTimeout(60_000);
+
+const databases = TestDatabases.create({ disableDocker: true });
+const postgres = databases
+  .eachSupportedId()
+  .flat()
+  .find(id => id.startsWith('POSTGRES'));
+const logger = mockServices.logger.mock();
+const open = knex =>
+  openDatabase(mockServices.database({ knex, migrations: { skip: false } }));
+
+describe.each(databases.eachSupportedId())('the database on %s', id => {
+  it('opens after a later release, unless its migration is incompatible', async () => {
+    const knex = await open(await databases.init(id));
+    await knex.migrate.down({ directory: `${__dirname}/../../../migrations` });
+    await knex('knex_migrations').insert({
+      name: '20990101_more.js',
+      batch: 9,
+    });
+    await open(knex);
+    expect(await knex.schema.hasTable('snapshot_owners')).toBe(true);
+
+    await knex('knex_migrations').insert({
+      name: '20990102_rename_incompatible.js',
+      batch: 10,
+    });
+    await expect(
+      retryAtStartup({ clock: new ManualClock(), logger }, () => open(knex)),
+    ).rejects.toThrow('A later release has migrated');
+  });
+
+  it('waits for the migration lock of another replica, for a limited time', async () => {
+    const knex = await databases.init(id);
+    await knex.migrate.currentVersion();
+    await knex('knex_migrations_lock').update({ is_locked: 1 });
+    knex.client.logger.warn = () => {};
+    const clock = new ManualClock();
+    const start = () => retryAtStartup({ clock, logger }, () => open(knex));
+    expect(await clock.advanceUntil(start().catch(String), 1000)).toContain(
+      'already locked',
+    );
+
+    logger.warn.mockImplementationOnce(() =>
+      knex.migrate.forceFreeMigrationsLock(),
+    );
+    await clock.advanceUntil(start());
+    expect(await knex('repairs')).toEqual([]);
+  });
+});
+
+(postgres ? describe : describe.skip)(
+  'PostgreSQL connections that go silent',
+  () => {
+    let clock;
+    let knex;
+    let proxy;
+    let sockets;
+    let stop;
+
+    beforeEach(async () => {
+      const { connection } = (await databases.init(postgres)).client.config;
+      sockets = [];
+      proxy = createServer(client => {
+        const server = connect(connection.port, connection.host);
+        client.pipe(server).pipe(client);
+        sockets.push(
+          client.on('error', () => {}),
+          server,
+        );
+      }).listen(0, '127.0.0.1');
+      await once(proxy, 'listening');
+      knex = createKnex({
+        client: 'pg',
+        connection: {
+          ...connection,
+          password: connection.password,
+          host: '127.0.0.1',
+          port: proxy.address().port,
+        },
+        log: { warn() {} },
+      });
+      clock = new ManualClock();
+      stop = discardSilentConnections(knex, clock);
+      await Promise.all([1, 2, 3].map(() => knex.raw('select pg_sleep(0.05)')));
+      await clock.advance(60_000);
+      for (const socket of sockets) socket.unpipe();
+    });
+    afterEach(async () => {
+      for (const socket of sockets) socket.destroy();
+      await knex.destroy();
+      proxy.close();
+    });
+
+    it.each([
+      ['query', () => knex.raw('select 1')],
+      ['transaction', () => knex.transaction(tx => tx.raw('select 1'))],
+    ])('fail one %s, and are all replaced', async (_, query) => {
+      const result = query().catch(String);
+      await clock.advance(30_000);
+
+      expect(await result).toContain('did not respond');
+      expect((await knex.raw('select 1 as one')).rows).toEqual([{ one: 1 }]);
+    });
+
+    it('do not hold up the shutdown', async () => {
+      const poll = knex.raw('select 1').catch(String);
+      const teardown = new Teardown(clock, logger);
+      teardown.add(stop, () => poll);
+      const stopped = teardown.run();
+      await clock.advance(10_000);
+      await stopped;
+
+      expect(await poll).toContain('did not respond');
+    });
+  },
+);

@@ -1,0 +1,206 @@
+import { readSchedulerServiceTaskScheduleDefinitionFromConfig } from '@backstage/backend-plugin-api';
+import { Config, ConfigReader } from '@backstage/config';
+import { JsonObject } from '@backstage/types';
+import {
+  FaultBoundary,
+  Feature,
+  findConfigProblems,
+  parseAccessRules,
+  readDefaultImages,
+  requireNamespaceList,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  readMaxSnapshotBytes,
+  readRetention,
+} from '../backups/repository/createBackupStorage';
+import { Keyring } from '../backups/repository/Keyring';
+import { readBackupSettings } from '../backups/settings';
+import { readBackupStore } from '../backups/stores/readBackupStore';
+import { readAllowedImages, readCreateSettings } from '../create/settings';
+import { readDuration } from '../lib/durationSettings';
+import { readNotificationDelay } from '../notifications/OwnerNotifier';
+import { readRepairSettings } from '../repair/settings';
+import { readNamespaces } from '../watch/DefaultFleetWatcher';
+import { readWatchScope } from '../watch/watchScope';
+
+interface Section {
+  feature: Feature;
+  /** Throws if the feature's settings are invalid. */
+  read(config: Config, hasCustomStore: boolean): unknown;
+  /** Settings whose default allows or deletes more, so that a misspelt key must not be ignored. */
+  limits?: RegExp;
+  /** Replaces parts of `statefulApps` after a failure. It allows and deletes nothing. */
+  closed(settings: JsonObject): JsonObject;
+}
+
+const CENTURY_DAYS = 36_500;
+
+function requireNamespaces(config: Config, section: string): void {
+  const key = `statefulApps.${section}.clusters`;
+  for (const [index, entry] of (
+    config.getOptionalConfigArray(key) ?? []
+  ).entries())
+    requireNamespaceList(
+      entry.get('namespaces'),
+      `${key}[${index}].namespaces`,
+    );
+}
+
+/** The config loader drops a key whose variable is unset, which leaves its parent empty. */
+function requireContent(config: Config, section: string): void {
+  if (config.getOptionalConfig(`statefulApps.${section}`)?.keys().length === 0)
+    throw new Error(
+      `statefulApps.${section} is empty. If a value comes from an environment variable, set the variable. Otherwise remove the section.`,
+    );
+}
+
+const SECTIONS: readonly Section[] = [
+  {
+    feature: 'access',
+    read(config) {
+      if (
+        parseAccessRules(config.getOptional('statefulApps.access'))
+          ?.isUnreadable
+      )
+        throw new Error(
+          'statefulApps.access must have the form { adminGroups: [group:<namespace>/<name>] }.',
+        );
+    },
+    limits: /^access(\.adminGroups)?$/,
+    closed: () => ({ access: false }),
+  },
+  {
+    feature: 'ownership',
+    read(config) {
+      config.getOptionalBoolean('statefulApps.ownership.includeChildGroups');
+      config.getOptionalBoolean('statefulApps.ownership.fromKubernetesId');
+    },
+    closed: ({ ownership }) => ({
+      ownership: { gracePeriod: (ownership as JsonObject).gracePeriod },
+    }),
+  },
+  {
+    feature: 'entity-links',
+    read: config => readDuration(config, 'ownership.gracePeriod'),
+    limits: /^ownership(\.gracePeriod)?$/,
+    closed: ({ ownership }) => ({
+      ownership: { ...(ownership as JsonObject), gracePeriod: undefined },
+    }),
+  },
+  {
+    feature: 'create',
+    read(config) {
+      readAllowedImages(config);
+      readDefaultImages(config);
+      if (!readCreateSettings(config).off) requireNamespaces(config, 'create');
+    },
+    limits: /^create(\.enabled|\.clusters|\.allowed.*)?$/,
+    closed: () => ({ create: { allowedImages: [] } }),
+  },
+  {
+    feature: 'repair',
+    read(config) {
+      if (!readRepairSettings(config, { isDatabaseInMemory: false }).off)
+        requireNamespaces(config, 'repair');
+    },
+    closed: () => ({ repair: {} }),
+  },
+  {
+    feature: 'backup',
+    async read(config, hasCustomStore) {
+      if (readBackupSettings(config).disabled) return;
+      requireNamespaces(config, 'backups');
+      await Keyring.fromConfig(config);
+      readMaxSnapshotBytes(config);
+      if (hasCustomStore) return;
+      requireContent(config, 'backups.store');
+      readBackupStore(config);
+    },
+    limits: /^backups(\.enabled|\.store.*)?$/,
+    closed: () => ({ backups: {} }),
+  },
+  {
+    feature: 'backup-retention',
+    read(config) {
+      requireContent(config, 'backups.retention');
+      readRetention(config);
+    },
+    limits: /^backups\.retention/,
+    closed: ({ backups }) => ({
+      backups: {
+        ...(backups as JsonObject),
+        retention: { last: Number.MAX_SAFE_INTEGER, safetyDays: CENTURY_DAYS },
+      },
+    }),
+  },
+  {
+    feature: 'history-retention',
+    read(config) {
+      requireContent(config, 'history');
+      readDuration(config, 'history.retention');
+    },
+    limits: /^history/,
+    closed: () => ({ history: { retention: { days: CENTURY_DAYS } } }),
+  },
+  {
+    feature: 'notifications',
+    read: readNotificationDelay,
+    closed: () => ({ notifications: { enabled: false } }),
+  },
+  {
+    // The catalog module contains its own faults, but has no page or metric to report them.
+    feature: 'catalog',
+    read(config) {
+      config
+        .getOptionalConfig('catalog.providers.statefulAppsTemplates')
+        ?.getStringArray('names');
+      const schedule = config.getOptionalConfig(
+        'catalog.providers.statefulApps.schedule',
+      );
+      if (schedule)
+        readSchedulerServiceTaskScheduleDefinitionFromConfig(schedule);
+    },
+    closed: () => ({}),
+  },
+];
+
+/**
+ * Reads each feature's settings once, and returns a config in which the invalid
+ * features are disabled. Throws if it is unknown what may be watched.
+ */
+export async function safeConfig(
+  given: Config,
+  boundary: FaultBoundary,
+  hasCustomStore = false,
+): Promise<Config> {
+  const problems = findConfigProblems(given.getOptional());
+  const requireSpelling = (limits?: RegExp): void => {
+    const found = problems.find(
+      it =>
+        it.isMisspelt && limits?.test(it.setting.replace('statefulApps.', '')),
+    );
+    if (found) throw new Error(found.message);
+  };
+  let config = given;
+  for (const { feature, read, limits, closed } of SECTIONS) {
+    try {
+      requireSpelling(limits);
+      await read(config, hasCustomStore);
+    } catch (error) {
+      boundary.report(feature, error);
+      const settings =
+        config.getOptionalConfig('statefulApps')?.get<JsonObject>() ?? {};
+      config = new ConfigReader(
+        {
+          ...config.get<JsonObject>(),
+          statefulApps: { ...settings, ...closed(settings) },
+        },
+        'app-config',
+      );
+    }
+  }
+  requireSpelling(/^(watch|statefulApps$)/);
+  readWatchScope(given);
+  readNamespaces(given);
+  return config;
+}

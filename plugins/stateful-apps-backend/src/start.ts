@@ -1,0 +1,359 @@
+import {
+  FaultBoundary,
+  parseDefaultMetadata,
+  projectObject,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { BackupStore } from '@stateful-apps/backstage-plugin-node';
+import { Handler } from 'express';
+import { registerActions } from './actions/registerActions';
+import { ActivityService } from './activity/ActivityService';
+import { createActivityRouter } from './activity/router';
+import { createRouter } from './apps/router';
+import { createAccessRouter } from './auth/router';
+import { SnapshotOwners } from './auth/SnapshotOwners';
+import { createBackups } from './backups/createBackups';
+import { createBackupRouter } from './backups/router';
+import { BackupRuns } from './backups/runs/BackupRuns';
+import { BackupStatuses } from './backups/runs/BackupStatuses';
+import { readBackupSettings, readIntendedBackups } from './backups/settings';
+import { CreatedApps } from './create/CreatedApps';
+import { createCreationRouter } from './create/router';
+import { readCreateSettings } from './create/settings';
+import { createAppAccess, createService } from './createServices';
+import { Dependencies } from './dependencies';
+import { DatabaseHistoryStore } from './history/DatabaseHistoryStore';
+import { Lineages } from './history/Lineages';
+import { scheduleRetention } from './history/retention';
+import { LeftoversService } from './leftovers/LeftoversService';
+import { createLeftoversRouter } from './leftovers/router';
+import { systemClock } from './lib/clock';
+import { discardSilentConnections } from './lib/database/discardSilentConnections';
+import { explainOutage } from './lib/database/explainOutage';
+import {
+  isInMemory,
+  openDatabase,
+  retryAtStartup,
+} from './lib/database/openDatabase';
+import { durationWarnings } from './lib/durationSettings';
+import { Teardown } from './lib/Teardown';
+import { AppLogs } from './logs/AppLogs';
+import { startMetrics } from './metrics/startMetrics';
+import { startCertificateNotifications } from './notifications/certificateNotifications';
+import { DatabaseNoticeStore } from './notifications/DatabaseNoticeStore';
+import { publishVerdicts } from './notifications/events';
+import { NoticeRetention } from './notifications/NoticeStore';
+import { startOwnerNotifications } from './notifications/OwnerNotifier';
+import { MemberHealthProviders } from './probe/MemberHealthProviders';
+import { ViewerTracker } from './probe/ViewerTracker';
+import { createRepairs } from './repair/createRepairs';
+import { CurrentRuns } from './repair/CurrentRuns';
+import { NodeLeases } from './repair/NodeLeases';
+import { RecoveryChecks } from './repair/recovery/RecoveryChecks';
+import { RecoveryResults } from './repair/recovery/RecoveryResults';
+import { createRecoveryRouter } from './repair/recovery/router';
+import { RepairTraces } from './repair/RepairTraces';
+import { createRepairRouter } from './repair/router';
+import { readRepairSettings } from './repair/settings';
+import { withVolumeFacts } from './repair/volumes/withVolumeFacts';
+import { withPodStart } from './repair/withPodStart';
+import { withSnapshotToken } from './repair/withSnapshotToken';
+import { createSchemaRouter } from './schema/router';
+import { createSetupRouter } from './setup/router';
+import { safeConfig } from './setup/safeConfig';
+import { SetupChecker } from './setup/SetupChecker';
+import { AppLookup } from './state/AppLookup';
+import { AppStore } from './state/AppStore';
+import { FleetController } from './state/FleetController';
+import { Recreations } from './state/Recreations';
+import { DatabaseTimelineStore } from './timeline/DatabaseTimelineStore';
+import { TimelineRecorder } from './timeline/TimelineRecorder';
+import { createTrendsRouter } from './trends/router';
+import { TrendRecorder } from './trends/TrendRecorder';
+import { TrendsService } from './trends/TrendsService';
+import { TrendTable } from './trends/TrendTable';
+import { DefaultFleetWatcher } from './watch/DefaultFleetWatcher';
+
+/** Starts the plugin's parts. It adds the routes last, so a failure leaves none. */
+export async function start(
+  given: Dependencies,
+  options: {
+    boundary: FaultBoundary;
+    teardown: Teardown;
+    backupStore?: BackupStore;
+    memberHealth: MemberHealthProviders;
+  },
+): Promise<void> {
+  const { boundary, teardown, backupStore, memberHealth } = options;
+  const deps = {
+    ...given,
+    config: await safeConfig(given.config, boundary, Boolean(backupStore)),
+  };
+  const { clock, gateway, logger } = deps;
+  for (const warning of durationWarnings(deps.config)) logger.warn(warning);
+  const knex = await deps.database.getClient();
+  teardown.add(discardSilentConnections(knex, systemClock));
+  await retryAtStartup(deps, () => openDatabase(deps.database));
+  const history = new DatabaseHistoryStore(knex);
+  const lineages = await retryAtStartup(deps, () =>
+    Lineages.load({ knex, logger }),
+  );
+  const timelines = new DatabaseTimelineStore(knex);
+  const notices = new DatabaseNoticeStore(knex);
+  const runs = new CurrentRuns({ knex, clock, logger });
+  // The first status of an app must already know its run.
+  await runs.refresh();
+  const store = new AppStore(clock);
+  const noticeRetention = new NoticeRetention({
+    apps: store,
+    store: notices,
+    clock,
+  });
+  const trendTable = new TrendTable(knex, clock);
+  const recorder = new TrendRecorder({
+    table: trendTable,
+    apps: store,
+    clock,
+    logger,
+  });
+  const timeline = new TimelineRecorder({
+    store: timelines,
+    logger,
+    onObserve: (inputs, view) => recorder.observe(inputs, view),
+  });
+
+  const viewers = new ViewerTracker(clock);
+  const providers = memberHealth.list(logger);
+  const fleet = DefaultFleetWatcher.create({
+    gateway,
+    clock,
+    logger,
+    config: deps.config,
+    project: (resource, raw) => projectObject(resource, raw, providers),
+  });
+  teardown.add(() => Promise.all([recorder.stop(), fleet.stop(), runs.stop()]));
+  const traces = new RepairTraces({ knex, clock, logger });
+  const backupSettings = readBackupSettings(deps.config);
+  backupSettings.disabled =
+    boundary.summaryOf('backup') ?? backupSettings.disabled;
+  const backupStatuses = new BackupStatuses(backupSettings);
+  const createSettings = readCreateSettings(deps.config);
+  createSettings.fault = boundary.summaryOf('create');
+  createSettings.off = createSettings.fault ?? createSettings.off;
+  const access = createAppAccess({
+    ...deps,
+    holdsLinks: boundary.summaryOf('entity-links') !== undefined,
+    store,
+    knex,
+    settings: createSettings,
+  });
+  const metrics = startMetrics({
+    ...deps,
+    fleet,
+    store,
+    owners: access.owners,
+    backups: backupStatuses,
+    faults: boundary.faults,
+    missesBackups: boundary.summaryOf('backup')
+      ? readIntendedBackups(given.config)
+      : undefined,
+  });
+  teardown.add(metrics.stop);
+  const snapshotOwners = new SnapshotOwners({ ...deps, ...access, knex });
+  const recoveries = new RecoveryResults(store);
+  const clusters = new FleetController({
+    fleet,
+    gateway,
+    apps: store,
+    history,
+    lineages,
+    timeline,
+    viewers,
+    repairs: ref => ({ ...traces.of(ref), recovery: recoveries.of(ref) }),
+    recoveries,
+    runs,
+    recreations: new Recreations(knex),
+    inheritance: snapshotOwners,
+    defaultMetadata: parseDefaultMetadata(
+      deps.config.getOptional('statefulApps'),
+    ),
+    backups: backupStatuses,
+    providers,
+    faults: boundary.faults,
+    onProbe: metrics.countProbe,
+    clock,
+    logger,
+  });
+  teardown.add(() => clusters.stop());
+  const settings = readRepairSettings(deps.config, {
+    isDatabaseInMemory: await isInMemory(knex),
+  });
+  settings.off = boundary.summaryOf('repair') ?? settings.off;
+  const backups = await createBackups({
+    ...deps,
+    ...access,
+    settings: backupSettings,
+    statuses: backupStatuses,
+    repairSettings: settings,
+    backupStore,
+    store,
+    clusters,
+    inputs: clusters,
+    knex,
+  });
+  teardown.add(backups.stop);
+  const repairs = createRepairs({
+    ...deps,
+    gateway: deps.repairGateway,
+    restoreSource: backups.forRestore,
+    createdApps: new CreatedApps({
+      ...deps,
+      settings: createSettings,
+      fleet,
+      store,
+    }),
+    onRepairEnd: run => {
+      metrics.countRepair(run);
+      void runs.refresh();
+    },
+    inputs: clusters,
+    leases: withPodStart(
+      withSnapshotToken(
+        withVolumeFacts(new NodeLeases({ gateway, clock }), {
+          gateway,
+          fleet,
+        }),
+        deps,
+      ),
+      deps.repairGateway,
+    ),
+    knex,
+    settings,
+    viewers,
+    timeline,
+  });
+  teardown.add(() => repairs.executor.stop());
+  if (settings.off === undefined) {
+    repairs.executor.start();
+    runs.start();
+  }
+  const memories = [
+    history,
+    lineages,
+    timelines,
+    trendTable,
+    noticeRetention,
+    ...repairs.memories,
+    ...backups.memories,
+  ];
+  await retryAtStartup(deps, () => scheduleRetention({ ...deps, memories }));
+
+  const notifierOptions = {
+    ...deps,
+    apps: store,
+    timeline,
+    store: notices,
+  };
+  teardown.add(
+    publishVerdicts(notifierOptions),
+    access.owners.watch(clock),
+    timeline.correctUnknown(clock),
+    startCertificateNotifications({
+      ...deps,
+      apps: store,
+      knex,
+      owners: access.owners,
+    }),
+  );
+  teardown.add(
+    await retryAtStartup(deps, () =>
+      startOwnerNotifications({ ...notifierOptions, owners: access.owners }),
+    ),
+  );
+  const logs = new AppLogs({ fleet, gateway, clock });
+  recorder.start(clusters);
+  const shutdown = new AbortController();
+  teardown.add(
+    () => logs.stop(),
+    () => shutdown.abort(),
+  );
+
+  const { service, creator, repairer } = createService({
+    ...deps,
+    store,
+    clusters,
+    inputs: clusters,
+    fleet,
+    access,
+    settings: createSettings,
+    repairs: { ...repairs, settings },
+    runs,
+    crypto,
+    history,
+    timeline,
+    timelines,
+    viewers,
+    logs,
+    isPolicyAsked:
+      deps.config.getOptionalBoolean('permission.enabled') === true,
+  });
+  const apps = new AppLookup({ store, clusters, inputs: clusters });
+  const recoveryChecks = new RecoveryChecks({
+    ...deps,
+    ...repairs,
+    settings,
+    results: recoveries,
+    store,
+    apps,
+  });
+  void recoveryChecks.runUnattended(shutdown.signal);
+  const trends = new TrendsService({
+    ...deps,
+    ...access,
+    recorder,
+    backupRuns: new BackupRuns(knex),
+    timelines,
+    apps,
+  });
+  const checker = new SetupChecker({
+    ...deps,
+    faults: boundary.faults,
+    createSettings,
+    repairSettings: settings,
+    backupSettings,
+    storage: backups.storage,
+    recoveryChecks,
+    owners: access.owners,
+    store,
+    clusters,
+    knex,
+  });
+  const { httpAuth, httpRouter } = deps;
+  registerActions(deps.actions, service);
+  httpRouter.use(
+    createRouter({ httpAuth, service, shutdown: shutdown.signal }),
+  );
+  httpRouter.use(createSchemaRouter());
+  httpRouter.use(createTrendsRouter({ httpAuth, trends }));
+  const leftovers = new LeftoversService({
+    ...deps,
+    ...access,
+    fleet,
+    snapshotOwners,
+  });
+  httpRouter.use(createLeftoversRouter({ httpAuth, leftovers }));
+  const activity = new ActivityService({
+    ...deps,
+    ...access,
+    knex,
+    store,
+  });
+  httpRouter.use(createActivityRouter({ httpAuth, activity }));
+  httpRouter.use(createAccessRouter({ httpAuth, ...access }));
+  httpRouter.use(createSetupRouter({ ...deps, ...access, checker }));
+  httpRouter.use(createCreationRouter({ httpAuth, creator }));
+  httpRouter.use(createRepairRouter({ httpAuth, repairer }));
+  httpRouter.use(createRecoveryRouter({ ...deps, ...access, recoveryChecks }));
+  httpRouter.use(createBackupRouter({ httpAuth, service: backups.service }));
+  // Express tells an error handler by its four parameters, whatever its type.
+  httpRouter.use(explainOutage(knex, logger) as unknown as Handler);
+}
