@@ -2,6 +2,18 @@ import { HumanDuration } from '@backstage/types';
 
 export interface Config {
   statefulApps?: {
+    /** Defaults for the annotations of the apps that run an image. An annotation outranks them. Default: none. */
+    images?: Array<{
+      /** The app's own image, such as `qdrant/qdrant`. `*` matches any text, and the registry and the tag are optional. */
+      image: string;
+      /** The default of `stateful-apps.io/replication`. */
+      replication?: string | string[];
+      /** The default of `stateful-apps.io/data-volumes`. */
+      dataVolumes?: string | string[];
+      /** The default of `stateful-apps.io/snapshots`. */
+      snapshots?: string;
+    }>;
+
     /**
      * Settings per cluster. `name` is the cluster's name in the Kubernetes
      * plugin.

@@ -87,6 +87,17 @@ export class OwnedApp {
     );
   }
 
+  async workers(): Promise<string[]> {
+    return (
+      await this.kubectl(
+        'get',
+        'nodes',
+        '-l=!node-role.kubernetes.io/control-plane',
+        '-o=jsonpath={.items[*].metadata.name}',
+      )
+    ).split(' ');
+  }
+
   view(): Promise<AppView> {
     return this.backend.api.app(this.ref);
   }

@@ -11,8 +11,10 @@ const CLAIM = {
   accessModes: ['ReadWriteOnce'],
   resources: { requests: { storage: '64Mi' } },
 };
-const PEERS = { env: [{ name: 'PEERS', value: 'db-0.db,db-1.db,db-2.db' }] };
-const PDB = {
+export const PEERS = {
+  env: [{ name: 'PEERS', value: 'db-0.db,db-1.db,db-2.db' }],
+};
+export const PDB = {
   apiVersion: 'policy/v1',
   kind: 'PodDisruptionBudget',
   metadata: { name: 'db' },
@@ -92,7 +94,7 @@ async function inEachPod(app: OwnedApp, script: string): Promise<void> {
     3_000,
   );
 }
-const write = (app: OwnedApp, text: string) =>
+export const write = (app: OwnedApp, text: string) =>
   inEachPod(app, `echo ${text} $HOSTNAME >/data/file; sync -f /data`);
 export const assertHas = (app: OwnedApp, text: string) =>
   inEachPod(app, `grep -x "${text} $HOSTNAME" /data/file`);

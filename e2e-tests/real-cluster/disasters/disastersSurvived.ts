@@ -14,8 +14,10 @@ import { cancelled, killed } from './interruptions';
 import { OwnedApp, OwnersBackend } from './OwnedApp';
 import { nodeLost, rowsRestored } from './postgres';
 
+type Rounds = Array<Record<string, (app: OwnedApp) => Promise<void>>>;
+
 /** The stories of a round run together. Those that stop the backend or a node run alone. */
-const ROUNDS: Array<Record<string, (app: OwnedApp) => Promise<void>>> = [
+const ROUNDS: Rounds = [
   {
     postgres: rowsRestored,
     scheduled: scheduledQuorum,
@@ -29,10 +31,15 @@ const ROUNDS: Array<Record<string, (app: OwnedApp) => Promise<void>>> = [
 ];
 
 /** Loses volumes and restores them as a plain owner. `DISASTER_STORIES` selects some stories, separated by commas. */
-export async function disastersSurvived(run: Run): Promise<void> {
+export function disastersSurvived(run: Run): Promise<void> {
+  return playAsOwner(run, ROUNDS);
+}
+
+/** Plays each story in its own namespace, on a backend in which the guest is a plain owner. */
+export async function playAsOwner(run: Run, rounds: Rounds): Promise<void> {
   const { kubectl, prefix } = run;
   const stories =
-    process.env.DISASTER_STORIES?.split(',') ?? ROUNDS.flatMap(Object.keys);
+    process.env.DISASTER_STORIES?.split(',') ?? rounds.flatMap(Object.keys);
   const repaired = stories.map(story => `${prefix}-${story}`);
   for (const namespace of repaired) {
     await kubectl.run(['create', 'namespace', namespace]);
@@ -60,7 +67,7 @@ export async function disastersSurvived(run: Run): Promise<void> {
     },
   };
   try {
-    for (const round of ROUNDS)
+    for (const round of rounds)
       await Promise.all(
         stories
           .filter(it => it in round)

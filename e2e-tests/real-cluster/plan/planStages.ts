@@ -1,6 +1,6 @@
 import { appsChanged, serversEvicted } from '../change/appsChanged';
 import { lifetimesPlayed } from '../change/lifetimes';
-import { disastersSurvived } from '../disasters/disastersSurvived';
+import { disastersSurvived, playAsOwner } from '../disasters/disastersSurvived';
 import { APPS, AppUnderTest, CONSUL_OF_FIVE } from '../AppUnderTest';
 import { plainRestored, securedRestored } from '../backups/backupsRestored';
 import { appSecrets } from '../create/appSecrets';
@@ -8,6 +8,10 @@ import { createApps } from '../create/createApps';
 import { withOwnBackend } from '../create/directCreation';
 import { podSecurity } from '../create/podSecurity';
 import { removeCreated } from '../create/removeCreated';
+import { patroniRestarted } from '../nodes/patroni';
+import { schedulerAgrees } from '../nodes/scheduler';
+import { nodesUpgraded } from '../nodes/upgradeLoop';
+import { zonalDisk } from '../nodes/zonalDisk';
 import { companyServed } from '../policies/companyServed';
 import { policiesMet } from '../policies/policiesMet';
 import { recoverable } from '../policies/recoveryChecks';
@@ -149,6 +153,13 @@ const CHANGES = stories('changes', appsChanged);
 const EVICTIONS = stories('evictions', serversEvicted);
 const DISASTERS = stories('disasters', disastersSurvived);
 const LIFETIMES = stories('lifetimes', lifetimesPlayed);
+const NODES = stories('nodes', run =>
+  playAsOwner(run, [
+    { scheduler: schedulerAgrees },
+    { zonal: zonalDisk, patroni: patroniRestarted },
+    { drained: nodesUpgraded },
+  ]),
+);
 const COMPANY = stories('company', companyServed);
 const POLICIES = stories('policies', policiesMet);
 
@@ -288,6 +299,7 @@ export function planStages(
 ): PlannedStage[] {
   // Too long for every smoke run, but `--stages` can select them without `--full`.
   const onRequest = [
+    NODES,
     RESTARTS,
     POLICIES,
     LIFETIMES,

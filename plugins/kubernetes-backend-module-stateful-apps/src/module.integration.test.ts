@@ -1,3 +1,4 @@
+import { mockServices } from '@backstage/backend-test-utils';
 import { ConfigReader } from '@backstage/config';
 import {
   coreServices,
@@ -50,9 +51,16 @@ jest.setTimeout(60_000);
 
 describe('the module', () => {
   it("explains the fix if another module has the Kubernetes plugin's router slot", async () => {
-    await expect(
-      startStack({ clusters: [], features: [ownModule, gatewayModule] }),
-    ).rejects.toThrow(/already uses .* router slot.*createGatewayRouter/);
+    const logger = mockServices.logger.mock();
+    const stack = await startStack({
+      clusters: [],
+      features: [ownModule, gatewayModule, logger.factory],
+    });
+    expect(logger.error).toHaveBeenCalledWith(
+      expect.stringMatching(/already uses .* router slot.*createGatewayRouter/),
+    );
+    expect((await fetch(`${stack.base}/own`)).status).toBe(200);
+    await stack.stop();
   });
 
   it('can be replaced by a module that mounts the gateway in its own router', async () => {
@@ -73,7 +81,10 @@ describe('the module', () => {
   it('refuses contradictory settings', () => {
     const read = (
       ...clusters: Array<{ name: string; probe?: {}; consul?: {}[] }>
-    ) => readClusterSettings(new ConfigReader({ statefulApps: { clusters } }));
+    ) =>
+      readClusterSettings(new ConfigReader({ statefulApps: { clusters } }), {
+        attempt: (_, start) => start(),
+      });
     expect(() => read({ name: 'a' }, { name: 'a' })).toThrow(/'a' twice/);
     const probe = { serviceAccountToken: 'x', serviceAccountTokenFile: 'y' };
     expect(() => read({ name: 'a', probe })).toThrow(/keep one/);

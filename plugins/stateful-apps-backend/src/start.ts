@@ -1,6 +1,7 @@
 import {
   FaultBoundary,
   parseDefaultMetadata,
+  parseImageDefaults,
   projectObject,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
@@ -123,12 +124,15 @@ export async function start(
 
   const viewers = new ViewerTracker(clock);
   const providers = memberHealth.list(logger);
+  const images = boundary.attempt('images', () =>
+    parseImageDefaults(deps.config.getOptional('statefulApps.images')),
+  );
   const fleet = DefaultFleetWatcher.create({
     gateway,
     clock,
     logger,
     config: deps.config,
-    project: (resource, raw) => projectObject(resource, raw, providers),
+    project: (resource, raw) => projectObject(resource, raw, providers, images),
   });
   teardown.add(() => Promise.all([recorder.stop(), fleet.stop(), runs.stop()]));
   const traces = new RepairTraces({ knex, clock, logger });

@@ -155,7 +155,12 @@ describe('a forecast', () => {
       'interrupted',
       /^db-0 is replaced. The app is down.*PVCs is kept.*tmp.*unknown\.$/,
     ],
-    [{ claims: {} }, ROLL_OUT, 'unknown', /Files in the container are lost/],
+    [
+      { claims: {} },
+      ROLL_OUT,
+      'interrupted',
+      /Files in the container are lost/,
+    ],
     [ON_EMPTY_DIR, DRAIN, 'data-lost', /db-0 had on disk is lost/],
     [
       {},
@@ -163,7 +168,12 @@ describe('a forecast', () => {
       'reduced',
       /^No pods run: the app is down/,
     ],
-    [{}, DRAIN, 'reduced', /db-0 stays down.*only on node-0/],
+    [
+      {},
+      DRAIN,
+      'reduced',
+      /^The app is down until node-0 is uncordoned.*only on node-0/,
+    ],
     [
       { replicas: 2, others: [budget({ minAvailable: 2 })] },
       DRAIN,

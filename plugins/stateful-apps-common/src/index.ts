@@ -270,3 +270,6 @@ export {
   statefulAppsSnapshotDownloadPermission,
 } from './permissions';
 export type { ConsulRight } from './repair/consul/aclPermissions';
+export type { AppDescription, DescriptionSource } from './model/replication';
+export type { NodeRequirement, PlacementFacts } from './model/scheduling';
+export type { ImageDefaults } from './model/workload';

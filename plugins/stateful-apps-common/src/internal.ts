@@ -606,3 +606,15 @@ export { GROUP_LABELS } from './assess/replication/siblings';
 export { selects } from './assess/replication/selectors';
 /** @internal */
 export { CONFIG_KEYS } from './input/configKeys';
+/** @internal */
+export { canMount } from './kubernetes/nodeTerms';
+/** @internal */
+export { fittingNodes } from './assess/scheduler';
+/** @internal */
+export { createContext } from './assess/createContext';
+/** @internal */
+export { parseImageDefaults } from './kubernetes/detect/imageDefaults';
+/** @internal */
+export { decideGate, isRecovering, parseAcceptance } from './forecast/gate';
+/** @internal */
+export type { DescriptionSource } from './model/replication';

@@ -176,13 +176,13 @@ describe('the survival of data', () => {
   });
 
   it.each<[object, RegExp]>([
-    [term('example.com/disk', 'b'), /lost with n2\.$/],
+    [term('example.com/disk', 'b'), /unknown whether it survives the node/],
     [term('example.com/node', 'uuid-1'), /lost with n1\.$/],
     [term('metadata.name', 'n2', 'matchFields'), /lost with n2\.$/],
-    [term('example.com/rack', 'r'), /and the node; usable on n1, n2 only/],
+    [term('example.com/rack', 'r'), /and the node\.$/],
     [
       term('example.com/disk', 'c'),
-      /unknown whether it survives the node: no node matches.*example.com\/disk/,
+      /unknown whether it survives the node: its node affinity .example.com\/disk/,
     ],
     [term('topology.kubernetes.io/region', 'north'), /and the node\.$/],
   ])('with the node affinity %j', (selector, sentence) => {

@@ -1,6 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { ANNOTATION_KUBERNETES_AUTH_PROVIDER } from '@backstage/plugin-kubernetes-common';
 import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
+import { FaultBoundary } from '@stateful-apps/backstage-plugin-common/internal';
 import { ClusterDirectory } from './ClusterDirectory';
 import { readClusterSettings } from './clusterSettings';
 import { readWriteSettings } from './writeSettings';
@@ -26,9 +27,13 @@ function directoryOf(
         presentAuthMetadata: () => ({}),
       },
     },
-    settings: readClusterSettings(config, {
-      backup: readWriteSettings(config, 'backup').clusters,
-    }),
+    settings: readClusterSettings(
+      config,
+      new FaultBoundary({ config, logger: mockServices.logger.mock() }),
+      {
+        backup: readWriteSettings(config, 'backup').clusters,
+      },
+    ),
     auth: mockServices.auth(),
     logger: mockServices.logger.mock(),
   });
@@ -61,25 +66,21 @@ describe('ClusterDirectory', () => {
     ]);
   });
 
-  it('reports an unset token instead of throwing, if that is allowed', async () => {
-    const clusters = [clusterAt('prod', 'https://prod.example.com')];
-    const backups = {
-      enabled: true,
-      clusters: [{ name: 'prod', namespaces: ['shop'] }],
-    };
-    expect(() => directoryOf(clusters, { backups })).toThrow(
-      /allowMissingTokens/,
+  it("does not fall back to the Kubernetes plugin's credential for an invalid entry", async () => {
+    const clusters = ['prod', 'lab'].map(it =>
+      clusterAt(it, `https://${it}.example.com`),
     );
-    expect(
-      await directoryOf(clusters, { backups, allowMissingTokens: true }).list(),
-    ).toMatchObject([
-      {
-        readable: true,
-        configProblems: [
-          expect.stringMatching(/cannot be backed up.*no token/),
-        ],
-      },
+    const directory = directoryOf(clusters, {
+      clusters: [{ name: 'prod', read: 'a-token' }],
+    });
+
+    expect(await directory.list()).toMatchObject([
+      { readable: false },
+      { readable: true },
     ]);
+    await expect(directory.get('prod')).rejects.toThrow(
+      'configuration has a mistake',
+    );
   });
 
   it('refuses different clusters that share a name', async () => {

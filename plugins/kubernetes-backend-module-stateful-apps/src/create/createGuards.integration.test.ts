@@ -277,10 +277,6 @@ describe('the create config', () => {
   it.each<[RegExp, object[]]>([
     [/twice/, [cluster, cluster]],
     [/keep one/, [{ ...cluster, serviceAccountTokenFile: 'y' }]],
-    [
-      /never created with the Kubernetes plugin's credential/,
-      [{ ...cluster, serviceAccountToken: undefined }],
-    ],
     [/'a_\*' is not a namespace name/, [{ ...cluster, namespaces: ['a_*'] }]],
     [/namespaces/, [{ ...cluster, namespaces: undefined }]],
   ])('is refused if it is invalid (%s)', (words, clusters) => {

@@ -74,6 +74,10 @@ An answer that is partial or unknown does not show that the change is safe.`,
               state: z.string(),
               outcome: z.string(),
               sentence: z.string(),
+              details: z
+                .string()
+                .optional()
+                .describe('The whole answer, if sentence is its summary'),
             }),
           ),
           nextCursor: z.string().optional(),

@@ -183,12 +183,63 @@ const hasTools = ['curl', 'jq'].every(
 (hasTools ? describe : describe.skip)(
   "the manual's script, which requires curl and jq,",
   () => {
-    const [, script] = /```sh\n([^`]*)/.exec(
+    const script = readFileSync(
+      resolve(__dirname, '../released/__fixtures__/wait-for-node.sh'),
+      'utf8',
+    );
+    const [, loop] = /```sh\n([^`]*)/.exec(
       readFileSync(
         resolve(__dirname, '../../../../docs/node-upgrade.md'),
         'utf8',
       ),
     );
+
+    /** Runs the loop with a kubectl that lists these nodes, and prints its changes. */
+    function upgrade(nodes, command, ACCEPT = '') {
+      const kubectl = `kubectl() { case $2 in nodes) echo ${nodes};; node) ;; *) echo $1 $2;; esac; }`;
+      const env = {
+        PATH: process.env.PATH,
+        BACKSTAGE_URL: new URL(plugin.url).origin,
+        BACKSTAGE_TOKEN: mockCredentials.user.token(),
+        TIMEOUT_SECONDS: '0',
+        ACCEPT,
+      };
+      return new Promise(done =>
+        execFile(
+          'sh',
+          ['-c', `${kubectl}\n${loop}`, '-', 'one', command],
+          { env },
+          (error, stdout, stderr) =>
+            done({ code: error?.code ?? 0, stdout, stderr }),
+        ),
+      );
+    }
+
+    it('reports findings before the first node, and proceeds once they are accepted', async () => {
+      const first = await upgrade('spare node-1 node-1', 'true');
+      const names = first.stderr.match(/^\S+=[\w-]+/gm);
+      expect(first).toMatchObject({ code: 1, stdout: '' });
+      expect(names).toEqual([...new Set(names)]);
+      expect(
+        await upgrade('spare node-1', 'true', names.join(', ')),
+      ).toMatchObject({
+        code: 0,
+        stdout: 'drain spare\nuncordon spare\ndrain node-1\nuncordon node-1\n',
+      });
+    });
+
+    it('undoes its cordon when it gives up', async () => {
+      expect(await upgrade('spare', 'false')).toMatchObject({
+        code: 1,
+        stdout: 'drain spare\nuncordon spare\n',
+      });
+    });
+
+    it('names an invalid acceptance', async () => {
+      expect((await upgrade('spare', 'true', 'db=fine')).stderr).toContain(
+        '"db=fine" is invalid',
+      );
+    });
 
     it.each(
       [
@@ -213,7 +264,7 @@ const hasTools = ['curl', 'jq'].every(
           },
         ),
     )(
-      'exits with $code for $title',
+      'of 0.4.0 exits with $code for $title',
       async ({ node, code, team, path = '' }) => {
         readsOnly = team;
         const env = {

@@ -5,6 +5,7 @@ import {
 } from '@backstage/errors';
 import {
   AppForecast,
+  AppView,
   ClusterForecastRequest,
   ClusterForecastView,
   IdentityView,
@@ -14,12 +15,15 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   countOutcomes,
+  decideGate,
   describeCoverage,
   describeUnaffected,
   drainOrder,
   forecast,
   forecastSortKey,
+  isRecovering,
   NodeFacts,
+  parseAcceptance,
   selectNodes,
   worseOutcome,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -101,8 +105,16 @@ export class ClusterForecasts {
       mayKnow,
       limit = 50,
       cursor,
+      accept = [],
       ...question
     } = request;
+    const invalid = accept.find(it => !parseAcceptance(it));
+    if (invalid !== undefined)
+      throw new InputError(
+        `accept: ${JSON.stringify(
+          invalid,
+        )} is invalid. Write <namespace>/<name>=<outcome>, such as shop/cache=data-lost, or =unhealthy.`,
+      );
     const [after] = cursor ? decodeCursor(z.tuple([z.string()]), cursor) : [''];
     const { records, objects, hasNodes, atBest, ...coverage } =
       this.#open(request);
@@ -139,6 +151,15 @@ export class ClusterForecasts {
         atBest,
       ),
       ...coverage,
+      gate: decideGate(
+        rows.map(({ app, record: { view } }) => ({
+          ...app,
+          status: view.verdict.sentence,
+          mayRecover: this.#mayRecover(view),
+        })),
+        accept,
+        { ...coverage, isOutdated: atBest === 'unknown' },
+      ),
       items: page.map(({ app, record }) => ({
         ...app,
         owners: [...new Set(owners.of(record))],
@@ -189,18 +210,37 @@ export class ClusterForecasts {
     return { ...coverage, items };
   }
 
+  #mayRecover({ ref, verdict, siblings = [] }: AppView): boolean {
+    return [
+      verdict,
+      ...siblings.flatMap(
+        ({ name }) =>
+          this.options.store.get({ ...ref, name })?.view.verdict ?? [],
+      ),
+    ].some(isRecovering);
+  }
+
   #forecastApp(
     { view }: AppRecord,
     question: NodeQuestion,
-  ): Pick<AppForecast, 'outcome' | 'sentence' | 'staysAvailable'> {
+  ): Omit<AppForecast, 'id' | 'owners' | 'state'> {
     const inputs = this.options.apps.findInputs(view.ref);
     if (!inputs)
       return {
         outcome: 'unknown',
         sentence: 'The app is reloading. Try again in a moment.',
       };
-    const { outcome, sentence, staysAvailable } = forecast(inputs, question);
-    return { outcome, sentence, staysAvailable };
+    const { outcome, sentence, summary, staysAvailable, staysDown } = forecast(
+      inputs,
+      question,
+    );
+    return {
+      outcome,
+      sentence: summary ?? sentence,
+      details: summary && sentence,
+      staysAvailable,
+      staysDown,
+    };
   }
 
   #open({ cluster, readable, mayKnow }: ClusterRequest): ReturnType<

@@ -62,6 +62,8 @@ export interface ListAppsRequest {
   dataAtRisk?: boolean;
   /** Only apps with `hasSingleCopy`. */
   singleCopy?: boolean;
+  /** Only apps with `hasUnknownCopies`. */
+  unknownCopies?: boolean;
   /** Only apps for which `hasNoRecentBackup` is true. */
   noRecentBackup?: boolean;
   /** Only apps with one of these recommendations. */

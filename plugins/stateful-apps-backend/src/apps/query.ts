@@ -61,6 +61,7 @@ export function matchesQuery(
   )
     return false;
   if (query.singleCopy && !summary.hasSingleCopy) return false;
+  if (query.unknownCopies && !summary.hasUnknownCopies) return false;
   if (query.dataAtRisk && !isDataAtRisk(summary)) return false;
   if (query.noRecentBackup && !hasNoRecentBackup(summary, nowMs)) return false;
   if (

@@ -89,6 +89,7 @@ export function createRouter(options: {
         entityRef: query.entityRef,
         dataAtRisk: query.dataAtRisk,
         singleCopy: query.singleCopy,
+        unknownCopies: query.unknownCopies,
         noRecentBackup: query.noRecentBackup,
         recommendations: query.recommendation,
         details: query.details,

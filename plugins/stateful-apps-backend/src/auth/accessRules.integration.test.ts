@@ -240,7 +240,7 @@ describe('statefulApps.access', () => {
   it('stays in force if its only group is invalid, and reports that', async () => {
     const statefulApps = { access: { adminGroups: ['Platform Team'] } };
     const { allowed } = await prepare(statefulApps);
-    expect(await allowed('platform')).toEqual(['app.read', 'setup.check']);
+    expect(await allowed('platform')).toEqual(['app.read']);
     expect(findConfigProblems({ statefulApps })[0].message).toMatch(
       /Platform Team.*not a group/,
     );

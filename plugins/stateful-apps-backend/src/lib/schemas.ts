@@ -60,6 +60,7 @@ export const listQuerySchema = z
     entityRef: z.string().min(1).max(400).optional(),
     dataAtRisk: flag,
     singleCopy: flag,
+    unknownCopies: flag,
     noRecentBackup: flag,
     recommendation: several(z.enum(ADVICE_REASONS)),
     details: flag,
@@ -113,6 +114,7 @@ export const clusterForecastSchema = z.discriminatedUnion(
     cluster: cluster.trim(),
     limit: listQuerySchema.shape.limit,
     cursor: listQuerySchema.shape.cursor,
+    accept: z.array(z.string().max(600)).max(200).optional(),
   }),
 );
 

@@ -73,6 +73,11 @@ paths:
           allowReserved: true
           description: If true, only apps with hasSingleCopy.
           schema: { type: boolean, default: false }
+        - name: unknownCopies
+          in: query
+          allowReserved: true
+          description: If true, only apps with hasUnknownCopies.
+          schema: { type: boolean, default: false }
         - name: recommendation
           in: query
           allowReserved: true
@@ -1546,7 +1551,13 @@ components:
             images: { type: array, items: { type: string } }
             recommendations: { type: array, items: { type: string } }
         hasSingleCopy:
-          description: Some data is on one replica only, and has no known snapshot or backup.
+          description: Some data has one copy, or none that outlives its pod, and no snapshot or backup from the last 30 days.
+          type: boolean
+        hasUnknownCopies:
+          description: It is unknown whether the data has a second copy.
+          type: boolean
+        hasBackupTool:
+          description: The annotation stateful-apps.io/snapshots, or its default, names a backup tool.
           type: boolean
         snapshotAt:
           description: When the newest ready VolumeSnapshot was taken. It is not a verified backup.
@@ -2046,9 +2057,40 @@ components:
           minItems: 1
           items: { $ref: '#/components/schemas/MemberView' }
         hasSingleCopy:
-          description: Some data is on one replica only, and has no known snapshot or backup.
+          description: Some data has one copy, or none that outlives its pod, and no snapshot or backup from the last 30 days.
+          type: boolean
+        hasUnknownCopies:
+          description: It is unknown whether the data has a second copy.
+          type: boolean
+        hasBackupTool:
+          description: The annotation stateful-apps.io/snapshots, or its default, names a backup tool.
           type: boolean
         snapshots: { $ref: '#/components/schemas/SnapshotsView' }
+        description:
+          description: How the replicas of an app that the plugin does not query relate. An absent fact is unknown.
+          type: object
+          additionalProperties: false
+          required: [members]
+          properties:
+            members: { $ref: '#/components/schemas/Count' }
+            votes:
+              type: object
+              required: [value, source]
+              properties:
+                value: { type: boolean }
+                source: { enum: [app, annotation, config, image, template] }
+            data:
+              type: object
+              required: [value, source]
+              properties:
+                value: { enum: [all, part, own, none] }
+                source: { enum: [app, annotation, config, image, template] }
+            volumes:
+              type: object
+              required: [value, source]
+              properties:
+                value: { type: array, items: { type: string } }
+                source: { enum: [app, annotation, config, image, template] }
         leftoverClaims:
           description: PVCs of ordinals that no longer exist, and those that a restore set aside. Omitted if empty.
           type: array
@@ -2300,6 +2342,12 @@ components:
             cluster: { type: string, minLength: 1, maxLength: 253 }
             limit: { type: integer, minimum: 1, maximum: 200 }
             cursor: { type: string, minLength: 1, maxLength: 2000 }
+            accept:
+              {
+                type: array,
+                maxItems: 200,
+                items: { type: string, maxLength: 600 },
+              }
         - type: object
           additionalProperties: false
           required: [cluster, type]
@@ -2309,6 +2357,12 @@ components:
             cluster: { type: string, minLength: 1, maxLength: 253 }
             limit: { type: integer, minimum: 1, maximum: 200 }
             cursor: { type: string, minLength: 1, maxLength: 2000 }
+            accept:
+              {
+                type: array,
+                maxItems: 200,
+                items: { type: string, maxLength: 600 },
+              }
         - type: object
           additionalProperties: false
           required: [cluster, type, zone]
@@ -2318,6 +2372,12 @@ components:
             cluster: { type: string, minLength: 1, maxLength: 253 }
             limit: { type: integer, minimum: 1, maximum: 200 }
             cursor: { type: string, minLength: 1, maxLength: 2000 }
+            accept:
+              {
+                type: array,
+                maxItems: 200,
+                items: { type: string, maxLength: 600 },
+              }
 
     ClusterForecastView:
       type: object
@@ -2365,6 +2425,14 @@ components:
         total: { $ref: '#/components/schemas/Count' }
         items:
           { type: array, items: { $ref: '#/components/schemas/AppForecast' } }
+        gate:
+          description: Whether a pipeline may go ahead, should ask again, or requires an operator.
+          type: object
+          additionalProperties: false
+          required: [decision, findings]
+          properties:
+            decision: { enum: [proceed, wait, stop] }
+            findings: { type: array, items: { type: string } }
         nextCursor: { type: string }
         partial: { type: boolean }
         problems: { type: array, items: { type: string } }
@@ -2382,6 +2450,10 @@ components:
         outcome: { $ref: '#/components/schemas/ForecastOutcome' }
         sentence: { type: string }
         staysAvailable: { type: boolean }
+        staysDown: { type: boolean }
+        details:
+          description: The whole answer, if sentence is its summary.
+          type: string
 
     NodesView:
       type: object
@@ -2486,6 +2558,12 @@ components:
         steps:
           type: array
           items: { $ref: '#/components/schemas/ForecastStep' }
+        staysDown:
+          description: With reduced, set if no replica is left to serve.
+          type: boolean
+        summary:
+          description: At most three sentences of a longer sentence.
+          type: string
         staysAvailable:
           description: With interrupted, set if other replicas serve throughout.
           type: boolean
@@ -2940,6 +3018,7 @@ components:
                   - WriteMayBeRejected
                   - MemoryReduced
                   - EditOverwritten
+                  - NoNodeFits
               sentence: { type: string }
               isRequired:
                 description: Set if even an approval without acceptsRisks is refused.

@@ -29,7 +29,7 @@ const failed = async () =>
     .filter(it => it.labels.feature && it.value === 1)
     .map(it => it.labels.feature);
 
-it('shows apps beside four mistakes, and gives their causes only in the setup check', async () => {
+it('shows apps beside five mistakes, and gives their causes only in the setup check', async () => {
   const cutKey = testKey(1).slice(0, -4);
   running = await BackupDriver.start({
     backups: { keys: [cutKey], schedule: '1h' },
@@ -41,6 +41,7 @@ it('shows apps beside four mistakes, and gives their causes only in the setup ch
           'team_a',
         ];
         config.statefulApps.notifications = { delay: 60 };
+        delete config.statefulApps.repair.clusters[0].serviceAccountToken;
         return config;
       },
     },
@@ -51,6 +52,7 @@ it('shows apps beside four mistakes, and gives their causes only in the setup ch
 
   expect(await failed()).toEqual([
     'consul-access',
+    'token',
     'create',
     'backup',
     'notifications',
@@ -58,7 +60,12 @@ it('shows apps beside four mistakes, and gives their causes only in the setup ch
   expect(fleet).toContain(
     'Backups are disabled, because the configuration has a mistake.',
   );
-  for (const cause of ['keys[0] is incomplete', 'secret-app', 'delay is 60']) {
+  for (const cause of [
+    'keys[0] is incomplete',
+    'has no token',
+    'secret-app',
+    'delay is 60',
+  ]) {
     expect(setup).toContain(cause);
     expect(fleet).not.toContain(cause);
   }

@@ -58,6 +58,7 @@ describe('ClusterController', () => {
     const watcher: Pick<ClusterWatcher, 'store' | 'freshness'> = {
       store,
       snapshots: () => undefined,
+      answeredAt: () => new Date(clock.now()).toISOString(),
       freshness: () =>
         RESOURCE_NAMES.map(resource => ({
           resource,

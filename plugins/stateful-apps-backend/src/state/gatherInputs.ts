@@ -2,6 +2,7 @@ import { AppRef, AppView } from '@stateful-apps/backstage-plugin-common';
 import {
   ApiServerSpeed,
   AppInputs,
+  canMount,
   checkPodOf,
   ClaimFacts,
   EventFacts,
@@ -287,6 +288,15 @@ function nodesOf(
       if (node.hostname === host) add(node);
     }
   }
+  // The nodes that a network disk allows matter only while a pod waits for one.
+  const limited = pods.some(it => !it.nodeName)
+    ? volumes.filter(it => it.nodeAffinity)
+    : [];
+  for (const volume of limited)
+    store
+      .nodes()
+      .filter(it => canMount(volume, it))
+      .forEach(add);
   return [...nodes.values()];
 }
 

@@ -100,7 +100,7 @@ it('measures no deadline while the API server is silent', async () => {
   await stage.pass(20, 1);
   const ends = [
     faults.stallWatches(),
-    faults.onRequests({ matches: { resource: 'statefulsets' }, status: 504 }),
+    faults.onRequests({ matches: {}, status: 504 }),
   ];
   const state = async () =>
     (await stage.api('', undefined, { app: 'web' })).body.verdict.state;
@@ -111,7 +111,7 @@ it('measures no deadline while the API server is silent', async () => {
   }
   for (const end of ends) end();
 
-  expect([...seen]).toEqual(['healing', 'unknown']);
+  expect([...seen]).toEqual(['unknown']);
   await stage.until(async () => (await state()) === 'healthy');
 });
 

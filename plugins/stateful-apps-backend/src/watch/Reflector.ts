@@ -213,7 +213,8 @@ export class Reflector {
       recordActivity();
       for await (const event of this.#events(watch.signal, onOpen)) {
         recordActivity();
-        this.#options.onResponse();
+        // An error can come from the gateway, or from the abort of a silent watch.
+        if (event.type !== 'ERROR') this.#options.onResponse();
         lines += 1;
         if (event.type !== 'ERROR') this.#versionAt = clock.now();
         if (this.#take(event) === 'lost' && !cancelRelist) {

@@ -1,4 +1,7 @@
-import { ANNOTATION_DISMISSED_RECOMMENDATIONS } from '../annotations';
+import {
+  ANNOTATION_DISMISSED_RECOMMENDATIONS,
+  ANNOTATION_SNAPSHOTS,
+} from '../annotations';
 import { assessConsul } from '../assess/consul/assessConsul';
 import {
   expectedVoters,
@@ -9,11 +12,13 @@ import { createContext } from '../assess/createContext';
 import { dataSurvival } from '../assess/dataSurvival';
 import { findSource } from '../assess/findSource';
 import {
+  describeApp,
   lastingCopies,
   singleCopies,
   slotsWithData,
 } from '../assess/volumes/copies';
 import { volumeViews } from '../assess/volumes/volumeViews';
+import { isOpaque } from '../assess/workload';
 import { toYaml } from '../create/toYaml';
 import { splitNames } from '../lib/text';
 import { listFirst } from '../lib/format';
@@ -202,6 +207,9 @@ export function overviewOf(
   AppView,
   | 'adviceReasons'
   | 'hasSingleCopy'
+  | 'hasUnknownCopies'
+  | 'hasBackupTool'
+  | 'description'
   | 'copies'
   | 'keptStorage'
   | 'hasOneRevision'
@@ -212,12 +220,18 @@ export function overviewOf(
   );
   const advice: AdviceCounts = { high: 0, medium: 0, low: 0 };
   for (const { severity } of open) advice[severity] += 1;
+  const single = singleCopies(context);
   const copies = lastingCopies(context);
   const kept = context.slots.length === 0 ? slotsWithData(context) : [];
   return {
     advice,
     ...(open.length > 0 && { adviceReasons: open.map(it => it.reason) }),
-    ...(singleCopies(context).length > 0 && { hasSingleCopy: true }),
+    ...(single?.isCertain && { hasSingleCopy: true }),
+    ...(single?.isCertain === false && { hasUnknownCopies: true }),
+    ...(context.set.annotations[ANNOTATION_SNAPSHOTS] && {
+      hasBackupTool: true,
+    }),
+    ...(isOpaque(context.set) && { description: describeApp(context) }),
     ...(copies > 1 && { copies }),
     ...(kept.length > 0 && {
       keptStorage: dataSurvival(
@@ -232,7 +246,7 @@ export function overviewOf(
 
 /** Whether any of the app's data has no known second copy. @internal */
 export function hasSingleCopy(inputs: AppInputs): boolean {
-  return singleCopies(createContext(inputs)).length > 0;
+  return singleCopies(createContext(inputs))?.isCertain === true;
 }
 
 function whereOf({ source, object }: AdviceCase, patch?: PatchPlan): string {

@@ -10,6 +10,7 @@ import {
 } from '../model';
 import { assessApp } from './assessApp';
 import { APP_CHECKS } from './checks/app/assessVerdict';
+import { checkQueried } from './checks/app/availability';
 
 /** The expected reason of each fixture. */
 const MODES: Record<FixtureName, FailureMode> = {
@@ -121,7 +122,10 @@ describe('failure modes', () => {
 
   it('are checked in the listed order', () => {
     const [, ...listed] = Object.keys(FAILURE_MODES);
-    const looked = APP_CHECKS.flatMap(({ modes }) => modes);
+    // The first probes precede every conclusion, whatever the rank of their reason.
+    const looked = APP_CHECKS.filter(it => it !== checkQueried).flatMap(
+      ({ modes }) => modes,
+    );
     expect([...new Set(looked), ...OPERATION_MODES, 'Healthy']).toEqual(listed);
   });
 

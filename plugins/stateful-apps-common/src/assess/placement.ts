@@ -12,7 +12,7 @@ import { AssessContext, IdentitySlot } from './context';
  * @internal
  */
 export function placeOf(
-  node: Pick<NodeFacts, 'name' | 'hostname' | 'zone' | 'region'>,
+  node: Pick<NodeFacts, 'name' | 'hostname' | 'zone' | 'region' | 'labels'>,
   topologyKey: string,
 ): string | undefined {
   switch (topologyKey) {
@@ -23,7 +23,7 @@ export function placeOf(
     case 'topology.kubernetes.io/region':
       return node.region;
     default:
-      return undefined;
+      return node.labels?.[topologyKey];
   }
 }
 

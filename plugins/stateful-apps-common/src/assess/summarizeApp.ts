@@ -43,6 +43,8 @@ export function summarizeApp(view: AppView): AppSummary {
     identities: encodeIdentityStates(identities),
     ...(entityRefs.length > 0 && { entityRefs }),
     ...(view.hasSingleCopy && { hasSingleCopy: true }),
+    ...(view.hasUnknownCopies && { hasUnknownCopies: true }),
+    ...(view.hasBackupTool && { hasBackupTool: true }),
     ...(view.backup && { backup: view.backup }),
     ...(view.snapshots?.newestAt && { snapshotAt: view.snapshots.newestAt }),
   };

@@ -1,4 +1,7 @@
 import { DisruptionBudgetFacts, StatefulSetFacts } from '../model';
+import { NodeFacts } from '../model/facts';
+import { AppDescription, DescriptionSource } from '../model/replication';
+import { ImageTraits } from '../model/workload';
 
 /** Whether only Kubernetes reports on the app: it is not Consul or nginx, and has no member health. @internal */
 export function isOpaque({ app }: StatefulSetFacts): boolean {
@@ -14,6 +17,81 @@ export function isUnpaced(set: StatefulSetFacts): boolean {
   );
 }
 
+/** How the replicas of a StatefulSet relate. */
+export interface Replication extends Pick<AppDescription, 'votes' | 'data'> {
+  /**
+   * - `inside`: the replicas copy one of them.
+   * - `outside`: they copy a server of another StatefulSet.
+   * - `possible`: the app has one writer, but nothing shows that others copy it.
+   */
+  primary?: 'inside' | 'outside' | 'possible';
+}
+
+function factsOf(
+  {
+    replication,
+    hasShards,
+    hasOwnPrimary,
+  }: Pick<ImageTraits, 'hasShards' | 'hasOwnPrimary'> & {
+    replication?: string;
+  },
+  source: DescriptionSource,
+): Replication {
+  const votes = { value: replication === 'quorum', source };
+  const data = (value: 'all' | 'own' | 'part') => ({
+    value: hasShards ? 'part' : value,
+    source,
+  });
+  if (replication === 'quorum') return { votes, data: data('all') };
+  if (replication === 'independent') return { votes, data: data('own') };
+  if (replication === 'follower')
+    return {
+      votes,
+      data: data('all'),
+      primary: hasOwnPrimary ? 'inside' : 'outside',
+    };
+  if (replication === 'primary')
+    return source === 'image'
+      ? { primary: 'possible' }
+      : { votes, data: data('all'), primary: 'inside' };
+  return replication || hasShards ? { data: data('part') } : {};
+}
+
+/**
+ * The only reader of what is stated about replication. An annotation or its
+ * default outranks the image, and a peer list shows only votes.
+ */
+export function replicationOf({
+  app,
+  workload,
+}: StatefulSetFacts): Replication {
+  if (app.kind === 'consul' || app.provider)
+    return factsOf({ replication: 'quorum' }, 'app');
+  const { image = {}, peers, configured } = workload ?? {};
+  const stated = factsOf(
+    workload ?? {},
+    configured?.includes('replication') ? 'config' : 'annotation',
+  );
+  const known = factsOf(
+    app.kind === 'web' ? { replication: 'independent' } : image,
+    'image',
+  );
+  return {
+    ...(stated.data ? stated : known),
+    votes:
+      stated.votes ??
+      known.votes ??
+      (peers ? { value: true, source: 'template' } : undefined),
+  };
+}
+
+/** Whether an operator has stated a fact, which then outranks what the pods show. */
+export function isStated(
+  fact: { source: DescriptionSource } | undefined,
+): boolean {
+  return fact?.source === 'annotation' || fact?.source === 'config';
+}
+
 /**
  * The quorum that an app's image or peer list suggests. The peer list outlasts
  * a scale-down, so it counts even if fewer replicas are left.
@@ -25,28 +103,18 @@ export function isUnpaced(set: StatefulSetFacts): boolean {
 export function apparentQuorum(
   set: StatefulSetFacts,
 ): { voters: number; because: string } | undefined {
-  const { image, peers = 0, replication } = set.workload ?? {};
+  const { image, peers = 0 } = set.workload ?? {};
+  const { votes } = replicationOf(set);
   const voters = Math.max(peers, set.replicas);
-  if (!isOpaque(set) || voters < 2) return undefined;
-  if (replication)
-    return replication === 'quorum'
-      ? { voters, because: 'The StatefulSet is annotated as a quorum' }
-      : undefined;
-  if (image?.replication === 'quorum')
-    return {
-      voters,
-      because: `${image.name} usually needs a majority of its replicas`,
-    };
-  if (
-    peers === 0 ||
-    image?.replication === 'independent' ||
-    image?.replication === 'follower'
-  )
-    return undefined;
-  return {
-    voters,
-    because: `The pod template lists ${peers} replicas as peers, so they probably form a quorum`,
-  };
+  if (!isOpaque(set) || voters < 2 || !votes?.value) return undefined;
+  const because = {
+    app: 'The members vote',
+    annotation: 'The StatefulSet is annotated as a quorum',
+    config: 'statefulApps.images describes the image as a quorum',
+    image: `${image?.name} usually needs a majority of its replicas`,
+    template: `The pod template lists ${peers} replicas as peers, so they probably form a quorum`,
+  }[votes.source];
+  return { voters, because };
 }
 
 /** Whether the replicas of an app other than Consul vote, or seem to. @internal */
@@ -73,4 +141,31 @@ export function permanentLimit(
         pods === 1 ? 'pod' : 'pods'
       }`
     : undefined;
+}
+
+/** Warns of kubernetes/kubernetes#130909, unless a kubelet shows that the control plane has the fix. @internal */
+export function whyPauseIsIgnored(
+  set: StatefulSetFacts,
+  nodes: readonly NodeFacts[],
+): string | undefined {
+  const { consul } = set.app;
+  const isPaced = consul
+    ? consul.waitsForVote
+    : set.workload?.hasReadinessCheck;
+  const minors = nodes.flatMap(it => it.kubeletMinor ?? []);
+  if (
+    isPaced ||
+    set.podManagementPolicy !== 'Parallel' ||
+    set.minReadySeconds === 0 ||
+    set.replicas < 2 ||
+    minors.some(it => it >= 34)
+  )
+    return undefined;
+  return `Kubernetes before 1.34 ignores minReadySeconds in a rollout with podManagementPolicy Parallel${
+    minors.length > 0 ? `, and the nodes run 1.${Math.max(...minors)}` : ''
+  }. Add ${
+    consul
+      ? 'the probe that waits for the vote (recommendation ReadyBeforeVoting)'
+      : 'a readiness probe'
+  } first.`;
 }

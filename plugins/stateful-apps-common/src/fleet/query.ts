@@ -56,6 +56,11 @@ export function isDataAtRisk({ storage }: AppSummary): boolean {
 export function hasNoRecentBackup(row: AppSummary, nowMs: number): boolean {
   const { kind, storage, backup } = row;
   if (kind !== 'consul' && storage === 'not-data') return false;
+  if (
+    row.hasBackupTool ||
+    nowMs - Date.parse(row.snapshotAt ?? '') <= RECENT_BACKUP_MS
+  )
+    return false;
   if (backup?.state !== 'ok' || !backup.lastAt) return true;
   return nowMs - Date.parse(backup.lastAt) > RECENT_BACKUP_MS;
 }

@@ -17,6 +17,8 @@ export interface ForecastCase {
   members?: MembersFinding;
   /** Voters of the same Consul cluster that this StatefulSet does not run. */
   outside: readonly OutsideServer[];
+  /** For plans: a new pod gets a node unless a modeled constraint excludes all, or even then. */
+  assumesNode?: 'unless-excluded' | 'always';
 }
 
 /** @internal */

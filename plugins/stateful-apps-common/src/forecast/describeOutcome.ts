@@ -3,7 +3,7 @@ import { isDataInferred } from '../assess/volumes/volumeViews';
 import { ForecastOutcome, ForecastQuestion } from '../model';
 import { hasQuorum, quorumOf } from './consul/raftState';
 import { memberSentences } from './describeMembers';
-import { describeFiles, describePods } from './describePods';
+import { describeFiles, describeOutage, describePods } from './describePods';
 import { ForecastCase } from './ForecastCase';
 import { keepsData } from './replicaFacts';
 import { describeUnaffected } from './selectNodes';
@@ -121,6 +121,7 @@ function otherSentences(
   simulation: Simulation,
   outcome: ForecastOutcome,
 ): string[] {
+  const outage = describeOutage(simulation);
   switch (outcome) {
     case 'continues':
       return ['The other replicas run without interruption.'];
@@ -130,6 +131,7 @@ function otherSentences(
         ...(simulation.fewestReady === 0 ? ['The app is down meanwhile.'] : []),
       ];
     case 'reduced':
+      if (outage) return [outage];
       return simulation.replicas === 0
         ? ['No pods run: the app is down.', ...describeFiles(simulation)]
         : [

@@ -9,6 +9,7 @@ import {
 import {
   describeSharedService,
   servingElsewhere,
+  sharingSiblings,
   whyNoSharedMajority,
 } from '../assess/replication/siblings';
 import { whyNoSuccessor } from '../assess/replication/succession';
@@ -62,14 +63,19 @@ export function staysAvailable(simulation: Simulation): boolean {
 }
 
 /** Why an app whose quorum cannot be counted may have none. @internal */
-export function lostMajority({
+function lostMajority({
   set,
   fewestReady,
   replicas,
   subject: { context },
 }: Simulation): string | undefined {
   const shared = whyNoSharedMajority(context, fewestReady);
-  if (shared || assessPatroni(context)) return shared;
+  const voters = sharingSiblings(context).reduce(
+    (sum, it) => sum + (it.quorumBy ? it.replicas : 0),
+    0,
+  );
+  if (shared || assessPatroni(context) || (voters > 0 && fewestReady > 0))
+    return shared;
   const quorum = apparentQuorum(set);
   if (!quorum || replicas === 0 || fewestReady > quorum.voters / 2)
     return undefined;
@@ -80,16 +86,23 @@ export function lostMajority({
 export function doubtfulOutcome(
   simulation: Simulation,
 ): ForecastOutcome | undefined {
-  const { set, replicas, waiting } = simulation;
-  if (clearedVolumes(simulation, 'maybe-data').length > 0) return 'unknown';
-  if (lostMajority(simulation) || lostWrites(simulation)) return 'at-risk';
+  const { set, replicas, waiting, marks } = simulation;
+  if (lostMajority(simulation) || lostWrites(simulation) || marks.has('narrow'))
+    return 'at-risk';
+  // Any crash loses a container's files, so few apps keep their data there.
+  if (
+    clearedVolumes(simulation, 'maybe-data').some(
+      it => it.source !== 'container',
+    )
+  )
+    return 'unknown';
   return isOpaque(set) && replicas > set.replicas && waiting.size === 0
     ? 'unknown'
     : undefined;
 }
 
 /** What a failover means for writes, if the primary stops. @internal */
-export function describeFailover(simulation: Simulation): string | undefined {
+function describeFailover(simulation: Simulation): string | undefined {
   const { context } = simulation.subject;
   const primary =
     simulation.replicas > 0
@@ -101,6 +114,36 @@ export function describeFailover(simulation: Simulation): string | undefined {
   );
 }
 
+/** What every scenario says about the app's own reaction to stopped pods. @internal */
+export function describeReactions(simulation: Simulation): string[] {
+  const { set, replicas, stopped, subject } = simulation;
+  const startsPods =
+    replicas > 0 && (stopped.size > 0 || replicas > set.replicas);
+  return [
+    describeFailover(simulation),
+    ...describeLostServices(subject.context, stoppedSlots(simulation)),
+    lostMajority(simulation),
+    startsPods && set.workload?.image?.restartNote,
+  ].flatMap(it => it || []);
+}
+
+/** Whether no replica or sibling serves until an operator acts. @internal */
+export function staysDown({ pods, waiting, subject }: Simulation): boolean {
+  return (
+    pods.size === 0 &&
+    waiting.size > 0 &&
+    subject.outside.length + servingElsewhere(subject.context) === 0
+  );
+}
+
+/** Says that a drain takes the app down, and what brings it back. @internal */
+export function describeOutage(simulation: Simulation): string | undefined {
+  const { drained } = simulation;
+  return drained && staysDown(simulation)
+    ? `The app is down until ${drained} is uncordoned.`
+    : undefined;
+}
+
 /** Which pods stop or start, and whether any is left to serve. */
 function availability(simulation: Simulation): string[] {
   const { set, steps, stopped, waiting, pods, replicas, fewestReady } =
@@ -110,6 +153,8 @@ function availability(simulation: Simulation): string[] {
   const back = [...stopped].filter(it => pods.has(it));
   const isHeld = stopped.size === 0 && simulation.marks.has('held');
   if (isHeld && simulation.marks.has('contested')) return [];
+  const outage = describeOutage(simulation);
+  if (outage) return [outage];
   const sentences = [isHeld ? 'No pod stops.' : steps[0].sentence];
   if (absent.length > 0) sentences.push(reportNoReturn(absent));
   if (stopped.size === 0) return sentences;
@@ -143,13 +188,23 @@ function availability(simulation: Simulation): string[] {
   return sentences;
 }
 
+/** @internal */
+export function describeDoubtfulFiles(
+  simulation: Simulation,
+): string | undefined {
+  const maybe = clearedVolumes(simulation, 'maybe-data');
+  return maybe.length > 0
+    ? `Files in ${nameVolumes(maybe)} are lost, and may include data.`
+    : undefined;
+}
+
 /** What happens to the data and to the other files of the stopped pods. @internal */
 export function describeFiles(simulation: Simulation): string[] {
   const lost = simulation.steps.flatMap(step => step.lost);
   const guessed = clearedVolumes(simulation, undefined).filter(
     it => it.holdsData && it.isGuess,
   );
-  const maybe = clearedVolumes(simulation, 'maybe-data');
+
   const scratch = clearedVolumes(simulation, 'scratch');
   const hasClaims = [...simulation.stopped].some(ordinal =>
     simulation.identity(ordinal)?.volumes.some(it => it.holdsData && it.claim),
@@ -168,8 +223,7 @@ export function describeFiles(simulation: Simulation): string[] {
       !mayMove &&
       !lostWrites(simulation) &&
       'The data on the PVCs is kept.',
-    maybe.length > 0 &&
-      `Files in ${nameVolumes(maybe)} are lost, and may include data.`,
+    describeDoubtfulFiles(simulation),
     scratch.length > 0 && describeScratch(scratch),
   ].flatMap(sentence => sentence || []);
 }
@@ -192,8 +246,6 @@ export function describePods(simulation: Simulation): string {
       .map(it => it.sentence)
       .slice(-BLOCKERS);
   const { context } = simulation.subject;
-  const slots = stoppedSlots(simulation);
-
   const isChanged =
     replicas > 0 && (stopped.size > 0 || replicas > set.replicas);
   const sentences = [
@@ -202,10 +254,7 @@ export function describePods(simulation: Simulation): string {
     ...reasons(false),
     ...describeFiles(simulation),
     ...reasons(true),
-    describeFailover(simulation),
-    ...describeLostServices(context, slots),
-    lostMajority(simulation),
-    isChanged && set.workload?.image?.restartNote,
+    ...describeReactions(simulation),
     isChanged &&
       !assessPatroni(context) &&
       'How the app itself reacts is unknown.',

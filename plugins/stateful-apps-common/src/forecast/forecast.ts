@@ -3,12 +3,13 @@ import { coveringBudgets } from '../assess/replication/selectors';
 import { asSentence } from '../lib/json';
 import { matchesLabels } from '../lib/labels';
 import { AppInputs, Forecast, ForecastQuestion } from '../model';
+import { describeCaveats, summarizeAnswer } from './caveats';
 import {
   describeCauses,
   describeNoEffect,
   describeOutcome,
 } from './describeOutcome';
-import { staysAvailable } from './describePods';
+import { staysAvailable, staysDown } from './describePods';
 import { createForecastCase, ForecastCase } from './ForecastCase';
 import { classifyOutcome, predictVerdict } from './outcome';
 import { simulateDrain } from './questions/drain';
@@ -75,13 +76,20 @@ export function runQuestion(
   const causes = simulate(simulation, question);
   const outcome = classifyOutcome(simulation);
   const verdict = predictVerdict(simulation, outcome);
+  const caveats = describeCaveats(simulation, question);
+  const sentence = [
+    outcome === 'unaffected'
+      ? describeNoEffect(subject, question)
+      : (causes && describeCauses(simulation, outcome, causes)) ||
+        describeOutcome(simulation, outcome),
+    ...caveats,
+  ].join(' ');
+  const summary = summarizeAnswer(simulation, sentence, caveats);
   const answer: Forecast = {
     outcome,
-    sentence:
-      outcome === 'unaffected'
-        ? describeNoEffect(subject, question)
-        : (causes && describeCauses(simulation, outcome, causes)) ||
-          describeOutcome(simulation, outcome),
+    sentence,
+    ...(summary && { summary }),
+    ...(outcome === 'reduced' && staysDown(simulation) && { staysDown: true }),
     ...(verdict && { verdict }),
     ...(outcome === 'interrupted' &&
       staysAvailable(simulation) && { staysAvailable: true }),
@@ -163,6 +171,7 @@ export function answerQuestion(
   return {
     outcome: 'unknown',
     sentence: `The outcome depends on unknown data. Worst case: ${atWorst.sentence} Best case: ${atBest.sentence}`,
+    summary: `The outcome depends on unknown data. ${notKnown[0]}`,
     steps,
     notKnown,
   };
@@ -223,11 +232,16 @@ export function forecast(
   if (budget)
     return {
       ...answer,
+      summary: undefined,
       sentence: `PodDisruptionBudget ${budget.name} allows no disruption, so the operation restart is refused. A rollout by kubectl or Helm ignores the PDB: ${answer.sentence}`,
     };
   const { owner } = inputs.statefulSet;
   if (!owner || question.type !== 'scale' || answer.steps.length === 0)
     return answer;
   const warning = `${owner.kind} ${owner.name} controls the StatefulSet, and its operator may revert the change.`;
-  return { ...answer, sentence: `${answer.sentence} ${warning}` };
+  return {
+    ...answer,
+    summary: undefined,
+    sentence: `${answer.sentence} ${warning}`,
+  };
 }

@@ -7,6 +7,7 @@ export const FAULT_EFFECTS = {
   cluster: 'A cluster is not watched',
   'consul-access': 'The tokens of a Consul app are not used',
   token: 'A feature is disabled in one cluster',
+  images: 'The defaults per image are not applied',
   create: 'Creating apps is disabled',
   repair: 'Repairs are disabled',
   backup: 'Backups are disabled',

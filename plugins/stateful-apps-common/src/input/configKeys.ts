@@ -46,6 +46,7 @@ export const CONFIG_KEYS: ConfigKeys = {
     },
   },
   ...keys('defaultLabels', 'defaultAnnotations'),
+  images: keys('image', 'replication', 'dataVolumes', 'snapshots'),
   watch: { clusters: keys('name', 'namespaces') },
   create: {
     ...keys('enabled', 'allowedImages', 'defaults'),

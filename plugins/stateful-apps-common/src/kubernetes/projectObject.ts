@@ -1,4 +1,5 @@
 import { FactsByResource, ResourceName } from '../model';
+import { ImageDefaults } from '../model/workload';
 import { MemberDetector } from './detect/providers';
 import {
   projectDisruptionBudget,
@@ -26,6 +27,7 @@ type Projectors = {
   readonly [R in ResourceName]: (
     raw: unknown,
     providers?: readonly MemberDetector[],
+    images?: readonly ImageDefaults[],
   ) => FactsByResource[R] | undefined;
 };
 
@@ -66,6 +68,7 @@ export function projectObject<R extends ResourceName>(
   resource: R,
   raw: unknown,
   providers?: readonly MemberDetector[],
+  images?: readonly ImageDefaults[],
 ): FactsByResource[R] | undefined {
-  return PROJECTORS[resource](raw, providers);
+  return PROJECTORS[resource](raw, providers, images);
 }

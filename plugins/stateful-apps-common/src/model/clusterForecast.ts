@@ -8,6 +8,8 @@ export type ClusterForecastRequest = NodeQuestion & {
   limit?: number;
   /** The `nextCursor` of the previous page. */
   cursor?: string;
+  /** What `gate` accepts, each as `<namespace>/<name>=<outcome>` or `<namespace>/<name>=unhealthy`. */
+  accept?: string[];
 };
 
 /** How much of a cluster an answer covers. @public */
@@ -24,7 +26,12 @@ export interface ClusterCoverage {
 
 /** One app in the forecast for a cluster. @public */
 export interface AppForecast
-  extends Pick<Forecast, 'outcome' | 'sentence' | 'staysAvailable'> {
+  extends Pick<
+    Forecast,
+    'outcome' | 'sentence' | 'staysAvailable' | 'staysDown'
+  > {
+  /** The whole answer, if `sentence` is its summary. */
+  details?: string;
   /** `cluster/namespace/name`. */
   id: string;
   /** Entity references. Empty if the app has no owner. */
@@ -45,6 +52,8 @@ export interface ClusterForecastView extends ClusterCoverage {
   /** Worst first. */
   items: AppForecast[];
   nextCursor?: string;
+  /** Whether a pipeline may go ahead, should ask again, or requires an operator. It covers all pages. */
+  gate?: { decision: 'proceed' | 'wait' | 'stop'; findings: string[] };
 }
 
 /** A node with the replicas that it runs. @public */

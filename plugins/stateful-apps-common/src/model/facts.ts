@@ -1,7 +1,13 @@
 import { DetectedApp } from './detected';
 import { LabelRequirement } from './labels';
 import { PatroniFacts } from './replication';
-import { PodSettings, SchedulingFacts, SeparationFacts } from './scheduling';
+import {
+  NodeRequirement,
+  PlacementFacts,
+  PodSettings,
+  SchedulingFacts,
+  SeparationFacts,
+} from './scheduling';
 import { FieldManagers, WorkloadTraits } from './workload';
 
 /**
@@ -120,6 +126,7 @@ export interface StatefulSetFacts extends ObjectFacts {
    * checked.
    */
   separation?: SeparationFacts;
+  placement?: PlacementFacts;
   /** Absent if the pod template sets none of it. */
   scheduling?: SchedulingFacts;
   podSettings?: PodSettings;
@@ -213,6 +220,8 @@ export interface PodFacts extends ObjectFacts {
   /** Set if a security context keeps the pod, or a container, from starting as root. */
   isNonRoot?: true;
   patroni?: PatroniFacts;
+  /** Set if it has the annotation `karpenter.sh/do-not-disrupt`. */
+  isDoNotDisrupt?: true;
   /** Tolerations without a time limit. Absent if there are none. */
   tolerations?: TolerationFacts[];
   conditions: Array<{
@@ -292,6 +301,8 @@ export interface PersistentVolumeFacts extends ObjectFacts {
    * without it, the volume's location is unknown.
    */
   nodeSelectorTerms?: LabelRequirement[][];
+  /** The required node affinity, of which a node must match one term. Absent if it only lists host names. */
+  nodeAffinity?: NodeRequirement[][];
   /** The CSI driver. */
   driver?: string;
 }
@@ -307,6 +318,10 @@ export interface NodeFacts extends ObjectFacts {
   unschedulable: boolean;
   /** Set for CRI-O, which mounts nothing over an image's `VOLUME`. */
   ignoresImageVolumes?: true;
+  /** In cores and bytes. */
+  allocatable?: { cpu?: number; memory?: number };
+  /** The minor version of its kubelet, such as 34. */
+  kubeletMinor?: number;
   taints: Array<{ key: string; value?: string; effect: string }>;
 }
 
@@ -334,6 +349,7 @@ export interface ControllerRevisionFacts extends ObjectFacts {
   hashWithoutCount?: number;
   /** The rules that spread the pods of this revision. Absent if they were not checked. */
   separation?: SeparationFacts;
+  placement?: PlacementFacts;
   /** As in {@link WorkloadTraits}. */
   hasReadinessCheck?: boolean;
 }

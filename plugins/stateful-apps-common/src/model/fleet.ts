@@ -50,6 +50,10 @@ export interface AppSummary {
   snapshotAt?: string;
   /** As in {@link AppView}. */
   hasSingleCopy?: true;
+  /** Set if it is unknown whether the data has a second copy. */
+  hasUnknownCopies?: true;
+  /** Set if `stateful-apps.io/snapshots` or its default names a backup tool. */
+  hasBackupTool?: true;
   /** As in {@link AppView}. */
   copies?: number;
   /** Since when the status has held. Absent if the app is healthy, or if that is unknown. */

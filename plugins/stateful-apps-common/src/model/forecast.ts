@@ -108,6 +108,10 @@ export interface Forecast {
   verdict?: FailureMode;
   /** With `interrupted`: set if other replicas serve throughout. */
   staysAvailable?: true;
+  /** Set if the outcome is `reduced`, and no replica is left to serve. */
+  staysDown?: true;
+  /** At most three sentences of a longer `sentence`. */
+  summary?: string;
   /** In chronological order. Empty if nothing happens. */
   steps: ForecastStep[];
   /** What is unknown, one sentence each. The steps assume the worst case. */

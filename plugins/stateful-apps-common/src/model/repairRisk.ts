@@ -31,6 +31,7 @@ export const REPAIR_RISKS = {
   WriteMayBeRejected: { isLoss: false },
   MemoryReduced: { isLoss: false },
   EditOverwritten: { isLoss: false },
+  NoNodeFits: { isLoss: false },
 } as const;
 
 /** The code of a risk, stable across versions. @public */

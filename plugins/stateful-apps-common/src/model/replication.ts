@@ -41,7 +41,7 @@ export interface RoleView {
   lagBytes?: number;
 }
 
-/** A StatefulSet that shares a client Service, a PodDisruptionBudget or a peer list with an app. @public */
+/** A StatefulSet that shares a client Service, a PodDisruptionBudget, a peer list or its data with an app. @public */
 export interface SiblingFacts {
   name: string;
   replicas: number;
@@ -56,6 +56,10 @@ export interface SiblingFacts {
   quorumBy?: 'peers' | 'image';
   /** Set if its pods belong to the same Patroni cluster. */
   sharesPrimary?: true;
+  /** Set if it is the app's primary, or copies the app. */
+  role?: 'primary' | 'replica';
+  /** Set if it has no PVC, or even no data. */
+  lacks?: 'claim' | 'data';
 }
 
 /** @public */
@@ -64,4 +68,23 @@ export interface SiblingView {
   readyPods: number;
   /** Set if the caller may read that app. */
   isReadable?: true;
+}
+
+/** Where a fact about an app comes from. `app` stands for what its members or pod labels report. @public */
+export type DescriptionSource =
+  | 'app'
+  | 'annotation'
+  | 'config'
+  | 'image'
+  | 'template';
+
+/** How an app's replicas relate. An absent fact is unknown. @public */
+export interface AppDescription {
+  /** The replicas, with those of siblings that share its votes or its data. */
+  members: number;
+  votes?: { value: boolean; source: DescriptionSource };
+  /** What each replica has. With `own`, no replica has another's data. */
+  data?: { value: 'all' | 'part' | 'own' | 'none'; source: DescriptionSource };
+  /** The volumes that hold the data. */
+  volumes?: { value: string[]; source: DescriptionSource };
 }

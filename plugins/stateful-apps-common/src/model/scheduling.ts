@@ -21,6 +21,17 @@ export interface SeparationFacts {
     /** Whether a pod stays Pending if the rule cannot be met. */
     required: boolean;
     topologyKey: string;
+    /** The labels of the pods that an enforced rule counts, which siblings can have too. */
+    selector?: NodeRequirement[];
+    /** Set if it counts other pods for each revision or replica. */
+    isUnmodeled?: true;
+    /** Set for a spread constraint that the scheduler enforces, whatever its skew. */
+    spread?: {
+      maxSkew: number;
+      minDomains: number;
+      honorsAffinity: boolean;
+      honorsTaints: boolean;
+    };
   }>;
   /**
    * The number of terms in
@@ -37,4 +48,19 @@ export interface PodSettings {
     resources?: object;
     securityContext?: object;
   }>;
+}
+
+/** One requirement of a node selector term. The key `metadata.name` stands for the node's name. @public */
+export interface NodeRequirement {
+  key: string;
+  operator: string;
+  values: string[];
+}
+
+/** What a pod template requires of a node, apart from the separation of its replicas. @public */
+export interface PlacementFacts {
+  /** The node selector and the required node affinity. A node must match one term. */
+  nodeTerms?: NodeRequirement[][];
+  /** The constraints that can exclude more nodes, but are not evaluated. */
+  unmodeled?: string[];
 }

@@ -5,7 +5,7 @@ import { AppVerdict, HealthState, NextStep } from './health';
 import { MemberHealthView } from './memberHealth';
 import { OperationView } from './operation';
 import { AppAddress, AppRef } from './ref';
-import { RoleView, SiblingView } from './replication';
+import { AppDescription, RoleView, SiblingView } from './replication';
 import { ResourceFreshness } from './resources';
 import { SnapshotsView } from './snapshots';
 import { ClaimView, Survival, VolumeView } from './volumeView';
@@ -258,6 +258,8 @@ export interface AppView {
   set: SetView;
   /** Absent if there are none. */
   siblings?: SiblingView[];
+  /** Only for an app that the plugin does not query. */
+  description?: AppDescription;
   quorum?: QuorumView;
   /**
    * When the first of the servers' TLS certificates expires. Absent without
@@ -313,6 +315,10 @@ export interface AppView {
   snapshots?: SnapshotsView;
   /** Set if some data is on one replica only, and has no known snapshot or backup. */
   hasSingleCopy?: true;
+  /** Set if it is unknown whether the data has a second copy. */
+  hasUnknownCopies?: true;
+  /** Set if `stateful-apps.io/snapshots` or its default names a backup tool. */
+  hasBackupTool?: true;
 }
 
 /** An entry of `GET /apps/{cluster}/{namespace}/{name}/history`. @public */

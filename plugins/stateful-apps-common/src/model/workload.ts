@@ -24,11 +24,13 @@ export interface ImageTraits {
    * - `independent`: no replica needs another.
    */
   replication?: 'quorum' | 'primary' | 'follower' | 'independent';
+  /** Set if the primary that a follower copies is one of the same replicas. */
+  hasOwnPrimary?: true;
   /** What an operator must know before a restart, in full sentences. */
   restartNote?: string;
 }
 
-/** What a pod template shows about any app. It has no env values or arguments. @public */
+/** What a pod template shows about any app. Of env values and arguments, it keeps only host names. @public */
 export interface WorkloadTraits {
   /** Whether a probe or readiness gate keeps a pod unready until its app has started. */
   hasReadinessCheck: boolean;
@@ -40,13 +42,19 @@ export interface WorkloadTraits {
   peerSets?: Array<{ name: string; pods: number }>;
   /** How the replicas relate, as `stateful-apps.io/replication` states. */
   replication?: 'quorum' | 'primary' | 'shards' | 'independent';
+  /** Set if that annotation has `shards` beside another value. */
+  hasShards?: true;
+  /** The settings that come from `statefulApps.images` instead of an annotation. */
+  configured?: Array<'replication' | 'dataVolumes'>;
+  /** For an app in a Helm release: its image without the tag, and the first label of each host that its env values name. */
+  links?: { image: string; hosts: string[]; primaries: string[] };
   /** The volumes that `stateful-apps.io/data-volumes` names. Empty for `none`. */
   dataVolumes?: string[];
   /** The volumes that no container uses. Absent if there are none. */
   unmounted?: string[];
-  /** Set if a node selector or a required affinity limits the pods' nodes. */
+  /** @deprecated Never set. Use the StatefulSet's `placement`. */
   hasNodeRules?: true;
-  /** The node selector and the required node affinity. A node must match one term. */
+  /** @deprecated Never set. Use the StatefulSet's `placement`. */
   nodeTerms?: LabelRequirement[][];
 }
 
@@ -70,4 +78,12 @@ export interface AutoscalerFacts {
   name: string;
   minReplicas: number;
   maxReplicas: number;
+}
+
+/** One entry of `statefulApps.images`: defaults for the annotations of the apps that run an image. @public */
+export interface ImageDefaults {
+  image: string;
+  replication?: string;
+  dataVolumes?: string;
+  snapshots?: string;
 }

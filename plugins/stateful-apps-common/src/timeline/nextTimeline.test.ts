@@ -326,12 +326,16 @@ describe('nextTimeline', () => {
     const load = ({ freshness }: AppInputs) => {
       freshness.find(it => it.resource === 'nodes')!.state = 'loading';
     };
-    expect(timeline.observe(at(70, 'web-two-identities', load))).toMatchObject([
+    expect(timeline.observe(at(65, 'web-two-identities', load))).toEqual([]);
+    const slow = inputs => {
+      inputs.apiServerSpeed = 'too-slow';
+    };
+    expect(timeline.observe(at(70, 'web-two-identities', slow))).toMatchObject([
       {
         at: '2026-11-22T15:01:10.000Z',
         was: 'unknown',
         state: 'unknown',
-        reason: 'StillLoading',
+        reason: 'ApiServerSlow',
       },
     ]);
     expect(timeline.observe(at(90, 'web-two-identities'))).toMatchObject([

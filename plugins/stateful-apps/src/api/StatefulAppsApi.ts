@@ -58,6 +58,8 @@ export interface AppListQuery {
   dataAtRisk?: boolean;
   /** Only apps with `hasSingleCopy`. */
   singleCopy?: boolean;
+  /** Only apps with `hasUnknownCopies`. */
+  unknownCopies?: boolean;
   /** An entity reference, or the name of a user or group. */
   owner?: string;
   /** Only the apps that the user owns. */

@@ -29,6 +29,29 @@ export const boardMessages = {
     lagDetail:
       'Pods report at different moments, so this can include ten seconds of writes.',
   },
+  description: {
+    members: '{{members}} members.',
+    single: 'No other member is known.',
+    votes: 'They need a majority',
+    noVotes: 'They need no majority',
+    votesUnknown: 'It is unknown whether they need a majority.',
+    data: {
+      all: 'Each replica has all data',
+      part: 'Each replica has a part of the data',
+      own: 'Each replica has its own data',
+      none: 'The pods keep no data',
+    },
+    dataUnknown:
+      'It is unknown whether they copy the data. State that with the annotation stateful-apps.io/replication.',
+    volumes: 'Data volumes: {{names}}',
+    source: {
+      app: 'reported by the pods',
+      annotation: 'from the annotation',
+      config: 'from statefulApps.images',
+      image: 'known for the image',
+      template: 'inferred from the pod template',
+    },
+  },
   siblings: 'Sibling StatefulSets:',
   siblingReady: '({{ready}} ready)',
   rows: {

@@ -61,11 +61,14 @@ export const fleetMessages = {
   mineHelp: 'Apps that you or your groups own.',
   dataAtRisk: 'Data at risk',
   dataAtRiskHelp:
-    'Some data has only one known copy: no other replica, snapshot or backup has it.',
+    'Some data has one copy, or none that outlives its pod, and no snapshot or backup from the last 30 days.',
+  unknownCopies: 'Copies unknown',
+  unknownCopiesHelp:
+    'It is unknown whether the app replicates its data, or has any, and no recent snapshot or backup is known.',
   noneKnown: 'None known',
   noRecentBackup: 'No recent backup',
   noRecentBackupHelp:
-    'No verified backup in the last 25 hours, or backups are failing, overdue or not enabled.',
+    'No working backup or snapshot from the last 25 hours, and no other backup tool is named.',
   noBackups: 'not enabled',
   canLoseUnknown: 'unknown',
   canLoseNone: '–',

@@ -51,6 +51,8 @@ export const whatIfMessages = {
     'quorum-lost': 'Quorum lost',
     'data-lost': 'Data lost',
   },
+  staysDown: 'Down until you act',
+  wholeAnswer: 'Whole answer',
   staysAvailable: 'Other replicas keep serving',
   steps: 'Forecast steps',
   step: 'Step',

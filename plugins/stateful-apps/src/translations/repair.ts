@@ -152,6 +152,7 @@ export const repairMessages = {
   loss: 'Possible data loss',
   approval: 'Approval',
   onCluster: '{{what}}: {{name}} on {{cluster}}',
+  followUp: 'To do afterwards',
   risks: 'Risks',
   noOtherLoss: 'No data on a PVC is lost. Other effects are listed above.',
   noLoss: 'No step can lose data.',

@@ -165,11 +165,7 @@ function whyNotSeparable({ context, set }: AdviceCase): string | undefined {
     const place = findPlacement(strict, ordinal, { pods, closed: new Set() });
     if (place.found === 'no')
       return `No free node can run ${name}, so it would stay Pending. Add a node that can mount its volumes first.`;
-    if (
-      place.found === 'unknown' ||
-      survival === 'unknown' ||
-      set.workload?.hasNodeRules
-    ) {
+    if (place.found === 'unknown' || survival === 'unknown') {
       return `Check first that another node than ${home} can run ${name} and mount its volumes.`;
     }
     pods.set(ordinal, place.node);

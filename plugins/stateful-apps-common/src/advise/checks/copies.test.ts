@@ -7,7 +7,7 @@ import {
 import { loadFixture } from '../../testUtils';
 import { withSnapshots } from '../../repair/__testUtils__/withSnapshots';
 import { planRepair } from '../../repair/planRepair';
-import { advise, hasSingleCopy } from '../advise';
+import { advise, hasSingleCopy, overviewOf } from '../advise';
 
 const SAVED = '2026-11-21T00:00:00Z';
 const LOST = '2026-11-22T00:00:00Z';
@@ -141,10 +141,10 @@ describe('SingleCopy', () => {
     ],
   ])('counts like the fleet page: %s', (_, options, saved, expected) => {
     use(options, saved);
-    expect([Boolean(find('SingleCopy')), hasSingleCopy(app)]).toEqual([
-      expected,
-      expected,
-    ]);
+    expect([
+      Boolean(find('SingleCopy')),
+      hasSingleCopy(app) || 'hasUnknownCopies' in overviewOf(app),
+    ]).toEqual([expected, expected]);
   });
 
   it('does not flag Consul on three nodes', () => {

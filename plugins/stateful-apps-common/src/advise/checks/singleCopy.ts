@@ -1,6 +1,12 @@
 import { ANNOTATION_SNAPSHOTS } from '../../annotations';
 import { evidence } from '../../assess/checks/check';
-import { dataClaims, singleCopies } from '../../assess/volumes/copies';
+import { timeSince } from '../../assess/contextQueries';
+import {
+  dataClaims,
+  replicates,
+  savedClaims,
+  singleCopies,
+} from '../../assess/volumes/copies';
 import {
   snapshotClassFor,
   usableSnapshots,
@@ -54,11 +60,11 @@ export const singleCopy: AdviceCheck = {
   check(subject) {
     const { context, set, kind } = subject;
     if (kind === 'consul' || !context.inputs.snapshots) return undefined;
-    const saved = new Set(usableSnapshots(context).map(it => it.claim));
+    const single = singleCopies(context);
+    if (!single || (!single.isCertain && replicates(context))) return undefined;
+    const saved = savedClaims(context);
     const claims = [
-      ...new Set(
-        singleCopies(context).flatMap(slot => dataClaims(context, slot)),
-      ),
+      ...new Set(single.slots.flatMap(slot => dataClaims(context, slot))),
     ]
       .flatMap(name => context.claims.get(name) ?? [])
       .filter(it => it.phase === 'Bound' && !saved.has(it.name));
@@ -67,6 +73,12 @@ export const singleCopy: AdviceCheck = {
       whyNeverRestored(set) ??
       context.inputs.snapshots.unreadable ??
       claims.map(it => snapshotClassFor(context, it).missing).find(Boolean);
+    const age = timeSince(
+      context,
+      usableSnapshots(context).find(it =>
+        claims.some(({ name }) => name === it.claim),
+      )?.takenAt,
+    );
     const patch = obstacle ? undefined : schedule(subject, claims);
     const how = obstacle
       ? `Back it up with the app's own tools. ${obstacle}`
@@ -79,7 +91,11 @@ export const singleCopy: AdviceCheck = {
       severity: 'medium',
       sentence: `The data on PVC ${listFirst(
         claims.map(it => it.name),
-      )} has only one known copy, and no known snapshot or backup. Other backup tools are not detected.`,
+      )} has only one known copy, and ${
+        age
+          ? `its newest snapshot is ${Math.floor(age / 86_400_000)} days old`
+          : 'no known snapshot or backup'
+      }. Other backup tools are not detected.`,
       risk: 'Data that is deleted by mistake or lost with its volume is lost permanently.',
       remedy: `${how} If a tool backs it up, name that tool in the StatefulSet's annotation ${ANNOTATION_SNAPSHOTS}.`,
       evidence: claims
@@ -88,7 +104,7 @@ export const singleCopy: AdviceCheck = {
           evidence(
             `PersistentVolumeClaim/${name}`,
             'VolumeSnapshots',
-            'none is known to be ready',
+            age ? 'none is recent' : 'none is known to be ready',
           ),
         ),
       patch,

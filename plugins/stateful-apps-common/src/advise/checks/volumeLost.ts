@@ -2,6 +2,7 @@ import { ANNOTATION_DISMISSED_RECOMMENDATIONS } from '../../annotations';
 import { evidence } from '../../assess/checks/check';
 import { AssessContext } from '../../assess/context';
 import { isLive } from '../../assess/contextQueries';
+import { observedReplication } from '../../assess/replication/roles';
 import { dataClaims, replicates } from '../../assess/volumes/copies';
 import { restoreRequest, startedEmpty } from '../../assess/volumes/lostData';
 import {
@@ -98,7 +99,7 @@ export function findLosses(context: AssessContext): Loss[] {
     claim ? Date.parse(claim.creationTimestamp ?? '') : [],
   );
   const hasSource =
-    set.workload?.image?.replication === 'follower' ||
+    observedReplication(context).primary === 'outside' ||
     Math.max(...times) - Math.min(...times) > RESYNC_MS ||
     names.some(
       name =>

@@ -444,6 +444,8 @@ export interface components {
                 recommendations: string[];
             };
             hasSingleCopy?: boolean;
+            hasUnknownCopies?: boolean;
+            hasBackupTool?: boolean;
             snapshotAt?: string;
             usedPercent?: components["schemas"]["Count"];
             identities: string;
@@ -709,7 +711,24 @@ export interface components {
             identities: components["schemas"]["IdentityView"][];
             otherMembers?: components["schemas"]["MemberView"][];
             hasSingleCopy?: boolean;
+            hasUnknownCopies?: boolean;
+            hasBackupTool?: boolean;
             snapshots?: components["schemas"]["SnapshotsView"];
+            description?: {
+                members: components["schemas"]["Count"];
+                votes?: {
+                    value: boolean;
+                    source: "app" | "annotation" | "config" | "image" | "template";
+                };
+                data?: {
+                    value: "all" | "part" | "own" | "none";
+                    source: "app" | "annotation" | "config" | "image" | "template";
+                };
+                volumes?: {
+                    value: string[];
+                    source: "app" | "annotation" | "config" | "image" | "template";
+                };
+            };
             leftoverClaims?: components["schemas"]["ClaimView"][];
             settings?: components["schemas"]["DetectedSetting"][];
             notLive?: components["schemas"]["ResourceFreshness"][];
@@ -803,18 +822,21 @@ export interface components {
             cluster: string;
             limit?: number;
             cursor?: string;
+            accept?: string[];
         } | {
             type: "replace-nodes";
             nodeSelector?: components["schemas"]["NodeSelector"];
             cluster: string;
             limit?: number;
             cursor?: string;
+            accept?: string[];
         } | {
             type: "zone-outage";
             zone: string;
             cluster: string;
             limit?: number;
             cursor?: string;
+            accept?: string[];
         };
         ClusterForecastView: {
             outcome: components["schemas"]["ForecastOutcome"];
@@ -832,6 +854,10 @@ export interface components {
             unhealthy: components["schemas"]["Count"];
             total: components["schemas"]["Count"];
             items: components["schemas"]["AppForecast"][];
+            gate?: {
+                decision: "proceed" | "wait" | "stop";
+                findings: string[];
+            };
             nextCursor?: string;
             partial: boolean;
             problems: string[];
@@ -845,6 +871,8 @@ export interface components {
             outcome: components["schemas"]["ForecastOutcome"];
             sentence: string;
             staysAvailable?: boolean;
+            staysDown?: boolean;
+            details?: string;
         };
         NodesView: {
             items: components["schemas"]["NodeSummary"][];
@@ -883,6 +911,8 @@ export interface components {
             sentence: string;
             verdict?: string;
             steps: components["schemas"]["ForecastStep"][];
+            staysDown?: boolean;
+            summary?: string;
             staysAvailable?: boolean;
             notKnown: string[];
         };
@@ -1030,7 +1060,7 @@ export interface components {
             }[];
             refusedBy?: components["schemas"]["RepairGuard"];
             risks?: {
-                code: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten";
+                code: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits";
                 sentence: string;
                 isRequired?: boolean;
             }[];
@@ -1717,6 +1747,7 @@ export interface operations {
                 mine?: boolean;
                 node?: string[];
                 singleCopy?: boolean;
+                unknownCopies?: boolean;
                 recommendation?: components["schemas"]["AdviceReason"][];
                 details?: boolean;
                 noRecentBackup?: boolean;

@@ -1,8 +1,8 @@
+import { canMount } from '../../kubernetes/nodeTerms';
 import { NodeFacts, PodVolumeFacts } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
 import { isLive } from '../contextQueries';
 import { identityVolumes, locateData } from '../volumes/dataLocation';
-import { isPinnedTo } from '../volumes/nodeAffinity';
 import { lastSeenWith } from './formerServers';
 
 /**
@@ -82,5 +82,5 @@ export function isReachable(
 ): boolean {
   const volume = context.persistentVolumes.get(volumeName ?? '');
   if (!volume?.pinnedToNodes?.length || !isLive(context, 'nodes')) return true;
-  return nodes.some(node => isPinnedTo(volume, node));
+  return nodes.some(node => canMount(volume, node));
 }

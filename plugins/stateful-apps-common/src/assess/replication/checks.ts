@@ -18,7 +18,7 @@ import {
   PatroniMember,
   Standing,
 } from './patroni';
-import { followsPrimary, roleOf } from './roles';
+import { followsPrimary, observedReplication, roleOf } from './roles';
 
 const MINUTE = 60_000;
 
@@ -212,11 +212,10 @@ export function describeReplication(
     return `${primary.slot.name} is the primary${
       slots.length > 1 ? ', and every replica follows it' : ''
     }.`;
-  const { image, peers, replication = image?.replication } = set.workload ?? {};
+  const known = observedReplication(context);
   const mayReplicate =
     followsPrimary(context) ||
     slots.some(it => roleOf(context, it)) ||
-    (set.replicas > 1 &&
-      (peers || replication === 'primary' || replication === 'quorum'));
+    (set.replicas > 1 && (known.primary || known.votes?.value));
   return mayReplicate ? 'Replication is not checked.' : undefined;
 }

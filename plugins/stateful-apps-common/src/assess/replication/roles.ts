@@ -1,8 +1,9 @@
 import { matchesLabels } from '../../lib/labels';
+import { memoize } from '../../lib/memoize';
 import { DisruptionBudgetFacts, PodFacts, RoleView } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
 import { isReady } from '../identityState';
-import { formsQuorum } from '../workload';
+import { isOpaque, isStated, Replication, replicationOf } from '../workload';
 import { assessPatroni } from './patroni';
 import { coveringBudgets, maySelect, selects, servicesOf } from './selectors';
 import { servingElsewhere } from './siblings';
@@ -129,26 +130,42 @@ export function roleRank(context: AssessContext, slot: IdentitySlot): number {
   );
 }
 
-/** Whether the replicas follow one primary. Redis Cluster, for example, has several. @internal */
-export function followsPrimary(context: AssessContext): boolean {
-  const { replication, image } = context.set.workload ?? {};
-  if (replication) return replication === 'primary';
-  return (
-    image?.replication === 'follower' ||
-    assessPatroni(context) !== undefined ||
-    (!image?.hasShards &&
-      context.slots.filter(it => roleOf(context, it)?.isPrimary).length === 1)
-  );
-}
+/** `replicationOf`, completed with the roles of the pods and of siblings. @internal */
+export const observedReplication = memoize(
+  (context: AssessContext): Replication => {
+    const known = replicationOf(context.set);
+    if (isStated(known.data) || !isOpaque(context.set)) return known;
+    const data = { value: 'all', source: 'app' } as const;
+    // Patroni's primary works alone.
+    if (assessPatroni(context))
+      return {
+        data,
+        votes: { value: false, source: 'app' },
+        primary: 'inside',
+      };
+    // Redis Cluster, for example, has several primaries.
+    if (known.data?.value === 'part') return known;
+    if (context.slots.filter(it => roleOf(context, it)?.isPrimary).length === 1)
+      return { ...known, data, primary: 'inside' };
+    const roles = (context.inputs.siblings ?? []).flatMap(it => it.role ?? []);
+    if (known.data || roles.length === 0) return known;
+    if (roles.includes('primary'))
+      return {
+        ...known,
+        data: { ...data, source: 'template' },
+        primary: 'outside',
+      };
+    // A second replica of a primary would not copy the first.
+    return context.set.replicas > 1
+      ? known
+      : { ...known, data: { ...data, source: 'template' } };
+  },
+);
 
-/** Whether every replica has all of the data, as far as the app's traits show. @internal */
-export function areCopies(context: AssessContext): boolean {
-  const { replication, image } = context.set.workload ?? {};
-  return (
-    followsPrimary(context) ||
-    (formsQuorum(context.set) &&
-      (replication === 'quorum' || !image?.hasShards))
-  );
+/** Whether the replicas follow one primary. @internal */
+export function followsPrimary(context: AssessContext): boolean {
+  const { primary } = observedReplication(context);
+  return primary === 'inside' || primary === 'outside';
 }
 
 /** Why a PodDisruptionBudget that selects a role keeps its pod, and how to free that pod. @internal */
@@ -178,7 +195,7 @@ export function losesMemory(
   const { image, dataVolumes } = context.set.workload ?? {};
   if (
     !image?.savesNothing ||
-    image.replication === 'follower' ||
+    replicationOf(context.set).primary === 'outside' ||
     dataVolumes?.length === 0 ||
     stopped.length === 0
   )

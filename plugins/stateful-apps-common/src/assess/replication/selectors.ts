@@ -43,3 +43,10 @@ export function coveringBudgets({
     labels.some(it => matchesLabels(budget, it)),
   );
 }
+
+/** Zalando's operator protects its primary with this PDB, and moves the primary once its node is cordoned. @internal */
+export function isOperatorBudget({
+  matchLabels,
+}: DisruptionBudgetFacts): boolean {
+  return ['master', 'primary'].includes(matchLabels['spilo-role']);
+}

@@ -1,3 +1,4 @@
+import { RELEASE_LABELS } from '../../kubernetes/detect/workload';
 import { matchesLabels } from '../../lib/labels';
 import {
   AppInputs,
@@ -8,19 +9,65 @@ import {
 } from '../../model';
 import { AssessContext } from '../context';
 import { isReady } from '../identityState';
-import { isOpaque } from '../workload';
+import { classifyVolumes } from '../volumes/classifyVolumes';
+import { isOpaque, isStated, replicationOf } from '../workload';
 import { selects, servicesOf } from './selectors';
 
 /** A PodDisruptionBudget can cover a whole namespace. */
 const MAX_SIBLINGS = 50;
 
 /** The labels by which StatefulSets can be siblings without a common selector. */
-export const GROUP_LABELS = ['cluster-name'];
+export const GROUP_LABELS = ['cluster-name', ...RELEASE_LABELS];
 
 type Labels = PodFacts['labels'];
 
+/** Whether a StatefulSet names a Service or pod of another in its release. A client has another image. */
+function names(
+  from: StatefulSetFacts,
+  to: StatefulSetFacts,
+  among: 'hosts' | 'primaries',
+): boolean {
+  const { links } = from.workload ?? {};
+  return (
+    links !== undefined &&
+    links.image === to.workload?.links?.image &&
+    RELEASE_LABELS.every(
+      key => from.templateLabels[key] === to.templateLabels[key],
+    ) &&
+    links[among].some(
+      host =>
+        host !== from.serviceName &&
+        [host, host.replace(/-\d+$/, '')].some(
+          it => it === to.name || it === to.serviceName,
+        ),
+    )
+  );
+}
+
+function lacksOf(set: StatefulSetFacts): SiblingFacts['lacks'] {
+  if (
+    set.claimTemplates.length > 0 ||
+    set.templateVolumes.some(it => it.claimName)
+  )
+    return undefined;
+  const { byVolume, inContainer } = classifyVolumes(set, {
+    volumes: set.templateVolumes,
+    mounts: set.templateMounts,
+  });
+  return inContainer || [...byVolume.values()].some(it => it.holdsData)
+    ? 'claim'
+    : 'data';
+}
+
+/** The siblings that share the app's votes or its data. @internal */
+export function sharingSiblings({ inputs }: AssessContext): SiblingFacts[] {
+  return (inputs.siblings ?? []).filter(
+    it => it.quorumBy || it.role || it.sharesPrimary,
+  );
+}
+
 /**
- * The StatefulSets that share a client Service, a PodDisruptionBudget or a peer list with an app.
+ * The StatefulSets that share a client Service, a PodDisruptionBudget, a peer list or their data with an app.
  *
  * @param sets - The candidates in its namespace, with the app itself.
  * @internal
@@ -45,9 +92,9 @@ export function findSiblings(
       it => (labels: Labels) => matchesLabels(it, labels),
     ),
   ].filter(matches => own.some(matches));
-  const { peerSets, image } = set.workload ?? {};
+  const { peerSets, image, links } = set.workload ?? {};
   const isPatroni = pods.some(it => it.patroni);
-  if (shared.length === 0 && !peerSets && !isPatroni) return [];
+  if (shared.length === 0 && !peerSets && !isPatroni && !links) return [];
   // Each Citus group has its own primary.
   const scopeOf = ({ templateLabels, serviceName, name }: StatefulSetFacts) =>
     [
@@ -59,12 +106,14 @@ export function findSiblings(
       if (other.name === set.name) return [];
       const others = podsOf(other);
       const isPeer = peerSets?.some(it => it.name === other.name);
+      const isLinked = names(set, other, 'hosts') || names(other, set, 'hosts');
       const sharesPrimary =
         isPatroni &&
         scopeOf(other) === scopeOf(set) &&
         others.some(it => it.patroni);
       if (
         !isPeer &&
+        !isLinked &&
         !sharesPrimary &&
         !shared.some(
           matches =>
@@ -75,10 +124,18 @@ export function findSiblings(
         return [];
       // The shards of one database run the same image, but vote apart behind their own Services.
       const isSameImage =
-        other.serviceName === set.serviceName &&
-        [image, other.workload?.image].every(
-          it => it?.replication === 'quorum' && it.name === image?.name,
-        );
+        (other.serviceName === set.serviceName || isLinked) &&
+        [set, other].every(it => {
+          const { votes } = replicationOf(it);
+          return votes?.value && (votes.source === 'image' || isStated(votes));
+        }) &&
+        other.workload?.image?.name === image?.name;
+      const lacks = lacksOf(other);
+      const role =
+        lacks !== 'data' &&
+        lacksOf(set) !== 'data' &&
+        ((names(set, other, 'primaries') && 'primary') ||
+          (names(other, set, 'primaries') && 'replica'));
       return [
         {
           name: other.name,
@@ -88,6 +145,8 @@ export function findSiblings(
             quorumBy: isPeer ? 'peers' : 'image',
           }),
           ...(sharesPrimary && { sharesPrimary }),
+          ...(role && { role }),
+          ...(lacks && { lacks }),
         },
       ];
     })
@@ -98,15 +157,19 @@ export function findSiblings(
     .slice(0, MAX_SIBLINGS);
 }
 
-/** The ready pods of siblings behind a client Service of the app. @internal */
+/** The ready pods of siblings that are behind a client Service of the app, or that vote with it and have data. @internal */
 export function servingElsewhere(context: AssessContext): number {
   const { set, inputs } = context;
   const services = servicesOf(context).filter(
     it => !it.headless && selects(it, set.templateLabels),
   );
-  return (inputs.siblings ?? [])
-    .flatMap(it => it.ready)
-    .filter(pod => services.some(it => selects(it, pod.labels))).length;
+  return (inputs.siblings ?? []).flatMap(({ ready, quorumBy, lacks }) =>
+    ready.filter(
+      pod =>
+        (quorumBy && lacks !== 'data') ||
+        services.some(it => selects(it, pod.labels)),
+    ),
+  ).length;
 }
 
 /** Says how many pods still serve while `ready` of the app's own do. `undefined` if no sibling serves. @internal */
@@ -117,7 +180,7 @@ export function describeSharedService(
 ): string | undefined {
   const others = servingElsewhere(context);
   return others > 0
-    ? `With the StatefulSets that share its Service, ${ready + others} of ${
+    ? `With its sibling StatefulSets, ${ready + others} of ${
         before + others
       } pods ${ready + others === 1 ? 'stays' : 'stay'} ready.`
     : undefined;
@@ -129,12 +192,11 @@ export function whyNoSharedMajority(
   ready: number,
 ): string | undefined {
   const voting = (inputs.siblings ?? []).filter(it => it.quorumBy);
-  const { peerSets, replication = 'quorum', image } = set.workload ?? {};
+  const { peerSets } = set.workload ?? {};
   if (
     voting.length === 0 ||
     !isOpaque(set) ||
-    replication !== 'quorum' ||
-    image?.replication === 'independent'
+    replicationOf(set).votes?.value === false
   )
     return undefined;
   const sizes =
@@ -154,13 +216,14 @@ export function whyNoSharedMajority(
 
 /** Whether an evicted pod with these volumes can run on another node. `undefined` if that depends on the other nodes. @internal */
 export function canMove(
-  { separation, workload }: StatefulSetFacts,
+  { separation, placement }: StatefulSetFacts,
   volumes: ReadonlyArray<PersistentVolumeFacts | undefined>,
 ): boolean | undefined {
   if (volumes.some(it => it?.pinnedToNodes?.length === 1)) return false;
   const isBound =
-    workload?.hasNodeRules ||
+    placement?.unmodeled ||
+    placement?.nodeTerms?.flat().some(it => it.key !== 'kubernetes.io/os') ||
     separation?.rules.some(it => it.required) ||
-    volumes.some(it => !it || it.pinnedToZones || it.nodeSelectorTerms);
+    volumes.some(it => !it || it.nodeAffinity || it.pinnedToZones);
   return isBound ? undefined : true;
 }

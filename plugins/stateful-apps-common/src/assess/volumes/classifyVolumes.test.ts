@@ -41,7 +41,7 @@ describe('where the data is', () => {
     [
       'only temporary files',
       { claims: {}, emptyDirs: { tmp: '/tmp' } },
-      'tmp: maybe-data?',
+      'tmp: scratch?, container file system: maybe-data',
     ],
     [
       'only an emptyDir for data',

@@ -42,6 +42,7 @@ const APP_HOME = /^\/(?:home|opt)\/(?!data\b)[^/]+/;
 /** Kafka and ZooKeeper call their data a log. */
 const DATA_LOG = /^\/var\/lib\/[^/]+\/logs?\/?$|kafka-logs|kraft/;
 const SIDE_WORD = words('backup|dump|audit|log|conf|config|cache|plugin');
+const CONFIG_PATH = /^\/etc\/|\/(?:etc|conf|config|conf\.d)\/?$/;
 const MESH_VOLUME = /^(?:istio|linkerd|kuma|consul-connect)-/;
 
 function isScratchPath({ mountPath }: VolumeMountFacts): boolean {
@@ -170,11 +171,22 @@ export function classifyVolumes(
     );
     if (mounts.length === 0 || !isEphemeral(volume) || MESH_VOLUME.test(name))
       return guess(SCRATCH);
+    if (isPersisted && mounts.every(it => CONFIG_PATH.test(it.mountPath)))
+      return guess(SCRATCH);
     const looks = looksLikeData(name, mounts);
     if (isPersisted || documented || hasNoData)
       return guess(looks === 'no' ? SCRATCH : { content: 'maybe-data' });
-    if (looks === 'no' && lasting.length > 0 && mounts.every(isScratchPath))
-      return guess(SCRATCH);
+    // A known database whose directory is unknown may keep its data below /tmp, as Kafka does.
+    const isScratch =
+      lasting.length > 0
+        ? mounts.every(isScratchPath)
+        : !image &&
+          mounts.every(
+            it =>
+              SYSTEM_PATH.test(it.mountPath) && !DATA_WORD.test(it.mountPath),
+          ) &&
+          !DATA_WORD.test(name);
+    if (looks === 'no' && isScratch) return guess(SCRATCH);
     return guess(looks === 'yes' ? DATA : { content: 'maybe-data' });
   };
 

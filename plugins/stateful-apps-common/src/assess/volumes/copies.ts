@@ -1,10 +1,13 @@
 import { ANNOTATION_SNAPSHOTS } from '../../annotations';
+import { memoize } from '../../lib/memoize';
 import { VolumeView } from '../../model';
+import { AppDescription } from '../../model/replication';
 import { parseAsideClaim } from '../../model/snapshots';
 import { AssessContext, IdentitySlot } from '../context';
-import { identityAt } from '../contextQueries';
+import { identityAt, timeSince } from '../contextQueries';
 import { isReady } from '../identityState';
-import { followsPrimary } from '../replication/roles';
+import { followsPrimary, observedReplication } from '../replication/roles';
+import { sharingSiblings } from '../replication/siblings';
 import { formsQuorum } from '../workload';
 import { replicaOfClaim, usableSnapshots } from './snapshots';
 import { volumeViews } from './volumeViews';
@@ -49,18 +52,6 @@ function countPlaces(context: AssessContext, slots = context.slots): number {
   return new Set(places).size;
 }
 
-function countCopies(
-  context: AssessContext,
-  slots: readonly IdentitySlot[],
-): number {
-  // A follower's primary is in another StatefulSet, and other Consul servers can be.
-  const { set, inputs } = context;
-  const hasOutside =
-    set.workload?.image?.replication === 'follower' ||
-    (inputs.raft?.servers?.length ?? 0) > slots.length;
-  return countPlaces(context, slots) + Number(hasOutside);
-}
-
 /** The replicas or, for an app that is scaled to 0, those whose PVCs it keeps. @internal */
 export function slotsWithData(context: AssessContext): readonly IdentitySlot[] {
   const { set, slots, inputs } = context;
@@ -71,9 +62,15 @@ export function slotsWithData(context: AssessContext): readonly IdentitySlot[] {
   return [...new Set(ordinals)].map(ordinal => identityAt(context, ordinal));
 }
 
-/** The copies that outlive their pods, of an app whose replicas each have all data. @internal */
+/** An older snapshot or backup shows that its schedule has stopped. */
+const COPY_AGE_MS = 30 * 86_400_000;
+
+const isLasting = ({ survival }: VolumeView): boolean =>
+  survival !== 'dies-with-pod' && survival !== 'dies-with-container';
+
+/** The ready copies that outlive their pods, of an app whose replicas each have all data. @internal */
 export function lastingCopies(context: AssessContext): number {
-  if (!replicates(context) || context.set.workload?.image?.hasShards) return 0;
+  if (observedReplication(context).data?.value !== 'all') return 0;
   const slots = context.slots.filter(
     slot =>
       slot.pod &&
@@ -85,21 +82,92 @@ export function lastingCopies(context: AssessContext): number {
   return countPlaces(context, slots);
 }
 
-/** The replicas whose data has no known second copy: no other replica, snapshot or backup. @internal */
-export function singleCopies(context: AssessContext): IdentitySlot[] {
-  const { set, inputs } = context;
-  const slots = slotsWithData(context);
-  const hasBackup =
-    set.annotations[ANNOTATION_SNAPSHOTS] ||
-    set.app.consul?.snapshotAgent ||
-    inputs.backups?.status?.lastAt;
-  if (hasBackup || (replicates(context) && countCopies(context, slots) > 1))
-    return [];
-  const saved = new Set(usableSnapshots(context).map(it => it.claim));
-  return slots.filter(slot => {
-    const claims = dataClaims(context, slot);
-    return claims.length > 0
-      ? claims.some(it => !saved.has(it))
-      : dataVolumes(context, slot).length > 0;
-  });
+/** The PVCs that have a snapshot which still counts as a copy. @internal */
+export function savedClaims(context: AssessContext): Set<string | undefined> {
+  return new Set(
+    usableSnapshots(context)
+      .filter(it => (timeSince(context, it.takenAt) ?? 0) <= COPY_AGE_MS)
+      .map(it => it.claim),
+  );
 }
+
+/** The one description of an app that the plugin does not query. @internal */
+export function describeApp(context: AssessContext): AppDescription {
+  const { set } = context;
+  const { votes, data } = observedReplication(context);
+  const siblings = sharingSiblings(context);
+  const volumes = dataVolumes(
+    context,
+    context.slots[0] ?? identityAt(context, set.startOrdinal),
+  );
+  const holding = volumes.filter(it => it.holdsData).map(it => it.name);
+  const { dataVolumes: stated, configured, image } = set.workload ?? {};
+  const source =
+    (configured?.includes('dataVolumes') && 'config') ||
+    (stated && 'annotation') ||
+    (image?.dataDirectories ? 'image' : 'template');
+  return {
+    members: siblings.reduce((sum, it) => sum + it.replicas, set.replicas),
+    votes:
+      votes ??
+      (siblings.some(it => it.quorumBy)
+        ? { value: true, source: 'template' }
+        : undefined),
+    data: volumes.length === 0 ? { value: 'none', source } : data,
+    ...(holding.length > 0 && { volumes: { value: holding, source } }),
+  };
+}
+
+/**
+ * The replicas whose data has no known second copy that lasts: no other replica,
+ * snapshot or backup. Unless `isCertain`, the app may replicate it, or have none.
+ *
+ * @internal
+ */
+export const singleCopies = memoize(
+  (
+    context: AssessContext,
+  ): { slots: IdentitySlot[]; isCertain: boolean } | undefined => {
+    const { set, inputs } = context;
+    const hasBackup =
+      set.annotations[ANNOTATION_SNAPSHOTS] ||
+      set.app.consul?.snapshotAgent ||
+      (timeSince(context, inputs.backups?.status?.lastAt) ?? Infinity) <=
+        COPY_AGE_MS;
+    if (hasBackup) return undefined;
+    const all = slotsWithData(context);
+    const saved = savedClaims(context);
+    const slots = all.filter(slot => {
+      const claims = dataClaims(context, slot);
+      return claims.length > 0
+        ? claims.some(it => !saved.has(it))
+        : dataVolumes(context, slot).some(
+            it => it.holdsData || it.source !== 'container',
+          );
+    });
+    if (slots.length === 0) return undefined;
+    if (
+      !slots.some(slot => dataVolumes(context, slot).some(it => it.holdsData))
+    )
+      return { slots, isCertain: false };
+
+    const { data, primary } = observedReplication(context);
+    const siblings = data?.value === 'own' ? [] : sharingSiblings(context);
+    const lasting = all.filter(slot =>
+      dataVolumes(context, slot).some(it => it.holdsData && isLasting(it)),
+    );
+    // A follower's primary can be in a StatefulSet that is no sibling, and other Consul servers can be.
+    const hasOutside =
+      (primary === 'outside' && siblings.length === 0) ||
+      (inputs.raft?.servers?.length ?? 0) > all.length;
+    const places =
+      countPlaces(context, lasting) +
+      siblings.reduce((sum, it) => sum + (it.lacks ? 0 : it.replicas), 0);
+    if (data?.value === 'all' && places + Number(hasOutside) > 1)
+      return undefined;
+    return {
+      slots,
+      isCertain: data?.value === 'own' || (places < 2 && !hasOutside),
+    };
+  },
+);

@@ -1,18 +1,5 @@
-import { NodeFacts, PersistentVolumeFacts } from '../../model';
+import { PersistentVolumeFacts } from '../../model';
 import { AssessContext } from '../context';
-
-/**
- * Whether a volume's node affinity names this node. Drivers use either the node
- * name or the hostname.
- *
- * @internal
- */
-export function isPinnedTo(
-  { pinnedToNodes = [] }: PersistentVolumeFacts,
-  { name, hostname }: NodeFacts,
-): boolean {
-  return pinnedToNodes.some(pin => pin === name || pin === hostname);
-}
 
 /**
  * The nodes in a volume's node affinity, with hostnames resolved to node names

@@ -65,7 +65,7 @@ export function claimSurvival(
   if (!isLocal && !nodes && volume.nodeSelectorTerms) {
     const keys = new Set(volume.nodeSelectorTerms.flat().map(({ key }) => key));
     const why = hasData(context, 'nodes')
-      ? `no node matches its node affinity (${listFirst([...keys])})`
+      ? `its node affinity (${listFirst([...keys])}) identifies no known node`
       : unknownReason(context, 'nodes');
     return {
       survival: 'unknown',

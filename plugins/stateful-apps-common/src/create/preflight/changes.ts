@@ -1,3 +1,4 @@
+import { whyPauseIsIgnored } from '../../assess/workload';
 import { projectObject } from '../../kubernetes/projectObject';
 import { listNames } from '../../lib/format';
 import { asCount, asRecord } from '../../lib/json';
@@ -159,11 +160,23 @@ function healthFinding(
 }
 
 function paceFindings(
+  { nodes }: PreflightFacts,
   set: StatefulSetFacts,
   { replaces, minReadySeconds }: SetChange,
 ): PreflightFinding[] {
-  if (!replaces || set.replicas === 1 || minReadySeconds >= VOTER_SECONDS) {
-    return [];
+  if (!replaces || set.replicas === 1) return [];
+  if (minReadySeconds >= VOTER_SECONDS) {
+    const sentence = whyPauseIsIgnored(set, nodes.known ? nodes.items : []);
+    return sentence
+      ? [
+          {
+            check,
+            level: 'warning',
+            sentence,
+            next: 'Or use Change settings, which waits for each vote.',
+          },
+        ]
+      : [];
   }
   const command = patchSpecCommand(set, { minReadySeconds: 30 });
   return [
@@ -320,7 +333,7 @@ export function changeFindings(facts: PreflightFacts): PreflightFinding[] {
           broken.length > 0 && change.removes === 0
             ? correctionFinding(broken)
             : healthFinding(facts, set, change),
-          ...paceFindings(set, change),
+          ...paceFindings(facts, set, change),
           ...autopilotFindings(options, set),
         ]
       : []),

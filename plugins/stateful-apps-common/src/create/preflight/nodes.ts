@@ -65,8 +65,29 @@ function apartFindings(
       };
 }
 
+/** The labels of nodes whose pool may grow for a Pending pod. */
+const AUTOSCALED =
+  /^(karpenter\.sh\/|cluster-autoscaler\.|eks\.amazonaws\.com\/(nodegroup|compute-type)$|cloud\.google\.com\/gke-nodepool$|kubernetes\.azure\.com\/agentpool$|doks\.digitalocean\.com\/node-pool$|hcloud\/node-group$)/;
+
 /** @internal */
-export function nodesFindings({
+export function nodesFindings(facts: PreflightFacts): PreflightFinding[] {
+  const label =
+    facts.nodes.known &&
+    facts.nodes.items
+      .flatMap(it => Object.keys(it.labels ?? {}))
+      .find(it => AUTOSCALED.test(it));
+  return presentNodesFindings(facts).map(it =>
+    label && it.level === 'refusal'
+      ? {
+          ...it,
+          level: 'warning',
+          sentence: `${it.sentence} Nodes have the label ${label}, so an autoscaler may add more.`,
+        }
+      : it,
+  );
+}
+
+function presentNodesFindings({
   request: { options },
   nodes,
 }: PreflightFacts): PreflightFinding[] {

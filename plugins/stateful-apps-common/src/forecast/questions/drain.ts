@@ -31,6 +31,7 @@ export function simulateDrain(simulation: Simulation, node: string): void {
   let left = podsOn(simulation, node);
   if (left.length === 0) return;
   simulation.closed.add(node);
+  simulation.drained = node;
   const flags = needsFlag(simulation, left);
   while (left.length > 0) {
     const evicted = evictable(simulation, left, [...simulation.waiting.keys()]);

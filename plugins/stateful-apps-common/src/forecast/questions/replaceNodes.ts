@@ -1,5 +1,5 @@
 import { isOutsideVoter } from '../consul/raftState';
-import { describeFailover, describeFiles, lostMajority } from '../describePods';
+import { describeFiles, describeReactions } from '../describePods';
 import { mayRunReplica } from '../placement';
 import { isReadyWhenRecovered, keepsData } from '../replicaFacts';
 import { terminatePods } from '../simulation/endPods';
@@ -263,8 +263,7 @@ export function simulateReplacement(
     ...(subject.view.quorum
       ? []
       : [
-          !isLost && describeFailover(simulation),
-          !isLost && lostMajority(simulation),
+          ...(isLost ? [] : describeReactions(simulation)),
           ...(local.length > 0 ? [] : describeFiles(simulation)),
         ]),
   ].flatMap(sentence => sentence || []);

@@ -2,9 +2,8 @@ import { describeLostServices } from '../../assess/replication/roles';
 import { servingElsewhere } from '../../assess/replication/siblings';
 import { hasQuorum, isOutsideVoter } from '../consul/raftState';
 import {
-  describeFailover,
   describeFiles,
-  lostMajority,
+  describeReactions,
   stoppedSlots,
 } from '../describePods';
 import { terminatePods } from '../simulation/endPods';
@@ -96,17 +95,16 @@ export function simulateZoneOutage(
   settle(simulation);
   if (view.quorum) return during;
 
-  const failover = describeFailover(simulation);
   const hasPrimary =
     there.some(it => it.appRole?.isPrimary) && simulation.fewestReady > 0;
   return [
     ...during,
-    failover ?? [],
+    ...describeReactions(simulation),
     hasPrimary
       ? 'A failover loses the writes that no replica has received.'
       : [],
     describeLostServices(context, stoppedSlots(simulation)),
-    lostMajority(simulation) ?? [],
+
     describeFiles(simulation),
   ].flat();
 }

@@ -64,6 +64,8 @@ export class Simulation {
   raft?: RaftState;
   /** Absent if the quorum is unknown, and for apps without a member health provider. */
   readonly members?: SimulatedMembers;
+  /** The node that a drain leaves cordoned. */
+  drained?: string;
   /** A setting that would make the scenario safer. */
   remedy?: string;
   /** The leader's ordinal. Absent once the leader is lost. */

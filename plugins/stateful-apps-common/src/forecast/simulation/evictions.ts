@@ -1,5 +1,6 @@
 import { hasData, unknownReason } from '../../assess/contextQueries';
 import { whyRoleIsProtected } from '../../assess/replication/roles';
+import { isOperatorBudget } from '../../assess/replication/selectors';
 import { permanentLimit } from '../../assess/workload';
 import { matchesLabels } from '../../lib/labels';
 import { DisruptionBudgetFacts, ForecastBlocker } from '../../model';
@@ -80,6 +81,7 @@ function allowance(simulation: Simulation, ordinal: number): number {
   if (!simulation.identity(ordinal)?.pod?.ready && !budget.holdsUnreadyPods)
     return Infinity;
 
+  if (isOperatorBudget(budget)) return 1;
   const rivals = rivalsOf(simulation, budget, ordinal);
   if (rivals.length === 0) return budget.disruptionsAllowed;
   // If none of the pods can return, the order of the evictions makes no difference.

@@ -31,17 +31,23 @@ function schedulingBlocker(
   ordinal: number,
 ): ForecastBlocker | undefined {
   const place = findPlacement(simulation.subject.context, ordinal, simulation);
-  if (place.found === 'no') return place.blocker;
-  if (place.found === 'yes') {
-    simulation.pods.set(ordinal, place.node);
+  const { assumesNode } = simulation.subject;
+  const node = place.found === 'no' ? undefined : place.node;
+  if (
+    place.found === 'yes' ||
+    assumesNode === 'always' ||
+    (assumesNode && node)
+  ) {
+    simulation.pods.set(ordinal, node ?? '');
     return undefined;
   }
+  if (place.found === 'no') return place.blocker;
   const name = simulation.nameOf(ordinal);
   const why = `Unknown whether ${name} can be scheduled: ${place.why}.`;
   if (!simulation.assume('unknown', why)) {
     return { reason: 'NoNode', object: `Pod/${name}`, sentence: why };
   }
-  simulation.pods.set(ordinal, '');
+  simulation.pods.set(ordinal, node ?? '');
   return undefined;
 }
 

@@ -52,17 +52,23 @@ export class AppAnnotations {
     );
   }
 
-  replication(): WorkloadTraits['replication'] {
+  replication(): Pick<WorkloadTraits, 'replication' | 'hasShards'> | undefined {
     const value = this.#read(ANNOTATION_REPLICATION)?.toLowerCase();
     if (value === undefined) return undefined;
-    return (
-      (['quorum', 'primary', 'shards', 'independent'] as const).find(
-        it => it === value,
-      ) ??
-      this.#reject(
-        ANNOTATION_REPLICATION,
-        'use quorum, primary, shards or independent',
-      )
+    const words = [...new Set(splitNames(value))].sort().join();
+    for (const replication of [
+      'quorum',
+      'primary',
+      'shards',
+      'independent',
+    ] as const) {
+      if (words === replication) return { replication };
+      if (words === `${replication},shards` && replication !== 'primary')
+        return { replication, hasShards: true };
+    }
+    return this.#reject(
+      ANNOTATION_REPLICATION,
+      'use quorum, primary, shards or independent, or quorum,shards',
     );
   }
 

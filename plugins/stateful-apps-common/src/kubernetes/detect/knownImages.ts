@@ -13,6 +13,7 @@ import {
 import { TemplateContainer } from './templateContainer';
 
 interface KnownImage extends Role {
+  hasOwnPrimary?: true;
   name: string;
   /** The last part of each image's path. */
   images: string[];
@@ -40,6 +41,7 @@ export const KNOWN_IMAGES: readonly KnownImage[] = [
     images: ['postgresql-repmgr'],
     movedBy: ['PGDATA'],
     replication: 'follower',
+    hasOwnPrimary: true,
   },
   {
     name: 'MySQL',
@@ -75,7 +77,7 @@ export const KNOWN_IMAGES: readonly KnownImage[] = [
     movedBy: ['--dbpath'],
     refine: it =>
       setting(it, 'MONGODB_REPLICA_SET_MODE') === 'arbiter'
-        ? { dataDirectories: [] }
+        ? { dataDirectories: [], replication: 'quorum' }
         : setting(it, '--replSet', 'MONGODB_REPLICA_SET_NAME') !==
             undefined && { replication: 'quorum' },
   },

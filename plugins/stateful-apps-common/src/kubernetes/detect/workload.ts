@@ -1,8 +1,13 @@
+import {
+  ANNOTATION_DATA_VOLUMES,
+  ANNOTATION_REPLICATION,
+} from '../../annotations';
 import { asList, asName, asRecord } from '../../lib/json';
 import { WorkloadTraits } from '../../model';
-import { requirementsOf } from '../project/persistentVolume';
+import { ImageDefaults } from '../../model/workload';
 import { AppAnnotations } from './appAnnotations';
 import { describeImage } from './describeImage';
+import { defaultsFor, repositoryOf } from './imageDefaults';
 import { readTemplateContainers } from './readTemplateContainers';
 import { TemplateContainer } from './templateContainer';
 
@@ -115,34 +120,27 @@ function mainContainers(
   return first ? [first] : containers.slice(0, 1);
 }
 
-function readNodeTerms(podSpec: Raw | undefined): WorkloadTraits['nodeTerms'] {
-  const { nodeAffinity } = asRecord(podSpec?.affinity) ?? {};
-  const required = asRecord(
-    asRecord(nodeAffinity)?.requiredDuringSchedulingIgnoredDuringExecution,
-  );
-  const selector = requirementsOf({
-    matchExpressions: Object.entries({
-      ...asRecord(podSpec?.nodeSelector),
-      ...(podSpec?.nodeName ? { 'metadata.name': podSpec.nodeName } : {}),
-    }).map(([key, value]) => ({ key, operator: 'In', values: [value] })),
-  });
-  const terms = records(required?.nodeSelectorTerms);
-  return terms.length > 0
-    ? terms.map(it => [...selector, ...requirementsOf(it)])
-    : [selector];
-}
+/** The labels that name a Helm release. */
+export const RELEASE_LABELS = ['app.kubernetes.io/instance', 'release'];
 
-function hasNodeRules(podSpec: Raw | undefined): boolean {
-  const { nodeAffinity, podAffinity } = asRecord(podSpec?.affinity) ?? {};
-  return (
-    Boolean(podSpec?.nodeName) ||
-    Object.keys(asRecord(podSpec?.nodeSelector) ?? {}).some(
-      key => key !== 'kubernetes.io/os',
-    ) ||
-    [nodeAffinity, podAffinity].some(
-      it => asRecord(it)?.requiredDuringSchedulingIgnoredDuringExecution,
-    )
-  );
+const HOST_KEY =
+  /host|addr|server|service|node|peer|member|seed|join|ur[il]|master|primary|leader|replicaof/i;
+const PRIMARY_KEY =
+  /(master|primary|leader|source)(_?(host(name)?|addr(ess)?|service|ur[il]))?$|replicaof/i;
+const SECRET_KEY = /pass|pwd|secret|token|key$|user/i;
+
+/** The first label of each host in the env values with such a key. */
+function hostsIn({ env }: TemplateContainer, keys: RegExp): string[] {
+  const hosts = [...env]
+    .filter(([key]) => keys.test(key) && !SECRET_KEY.test(key))
+    .flatMap(([, value]) => (value ?? '').slice(0, 2048).split(/[\s,;]+/))
+    .flatMap(
+      it =>
+        /^[a-z][a-z\d-]{0,62}(?=$|[.:/])/.exec(
+          it.replace(/^.*(@|\/\/)/, ''),
+        )?.[0] ?? [],
+    );
+  return [...new Set(hosts)].slice(0, 16);
 }
 
 /**
@@ -156,7 +154,8 @@ export function detectWorkload(
   setName: string,
   spec: Raw,
   annotations: unknown,
-): { workload: WorkloadTraits; errors: string[] } {
+  images: readonly ImageDefaults[] = [],
+): { workload: WorkloadTraits; errors: string[]; snapshots?: string } {
   const podSpec = asRecord(asRecord(spec.template)?.spec);
   const containers = readTemplateContainers(spec.template);
   const volumes = namesIn(
@@ -169,11 +168,29 @@ export function detectWorkload(
   const unmounted = volumes.filter(name => !used.includes(name));
   const given = new AppAnnotations(annotations);
   const chosen = given.container(containers);
-  const dataVolumes = given.dataVolumes(volumes);
-  const image = describeImage(
-    chosen ? [chosen] : mainContainers(spec, podSpec, containers),
-    containers,
-  );
+  const candidates = chosen
+    ? [chosen]
+    : mainContainers(spec, podSpec, containers);
+  const image = describeImage(candidates, containers);
+  const main =
+    candidates.find(it => it.name === image?.container) ??
+    candidates.find(it => !SIDECAR.test(it.name)) ??
+    candidates.at(0);
+  const defaults = defaultsFor(images, main?.image ?? '');
+  // Even an invalid annotation displaces its default, which may declare data as scratch space.
+  const effective = new AppAnnotations({
+    [ANNOTATION_REPLICATION]: defaults.replication,
+    [ANNOTATION_DATA_VOLUMES]: defaults.dataVolumes,
+    ...asRecord(annotations),
+  });
+  const dataVolumes = effective.dataVolumes(volumes);
+  const replication = effective.replication();
+  const configured = [
+    !given.dataVolumes(volumes) && dataVolumes && ('dataVolumes' as const),
+    !given.replication() && replication && ('replication' as const),
+  ].flatMap(it => it || []);
+  const labels = asRecord(asRecord(asRecord(spec.template)?.metadata)?.labels);
+  const isInRelease = RELEASE_LABELS.some(key => labels?.[key]);
   const peers = countPeers(setName, [
     ...containers,
     ...readTemplateContainers({
@@ -181,7 +198,7 @@ export function detectWorkload(
     }),
   ]);
   const peerSets = findPeerSets(setName, containers);
-  const replication = given.replication();
+
   const workload: WorkloadTraits = {
     hasReadinessCheck: hasReadinessCheck(
       podSpec,
@@ -190,13 +207,18 @@ export function detectWorkload(
     ...(image && { image }),
     ...(peers > 1 && { peers }),
     ...(peerSets && { peerSets }),
-    ...(replication && { replication }),
+    ...replication,
+    ...(configured.length > 0 && { configured }),
+    ...(isInRelease &&
+      main && {
+        links: {
+          image: repositoryOf(main.image),
+          hosts: hostsIn(main, HOST_KEY),
+          primaries: hostsIn(main, PRIMARY_KEY),
+        },
+      }),
     ...(dataVolumes && { dataVolumes }),
     ...(unmounted.length > 0 && { unmounted }),
-    ...(hasNodeRules(podSpec) && {
-      hasNodeRules: true,
-      nodeTerms: readNodeTerms(podSpec),
-    }),
   };
-  return { workload, errors: given.errors };
+  return { workload, errors: given.errors, snapshots: defaults.snapshots };
 }

@@ -9,6 +9,7 @@ import {
   asTimestamp,
 } from '../../lib/json';
 import { DisruptionBudgetFacts, EventFacts, NodeFacts } from '../../model';
+import { parseQuantity } from '../parseQuantity';
 import { projectMeta, projectSelector } from './metadata';
 
 const READY_STATES = ['True', 'False', 'Unknown'] as const;
@@ -56,6 +57,17 @@ export function projectNode(raw: unknown): NodeFacts | undefined {
   )?.containerRuntimeVersion;
   if (asName(runtime, 256)?.startsWith('cri-o:'))
     facts.ignoresImageVolumes = true;
+  const { allocatable, nodeInfo } = asRecord(meta.object.status) ?? {};
+  const { cpu, memory } = asRecord(allocatable) ?? {};
+  if (cpu)
+    facts.allocatable = {
+      cpu: parseQuantity(cpu),
+      memory: parseQuantity(memory),
+    };
+  const minor = /^v1\.(\d+)/.exec(
+    asName(asRecord(nodeInfo)?.kubeletVersion, 63) ?? '',
+  );
+  if (minor) facts.kubeletMinor = Number(minor[1]);
   const since = asTimestamp(ready?.lastTransitionTime);
   if (since) facts.readySince = since;
   return facts;

@@ -1,5 +1,7 @@
 import { asList, asName, asRecord } from '../../lib/json';
 import { LabelRequirement, PersistentVolumeFacts } from '../../model';
+import { NodeRequirement } from '../../model/scheduling';
+import { projectTerm } from '../nodeTerms';
 import { projectMeta, projectSelector } from './metadata';
 import { projectBytes } from './storage';
 
@@ -14,7 +16,8 @@ const HOST_LABEL = /^kubernetes\.io\/hostname$|\/node(?:name)?$/;
  */
 const ZONE_LABEL = /\/zone$/;
 /** Labels that many nodes share, even if only one node has them at the moment. */
-const GROUP_LABEL = /(?:^|[/.-])(?:zone|region|os|arch|instance-type)$/;
+const GROUP_LABEL =
+  /(?:^|[/.-])(?:zone|region|location|datacenter|rack|domain|site|az|os|arch|instance-type)$|^disk-type\./;
 
 function allowedValues(term: unknown, label: RegExp): string[] | undefined {
   for (const item of asList(asRecord(term)?.matchExpressions, 32)) {
@@ -43,8 +46,8 @@ function allowedByAll(terms: unknown[], label: RegExp): string[] | undefined {
   return [...allowed];
 }
 
-/** `matchFields` can only name `metadata.name`, which is treated as one more label. @internal */
-export function requirementsOf(term: unknown): LabelRequirement[] {
+/** `matchFields` can only name `metadata.name`, which is treated as one more label. */
+function requirementsOf(term: unknown): LabelRequirement[] {
   const { matchExpressions, matchFields } = asRecord(term) ?? {};
   const all = [...asList(matchExpressions, 32), ...asList(matchFields, 32)];
   // `Gt` and `Lt` are dropped; they do not single out a node.
@@ -78,6 +81,7 @@ function projectVolumeAffinity(spec: Record<string, unknown> | undefined): {
   nodes?: string[];
   zones?: string[];
   terms?: LabelRequirement[][];
+  affinity: NodeRequirement[][];
 } {
   const required = asRecord(asRecord(spec?.nodeAffinity)?.required);
   const terms = asList(required?.nodeSelectorTerms, 32);
@@ -85,6 +89,7 @@ function projectVolumeAffinity(spec: Record<string, unknown> | undefined): {
     nodes: allowedByAll(terms, HOST_LABEL),
     zones: allowedByAll(terms, ZONE_LABEL),
     terms: termsToResolve(terms),
+    affinity: terms.map(projectTerm),
   };
 }
 
@@ -128,9 +133,18 @@ export function projectPersistentVolume(
   if (reclaimPolicy) facts.reclaimPolicy = reclaimPolicy;
   const claim = projectClaimRef(spec?.claimRef);
   if (claim) facts.claim = claim;
-  const { nodes, zones, terms } = projectVolumeAffinity(spec);
+  const { nodes, zones, terms, affinity } = projectVolumeAffinity(spec);
   if (nodes) facts.pinnedToNodes = nodes;
-  if (zones) facts.pinnedToZones = zones;
+  if (
+    affinity.some(
+      term =>
+        term.length !== 1 ||
+        term[0].key !== 'kubernetes.io/hostname' ||
+        term[0].operator !== 'In',
+    )
+  )
+    facts.nodeAffinity = affinity;
+  if (zones?.length) facts.pinnedToZones = zones;
   if (terms) facts.nodeSelectorTerms = terms;
   return facts;
 }

@@ -154,6 +154,11 @@ export function projectPod(raw: unknown): PodFacts | undefined {
   };
   const owner = projectOwner(meta.metadata);
   if (owner) facts.owner = owner;
+  if (
+    asRecord(meta.metadata.annotations)?.['karpenter.sh/do-not-disrupt'] ===
+    'true'
+  )
+    facts.isDoNotDisrupt = true;
   const patroni = projectPatroni(meta.metadata.annotations);
   if (patroni) facts.patroni = patroni;
   const finalizers = projectFinalizers(meta.metadata);

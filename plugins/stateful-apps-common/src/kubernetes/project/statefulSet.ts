@@ -3,6 +3,7 @@ import {
   ANNOTATION_ENTITY,
   ANNOTATION_EXPECTED_OWNER,
   ANNOTATION_MACHINES_OFF,
+  ANNOTATION_SNAPSHOTS,
   MANAGED_BY,
 } from '../../annotations';
 import {
@@ -24,6 +25,7 @@ import {
   FieldManagers,
   StatefulSetFacts,
 } from '../../model';
+import { ImageDefaults } from '../../model/workload';
 import { detectApp } from '../detect/detectApp';
 import { MemberDetector } from '../detect/providers';
 import { detectWorkload, hasReadinessCheck } from '../detect/workload';
@@ -36,7 +38,11 @@ import {
 } from './metadata';
 import { projectPeerSelectors, projectPodSettings } from './podSettings';
 import { projectMounts, projectVolumes } from './podVolumes';
-import { projectScheduling, projectSeparation } from './separation';
+import {
+  projectPlacement,
+  projectScheduling,
+  projectSeparation,
+} from './separation';
 import { projectBytes, projectCopiedAnnotations } from './storage';
 import { projectStrategyOwner } from './strategyOwner';
 import { hashTemplate } from './templateHash';
@@ -178,6 +184,7 @@ function projectFieldManagers(value: unknown): FieldManagers | undefined {
 export function projectStatefulSet(
   raw: unknown,
   providers?: readonly MemberDetector[],
+  images?: readonly ImageDefaults[],
 ): StatefulSetFacts | undefined {
   const meta = projectMeta(raw, true);
   const spec = asRecord(meta?.object.spec);
@@ -187,6 +194,7 @@ export function projectStatefulSet(
   const podSpec = asRecord(template?.spec);
   const updateStrategy = asRecord(spec.updateStrategy);
   const templateLabels = projectLabels(asRecord(template?.metadata)?.labels);
+  const own = { namespace: meta.facts.namespace, labels: templateLabels };
   const initVolumes = projectInitVolumes(podSpec);
   const owner = projectOwner(meta.metadata);
   const limit = asRecord(updateStrategy?.rollingUpdate)?.maxUnavailable;
@@ -199,10 +207,11 @@ export function projectStatefulSet(
     : appliers;
   const { annotations } = meta.metadata;
   const app = detectApp(template, annotations, providers);
-  const { workload, errors } = detectWorkload(
+  const { workload, errors, snapshots } = detectWorkload(
     meta.facts.name,
     spec,
     annotations,
+    images,
   );
   if (errors.length > 0) {
     app.annotationErrors = [
@@ -213,7 +222,10 @@ export function projectStatefulSet(
     ...meta.facts,
     generation: asCount(meta.metadata.generation),
     labels: projectLabels(meta.metadata.labels),
-    annotations: projectAnnotations(meta.metadata.annotations),
+    annotations: {
+      ...(snapshots && { [ANNOTATION_SNAPSHOTS]: snapshots }),
+      ...projectAnnotations(meta.metadata.annotations),
+    },
     replicas: asCount(spec.replicas, 1),
     startOrdinal: asCount(asRecord(spec.ordinals)?.start),
     serviceName: asName(spec.serviceName, 253) ?? '',
@@ -239,14 +251,9 @@ export function projectStatefulSet(
       podSpec?.terminationGracePeriodSeconds,
       30,
     ),
-    separation: projectSeparation(podSpec, {
-      namespace: meta.facts.namespace,
-      labels: templateLabels,
-    }),
-    scheduling: projectScheduling(podSpec, {
-      namespace: meta.facts.namespace,
-      labels: templateLabels,
-    }),
+    separation: projectSeparation(podSpec, own),
+    placement: projectPlacement(podSpec, own),
+    scheduling: projectScheduling(podSpec, own),
     podSettings: projectPodSettings(podSpec),
     peerSelectors: projectPeerSelectors(podSpec, templateLabels),
     ...(initVolumes.length > 0 && { initVolumes }),
@@ -275,10 +282,12 @@ export function projectControllerRevision(
   );
   const podSpec = asRecord(template?.spec);
   if (podSpec) {
-    facts.separation = projectSeparation(podSpec, {
+    const own = {
       namespace: facts.namespace,
       labels: projectLabels(asRecord(template?.metadata)?.labels),
-    });
+    };
+    facts.separation = projectSeparation(podSpec, own);
+    facts.placement = projectPlacement(podSpec, own);
     facts.hasReadinessCheck = hasReadinessCheck(podSpec);
     facts.templateHash = hashTemplate(template);
     if (serverCountOf(template) !== undefined)

@@ -5,8 +5,13 @@ import { identityAt } from '../../assess/contextQueries';
 import { isReady } from '../../assess/identityState';
 import { fewestDuringRollout } from '../../assess/rollout';
 import { claimsDeletedByScaling } from '../../forecast/questions/scale';
+import {
+  projectPlacement,
+  projectScheduling,
+} from '../../kubernetes/project/separation';
+import { asRecord } from '../../lib/json';
 import { GuardResult, RepairAction, StatefulSetFacts } from '../../model';
-import { effectsOf } from './effects';
+import { effectsOf, NEW_REVISION } from './effects';
 
 /** The effects of a plan between two waits for a healthy app. They count as simultaneous. @internal */
 export interface Round {
@@ -164,6 +169,22 @@ export function setAtRevision(
   { set, inputs }: AssessContext,
   revision: string | undefined,
 ): StatefulSetFacts {
+  if (revision === NEW_REVISION) {
+    // The new template may be the fix of the present one's node selector.
+    const { spec } = asRecord(inputs.change?.update?.template) ?? {};
+    return {
+      ...set,
+      placement: projectPlacement(asRecord(spec), {
+        namespace: set.namespace,
+        labels: set.templateLabels,
+      }),
+      scheduling:
+        projectScheduling(asRecord(spec), {
+          namespace: set.namespace,
+          labels: set.templateLabels,
+        }) ?? set.scheduling,
+    };
+  }
   const found = inputs.controllerRevisions.find(
     ({ name }) => name === revision,
   );
@@ -172,5 +193,10 @@ export function setAtRevision(
     ...set.workload,
     hasReadinessCheck: found.hasReadinessCheck ?? false,
   };
-  return { ...set, separation: found.separation, workload };
+  return {
+    ...set,
+    separation: found.separation,
+    placement: found.placement,
+    workload,
+  };
 }

@@ -2,6 +2,7 @@ import { IdentitySlot } from '../../assess/context';
 import { isClearedWithPod } from '../../assess/dataSurvival';
 import { updatesAtOnce } from '../../assess/rollout';
 import { isDataInferred } from '../../assess/volumes/volumeViews';
+import { replicationOf } from '../../assess/workload';
 import { ForecastCase } from '../../forecast/ForecastCase';
 import { StatefulSetFacts, VolumeView } from '../../model';
 import { Round } from './Round';
@@ -34,13 +35,14 @@ export function isDoubtfulLoss(
   // Any crash loses a container's files, so few apps keep their data there.
   if (source === 'container') return holdsData === true;
   if (!holdsData) return content === 'maybe-data';
-  const { image, peers = 0, dataVolumes } = set.workload ?? {};
+  const { dataVolumes } = set.workload ?? {};
+  const { primary, votes } = replicationOf(set);
   const mayHaveCopy =
-    image?.replication === 'follower' ||
+    primary === 'outside' ||
     (set.replicas > 1 &&
-      (peers > 0 ||
-        image?.replication === 'quorum' ||
-        ['quorum', 'primary'].includes(set.workload?.replication ?? '')));
+      (primary === 'inside' ||
+        votes?.value === true ||
+        Boolean(set.workload?.peers)));
   return mayHaveCopy && !dataVolumes;
 }
 

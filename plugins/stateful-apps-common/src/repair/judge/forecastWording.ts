@@ -13,7 +13,7 @@ export function describePassed(
   if (question.type !== 'scale')
     return 'Each pod can be scheduled again, and keeps its persistent volumes.';
   return question.replicas > view.set.replicas
-    ? 'The new pods can be scheduled.'
+    ? 'No pod stops.'
     : 'Kubernetes can remove the pods, and deletes no PVC.';
 }
 

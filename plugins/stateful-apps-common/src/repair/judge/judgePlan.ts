@@ -15,6 +15,7 @@ import { checkDisruptionBudgets, withEviction } from './disruptionBudgets';
 import { unreadAutoscalers } from './fieldOwners';
 import { lossOf } from './lossOf';
 import { checkMajority } from './majority';
+import { uncheckedPlacements } from './nodeFit';
 import { notesOf } from './notes';
 import { checkPrimaryKept } from './primary';
 import { risksOf } from './risks';
@@ -91,6 +92,7 @@ export function judgePlan(
     checkStrategy(subject, steps, rounds),
     ...checks.map(({ check }) => check(subject, rounds)),
     { notChecked: unreadAutoscalers(subject, rounds) },
+    { notChecked: uncheckedPlacements(subject, rounds) },
   ];
   return {
     guards: findings.flatMap(({ guard }) => guard ?? []),

@@ -118,7 +118,13 @@ function withClaimsOf(subject: ForecastCase, round: Round): ForecastCase {
   const claims = new Map(rescued.context.claims);
   for (const name of round.deletedClaims) claims.delete(name);
   const set = setAtRevision(rescued.context, round.revision);
-  return { ...rescued, context: { ...rescued.context, set, claims } };
+  // The risk `NoNodeFits` covers a round that only adds pods, because an autoscaler adds a node only for a Pending pod.
+  const assumesNode = round.stopped.length === 0 ? 'always' : 'unless-excluded';
+  return {
+    ...rescued,
+    assumesNode,
+    context: { ...rescued.context, set, claims },
+  };
 }
 
 /**

@@ -1,6 +1,6 @@
 import { orderedStartWarning } from '../../assess/checks/identity/orderedStart';
 import { assessPatroni } from '../../assess/replication/patroni';
-import { followsPrimary } from '../../assess/replication/roles';
+import { observedReplication } from '../../assess/replication/roles';
 import { whyNoSharedMajority } from '../../assess/replication/siblings';
 import { updatesAtOnce } from '../../assess/rollout';
 import { apparentQuorum, isOpaque } from '../../assess/workload';
@@ -17,13 +17,12 @@ export function majorityRisk(
   // Patroni's primary works alone.
   if (assessPatroni(subject.context)) return undefined;
   const quorum = apparentQuorum(set);
-  const { replication } = set.workload?.image ?? {};
+  const { votes, primary } = observedReplication(subject.context);
   // A configuration file can turn servers with one primary into a cluster that votes.
   const isUnknown =
     isOpaque(set) &&
-    !set.workload?.replication &&
-    !followsPrimary(subject.context) &&
-    (!replication || (replication === 'primary' && set.replicas > 2));
+    !votes &&
+    (!primary || (primary === 'possible' && set.replicas > 2));
   const voters = quorum?.voters ?? set.replicas;
   for (const { round, before, during } of readyCounts(subject, rounds)) {
     const shared =

@@ -1,5 +1,9 @@
 import { describeSharedService } from '../../assess/replication/siblings';
-import { apparentQuorum, isOpaque } from '../../assess/workload';
+import {
+  apparentQuorum,
+  isOpaque,
+  whyPauseIsIgnored,
+} from '../../assess/workload';
 import { describeScratch, joinNames } from '../../forecast/wording';
 import { OperationCase } from '../operations/OperationCase';
 import { volumesClearedWith } from './clearedVolumes';
@@ -21,7 +25,11 @@ function downtime(
     if (during === before || round.isForced || subject.outside.length > 0)
       continue;
     if (during === 0) return 'The app is down until a new pod is ready.';
-    if (quorum?.voters === 2 && round.replicas === undefined) {
+    if (
+      quorum?.voters === 2 &&
+      !subject.context.inputs.siblings?.some(it => it.quorumBy) &&
+      round.replicas === undefined
+    ) {
       return `${quorum.because}. With two replicas, writes may pause during a restart, unless a third voter runs elsewhere.`;
     }
   }
@@ -48,6 +56,8 @@ export function notesOf(
   );
   return [
     downtime(subject, rounds),
+    rounds.some(it => it.isRolling) &&
+      whyPauseIsIgnored(set, subject.context.inputs.nodes),
     scratch.length > 0 && describeScratch(scratch),
     cleared.some(it => it.source === 'container') &&
       'No volume holds data: files that the app wrote in its container are lost.',

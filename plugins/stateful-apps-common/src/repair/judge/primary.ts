@@ -6,7 +6,11 @@ import {
   primaryFix,
 } from '../../assess/replication/checks';
 import { assessPatroni, patronictl } from '../../assess/replication/patroni';
-import { describeLostServices, roleOf } from '../../assess/replication/roles';
+import {
+  describeLostServices,
+  observedReplication,
+  roleOf,
+} from '../../assess/replication/roles';
 import { whyNoSuccessor } from '../../assess/replication/succession';
 import { updatesAtOnce } from '../../assess/rollout';
 import { isOpaque } from '../../assess/workload';
@@ -195,17 +199,17 @@ export function roleNotes(
     .join(', ');
   const unchecked =
     'Replication is not checked: make sure that a replica is current, or a failover loses writes.';
-  const { image, replication = image?.replication } =
-    context.set.workload ?? {};
+  const { image } = context.set.workload ?? {};
+  const known = observedReplication(context);
   const hasHiddenPrimary =
     isOpaque(context.set) &&
     !patroni &&
     stopped.length > 0 &&
     context.slots.length > 1 &&
     context.slots.every(it => !roleOf(context, it)) &&
-    (replication === 'primary' ||
-      (/^(?:Redis|Valkey)/.test(image?.name ?? '') &&
-        replication === 'quorum'));
+    (known.primary === 'inside' ||
+      known.primary === 'possible' ||
+      (/^(?:Redis|Valkey)/.test(image?.name ?? '') && known.votes?.value));
   return [
     primaries &&
       (patroni

@@ -5,9 +5,12 @@ import {
 import { IdentitySlot } from '../../assess/context';
 import { nameVolumes } from '../../assess/dataSurvival';
 import { assessPatroni } from '../../assess/replication/patroni';
-import { areCopies, losesMemory } from '../../assess/replication/roles';
+import {
+  losesMemory,
+  observedReplication,
+} from '../../assess/replication/roles';
 import { namedClaims } from '../../assess/volumes/sharedVolumes';
-import { isOpaque } from '../../assess/workload';
+import { isOpaque, isStated } from '../../assess/workload';
 import { joinNames } from '../../forecast/wording';
 import { RepairRisk } from '../../model';
 import { OperationCase } from '../operations/OperationCase';
@@ -43,19 +46,14 @@ export function shardRemovedRisk(
   subject: OperationCase,
   rounds: readonly Round[],
 ): Found {
-  const { image, replication } = subject.context.set.workload ?? {};
+  const { data } = observedReplication(subject.context);
   const removed = removedWithData(subject, rounds);
-  if (
-    removed.length === 0 ||
-    areCopies(subject.context) ||
-    (replication ?? image?.replication) === 'independent'
-  )
-    return undefined;
+  if (removed.length === 0 || (data && data.value !== 'part')) return undefined;
   return {
     sentence: `Data that is only on ${joinNames(
       removed.map(it => it.name),
     )} becomes unavailable. If the app has shards or a primary there, move them first.${
-      replication
+      isStated(data)
         ? ''
         : ` If the replicas are copies, annotate the StatefulSet with ${ANNOTATION_REPLICATION}=quorum or =primary.`
     }`,

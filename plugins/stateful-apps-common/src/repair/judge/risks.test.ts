@@ -40,7 +40,7 @@ describe('the risks of a plan', () => {
       'only scratch space',
       { claims: {}, emptyDirs: { tmp: '/tmp' } },
       RESTART,
-      'EmptyDirCleared!',
+      '',
     ],
     [
       'replicated data on emptyDirs',
@@ -70,13 +70,23 @@ describe('the risks of a plan', () => {
       scale(2),
       '',
     ],
-    ['a peer list', { replicas: 3, env: PEERS }, scale(1), 'MajorityRemoved!'],
-    ['a minority of a peer list', { replicas: 3, env: PEERS }, scale(2), ''],
+    [
+      'a peer list',
+      { replicas: 3, env: PEERS },
+      scale(1),
+      'MajorityRemoved! ShardRemoved',
+    ],
+    [
+      'a minority of a peer list',
+      { replicas: 3, env: PEERS },
+      scale(2),
+      'ShardRemoved',
+    ],
     [
       'a peer list, in two steps',
       { replicas: 3, env: { PEERS: 'db-{0...4}.db' } },
       scale(2),
-      'MajorityRemoved!',
+      'MajorityRemoved! ShardRemoved',
     ],
     [
       'peers named by a variable',
@@ -86,7 +96,7 @@ describe('the risks of a plan', () => {
         container: { args: ['--join=$(SET)-0.db,$(SET)-1.db'] },
       },
       scale(1),
-      'MajorityRemoved!',
+      'MajorityRemoved! ShardRemoved',
     ],
     [
       "another app's peers",
@@ -226,7 +236,7 @@ describe('the risks of a plan', () => {
         sidecars: [{ name: 'p', image: 'prometheus' }],
       },
       scale(1),
-      'MajorityRemoved!',
+      'MajorityRemoved! ShardRemoved',
     ],
     [
       'a replica outside the peer list',

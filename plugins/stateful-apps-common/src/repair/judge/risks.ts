@@ -1,10 +1,13 @@
 import { IdentitySlot } from '../../assess/context';
 import { isClearedWithPod, nameVolumes } from '../../assess/dataSurvival';
-import { followsPrimary } from '../../assess/replication/roles';
+import {
+  followsPrimary,
+  observedReplication,
+} from '../../assess/replication/roles';
 import { selects, servicesOf } from '../../assess/replication/selectors';
 import { scratchHint } from '../../assess/volumes/scratchHint';
 import { isDataInferred, volumeViews } from '../../assess/volumes/volumeViews';
-import { isOpaque, isUnpaced } from '../../assess/workload';
+import { isOpaque, isStated, isUnpaced } from '../../assess/workload';
 import { joinNames } from '../../forecast/wording';
 import { RepairRisk, RepairRiskCode, VolumeView } from '../../model';
 import { OperationCase } from '../operations/OperationCase';
@@ -15,6 +18,7 @@ import { autoscalerRisk, fieldManagerRisk } from './fieldOwners';
 import { gossipKeyRisk } from './gossipKey';
 import { hostPathRisk } from './hostPathRisk';
 import { majorityRisk } from './majorityRisk';
+import { nodeFitRisk } from './nodeFit';
 import { brokenReplicationRisk, manualFailoverRisk } from './primary';
 import {
   memoryDataLostRisk,
@@ -82,7 +86,7 @@ const containerDataLost: RiskCheck = (subject, rounds) => {
 
 const emptyReplica: RiskCheck = ({ context, view }, rounds) => {
   const { set, claims } = context;
-  const { image, peers = 0, replication } = set.workload ?? {};
+  const known = observedReplication(context);
   const added = rounds.flatMap(it =>
     it.replicas === undefined ? [] : it.started,
   );
@@ -97,9 +101,11 @@ const emptyReplica: RiskCheck = ({ context, view }, rounds) => {
       ? data?.source === 'container' ||
         set.initVolumes?.includes(data?.name ?? '')
       : !isOpaque(set) ||
-        (replication ? replication !== 'independent' : peers > 0) ||
+        (isStated(known.data)
+          ? known.data?.value !== 'own'
+          : set.workload?.peers) ||
         followsPrimary(context) ||
-        (image?.replication === 'quorum' && !peers && set.replicas !== 1);
+        (known.votes?.value && set.replicas !== 1);
   if (!isOwn || isFilled) return undefined;
   const selecting = servicesOf(context).filter(it =>
     selects(it, set.templateLabels),
@@ -107,7 +113,7 @@ const emptyReplica: RiskCheck = ({ context, view }, rounds) => {
   const balanced = selecting.filter(({ headless }) => !headless);
   // Clients of a single database also use the name of its headless Service.
   const services =
-    balanced.length === 0 && image?.replication === 'primary'
+    balanced.length === 0 && known.primary === 'possible'
       ? selecting
       : balanced;
   if (services.length === 0) return undefined;
@@ -195,6 +201,7 @@ const CHECKS: Record<JudgedRisk, RiskCheck> = {
   ManualFailover: manualFailoverRisk,
   ShardRemoved: shardRemovedRisk,
   SharedClaim: sharedClaimRisk,
+  NoNodeFits: nodeFitRisk,
   DisruptionBudgetExceeded: disruptionBudgetRisk,
 };
 

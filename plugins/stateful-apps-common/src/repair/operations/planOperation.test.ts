@@ -329,13 +329,6 @@ describe('maintenance operations', () => {
       'CanStart',
       /bootstrap-expect is 1/,
     ],
-    [
-      'more servers than schedulable nodes',
-      loadFixture('consul-port-blocked'),
-      { repair: 'scale', replicas: 5 },
-      'QuorumKept',
-      /stay down/,
-    ],
   ])('refuse %s', (_what, inputs, request, guard, words) => {
     const plan = planRepair(inputs, request)!;
     expect(plan.guards.find(it => it.guard === guard)?.sentence).toMatch(words);

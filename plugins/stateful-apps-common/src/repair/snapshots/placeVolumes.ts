@@ -1,10 +1,9 @@
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { takesPods, tolerates } from '../../assess/placement';
+import { tolerationsOf } from '../../assess/scheduler';
 import { pinnedNodes } from '../../assess/volumes/nodeAffinity';
 import { findPlacement } from '../../forecast/placement';
-import { projectSelector } from '../../kubernetes/project/metadata';
-import { projectTolerations } from '../../kubernetes/project/pod';
-import { matchesLabels } from '../../lib/labels';
+import { matchesNode } from '../../kubernetes/nodeTerms';
 import { NodeFacts } from '../../model';
 import { replicaClaims } from './replicaClaims';
 import { RestoreTarget } from './restoreSources';
@@ -20,16 +19,9 @@ export interface VolumePlace {
 }
 
 /** The nodes with only the taints that keep a replica out. Those that its selectors exclude count as cordoned. */
-function nodesForReplicas({ set, inputs }: AssessContext): NodeFacts[] {
-  const {
-    nodeSelector: matchLabels = {},
-    nodeTerms = [{}],
-    tolerations,
-  } = set.scheduling ?? {};
-  const tolerated = [
-    ...projectTolerations(tolerations),
-    ...(inputs.pods[0]?.tolerations ?? []),
-  ];
+function nodesForReplicas(context: AssessContext): NodeFacts[] {
+  const { set, inputs } = context;
+  const tolerated = tolerationsOf(context);
   return inputs.nodes
     .map(node => ({
       ...node,
@@ -37,13 +29,7 @@ function nodesForReplicas({ set, inputs }: AssessContext): NodeFacts[] {
         taint => !tolerated.some(it => tolerates(it, taint)),
       ),
       unschedulable:
-        node.unschedulable ||
-        !nodeTerms.some(term =>
-          matchesLabels(
-            { ...projectSelector(term), matchLabels },
-            node.labels ?? {},
-          ),
-        ),
+        node.unschedulable || !matchesNode(set.placement?.nodeTerms, node),
     }))
     .sort((a, b) => a.name.localeCompare(b.name));
 }
@@ -96,7 +82,7 @@ export function placeVolumes(
       ordinal,
       { pods, closed: new Set() },
     );
-    return place.found === 'yes' ? place.node : undefined;
+    return place.found === 'no' ? undefined : place.node;
   };
   const staying = new Map(
     [...context.claims].filter(

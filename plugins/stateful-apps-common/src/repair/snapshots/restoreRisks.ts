@@ -1,7 +1,12 @@
 import { LABEL_MANAGED_BY, MANAGED_BY } from '../../annotations';
 import { orderedStartWarning } from '../../assess/checks/identity/orderedStart';
 import { AssessContext } from '../../assess/context';
-import { followsPrimary, roleOf } from '../../assess/replication/roles';
+import {
+  followsPrimary,
+  observedReplication,
+  roleOf,
+} from '../../assess/replication/roles';
+import { sharingSiblings } from '../../assess/replication/siblings';
 import { isOfEarlierApp, replicaOfClaim } from '../../assess/volumes/snapshots';
 import { listNames } from '../../lib/format';
 import { RepairRisk, RepairRiskCode, VolumeSwap } from '../../model';
@@ -44,16 +49,17 @@ function partialRestore(
   const { targets, untouched, lacking } = scope;
   const forgotten = forgottenReplicas(context, scope);
   const pods = new Set(targets.map(({ slot }) => slot.name));
+  const { primary, data } = observedReplication(context);
+  const others = sharingSiblings(context)
+    .filter(it => it.replicas > 0 && it.lacks !== 'data')
+    .map(it => it.name);
   const isOverwritten =
-    set.workload?.image?.replication === 'follower' ||
+    primary === 'outside' ||
     (followsPrimary(context) &&
       context.slots.some(
         it => !pods.has(it.name) && roleOf(context, it)?.isPrimary,
       ));
-  const areIndependent =
-    set.app.kind === 'web' ||
-    (set.workload?.replication ?? set.workload?.image?.replication) ===
-      'independent';
+  const areIndependent = data?.value === 'own';
   const names = (claims: readonly ReplicaClaim[]) =>
     listNames(claims.map(it => it.name));
   const empty = untouched.filter(
@@ -67,6 +73,13 @@ function partialRestore(
       `This recovers nothing: the primary overwrites the restored data of ${listNames(
         [...pods],
       )}. Restore the primary together with its replicas instead.`,
+    others.length > 0 &&
+      !isOverwritten &&
+      `StatefulSet ${listNames(
+        others,
+      )} shares this data and is not restored, so it is then ahead of ${
+        set.name
+      }. Restore it to the same time, or resync it afterwards.`,
     lacking.length > 0 && `The set has no snapshot of PVC ${names(lacking)}.`,
     forgotten.length > 0 &&
       `The set lacks ${listNames(

@@ -38,6 +38,7 @@ import { RunPanel } from '../repair/RunPanel';
 import { useOpenRepair } from '../repair/useOpenRepair';
 import { useRepairs } from '../repair/useRepairs';
 import { DeletedSets } from '../volumes/DeletedSets';
+import { Description } from './Description';
 import { Headline } from './Headline';
 import { noticesModel, sourceText } from './model';
 import { Notices } from './Notices';
@@ -241,6 +242,7 @@ function AppBoardBody(
         />
       </Headline>
       <OpenRepair view={view} repairs={repairs} />
+      <Description view={view} />
       <Siblings view={view} />
       <Notices notices={noticesModel(view, t)} />
       {subTabs}

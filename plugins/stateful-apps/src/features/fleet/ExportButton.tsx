@@ -30,7 +30,9 @@ const COLUMNS: Record<string, (app: AppSummary) => unknown> = {
   images: it => it.details?.images,
   storage: it => it.storage,
   usedPercent: it => it.usedPercent,
-  dataAtRisk: it => it.hasSingleCopy ?? (it.storage === 'unknown' ? '' : false),
+  dataAtRisk: it =>
+    it.hasSingleCopy ??
+    (it.hasUnknownCopies || it.storage === 'unknown' ? '' : false),
   lastBackup: it => it.backup?.lastAt,
   lastSnapshot: it => it.snapshotAt,
   recommendations: it => it.details?.recommendations,

@@ -175,6 +175,7 @@ export function FleetFilterBar(props: {
             [
               ['mine', 'mine'],
               ['singleCopy', 'dataAtRisk'],
+              ['unknownCopies', 'unknownCopies'],
               ['noRecentBackup', 'noRecentBackup'],
             ] as const
           ).map(([name, text]) => (

@@ -161,10 +161,14 @@ export class FleetList implements LiveSource<FleetData, FleetStreamMessage> {
 
   /** Drops the rows that no longer match the filters on state, storage and backups. */
   #matching(data: FleetData): FleetData {
-    const { state, singleCopy, noRecentBackup } = this.#query;
+    const { state, singleCopy, unknownCopies, noRecentBackup } = this.#query;
     const now = Date.parse(data.asOf);
     const items = data.items.filter(item =>
-      matchesFleetQuery(item, { state, singleCopy, noRecentBackup }, now),
+      matchesFleetQuery(
+        item,
+        { state, singleCopy, unknownCopies, noRecentBackup },
+        now,
+      ),
     );
     const total = data.total - (data.items.length - items.length);
     return { ...data, items, total };

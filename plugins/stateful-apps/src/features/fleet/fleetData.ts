@@ -89,6 +89,7 @@ export function matchesFleetQuery(
     (query.kind ?? kind) === kind &&
     (query.state ?? state) === state &&
     (!query.dataAtRisk || isDataAtRisk(row)) &&
+    (!query.unknownCopies || row.hasUnknownCopies === true) &&
     (!query.singleCopy || row.hasSingleCopy === true) &&
     (!query.noRecentBackup || hasNoRecentBackup(row, now)) &&
     text.includes((query.search ?? '').toLowerCase())

@@ -95,6 +95,10 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
     noBackup:
       kind === 'consul'
         ? t('fleet.noBackups')
-        : t(summary.hasSingleCopy ? 'fleet.noneKnown' : 'fleet.notChanged'),
+        : t(
+            (summary.hasSingleCopy && 'fleet.noneKnown') ||
+              (summary.hasUnknownCopies && 'fleet.unknownCopies') ||
+              'fleet.notChanged',
+          ),
   };
 }

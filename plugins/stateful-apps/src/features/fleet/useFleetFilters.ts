@@ -23,6 +23,7 @@ export type FleetFilters = Pick<
   | 'mine'
   | 'node'
   | 'singleCopy'
+  | 'unknownCopies'
   | 'noRecentBackup'
   | 'recommendation'
   | 'sort'
@@ -60,6 +61,7 @@ export function useFleetFilters(): [
       owner: parameters.get('owner') || undefined,
       mine: parameters.get('mine') === 'true' || undefined,
       node: parameters.get('node') || undefined,
+      unknownCopies: parameters.get('unknownCopies') === 'true' || undefined,
       singleCopy: parameters.get('dataAtRisk') === 'true' || undefined,
       noRecentBackup: parameters.get('noRecentBackup') === 'true' || undefined,
       recommendation: ADVICE_REASONS.find(

@@ -74,9 +74,14 @@ const TONES: Record<ForecastOutcome, Tone> = {
 
 /** The label and tone of an outcome. */
 export function outcomeAppearance(
-  { outcome, staysAvailable }: Pick<Forecast, 'outcome' | 'staysAvailable'>,
+  {
+    outcome,
+    staysAvailable,
+    staysDown,
+  }: Pick<Forecast, 'outcome' | 'staysAvailable' | 'staysDown'>,
   t: Translate,
 ): { word: string; tone: Tone } {
+  if (staysDown) return { word: t('whatIf.staysDown'), tone: TONES['at-risk'] };
   if (staysAvailable)
     return { word: t('whatIf.staysAvailable'), tone: TONES.continues };
   return { word: t(`whatIf.outcome.${outcome}`), tone: TONES[outcome] };

@@ -47,7 +47,15 @@ function AppTable({ label, apps }: { label: string; apps: AppForecast[] }) {
             <Link to={boardPath(app.id)}>{`${namespace}/${name}`}</Link>,
             <Owners owners={app.owners} />,
             <Outcome {...app} />,
-            visibleSentence(app.sentence),
+            <>
+              {visibleSentence(app.sentence)}
+              {app.details && (
+                <details>
+                  <summary>{t('whatIf.wholeAnswer')}</summary>
+                  {visibleSentence(app.details)}
+                </details>
+              )}
+            </>,
             <Link to={`${boardPath(app.id)}?tab=${tab}`}>
               {t(`nodes.fixes.${tab}`)}
             </Link>,

@@ -44,7 +44,9 @@ export const useNodesStyles = makeStyles(
 
 /** The icon and label of an outcome, optionally with a number of apps. */
 export function Outcome(
-  props: Pick<Forecast, 'outcome' | 'staysAvailable'> & { count?: number },
+  props: Pick<Forecast, 'outcome' | 'staysAvailable' | 'staysDown'> & {
+    count?: number;
+  },
 ) {
   const classes = useNodesStyles();
   const tones = useToneStyles();

@@ -8,6 +8,7 @@ import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
 import { useId } from 'react';
 import { useText } from '../../hooks/useText';
 import { visibleSentence } from '../../model/text';
+import { risksToAccept } from './model/plan';
 import { Approval } from './useApproval';
 
 const useStyles = makeStyles(
@@ -33,7 +34,15 @@ export function PlanRisks(props: {
   const classes = useStyles();
   const t = useText();
   const id = useId();
-  if (!plan.risks?.length) return null;
+  const risks = risksToAccept(plan);
+  const task = plan.risks?.find(it => it.code === 'FieldManaged');
+  const followUp = task && (
+    <Alert className={classes.root} severity="info" role="note">
+      <AlertTitle>{t('repair.followUp')}</AlertTitle>
+      {visibleSentence(task.sentence)}
+    </Alert>
+  );
+  if (risks.length === 0) return followUp ?? null;
   const accepted = approval?.draft.acceptsRiskOf;
   const accept = (code: string, isAccepted: boolean) =>
     approval?.setDraft({
@@ -41,42 +50,45 @@ export function PlanRisks(props: {
       acceptsRiskOf: { ...accepted, [code]: isAccepted ? plan.id : undefined },
     });
   return (
-    <Alert
-      className={classes.root}
-      severity="warning"
-      role="group"
-      aria-labelledby={id}
-    >
-      <AlertTitle id={id}>
-        {t(approval ? 'repair.consent.risks' : 'repair.risks')}
-      </AlertTitle>
-      <ul className={classes.list}>
-        {plan.risks.map(({ code, sentence }) => {
-          const label = (
-            <Typography variant="body2" component="span">
-              {visibleSentence(sentence)}
-            </Typography>
-          );
-          return (
-            <li key={code}>
-              {approval ? (
-                <FormControlLabel
-                  label={label}
-                  control={
-                    <Checkbox
-                      color="primary"
-                      checked={accepted?.[code] === plan.id}
-                      onChange={(_, isAccepted) => accept(code, isAccepted)}
-                    />
-                  }
-                />
-              ) : (
-                label
-              )}
-            </li>
-          );
-        })}
-      </ul>
-    </Alert>
+    <>
+      <Alert
+        className={classes.root}
+        severity="warning"
+        role="group"
+        aria-labelledby={id}
+      >
+        <AlertTitle id={id}>
+          {t(approval ? 'repair.consent.risks' : 'repair.risks')}
+        </AlertTitle>
+        <ul className={classes.list}>
+          {risks.map(({ code, sentence }) => {
+            const label = (
+              <Typography variant="body2" component="span">
+                {visibleSentence(sentence)}
+              </Typography>
+            );
+            return (
+              <li key={code}>
+                {approval ? (
+                  <FormControlLabel
+                    label={label}
+                    control={
+                      <Checkbox
+                        color="primary"
+                        checked={accepted?.[code] === plan.id}
+                        onChange={(_, isAccepted) => accept(code, isAccepted)}
+                      />
+                    }
+                  />
+                ) : (
+                  label
+                )}
+              </li>
+            );
+          })}
+        </ul>
+      </Alert>
+      {followUp}
+    </>
   );
 }

@@ -5,6 +5,7 @@ import { describeWarnings } from '../../members/appChecks';
 import { reportFacts } from '../../members/evidence';
 import { describeReplication } from '../../replication/checks';
 import { assessPatroni } from '../../replication/patroni';
+import { servingElsewhere } from '../../replication/siblings';
 import { EXPECTED_DURATIONS } from '../../thresholds';
 import { findSizeDrift } from '../../volumes/sizeDrift';
 import { evidence } from '../check';
@@ -64,10 +65,18 @@ function wholeRecovery({
 function verdictOf(
   mode: FailureMode,
   found: AppCase['identities'],
-  { identities, consul, members }: AppCase,
+  { context, identities, consul, members }: AppCase,
 ): AppVerdict {
   const [first, ...others] = found;
   const sentences = [`${first.view.name}: ${first.verdict.sentence}`];
+  const { downUntil } = first.verdict;
+  if (
+    downUntil &&
+    !consul &&
+    identities.every(it => !it.view.pod?.ready) &&
+    servingElsewhere(context) === 0
+  )
+    sentences.unshift(`The app is down until ${downUntil}.`);
   if (others.length > 0) {
     const names = others.map(item => item.view.name);
     sentences.push(othersSentence(names, identities.length));

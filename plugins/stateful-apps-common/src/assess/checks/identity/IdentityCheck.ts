@@ -27,6 +27,8 @@ export interface IdentityVerdict extends Verdict {
   crashed?: string;
   /** Kept out of the sentence, which reaches every viewer, the history and alerts. */
   probeOutput?: string;
+  /** What the replica waits for, as a clause after `until`. */
+  downUntil?: string;
   /** The cause that a log, event or probe error revealed. */
   cause?: FoundCause;
 }

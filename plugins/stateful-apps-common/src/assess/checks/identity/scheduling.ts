@@ -1,9 +1,11 @@
+import { listFirst } from '../../../lib/format';
 import { FailureMode } from '../../../model';
 import { returnMode } from '../../consul/checks/memberFailureModes';
 import { AssessContext, IdentitySlot } from '../../context';
 import { timeSince } from '../../contextQueries';
 import { remainingCopies } from '../../deletionCost';
 import { admits } from '../../placement';
+import { nodesOfVolumes } from '../../scheduler';
 import { THRESHOLDS } from '../../thresholds';
 import { namedClaims } from '../../volumes/sharedVolumes';
 import { evidence } from '../check';
@@ -74,50 +76,73 @@ function volumeRemedy(context: AssessContext, slot: IdentitySlot): string {
     : `Check that PVC ${named} exists and is bound, and that the node of its volume is schedulable. ${keep}`;
 }
 
+const KEEP = 'Keep the PVC: its data is still there.';
+
 /**
- * The scheduler blames a local volume for every other node. If the volume's own
- * node is up, the cause is whatever keeps the pod off that node.
+ * The scheduler blames a volume for every node that it excludes. If a node that
+ * it allows is up, the cause is whatever keeps the pod off that node.
  */
 function causeOnOwnNode(
-  { context, view }: IdentityCase,
+  { context, slot, view }: IdentityCase,
   message: string,
-): { mode: FailureMode; why: string; remedy: string } | undefined {
-  const [name, ...others] = new Set(
-    view.volumes.flatMap(({ claim }) => claim?.pinnedTo ?? []),
-  );
-  const node = context.nodes.get(name);
+):
+  | { mode: FailureMode; why: string; remedy: string; until?: string }
+  | undefined {
+  const nodes = nodesOfVolumes(context, slot);
   const areBound = view.volumes.every(
     ({ claim }) => !claim || (claim.phase === 'Bound' && !claim.deletionAt),
   );
-  if (node?.ready !== 'True' || others.length > 0 || !areBound)
-    return undefined;
-  if (node.unschedulable) {
+  if (!nodes || !areBound) return undefined;
+  const isLocal = view.volumes.some(
+    it => it.claim && it.survival !== 'survives-pod',
+  );
+  if (nodes.length === 0) {
+    return isLocal
+      ? undefined
+      : {
+          mode: 'VolumeUnavailable',
+          why: 'No Ready node is known that can mount its volume.',
+          remedy:
+            "Add or bring back a node in the volume's zone. Keep the PVC: the volume does not depend on one node.",
+        };
+  }
+  const open = nodes.filter(it => !it.unschedulable);
+  const names = (open.length > 0 ? open : nodes).map(it => it.name);
+  const name = listFirst(names);
+  const where = `Its volume ${isLocal ? 'is' : 'can be mounted'} on ${name}`;
+  const [is, does] = names.length > 1 ? ['are', 'do'] : ['is', 'does'];
+  if (open.length === 0) {
     return {
       mode: 'VolumeUnavailable',
-      why: `Its volume is on ${name}, which is cordoned.`,
-      remedy: `Uncordon ${name}. Keep the PVC: its data is still there.`,
+      why: `${where}, which ${is} cordoned.`,
+      remedy: `Uncordon ${name}. ${KEEP}`,
+      until: `${names[0]} is uncordoned${
+        isLocal ? '' : ', or a node is added in its zone'
+      }`,
     };
   }
-  if (
-    /pod anti-affinity|pods anti-affinity/i.test(message) &&
-    admits(
-      node,
-      context.slots.find(it => it.name === view.name)?.pod?.tolerations,
-    )
-  ) {
-    const sibling = context.slots.find(({ pod }) => pod?.nodeName === name);
-    if (sibling)
-      return {
-        mode: 'PendingByAntiAffinity',
-        why: `Its volume is on ${name}, where pod anti-affinity does not allow it beside ${sibling.name}.`,
-        remedy:
-          'Make the anti-affinity preferred instead of required, or roll back the pod template. Another node does not help.',
-      };
+  const neighbors = open.map(
+    node =>
+      admits(node, slot.pod?.tolerations) &&
+      context.slots.find(({ pod }) => pod?.nodeName === node.name)?.name,
+  );
+  if (/pods? anti-affinity/i.test(message) && neighbors.every(Boolean)) {
+    return {
+      mode: 'PendingByAntiAffinity',
+      why: `${where}, where pod anti-affinity does not allow it beside ${neighbors[0]}.`,
+      remedy: `Make the anti-affinity preferred instead of required, or roll back the pod template. ${
+        isLocal
+          ? 'Another node does not help.'
+          : "Another node in the volume's zone may help too."
+      }`,
+    };
   }
   return {
     mode: 'Unschedulable',
-    why: `Its volume is on ${name}, which is up but does not fit the pod.`,
-    remedy: `Check the free resources, taints and labels of ${name}. Keep the PVC: its data is still there.`,
+    why: `${where}, which ${is} up but ${does} not fit the pod.`,
+    remedy: `Check the free resources, taints and labels of ${name}${
+      isLocal ? '' : ", or add a node in the volume's zone"
+    }. ${KEEP}`,
   };
 }
 
@@ -142,7 +167,9 @@ export const checkScheduled: IdentityCheck = item => {
     ? ['The volume could not be bound', 'The scheduler retries.']
     : [
         'The pod cannot be scheduled',
-        'A node may become available or be added.',
+        own?.until
+          ? `The pod starts once ${own.until}.`
+          : 'A node may become available or be added.',
       ];
   return {
     state: isStuck ? 'needs-person' : 'healing',
@@ -151,6 +178,7 @@ export const checkScheduled: IdentityCheck = item => {
     sentence: `${trouble}: ${firstSentence(message)}${
       own ? ` ${own.why}` : ''
     }`,
+    ...(own?.until && { downUntil: own.until }),
     next: isStuck
       ? operatorStep(
           remedy === BRING_BACK ? volumeRemedy(context, slot) : remedy,

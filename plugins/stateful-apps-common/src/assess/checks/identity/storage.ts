@@ -3,6 +3,7 @@ import { stalledProgress } from '../../consul/checks/memberState';
 import { isLive, timeSince } from '../../contextQueries';
 import { remainingCopies } from '../../deletionCost';
 import { isReady } from '../../identityState';
+import { nodesOfVolumes } from '../../scheduler';
 import { THRESHOLDS } from '../../thresholds';
 import { dataClaims, replicates } from '../../volumes/copies';
 import { explainClaim } from '../../volumes/explainClaim';
@@ -181,13 +182,17 @@ export function withSnapshotOffer(
     slots.filter(({ pod }) => pod && isReady(pod)).length > set.replicas / 2
   )
     return verdict;
-  const lost = dataClaims(context, slot).filter(name => {
-    const volume = persistentVolumes.get(claims.get(name)?.volumeName ?? '');
-    return (
+  const hasNoNode =
+    !slot.pod?.nodeName &&
+    isLive(context, 'nodes') &&
+    nodesOfVolumes(context, slot)?.length === 0;
+  const lost = dataClaims(context, slot).filter(
+    name =>
       isUnavailable(context, name) ||
-      (volume?.pinnedToZones && !volume.pinnedToNodes && !slot.pod?.nodeName)
-    );
-  });
+      (hasNoNode &&
+        !persistentVolumes.get(claims.get(name)?.volumeName ?? '')
+          ?.pinnedToNodes),
+  );
   const snapshot = usableSnapshots(context).find(it =>
     lost.includes(it.claim ?? ''),
   );

@@ -2,6 +2,7 @@ import {
   Evidence,
   RepairPlanView,
   RepairRequest,
+  RepairRisk,
 } from '@stateful-apps/backstage-plugin-common';
 import { Tone } from '../../../model/appearance';
 import { evidenceRows } from '../../../model/Fact';
@@ -166,8 +167,9 @@ export function missingConsent(
   t: Translate,
 ): string {
   const what = [
-    plan.risks?.some(({ code }) => given.acceptsRiskOf?.[code] !== plan.id) &&
-      t('repair.consent.missingRisks'),
+    risksToAccept(plan).some(
+      ({ code }) => given.acceptsRiskOf?.[code] !== plan.id,
+    ) && t('repair.consent.missingRisks'),
     plan.loss &&
       given.acceptsLossOf !== plan.id &&
       t('repair.consent.missingLoss'),
@@ -183,4 +185,19 @@ export function missingConsent(
   return what.length > 0
     ? t('repair.consent.missing', { what: what.join(', ') })
     : '';
+}
+
+/** One risk per consequence. The approval still lists every code. */
+export function risksToAccept({
+  risks = [],
+}: Pick<RepairPlanView, 'risks'>): RepairRisk[] {
+  const stopsAll = risks.find(it => it.code === 'DisruptionBudgetExceeded');
+  const majority = stopsAll && risks.find(it => it.code === 'MajorityRemoved');
+  return risks
+    .filter(it => it !== majority && it.code !== 'FieldManaged')
+    .map(it =>
+      it === stopsAll && majority
+        ? { ...it, sentence: `${it.sentence} ${majority.sentence}` }
+        : it,
+    );
 }

@@ -1,0 +1,85 @@
+import { isOperatorBudget } from '../assess/replication/selectors';
+import { boundVolumes } from '../assess/scheduler';
+import { whyPauseIsIgnored } from '../assess/workload';
+import { ForecastQuestion } from '../model/forecast';
+import {
+  describeDoubtfulFiles,
+  describeReactions,
+  stoppedSlots,
+} from './describePods';
+import { budgetsOf } from './simulation/evictions';
+import { Simulation } from './simulation/Simulation';
+
+const SUMMARY_SENTENCES = 3;
+
+/** What an operator, an autoscaler or an older Kubernetes would change about an answer. @internal */
+export function describeCaveats(
+  simulation: Simulation,
+  { type }: ForecastQuestion,
+): string[] {
+  const {
+    subject: { context },
+    set,
+    marks,
+    waiting,
+    stopped,
+  } = simulation;
+  if (stopped.size === 0) return [];
+  if (type === 'roll-out')
+    return [whyPauseIsIgnored(set, context.inputs.nodes) ?? []].flat();
+  if (type !== 'drain-node' && type !== 'replace-nodes') return [];
+  const slots = stoppedSlots(simulation);
+  const moved = slots.find(it =>
+    budgetsOf(simulation, it.ordinal).some(isOperatorBudget),
+  );
+  const kept = slots.find(it => it.pod?.isDoNotDisrupt);
+  const isPinned = slots.some(
+    it =>
+      waiting.has(it.ordinal) &&
+      boundVolumes(context, it).some(volume => volume?.pinnedToNodes),
+  );
+  return [
+    moved &&
+      `This requires the running Postgres operator, which ${
+        set.replicas > 1 ? 'switches over from' : 'recreates'
+      } ${moved.name} once its node is cordoned.`,
+    kept &&
+      `Karpenter does not evict ${kept.name}, which has the annotation karpenter.sh/do-not-disrupt.`,
+    type === 'replace-nodes' &&
+      marks.has('held') &&
+      waiting.size > 0 &&
+      (isPinned
+        ? 'A surge node does not help, because the volumes are local.'
+        : 'A surge node frees the drain, if the upgrade adds it in the same zone first.'),
+  ].flatMap(it => it || []);
+}
+
+/** The first sentence of an answer and the two that matter most, for a row of a list. `undefined` if it is that short. @internal */
+export function summarizeAnswer(
+  simulation: Simulation,
+  text: string,
+  caveats: readonly string[],
+): string | undefined {
+  const sentences = text.split(/(?<=\.) /);
+  if (sentences.length <= SUMMARY_SENTENCES) return undefined;
+  const { steps, marks } = simulation;
+  const blockers = steps.flatMap(it => it.blockers);
+  const firstOf = (passage: string) => passage.split(/(?<=\.) /)[0];
+  const important = [
+    sentences[0],
+    ...steps.flatMap(it => it.lost).slice(0, 1),
+    ...blockers
+      .filter(it => marks.has('held') && it.reason === 'DisruptionBudget')
+      .map(it => it.sentence),
+    ...caveats,
+    describeDoubtfulFiles(simulation) ?? '',
+    ...describeReactions(simulation).reverse(),
+  ].map(firstOf);
+  const chosen = [
+    ...new Set([
+      ...important.filter(it => sentences.includes(it)),
+      ...sentences,
+    ]),
+  ].slice(0, SUMMARY_SENTENCES);
+  return [...new Set(sentences)].filter(it => chosen.includes(it)).join(' ');
+}

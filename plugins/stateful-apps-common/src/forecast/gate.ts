@@ -1,0 +1,93 @@
+import { AppForecast, ClusterForecastView } from '../model/clusterForecast';
+import { FORECAST_OUTCOMES, ForecastOutcome } from '../model/forecast';
+import { Verdict } from '../model/health';
+import { worseOutcome } from './cluster';
+
+const UNHEALTHY = 'unhealthy';
+const MAX_FINDINGS = 200;
+
+/** The unknown statuses that pass without an operator. */
+const PASSING: readonly string[] = [
+  'StillLoading',
+  'Changing',
+  'ViewsDisagree',
+  'ApiServerSlow',
+  'Unreadable',
+  'NodeLost',
+];
+
+/** Whether waiting can make an app healthy. @internal */
+export function isRecovering({ state, reason }: Verdict): boolean {
+  return (
+    state === 'healing' || (state === 'unknown' && PASSING.includes(reason))
+  );
+}
+
+/** Parses `shop/db=data-lost`, which may begin with the cluster. `undefined` if it is invalid. @internal */
+export function parseAcceptance(
+  text: string,
+): { app: string; accepts: string } | undefined {
+  const [app, accepts = '', ...rest] = text
+    .toLowerCase()
+    .split('=')
+    .map(it => it.trim());
+  const isKnown =
+    accepts === UNHEALTHY || Object.hasOwn(FORECAST_OUTCOMES, accepts);
+  return isKnown && app.includes('/') && rest.length === 0
+    ? { app, accepts }
+    : undefined;
+}
+
+/**
+ * Decides whether a pipeline may go ahead. It waits only for what can recover.
+ *
+ * @param apps - `mayRecover` is set if the app or one of its siblings is recovering.
+ * @internal
+ */
+export function decideGate(
+  apps: ReadonlyArray<
+    Omit<AppForecast, 'owners'> & { status: string; mayRecover: boolean }
+  >,
+  accept: readonly string[],
+  coverage: { problems: string[]; isOutdated: boolean },
+): NonNullable<ClusterForecastView['gate']> {
+  if (coverage.problems.length > 0)
+    return {
+      decision: coverage.isOutdated ? 'wait' : 'stop',
+      findings: [`The answer is partial. ${coverage.problems.join(' ')}`],
+    };
+  const given = accept.flatMap(it => parseAcceptance(it) ?? []);
+  const found = apps.flatMap(
+    ({ id, state, status, outcome, sentence, mayRecover }) => {
+      if (outcome === 'unaffected') return [];
+      const name = id.split('/').slice(-2).join('/');
+      const accepted = given
+        .filter(it => it.app === name || it.app === id.toLowerCase())
+        .map(it => it.accepts);
+      // An unknown outcome can be any, so only its own name or the worst accepts it.
+      const isAccepted = ['reduced', ...accepted].some(
+        it =>
+          it === outcome ||
+          it === 'data-lost' ||
+          (outcome !== 'unknown' &&
+            it !== UNHEALTHY &&
+            it !== 'unknown' &&
+            worseOutcome(it as ForecastOutcome, outcome) === it),
+      );
+      return [
+        state !== 'healthy' &&
+          !accepted.includes(UNHEALTHY) &&
+          `${name}=${UNHEALTHY}: ${status}`,
+        !isAccepted && `${name}=${outcome}: ${sentence}`,
+      ].flatMap(text => (text ? { text, mayRecover } : []));
+    },
+  );
+  if (found.length === 0) return { decision: 'proceed', findings: [] };
+  const standing = found.filter(it => !it.mayRecover);
+  return {
+    decision: standing.length > 0 ? 'stop' : 'wait',
+    findings: (standing.length > 0 ? standing : found)
+      .slice(0, MAX_FINDINGS)
+      .map(it => it.text),
+  };
+}

@@ -1,0 +1,81 @@
+import { nodesOfVolumes } from '../../assess/scheduler';
+import { findPlacement, mayRunReplica } from '../../forecast/placement';
+import { RepairRisk } from '../../model/repairRisk';
+import { Round, JudgedApp, setAtRevision } from './Round';
+
+/** A raised request that no allowed node could meet, even if it were empty. */
+function oversizedRequest(
+  { context }: JudgedApp,
+  round: Round,
+): string | undefined {
+  const next = { ...context, set: setAtRevision(context, round.revision) };
+  for (const [resource, name] of [
+    ['cpu', 'CPU'],
+    ['memory', 'memory'],
+  ] as const) {
+    const wanted = next.set.scheduling?.[resource] ?? 0;
+    if (wanted <= (context.set.scheduling?.[resource] ?? 0)) continue;
+    for (const slot of round.started) {
+      const sizes = (nodesOfVolumes(next, slot) ?? context.inputs.nodes)
+        .filter(it => mayRunReplica(next, it))
+        .map(it => it.allocatable?.[resource] ?? Infinity);
+      if (sizes.length === 0 || sizes.some(it => it >= wanted)) continue;
+      const show = (amount: number) =>
+        resource === 'cpu'
+          ? `${Number(amount.toFixed(3))} cores`
+          : `${Math.round(amount / 2 ** 20)}Mi`;
+      return `The new ${name} request is ${show(
+        wanted,
+      )}, but the largest node that can run ${slot.name} has ${show(
+        Math.max(...sizes),
+      )}. Its next pod stays Pending, unless an autoscaler adds a larger node. Check the unit.`;
+    }
+  }
+  return undefined;
+}
+
+/** Places each round's new pods, and returns the answers other than yes. */
+function doubtfulPlacements(
+  { context }: JudgedApp,
+  rounds: readonly Round[],
+): Array<ReturnType<typeof findPlacement>> {
+  const pods = new Map(
+    context.slots.map(it => [it.ordinal, it.pod?.nodeName ?? '']),
+  );
+  return rounds.flatMap(({ started, revision }) => {
+    const next = { ...context, set: setAtRevision(context, revision) };
+    return started.flatMap(({ ordinal }) => {
+      const place = findPlacement(next, ordinal, { pods, closed: new Set() });
+      if (place.found !== 'no') pods.set(ordinal, place.node ?? '');
+      return place.found === 'yes' ? [] : place;
+    });
+  });
+}
+
+/** A new pod for which no present node fits. @internal */
+export function nodeFitRisk(
+  app: JudgedApp,
+  rounds: readonly Round[],
+): Omit<RepairRisk, 'code'> | undefined {
+  const oversized = rounds.map(it => oversizedRequest(app, it)).find(Boolean);
+  if (oversized) return { sentence: oversized, isRequired: true };
+  const adding = rounds.filter(
+    it => it.replicas !== undefined && it.stopped.length === 0,
+  );
+  const unplaced = doubtfulPlacements(app, adding).find(
+    it => it.found === 'no',
+  );
+  return unplaced && { sentence: unplaced.blocker.sentence };
+}
+
+/** The scheduling constraints that a plan passes without an answer. @internal */
+export function uncheckedPlacements(
+  app: JudgedApp,
+  rounds: readonly Round[],
+): string[] {
+  return doubtfulPlacements(app, rounds).flatMap(it =>
+    it.found === 'unknown'
+      ? `Whether a node fits each new pod: ${it.why}.`
+      : [],
+  );
+}
