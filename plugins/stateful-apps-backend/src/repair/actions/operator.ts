@@ -53,10 +53,17 @@ export const transferLeader: ActionHandler<'transfer-leader'> = async (
   const nodeId = await retryFor(context, ANSWER_MS, async () =>
     nodeIdIn(context, toPod),
   );
-  await runOperatorCommand(context, server, {
-    command: 'transfer-leader',
-    nodeId,
-  });
+  // The leader reaches a replaced server only once Raft has its new address.
+  const failure = await retryFor(context, 2 * ANSWER_MS, () =>
+    runOperatorCommand(context, server, {
+      command: 'transfer-leader',
+      nodeId,
+    }).catch((error: Error) => {
+      if (error.message.includes('cannot find peer')) throw error;
+      return error;
+    }),
+  );
+  if (failure) throw failure;
   return `${server.pod} transferred leadership to ${toPod}.`;
 };
 
