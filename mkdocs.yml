@@ -90,5 +90,6 @@ nav:
       - adr/0049-a-startup-probe-waits-for-the-vote.md
       - adr/0050-a-configuration-test-stops-before-the-join.md
       - adr/0051-plans-dry-run-their-writes.md
+      - adr/0052-placement-and-replication-are-derived-once.md
 plugins:
   - techdocs-core
