@@ -169,7 +169,7 @@ it('says in every scenario that Vault starts sealed', () => {
 });
 
 describe('StatefulSets of one release', () => {
-  const env = { DB_MASTER_HOST: 'main-0.main.course.svc' };
+  const env = { DB_MASTER_HOST: 'main-0.main.course.svc', DB_MODE: 'replica' };
 
   it('are a primary and its copy, if one names the other', () => {
     const [main, copy] = together(manifest('main'), manifest('copy', { env }));
@@ -191,10 +191,18 @@ describe('StatefulSets of one release', () => {
     ).toBe('at risk');
   });
 
+  it('are not known to be copies if a worker names its master', () => {
+    const apps = together(
+      manifest('main'),
+      manifest('worker', { env: { MASTER_URL: 'http://main:80' } }),
+    );
+    expect(apps.map(listOf)).toEqual(['unknown', 'unknown']);
+  });
+
   it('keep no credential of an address', () => {
     const set = manifest('copy', {
       env: {
-        PRIMARY_URL: 'db://user:hunter2@main:5432',
+        PRIMARY_URL: 'db://user:a;hunter2.x@main:5432',
         MASTER_PASSWORD: 'hunter2',
       },
     });
@@ -257,7 +265,7 @@ describe('statefulApps.images', () => {
     containers.push({
       ...containers[0],
       name: 'backup',
-      image: 'backup/agent',
+      image: 'backup/redis',
     });
     expect(overview(set).description.data).toBeUndefined();
   });

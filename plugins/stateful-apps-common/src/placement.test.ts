@@ -170,6 +170,7 @@ it.each([
   [{}, ''],
   [{ nodeAffinityPolicy: 'Ignore' }, 'NoNodeFits'],
   [{ minDomains: 3 }, 'NoNodeFits'],
+  [{ minDomains: 3, labelSelector: {} }, ''],
   [{ minDomains: 3, maxSkew: 2 }, ''],
   [{ minDomains: 3, matchLabelKeys: ['controller-revision-hash'] }, ''],
 ])('spreads over the selected nodes with %j', (fields, expected) => {
@@ -271,6 +272,7 @@ describe('a forecast', () => {
     'on Kubernetes 1.%i warns that Parallel ignores minReadySeconds: %s',
     (kubeletMinor, warns) => {
       const app = loadFixture('consul-healthy');
+      app.statefulSet.app.consul = { unread: [] };
       Object.assign(app.statefulSet, {
         podManagementPolicy: 'Parallel',
         minReadySeconds: 30,

@@ -196,7 +196,7 @@ const hasTools = ['curl', 'jq'].every(
 
     /** Runs the loop with a kubectl that lists these nodes, and prints its changes. */
     function upgrade(nodes, command, ACCEPT = '') {
-      const kubectl = `kubectl() { case $2 in nodes) echo ${nodes};; node) ;; *) echo $1 $2;; esac; }`;
+      const kubectl = `kubectl() { case $2 in nodes) echo ${nodes};; node) echo $3;; *) echo $1 $2;; esac; }`;
       const env = {
         PATH: process.env.PATH,
         BACKSTAGE_URL: new URL(plugin.url).origin,

@@ -145,12 +145,20 @@ export function fittingNodes(
   taken: readonly string[],
   candidates: readonly NodeFacts[] = context.inputs.nodes,
 ): Fit {
-  const { name, placement, separation } = context.set;
+  const { name, placement, separation, matchLabels } = context.set;
   const volumes = boundVolumes(context, {
     ordinal,
     name: `${name}-${ordinal}`,
     role: 'replica',
   });
+  // A wider selector than the StatefulSet's can count the pods of a Deployment, which are not watched.
+  const wide = (separation?.rules ?? []).filter(
+    ({ spread, selector = [] }) =>
+      spread &&
+      Object.keys(matchLabels).some(key =>
+        selector.every(it => it.key !== key),
+      ),
+  );
   type Filter = [Obstacle, (node: NodeFacts) => boolean];
   const filters: Filter[] = [
     [{ by: 'taints' }, node => isOpen(context, node)],
@@ -161,7 +169,10 @@ export function fittingNodes(
     ),
     [{ by: 'selector' }, node => matchesNode(placement?.nodeTerms, node)],
     ...(separation?.rules ?? [])
-      .filter(it => (it.required || it.spread) && !it.isUnmodeled)
+      .filter(
+        it =>
+          (it.required || it.spread) && !it.isUnmodeled && !wide.includes(it),
+      )
       .map(
         (rule): Filter => [
           { by: 'rule', rule },
@@ -177,6 +188,8 @@ export function fittingNodes(
   const why =
     (placement?.unmodeled &&
       `this check does not cover its ${listNames(placement.unmodeled)}`) ||
+    (wide.length > 0 &&
+      'its spread constraint may count pods of other workloads') ||
     (volumes.includes(undefined) &&
       !hasData(context, 'persistentvolumes') &&
       unknownReason(context, 'persistentvolumes')) ||

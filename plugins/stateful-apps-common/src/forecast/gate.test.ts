@@ -19,7 +19,9 @@ it.each([
     ['shop/db=unhealthy', 'shop/other=at-risk', 'lab/shop/db=at-risk'],
     'stop',
   ],
-  [{ outcome: 'at-risk' }, [' prod/shop/db = Blocked'], 'proceed'],
+  [{ outcome: 'at-risk' }, ['shop/db=blocked'], 'stop'],
+  [{ state: 'healing', mayRecover: true }, ['shop/db=unhealthy'], 'wait'],
+  [{ outcome: 'blocked' }, [' prod/shop/db = Blocked'], 'proceed'],
   [{ outcome: 'data-lost' }, ['shop/db=blocked', 'shop/db=unknown'], 'stop'],
   [{ outcome: 'unknown' }, ['shop/db=quorum-lost'], 'stop'],
 ])('decides for %j, accepting %j: %s', (fields, accept, decision) => {

@@ -1,5 +1,5 @@
 import { AppForecast, ClusterForecastView } from '../model/clusterForecast';
-import { FORECAST_OUTCOMES, ForecastOutcome } from '../model/forecast';
+import { FORECAST_OUTCOMES } from '../model/forecast';
 import { Verdict } from '../model/health';
 import { worseOutcome } from './cluster';
 
@@ -64,19 +64,14 @@ export function decideGate(
       const accepted = given
         .filter(it => it.app === name || it.app === id.toLowerCase())
         .map(it => it.accepts);
-      // An unknown outcome can be any, so only its own name or the worst accepts it.
-      const isAccepted = ['reduced', ...accepted].some(
-        it =>
-          it === outcome ||
-          it === 'data-lost' ||
-          (outcome !== 'unknown' &&
-            it !== UNHEALTHY &&
-            it !== 'unknown' &&
-            worseOutcome(it as ForecastOutcome, outcome) === it),
-      );
+      // The harmful outcomes differ in kind: whoever accepts a blocked drain has not accepted an outage.
+      const isAccepted =
+        worseOutcome(outcome, 'reduced') === 'reduced' ||
+        accepted.includes(outcome) ||
+        accepted.includes('data-lost');
       return [
         state !== 'healthy' &&
-          !accepted.includes(UNHEALTHY) &&
+          (state === 'healing' || !accepted.includes(UNHEALTHY)) &&
           `${name}=${UNHEALTHY}: ${status}`,
         !isAccepted && `${name}=${outcome}: ${sentence}`,
       ].flatMap(text => (text ? { text, mayRecover } : []));

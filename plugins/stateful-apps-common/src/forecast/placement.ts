@@ -152,6 +152,12 @@ export function findPlacement(
   const home = context.nodes.get(pod?.nodeName ?? '');
   if (home && !closed.has(home.name)) {
     const fit = fittingNodes(context, ordinal, taken, [home]);
+    if (
+      fit.found === 'unknown' &&
+      set.placement?.unmodeled &&
+      pod?.revision !== set.status.updateRevision
+    )
+      return { found: 'unknown', why: fit.why, node: home.name };
     // The present pod has met what is not modeled. A partition keeps its template, and returning replicas even out a skew.
     const stays =
       fit.found !== 'no' ||

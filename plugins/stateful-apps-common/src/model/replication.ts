@@ -58,6 +58,8 @@ export interface SiblingFacts {
   sharesPrimary?: true;
   /** Set if it is the app's primary, or copies the app. */
   role?: 'primary' | 'replica';
+  /** Set if the replica of the two is known to have all data. */
+  isCopy?: true;
   /** Set if it has no PVC, or even no data. */
   lacks?: 'claim' | 'data';
 }

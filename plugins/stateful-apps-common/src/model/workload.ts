@@ -47,7 +47,13 @@ export interface WorkloadTraits {
   /** The settings that come from `statefulApps.images` instead of an annotation. */
   configured?: Array<'replication' | 'dataVolumes'>;
   /** For an app in a Helm release: its image without the tag, and the first label of each host that its env values name. */
-  links?: { image: string; hosts: string[]; primaries: string[] };
+  links?: {
+    image: string;
+    hosts: string[];
+    primaries: string[];
+    /** Set if it copies a primary that it names. A worker or a shard names its master too. */
+    isCopy?: true;
+  };
   /** The volumes that `stateful-apps.io/data-volumes` names. Empty for `none`. */
   dataVolumes?: string[];
   /** The volumes that no container uses. Absent if there are none. */

@@ -126,7 +126,7 @@ describe('SingleCopy', () => {
     ['one replica', {}, 0, true],
     ['one replica with a snapshot', {}, 1, false],
     ['shards of which one has a snapshot', { replicas: 2 }, 1, true],
-    ['a quorum', { replicas: 3, env: PEERS }, 0, false],
+    ['a quorum', { replicas: 3, image: 'zookeeper' }, 0, false],
     [
       'a quorum on the disks of one node',
       { replicas: 3, env: PEERS, nodeOf: () => 0 },

@@ -147,7 +147,9 @@ export const observedReplication = memoize(
     if (known.data?.value === 'part') return known;
     if (context.slots.filter(it => roleOf(context, it)?.isPrimary).length === 1)
       return { ...known, data, primary: 'inside' };
-    const roles = (context.inputs.siblings ?? []).flatMap(it => it.role ?? []);
+    const roles = (context.inputs.siblings ?? []).flatMap(
+      it => (it.isCopy && it.role) || [],
+    );
     if (known.data || roles.length === 0) return known;
     if (roles.includes('primary'))
       return {

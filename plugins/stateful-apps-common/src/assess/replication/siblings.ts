@@ -145,7 +145,10 @@ export function findSiblings(
             quorumBy: isPeer ? 'peers' : 'image',
           }),
           ...(sharesPrimary && { sharesPrimary }),
-          ...(role && { role }),
+          ...(role && {
+            role,
+            isCopy: (role === 'primary' ? set : other).workload?.links?.isCopy,
+          }),
           ...(lacks && { lacks }),
         },
       ];

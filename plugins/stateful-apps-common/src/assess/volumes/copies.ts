@@ -140,7 +140,10 @@ export const singleCopies = memoize(
     const slots = all.filter(slot => {
       const claims = dataClaims(context, slot);
       return claims.length > 0
-        ? claims.some(it => !saved.has(it))
+        ? claims.some(it => !saved.has(it)) ||
+            dataVolumes(context, slot).some(
+              it => it.holdsData && !it.claim && !isLasting(it),
+            )
         : dataVolumes(context, slot).some(
             it => it.holdsData || it.source !== 'container',
           );
@@ -160,9 +163,15 @@ export const singleCopies = memoize(
     const hasOutside =
       (primary === 'outside' && siblings.length === 0) ||
       (inputs.raft?.servers?.length ?? 0) > all.length;
-    const places =
-      countPlaces(context, lasting) +
-      siblings.reduce((sum, it) => sum + (it.lacks ? 0 : it.replicas), 0);
+    const ownDisks = lasting
+      .filter(
+        slot => dataVolumes(context, slot)[0].survival === 'dies-with-node',
+      )
+      .map(it => it.pod?.nodeName);
+    const elsewhere = siblings
+      .flatMap(it => (it.lacks ? [] : it.ready))
+      .filter(it => !ownDisks.includes(it.nodeName));
+    const places = countPlaces(context, lasting) + elsewhere.length;
     if (data?.value === 'all' && places + Number(hasOutside) > 1)
       return undefined;
     return {

@@ -127,13 +127,19 @@ const HOST_KEY =
   /host|addr|server|service|node|peer|member|seed|join|ur[il]|master|primary|leader|replicaof/i;
 const PRIMARY_KEY =
   /(master|primary|leader|source)(_?(host(name)?|addr(ess)?|service|ur[il]))?$|replicaof/i;
+const COPY_SETTING = /replicaof=|=(slave|replica|standby|secondary)$/i;
 const SECRET_KEY = /pass|pwd|secret|token|key$|user/i;
 
 /** The first label of each host in the env values with such a key. */
 function hostsIn({ env }: TemplateContainer, keys: RegExp): string[] {
   const hosts = [...env]
     .filter(([key]) => keys.test(key) && !SECRET_KEY.test(key))
-    .flatMap(([, value]) => (value ?? '').slice(0, 2048).split(/[\s,;]+/))
+    .flatMap(([, value]) =>
+      (value ?? '')
+        .slice(0, 2048)
+        .replace(/\/\/\S*@/g, '//')
+        .split(/[\s,;]+/),
+    )
     .flatMap(
       it =>
         /^[a-z][a-z\d-]{0,62}(?=$|[.:/])/.exec(
@@ -173,9 +179,7 @@ export function detectWorkload(
     : mainContainers(spec, podSpec, containers);
   const image = describeImage(candidates, containers);
   const main =
-    candidates.find(it => it.name === image?.container) ??
-    candidates.find(it => !SIDECAR.test(it.name)) ??
-    candidates.at(0);
+    candidates.find(it => !SIDECAR.test(it.name)) ?? candidates.at(0);
   const defaults = defaultsFor(images, main?.image ?? '');
   // Even an invalid annotation displaces its default, which may declare data as scratch space.
   const effective = new AppAnnotations({
@@ -215,6 +219,10 @@ export function detectWorkload(
           image: repositoryOf(main.image),
           hosts: hostsIn(main, HOST_KEY),
           primaries: hostsIn(main, PRIMARY_KEY),
+          ...((image?.replication ||
+            [...main.env].some(it => COPY_SETTING.test(it.join('=')))) && {
+            isCopy: true,
+          }),
         },
       }),
     ...(dataVolumes && { dataVolumes }),

@@ -169,20 +169,13 @@ export function setAtRevision(
   { set, inputs }: AssessContext,
   revision: string | undefined,
 ): StatefulSetFacts {
-  if (revision === NEW_REVISION) {
-    // The new template may be the fix of the present one's node selector.
-    const { spec } = asRecord(inputs.change?.update?.template) ?? {};
+  const spec = asRecord(asRecord(inputs.change?.update?.template)?.spec);
+  if (revision === NEW_REVISION && spec) {
+    const own = { namespace: set.namespace, labels: set.templateLabels };
     return {
       ...set,
-      placement: projectPlacement(asRecord(spec), {
-        namespace: set.namespace,
-        labels: set.templateLabels,
-      }),
-      scheduling:
-        projectScheduling(asRecord(spec), {
-          namespace: set.namespace,
-          labels: set.templateLabels,
-        }) ?? set.scheduling,
+      placement: projectPlacement(spec, own),
+      scheduling: projectScheduling(spec, own),
     };
   }
   const found = inputs.controllerRevisions.find(

@@ -65,7 +65,14 @@ export function nodeFitRisk(
   const unplaced = doubtfulPlacements(app, adding).find(
     it => it.found === 'no',
   );
-  return unplaced && { sentence: unplaced.blocker.sentence };
+  // Releases up to 0.4.0 ran some plans that a spread constraint blocks, and their callers accept no risk.
+  const isRequired = !app.context.set.separation?.rules.some(it => it.spread);
+  return (
+    unplaced && {
+      sentence: unplaced.blocker.sentence,
+      ...(isRequired && { isRequired }),
+    }
+  );
 }
 
 /** The scheduling constraints that a plan passes without an answer. @internal */
