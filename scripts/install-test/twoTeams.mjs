@@ -19,7 +19,7 @@ import {
 
 const INDEX = 'packages/backend/src/index.ts';
 const RBAC_PLUGIN = '@backstage-community/plugin-rbac-backend';
-/** The version that docs/permissions.md names as tested. */
+/** The version that docs/support.md names as tested. */
 const RBAC_VERSION = '6.1.0';
 const NAME = 'consul-persistent';
 const APP = `/stateful-apps/apps/prod/course/${NAME}`;

@@ -18,6 +18,7 @@ export const PAGE_NAMES = [
   'repair-reference',
   'rotate',
   'snapshots',
+  'support',
   'troubleshooting',
   'volumes',
 ] as const;

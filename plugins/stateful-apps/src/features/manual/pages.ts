@@ -17,6 +17,7 @@ import repair from './repair.md';
 import repairReference from './repair-reference.md';
 import rotate from './rotate.md';
 import snapshots from './snapshots.md';
+import support from './support.md';
 import troubleshooting from './troubleshooting.md';
 import volumes from './volumes.md';
 
@@ -45,6 +46,7 @@ export const PAGES = new Map<string, string>(
     'repair-reference': repairReference,
     rotate,
     snapshots,
+    support,
     troubleshooting,
     volumes,
   } satisfies Record<(typeof PAGE_NAMES)[number], string>),
