@@ -31,6 +31,7 @@ nav:
       - Upgrade and uninstall: upgrade.md
       - Troubleshooting: troubleshooting.md
   - Reference:
+      - operations-reference.md
       - support.md
       - Failure modes: failure-modes.md
       - Recommendations: advice.md

@@ -13,6 +13,7 @@ export const PAGE_NAMES = [
   'member-health',
   'node-upgrade',
   'operations',
+  'operations-reference',
   'permissions',
   'repair',
   'repair-reference',

@@ -12,6 +12,7 @@ import { PAGE_NAMES } from './markdown';
 import memberHealth from './member-health.md';
 import nodeUpgrade from './node-upgrade.md';
 import operations from './operations.md';
+import operationsReference from './operations-reference.md';
 import permissions from './permissions.md';
 import repair from './repair.md';
 import repairReference from './repair-reference.md';
@@ -41,6 +42,7 @@ export const PAGES = new Map<string, string>(
     'member-health': memberHealth,
     'node-upgrade': nodeUpgrade,
     operations,
+    'operations-reference': operationsReference,
     permissions,
     repair,
     'repair-reference': repairReference,
