@@ -2,47 +2,50 @@ site_name: Stateful apps for Backstage
 docs_dir: docs
 nav:
   - Overview: index.md
-  - Tutorial: tutorial.md
-  - Set up:
-      - Install: install.md
-      - Production: production.md
-      - Admission rules and quotas: admission.md
-      - Consul ACLs, TLS and Helm: consul-access.md
-      - Alerts: notifications.md
-      - Prometheus metrics: metrics.md
-      - Member health for etcd: member-health.md
-      - Add member health for your app: add-member-health.md
-      - Templates: templates.md
-      - Recipes: recipes.md
-  - Operate:
+  - Start:
+      - Tutorial: tutorial.md
+      - What is tested: support.md
+  - App owners:
       - The Stateful tab: stateful-tab.md
-      - Recover from quorum loss: repair.md
-      - Backup and restore: backup-restore.md
+      - Create apps from templates: templates.md
+      - Maintenance operations: operations.md
+      - Change or delete an app: change.md
       - Volumes: volumes.md
       - Volume snapshots: snapshots.md
-      - What do I get for my PostgreSQL or Redis?: databases.md
-      - PostgreSQL, Redis, Kafka and other charts: charts.md
-      - Maintenance operations: operations.md
-      - Change, upgrade and delete: change.md
+      - Consul backup and restore: backup-restore.md
+      - Helm and GitOps: helm-gitops.md
+      - PostgreSQL and Redis: databases.md
+      - Member health for etcd: member-health.md
+      - Describe your app's data and replicas: charts.md
+  - On call:
+      - Failure modes: failure-modes.md
+      - Recover from quorum loss: repair.md
       - Forecasts: forecast.md
       - Before a node upgrade: node-upgrade.md
-      - Helm and GitOps: helm-gitops.md
+  - Administrators:
+      - Install: install.md
+      - Production: production.md
+      - Backstage permissions and ownership: permissions.md
+      - Kubernetes RBAC: rbac.md
+      - Consul ACLs, TLS and the Helm chart: consul-access.md
+      - Admission rules and quotas: admission.md
+      - Alerts and events: notifications.md
+      - Prometheus metrics: metrics.md
+      - Recipes for templates and pipelines: recipes.md
       - Rotate certificates, keys and tokens: rotate.md
-      - Upgrade and uninstall: upgrade.md
+      - Upgrade or uninstall the plugins: upgrade.md
       - Troubleshooting: troubleshooting.md
   - Reference:
-      - operations-reference.md
-      - support.md
-      - Failure modes: failure-modes.md
-      - Recommendations: advice.md
       - Configuration: configuration.md
-      - Kubernetes RBAC: rbac.md
-      - Permissions: permissions.md
+      - Recommendations: advice.md
+      - Operations reference: operations-reference.md
       - Repair reference: repair-reference.md
       - Backup reference: backup-reference.md
       - Scaffolder actions: actions.md
       - HTTP API: api.md
+  - Contributors:
       - Architecture: architecture.md
+      - Add member health for your app: add-member-health.md
       - Benchmarks: benchmarks.md
   - Decisions:
       - adr/index.md
