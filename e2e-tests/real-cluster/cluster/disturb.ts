@@ -1,9 +1,3 @@
-import { rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-
-const NOTICE = join(tmpdir(), 'stateful-cluster-disturbed');
-
 /** An injected failure that must be undone. */
 interface Disturbance {
   restore: () => Promise<void>;
@@ -22,10 +16,7 @@ export function assertMayDisturb(): void {
   if (isRunOver) throw new Error('The run is over: nothing is disturbed now.');
 }
 
-/**
- * Runs `work` during a cluster-wide failure, then calls `restore`. Meanwhile a
- * notice file warns other users of the cluster.
- */
+/** Runs `work` during a cluster-wide failure, then calls `restore`. */
 export async function disturb<T>(
   work: () => Promise<T>,
   restore: () => Promise<void>,
@@ -33,7 +24,6 @@ export async function disturb<T>(
   assertMayDisturb();
   const disturbance: Disturbance = { restore };
   pending.add(disturbance);
-  writeFileSync(NOTICE, `${process.pid}\n`);
   try {
     return await work();
   } finally {
@@ -64,5 +54,4 @@ async function putRight(disturbance: Disturbance): Promise<void> {
   });
   await disturbance.underWay;
   pending.delete(disturbance);
-  if (pending.size === 0) rmSync(NOTICE, { force: true });
 }
