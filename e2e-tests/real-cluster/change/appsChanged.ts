@@ -1,5 +1,6 @@
 import { CLUSTER } from '../backend/settings';
 import { Backend, BackendOptions } from '../backend/startBackend';
+import { missingStorage } from '../cluster/prerequisites';
 import {
   courseProtected,
   evicted,
@@ -109,19 +110,11 @@ export function serversEvicted(run: Run): Promise<void> {
 }
 
 /** Why a story cannot run on this cluster, if it cannot. */
-async function whatIsMissing(
-  { kubectl }: Run,
-  story: string,
-): Promise<string | undefined> {
-  const has = async (what: string) =>
-    (await kubectl.try(['get', what, '-o=name'])).stdout.trim() !== '';
-  if (
-    /^(consul-|nginx-|snapshots|seed-|expanded)/.test(story) &&
-    !(await has('storageclass/expandable'))
-  )
-    return 'The cluster has no StorageClass named expandable.';
-  return story.startsWith('snapshots') && !(await has('volumesnapshotclasses'))
-    ? 'The cluster has no VolumeSnapshotClass.'
+function whatIsMissing({ storage }: Run, story: string): string | undefined {
+  if (story.startsWith('snapshots'))
+    return missingStorage(storage, 'snapshots');
+  return /^(consul-|nginx-|seed-|expanded)/.test(story)
+    ? missingStorage(storage, 'expansion')
     : undefined;
 }
 
@@ -166,7 +159,7 @@ export async function playStories(
   const work = async () => {
     for (let story = stories.shift(); story; story = stories.shift()) {
       const app = new ChangedApp({ ...run, api }, story);
-      const lack = await whatIsMissing(run, story);
+      const lack = whatIsMissing(run, story);
       if (lack)
         await run.report.check(story, () => Promise.reject(new Skip(lack)));
       else await all[story](app, backend);

@@ -30,7 +30,7 @@ function stageOf(
   return {
     ref,
     input: { resources: RESOURCES, ...input },
-    storageClass: 'expandable',
+    storageClass: run.storage.storageClass,
     now: Date.now,
     pass: setTimeout,
     // Any lifetime may have restarted the backend, which they share.
@@ -81,7 +81,11 @@ function stageOf(
 
 function story(
   name: string,
-  { shape, input = {}, seed }: { shape: Shape; input?: object; seed?: number },
+  {
+    shape,
+    input = () => ({}),
+    seed,
+  }: { shape: Shape; input?: (run: Run) => object; seed?: number },
   play: (lifetime: Lifetime, app: ChangedApp) => Promise<void>,
 ): Stories[string] {
   return (app, backend) =>
@@ -90,7 +94,7 @@ function story(
       if (shape.startsWith('course'))
         await app.rules({ probes: 'off', owners: 'off' });
       const lifetime = await new Lifetime(
-        stageOf(app, backend, input),
+        stageOf(app, backend, input(app.run)),
         shape,
         seed,
       ).start();
@@ -102,10 +106,14 @@ function story(
 const outcomes = ({ owner }: Lifetime): string =>
   owner.runs.map(it => `${it.request.repair} ${it.state}`).join(', ');
 
-const SMALL = {
-  persistence: { type: 'claim', storageClass: 'expandable', size: '32Mi' },
+const smallVolumes = ({ storage }: Run) => ({
+  persistence: {
+    type: 'claim',
+    storageClass: storage.storageClass,
+    size: '32Mi',
+  },
   resources: { ...RESOURCES, limits: { memory: '512Mi' } },
-};
+});
 
 /** Gives the servers more data than their PVC template holds. */
 async function outgrow(lifetime: Lifetime, app: ChangedApp): Promise<void> {
@@ -119,7 +127,7 @@ async function outgrow(lifetime: Lifetime, app: ChangedApp): Promise<void> {
 const HISTORIES: Stories = {
   expanded: story(
     'new PVCs get the expanded size',
-    { shape: 'recommended', input: SMALL },
+    { shape: 'recommended', input: smallVolumes },
     async (lifetime, app) => {
       await outgrow(lifetime, app);
       const isLeader = (await app.sh(1, 'consul info')).includes(
@@ -184,10 +192,10 @@ const HISTORIES: Stories = {
     'a rebuild corrects the voter probe too',
     {
       shape: 'recommended',
-      input: {
+      input: () => ({
         persistence: { type: 'none' },
         podManagementPolicy: 'OrderedReady',
-      },
+      }),
     },
     async lifetime => {
       await lifetime.play({ repair: 'scale', replicas: 4 });
@@ -197,7 +205,7 @@ const HISTORIES: Stories = {
   ),
   shrunk: story(
     'a new cluster forms after a scale-down',
-    { shape: 'recommended', input: { servers: 5 } },
+    { shape: 'recommended', input: () => ({ servers: 5 }) },
     async lifetime => {
       await lifetime.play({ repair: 'scale', replicas: 3 });
       await lifetime.play({ act: 'lose', pods: [0, 1, 2] });

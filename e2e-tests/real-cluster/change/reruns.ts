@@ -6,6 +6,7 @@ import {
 import { setOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { readFile } from 'node:fs/promises';
 import { manifest } from '../cluster/manifest';
+import { requireSitesRepository } from '../cluster/prerequisites';
 import assert from 'node:assert/strict';
 import { createApp, untilHealthy } from '../create/directCreation';
 import { eventually } from '../settle';
@@ -82,12 +83,13 @@ export async function fromEarlierRelease(
 }
 
 export async function repositoryCorrected(app: ChangedApp): Promise<void> {
-  const from = (name: string) =>
+  const from = (repository: string) =>
     app.nginx({
-      html: { source: 'git', repository: `https://github.com/course/${name}` },
+      html: { source: 'git', repository },
     });
   await app.step('a rerun replaces the pod that cannot clone', async () => {
-    await createApp(app.run, from('mistyped'));
+    const repository = requireSitesRepository();
+    await createApp(app.run, from(repository.replace(/[^/]+\/?$/, 'mistyped')));
     await eventually(300_000, async () =>
       assert.equal(
         (
@@ -96,7 +98,7 @@ export async function repositoryCorrected(app: ChangedApp): Promise<void> {
         'needs-person',
       ),
     );
-    return (await app.create(from('two-sites'))).notes.join(' ');
+    return (await app.create(from(repository))).notes.join(' ');
   });
 }
 

@@ -13,7 +13,11 @@ export async function changedInTurn(
   order: Change[],
 ): Promise<void> {
   const isConsul = kind === 'consul';
-  const volume = { type: 'claim', storageClass: 'expandable', size: '200Mi' };
+  const volume = {
+    type: 'claim',
+    storageClass: app.run.storage.storageClass,
+    size: '200Mi',
+  };
   const image = isConsul ? 'hashicorp/consul:1.14' : 'nginx:alpine';
   let replicas = isConsul ? 3 : 2;
   let memory = '256Mi';

@@ -27,7 +27,11 @@ export async function volumesRestored(app: ChangedApp): Promise<void> {
     await app.create(
       app.nginx({
         replicas: 2,
-        volume: { type: 'claim', storageClass: 'expandable', size: '100Mi' },
+        volume: {
+          type: 'claim',
+          storageClass: app.run.storage.storageClass,
+          size: '100Mi',
+        },
       }),
     );
     await edit('saved');

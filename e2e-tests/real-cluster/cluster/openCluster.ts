@@ -2,12 +2,14 @@ import { Options } from '../options';
 import { shell } from '../shell';
 import { ClusterTool, DRIVER_VARIABLE } from './ClusterTool';
 import { Kubectl } from './Kubectl';
+import { detectStorage, TestStorage } from './prerequisites';
 
 const CONTROL_PLANE_LABEL = 'node-role.kubernetes.io/control-plane';
 
 /** A cluster to test on. */
 export interface OpenCluster {
   kubectl: Kubectl;
+  storage: TestStorage;
   /** Set if the tests may make nodes and storage fail. */
   tool?: ClusterTool;
   /** Why failures cannot be injected. */
@@ -39,8 +41,11 @@ export async function openCluster(
   const nodes = (await kubectl.get(['nodes'])).map(({ metadata }) => metadata);
   const control = nodes.filter(it => CONTROL_PLANE_LABEL in (it.labels ?? {}));
   const isOwned = await tool?.owns(kubeconfig);
+  const storage = await detectStorage(kubectl);
+  say(`StorageClass with expansion: ${storage.storageClass ?? 'none'}`);
   return {
     kubectl,
+    storage,
     tool: isOwned ? tool : undefined,
     noFailures: isOwned
       ? undefined

@@ -1,3 +1,7 @@
+import {
+  requireSitesRepository,
+  SITES_REPOSITORY,
+} from '../cluster/prerequisites';
 import { Run } from '../Run';
 import { appCreated } from './appsCreated';
 import { badInput } from './badInput';
@@ -48,6 +52,12 @@ export async function createApps(
     await serversReplaced(run, creations);
     const { nginxGit, nginxGenerated, ...consuls } = full;
     for (const creation of [nginxGit, nginxGenerated]) {
+      if (creation === nginxGit && !SITES_REPOSITORY) {
+        await run.report.check(creation.name, async () =>
+          requireSitesRepository(),
+        );
+        continue;
+      }
       await appCreated(run, creation);
       await pagesKept(run, creation);
     }

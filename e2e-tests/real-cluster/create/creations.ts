@@ -1,6 +1,7 @@
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { CLUSTER } from '../backend/settings';
 import { RESOURCES } from '../cluster/compliant';
+import { SITES_REPOSITORY } from '../cluster/prerequisites';
 
 type Input = Record<string, unknown>;
 
@@ -134,7 +135,7 @@ export function creationsOf(prefix: string) {
       nginxGit: nginx('sites', {
         html: {
           source: 'git',
-          repository: 'https://github.com/course/two-sites',
+          repository: SITES_REPOSITORY,
         },
         volume: { type: 'emptyDir' },
       }),
@@ -250,7 +251,7 @@ export function creationsOf(prefix: string) {
         creation('credentials', CREATE_NGINX, place('credentials'), {
           html: {
             source: 'git',
-            repository: 'https://anna:secret@github.com/course/two-sites',
+            repository: 'https://anna:secret@example.com/team/sites',
           },
         }),
       ),

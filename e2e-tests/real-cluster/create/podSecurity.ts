@@ -6,6 +6,7 @@ import {
 import { CLUSTER } from '../backend/settings';
 import { setRules } from '../cluster/admissionRules';
 import { manifest, readRbac } from '../cluster/manifest';
+import { requireSitesRepository } from '../cluster/prerequisites';
 import { Run } from '../Run';
 import { eventually } from '../settle';
 import { createApp, expectFinding, untilHealthy } from './directCreation';
@@ -110,16 +111,11 @@ export async function podSecurity(run: Run, namespace: string): Promise<void> {
 
   const restricted = { podSecurity: 'restricted' };
   const arbitrary = { podSecurity: 'arbitrary-uid' };
-  const html = {
-    source: 'git',
-    repository: 'https://github.com/course/two-sites',
-  };
   const secured = { preset: 'recommended', tls: true, acls: true };
 
   const apps: Array<[CreateAppRequest, number]> = [
     [nginx('web-fixed', restricted), 101],
     [nginx('web-any', arbitrary), ASSIGNED_UID],
-    [nginx('git-any', { ...arbitrary, html }), ASSIGNED_UID],
     [course('course-fixed', restricted), 100],
     [course('course-any', arbitrary), ASSIGNED_UID],
     [course('secured-any', { ...arbitrary, ...secured }), ASSIGNED_UID],
@@ -129,6 +125,10 @@ export async function podSecurity(run: Run, namespace: string): Promise<void> {
       runsAs(request, uid),
     );
   }
+  await step(`git-any runs as UID ${ASSIGNED_UID}`, () => {
+    const html = { source: 'git', repository: requireSitesRepository() };
+    return runsAs(nginx('git-any', { ...arbitrary, html }), ASSIGNED_UID);
+  });
 
   const account = `${run.prefix}-create`;
   const role = await readRbac(run.checkout, 'preflight.yaml', {

@@ -13,6 +13,7 @@ import { appPath } from '../backend/appPath';
 import { CLUSTER } from '../backend/settings';
 import { compliant } from '../cluster/compliant';
 import { manifest } from '../cluster/manifest';
+import { EXPANDABLE } from '../cluster/prerequisites';
 import { Run } from '../Run';
 import { eventually } from '../settle';
 
@@ -61,7 +62,11 @@ export class OwnedApp {
     objects: Array<Record<string, any>>,
     owner = 'guests',
   ): Promise<void> {
-    for (const { kind, metadata } of objects) {
+    for (const { kind, metadata, spec } of objects) {
+      for (const claim of spec?.volumeClaimTemplates ?? [{ spec }]) {
+        if (claim.spec?.storageClassName === EXPANDABLE)
+          claim.spec.storageClassName = this.run.storage.storageClass;
+      }
       if (kind !== 'StatefulSet') continue;
       metadata.annotations = { 'stateful-apps.io/expected-owner': owner };
       this.ref.name = metadata.name;

@@ -1,13 +1,14 @@
 import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
 import { RULES, setRules } from '../cluster/admissionRules';
+import { EXPANDABLE } from '../cluster/prerequisites';
 import { eventually } from '../settle';
 import { OwnedApp } from './OwnedApp';
 
 const labels = { app: 'db' };
 const selector = { matchLabels: labels };
 const CLAIM = {
-  storageClassName: 'expandable',
+  storageClassName: EXPANDABLE,
   accessModes: ['ReadWriteOnce'],
   resources: { requests: { storage: '64Mi' } },
 };

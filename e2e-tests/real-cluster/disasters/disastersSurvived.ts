@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CLUSTER } from '../backend/settings';
 import { allowChangingVolumes } from '../cluster/accounts';
+import { missingStorage } from '../cluster/prerequisites';
+import { Skip } from '../Report';
 import { Run } from '../Run';
 import {
   keptApart,
@@ -31,8 +33,11 @@ const ROUNDS: Rounds = [
 ];
 
 /** Loses volumes and restores them as a plain owner. `DISASTER_STORIES` selects some stories, separated by commas. */
-export function disastersSurvived(run: Run): Promise<void> {
-  return playAsOwner(run, ROUNDS);
+export async function disastersSurvived(run: Run): Promise<void> {
+  const lack = missingStorage(run.storage, 'snapshots');
+  if (lack)
+    await run.report.check('disasters', () => Promise.reject(new Skip(lack)));
+  else await playAsOwner(run, ROUNDS);
 }
 
 /** Plays each story in its own namespace, on a backend in which the guest is a plain owner. */

@@ -49,6 +49,6 @@ spec:
   volumeClaimTemplates:
     - metadata: { name: data }
       spec:
-        storageClassName: expandable
+        storageClassName: expandable # replaced with the detected StorageClass
         accessModes: [ReadWriteOnce]
         resources: { requests: { storage: 512Mi } }

@@ -323,6 +323,8 @@ export function planStages(
         POLICIES,
         LIFETIMES,
         COMPANY,
+        // Runs last, because it cuts a node's power.
+        DISASTERS,
       ]
     : [...FIRST, ...SMOKE_TOGETHER, ...scenarios, ...SMOKE_ALONE, ...onRequest];
 }

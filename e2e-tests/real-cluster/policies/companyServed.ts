@@ -53,7 +53,11 @@ async function snapshotted(app: ChangedApp): Promise<void> {
   await app.step('the nginx template needs only config', () =>
     createUnderQuota(app, 'nginx-with-identities', {
       name: 'site',
-      storage: { type: 'claim', storageClass: 'expandable', size: '64Mi' },
+      storage: {
+        type: 'claim',
+        storageClass: app.run.storage.storageClass,
+        size: '64Mi',
+      },
     }),
   );
   await app.step('a blank picker changes nothing', () =>

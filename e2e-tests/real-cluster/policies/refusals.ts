@@ -22,7 +22,11 @@ export async function volumeChangesRefused(app: ChangedApp): Promise<void> {
     await app.create(
       app.nginx({
         replicas: 2,
-        volume: { type: 'claim', storageClass: 'expandable', size: '100Mi' },
+        volume: {
+          type: 'claim',
+          storageClass: app.run.storage.storageClass,
+          size: '100Mi',
+        },
       }),
     );
     const refusal = await app.refused(

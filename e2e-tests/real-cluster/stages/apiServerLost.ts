@@ -96,7 +96,7 @@ async function signalApiServer(
     'sh',
     '-c',
     `for process in /proc/[0-9]*; do
-       if tr '\\0' ' ' <$process/cmdline 2>/dev/null | grep -q '[/]kube apiserver '; then
+       if tr '\\0' ' ' <$process/cmdline 2>/dev/null | grep -qE '[/]kube apiserver |^([^ ]*/)?kube[-]apiserver '; then
          kill -${signal} \${process#/proc/}
        fi
      done`,

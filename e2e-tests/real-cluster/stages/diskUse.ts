@@ -3,7 +3,7 @@ import { compareUsage } from '../compare/compareUsage';
 import { add, Comparison } from '../compare/Row';
 import { namespaceOf, refOf, Run } from '../Run';
 import { agree } from '../settle';
-import { readKubernetes } from '../truth/KubernetesTruth';
+import { KubernetesTruth, readKubernetes } from '../truth/KubernetesTruth';
 import { readUsage } from '../truth/readUsage';
 
 /**
@@ -15,7 +15,7 @@ export async function diskUse(run: Run, app: AppUnderTest): Promise<void> {
   if (app.data.source === 'container') return;
   await run.report.check(`${app.title}: disk use`, () =>
     agree(240_000, async () => {
-      const { pods } = await readKubernetes(
+      const truth = await readKubernetes(
         run.kubectl,
         namespaceOf(run, app),
         app.statefulSet,
@@ -24,9 +24,17 @@ export async function diskUse(run: Run, app: AppUnderTest): Promise<void> {
       if (usageUnknown) throw new Error(usageUnknown);
       const total: Comparison = { fields: 0, differences: [] };
       for (const { name, volumes } of identities) {
-        const usage = await readUsage(run.kubectl, pods.get(name)!);
+        const usage = await readUsage(run.kubectl, truth.pods.get(name)!);
         const ours = volumes.find(volume => volume.name === app.data.name);
         const theirs = usage.get(app.data.name);
+        if (ours && !theirs && isHostPath(truth, `${app.data.name}-${name}`)) {
+          if (ours.usedBytes !== undefined)
+            throw new Error(
+              `${name}: ${app.data.name} is not measured, but shows usage.`,
+            );
+          total.fields += 1;
+          continue;
+        }
         if (!ours || !theirs) {
           throw new Error(`${name}: no kubelet tells of ${app.data.name}.`);
         }
@@ -34,5 +42,15 @@ export async function diskUse(run: Run, app: AppUnderTest): Promise<void> {
       }
       return total;
     }),
+  );
+}
+
+/** Kubelets do not measure `hostPath` volumes, which kind provisions. */
+function isHostPath(
+  { claims, volumes }: KubernetesTruth,
+  claim: string,
+): boolean {
+  return Boolean(
+    volumes.get(claims.get(claim)?.spec.volumeName)?.spec.hostPath,
   );
 }

@@ -9,6 +9,7 @@ import { CONSUL_EVERY_MS } from './consulWhole';
 import { steady } from './steady';
 
 const SECOND = 1000;
+const EVICTION_SLACK_SECONDS = 40;
 
 /** The node that fails. */
 const nodeOf = (run: Run) => run.workers[1];
@@ -31,13 +32,15 @@ export async function nodeStopped(
     });
   await run.report.check(`${situation}, and back`, async () => {
     const tool = failuresOf(run);
+    const evictionMs =
+      ((await toleratedSeconds(run, apps)) + EVICTION_SLACK_SECONDS) * SECOND;
     await disturb(
       async () => {
         await tool.node(how === 'stop' ? ['stop'] : ['stop', '--hard'], name);
         await readyIs('Unknown');
         await compareAll(run, apps, `${situation}, NotReady`);
         await compareMembers(run, apps, `${situation}, NotReady`);
-        await eventually(60 * SECOND, () => terminating(run, apps));
+        await eventually(evictionMs, () => terminating(run, apps));
         await compareAll(run, apps, `${situation}, evicted`);
       },
       async () => {
@@ -90,6 +93,22 @@ async function compareMembers(
       },
     );
   }
+}
+
+/** How long the apps' pods stay on an unreachable node. The default differs between clusters. */
+async function toleratedSeconds(
+  run: Run,
+  apps: AppUnderTest[],
+): Promise<number> {
+  let longest = 0;
+  for (const app of apps) {
+    const pods = await run.kubectl.get(['-n', namespaceOf(run, app), 'pods']);
+    for (const it of pods.flatMap(({ spec }) => spec.tolerations ?? [])) {
+      if (it.key === 'node.kubernetes.io/unreachable')
+        longest = Math.max(longest, it.tolerationSeconds ?? 0);
+    }
+  }
+  return longest;
 }
 
 /** Until the pods of the lost node are being deleted. */

@@ -1,0 +1,8 @@
+# Untested. Three workers, because the tests give each Consul server its own node.
+kind: Cluster
+apiVersion: kind.x-k8s.io/v1alpha4
+nodes:
+  - role: control-plane
+  - role: worker
+  - role: worker
+  - role: worker
