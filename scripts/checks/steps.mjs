@@ -173,6 +173,13 @@ export const steps = {
     check(runWhenIdle, 'prettier', ['prettier:check']),
     check(runWhenIdle, 'knip', ['knip']),
     check(runWhenIdle, 'openapi', ['openapi:lint']),
+    check(runWhenIdle, 'manifests', [
+      'backstage-cli',
+      'repo',
+      'fix',
+      '--check',
+      '--publish',
+    ]),
     tests('scripts', () => scriptTests('standard')),
     tests('unit', () => unitTests('standard')),
     tests('build', buildApp),

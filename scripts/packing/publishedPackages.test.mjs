@@ -40,3 +40,19 @@ test('published packages require exactly their own version of each other', () =>
     .filter(range => range.startsWith('workspace:'));
   assert.deepEqual(new Set(ranges), new Set(['workspace:*']));
 });
+
+test('every package has a copy of the license, because Yarn packs only its folder', () => {
+  const license = folder => readFileSync(join(folder, 'LICENSE'), 'utf8');
+  for (const { folder } of publishedPackages()) {
+    assert.equal(license(folder), license(root), folder);
+  }
+});
+
+test('no README has a relative link that leaves its package', () => {
+  for (const { folder } of publishedPackages()) {
+    assert.doesNotMatch(
+      readFileSync(join(folder, 'README.md'), 'utf8'),
+      /\]\(\.\.\//,
+    );
+  }
+});
