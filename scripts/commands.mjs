@@ -86,4 +86,11 @@ export const commands = new Map([
       load: () => import('./commands/pack.mjs'),
     },
   ],
+  [
+    'release',
+    {
+      summary: 'pack the plugins and publish them to the given --registry',
+      load: () => import('./commands/release.mjs'),
+    },
+  ],
 ]);

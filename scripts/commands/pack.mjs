@@ -5,8 +5,11 @@ import { readOptions } from '../lib/readOptions.mjs';
 import { runQuietly } from '../lib/runQuietly.mjs';
 import { say } from '../lib/say.mjs';
 import { addInstaller } from '../packing/addInstaller.mjs';
+import { packInstaller } from '../packing/packInstaller.mjs';
 import { publishedPackages } from '../packing/publishedPackages.mjs';
 import { restoreManifest } from '../packing/restoreManifest.mjs';
+
+const target = join(root, 'dist-packages');
 
 function yarn(args, cwd = root) {
   const failure = `"yarn ${args.join(' ')}" failed in ${cwd}`;
@@ -23,32 +26,43 @@ function keepManifests(packages) {
   );
 }
 
-/**
- * Packs the published packages as tarballs, for a Backstage that cannot install
- * them from npm.
- */
-export default async function pack(args) {
-  readOptions(args, {});
+/** Builds and packs the plugins and the installer. Returns each tarball's manifest and path. */
+export async function packAll() {
   const packages = publishedPackages();
   keepManifests(packages);
   say('compiling the types');
   await yarn(['tsc']);
   say('building the packages');
   await yarn(['backstage-cli', 'repo', 'build']);
-  const target = join(root, 'dist-packages');
   rmSync(target, { recursive: true, force: true });
   for (const { manifest, folder, file } of packages) {
     say(`packing ${manifest.name}`);
     await yarn(['pack', '--out', join(target, file)], folder);
   }
   addInstaller(target, packages);
+  say('packing the installer');
+  return {
+    packages: packages.map(it => ({ ...it, path: join(target, it.file) })),
+    installer: await packInstaller(target, join(root, 'dist')),
+  };
+}
+
+/**
+ * Packs the published packages as tarballs, for a Backstage that cannot install
+ * them from npm.
+ */
+export default async function pack(args) {
+  readOptions(args, {});
+  const { packages, installer } = await packAll();
   const list = packages
     .map(({ manifest, file }) => `  ${file.padEnd(64)}${manifest.version}\n`)
     .join('');
   process.stdout.write(
     `\nPacked ${
       packages.length
-    } packages into ${target}:\n\n${list}\nTo install them, run this in your Backstage repository:\n\n  node ${join(
+    } packages into ${target}:\n\n${list}\nThe same folder as one package: ${
+      installer.path
+    }\n\nTo install the plugins, run this in your Backstage repository:\n\n  node ${join(
       target,
       'install.mjs',
     )}\n`,
