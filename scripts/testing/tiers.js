@@ -1,10 +1,13 @@
 /**
  * A test file's tier, by its name: `*.slow.test.*` is `slow`,
- * `*.integration.test.*` is `standard`, and any other is `quick`.
+ * `*.integration.test.*` is `standard`, and any other is `quick`. The
+ * practice cluster's integration tests are `slow`.
  */
 function tierOf(path) {
   if (/\.slow\.test\.\w+$/.test(path)) return 'slow';
-  return /\.integration\.test\.\w+$/.test(path) ? 'standard' : 'quick';
+  if (!/\.integration\.test\.\w+$/.test(path)) return 'quick';
+  // The simulator is not shipped, and the plugins' tests in `npm test` exercise it.
+  return /packages[\\/]practice-cluster[\\/]/.test(path) ? 'slow' : 'standard';
 }
 
 /** The test files that a tier runs. `standard`, which is `npm test`, includes `quick`. */

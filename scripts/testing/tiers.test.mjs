@@ -13,6 +13,8 @@ for (const [path, tier] of [
   ['/src/Some.integration.test.tsx', 'standard'],
   ['/src/some.slow.test.ts', 'slow'],
   ['/scripts/some.slow.test.mjs', 'slow'],
+  ['/packages/practice-cluster/src/some.test.ts', 'quick'],
+  ['/packages/practice-cluster/src/some.integration.test.ts', 'slow'],
 ]) {
   test(`${path} is in the ${tier} tier`, () => {
     assert.equal(tierOf(path), tier);
