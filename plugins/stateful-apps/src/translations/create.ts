@@ -87,7 +87,7 @@ export const createMessages = {
     pageHelp: '<h1>Who am I?</h1>',
     repository: 'Repository',
     repositoryHelp:
-      'The HTTPS URL, for example https://github.com/course/two-sites.',
+      'The HTTPS URL, for example https://example.com/team/sites.',
     ref: 'Branch, tag or commit',
     refHelp: 'Default: the repository’s default branch.',
     noPage: 'Write at least one page, or choose generated pages.',

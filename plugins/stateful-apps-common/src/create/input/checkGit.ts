@@ -56,7 +56,7 @@ export function checkGitRepository(url: string): string | undefined {
   }
   if (!HOST.test(host)) return 'The repository URL has an invalid host name.';
   if (!PATH.test(path) || /(?:^|\/)\.\.?(?:\/|$)/.test(path)) {
-    return 'The path of the repository URL may contain only letters, digits and `._~+-`, for example `https://github.com/course/two-sites`.';
+    return 'The path of the repository URL may contain only letters, digits and `._~+-`, for example `https://example.com/team/sites`.';
   }
   const [, repository, ref] = BROWSER_PAGE.exec(url) ?? [];
   if (repository) {

@@ -220,7 +220,7 @@ export const fields = {
     .trim()
     .superRefine(toRefinement(checkGitRepository))
     .describe(
-      'HTTPS URL, without credentials, of a repository. Each replica gets the folder of its ordinal, or everything if there are no such folders. Example: `https://github.com/course/two-sites`.',
+      'HTTPS URL, without credentials, of a repository. Each replica gets the folder of its ordinal, or everything if there are no such folders. Example: `https://example.com/team/sites`.',
     ),
   ref: z
     .string()

@@ -133,11 +133,11 @@ describe('the input of an action', () => {
     ],
     [
       { preset: 'course', leave: { enabled: true, gracePeriodSeconds: 9 } },
-      /^leave\.gracePeriodSeconds: Must be 13 or more, or the course’s own 10/,
+      /^leave\.gracePeriodSeconds: Must be 13 or more, or the preset’s default of 10/,
     ],
     [
       { preset: 'course', leave: { enabled: true, gracePeriodSeconds: 11 } },
-      /^leave\.gracePeriodSeconds: Must be 13 or more, or the course’s own 10/,
+      /^leave\.gracePeriodSeconds: Must be 13 or more, or the preset’s default of 10/,
     ],
     [{ minQuorum: 5 }, /^minQuorum: Must be at most the number of servers, 3/],
     [

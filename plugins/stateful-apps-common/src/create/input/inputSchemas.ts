@@ -34,7 +34,7 @@ export const consulInputSchema: z.ZodType<ConsulInput> = z
     preset: z
       .enum(['course', 'recommended'])
       .describe(
-        'Supplies the defaults of all other options. `course`: the course’s cluster, without a volume. `recommended`: with PVCs, a readiness probe, a PodDisruptionBudget and gossip encryption. Default: `recommended`.',
+        'Supplies the defaults of all other options. `course`: a minimal cluster for learning, without a volume. `recommended`: with PVCs, a readiness probe, a PodDisruptionBudget and gossip encryption. Default: `recommended`.',
       )
       .optional(),
     servers: fields.servers.optional(),

@@ -26,7 +26,7 @@ function leaveProblems(options: ConsulOptions): OptionProblem[] {
   const isCourse = options.preset === 'course';
   if (isCourse && gracePeriodSeconds === COURSE_GRACE_SECONDS) return [];
   const orCourse = isCourse
-    ? `, or the course’s own ${COURSE_GRACE_SECONDS}, which may be too short`
+    ? `, or the preset’s default of ${COURSE_GRACE_SECONDS}, which may be too short`
     : '';
   return [
     {
