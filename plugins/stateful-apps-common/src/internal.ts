@@ -306,7 +306,7 @@ export { resolveNodeAffinity } from './kubernetes/resolveNodeAffinity';
 /** @internal */
 export { appUidOf } from './lib/appUid';
 /** @internal */
-export { connectCommand } from './lib/connectCommand';
+export { CONNECT, connectCommand } from './lib/connectCommand';
 /** @internal */
 export { withoutStoredOutput } from './lib/containerOutput';
 /** @internal */

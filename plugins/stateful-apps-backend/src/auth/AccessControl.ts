@@ -24,6 +24,7 @@ import {
   accessScope,
   matchesNamespace,
   parseAccessRules,
+  CONNECT,
   SetupFacts,
   summarizeFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -193,7 +194,7 @@ export class AccessControl {
     if (credentials && this.options.auth.isPrincipal(credentials, 'service'))
       return ` It also requires a rule for the subject ${credentials.principal.subject} and this namespace in statefulApps.access.services.`;
     if (permission === statefulAppsAppCreatePermission.name)
-      return ' It also requires a rule for your group and this namespace in statefulApps.access.create: "node dist-packages/connect.mjs --add --creators <group>=<namespace> --write".';
+      return ` It also requires a rule for your group and this namespace in statefulApps.access.create: "${CONNECT} --add --creators <group>=<namespace> --write".`;
     return accessScope(this.#rules, permission, []) === 'owned'
       ? " statefulApps.access limits it to the app's owners and to administrators."
       : ' It also requires a group in statefulApps.access.adminGroups.';

@@ -1,5 +1,8 @@
 import { quote } from './shell';
 
+/** Runs the copy of `connect` that the installer puts in a Backstage repository. @internal */
+export const CONNECT = 'node dist-packages/connect.mjs';
+
 /** Where an RBAC permission is missing. @internal */
 export interface GrantPlace {
   cluster?: string;
@@ -14,7 +17,7 @@ export function connectCommand(
 ): string {
   const writes = flags.some(it => it.startsWith('--features'));
   return [
-    'node dist-packages/connect.mjs --cluster',
+    `${CONNECT} --cluster`,
     cluster === undefined ? '<cluster>' : quote(cluster),
     ...(namespace || writes ? ['--add'] : []),
     ...(namespace

@@ -1,3 +1,4 @@
+import { CONNECT } from '../lib/connectCommand';
 import { asRecord, asSentence } from '../lib/json';
 import { cleanText } from '../lib/text';
 import { ProbeError, ProbeErrorKind } from '../model';
@@ -34,8 +35,7 @@ function classify(status: number, message: string): ProbeErrorKind {
 
 const NEXT_STEPS: Partial<Record<ProbeErrorKind, string>> = {
   tls: 'Check whether the port uses HTTP or HTTPS.',
-  forbidden:
-    'Grant get on pods/proxy to the probe ServiceAccount: run "node dist-packages/connect.mjs --cluster <cluster> --add --namespaces <namespace> --apply".',
+  forbidden: `Grant get on pods/proxy to the probe ServiceAccount: run "${CONNECT} --cluster <cluster> --add --namespaces <namespace> --apply".`,
   timeout: 'The address does not respond. Check the pod and its node.',
   refused:
     'Nothing listens on that port. Check the port and the app’s bind address.',

@@ -1,3 +1,4 @@
+import { CONNECT } from '../lib/connectCommand';
 import { SetupFacts } from './facts';
 import { Finding, listSome, OUT_OF_TIME } from './findings';
 
@@ -5,7 +6,7 @@ const MAX_APPS = 50;
 
 const SET_ADMINS: Pick<Finding, 'fix' | 'commands'> = {
   fix: 'Run this command, or set statefulApps.access.adminGroups. Then restart the backend.',
-  commands: ['node dist-packages/connect.mjs --admin-groups <group> --write'],
+  commands: [`${CONNECT} --admin-groups <group> --write`],
 };
 
 /** Whether anything keeps users from operating other teams' apps. */
