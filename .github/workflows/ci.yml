@@ -1,3 +1,4 @@
+# Untested: checked with actionlint, but never run on GitHub.
 name: CI
 
 on:
@@ -16,7 +17,12 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 120
-    # .ci/run installs Debian packages as root. --init reaps the tests' orphans.
+    name: npm run ${{ matrix.script }}
+    strategy:
+      fail-fast: false
+      matrix:
+        script: [test, 'test:slow']
+    # Debian has the programs that the tests need. --init reaps the tests' orphans.
     container:
       image: node:24-bookworm
       options: --init --shm-size=2g
@@ -31,12 +37,24 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - run: .ci/run
+      # Keep these lists equal to those in .ci/run: a missing program skips its tests.
+      - name: Install the programs that the tests need
+        env:
+          DEBIAN_FRONTEND: noninteractive
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends chromium chromium-headless-shell \
+            fonts-dejavu-core postgresql curl jq age prometheus
+          micromamba create -y -p /opt/conda --override-channels -c conda-forge \
+            seaweedfs kubernetes-client=1.34
+          ln -s /opt/conda/bin/weed /opt/conda/bin/kubectl /usr/local/bin/
+      - uses: ./.github/actions/cache-yarn
+      - run: npm run ${{ matrix.script }}
       - name: Keep the reports and screenshots
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-results
+          name: test-results-${{ strategy.job-index }}
           include-hidden-files: true
           retention-days: 7
           path: |

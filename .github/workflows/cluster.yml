@@ -1,0 +1,44 @@
+# Untested: checked with actionlint, but never run on GitHub.
+name: Cluster tests
+
+on:
+  workflow_dispatch:
+    inputs:
+      options:
+        description: Options of test:cluster, such as --stages changes
+        default: --smoke
+      sites-repository:
+        description: Optional Git URL for SITES_REPOSITORY
+
+permissions:
+  contents: read
+
+jobs:
+  kind:
+    runs-on: ubuntu-latest
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - uses: ./.github/actions/cache-yarn
+      - name: Raise the inotify limits, which four nodes can exhaust
+        run: sudo sysctl fs.inotify.max_user_watches=524288 fs.inotify.max_user_instances=512
+      - uses: helm/kind-action@v1
+        with:
+          cluster_name: stateful-apps
+          config: e2e-tests/real-cluster/kind.yaml
+          wait: 5m
+      - name: Run the tests
+        env:
+          OPTIONS: ${{ inputs.options }}
+          SITES_REPOSITORY: ${{ inputs.sites-repository }}
+        run: |
+          export KUBECONFIG="$RUNNER_TEMP/kubeconfig"
+          kind get kubeconfig --name stateful-apps >"$KUBECONFIG"
+          kubectl wait nodes --all --for=condition=Ready --timeout=5m
+          read -ra options <<<"$OPTIONS"
+          npm run test:cluster -- "${options[@]}"
