@@ -472,7 +472,7 @@ export {
   findDeadNodes,
   isSameGossipPool,
   type NodesAndMembers,
-} from './repair/restore/deadNodes';
+} from './repair/consulRestore/deadNodes';
 /** @internal */
 export {
   DEFAULT_KEY_LIMITS,
@@ -480,13 +480,13 @@ export {
   type KeyLimits,
   operationBytes,
   whyNotWritable,
-} from './repair/restore/keyWrites';
+} from './repair/consulRestore/keyWrites';
 /** @internal */
 export {
   findLeftovers,
   isServed,
   type Leftovers,
-} from './repair/restore/leftovers';
+} from './repair/consulRestore/leftovers';
 /** @internal */
 export {
   memoryToRestore,
@@ -495,8 +495,8 @@ export {
   type ServerMemory,
   whyMemoryIsShort,
   withMemoryCheck,
-} from './repair/restore/memory';
-export { planRestore } from './repair/restore/planRestore';
+} from './repair/consulRestore/memory';
+export { planRestore } from './repair/consulRestore/planRestore';
 /** @internal */
 export { revisionToStart } from './repair/revisionToStart';
 /** @internal */

@@ -391,7 +391,7 @@ export {
   findDeadNodes,
   isSameGossipPool,
   type NodesAndMembers,
-} from './repair/restore/deadNodes';
+} from './repair/consulRestore/deadNodes';
 /** @internal */
 export {
   DEFAULT_KEY_LIMITS,
@@ -399,13 +399,13 @@ export {
   type KeyLimits,
   operationBytes,
   whyNotWritable,
-} from './repair/restore/keyWrites';
+} from './repair/consulRestore/keyWrites';
 /** @internal */
 export {
   findLeftovers,
   isServed,
   type Leftovers,
-} from './repair/restore/leftovers';
+} from './repair/consulRestore/leftovers';
 /** @internal */
 export {
   memoryToRestore,
@@ -414,9 +414,9 @@ export {
   type ServerMemory,
   whyMemoryIsShort,
   withMemoryCheck,
-} from './repair/restore/memory';
+} from './repair/consulRestore/memory';
 /** @internal */
-export { planRestore } from './repair/restore/planRestore';
+export { planRestore } from './repair/consulRestore/planRestore';
 /** @internal */
 export { revisionToStart } from './repair/revisionToStart';
 /** @internal */

@@ -8,7 +8,7 @@ import {
   RepairState,
 } from '../model';
 import { lossOfRun } from './dataLoss';
-import { describeSelection } from './restore/restoreSteps';
+import { describeSelection } from './consulRestore/restoreSteps';
 import { startedChanges } from './transitions/progress';
 
 /**

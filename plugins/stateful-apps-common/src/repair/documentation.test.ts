@@ -59,7 +59,7 @@ const REGRESSION_TESTS = {
   ],
   'Keep the last writes': [
     [
-      'common/repair/model/repairModel.slow.test.ts',
+      'common/repair/modelChecker/repairModel.slow.test.ts',
       'keeps all invariants, and can succeed',
     ],
     [
@@ -125,7 +125,7 @@ const REGRESSION_TESTS = {
   ],
   'Finish what started': [
     [
-      'common/repair/model/repairModel.slow.test.ts',
+      'common/repair/modelChecker/repairModel.slow.test.ts',
       'keeps all invariants, and can succeed',
     ],
     [

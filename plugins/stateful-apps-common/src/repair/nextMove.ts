@@ -1,6 +1,6 @@
 import { AppInputs, RepairMove, RepairRun } from '../model';
 import { describeResult } from './describeResult';
-import { nextRestoreMove } from './restore/nextRestoreMove';
+import { nextRestoreMove } from './consulRestore/nextRestoreMove';
 import { snapshotMove } from './snapshots/snapshotMove';
 import {
   abortEarly,

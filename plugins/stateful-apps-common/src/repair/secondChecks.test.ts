@@ -9,7 +9,7 @@ import { checkDataKept } from './judge/dataKept';
 import { lossOf } from './judge/lossOf';
 import { createOperationCase } from './operations/OperationCase';
 import { planStrategy } from './planRepair';
-import { fitsInUrl } from './restore/keyWrites';
+import { fitsInUrl } from './consulRestore/keyWrites';
 import { votersCondition } from './transitions/conditions';
 import { canStopWaiting } from './transitions/progress';
 

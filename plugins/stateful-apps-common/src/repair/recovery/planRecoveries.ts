@@ -16,7 +16,7 @@ import { findStartBlocker, nextRevision } from '../judge/startBlockers';
 import { createOperationCase } from '../operations/OperationCase';
 import { planStrategy } from '../planRepair';
 import { planWithoutSteps } from '../planWithoutSteps';
-import { restoreSteps } from '../restore/restoreSteps';
+import { restoreSteps } from '../consulRestore/restoreSteps';
 import { planRestoreVolumes } from '../snapshots/restoreVolumes';
 
 /** The plan that a recovery would have after a loss that has not happened. @internal */

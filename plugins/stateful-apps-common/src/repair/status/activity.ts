@@ -1,5 +1,5 @@
 import { RepairAction, RepairRun, RepairStepRun } from '../../model';
-import { isPartial } from '../restore/restoreSteps';
+import { isPartial } from '../consulRestore/restoreSteps';
 import { startedChanges } from '../transitions/progress';
 
 /** What this plugin is doing to an app, or has left undone. @internal */
