@@ -33,9 +33,12 @@ export function worseOutcome(
 export function forecastSortKey({
   outcome,
   staysAvailable,
+  staysDown,
   id,
 }: Omit<AppForecast, 'owners'>): string {
-  return `${99 - OUTCOMES.indexOf(outcome)} ${staysAvailable ? 1 : 0} ${id}`;
+  return `${99 - OUTCOMES.indexOf(outcome)} ${
+    Number(!staysDown) + (staysAvailable ? 1 : 0)
+  } ${id}`;
 }
 
 /**
