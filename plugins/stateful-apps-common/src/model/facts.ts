@@ -386,25 +386,3 @@ export interface DisruptionBudgetFacts extends ObjectFacts {
   /** Set if a running pod that is not ready cannot be evicted at the moment. */
   holdsUnreadyPods?: true;
 }
-
-/** @public */
-export interface ServiceFacts extends ObjectFacts {
-  headless: boolean;
-  /** `.spec.type`. Absent if it is `ClusterIP`. */
-  type?: string;
-  selector: Readonly<Record<string, string>>;
-  publishNotReadyAddresses: boolean;
-  ports: Array<{ name?: string; port: number; targetPort?: string }>;
-}
-
-/** @public */
-export interface EndpointSliceFacts extends ObjectFacts {
-  /** `kubernetes.io/service-name`. */
-  serviceName?: string;
-  endpoints: Array<{
-    addresses: string[];
-    hostname?: string;
-    ready: boolean;
-    targetPod?: string;
-  }>;
-}

@@ -31,6 +31,7 @@ export * from './replication';
 export * from './resources';
 export * from './restoreChanges';
 export * from './serverViews';
+export * from './services';
 export * from './setup';
 export * from './scheduling';
 export * from './snapshots';

@@ -4,12 +4,10 @@ import {
   ClaimFacts,
   ControllerRevisionFacts,
   DisruptionBudgetFacts,
-  EndpointSliceFacts,
   EventFacts,
   NodeFacts,
   PersistentVolumeFacts,
   PodFacts,
-  ServiceFacts,
   StatefulSetFacts,
   StorageClassFacts,
   VolumeAttachmentFacts,
@@ -25,6 +23,7 @@ import { AppRef } from './ref';
 import { RepairRun } from './repairRun';
 import { ReplicationClock, SiblingFacts } from './replication';
 import { ResourceFreshness } from './resources';
+import { EndpointSliceFacts, ServiceFacts } from './services';
 import { SnapshotInputs } from './snapshots';
 import { AppView, IdentityView } from './view';
 import { AutoscalerFacts } from './workload';

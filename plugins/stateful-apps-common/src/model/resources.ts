@@ -2,16 +2,15 @@ import {
   ClaimFacts,
   ControllerRevisionFacts,
   DisruptionBudgetFacts,
-  EndpointSliceFacts,
   EventFacts,
   NodeFacts,
   PersistentVolumeFacts,
   PodFacts,
-  ServiceFacts,
   StatefulSetFacts,
   StorageClassFacts,
   VolumeAttachmentFacts,
 } from './facts';
+import { EndpointSliceFacts, ServiceFacts } from './services';
 import { VolumeSnapshotClassFacts, VolumeSnapshotFacts } from './snapshots';
 
 /**

@@ -6,7 +6,8 @@ import {
   PodOptions,
   PreflightFinding,
 } from '../../model/create';
-import { DisruptionBudgetFacts, ServiceFacts } from '../../model/facts';
+import { DisruptionBudgetFacts } from '../../model/facts';
+import { ServiceFacts } from '../../model/services';
 import { buildApp } from '../buildApp';
 import { canonical, setOf } from '../existing/fitToApp';
 import { POD_OPTIONS } from '../podOptions';

@@ -81,7 +81,10 @@ describe('taking a snapshot', () => {
       /Blocked by a precheck/,
     ],
     [{ missingAccess: 'No role.' }, /No role/],
-    [{ risks: [{ code: 'FieldManaged', sentence: '' }] }, /Accept each risk/],
+    [
+      { risks: [{ code: 'PendingRevision', sentence: '' }] },
+      /Accept each risk/,
+    ],
   ])('opens a plan with %j instead', async (more, text) => {
     const backend = show('/?tab=volumes', more);
     await user.click(await screen.findByText('Snapshot now'));

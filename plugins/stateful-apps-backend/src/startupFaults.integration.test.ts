@@ -1,10 +1,10 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import createKnex from 'knex';
-import { BackupDriver } from '../__testUtils__/BackupDriver';
-import { FakeGateway } from '../__testUtils__/FakeGateway';
-import { startPlugin } from '../__testUtils__/startPlugin';
-import { testKey } from '../backups/repository/__testUtils__/keys';
-import { startExporter } from '../metrics/__testUtils__/startExporter';
+import { BackupDriver } from './__testUtils__/BackupDriver';
+import { FakeGateway } from './__testUtils__/FakeGateway';
+import { startPlugin } from './__testUtils__/startPlugin';
+import { testKey } from './backups/repository/__testUtils__/keys';
+import { startExporter } from './metrics/__testUtils__/startExporter';
 
 jest.setTimeout(120_000);
 

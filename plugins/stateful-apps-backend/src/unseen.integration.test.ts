@@ -2,9 +2,9 @@ import {
   STATUS_MARK,
   UNKNOWN_SINCE_MARK,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { BackupDriver } from '../__testUtils__/BackupDriver';
-import { DatabaseTimelineStore } from '../timeline/DatabaseTimelineStore';
-import { toRow } from '../repair/journal/rows';
+import { BackupDriver } from './__testUtils__/BackupDriver';
+import { DatabaseTimelineStore } from './timeline/DatabaseTimelineStore';
+import { toRow } from './repair/journal/rows';
 
 jest.setTimeout(120_000);
 
