@@ -97,16 +97,17 @@ describe('the plan of a repair', () => {
   it('starts only once each risk is accepted', async () => {
     const risks = [
       { code: 'MajorityRemoved', sentence: 'Writes may stop.' },
-      { code: 'FieldManaged', sentence: 'Helm reverts it.' },
+      { code: 'PendingRevision', sentence: 'The template has changed.' },
     ];
     const repairPlan = planOf(quorumLostInputs(), {
-      risks,
+      risks: [...risks, { code: 'FieldManaged', sentence: 'Helm reverts it.' }],
       loss: undefined,
       notes: ['The app is down.'],
     });
     const approve = jest.fn(() => approvedRun(repairPlan));
     const { backend, dialog } = await open({ repairPlan, approve });
     expect(dialog).toHaveTextContent('The app is down.');
+    expect(dialog).toHaveTextContent('To do afterwardsHelm reverts it.');
     expect(dialog).not.toHaveTextContent('no step can lose data');
     await type(/^Name of the/, 'consul');
     await type(/^Reason/, 'Cost');
@@ -118,7 +119,7 @@ describe('the plan of a repair', () => {
     await user.click(approveButton(dialog));
     await waitFor(() => expect(approve).toHaveBeenCalled());
     expect(backend.approvals).toMatchObject([
-      { acceptsRisks: ['MajorityRemoved', 'FieldManaged'] },
+      { acceptsRisks: ['MajorityRemoved', 'PendingRevision', 'FieldManaged'] },
     ]);
   });
 
