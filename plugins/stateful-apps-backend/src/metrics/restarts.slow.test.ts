@@ -87,6 +87,7 @@ describe(`two replicas on ${id}`, () => {
     ).toHaveLength(1);
   });
 
+  // This test needs promtool, so it is skipped without Prometheus.
   (hasPrometheus ? it : it.skip)(
     'page once through Prometheus, until the app is deleted',
     async () => {

@@ -64,7 +64,7 @@ export function decideGate(
       const accepted = given
         .filter(it => it.app === name || it.app === id.toLowerCase())
         .map(it => it.accepts);
-      // The harmful outcomes differ in kind: whoever accepts a blocked drain has not accepted an outage.
+      // The harmful outcomes differ in kind: accepting a blocked drain does not accept an outage.
       const isAccepted =
         worseOutcome(outcome, 'reduced') === 'reduced' ||
         accepted.includes(outcome) ||

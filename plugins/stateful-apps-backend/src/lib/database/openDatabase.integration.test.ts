@@ -57,6 +57,7 @@ describe.each(databases.eachSupportedId())('the database on %s', id => {
   });
 });
 
+// These tests need a PostgreSQL server, so they are skipped without one.
 (postgres ? describe : describe.skip)(
   'PostgreSQL connections that go silent',
   () => {
