@@ -47,7 +47,7 @@ export const createNginxExamples: TemplateExample[] = [
       name: 'sites',
       html: {
         source: 'git',
-        repository: 'https://github.com/course/two-sites',
+        repository: 'https://example.com/team/sites',
         ref: 'main',
       },
       volume: { type: 'emptyDir' },
