@@ -76,6 +76,22 @@ describe('serverCommands', () => {
     ]);
   });
 
+  it('succeeds if a waiting server consumes peers.json at once', async () => {
+    await program(
+      'mv',
+      `PATH=${process.env.PATH}; mv "$@" && mv peers.json consumed.json`,
+    );
+    expect(await run(stage('a', 1))).toMatchObject({ code: 0, stderr: '' });
+    const consumed = join(data, 'raft', 'consumed.json');
+    expect(JSON.parse(await readFile(consumed, 'utf8'))).toEqual(peersOf('a'));
+  });
+
+  it('does not stage a peers.json that reads back differently', async () => {
+    await program('cat', 'echo "[{"');
+    expect((await run(stage('a', 1))).code).not.toBe(0);
+    expect(await readdir(join(data, 'raft'))).not.toContain('peers.json');
+  });
+
   it('does not stage peers.json if Consul would delete it unread', async () => {
     await rm(join(data, 'raft', 'peers.info'));
     const { code, stderr } = await run(stage('a', 1));

@@ -99,7 +99,7 @@ export const NO_TOKEN = 2;
  * acted on the server. Fences must increase for as long as the server's data
  * exists, even if Backstage's database is lost.
  *
- * - `stage-peers`: writes `raft/peers.json` atomically and reads it back.
+ * - `stage-peers`: writes `raft/peers.json` atomically, after a read-back.
  *   Refused if `raft/peers.info` is missing.
  * - `unstage-peers`: removes `raft/peers.json`.
  * - `read-peers`: prints `raft/peers.json`, or nothing if it is missing. Consul

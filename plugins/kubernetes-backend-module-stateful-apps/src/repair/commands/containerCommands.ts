@@ -20,6 +20,7 @@ const FENCE = `for each in repair.*; do
   if [ "\${each#repair.}" -lt "$2" ]; then rm -rf "$each"; fi
 done`;
 
+/** Reads the file back before the move, because a rescue server consumes it as soon as it appears. */
 const STAGE_PEERS = `cd "$1/raft"
 if [ ! -f peers.info ]; then
   echo "raft/peers.info is missing: Consul would delete peers.json unread." >&2
@@ -28,8 +29,7 @@ fi
 mkdir -p "repair.$2"
 printf %s "$3" > "repair.$2/peers.json"
 ${FENCE}
-mv "repair.$2/peers.json" peers.json
-[ "$(cat peers.json)" = "$3" ]`;
+[ "$(cat "repair.$2/peers.json")" = "$3" ] && mv "repair.$2/peers.json" peers.json`;
 
 const UNSTAGE_PEERS = `cd "$1/raft"
 mkdir -p "repair.$2"
