@@ -12,19 +12,22 @@ export interface QuorumCount {
 function sentenceOf(
   { voters, aliveVoters, needed }: QuorumCount['view'],
   hasLeader: boolean,
-  atLeast: boolean,
+  unknown: number,
 ): string {
-  const are = aliveVoters === 1 ? 'is' : 'are';
+  const alive = (count: number) =>
+    `${count} of ${voters} voters ${count === 1 ? 'is' : 'are'} alive`;
   if (aliveVoters < needed) {
-    return `Writes are failing: ${aliveVoters} of ${voters} voters ${are} alive.`;
+    return unknown > 0
+      ? `Writes are failing: at most ${alive(aliveVoters + unknown)}.`
+      : `Writes are failing: ${alive(aliveVoters)}.`;
   }
   if (!hasLeader) {
-    return `Writes are waiting for a leader: ${aliveVoters} of ${voters} voters ${are} alive.`;
+    return `Writes are waiting for a leader: ${alive(aliveVoters)}.`;
   }
   const spare = aliveVoters - needed;
   if (spare === 0) return 'One more server failure stops writes.';
   const failures = spare === 1 ? 'failure' : 'failures';
-  return atLeast
+  return unknown > 0
     ? `Can tolerate at least ${spare} more server ${failures}.`
     : `Can tolerate ${spare} more server ${failures}.`;
 }
@@ -59,7 +62,7 @@ export function countQuorum(
     view: {
       ...view,
       canLose: Math.max(aliveVoters - needed, 0),
-      sentence: sentenceOf(view, hasLeader === true, unknown > 0),
+      sentence: sentenceOf(view, hasLeader === true, unknown),
     },
     lost: aliveVoters < needed,
   };

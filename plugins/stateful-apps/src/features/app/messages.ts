@@ -19,6 +19,7 @@ export const appMessages = {
     quorum: 'Quorum',
     voters: '{{alive}} of {{voters}} voters',
     noLeader: '{{alive}} of {{voters}} voters, no leader',
+    noLeaderUncounted: 'no leader',
     replicas: 'Replicas',
     backup: 'Last backup',
     backupDisabled: 'backups not enabled',

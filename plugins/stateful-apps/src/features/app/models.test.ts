@@ -57,6 +57,13 @@ describe('stripModel', () => {
     ]);
   });
 
+  it('does not count a server that does not respond as dead', () => {
+    const view = consulQuorumLost();
+    view.quorum.aliveVoters = 0;
+    view.identities[0].reason = 'MemberUnknown';
+    expect(strip(view)[0]).toEqual(['bad', 'no leader']);
+  });
+
   it('reports no missing leader while the voters cannot be queried', () => {
     const quorum = { voters: 3, aliveVoters: 0, needed: 2, sentence: '' };
     expect(strip({ ...consulQuorumLost(), quorum })[0][0]).toBe('unknown');

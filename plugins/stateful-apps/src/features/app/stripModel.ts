@@ -113,7 +113,13 @@ function quorum(view: AppView, t: Translate): Value {
     return { text: t('app.strip.unknown'), tone: 'unknown' };
   }
   const counts = { alive: String(aliveVoters), voters: String(voters) };
-  if (!leader) return { text: t('app.strip.noLeader', counts), tone: 'bad' };
+  if (!leader) {
+    // The count would show a server that does not respond as dead.
+    const text = view.identities.some(it => it.reason === 'MemberUnknown')
+      ? t('app.strip.noLeaderUncounted')
+      : t('app.strip.noLeader', counts);
+    return { text, tone: 'bad' };
+  }
   return {
     text: t('app.strip.voters', counts),
     // Autopilot removes a lost server, so all of the remaining voters can be alive.

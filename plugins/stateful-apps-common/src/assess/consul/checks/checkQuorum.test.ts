@@ -4,6 +4,20 @@ import { replacePods } from '../../__testUtils__/replacePods';
 import { assessApp } from '../../assessApp';
 import { nextRaftRecord } from '../history/nextRaftRecord';
 
+function silence(inputs, ordinal) {
+  const { uid } = inputs.pods[ordinal];
+  const { nodeId } = inputs.probes.get(uid);
+  inputs.incarnations = { [ordinal]: { podUid: uid, claimUids: {}, nodeId } };
+  inputs.probes.set(uid, {
+    kind: 'consul',
+    podUid: uid,
+    at: inputs.now,
+    errors: [
+      { kind: 'timeout', endpoint: 'GET /v1/status/leader', message: 'Late' },
+    ],
+  });
+}
+
 /**
  * The last server was removed from Raft and has an older log. The other two
  * then lost their data.
@@ -38,6 +52,73 @@ describe('the last server with a log, once all voters have lost their data', () 
 
   it('has no data if it is a new server', () => {
     expect(assessLast('anew').reason).toBe('AllLost');
+  });
+});
+
+describe('a surviving server without a volume that does not respond', () => {
+  function assessSilent(change = inputs => inputs) {
+    const inputs = replacePods([1, 2], 20);
+    inputs.raft = nextRaftRecord(undefined, loadFixture('consul-no-volume'));
+    silence(inputs, 0);
+    change(inputs);
+    return assessApp(inputs, 1).verdict;
+  }
+
+  it('keeps its warning, and is not counted as dead', () => {
+    expect(assessSilent()).toMatchObject({
+      reason: 'QuorumLost',
+      sentence:
+        'Quorum lost. Do not delete or restart consul-0: it does not respond, but may still have the data. Writes are failing: at most 1 of 3 voters is alive.',
+      next: {
+        sentence: expect.stringContaining('once consul-0 responds'),
+        command: expect.stringMatching(/logs .*consul-0/),
+      },
+    });
+  });
+
+  it('keeps its warning after it has left Raft', () => {
+    const { reason, sentence } = assessSilent(({ raft, incarnations }) => {
+      const { nodeId } = incarnations[0];
+      raft.servers = raft.servers.filter(it => it.nodeId !== nodeId);
+      raft.former = [nodeId];
+    });
+    expect(reason).toBe('QuorumLost');
+    expect(sentence).toContain('Do not delete or restart consul-0');
+  });
+
+  it('may have the entries that a responding server lacks', () => {
+    const inputs = replacePods([2], 20);
+    inputs.raft = nextRaftRecord(undefined, loadFixture('consul-no-volume'));
+    inputs.raft.highest.lastIndex += 5;
+    const lagging = inputs.probes.get(inputs.pods[1].uid);
+    lagging.leader = '';
+    // Gossip cannot vouch for a server that has only just stopped responding.
+    inputs.previous = { verdict: { reason: 'QuorumLost' }, identities: [] };
+    for (const host of [3, 4]) {
+      lagging.raftServers.push({
+        nodeId: `lost-${host}`,
+        node: '(unknown)',
+        address: `10.244.8.${host}:8300`,
+        voter: true,
+      });
+    }
+    silence(inputs, 0);
+    const { verdict, identities } = assessApp(inputs, 1);
+    expect(verdict.sentence).toMatch(
+      /restart consul-1.*restart consul-0.*at most 2 of 5/,
+    );
+    expect(verdict.sentence).not.toContain('entries are lost');
+    expect(verdict.next.sentence).toContain('first bring back consul-0');
+    expect(identities[1].sentence).toBe(
+      'The server is alive but rejects writes: quorum is lost.',
+    );
+  });
+
+  it('has lost the data once its container has stopped', () => {
+    const { reason } = assessSilent(({ pods }) => {
+      pods[0].containers[0].state = 'terminated';
+    });
+    expect(reason).toBe('AllLost');
   });
 });
 

@@ -1,22 +1,19 @@
 import { listNames } from '../../../lib/format';
-import { AppVerdict, Evidence } from '../../../model';
+import { AppVerdict, Evidence, NextStep } from '../../../model';
 import { AppCase, AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
-import { operatorStep } from '../../checks/nextStep';
+import { logsCommand, operatorStep } from '../../checks/nextStep';
 import { AssessContext } from '../../context';
 import { advertisedHost } from '../addresses';
 import { ConsulFinding } from '../assessConsul';
 import { formingAdvice } from '../bootstrapExpect';
 import { leaderFacts, voterFacts } from '../evidence';
-import {
-  findFormerServer,
-  hasDivergedLog,
-  mostUpToDate,
-} from '../history/raftMarks';
+import { findFormerServer, hasDivergedLog } from '../history/raftMarks';
 import { ServerView } from '../serverView';
 import { describeBackups } from './describeBackups';
 import { isFragile, quorumAway } from './quorumAway';
 import { isVoterSetConfirmed, unreachableServers } from './quorumConfirmation';
+import { bestSurvivor, logEndOf, silentSurvivors } from './survivors';
 
 /**
  * Evidence for a lost quorum: the dead voters, and the leader that each server
@@ -29,45 +26,6 @@ function factsOf({ context }: AppCase, consul: ConsulFinding): Evidence[] {
       consul.views.filter(({ probe }) => probe.leader !== undefined),
     ),
   ];
-}
-
-/** The last entry of a server's log; 0 if it has none. */
-function logEndOf({ probe: { raft } }: ServerView) {
-  return {
-    lastTerm: raft?.lastLogTerm ?? 0,
-    lastIndex: raft?.lastLogIndex ?? 0,
-  };
-}
-
-/**
- * Whether a non-voter has the cluster's data. It was in Raft once, or it has
- * the whole log because it voted in another server's place.
- */
-function hasOldData({ context }: AppCase, view: ServerView): boolean {
-  const { raft } = context.inputs;
-  const end = logEndOf(view);
-  if (!raft || end.lastIndex === 0) return false;
-  const { nodeId } = view.probe;
-  // Only the server itself counts: a new cluster's configuration may list dead
-  // servers of the old one.
-  const self = nodeId ? [{ nodeId }] : [];
-  return (
-    findFormerServer(raft, self) !== undefined ||
-    !hasDivergedLog(raft, self, end)
-  );
-}
-
-/** The most up-to-date surviving server. */
-function bestSurvivor(
-  item: AppCase,
-  { views, voters }: ConsulFinding,
-): ServerView | undefined {
-  const inRaft = new Set([...voters.keys()].map(({ slot }) => slot));
-  const survivors = views.filter(
-    view => inRaft.has(view.slot) || hasOldData(item, view),
-  );
-  return mostUpToDate(survivors.map(view => ({ view, mark: logEndOf(view) })))
-    ?.view;
 }
 
 /** Whether an unreachable host may still have the data, and how to save it. */
@@ -126,12 +84,17 @@ function allLost(item: AppCase, consul: ConsulFinding): AppVerdict {
 /**
  * Where the last copy of the data is, how to protect it, and the minimum loss.
  */
-function describeSurvivors(item: AppCase, survivor: ServerView): string {
+function describeSurvivors(
+  item: AppCase,
+  survivor: ServerView,
+  silent: readonly string[],
+): string {
   const index = survivor.probe.raft?.lastLogIndex ?? Infinity;
   const { name } = survivor.slot;
   const highest = item.context.inputs.raft?.highest.lastIndex ?? 0;
+  // A silent server may have the later entries.
   const lost =
-    highest > index
+    highest > index && silent.length === 0
       ? ` At least ${highest - index} later ${
           highest - index === 1 ? 'entry is' : 'entries are'
         } lost.`
@@ -148,27 +111,56 @@ function outlook(survivor: ServerView): string {
     : 'The servers advertise addresses that outlive their pods, so new servers may restore the quorum. Wait two minutes for a leader before you repair.';
 }
 
+function repairStep(
+  context: AssessContext,
+  survivor: ServerView | undefined,
+  [silent]: readonly string[],
+): NextStep {
+  if (survivor) {
+    const first = silent
+      ? ` If you can, first bring back ${silent}, which may have later entries.`
+      : '';
+    return operatorStep(
+      `${outlook(
+        survivor,
+      )}${first} Run the quorum repair, which saves the data of ${
+        survivor.slot.name
+      } before it changes anything.`,
+    );
+  }
+  return silent
+    ? operatorStep(
+        `Run the quorum repair once ${silent} responds. Until then, check its log, its node and the network.`,
+        logsCommand(context, silent),
+      )
+    : operatorStep(
+        'The cluster will not recover automatically. First bring back the servers that still have their data.',
+      );
+}
+
 function quorumLost(
   item: AppCase,
   consul: ConsulFinding,
   survivor: ServerView | undefined,
+  silent: readonly string[],
 ): AppVerdict {
+  const fragile = silent.filter(name => isFragile(item, name));
   return {
     state: 'needs-person',
     reason: 'QuorumLost',
     // Alerts and fleet rows are truncated, so the warning comes before the counts.
-    sentence: `Quorum lost. ${
-      survivor ? `${describeSurvivors(item, survivor)} ` : ''
-    }${consul.quorum.sentence}`,
-    next: operatorStep(
-      survivor
-        ? `${outlook(
-            survivor,
-          )} Run the quorum repair, which saves the data of ${
-            survivor.slot.name
-          } before it changes anything.`
-        : 'The cluster will not recover automatically. First bring back the servers that still have their data.',
-    ),
+    sentence: [
+      'Quorum lost.',
+      survivor && describeSurvivors(item, survivor, silent),
+      fragile.length > 0 &&
+        `Do not delete or restart ${listNames(fragile)}: ${
+          fragile.length === 1 ? 'it does' : 'they do'
+        } not respond, but may still have the data.`,
+      consul.quorum.sentence,
+    ]
+      .filter(Boolean)
+      .join(' '),
+    next: repairStep(item.context, survivor, silent),
     evidence: [
       ...factsOf(item, consul),
       ...(survivor?.probe.raft
@@ -217,8 +209,9 @@ export const checkQuorum: AppCheck = {
       entry => consul.serverStatuses.get(entry) === 'gone',
     );
     const survivor = bestSurvivor(item, consul);
-    return areAllGone && !survivor
+    const silent = silentSurvivors(item, consul);
+    return areAllGone && !survivor && silent.length === 0
       ? allLost(item, consul)
-      : quorumLost(item, consul, survivor);
+      : quorumLost(item, consul, survivor, silent);
   },
 };

@@ -165,10 +165,11 @@ function nonVoter(item: IdentityCase, member: MemberView): Conclusion {
 
 function withoutLeader(item: IdentityCase): Conclusion {
   if (item.consul?.quorumLost) {
+    const { quorum, voters, serverStatuses } = item.consul;
     const isOnlyCopy =
-      item.consul.quorum.aliveVoters === 1 &&
-      item.consul.deadVoters.every(
-        it => item.consul?.serverStatuses.get(it) === 'gone',
+      quorum.aliveVoters === 1 &&
+      [...voters].every(
+        ([entry, isAlive]) => isAlive || serverStatuses.get(entry) === 'gone',
       );
     return {
       state: item.consul.canReturn ? 'healing' : 'needs-person',

@@ -1,0 +1,81 @@
+import { AppCase } from '../../checks/app/AppCheck';
+import { AssessContext, IdentitySlot } from '../../context';
+import { serverContainer } from '../../contextQueries';
+import { ConsulFinding } from '../assessConsul';
+import { wasSeenIn } from '../formerServers';
+import {
+  findFormerServer,
+  hasDivergedLog,
+  mostUpToDate,
+} from '../history/raftMarks';
+import { ServerView } from '../serverView';
+
+/** The last entry of a server's log; 0 if it has none. @internal */
+export function logEndOf({ probe: { raft } }: ServerView): {
+  lastTerm: number;
+  lastIndex: number;
+} {
+  return {
+    lastTerm: raft?.lastLogTerm ?? 0,
+    lastIndex: raft?.lastLogIndex ?? 0,
+  };
+}
+
+/**
+ * Whether a non-voter has the cluster's data. It was in Raft once, or it has
+ * the whole log because it voted in another server's place.
+ */
+function hasOldData({ context }: AppCase, view: ServerView): boolean {
+  const { raft } = context.inputs;
+  const end = logEndOf(view);
+  if (!raft || end.lastIndex === 0) return false;
+  const { nodeId } = view.probe;
+  // Only the server itself counts: a new cluster's configuration may list dead
+  // servers of the old one.
+  const self = nodeId ? [{ nodeId }] : [];
+  return (
+    findFormerServer(raft, self) !== undefined ||
+    !hasDivergedLog(raft, self, end)
+  );
+}
+
+/** The most up-to-date surviving server that responds. @internal */
+export function bestSurvivor(
+  item: AppCase,
+  { views, voters }: ConsulFinding,
+): ServerView | undefined {
+  const inRaft = new Set([...voters.keys()].map(({ slot }) => slot));
+  const survivors = views.filter(
+    view => inRaft.has(view.slot) || hasOldData(item, view),
+  );
+  return mostUpToDate(survivors.map(view => ({ view, mark: logEndOf(view) })))
+    ?.view;
+}
+
+/** Whether a pod still runs the process of a server that has left Raft. */
+function runsFormerServer(context: AssessContext, slot: IdentitySlot): boolean {
+  const { raft } = context.inputs;
+  const server = serverContainer(context, slot);
+  if (!raft?.former || server?.state !== 'running') return false;
+  return (
+    !slot.pod?.deletionTimestamp &&
+    Date.parse(server.startedAt ?? '') < Date.parse(raft.highest.at) &&
+    raft.former.some(nodeId => wasSeenIn(context, slot, nodeId))
+  );
+}
+
+/** The pods that do not respond, but may have the cluster's data. @internal */
+export function silentSurvivors(
+  { context }: AppCase,
+  { views, voters, serverStatuses }: ConsulFinding,
+): string[] {
+  const withVoter = new Set(
+    [...voters.keys()]
+      .filter(entry => serverStatuses.get(entry) !== 'gone')
+      .map(({ slot }) => slot),
+  );
+  return context.slots
+    .filter(slot => slot.pod && !views.some(view => view.slot === slot))
+    .filter(slot => withVoter.has(slot) || runsFormerServer(context, slot))
+    .map(({ name }) => name);
+}
