@@ -56,6 +56,7 @@ function method({ apps, consulApps, windowSeconds }: Options): string {
 - **Failing apps.** All three servers of each app lose their leader and turn unready, but keep responding. Each app has one viewer. The steady state starts 50 seconds later.
 - **Other pods.** Deployments of ten pods in the StatefulSets' namespaces, each with a Service and an EndpointSlice. One in twenty has start events.
 - **Busy Patroni apps.** Each of an app's three pods reports a new position every 10 seconds. The backend is measured for 30 seconds, after 30 seconds of warm-up.
+- **Activity and search.** The median of 11 requests by a caller who may read all apps, on SQLite.
 - **Forecasts.** The median of five \`POST /forecast\` requests, for \`drain-node\` and for \`replace-nodes\`. The larger cluster has ten times the StatefulSets and ten times the nodes.
 - **Sizes.** gzip uses level 6. Source maps attribute the app's first scripts to this plugin.`;
 }
