@@ -207,10 +207,11 @@ export class ChangedApp {
   async operate(
     request: RepairRequest,
     expected: RepairRun['state'] = 'done',
+    acceptsRisks?: string[],
   ): Promise<string> {
     const { id } = await eventually(
       240_000,
-      () => this.approve(request),
+      () => this.approve(request, acceptsRisks),
       5_000,
     );
     const checkStatuses = watchStatuses(

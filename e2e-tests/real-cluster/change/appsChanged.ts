@@ -11,7 +11,11 @@ import { Skip } from '../Report';
 import { Run } from '../Run';
 import { ChangedApp } from './ChangedApp';
 import { changedTwice, editedAndUpdated, rebuiltAlone } from './histories';
-import { failedAndRolledBack, lostAndRecovered } from './interrupted';
+import {
+  failedAndRolledBack,
+  lostAndRecovered,
+  survivorHung,
+} from './interrupted';
 import {
   fromEarlierRelease,
   repositoryCorrected,
@@ -51,10 +55,11 @@ const STORIES: Stories = {
   resized,
   gossip: rotatedAndShrunk,
   corrected,
-  course: lostAndRecovered,
+  course: app => lostAndRecovered(app),
   'rolled-back': failedAndRolledBack,
   edited: editedAndUpdated,
   'one-writer': rebuiltAlone,
+  hung: survivorHung,
   twice: changedTwice,
   'upgrade-pvc': app => upgraded(app, { backupSchedule: '6h' }),
   'upgrade-bare': app => upgraded(app, { preset: 'course' }),
@@ -74,7 +79,7 @@ const AT_ONCE = 5;
 const NO_VOLUME = { persistence: { type: 'none' } };
 
 const EVICTIONS: Stories = {
-  adopted: probeAdopted,
+  adopted: app => probeAdopted(app),
   'adopted-secured': app => probeAdopted(app, true),
   'no-leave': app => evicted(app, { leave: { enabled: false } }),
   leave: app => evicted(app, {}),

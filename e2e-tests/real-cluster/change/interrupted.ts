@@ -28,6 +28,7 @@ export async function failedAndRolledBack(app: ChangedApp): Promise<void> {
         },
       },
       'needs-person',
+      ['NoNodeFits'],
     ),
   );
   await app.step('the rollback that the status offers', async () => {
@@ -81,5 +82,32 @@ export async function lostAndRecovered(
     // The operation orphans the pods.
     await app.rules({ owners: 'off' });
     await recover({ repair: 'add-storage', size: '1Gi' });
+  });
+}
+
+/** The only server with the data hangs, which invites an operator to restart it. */
+export async function survivorHung(app: ChangedApp): Promise<void> {
+  const status = (expected: RegExp) =>
+    eventually(180_000, async () => {
+      const { verdict } = await app.run.api.app(app.ref);
+      assert.match(verdict.sentence, expected);
+      return verdict;
+    });
+  await app.step('the status warns against a restart', async () => {
+    await app.create(app.consul({ preset: 'course' }));
+    await app.sh(0, 'consul kv put before kept');
+    await app.kubectl('delete', 'pod/app-1', 'pod/app-2', '--force');
+    await status(/^Quorum lost/);
+    await app.sh(0, 'kill -STOP $(pidof consul)');
+    const { sentence, next } = await status(
+      /Do not delete or restart app-0: it does not respond/,
+    );
+    await app.run.kubectl.script(next!.command!, 60_000);
+    return sentence;
+  });
+  await app.step('the repair works once the server responds', async () => {
+    await app.sh(0, 'kill -CONT $(pidof consul)');
+    await app.operate({ repair: 'quorum' });
+    assert.equal(await app.sh(2, 'consul kv get before'), 'kept');
   });
 }

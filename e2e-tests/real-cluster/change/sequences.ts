@@ -98,7 +98,12 @@ export async function changedInTurn(
       { ...rest, options: { ...options, ...reset } },
       'warning',
     );
-    assert.match(warnings, /resources from .* to none/);
+    assert.match(
+      warnings,
+      isConsul
+        ? /resources from .* to {"requests":{"cpu":"50m","memory":"64Mi"}}/
+        : /resources from .* to {"requests":{"cpu":"10m","memory":"16Mi"}}/,
+    );
     assert.match(
       warnings,
       isConsul

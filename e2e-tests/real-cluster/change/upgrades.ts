@@ -129,7 +129,9 @@ export async function corrected(app: ChangedApp): Promise<void> {
   });
   await app.step('a failing update stops one server only', async () => {
     const before = await app.pods();
-    const why = await app.operate(memory('900Ti'), 'needs-person');
+    const why = await app.operate(memory('900Ti'), 'needs-person', [
+      'NoNodeFits',
+    ]);
     assert.equal(
       (await app.pods()).filter(uid => before.includes(uid)).length,
       2,
