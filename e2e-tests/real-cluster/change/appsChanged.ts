@@ -7,6 +7,7 @@ import {
   restartedTogether,
 } from '../nodes/evictions';
 import { probeAdopted, repairedUnready } from '../nodes/voterProbe';
+import { untilHostHasRoom } from '../plan/playStages';
 import { Skip } from '../Report';
 import { Run } from '../Run';
 import { ChangedApp } from './ChangedApp';
@@ -48,33 +49,33 @@ export type Stories = Record<
   (app: ChangedApp, backend: Backend) => Promise<void>
 >;
 
-/** The longest first. */
+/**
+ * Long stories come first, but those with five servers are spread out: together,
+ * they overload two cores until healthy servers miss their probes.
+ */
 const STORIES: Stories = {
   'consul-a': app => changedInTurn(app, 'consul', [...FIRST]),
-  'consul-b': app => changedInTurn(app, 'consul', [...SECOND]),
-  resized,
   gossip: rotatedAndShrunk,
   corrected,
   course: app => lostAndRecovered(app),
+  'nginx-a': app => changedInTurn(app, 'nginx', [...FIRST]),
   'rolled-back': failedAndRolledBack,
+  'nginx-b': app => changedInTurn(app, 'nginx', [...SECOND]),
+  'consul-b': app => changedInTurn(app, 'consul', [...SECOND]),
+  snapshots: volumesRestored,
+  'upgrade-pvc': app => upgraded(app, { backupSchedule: '6h' }),
+  resized,
+  twice: changedTwice,
+  'upgrade-bare': app => upgraded(app, { preset: 'course' }),
+  'upgrade-helm': upgradedUnderHelm,
   edited: editedAndUpdated,
   'one-writer': rebuiltAlone,
   hung: survivorHung,
-  twice: changedTwice,
-  'upgrade-pvc': app => upgraded(app, { backupSchedule: '6h' }),
-  'upgrade-bare': app => upgraded(app, { preset: 'course' }),
-  'upgrade-helm': upgradedUnderHelm,
-  'nginx-a': app => changedInTurn(app, 'nginx', [...FIRST]),
-  'nginx-b': app => changedInTurn(app, 'nginx', [...SECOND]),
   'add-storage': storageAdded,
-  snapshots: volumesRestored,
   'old-consul': app => fromEarlierRelease(app, 'consul'),
   'old-nginx': app => fromEarlierRelease(app, 'nginx'),
   git: repositoryCorrected,
 };
-
-/** More Consul clusters than this starve each other on two cores. */
-const AT_ONCE = 5;
 
 const NO_VOLUME = { persistence: { type: 'none' } };
 
@@ -161,20 +162,21 @@ export async function playStories(
     ...options,
   });
   const { api, stop } = backend;
-  const work = async () => {
-    for (let story = stories.shift(); story; story = stories.shift()) {
-      const app = new ChangedApp({ ...run, api }, story);
-      const lack = whatIsMissing(run, story);
-      if (lack)
-        await run.report.check(story, () => Promise.reject(new Skip(lack)));
-      else await all[story](app, backend);
-      await app.kubectl(
-        'delete',
-        'namespace',
-        app.ref.namespace,
-        '--wait=false',
-      );
-    }
+  const play = async (story: string) => {
+    const app = new ChangedApp({ ...run, api }, story);
+    const lack = whatIsMissing(run, story);
+    if (lack)
+      await run.report.check(story, () => Promise.reject(new Skip(lack)));
+    else await all[story](app, backend);
+    await app.kubectl('delete', 'namespace', app.ref.namespace, '--wait=false');
   };
-  await Promise.all(Array.from({ length: AT_ONCE }, work)).finally(stop);
+  const playing = new Set<Promise<unknown>>();
+  for (const story of stories) {
+    await untilHostHasRoom(playing);
+    const played: Promise<unknown> = play(story)
+      .catch(error => run.report.check(story, () => Promise.reject(error)))
+      .then(() => playing.delete(played));
+    playing.add(played);
+  }
+  await Promise.all(playing).finally(stop);
 }

@@ -29,12 +29,7 @@ export async function playStages(
       await play(run, stage, signal);
       continue;
     }
-    if (playing.size >= AT_ONCE) await Promise.race(playing);
-    // The load average takes a while to reflect the stage that started last.
-    while (playing.size > 0 && !signal.aborted) {
-      await sleep(LOAD_EVERY_MS);
-      if (!isOverloaded()) break;
-    }
+    await untilHostHasRoom(playing, signal);
     const played: Promise<unknown> = play(run, stage, signal).then(() =>
       playing.delete(played),
     );
@@ -43,8 +38,17 @@ export async function playStages(
   await Promise.all(playing);
 }
 
-function isOverloaded(): boolean {
-  return loadavg()[0] > MOST_LOAD_PER_CORE * availableParallelism();
+/** Waits until the host can run one more stage or story beside those in `playing`. */
+export async function untilHostHasRoom(
+  playing: ReadonlySet<Promise<unknown>>,
+  signal?: AbortSignal,
+): Promise<void> {
+  if (playing.size >= AT_ONCE) await Promise.race(playing);
+  // The load average takes a while to reflect what started last.
+  while (playing.size > 0 && !signal?.aborted) {
+    await sleep(LOAD_EVERY_MS);
+    if (loadavg()[0] <= MOST_LOAD_PER_CORE * availableParallelism()) break;
+  }
 }
 
 async function play(
