@@ -41,7 +41,8 @@ async function deploy(app: OwnedApp, owner?: string): Promise<void> {
   await app.ready();
 }
 
-function saved(app: OwnedApp): Promise<void> {
+/** Starts PostgreSQL, writes rows and takes the recommended snapshot. */
+export function saved(app: OwnedApp): Promise<void> {
   return app.step('the only copy gets a snapshot', async () => {
     await deploy(app);
     await sql(app, 'create table orders as select generate_series(1, 1000)');

@@ -37,6 +37,59 @@ const PSQL =
 const WRITER = `until ${PSQL} 'create table writes (n int)'; do sleep 1; done 2>/dev/null
 n=0; while true; do n=$((n + 1)); ${PSQL} "insert into writes values ($n) returning n" 2>/dev/null; sleep 0.3; done`;
 
+/** Starts three Patroni members, and a pod `writer` that logs each acknowledged row. */
+export async function deployPatroni(app: OwnedApp): Promise<void> {
+  await app.kubectl(
+    'create',
+    'role',
+    'patroni',
+    '--resource=pods,configmaps',
+    '--verb=get,list,watch,create,patch,update,delete',
+  );
+  await app.kubectl(
+    'create',
+    'rolebinding',
+    'patroni',
+    '--role=patroni',
+    `--serviceaccount=${app.ref.namespace}:default`,
+  );
+  const fields = {
+    NAME: 'metadata.name',
+    NAMESPACE: 'metadata.namespace',
+    IP: 'status.podIP',
+  };
+  const container = {
+    image,
+    command: undefined,
+    args: ['patroni'],
+    env: [
+      ...Object.entries(fields).map(([name, fieldPath]) => ({
+        name,
+        valueFrom: { fieldRef: { fieldPath } },
+      })),
+      { name: 'PATRONI_CONFIGURATION', value: JSON.stringify(CONFIG) },
+    ],
+    readinessProbe: {
+      httpGet: { path: '/readiness', port: 8008 },
+      timeoutSeconds: 5,
+    },
+  };
+  const claim = {
+    metadata: { name: 'data' },
+    spec: {
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: '1Gi' } },
+    },
+  };
+  await app.apply([
+    ...chart({ volumeClaimTemplates: [claim] }, container, {
+      terminationGracePeriodSeconds: 30,
+    }),
+    barePod('writer', { image, command: ['sh', '-c', WRITER] }),
+  ]);
+  await app.ready();
+}
+
 /** Restarts three Patroni members while a client writes, and reads every acknowledged row afterwards. */
 export async function patroniRestarted(app: OwnedApp): Promise<void> {
   const primary = () =>
@@ -48,55 +101,7 @@ export async function patroniRestarted(app: OwnedApp): Promise<void> {
   const acknowledged = async () =>
     (await app.kubectl('logs', 'writer')).split('\n');
   await app.step('a restart under writes loses none', async () => {
-    await app.kubectl(
-      'create',
-      'role',
-      'patroni',
-      '--resource=pods,configmaps',
-      '--verb=get,list,watch,create,patch,update,delete',
-    );
-    await app.kubectl(
-      'create',
-      'rolebinding',
-      'patroni',
-      '--role=patroni',
-      `--serviceaccount=${app.ref.namespace}:default`,
-    );
-    const fields = {
-      NAME: 'metadata.name',
-      NAMESPACE: 'metadata.namespace',
-      IP: 'status.podIP',
-    };
-    const container = {
-      image,
-      command: undefined,
-      args: ['patroni'],
-      env: [
-        ...Object.entries(fields).map(([name, fieldPath]) => ({
-          name,
-          valueFrom: { fieldRef: { fieldPath } },
-        })),
-        { name: 'PATRONI_CONFIGURATION', value: JSON.stringify(CONFIG) },
-      ],
-      readinessProbe: {
-        httpGet: { path: '/readiness', port: 8008 },
-        timeoutSeconds: 5,
-      },
-    };
-    const claim = {
-      metadata: { name: 'data' },
-      spec: {
-        accessModes: ['ReadWriteOnce'],
-        resources: { requests: { storage: '1Gi' } },
-      },
-    };
-    await app.apply([
-      ...chart({ volumeClaimTemplates: [claim] }, container, {
-        terminationGracePeriodSeconds: 30,
-      }),
-      barePod('writer', { image, command: ['sh', '-c', WRITER] }),
-    ]);
-    await app.ready();
+    await deployPatroni(app);
     const before = await primary();
     await eventually(90_000, async () =>
       assert((await acknowledged()).length > 5),

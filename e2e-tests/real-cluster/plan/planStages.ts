@@ -50,6 +50,7 @@ import {
 import { removeApps } from '../stages/removeApps';
 import { rolloutHeld } from '../stages/rolloutHeld';
 import { scaledDown } from '../stages/scaledDown';
+import { screenshotsTaken } from '../stages/screenshots';
 import { shownAtOnce } from '../stages/shownAtOnce';
 import { SMALL_REPAIRS, smallRepairs } from '../stages/smallRepairs';
 import { startedWithKubeconfig } from '../stages/startedWithKubeconfig';
@@ -160,6 +161,7 @@ const NODES = stories('nodes', run =>
     { drained: nodesUpgraded },
   ]),
 );
+const SCREENSHOTS = stories('screenshots', screenshotsTaken);
 const COMPANY = stories('company', companyServed);
 const POLICIES = stories('policies', policiesMet);
 
@@ -299,6 +301,7 @@ export function planStages(
 ): PlannedStage[] {
   // Too long for every smoke run, but `--stages` can select them without `--full`.
   const onRequest = [
+    SCREENSHOTS,
     NODES,
     RESTARTS,
     POLICIES,

@@ -1,11 +1,9 @@
-import { chromium, Page } from '@playwright/test';
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { Page } from '@playwright/test';
 import { AppBoard } from '../../app/support/AppBoard';
 import { consent } from '../../app/support/consent';
 import { APPS, AppUnderTest, serversOf } from '../AppUnderTest';
+import { onAppPage, requireBrowser } from '../backend/browser';
 import { CLUSTER } from '../backend/settings';
-import { Skip } from '../Report';
 import { Run } from '../Run';
 import { RepairBench } from './RepairBench';
 
@@ -28,13 +26,10 @@ export async function repairedInBrowser(run: Run): Promise<void> {
   const bench = await RepairBench.open(run, IN_BROWSER);
   try {
     await bench.check('approved on its page, and seen to its end', async () => {
-      const executablePath = process.env.PLAYWRIGHT_CHROMIUM;
-      if (!executablePath) throw new Skip('There is no Chromium here.');
-      const app = join(run.checkout, 'packages', 'app', 'dist', 'index.html');
-      if (!existsSync(app)) throw new Skip('The app is not built.');
+      requireBrowser(run);
       await bench.consul('consul-0', 'kv', 'put', 'kept', KEPT);
       await bench.loseTwo();
-      const said = await repairIn(run, bench, executablePath);
+      const said = await repairIn(run, bench);
       const value = await bench.consul('consul-1', 'kv', 'get', 'kept');
       if (value !== KEPT) throw new Error(`consul-1 has ${value}.`);
       return said;
@@ -44,32 +39,17 @@ export async function repairedInBrowser(run: Run): Promise<void> {
   }
 }
 
-async function repairIn(
-  run: Run,
-  { namespace, app }: RepairBench,
-  executablePath: string,
-): Promise<string> {
-  const isRoot = process.getuid?.() === 0;
-  const browser = await chromium.launch({
-    executablePath,
-    args: isRoot ? ['--no-sandbox'] : [],
-  });
-  try {
-    const page = await browser.newPage({ baseURL: run.api.baseUrl });
+function repairIn(run: Run, { namespace, app }: RepairBench): Promise<string> {
+  const ref = { cluster: CLUSTER, namespace, name: app.statefulSet };
+  return onAppPage(run, ref, async page => {
     page.setDefaultTimeout(LONGEST_MS);
-    await page.goto(
-      `/stateful-apps/${CLUSTER}/${namespace}/${app.statefulSet}`,
-    );
-    await page.getByRole('button', { name: 'Enter' }).click();
     await page.getByRole('button', { name: /^Repair: / }).click();
     const dialog = page.getByRole('dialog');
     await consent(dialog, app.statefulSet);
     const begin = { name: 'Recover from quorum loss' };
     await dialog.getByRole('button', begin).click();
-    return await seenToItsEnd(page, app);
-  } finally {
-    await browser.close();
-  }
+    return seenToItsEnd(page, app);
+  });
 }
 
 /**

@@ -1,0 +1,65 @@
+import { Locator, Page } from '@playwright/test';
+import { offerVolumeOperations } from '@stateful-apps/backstage-plugin-common/internal';
+import { join } from 'node:path';
+import { AppBoard } from '../../app/support/AppBoard';
+import { onAppPage } from '../backend/browser';
+import { playAsOwner } from '../disasters/disastersSurvived';
+import { OwnedApp } from '../disasters/OwnedApp';
+import { saved } from '../disasters/postgres';
+import { deployPatroni } from '../nodes/patroni';
+import { Run } from '../Run';
+
+/** Saves the part of the app's page that `show` returns. */
+function picture(
+  app: OwnedApp,
+  file: string,
+  show: (board: AppBoard, page: Page) => Promise<Locator>,
+): Promise<void> {
+  const { checkout } = app.run;
+  return app.step(file, () =>
+    onAppPage({ checkout, api: app.backend.api }, app.ref, async page => {
+      const board = new AppBoard(page, app.ref.name);
+      await board.state('Healthy').waitFor();
+      page.setDefaultTimeout(60_000);
+      const part = await show(board, page);
+      // The page around the board is an article too.
+      await part.last().screenshot({
+        path: join(checkout, 'docs', 'images', file),
+        animations: 'disabled',
+      });
+    }),
+  );
+}
+
+async function patroni(app: OwnedApp): Promise<void> {
+  await app.step('three members start', () => deployPatroni(app));
+  await picture(app, 'patroni.png', async board => {
+    await board.row('Role').getByText('primary').waitFor();
+    await board.root.getByText('Not observed').first().waitFor();
+    return board.root;
+  });
+}
+
+async function postgres(app: OwnedApp): Promise<void> {
+  await saved(app);
+  await app.step('the snapshot is restored', async () => {
+    const offers = offerVolumeOperations(await app.view());
+    await app.operate(offers.find(it => it.repair === 'restore-volumes')!);
+  });
+  await picture(app, 'snapshots.png', async board => {
+    await board.tab('Volumes').press('Enter');
+    await board.root.getByText('Replaced volumes', { exact: true }).waitFor();
+    return board.root;
+  });
+  await picture(app, 'risks.png', async (_, page) => {
+    await page.goto(`${new URL(page.url()).pathname}?repair=scale&replicas=2`);
+    const dialog = page.getByRole('dialog');
+    await dialog.getByText('Accept each risk to continue').waitFor();
+    return dialog;
+  });
+}
+
+/** Renews the manual's images of apps that the practice cluster cannot run. */
+export function screenshotsTaken(run: Run): Promise<void> {
+  return playAsOwner(run, [{ patroni, postgres }]);
+}
