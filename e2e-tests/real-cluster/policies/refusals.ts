@@ -1,4 +1,6 @@
+import { AppView } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
+import { appPath } from '../backend/appPath';
 import { ChangedApp } from '../change/ChangedApp';
 import { allowChangingVolumes } from '../cluster/accounts';
 import { RULES } from '../cluster/admissionRules';
@@ -74,6 +76,16 @@ export async function rescuedInTwoRuns(app: ChangedApp): Promise<void> {
     );
     const [{ spec }] = await app.run.kubectl.get([`pv/${volume}`]);
     assert.equal(spec.persistentVolumeReclaimPolicy, 'Retain');
+    await eventually(60_000, async () => {
+      const { verdict, identities } = (await app.run.api.get(
+        appPath(app.ref),
+      )) as AppView;
+      assert(identities[0].volumes.some(it => it.claim?.phase === 'Lost'));
+      assert.equal(verdict.reason, 'VolumeTerminating');
+      assert(
+        verdict.sentence.includes(`remains on PersistentVolume ${volume}`),
+      );
+    });
     return result;
   });
   await app.step('without the rule, a second rescue finishes', async () => {

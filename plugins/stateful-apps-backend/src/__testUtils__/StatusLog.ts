@@ -46,6 +46,10 @@ export class StatusLog {
       QUIET.includes(run.request.repair) ||
       run.plan.steps.every(it => it.action?.type === 'apply-settings');
     const isSmooth = run.state === 'done' && !this.hasFault;
+    // A rescue that only retains the volume leaves its PVC Terminating.
+    const remaining =
+      run.plan.steps.every(it => it.action?.type === 'reserve-volume') &&
+      'VolumeTerminating';
     const faults = new Set<string>();
     // A fault from before the run shows until the run has resolved it.
     let earlier: string | undefined = this.views[0]?.verdict.reason;
@@ -57,7 +61,12 @@ export class StatusLog {
       if (reason !== earlier) earlier = undefined;
       if (isQuiet || (at < from && operation?.id !== run.id)) continue;
       if (at >= to) {
-        if (isSmooth && state === 'needs-person' && !earlier)
+        if (
+          isSmooth &&
+          state === 'needs-person' &&
+          !earlier &&
+          reason !== remaining
+        )
           fault('An alarm after the run');
         continue;
       }

@@ -121,6 +121,18 @@ function explainByEvent(
   };
 }
 
+/** Kubernetes also marks a PVC as Lost if its volume's `claimRef` changes, as in a rescue. */
+function whyLost(
+  context: AssessContext,
+  { volumeName = '' }: ClaimFacts,
+): string {
+  if (context.persistentVolumes.has(volumeName))
+    return `Its PersistentVolume ${volumeName} still exists, but its claimRef no longer points to this PVC.`;
+  return hasData(context, 'persistentvolumes')
+    ? `Its PersistentVolume ${volumeName} no longer exists, and the data is lost.`
+    : `Its PersistentVolume ${volumeName} was deleted, or is assigned to another PVC.`;
+}
+
 /**
  * Why a PVC is not bound.
  *
@@ -136,9 +148,7 @@ export function explainClaim(
   if (claim.phase === 'Lost') {
     return {
       reason: 'ClaimLost',
-      why: `Its PersistentVolume ${
-        claim.volumeName ?? ''
-      } no longer exists, and the data is lost.`,
+      why: whyLost(context, claim),
       stuck: true,
       evidence: [statusEvidence(claim)],
     };

@@ -33,7 +33,11 @@ export function claimSurvival(
   if (claim.phase === 'Lost') {
     return {
       survival: 'unknown',
-      sentence: 'The PersistentVolume no longer exists.',
+      sentence:
+        hasData(context, 'persistentvolumes') &&
+        !context.persistentVolumes.has(claim.volumeName ?? '')
+          ? 'The PersistentVolume no longer exists.'
+          : 'The PVC is no longer bound to its PersistentVolume.',
     };
   }
   if (claim.phase !== 'Bound' || !claim.volumeName) {

@@ -40,6 +40,11 @@ export const checkClaims: IdentityCheck = ({ context, view, slot }) => {
     if (!claim) continue;
     const explanation = explainClaim(context, claim);
     if (!explanation?.stuck) continue;
+    const isMisbound =
+      claim.phase === 'Lost' &&
+      context.persistentVolumes.has(claim.volumeName ?? '');
+    // An unfinished rescue leaves this state, and `checkClaimTerminating` has its next step.
+    if (isMisbound && claim.deletionTimestamp && slot.pod?.nodeName) continue;
     // A volume stays mounted after its PersistentVolume is deleted.
     const warning =
       claim.phase === 'Lost' &&
@@ -52,15 +57,20 @@ export const checkClaims: IdentityCheck = ({ context, view, slot }) => {
       mode: 'VolumeUnavailable',
       reason: explanation.reason as KubernetesReason,
       sentence: `PVC ${claim.name} is not bound: ${explanation.why}`,
-      next: operatorStep(
-        warning +
-          ((namedClaims(context.set).includes(claim.name) &&
-          REMEDIES.has(explanation.reason)
-            ? `The pod template names PVC ${claim.name}, so the StatefulSet does not recreate it. Give it a volume or a StorageClass that exists, or recreate it yourself.`
-            : REMEDIES.get(explanation.reason)) ??
-            'Check the storage provisioner.'),
-        shellCommand`kubectl -n ${claim.namespace} describe pvc ${claim.name}`,
-      ),
+      next: isMisbound
+        ? operatorStep(
+            'The volume may still have the data. Check its claimRef and reclaim policy before you delete the PVC or the pod.',
+            shellCommand`kubectl get pv ${claim.volumeName ?? ''} -o yaml`,
+          )
+        : operatorStep(
+            warning +
+              ((namedClaims(context.set).includes(claim.name) &&
+              REMEDIES.has(explanation.reason)
+                ? `The pod template names PVC ${claim.name}, so the StatefulSet does not recreate it. Give it a volume or a StorageClass that exists, or recreate it yourself.`
+                : REMEDIES.get(explanation.reason)) ??
+                'Check the storage provisioner.'),
+            shellCommand`kubectl -n ${claim.namespace} describe pvc ${claim.name}`,
+          ),
       evidence: explanation.evidence,
     };
   }
