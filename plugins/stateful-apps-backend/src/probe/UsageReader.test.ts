@@ -227,6 +227,24 @@ describe('UsageReader', () => {
     });
   });
 
+  it.each([
+    ['the new size is reported', 79_000, 1],
+    ['the PVC is no longer new', 9_000, 7],
+  ])(
+    'ignores the size from before an unseen resize until %s',
+    async (_, capacityBytes, minutes) => {
+      const creationTimestamp = new Date(clock.now()).toISOString();
+      objects = objectsOf(1, { creationTimestamp, actualBytes: 80_000 });
+      create({ nodeStats: true });
+      await clock.advance(3 * MINUTE);
+      expect(first()).toBeUndefined();
+
+      figures = () => ({ usedBytes: 9_000, capacityBytes });
+      await clock.advance(minutes * MINUTE);
+      expect(first()).toMatchObject({ capacityBytes });
+    },
+  );
+
   it('ignores the sample of an earlier PVC with the same name', async () => {
     const creationTimestamp = new Date(clock.now()).toISOString();
     objects = objectsOf(1, { creationTimestamp });

@@ -11,6 +11,8 @@ const WINDOW_MS = 6 * 3_600_000;
 const STEP_MS = 300_000;
 /** How long the kubelet and Prometheus may still report the size before a resize. */
 const LAG_MS = 240_000;
+/** An operation expands a new PVC within five minutes. */
+const NEW_CLAIM_MS = 300_000 + LAG_MS;
 
 type Point = [time: number, usedBytes: number];
 
@@ -31,8 +33,9 @@ export class UsageSamples {
     if (claim) this.#follow(claim, now);
     const time = Date.parse(sample.at);
     const isBeforeResize =
-      this.#before?.capacityBytes === sample.capacityBytes &&
-      now < this.#before.until;
+      (this.#before?.capacityBytes === sample.capacityBytes &&
+        now < this.#before.until) ||
+      (claim && hasInitialSize(sample, claim, now));
     if (isBeforeResize || time < Date.parse(claim?.creationTimestamp ?? '')) {
       return;
     }
@@ -77,6 +80,18 @@ export class UsageSamples {
     this.#points = [];
     this.#latest = undefined;
   }
+}
+
+/** A new PVC may be expanded before its first sample, so only the mismatch in size shows that the sample is older. */
+function hasInitialSize(
+  { capacityBytes }: UsageSample,
+  { actualBytes = 0, creationTimestamp = '' }: ClaimFacts,
+  now: number,
+): boolean {
+  return (
+    capacityBytes <= actualBytes / 2 &&
+    now - Date.parse(creationTimestamp) < NEW_CLAIM_MS
+  );
 }
 
 /**

@@ -1,4 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
+import { readRecording } from '../../__testUtils__/readRecording';
 import { advise } from '../../advise/advise';
 import { LABEL_HELD } from '../../annotations';
 import { assessWithClock } from '../../assess/assessApp';
@@ -32,6 +33,31 @@ function runAt(inputs, request, type, at = inputs.now) {
     setUid: inputs.statefulSet.uid,
   });
 }
+
+describe.each(['expand-claims', 'grow-claims'])('after the step %s', type => {
+  it.each([
+    [1, undefined],
+    [5, 'expand-volumes'],
+  ])(
+    'a volume that is full %d minutes later suggests %s',
+    (minutes, repair) => {
+      const inputs = readRecording('volume-full');
+      const steps = [{ action: { type, claims: [{ claim: 'data-store-1' }] } }];
+      const latest = approvedRun(
+        { steps, survivors: [] },
+        {
+          request: { repair: 'scale', replicas: 2 },
+          state: 'done',
+          endedAt: before(inputs, minutes),
+          setUid: inputs.statefulSet.uid,
+        },
+      );
+      const { reason, next } = status(inputs, { latest }).verdict;
+      expect(reason).toBe('VolumeFull');
+      expect(next.requests?.[0].repair).toBe(repair);
+    },
+  );
+});
 
 describe('during a restart', () => {
   const RESTART = { repair: 'restart-pod', ordinal: 1 };

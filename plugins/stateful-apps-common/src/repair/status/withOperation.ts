@@ -333,7 +333,9 @@ function afterExpansion(
   )
     return view;
   const expanded = plan.steps.flatMap(({ action }) =>
-    action?.type === 'expand-claims' ? action.claims.map(it => it.claim) : [],
+    action?.type === 'expand-claims' || action?.type === 'grow-claims'
+      ? action.claims.map(it => it.claim)
+      : [],
   );
   const filled = identities.flatMap(it => it.volumes).filter(it => it.fill);
   if (
