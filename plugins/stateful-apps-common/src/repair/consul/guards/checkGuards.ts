@@ -64,6 +64,10 @@ export const quorumLostGuard: Guard = {
       return { outcome: 'fail', sentence: consul.quorum.sentence, ...found };
     }
     const since = lossSeenSince(context);
+    // The loss is not timed while a majority may return, and `NoWayBack` refuses meanwhile.
+    if (!since && consul.canReturn) {
+      return { outcome: 'pass', sentence: consul.quorum.sentence, ...found };
+    }
     const seen = timeSince(context, since) ?? 0;
     if (seen < SEEN_MS) {
       return {
