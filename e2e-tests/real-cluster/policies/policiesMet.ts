@@ -10,6 +10,7 @@ import { RULES } from '../cluster/admissionRules';
 import { Run } from '../Run';
 import { eventually } from '../settle';
 import { injectSidecar, SIDECAR } from './injectSidecar';
+import { misboundServersKept, misboundVolumeKept } from './misboundClaims';
 import { recoverable, recoveryBlocked } from './recoveryChecks';
 import {
   memoryChecked,
@@ -28,7 +29,9 @@ const STORIES: Stories = {
   printed: repairedByCommands,
   blocked: recoveryBlocked,
   'snapshots-refused': volumeChangesRefused,
+  'misbound-consul': misboundServersKept,
   rescue: rescuedInTwoRuns,
+  misbound: misboundVolumeKept,
   memory: memoryChecked,
 };
 

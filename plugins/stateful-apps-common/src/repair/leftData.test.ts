@@ -113,6 +113,43 @@ describe('data on retained volumes whose PVCs were deleted', () => {
   const persistentVolumes = [...inputs.persistentVolumes, ...kept];
   const found = { ...inputs, persistentVolumes };
 
+  describe('with Lost PVCs that name them', () => {
+    const claims = inputs.claims.map(claim => {
+      const volume = kept.find(it => it.claim!.name === claim.name);
+      return volume
+        ? {
+            ...claim,
+            namespace: 'common-fixtures',
+            phase: 'Lost' as const,
+            volumeName: volume.name,
+          }
+        : claim;
+    });
+
+    it('is bound to those PVCs', () => {
+      const { outcome, command } = guardIn({ ...found, claims });
+      expect(outcome).toBe('fail');
+      expect(command!.split(' && ')).toEqual([
+        expect.stringMatching(/patch pv kept-1 .*"uid":"claim-1"/),
+        expect.stringMatching(/patch pv kept-2 .*"uid":"claim-2"/),
+      ]);
+    });
+
+    it('is neither bound nor deleted after a repair excluded a server', () => {
+      expect(guardIn({ ...found, claims, leftOut: ['id'] })).toMatchObject({
+        outcome: 'fail',
+        command: 'kubectl get pv kept-1 kept-2 -o yaml',
+      });
+    });
+  });
+
+  it('is the reason for the refusal, and the wait starts once it is gone', () => {
+    const previous = assessApp(found, 1);
+    expect(previous.verdict.reason).toBe('QuorumAway');
+    expect(planRepair({ ...found, previous })!.refusedBy).toBe('NoWayBack');
+    expect(planRepair({ ...inputs, previous })!.refusedBy).toBe('QuorumLost');
+  });
+
   it('is bound again instead of being given up', () => {
     expect(planRepair(found)!.refusedBy).toBe('NoWayBack');
     const { sentence, command } = guardIn(found);

@@ -1,7 +1,9 @@
+import { shellCommand } from '../../lib/shell';
 import { ClaimFacts, EventFacts, Evidence } from '../../model';
 import { AssessContext } from '../context';
 import { hasData, isLive, timeSince } from '../contextQueries';
 import { THRESHOLDS } from '../thresholds';
+import { volumePresence } from './survival';
 
 /** A PVC's newest event with one of these reasons. @internal */
 function latestClaimEvent(
@@ -121,17 +123,38 @@ function explainByEvent(
   };
 }
 
-/** Kubernetes also marks a PVC as Lost if its volume's `claimRef` changes, as in a rescue. */
-function whyLost(
+/**
+ * The command that binds a Lost PVC again, if its volume names it with another
+ * UID or none. A PVC that is recreated from an export is in that state.
+ *
+ * @internal
+ */
+export function rebindCommand(
   context: AssessContext,
-  { volumeName = '' }: ClaimFacts,
-): string {
-  if (context.persistentVolumes.has(volumeName))
-    return `Its PersistentVolume ${volumeName} still exists, but its claimRef no longer points to this PVC.`;
-  return hasData(context, 'persistentvolumes')
-    ? `Its PersistentVolume ${volumeName} no longer exists, and the data is lost.`
-    : `Its PersistentVolume ${volumeName} was deleted, or is assigned to another PVC.`;
+  claim: ClaimFacts,
+): string | undefined {
+  const { name, namespace, uid, volumeName = '' } = claim;
+  const claimRef = context.persistentVolumes.get(volumeName)?.claim;
+  if (
+    claim.phase !== 'Lost' ||
+    claim.deletionTimestamp ||
+    !isLive(context, 'persistentvolumes') ||
+    claimRef?.name !== name ||
+    claimRef.namespace !== namespace
+  )
+    return undefined;
+  // A server that a repair excluded must not return with its data.
+  if (context.inputs.leftOut?.length) return undefined;
+  const patch = JSON.stringify({ spec: { claimRef: { uid } } });
+  return shellCommand`kubectl patch pv ${volumeName} --type=merge -p ${patch}`;
 }
+
+/** What happened to the PersistentVolume of a Lost PVC. */
+const WHY_LOST = {
+  exists: 'still exists, but its claimRef no longer points to this PVC',
+  gone: 'no longer exists, and the data is lost',
+  unknown: 'was deleted, or is assigned to another PVC',
+};
 
 /**
  * Why a PVC is not bound.
@@ -146,9 +169,10 @@ export function explainClaim(
 ): ClaimExplanation | undefined {
   if (claim.phase === 'Bound') return undefined;
   if (claim.phase === 'Lost') {
+    const what = WHY_LOST[volumePresence(context, claim)];
     return {
-      reason: 'ClaimLost',
-      why: whyLost(context, claim),
+      reason: rebindCommand(context, claim) ? 'ClaimMisbound' : 'ClaimLost',
+      why: `Its PersistentVolume ${claim.volumeName ?? ''} ${what}.`,
       stuck: true,
       evidence: [statusEvidence(claim)],
     };

@@ -6,7 +6,7 @@ import {
   Survival,
 } from '../../model';
 import { AssessContext } from '../context';
-import { hasData, unknownReason } from '../contextQueries';
+import { hasData, isLive, unknownReason } from '../contextQueries';
 import { pinnedNodes } from './nodeAffinity';
 
 /** Sources that store data on the node. */
@@ -25,6 +25,20 @@ export function outlivesClaim(
   return volume?.reclaimPolicy === 'Retain' && !volume.deletionTimestamp;
 }
 
+/**
+ * Whether the PersistentVolume that a PVC names exists. The phase `Lost` does
+ * not tell, because Kubernetes also sets it if the volume's `claimRef` changes.
+ *
+ * @internal
+ */
+export function volumePresence(
+  context: AssessContext,
+  { volumeName = '' }: ClaimFacts,
+): 'exists' | 'gone' | 'unknown' {
+  if (context.persistentVolumes.has(volumeName)) return 'exists';
+  return isLive(context, 'persistentvolumes') ? 'gone' : 'unknown';
+}
+
 /** The durability of a volume with a PVC. @internal */
 export function claimSurvival(
   context: AssessContext,
@@ -34,8 +48,7 @@ export function claimSurvival(
     return {
       survival: 'unknown',
       sentence:
-        hasData(context, 'persistentvolumes') &&
-        !context.persistentVolumes.has(claim.volumeName ?? '')
+        volumePresence(context, claim) === 'gone'
           ? 'The PersistentVolume no longer exists.'
           : 'The PVC is no longer bound to its PersistentVolume.',
     };

@@ -1,4 +1,5 @@
 import { identityAt, isLive, unknownReason } from '../../assess/contextQueries';
+import { volumePresence } from '../../assess/volumes/survival';
 import { isClaimRecreated } from '../consul/facts/serverState';
 import { planClaimSizes } from '../volumes/claimSizes';
 import { hasLeaderGuard, noOtherActorGuard } from './guards';
@@ -53,6 +54,10 @@ function planRecreateClaim(
     );
   }
   const isConsul = view.kind === 'consul';
+  const isOnOldVolume = claim && volumePresence(context, claim) !== 'gone';
+  const gone = isConsul
+    ? `The data on PVC ${claimName} is already gone. The other servers have a copy.`
+    : `The data on PVC ${claimName} is already gone, and can be restored only from a backup.`;
   const sizes = planClaimSizes(
     subject,
     [identityAt(context, ordinal)],
@@ -79,9 +84,9 @@ function planRecreateClaim(
       ? `Kubernetes recreates PVC ${claimName} only when pod ${pod.name} is recreated.`
       : `Kubernetes recreates PVC ${claimName} once it is deleted, and ${pod.name} starts on it.`,
     loss: {
-      sentence: isConsul
-        ? `The data on PVC ${claimName} is already gone. The other servers have a copy.`
-        : `The data on PVC ${claimName} is already gone, and can be restored only from a backup.`,
+      sentence: isOnOldVolume
+        ? `PVC ${claimName} starts empty. Its data may remain on PersistentVolume ${claim.volumeName}, which is not changed.`
+        : gone,
       atLeast: 0,
       replicas: [pod.name],
       hasOtherCopy: isConsul,

@@ -1,6 +1,7 @@
 import { evidence } from '../../assess/checks/check';
 import { isLive, unknownReason } from '../../assess/contextQueries';
 import { remainingCopies } from '../../assess/deletionCost';
+import { rebindCommand } from '../../assess/volumes/explainClaim';
 import { listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import { GuardResult, PodFacts } from '../../model';
@@ -44,11 +45,19 @@ function objectIsGone(
       { outcome: 'unknown', command: SHOW_VOLUMES },
     );
   }
+  const lost = context.claims.get(claim);
+  const rebind = lost && rebindCommand(context, lost);
+  if (rebind) {
+    return failedGuard(
+      GUARD,
+      `Volume ${lost.volumeName} still exists, and may have the data. Bind it to PVC ${claim} again with the command.`,
+      { command: rebind },
+    );
+  }
   const mounted = pod.volumes.find(({ claimName }) => claimName === claim);
   const { claimUids } = inputs.incarnations?.[pod.ordinal ?? NaN] ?? {};
   // Volumes of earlier PVCs with this name may have been retained too.
-  const { uid = claimUids?.[mounted?.name ?? ''] } =
-    context.claims.get(claim) ?? {};
+  const { uid = claimUids?.[mounted?.name ?? ''] } = lost ?? {};
   const volumes = [...persistentVolumes.values()].filter(
     it =>
       it.claim?.name === claim &&

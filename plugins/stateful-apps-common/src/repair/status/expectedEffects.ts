@@ -316,7 +316,11 @@ export function explainsReplica(
   // After a failover, every replica has to follow the new primary.
   if (SYMPTOMS.has(reason) || (reason === 'CatchingUp' && isFailover))
     return isLeaderMoving;
-  if (reason === 'ClaimTerminating' || reason === 'ClaimLost')
+  if (
+    reason === 'ClaimTerminating' ||
+    reason === 'ClaimLost' ||
+    reason === 'ClaimMisbound'
+  )
     return swapped.has(ordinal);
   if (!RETURNING.includes(mode)) return reasons.has(mode);
   // A recreated StatefulSet adopts its pods, and their servers are queried again.

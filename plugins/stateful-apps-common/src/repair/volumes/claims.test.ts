@@ -1,5 +1,4 @@
 import { loadFixture } from '../../__fixtures__';
-import { assessApp } from '../../assess/assessApp';
 import { AppInputs, RepairPlan, RepairRequest, RepairRun } from '../../model';
 import { approvedRun } from '../__testUtils__';
 import { nextMove } from '../nextMove';
@@ -194,30 +193,6 @@ describe('rescue-claim', () => {
     delete volume.claim!.uid;
     expect(moveAfter(run, inputs, 5)).toEqual({ move: 'do', step: 1 });
   });
-
-  it.each([
-    [
-      'a terminating',
-      '2020-01-01T00:00:00Z',
-      'VolumeTerminating',
-      /rescue the PVC/,
-    ],
-    ['another', undefined, 'VolumeUnavailable', /Check its claimRef/],
-  ])(
-    'reports no data loss for %s Lost PVC whose volume exists',
-    (_, deletionTimestamp, reason, next) => {
-      const { inputs, claim, volume } = terminating();
-      Object.assign(claim, { phase: 'Lost', deletionTimestamp });
-      Object.assign(volume, { phase: 'Available', reclaimPolicy: 'Retain' });
-      delete volume.claim!.uid;
-      const view = assessApp(inputs, 1);
-      expect(view.verdict.reason).toBe(reason);
-      expect(view.verdict.next?.sentence).toMatch(next);
-      expect(JSON.stringify(view)).not.toMatch(
-        /no longer exists|Only a backup/,
-      );
-    },
-  );
 
   it('never restores the policy if the new PVC got another volume', () => {
     const { inputs, claim, volume } = terminating();

@@ -1,16 +1,18 @@
 import { shellCommand } from '../../../lib/shell';
+import { ClaimFacts, NextStep } from '../../../model';
 import { stalledProgress } from '../../consul/checks/memberState';
+import { AssessContext } from '../../context';
 import { isLive, timeSince } from '../../contextQueries';
 import { remainingCopies } from '../../deletionCost';
 import { isReady } from '../../identityState';
 import { nodesOfVolumes } from '../../scheduler';
 import { THRESHOLDS } from '../../thresholds';
 import { dataClaims, replicates } from '../../volumes/copies';
-import { explainClaim } from '../../volumes/explainClaim';
+import { explainClaim, rebindCommand } from '../../volumes/explainClaim';
 import { isUnavailable, restoreRequest } from '../../volumes/lostData';
 import { namedClaims } from '../../volumes/sharedVolumes';
 import { usableSnapshots, whyNeverRestored } from '../../volumes/snapshots';
-import { outlivesClaim } from '../../volumes/survival';
+import { outlivesClaim, volumePresence } from '../../volumes/survival';
 import { evidence } from '../check';
 import { operatorStep } from '../nextStep';
 import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
@@ -32,50 +34,82 @@ const REMEDIES = new Map([
   ],
 ]);
 
+function mayBeMisbound(context: AssessContext, claim: ClaimFacts): boolean {
+  return claim.phase === 'Lost' && volumePresence(context, claim) !== 'gone';
+}
+
+function unboundClaimStep(
+  { context, slot }: IdentityCase,
+  claim: ClaimFacts,
+  reason: string,
+): NextStep {
+  const { name, namespace, phase, volumeName = '' } = claim;
+  const rebind = rebindCommand(context, claim);
+  if (rebind)
+    return operatorStep(
+      'Do not delete the PVC or the pod. Bind the volume to the PVC again.',
+      rebind,
+    );
+  // A volume stays mounted after its PersistentVolume is deleted.
+  const warning =
+    phase === 'Lost' &&
+    slot.pod?.phase === 'Running' &&
+    remainingCopies(context, [slot]).length === 0
+      ? `Deleting pod ${slot.name} may destroy the only copy of the data, which it still has mounted: copy the data first. `
+      : '';
+  if (mayBeMisbound(context, claim))
+    return operatorStep(
+      `${warning}The volume may still have the data. Check its claimRef and reclaim policy before you delete the PVC or the pod.`,
+      shellCommand`kubectl get pv ${volumeName} -o yaml`,
+    );
+  const describe = shellCommand`kubectl -n ${namespace} describe pvc ${name}`;
+  const remedy = REMEDIES.get(reason);
+  if (!remedy) return operatorStep('Check the storage provisioner.', describe);
+  if (namedClaims(context.set).includes(name))
+    return operatorStep(
+      `${warning}The pod template names PVC ${name}, so the StatefulSet does not recreate it. Give it a volume or a StorageClass that exists, or recreate it yourself.`,
+      describe,
+    );
+  return operatorStep(warning + remedy, describe);
+}
+
 /** A PVC that will not bind without intervention. @internal */
-export const checkClaims: IdentityCheck = ({ context, view, slot }) => {
+export const checkClaims: IdentityCheck = identity => {
+  const { context, view, slot } = identity;
   if (!isLive(context, 'persistentvolumeclaims')) return undefined;
   for (const volume of view.volumes) {
     const claim = volume.claim && context.claims.get(volume.claim.name);
     if (!claim) continue;
     const explanation = explainClaim(context, claim);
     if (!explanation?.stuck) continue;
-    const isMisbound =
-      claim.phase === 'Lost' &&
-      context.persistentVolumes.has(claim.volumeName ?? '');
     // An unfinished rescue leaves this state, and `checkClaimTerminating` has its next step.
-    if (isMisbound && claim.deletionTimestamp && slot.pod?.nodeName) continue;
-    // A volume stays mounted after its PersistentVolume is deleted.
-    const warning =
-      claim.phase === 'Lost' &&
-      slot.pod?.phase === 'Running' &&
-      remainingCopies(context, [slot]).length === 0
-        ? `Deleting pod ${slot.name} may destroy the only copy of the data, which it still has mounted: copy the data first. `
-        : '';
+    if (
+      mayBeMisbound(context, claim) &&
+      claim.deletionTimestamp &&
+      slot.pod?.nodeName
+    )
+      continue;
     return {
       state: 'needs-person',
       mode: 'VolumeUnavailable',
       reason: explanation.reason as KubernetesReason,
       sentence: `PVC ${claim.name} is not bound: ${explanation.why}`,
-      next: isMisbound
-        ? operatorStep(
-            'The volume may still have the data. Check its claimRef and reclaim policy before you delete the PVC or the pod.',
-            shellCommand`kubectl get pv ${claim.volumeName ?? ''} -o yaml`,
-          )
-        : operatorStep(
-            warning +
-              ((namedClaims(context.set).includes(claim.name) &&
-              REMEDIES.has(explanation.reason)
-                ? `The pod template names PVC ${claim.name}, so the StatefulSet does not recreate it. Give it a volume or a StorageClass that exists, or recreate it yourself.`
-                : REMEDIES.get(explanation.reason)) ??
-                'Check the storage provisioner.'),
-            shellCommand`kubectl -n ${claim.namespace} describe pvc ${claim.name}`,
-          ),
+      next: unboundClaimStep(identity, claim, explanation.reason),
       evidence: explanation.evidence,
     };
   }
   return undefined;
 };
+
+/** What happens to a deleted PVC's data once its pod stops. */
+function deletionEffect(context: AssessContext, claim: ClaimFacts): string {
+  const { volumeName = '' } = claim;
+  if (outlivesClaim(context.persistentVolumes.get(volumeName)))
+    return `the replica loses its data, which remains on PersistentVolume ${volumeName}`;
+  return volumePresence(context, claim) === 'unknown'
+    ? `the replica loses its data, which is deleted unless PersistentVolume ${volumeName} is retained`
+    : 'the PVC and its data are deleted';
+}
 
 /** Tools that replace a volume delete the pod right after its PVC. */
 const MOMENT_MS = 5_000;
@@ -92,19 +126,15 @@ export const checkClaimTerminating: IdentityCheck = ({ context, slot }) => {
     .map(({ claimName }) => context.claims.get(claimName ?? ''))
     .find(it => it?.deletionTimestamp);
   if (!claim) return undefined;
-  const { name, volumeName = '', deletionTimestamp } = claim;
-  const isRetained = outlivesClaim(context.persistentVolumes.get(volumeName));
+  const { name, deletionTimestamp } = claim;
+  const effect = deletionEffect(context, claim);
   const isRecent = (timeSince(context, deletionTimestamp) ?? 0) < MOMENT_MS;
   return {
     state: isRecent ? 'unknown' : 'needs-person',
     mode: isRecent ? 'Changing' : 'VolumeTerminating',
     reason: 'ClaimTerminating',
     since: deletionTimestamp,
-    sentence: `PVC ${name} was deleted and is Terminating. When the pod stops, ${
-      isRetained
-        ? `the replica loses its data, which remains on PersistentVolume ${volumeName}`
-        : 'the PVC and its data are deleted'
-    }.`,
+    sentence: `PVC ${name} was deleted and is Terminating. When the pod stops, ${effect}.`,
     next: operatorStep(
       'Do not delete or evict the pod. To keep the data, rescue the PVC (operation rescue-claim), or copy the data out of the pod.',
     ),

@@ -7,6 +7,7 @@ import {
 } from '../../../assess/consul/leave';
 import { RosterEntry } from '../../../assess/consul/RosterEntry';
 import { remainingCopies } from '../../../assess/deletionCost';
+import { rebindCommand } from '../../../assess/volumes/explainClaim';
 import { listNames } from '../../../lib/format';
 import { quote } from '../../../lib/shell';
 import { GuardResult } from '../../../model';
@@ -83,6 +84,25 @@ function retainedVolumesHint(
       command: `kubectl get pv ${all}`,
     };
   }
+  const bindWith = (commands: string[]) => ({
+    outcome: 'fail' as const,
+    sentence: `${where} Bind the volumes again with the command, instead of recovering without that data. ${last}`,
+    command: commands.join(' && '),
+  });
+  // A PVC that still names its volume is no replacement: emptying it would delete that volume.
+  const misbound = kept.flatMap(({ claim: name, volume }) => {
+    const claim = context.claims.get(name);
+    return claim && claim.volumeName === volume ? claim : [];
+  });
+  const rebinds = misbound.flatMap(it => rebindCommand(context, it) ?? []);
+  if (rebinds.length > 0) return bindWith(rebinds);
+  if (misbound.length > 0) {
+    return {
+      outcome: 'fail',
+      sentence: `${where} The current PVCs still name these volumes, so check each claimRef before you delete anything. ${last}`,
+      command: `kubectl get pv ${all} -o yaml`,
+    };
+  }
   // A PVC without a volume binds to the released volume immediately, and must
   // be kept.
   const replaced = kept.filter(
@@ -102,15 +122,10 @@ function retainedVolumesHint(
     context,
     replaced.map(({ slot }) => slot),
   );
-  const commands = [
+  return bindWith([
     ...volumes.map(releaseVolumeCommand),
     ...(discard ? [discard] : []),
-  ];
-  return {
-    outcome: 'fail',
-    sentence: `${where} Bind the volumes again with the command, instead of recovering without that data. ${last}`,
-    command: commands.join(' && '),
-  };
+  ]);
 }
 
 /** @internal */
