@@ -303,7 +303,7 @@ describe('a healthy app', () => {
     const id = await stage.repair(request);
     const isAnother = async () =>
       (await find())?.metadata.uid !== held.metadata.uid || undefined;
-    await stage.until(isAnother);
+    await stage.slowly(() => stage.until(isAnother));
     // Another host replaces the lost one.
     await stage.act({ kind: 'node', node, verb: 'start' });
     expect(told(await stage.ended(id))).toMatch(/^done/);

@@ -51,6 +51,7 @@ export class RepairDriver extends PracticeClusterStage {
   #deaths?: Set<string>;
   /** While set, the backend's database and repair gateway calls throw. */
   #isDead = false;
+  #turnMs = TURN_MS;
   #database!: Awaited<ReturnType<typeof openFileDatabase>>;
 
   #consul?: JsonObject[];
@@ -223,10 +224,21 @@ export class RepairDriver extends PracticeClusterStage {
     }
     const end = this.now() + ms;
     while (this.now() < end) {
-      this.world.clock.advance(Math.min(TURN_MS, end - this.now()));
+      this.world.clock.advance(Math.min(this.#turnMs, end - this.now()));
       // Requests take real time.
       await new Promise(resolve => setTimeout(resolve, 2));
     }
+  }
+
+  /**
+   * Slows the clock while a step waits for a probe of a dead host. Its timeout
+   * runs on real time, and would otherwise outlast the step's dry run.
+   */
+  slowly<T>(task: () => Promise<T>): Promise<T> {
+    this.#turnMs = TURN_MS / 10;
+    return task().finally(() => {
+      this.#turnMs = TURN_MS;
+    });
   }
 
   /** Steps the clock until `found` returns a value. */
