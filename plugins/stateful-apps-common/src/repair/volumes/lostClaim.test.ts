@@ -19,14 +19,21 @@ function lost(deletionTimestamp?: string) {
 }
 
 describe.each([
-  ['a terminating', DELETED, 'VolumeTerminating', /rescue the PVC/],
+  [
+    'a terminating',
+    DELETED,
+    'VolumeTerminating',
+    /rescue the PVC/,
+    /rescue the PVC/,
+  ],
   [
     'another',
     undefined,
     'VolumeUnavailable',
-    /(not|before you) delete the PVC/,
+    /^Do not delete the PVC or the pod. Bind the volume/,
+    /Check its claimRef .* before you delete the PVC/,
   ],
-])('the status of %s Lost PVC', (_, deletedAt, reason, next) => {
+])('the status of %s Lost PVC', (_, deletedAt, reason, ifKnown, ifUnknown) => {
   it.each(['live', 'forbidden', 'stale'] as const)(
     'reports no data loss while PersistentVolumes are %s',
     state => {
@@ -36,7 +43,9 @@ describe.each([
       if (state !== 'live') inputs.persistentVolumes = [];
       const view = assessApp(inputs, 1);
       expect(view.verdict.reason).toBe(reason);
-      expect(view.verdict.next?.sentence).toMatch(next);
+      expect(view.verdict.next?.sentence).toMatch(
+        state === 'live' ? ifKnown : ifUnknown,
+      );
       expect(JSON.stringify(view)).not.toMatch(
         /no longer exists|Only a backup|its data are deleted/,
       );
