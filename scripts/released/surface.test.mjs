@@ -11,6 +11,7 @@ const RELEASES = {
   e308f2c3: ['export', 'config', 'reason', 'script', 'metric'],
   f9bda465: ['export', 'config', 'reason', 'script', 'metric'],
   '0f6091ba': ['export', 'config', 'reason', 'script', 'metric'],
+  ea66afcb: ['export', 'config', 'reason', 'script', 'metric'],
 };
 
 /** `readSurface` of a released commit: one `subject: words` per line. Do not edit these files. */

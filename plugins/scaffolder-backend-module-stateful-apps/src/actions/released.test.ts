@@ -1,6 +1,7 @@
 import fifth from './__fixtures__/releasedActions-0f6091ba.json';
 import first from './__fixtures__/releasedActions-5f86ef7.json';
 import third from './__fixtures__/releasedActions-e308f2c3.json';
+import sixth from './__fixtures__/releasedActions-ea66afcb.json';
 import fourth from './__fixtures__/releasedActions-f9bda465.json';
 import second from './__fixtures__/releasedActions-fe085bea.json';
 import { createActions } from './createActions';
@@ -27,7 +28,7 @@ const actions = Object.fromEntries(
 
 // Each fixture was written from a released commit. Do not edit them.
 it.each(
-  [first, second, third, fourth, fifth].flatMap(released =>
+  [first, second, third, fourth, fifth, sixth].flatMap(released =>
     Object.entries(released),
   ),
 )(

@@ -11,6 +11,7 @@ import { startChain } from '../__testUtils__/startChain';
 import fifth from './__fixtures__/surface-0f6091ba.json';
 import first from './__fixtures__/surface-5f86ef7.json';
 import third from './__fixtures__/surface-e308f2c3.json';
+import sixth from './__fixtures__/surface-ea66afcb.json';
 import fourth from './__fixtures__/surface-f9bda465.json';
 import second from './__fixtures__/surface-fe085bea.json';
 
@@ -81,6 +82,7 @@ describe.each([
   ['e308f2c3', third],
   ['f9bda465', fourth],
   ['0f6091ba', fifth],
+  ['ea66afcb', sixth],
 ])('the backend keeps what %s released', (_, released) => {
   it.each(['routes', 'gatewayRoutes', 'permissions', 'permissionRules'])(
     '%s',
