@@ -289,6 +289,26 @@ describe('the run', () => {
     });
   });
 
+  it.each([
+    ['True', 'Unknown', 'no longer ready'],
+    ['Unknown', 'True', 'ready again'],
+  ])(
+    'does not swap after a node went from Ready=%s to %s',
+    (planned, ready, change) => {
+      Object.assign(app.nodes[1], { ready: planned, readySince: app.now });
+      app.statefulSet.annotations = {
+        'stateful-apps.io/machines-off': `node-1@${app.now} by anna`,
+      };
+      const run = runAt(SWAP);
+      expect(nextMove(run, app)).toEqual({ move: 'do', step: SWAP });
+      app.nodes[1].ready = ready;
+      const why = `Node node-1 of pod db-1 is ${change}. Plan the restore again.`;
+      expect(nextMove(run, app)).toEqual({ move: 'wait', step: SWAP, why });
+      pass(2);
+      expect(nextMove(run, app)).toEqual({ move: 'do', step: SETTLE, why });
+    },
+  );
+
   it('is done only on the restored volumes, also in a recreated StatefulSet', () => {
     const run = runAt(SETTLE + 1);
     run.steps[STAGE].notes.push({
