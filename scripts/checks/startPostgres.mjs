@@ -17,8 +17,6 @@ import { runQuietly } from '../lib/runQuietly.mjs';
 /** Debian installs each version in a subfolder of this one. */
 const VERSIONS = '/usr/lib/postgresql';
 
-const LIMIT_MS = 60_000;
-
 function newestVersion() {
   if (!existsSync(VERSIONS)) return undefined;
   return readdirSync(VERSIONS)
@@ -82,12 +80,11 @@ export async function startPostgres() {
     ],
     { ...user, cwd: folder, stdio: 'ignore' },
   );
-  const deadline = Date.now() + LIMIT_MS;
   const isReady = () =>
     spawnSync(bin('pg_isready'), ['-h', '127.0.0.1', '-p', port]).status === 0;
   while (!isReady()) {
-    const failed = Date.now() > deadline || child.exitCode !== null;
-    if (failed && !isStopping()) {
+    const hasExited = child.exitCode !== null || child.signalCode !== null;
+    if (hasExited && !isStopping()) {
       throw new Problem(
         'PostgreSQL did not start. The tests need it to accept connections on loopback.',
       );

@@ -5,13 +5,11 @@ import { cache, root } from '../lib/paths.mjs';
 import { checkPorts } from '../lib/ports.mjs';
 import { Problem } from '../lib/Problem.mjs';
 import { readOptions, readPort } from '../lib/readOptions.mjs';
-import { waitForAnswer } from '../lib/waitForAnswer.mjs';
 import { practiceClusters } from '../stack/practiceClusters.mjs';
 import { startBackend } from '../stack/startBackend.mjs';
+import { waitUntilReady } from '../stack/waitUntilReady.mjs';
 import { whileRunning } from '../stack/whileRunning.mjs';
 import { writeConfig } from '../stack/writeConfig.mjs';
-
-const LIMIT_MS = 280_000;
 
 /** Starts a practice cluster for each name, with its files in a folder of that name. */
 async function namedClusters(folder, names) {
@@ -61,7 +59,7 @@ export default async function serve(args) {
     ? await namedClusters(folder, options.clusters.split(','))
     : await practiceClusters({ folder, port: 0 });
   const configFile = join(folder, 'app-config.local-clusters.yaml');
-  const { backendUrl } = writeConfig(configFile, {
+  const urls = writeConfig(configFile, {
     appPort: port,
     backendPort: port,
     databaseFolder: join(folder, 'database'),
@@ -72,12 +70,8 @@ export default async function serve(args) {
     'The backend': startBackend({ configFile, watch: false }),
   });
   try {
-    const limit = AbortSignal.timeout(LIMIT_MS);
-    await Promise.race([
-      waitForAnswer(`${backendUrl}/.backstage/health/v1/readiness`, limit),
-      ended,
-    ]);
-    process.stdout.write(`ready: ${backendUrl} ${backendUrl}\n`);
+    await waitUntilReady(urls, ended);
+    process.stdout.write(`ready: ${urls.appUrl} ${urls.backendUrl}\n`);
     await ended;
   } finally {
     await stopAll();

@@ -13,36 +13,19 @@ import { Problem } from '../lib/Problem.mjs';
 import { readOptions, readPort } from '../lib/readOptions.mjs';
 import { say } from '../lib/say.mjs';
 import { shellWord } from '../lib/shellWord.mjs';
-import { waitForAnswer } from '../lib/waitForAnswer.mjs';
 import { kubeconfigClusters } from '../stack/kubeconfigClusters.mjs';
 import { practiceClusters } from '../stack/practiceClusters.mjs';
 import { startApp } from '../stack/startApp.mjs';
 import { startBackend } from '../stack/startBackend.mjs';
+import { waitUntilReady } from '../stack/waitUntilReady.mjs';
 import { whileRunning } from '../stack/whileRunning.mjs';
 import { writeConfig } from '../stack/writeConfig.mjs';
 
-const LIMIT_MS = 300_000;
-
-async function bothAnswer({ appUrl, backendUrl }) {
-  const limit = AbortSignal.timeout(LIMIT_MS);
-  try {
-    await Promise.all([
-      waitForAnswer(`${backendUrl}/.backstage/health/v1/readiness`, limit),
-      waitForAnswer(appUrl, limit),
-    ]);
-  } catch (cause) {
-    throw new Problem(
-      `The app or the backend did not respond within ${
-        LIMIT_MS / 60_000
-      } minutes. See the output above.`,
-      { cause },
-    );
-  }
-}
-
 async function crashOf(backend) {
   await once(backend, 'crash');
-  throw new Problem('The backend could not start. See the output above.');
+  throw new Problem(
+    'The backend could not start. See the output above. If it shows no error, check that the host has free memory.',
+  );
 }
 
 /** Scripts wait for the `ready:` line. Only the practice cluster has a `kubeconfig`. */
@@ -113,12 +96,10 @@ export default async function start(args) {
     'The backend': backend,
     'The app': startApp({ configFile, quiet }),
   });
-  const crashed = crashOf(backend);
-  // A crash after startup is not fatal: the backend restarts on the next code
-  // change.
-  crashed.catch(() => {});
   try {
-    await Promise.race([bothAnswer(urls), ended, crashed]);
+    // A crash after startup is not fatal: the backend restarts on the next code
+    // change.
+    await waitUntilReady(urls, Promise.race([ended, crashOf(backend)]));
     process.stdout.write(summary(urls, kubeconfig));
     if (!options['no-open'] && process.stdout.isTTY) openBrowser(urls.appUrl);
     await ended;

@@ -8,6 +8,29 @@ import { isRoutine } from './isRoutine.mjs';
 /** The last line of a failed backend startup, or of an uncaught exception. */
 const CRASH = /Backend startup failed|^Node\.js v\d+\.\d+\.\d+$/;
 
+const ANNOUNCE = `--require=${join(root, 'scripts/stack/announceProcess.js')}`;
+const ANNOUNCED = /^backend process (\d+)$/;
+const RESTARTING = /^Change detected, restarting/;
+
+/**
+ * Calls back once if the process is gone.
+ *
+ * @param {number} pid
+ * @param {() => void} callback
+ * @returns {NodeJS.Timeout} Clear it to stop watching.
+ */
+function whenGone(pid, callback) {
+  const timer = setInterval(() => {
+    try {
+      process.kill(pid, 0);
+    } catch {
+      clearInterval(timer);
+      callback();
+    }
+  }, 1_000);
+  return timer.unref();
+}
+
 /**
  * Starts the backend. With `watch`, it restarts on code changes, and the child
  * survives a backend crash and emits `crash`. With `quiet`, it prints only
@@ -31,7 +54,7 @@ export function startBackend({ configFile, watch, quiet = false }) {
   const child = watch
     ? startChild(
         'yarn',
-        ['backstage-cli', 'package', 'start', ...config],
+        ['backstage-cli', 'package', 'start', ANNOUNCE, ...config],
         options,
       )
     : startChild(
@@ -39,9 +62,14 @@ export function startBackend({ configFile, watch, quiet = false }) {
         [...typeScriptArguments(), join('src', 'index'), ...config],
         options,
       );
+  const crash = () => child.emit('crash');
+  let watcher;
   showOutput(child, 'backend', line => {
-    if (CRASH.test(line)) child.emit('crash');
-    return !(quiet && isRoutine(line));
+    const [, pid] = ANNOUNCED.exec(line) ?? [];
+    if (pid || RESTARTING.test(line)) clearInterval(watcher);
+    if (pid) watcher = whenGone(Number(pid), crash);
+    if (CRASH.test(line)) crash();
+    return !pid && !(quiet && isRoutine(line));
   });
   return child;
 }

@@ -1,12 +1,12 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isStopping, startChild } from '../lib/children.mjs';
+import { startChild } from '../lib/children.mjs';
 import { root } from '../lib/paths.mjs';
-import { Problem } from '../lib/Problem.mjs';
 import { showOutput } from '../lib/showOutput.mjs';
 import { typeScriptArguments } from '../lib/typeScriptArguments.mjs';
+import { waitFor } from '../lib/waitFor.mjs';
+import { whileRunning } from './whileRunning.mjs';
 
-const LIMIT_MS = 120_000;
 const READY = /^practice-cluster: ready (\S+)$/;
 
 /**
@@ -30,36 +30,19 @@ export async function startPracticeCluster({ folder, port, options = [] }) {
     ],
     { cwd: root },
   );
-  const url = await new Promise((resolve, reject) => {
-    const timer = setTimeout(
-      () =>
-        reject(
-          new Problem(
-            `The practice cluster was not ready within ${
-              LIMIT_MS / 1000
-            } seconds. See the output above.`,
-          ),
-        ),
-      LIMIT_MS,
-    );
+  const announced = new Promise(resolve =>
     showOutput(child, 'cluster', line => {
       const ready = READY.exec(line);
-      if (ready) {
-        clearTimeout(timer);
-        resolve(ready[1]);
-      }
+      if (ready) resolve(ready[1]);
       // The calling command prints these itself.
       return !ready && !line.startsWith('export KUBECONFIG=');
-    });
-    child.on('close', code => {
-      clearTimeout(timer);
-      if (isStopping()) return;
-      reject(
-        new Problem(
-          `The practice cluster stopped with exit code ${code}. See the output above.`,
-        ),
-      );
-    });
+    }),
+  );
+  const [url] = await waitFor({
+    'the practice cluster': Promise.race([
+      announced,
+      whileRunning({ 'The practice cluster': child }),
+    ]),
   });
   const tokens = JSON.parse(readFileSync(tokensFile, 'utf8'));
   return { child, url, kubeconfig, tokens };
