@@ -7,10 +7,16 @@ const TICK_MS = 1_000;
 const listeners = new Set<() => void>();
 let timer: ReturnType<typeof setInterval> | undefined;
 let cachedNow = 0;
+let isPinned = false;
 
-// Cached for a second: React reads a snapshot twice per render and requires the
-// same value.
+// React reads a snapshot several times per render and requires the same value,
+// so the time is pinned until the running code yields.
 function currentTime(): number {
+  if (isPinned) return cachedNow;
+  isPinned = true;
+  Promise.resolve().then(() => {
+    isPinned = false;
+  });
   const now = Date.now();
   if (Math.abs(now - cachedNow) >= TICK_MS) cachedNow = now;
   return cachedNow;
