@@ -60,6 +60,7 @@ describe('the plugin', () => {
   });
 
   it('links from an entity without an app to the templates', async () => {
+    server.use(...new FakeBackend([]).handlers);
     const pageOf = (pluginId: string, path: string, element: JSX.Element) => {
       const routeRef = createRouteRef();
       const selectedTemplate = createSubRouteRef({

@@ -1,3 +1,4 @@
+import { act } from '@testing-library/react';
 import { run } from 'axe-core';
 
 /**
@@ -5,9 +6,15 @@ import { run } from 'axe-core';
  * page in a browser, so they are skipped.
  */
 export async function expectNoViolations(element: Element): Promise<void> {
-  const { violations } = await run(element, {
-    rules: { 'color-contrast': { enabled: false }, region: { enabled: false } },
-  });
+  // axe takes real time, in which timers and responses update the page.
+  const { violations } = await act(() =>
+    run(element, {
+      rules: {
+        'color-contrast': { enabled: false },
+        region: { enabled: false },
+      },
+    }),
+  );
   expect(
     violations.map(({ id, nodes }) => ({
       id,

@@ -93,7 +93,7 @@ describe('Advice', () => {
     const button = within(entry).getByRole('button', {
       name: 'Show the patch',
     });
-    button.focus();
+    act(() => button.focus());
     await user.keyboard('{Enter}');
     expect(entry).toHaveTextContent(
       'New object PodDisruptionBudget common-fixtures/consul',

@@ -92,6 +92,7 @@ describe('AppPage', () => {
           { status: 404 },
         ),
       ),
+      ...new FakeBackend([]).handlers,
     );
     const { container } = renderWithBackend(<FleetRoutes />, {
       path: '/practice/course/typo',

@@ -111,7 +111,7 @@ describe('WhatIf', () => {
 
   it('works by keyboard alone', async () => {
     const { asked } = await show();
-    screen.getByRole('tab', { selected: true }).focus();
+    act(() => screen.getByRole('tab', { selected: true }).focus());
     await user.tab();
     expect(document.activeElement).toHaveAccessibleName(/^What if/);
     await user.keyboard('{Enter}{End}{ArrowUp}{Enter}');

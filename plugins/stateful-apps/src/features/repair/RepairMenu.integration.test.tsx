@@ -1,6 +1,6 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
-import { screen, waitFor, within } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
@@ -51,7 +51,7 @@ describe('RepairMenu', () => {
     await waitFor(() =>
       expect(button.querySelector('[class*=MuiTouchRipple]')).not.toBeNull(),
     );
-    button.focus();
+    act(() => button.focus());
     await user.keyboard('{Enter}');
     const items = await screen.findAllByRole('menuitem');
     const names = items.map(({ textContent }) => textContent);

@@ -93,7 +93,7 @@ describe('Timeline', () => {
     expect(await screen.findByRole('tooltip')).toHaveTextContent(
       /Pod\/consul-1 metadata\.uid/,
     );
-    screen.getByRole('button', { name: 'Save as Markdown' }).focus();
+    act(() => screen.getByRole('button', { name: 'Save as Markdown' }).focus());
     await user.tab();
     expect(document.activeElement).toContainElement(first);
     await user.keyboard('{ArrowDown}');

@@ -1,6 +1,6 @@
 import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { AppView, TrendsView } from '@stateful-apps/backstage-plugin-common';
-import { screen, waitFor } from '@testing-library/react';
+import { act, screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
@@ -96,7 +96,7 @@ describe('the trend charts', () => {
     const chart = await slider('Replication lag');
     const path = chart.querySelector('path')?.getAttribute('d');
     expect(path?.replace(/[^A-Z]/g, '')).toBe('MLML');
-    chart.focus();
+    act(() => chart.focus());
     const read = [];
     for (const key of ['End', 'ArrowLeft', 'ArrowLeft', 'ArrowLeft', 'Home']) {
       await user.keyboard(`{${key}}`);
