@@ -12,8 +12,12 @@ import { Knex } from 'knex';
 export class OutputRecorder {
   readonly #texts: string[] = [];
 
+  keep(text: string): void {
+    this.#texts.push(text);
+  }
+
   tell(...what: unknown[]): void {
-    this.#texts.push(inspect(what, { depth: 9, maxStringLength: Infinity }));
+    this.keep(inspect(what, { depth: 9, maxStringLength: Infinity }));
   }
 
   /**
@@ -23,12 +27,12 @@ export class OutputRecorder {
    * @param onLog - receives the metadata of each log entry.
    */
   services(onLog: (meta: any) => void = () => {}): BackendFeature[] {
-    const keep = (message: string, meta?: any) => {
+    const log = (message: string, meta?: any) => {
       this.tell(message, meta);
       onLog(meta);
     };
     const logger: RootLoggerService = {
-      ...{ debug: keep, info: keep, warn: keep, error: keep },
+      ...{ debug: log, info: log, warn: log, error: log },
       child: () => logger,
     };
     return [

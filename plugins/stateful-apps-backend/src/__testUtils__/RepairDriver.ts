@@ -35,6 +35,9 @@ const TURN_MS = 50;
  */
 const ROUND_MS = 10_000;
 
+/** A plan probes every server, and some are refused for minutes. */
+const PLAN_POLL_MS = 2_000;
+
 /**
  * The practice cluster over real HTTP and the backend with the real gateway, on
  * one clock.
@@ -245,13 +248,14 @@ export class RepairDriver extends PracticeClusterStage {
   async until<T>(
     found: () => Promise<T | undefined>,
     limitMs = 300_000,
+    pollMs = 500,
   ): Promise<T> {
     const end = this.now() + limitMs;
     for (;;) {
       const result = await this.during(found());
       if (result !== undefined) return result;
       if (this.now() > end) throw new Error('It has not come about in time.');
-      await this.pass(500);
+      await this.pass(pollMs);
     }
   }
 
@@ -292,9 +296,9 @@ export class RepairDriver extends PracticeClusterStage {
         }),
       }),
     );
-    const answer = { status: response.status, body: await response.json() };
-    this.#output.tell(answer);
-    return answer;
+    const text = await response.text();
+    this.#output.keep(text);
+    return { status: response.status, body: JSON.parse(text) };
   }
 
   async create(request: CreateAppRequest): Promise<CreateAppResult> {
@@ -332,10 +336,14 @@ export class RepairDriver extends PracticeClusterStage {
 
   /** Approves the plan as soon as its prechecks pass. */
   async repair(request: RepairRequest = { repair: 'quorum' }): Promise<string> {
-    const plan = await this.until(async () => {
-      const body = await this.#planOf(request);
-      return body.steps?.length > 0 ? body : undefined;
-    });
+    const plan = await this.until(
+      async () => {
+        const body = await this.#planOf(request);
+        return body.steps?.length > 0 ? body : undefined;
+      },
+      undefined,
+      PLAN_POLL_MS,
+    );
     const { status, body } = await this.api('/repairs', {
       request,
       planId: plan.id,

@@ -111,7 +111,8 @@ export async function startCreationService(
 async function untilChoicesAreRead(url: string, clock: ManualClock) {
   let read = false;
   while (!read) {
-    await clock.advance(1);
+    // The watches start at random within half a second.
+    await clock.advance(100);
     const { body } = await request(url).get('/create/options');
     const [known] = body.clusters;
     read =

@@ -80,9 +80,8 @@ export async function startPlugin(options: {
         const isLoading = notLive.some(({ state }) => state === 'loading');
         if (response.ok && !isLoading) return;
         await new Promise(resolve => setTimeout(resolve, 10));
-        // An app that is already served is reassessed only after a pause.
-        if (clock instanceof ManualClock)
-          await clock.advance(isLoading ? 20 : 1);
+        // The watches start, and an app is reassessed, only after a pause.
+        if (clock instanceof ManualClock) await clock.advance(20);
       }
     },
     stop: () => backend.stop(),

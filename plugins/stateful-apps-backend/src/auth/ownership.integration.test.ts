@@ -78,7 +78,7 @@ describe('the owner of an app that was created here', () => {
       creator.gateway.put('pods', rawPod('consul', 0, { namespace }));
     }
     while ((await read('course')).status !== 200) {
-      await creator.clock.advance(1);
+      await creator.clock.advance(100);
     }
     expect((await read('elsewhere')).status).toBe(403);
     claims = ['user:default/mallory'];
