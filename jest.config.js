@@ -1,5 +1,8 @@
 const testing = name => require.resolve(`./scripts/testing/${name}`);
 
+/** These run as they are. A transform makes them strict, which breaks cssom. */
+const JSDOM_PARTS = '/node_modules/(@acemir|@asamuzakjp|css-tree|cssstyle)/';
+
 function shareTransforms(transform) {
   return Object.fromEntries(
     Object.entries(transform).map(([files, each]) => {
@@ -12,9 +15,20 @@ function shareTransforms(transform) {
 
 function speedUp(project) {
   const isBrowser = project.testEnvironment.includes('jsdom');
+  const [cssStub] = Object.values(project.moduleNameMapper);
   return {
     ...project,
     transform: shareTransforms(project.transform),
+    transformIgnorePatterns: [...project.transformIgnorePatterns, JSDOM_PARTS],
+    moduleNameMapper: {
+      ...project.moduleNameMapper,
+      // Backstage UI injects these styles, and each role query would match them all.
+      '\\.module\\.css\\.esm\\.js$': cssStub,
+    },
+    setupFilesAfterEnv: [
+      testing('failOnWarnings'),
+      ...project.setupFilesAfterEnv,
+    ],
     setupFiles: [...(project.setupFiles ?? []), testing('seedProperties')],
     runtime: testing(isBrowser ? 'BrowserRuntime' : 'NodeRuntime'),
   };

@@ -19,11 +19,14 @@ const folder = mkdtempSync(join(tmpdir(), 'jest-config-'));
 after(() => rmSync(folder, { recursive: true }));
 
 const TEST = `import 'library';
+import 'common';
 import { sign } from './sign';
 it('runs', () => expect(sign({ value: 1 })).toBe(1));`;
 
 const FILES = {
-  'node_modules/library/index.js': 'module.exports = 1;',
+  'node_modules/library/index.js': `export { never } from './unused';`,
+  'node_modules/library/unused.js': `throw new Error('It was loaded.');`,
+  'node_modules/common/index.js': 'module.exports = 1;',
   'first.test.ts': TEST,
   'second.test.ts': TEST,
   // No test reaches line 7.
@@ -37,14 +40,15 @@ export function sign({ value }: Amount): number {
   }
   return 1;
 }`,
-  // Prints the work on the library that compileOnce leaves to Jest.
+  // Prints the work on the libraries that compileOnce leaves to Jest.
   'Runtime.js': `const { default: Runtime } = require(${JSON.stringify(
     require.resolve('jest-runtime'),
   )});
 for (const name of ['transformFile', 'createScriptFromCode']) {
   const method = Runtime.prototype[name];
   Runtime.prototype[name] = function (...values) {
-    if (values.some(it => /library.index/.test(it))) console.log(name);
+    const [, library] = /node_modules.(library|common).index/.exec(values.join()) ?? [];
+    if (library) console.log(name, library);
     return method.apply(this, values);
   };
 }
@@ -65,7 +69,8 @@ async function runJest(runtime, settings = {}) {
     rootDir: folder,
     cacheDirectory: join(folder, 'cache'),
     runtime: join(folder, 'Runtime.js'),
-    transform: { '\\.ts$': [require.resolve('./sharedTransform'), swc] },
+    transform: { '\\.[jt]s$': [require.resolve('./sharedTransform'), swc] },
+    transformIgnorePatterns: ['Runtime', root],
     ...settings,
   });
   const { stdout } = await promisify(execFile)(
@@ -77,13 +82,16 @@ async function runJest(runtime, settings = {}) {
 }
 
 test('Jest loads each module through the methods that compileOnce overrides', async () => {
-  const perFile = ['transformFile', 'createScriptFromCode'];
+  const perFile = ['library', 'common'].flatMap(it => [
+    `transformFile ${it}`,
+    `createScriptFromCode ${it}`,
+  ]);
   assert.deepEqual(await runJest('jest-runtime'), [...perFile, ...perFile]);
 });
 
 for (const runtime of ['./NodeRuntime', './BrowserRuntime']) {
-  test(`${runtime} transforms a library once, and compiles it itself`, async () => {
-    assert.deepEqual(await runJest(runtime), ['transformFile']);
+  test(`${runtime} transforms an ES module once and CommonJS never, and compiles both itself`, async () => {
+    assert.deepEqual(await runJest(runtime), ['transformFile library']);
   });
 }
 
@@ -100,5 +108,25 @@ for (const [coverageProvider, lines] of [
     });
     const report = readFileSync(join(folder, 'coverage', 'lcov.info'), 'utf8');
     assert.deepEqual(report.match(/(?<=^DA:)\d+(?=,0$)/gm), lines);
+  });
+}
+
+for (const [when, code] of [
+  ['in a test', `it('warns', () => console.warn('Ours'));`],
+  ['while loading', `console.error('Ours'); it('passes', () => {});`],
+]) {
+  test(`a warning ${when} fails it, unless a library is known to cause it`, async () => {
+    writeFileSync(
+      join(folder, 'warning.case.ts'),
+      `console.error('Warning: findDOMNode is deprecated'); ${code}`,
+    );
+    await assert.rejects(
+      runJest('./NodeRuntime', {
+        testMatch: ['**/*.case.ts'],
+        setupFilesAfterEnv: [require.resolve('./failOnWarnings')],
+        reporters: [require.resolve('./QuietReporter')],
+      }),
+      ({ stderr }) => /^ +Unexpected console\.\w+: Ours$/m.test(stderr),
+    );
   });
 }

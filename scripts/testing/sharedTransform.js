@@ -13,7 +13,13 @@ const isLibrary = file => file.includes(`${sep}node_modules${sep}`);
  */
 exports.createTransformer = ({ path, options }) => {
   const { createTransformer } = require(path);
-  const forLibraries = createTransformer({ ...options, sourceMaps: true });
+  const forLibraries = createTransformer({
+    ...options,
+    // A library's import is evaluated at its first use. Otherwise, each
+    // frontend test would load all of Backstage's components.
+    module: { ...options.module, lazy: { patterns: ['.*'] } },
+    sourceMaps: true,
+  });
   // With a separate source map, coverage reports the lines of the compiled code.
   const forProject = createTransformer({ ...options, sourceMaps: 'inline' });
   return {
