@@ -5,7 +5,7 @@ const isRoot = process.getuid?.() === 0;
 
 /**
  * These wait for their cluster most of the time, which leaves room for the
- * others. With `states` among them both projects end at about the same time.
+ * others. `states` is among them to shorten `pages`.
  */
 const CHANGES =
   /(backups|repair|sizes|states|volumes|whenAllAreLost)\.test\.ts$/;
@@ -27,7 +27,8 @@ const projects = [
 /**
  * Browser tests on the built app; each project has a backend and a practice
  * cluster of its own. Build the app before: `yarn build:all`.
- * `npm test` runs the tests tagged `@main`, and `npm run test:slow` all others.
+ * `npm run test:slow` runs them all, and `npm test -- --only build,browser`
+ * those tagged `@main`.
  */
 export default defineConfig({
   testDir: 'e2e-tests/app',
@@ -35,7 +36,8 @@ export default defineConfig({
   timeout: 90_000,
   expect: { timeout: 20_000 },
   projects,
-  workers: 2,
+  // Two of the three projects mostly wait for their cluster.
+  workers: 3,
   forbidOnly: !!process.env.CI,
   reporter: [['list']],
   use: {

@@ -34,8 +34,7 @@ export const commands = new Map([
   [
     'test',
     {
-      summary:
-        'run type checks, lint, unit and integration tests, main browser flows',
+      summary: 'run type checks, lint, unit and integration tests',
       load: () => import('./commands/test.mjs'),
     },
   ],
@@ -46,8 +45,7 @@ export const commands = new Map([
   [
     'test:slow',
     {
-      summary:
-        'run model checks, all scenarios and the remaining browser tests',
+      summary: 'run model checks, all scenarios, builds and browser tests',
       load: () => loadTier('slow'),
     },
   ],

@@ -6,6 +6,7 @@ async function runStep(step, needed, say) {
   say(`${step.name} ...`);
   const started = Date.now();
   const result = await execute(step);
+  say(`${step.name} ${result.state}`);
   return { seconds: Math.round((Date.now() - started) / 1000), ...result };
 }
 
@@ -22,22 +23,25 @@ async function execute(step) {
 }
 
 /**
- * Runs the steps of each `lane` in order, and the lanes in parallel. A step
- * waits for the step that it `needs`, which must be listed before it. A failure
- * skips only the steps that need the failed one. Returns
+ * Runs steps in order if they share one of their `lanes`, and otherwise in
+ * parallel. A step waits for the step that it `needs`, which must be listed
+ * before it. A failure skips only the steps that need the failed one. Returns
  * `{ name, seconds, state, reason, reasons, counts }` for each step, in the
  * order of `steps`.
  */
 export function runSteps(steps, say) {
   const results = new Map();
-  const lanes = new Map();
+  const lastIn = new Map();
   for (const step of steps) {
-    const result = Promise.resolve(lanes.get(step.lane)).then(async () => ({
-      name: step.name,
-      ...(await runStep(step, await results.get(step.needs), say)),
-    }));
+    const { lanes = [] } = step;
+    const result = Promise.all(lanes.map(it => lastIn.get(it))).then(
+      async () => ({
+        name: step.name,
+        ...(await runStep(step, await results.get(step.needs), say)),
+      }),
+    );
     results.set(step.name, result);
-    lanes.set(step.lane, result);
+    for (const lane of lanes) lastIn.set(lane, result);
   }
   return Promise.all(results.values());
 }

@@ -7,9 +7,9 @@ const say = () => {};
 
 test('lanes run beside each other, and a step waits for the one that it needs', async () => {
   const running = new Map();
-  const step = (name, lane, needs) => ({
+  const step = (name, lanes, needs) => ({
     name,
-    lane,
+    lanes,
     needs,
     execute: () => new Promise(resolve => running.set(name, resolve)),
   });
@@ -20,19 +20,21 @@ test('lanes run beside each other, and a step waits for the one that it needs', 
     return [...running.keys()].sort();
   };
   const steps = [
-    step('types', 'checks'),
-    step('build', 'checks'),
-    step('lint', 'checks'),
-    step('unit', 'tests'),
-    step('browser', 'tests', 'build'),
+    step('types', ['checks']),
+    step('build', ['checks']),
+    step('lint', ['checks']),
+    step('unit', ['tests']),
+    step('browser', ['tests'], 'build'),
+    step('packages', ['tests', 'checks']),
   ];
   const done = runSteps(steps, say);
   assert.deepEqual(await runningAfter(), ['types', 'unit']);
   assert.deepEqual(await runningAfter('types'), ['build', 'unit']);
   assert.deepEqual(await runningAfter('unit'), ['build']);
   assert.deepEqual(await runningAfter('build'), ['browser', 'lint']);
-  await runningAfter('browser');
-  await runningAfter('lint');
+  assert.deepEqual(await runningAfter('browser'), ['lint']);
+  assert.deepEqual(await runningAfter('lint'), ['packages']);
+  await runningAfter('packages');
   assert.deepEqual(
     (await done).map(({ name }) => name),
     steps.map(({ name }) => name),

@@ -1,195 +1,109 @@
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-} from 'node:fs';
-import { join, relative } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { cache, root } from '../lib/paths.mjs';
-import { freePort } from '../lib/ports.mjs';
-import { run } from '../lib/run.mjs';
-import { runWhenIdle } from '../lib/runWhenIdle.mjs';
-import { selectTests } from '../testing/tiers.js';
-import {
-  countJest,
-  countPlaywright,
-  countTap,
-  listPlaywright,
-  NONE,
-  skippedByJest,
-  skippedByPlaywright,
-  skippedByTap,
-} from './counts.mjs';
-import { findChromium } from './findChromium.mjs';
-import { startPostgres } from './startPostgres.mjs';
+import { runTool } from './runTool.mjs';
+import { browserTests, scriptTests, unitTests } from './testRunners.mjs';
 
-const reports = join(cache, 'reports');
-
-function freshReport(name) {
-  mkdirSync(reports, { recursive: true });
-  const file = join(reports, name);
-  rmSync(file, { force: true });
-  return file;
-}
-
-const inRoot = env => ({
-  cwd: root,
-  env: { ...process.env, CI: 'true', ...env },
-});
-
-async function yarn(args, { env } = {}) {
-  const { code } = await run('yarn', args, inRoot(env));
-  return { ok: code === 0 };
-}
-
-async function scriptTests(tier) {
-  const tap = freshReport(`scripts-${tier}.tap`);
-  const folder = join(root, 'scripts');
-  const files = readdirSync(folder, { recursive: true })
-    .filter(name => name.endsWith('.test.mjs'))
-    .map(name => join(folder, name));
-  const { code } = await run(
-    process.execPath,
-    [
-      '--test',
-      '--test-reporter=spec',
-      '--test-reporter-destination=stdout',
-      '--test-reporter=tap',
-      `--test-reporter-destination=${tap}`,
-      ...selectTests(tier, files).map(file => relative(root, file)),
-    ],
-    { cwd: root },
-  );
-  const text = existsSync(tap) ? readFileSync(tap, 'utf8') : '';
-  return {
-    ok: code === 0,
-    counts: countTap(text),
-    reasons: skippedByTap(text),
-  };
-}
-
-async function unitTests(tier) {
-  const file = freshReport(`jest-${tier}.json`);
-  const isQuick = tier === 'quick';
-  const postgres = isQuick ? undefined : await startPostgres();
-  const { ok } = await yarn(
-    [
-      'test:unit',
-      // Sized for two cores. Tests with servers often wait, so they get a third worker.
-      `--maxWorkers=${isQuick ? 2 : 3}`,
-      // A restarted worker loads and compiles every module again.
-      '--workerIdleMemoryLimit=1500M',
-      '--json',
-      `--outputFile=${file}`,
-    ],
-    { env: { ...postgres?.env, TEST_TIER: tier } },
-  );
-  await postgres?.stop();
-  if (!existsSync(file)) return { ok };
-  return { ok, counts: countJest(file), reasons: skippedByJest(file) };
-}
-
-async function browserTests(tier) {
-  const file = freshReport(`playwright-${tier}.json`);
-  const filter = tier === 'slow' ? '--grep-invert' : '--grep';
-  const command = ['playwright', 'test', filter, '@main'];
-  const { executable, reason } = await findChromium();
-  const env = { PLAYWRIGHT_JSON_OUTPUT_FILE: file };
-  if (!executable) {
-    await yarn([...command, '--list', '--reporter=json'], { env });
-    const skipped = listPlaywright(file).length;
-    return { ok: true, skipped: reason, counts: { ...NONE, skipped } };
-  }
-  const { ok } = await yarn([...command, '--reporter=list,json'], {
-    env: {
-      ...env,
-      PLAYWRIGHT_CHROMIUM: executable,
-      E2E_PORTS: (
-        await Promise.all([freePort(), freePort(), freePort()])
-      ).join(),
-    },
-  });
-  if (!existsSync(file)) return { ok };
-  return {
-    ok,
-    counts: countPlaywright(file),
-    reasons: skippedByPlaywright(file),
-  };
-}
-
-/** Browser tests need only the app, because they run the backend from source. */
-const buildApp = () => yarn(['workspace', 'app', 'build']);
-
-/** The rest of `build:all`, which would build the app again. */
-async function buildPackages() {
-  const commands = [
-    ...(existsSync(join(root, 'dist-types')) ? [] : [['tsc']]),
-    ['backstage-cli', 'repo', 'build'],
-    ['workspace', 'backend', 'build', '--skip-build-dependencies'],
-  ];
-  for (const command of commands) {
-    const result = await yarn(command);
+/**
+ * A step's `execute`, which runs yarn commands until one fails.
+ *
+ * @param {string[][]} commands
+ * @param {{ whenIdle?: boolean }} [options]
+ */
+const yarn = (commands, options) => async () => {
+  for (const args of commands) {
+    const result = await runTool(['yarn', ...args], options);
     if (!result.ok) return result;
   }
   return { ok: true };
-}
+};
+
+/** CI trusts no cache: a file's result can depend on files that a cache ignores. */
+const usesCaches = !process.env.CI;
+const cached = (...flags) => (usesCaches ? flags : []);
+const inCache = name => join(cache, 'checks', name);
+const fileCache = name =>
+  cached(
+    '--cache',
+    '--cache-strategy=content',
+    `--cache-location=${inCache(name)}`,
+  );
+
+/** It writes no declarations, because their order would change the API reports. */
+const incremental = cached(
+  '--noEmit',
+  '--incremental',
+  'true',
+  '--tsBuildInfoFile',
+  inCache('types'),
+);
+
+/** Browser tests need only the app, because they run the backend from source. */
+const buildApp = yarn([['workspace', 'app', 'build']]);
+
+/** Tests have time limits, so the checks beside them take only spare CPU time. */
+const SPARE = { whenIdle: true };
+
+/** The rest of `build:all`, which would build the app again. */
+const buildPackages = () =>
+  yarn(
+    [
+      ...(existsSync(join(root, 'dist-types')) ? [] : [['tsc']]),
+      ['backstage-cli', 'repo', 'build'],
+      ['workspace', 'backend', 'build', '--skip-build-dependencies'],
+    ],
+    SPARE,
+  )();
 
 /**
- * A check prints its output when it ends, so that parallel steps do not
- * interleave.
+ * @param {string} name
+ * @param {string[]} lanes - See `runSteps`.
+ * @param {() => Promise<{ ok: boolean }>} execute
+ * @param {string} [needs] - The step that must pass first.
  */
-const check = (runner, name, args, needs) => ({
-  name,
-  lane: 'checks',
-  needs,
-  async execute() {
-    const { code, output } = await runner('yarn', args, {
-      ...inRoot(),
-      quiet: true,
-    });
-    if (output) process.stdout.write(`${name}:\n${output}`);
-    return { ok: code === 0 };
-  },
-});
+const step = (name, lanes, execute, needs) => ({ name, lanes, execute, needs });
 
-const tests = (name, execute, needs) => ({
-  name,
-  lane: 'tests',
-  needs,
-  execute,
-});
+const ALL_LANES = ['types', 'lint', 'prettier', 'tests'];
 
-/**
- * The steps of each tier. A step is skipped if the step that it needs has failed.
- * Tests have time limits, so checks that no test waits for run at the lowest priority.
- */
+/** The steps of each tier. */
 export const steps = {
-  quick: [tests('unit', () => unitTests('quick'))],
+  quick: [step('unit', ['tests'], () => unitTests('quick'))],
   standard: [
-    check(run, 'types', ['tsc']),
-    check(runWhenIdle, 'api-reports', ['api-reports', '--ci'], 'types'),
-    check(runWhenIdle, 'lint', ['lint']),
-    check(runWhenIdle, 'prettier', ['prettier:check']),
-    check(runWhenIdle, 'knip', ['knip']),
-    check(runWhenIdle, 'openapi', ['openapi:lint']),
-    check(runWhenIdle, 'manifests', [
-      'backstage-cli',
-      'repo',
-      'fix',
-      '--check',
-      '--publish',
-    ]),
-    tests('scripts', () => scriptTests('standard')),
-    tests('unit', () => unitTests('standard')),
-    tests('build', buildApp),
-    tests('browser', () => browserTests('standard'), 'build'),
+    step('types', ['types'], yarn([['tsc', ...incremental]])),
+    step('lint', ['lint'], yarn([['lint', ...fileCache('lint')]])),
+    step(
+      'prettier',
+      ['prettier'],
+      yarn([['prettier:check', ...fileCache('prettier')]]),
+    ),
+    step('scripts', ['tests'], () => scriptTests('standard')),
+    step('openapi', ['tests'], yarn([['openapi:lint']])),
+    step(
+      'manifests',
+      ['tests'],
+      yarn([['backstage-cli', 'repo', 'fix', '--check', '--publish']]),
+    ),
+    step('unit', ALL_LANES, () => unitTests('standard')),
+    ...[
+      step('api-reports', ['types'], yarn([['tsc'], ['api-reports', '--ci']])),
+      step('knip', ['lint'], yarn([['knip']])),
+      step('build', ['tests'], buildApp),
+      step('browser', ALL_LANES, () => browserTests('standard'), 'build'),
+    ].map(it => ({ ...it, isOptional: true })),
   ],
   slow: [
-    tests('scripts', () => scriptTests('slow')),
-    tests('unit', () => unitTests('slow')),
-    tests('build', buildApp),
-    tests('browser', () => browserTests('slow'), 'build'),
-    tests('packages', buildPackages, 'build'),
+    step('types', ['types'], yarn([['tsc']], SPARE)),
+    step('build', ['tests'], buildApp),
+    step('scripts', ['tests'], () => scriptTests('slow')),
+    step('unit', ['tests'], () => unitTests('slow')),
+    step('browser', ['tests'], () => browserTests('slow'), 'build'),
+    step(
+      'api-reports',
+      ['types'],
+      yarn([['api-reports', '--ci']], SPARE),
+      'types',
+    ),
+    step('knip', ['types'], yarn([['knip']], SPARE)),
+    step('packages', ['types'], buildPackages, 'build'),
   ],
 };

@@ -5,7 +5,10 @@ import { Problem } from '../lib/Problem.mjs';
 import { readOptions } from '../lib/readOptions.mjs';
 import { say } from '../lib/say.mjs';
 
-/** The steps that `--only` and `--skip` leave. Each takes names separated by commas. */
+/**
+ * The steps that `--only` and `--skip` leave. Each takes names separated by
+ * commas. An optional step runs only if `--only` names it.
+ */
 export function chooseSteps(all, { only, skip }) {
   const known = all.map(({ name }) => name);
   const namesIn = list => {
@@ -16,7 +19,8 @@ export function chooseSteps(all, { only, skip }) {
       `Unknown step "${unknown}". Use one of: ${known.join(', ')}.`,
     );
   };
-  const wanted = only === undefined ? known : namesIn(only);
+  const usual = all.filter(it => !it.isOptional).map(({ name }) => name);
+  const wanted = only === undefined ? usual : namesIn(only);
   const skipped = skip === undefined ? [] : namesIn(skip);
   return all.filter(
     ({ name }) => wanted.includes(name) && !skipped.includes(name),

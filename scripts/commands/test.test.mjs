@@ -15,11 +15,27 @@ test('--only keeps the order of the steps, whatever the spaces and case', () => 
 
 test('--skip leaves all other steps', () => {
   assert.deepEqual(chosen('slow', { skip: 'build' }), [
+    'types',
     'scripts',
     'unit',
     'browser',
+    'api-reports',
+    'knip',
     'packages',
   ]);
+});
+
+test('npm test leaves four steps to the slow tier, but still accepts their names', () => {
+  const moved = ['api-reports', 'knip', 'build', 'browser'];
+  for (const name of moved) {
+    assert.ok(!chosen('standard', {}).includes(name));
+    assert.ok(chosen('slow', {}).includes(name));
+    assert.deepEqual(chosen('standard', { only: name }), [name]);
+    assert.deepEqual(
+      chosen('standard', { skip: name }),
+      chosen('standard', {}),
+    );
+  }
 });
 
 test('a step that the tier lacks is refused with those that it has', () => {

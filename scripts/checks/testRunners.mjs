@@ -1,0 +1,119 @@
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+} from 'node:fs';
+import { join, relative } from 'node:path';
+import { getHeapStatistics } from 'node:v8';
+import { cache, root } from '../lib/paths.mjs';
+import { freePort } from '../lib/ports.mjs';
+import { selectTests } from '../testing/tiers.js';
+import {
+  countJest,
+  countPlaywright,
+  countTap,
+  listPlaywright,
+  NONE,
+  skippedByJest,
+  skippedByPlaywright,
+  skippedByTap,
+} from './counts.mjs';
+import { findChromium } from './findChromium.mjs';
+import { runTool } from './runTool.mjs';
+import { startPostgres } from './startPostgres.mjs';
+
+const reports = join(cache, 'reports');
+
+/** Sized for two cores: the slower the tier, the more its tests wait for servers. */
+const WORKERS = { quick: 2, standard: 3, slow: 4 };
+
+/** A worker restarts above this size, and then compiles every module again. */
+const WORKER_HEAP = Math.round(getHeapStatistics().heap_size_limit * 0.6);
+
+function freshReport(name) {
+  mkdirSync(reports, { recursive: true });
+  const file = join(reports, name);
+  rmSync(file, { force: true });
+  return file;
+}
+
+/** @typedef {'quick' | 'standard' | 'slow'} Tier */
+
+/** @param {Tier} tier */
+export async function scriptTests(tier) {
+  const tap = freshReport(`scripts-${tier}.tap`);
+  const folder = join(root, 'scripts');
+  const files = readdirSync(folder, { recursive: true })
+    .filter(name => name.endsWith('.test.mjs'))
+    .map(name => join(folder, name));
+  const { ok } = await runTool([
+    process.execPath,
+    '--test',
+    // The default leaves one of two cores idle.
+    '--test-concurrency=2',
+    '--test-reporter=dot',
+    '--test-reporter-destination=stdout',
+    '--test-reporter=tap',
+    `--test-reporter-destination=${tap}`,
+    ...selectTests(tier, files).map(file => relative(root, file)),
+  ]);
+  const text = existsSync(tap) ? readFileSync(tap, 'utf8') : '';
+  return {
+    ok,
+    counts: countTap(text),
+    reasons: skippedByTap(text),
+  };
+}
+
+/** @param {Tier} tier */
+export async function unitTests(tier) {
+  const file = freshReport(`jest-${tier}.json`);
+  const postgres = tier === 'quick' ? undefined : await startPostgres();
+  const { ok } = await runTool(
+    [
+      'yarn',
+      'test:unit',
+      `--maxWorkers=${WORKERS[tier]}`,
+      `--workerIdleMemoryLimit=${WORKER_HEAP}`,
+      `--reporters=${join(root, 'scripts/testing/QuietReporter.js')}`,
+      '--json',
+      `--outputFile=${file}`,
+    ],
+    { env: { ...postgres?.env, TEST_TIER: tier }, quiet: false },
+  );
+  await postgres?.stop();
+  if (!existsSync(file)) return { ok };
+  return { ok, counts: countJest(file), reasons: skippedByJest(file) };
+}
+
+/** @param {Tier} tier - `slow` runs all tests, and `standard` those tagged `@main`. */
+export async function browserTests(tier) {
+  const file = freshReport(`playwright-${tier}.json`);
+  const filter = tier === 'slow' ? [] : ['--grep', '@main'];
+  const command = ['yarn', 'playwright', 'test', ...filter];
+  const { executable, reason } = await findChromium();
+  const env = { PLAYWRIGHT_JSON_OUTPUT_FILE: file };
+  if (!executable) {
+    await runTool([...command, '--list', '--reporter=json'], { env });
+    const skipped = listPlaywright(file).length;
+    return { ok: true, skipped: reason, counts: { ...NONE, skipped } };
+  }
+  const { ok } = await runTool([...command, '--reporter=list,json'], {
+    quiet: false,
+    env: {
+      ...env,
+      PLAYWRIGHT_CHROMIUM: executable,
+      E2E_PORTS: (
+        await Promise.all([freePort(), freePort(), freePort()])
+      ).join(),
+    },
+  });
+  if (!existsSync(file)) return { ok };
+  return {
+    ok,
+    counts: countPlaywright(file),
+    reasons: skippedByPlaywright(file),
+  };
+}
