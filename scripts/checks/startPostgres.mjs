@@ -13,6 +13,7 @@ import { isStopping, startChild, stopChild } from '../lib/children.mjs';
 import { freePort } from '../lib/ports.mjs';
 import { Problem } from '../lib/Problem.mjs';
 import { runQuietly } from '../lib/runQuietly.mjs';
+import { waitFor } from '../lib/waitFor.mjs';
 
 /** Debian installs each version in a subfolder of this one. */
 const VERSIONS = '/usr/lib/postgresql';
@@ -42,6 +43,31 @@ function initialize(initdb, data, options) {
     options,
     'PostgreSQL could not create its data directory',
   );
+}
+
+/**
+ * @param {import('node:child_process').ChildProcess} server
+ * @param {string} isReady - The path of `pg_isready`.
+ * @param {number} port
+ */
+async function untilReady(server, isReady, port) {
+  for (;;) {
+    const { status, error } = spawnSync(isReady, [
+      '-h',
+      '127.0.0.1',
+      '-p',
+      port,
+    ]);
+    if (error) throw error;
+    if (status === 0) return;
+    const hasExited = server.exitCode !== null || server.signalCode !== null;
+    if (hasExited && !isStopping()) {
+      throw new Problem(
+        'PostgreSQL did not start. The tests need it to accept connections on loopback.',
+      );
+    }
+    await sleep(200);
+  }
 }
 
 /**
@@ -80,17 +106,7 @@ export async function startPostgres() {
     ],
     { ...user, cwd: folder, stdio: 'ignore' },
   );
-  const isReady = () =>
-    spawnSync(bin('pg_isready'), ['-h', '127.0.0.1', '-p', port]).status === 0;
-  while (!isReady()) {
-    const hasExited = child.exitCode !== null || child.signalCode !== null;
-    if (hasExited && !isStopping()) {
-      throw new Problem(
-        'PostgreSQL did not start. The tests need it to accept connections on loopback.',
-      );
-    }
-    await sleep(200);
-  }
+  await waitFor({ PostgreSQL: untilReady(child, bin('pg_isready'), port) });
   const variable = `BACKSTAGE_TEST_DATABASE_POSTGRES${version}_CONNECTION_STRING`;
   return {
     env: { [variable]: `postgresql://postgres@127.0.0.1:${port}/postgres` },

@@ -65,12 +65,10 @@ export default async function serve(args) {
     databaseFolder: join(folder, 'database'),
     clusters,
   });
-  const ended = whileRunning({
-    ...programs,
-    'The backend': startBackend({ configFile, watch: false }),
-  });
+  const backend = startBackend({ configFile, watch: false });
+  const ended = whileRunning({ ...programs, 'The backend': backend });
   try {
-    await waitUntilReady(urls, ended);
+    await waitUntilReady(urls, backend, ended);
     process.stdout.write(`ready: ${urls.appUrl} ${urls.backendUrl}\n`);
     await ended;
   } finally {

@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import { join, resolve } from 'node:path';
 import {
   kubeconfigFiles,
@@ -9,7 +8,6 @@ import { stopAll } from '../lib/children.mjs';
 import { openBrowser } from '../lib/openBrowser.mjs';
 import { cache } from '../lib/paths.mjs';
 import { checkPorts } from '../lib/ports.mjs';
-import { Problem } from '../lib/Problem.mjs';
 import { readOptions, readPort } from '../lib/readOptions.mjs';
 import { say } from '../lib/say.mjs';
 import { shellWord } from '../lib/shellWord.mjs';
@@ -20,13 +18,6 @@ import { startBackend } from '../stack/startBackend.mjs';
 import { waitUntilReady } from '../stack/waitUntilReady.mjs';
 import { whileRunning } from '../stack/whileRunning.mjs';
 import { writeConfig } from '../stack/writeConfig.mjs';
-
-async function crashOf(backend) {
-  await once(backend, 'crash');
-  throw new Problem(
-    'The backend could not start. See the output above. If it shows no error, check that the host has free memory.',
-  );
-}
 
 /** Scripts wait for the `ready:` line. Only the practice cluster has a `kubeconfig`. */
 function summary({ appUrl, backendUrl }, kubeconfig) {
@@ -97,9 +88,7 @@ export default async function start(args) {
     'The app': startApp({ configFile, quiet }),
   });
   try {
-    // A crash after startup is not fatal: the backend restarts on the next code
-    // change.
-    await waitUntilReady(urls, Promise.race([ended, crashOf(backend)]));
+    await waitUntilReady(urls, backend, ended);
     process.stdout.write(summary(urls, kubeconfig));
     if (!options['no-open'] && process.stdout.isTTY) openBrowser(urls.appUrl);
     await ended;

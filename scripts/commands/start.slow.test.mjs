@@ -12,9 +12,6 @@ import { npmStart } from '../testing/npmStart.mjs';
 const PATIENCE = { timeout: 120_000 };
 const APPS = ['consul', 'consul-persistent', 'web'];
 
-/** Four times what a quiet machine takes, and no more than a first start, which installs everything. */
-const LATER_START_S = 120;
-
 let started;
 
 before(async () => {
@@ -52,13 +49,13 @@ async function listApps(ask, signal) {
   return apps;
 }
 
-function expectFast(t, { seconds }) {
+function expectNoInstallation(t, { seconds, lines }) {
   t.diagnostic(`ready after ${seconds.toFixed(1)} s`);
-  assert.ok(seconds < LATER_START_S, `ready only after ${seconds} s`);
+  assert.doesNotMatch(lines.join('\n'), /\] (installing|fetching) /);
 }
 
-test('npm start is fast once everything is installed', t => {
-  expectFast(t, started);
+test('npm start installs nothing a second time', t => {
+  expectNoInstallation(t, started);
 });
 
 test('npm start says where the app is, and it is there', async () => {
@@ -114,7 +111,7 @@ test('npm start with a kubeconfig shows the apps of its cluster, and nothing can
   const kubeconfig = join(started.folder, 'practice.kubeconfig');
   const reader = await npmStart(`--kubeconfig=${kubeconfig}`);
   t.after(reader.end);
-  expectFast(t, reader);
+  expectNoInstallation(t, reader);
   const signal = AbortSignal.timeout(PATIENCE.timeout);
   const ask = await signIn(reader.backendUrl, signal);
   // Its cluster has the name of the kubeconfig's context.

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
+import { EventEmitter, once } from 'node:events';
 import { createServer } from 'node:http';
 import { test } from 'node:test';
 import { waitUntilReady } from './waitUntilReady.mjs';
@@ -20,16 +20,29 @@ test('it waits until the backend is ready, and not only listening', async t => {
   const urls = await serve(t, response =>
     response.writeHead(statuses.shift()).end(),
   );
-  await waitUntilReady(urls, new Promise(() => {}));
+  await waitUntilReady(urls, new EventEmitter(), new Promise(() => {}));
   assert.deepEqual(statuses, []);
 });
 
 test('a process that stops ends the wait and its requests', async t => {
   const polled = Promise.withResolvers();
   const stopped = Promise.withResolvers();
-  const ready = waitUntilReady(await serve(t, polled.resolve), stopped.promise);
+  const ready = waitUntilReady(
+    await serve(t, polled.resolve),
+    new EventEmitter(),
+    stopped.promise,
+  );
   const closed = once(await polled.promise, 'close');
   stopped.reject(new Error('The app stopped'));
   await assert.rejects(ready, /The app stopped/);
   await closed;
+});
+
+test('a crash ends the wait, although the process lives', async t => {
+  const backend = new EventEmitter();
+  const urls = await serve(t, () => backend.emit('crash'));
+  await assert.rejects(
+    waitUntilReady(urls, backend, new Promise(() => {})),
+    /The backend could not start/,
+  );
 });

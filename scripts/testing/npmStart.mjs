@@ -42,7 +42,7 @@ export async function npmStart(...args) {
   };
   const lines = [];
   try {
-    // No timeout here: the command has its own.
+    // No timeout here: the command exits if one of its processes does.
     const [appUrl, backendUrl] = await new Promise((resolve, reject) => {
       createInterface({ input: command.stdout }).on('line', line => {
         lines.push(line);
