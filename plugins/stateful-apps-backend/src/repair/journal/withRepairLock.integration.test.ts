@@ -20,6 +20,8 @@ jest.setTimeout(60_000);
   () => {
     it('allows a takeover if the holder is suspended inside a transaction', async () => {
       const knex = await databases.init(postgres[0]);
+      // Knex logs the connection that PostgreSQL terminates.
+      jest.spyOn(knex.client.logger, 'warn').mockImplementation();
       const database = mockServices.database({
         knex,
         migrations: { skip: false },

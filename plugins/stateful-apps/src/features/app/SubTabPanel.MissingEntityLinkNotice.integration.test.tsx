@@ -30,7 +30,8 @@ describe('MissingEntityLinkNotice', () => {
     const { backend, container } = await show(
       consulView(3, { pointedAt: ['component:default/shop'] }),
     );
-    expect(notice()).toBeInTheDocument();
+    // The notice requires a further response.
+    await waitFor(() => expect(notice()).toBeInTheDocument());
     // The command keeps the entities that are already linked.
     expect(
       screen.getByText(
