@@ -15,7 +15,9 @@ function shareTransforms(transform) {
 
 function speedUp(project) {
   const isBrowser = project.testEnvironment.includes('jsdom');
-  const [cssStub] = Object.values(project.moduleNameMapper);
+  const [, cssStub] = Object.entries(project.moduleNameMapper).find(([files]) =>
+    new RegExp(files).test('any.css'),
+  );
   return {
     ...project,
     transform: shareTransforms(project.transform),

@@ -27,7 +27,7 @@ const projects = [
 /**
  * Browser tests on the built app; each project has a backend and a practice
  * cluster of its own. Build the app before: `yarn build:all`.
- * `npm run test:slow` runs them all, and `npm test -- --only build,browser`
+ * `npm run test:slow` runs them all, and `npm test -- --only browser`
  * those tagged `@main`.
  */
 export default defineConfig({

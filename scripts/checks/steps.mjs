@@ -4,19 +4,28 @@ import { cache, root } from '../lib/paths.mjs';
 import { runTool } from './runTool.mjs';
 import { browserTests, scriptTests, unitTests } from './testRunners.mjs';
 
+/** @typedef {() => Promise<{ ok: boolean }>} Task */
+
 /**
- * A step's `execute`, which runs yarn commands until one fails.
+ * Runs tasks until one fails, and has the result of the last one.
  *
+ * @param {...Task} tasks
+ * @returns {Task}
+ */
+const inTurn =
+  (...tasks) =>
+  async () => {
+    let result = { ok: true };
+    for (const task of tasks) if (result.ok) result = await task();
+    return result;
+  };
+
+/**
  * @param {string[][]} commands
  * @param {{ whenIdle?: boolean }} [options]
  */
-const yarn = (commands, options) => async () => {
-  for (const args of commands) {
-    const result = await runTool(['yarn', ...args], options);
-    if (!result.ok) return result;
-  }
-  return { ok: true };
-};
+const yarn = (commands, options) =>
+  inTurn(...commands.map(args => () => runTool(['yarn', ...args], options)));
 
 /** CI trusts no cache: a file's result can depend on files that a cache ignores. */
 const usesCaches = !process.env.CI;
@@ -38,27 +47,51 @@ const incremental = cached(
   inCache('types'),
 );
 
-/** Browser tests need only the app, because they run the backend from source. */
-const buildApp = yarn([['workspace', 'app', 'build']]);
-
 /** Tests have time limits, so the checks beside them take only spare CPU time. */
 const SPARE = { whenIdle: true };
 
+/**
+ * A task that several steps share.
+ *
+ * @param {Task} task
+ * @returns {Task}
+ */
+function once(task) {
+  let result;
+  return () => (result ??= task());
+}
+
+/** Browser tests need only the app, because they run the backend from source. */
+const buildApp = once(yarn([['workspace', 'app', 'build']]));
+
+/** In CI, the step `types` of `npm test` has already written them. */
+const writeDeclarations = once(() => {
+  const exist = !usesCaches && existsSync(join(root, 'dist-types'));
+  return yarn(exist ? [] : [['tsc']], SPARE)();
+});
+
+const apiReports = inTurn(
+  writeDeclarations,
+  yarn([['api-reports', '--ci']], SPARE),
+);
+
 /** The rest of `build:all`, which would build the app again. */
-const buildPackages = () =>
+const buildPackages = inTurn(
+  writeDeclarations,
+  buildApp,
   yarn(
     [
-      ...(existsSync(join(root, 'dist-types')) ? [] : [['tsc']]),
       ['backstage-cli', 'repo', 'build'],
       ['workspace', 'backend', 'build', '--skip-build-dependencies'],
     ],
     SPARE,
-  )();
+  ),
+);
 
 /**
  * @param {string} name
  * @param {string[]} lanes - See `runSteps`.
- * @param {() => Promise<{ ok: boolean }>} execute
+ * @param {Task} execute
  * @param {string} [needs] - The step that must pass first.
  */
 const step = (name, lanes, execute, needs) => ({ name, lanes, execute, needs });
@@ -85,25 +118,29 @@ export const steps = {
     ),
     step('unit', ALL_LANES, () => unitTests('standard')),
     ...[
-      step('api-reports', ['types'], yarn([['tsc'], ['api-reports', '--ci']])),
+      step('api-reports', ['types'], apiReports),
       step('knip', ['lint'], yarn([['knip']])),
       step('build', ['tests'], buildApp),
-      step('browser', ALL_LANES, () => browserTests('standard'), 'build'),
+      step(
+        'browser',
+        ALL_LANES,
+        inTurn(buildApp, () => browserTests('standard')),
+        'build',
+      ),
     ].map(it => ({ ...it, isOptional: true })),
   ],
   slow: [
-    step('types', ['types'], yarn([['tsc']], SPARE)),
     step('build', ['tests'], buildApp),
     step('scripts', ['tests'], () => scriptTests('slow')),
     step('unit', ['tests'], () => unitTests('slow')),
-    step('browser', ['tests'], () => browserTests('slow'), 'build'),
     step(
-      'api-reports',
-      ['types'],
-      yarn([['api-reports', '--ci']], SPARE),
-      'types',
+      'browser',
+      ['tests'],
+      inTurn(buildApp, () => browserTests('slow')),
+      'build',
     ),
-    step('knip', ['types'], yarn([['knip']], SPARE)),
-    step('packages', ['types'], buildPackages, 'build'),
+    step('api-reports', ['checks'], apiReports),
+    step('knip', ['checks'], yarn([['knip']], SPARE)),
+    step('packages', ['checks'], buildPackages, 'build'),
   ],
 };

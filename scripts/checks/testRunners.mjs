@@ -6,7 +6,6 @@ import {
   rmSync,
 } from 'node:fs';
 import { join, relative } from 'node:path';
-import { getHeapStatistics } from 'node:v8';
 import { cache, root } from '../lib/paths.mjs';
 import { freePort } from '../lib/ports.mjs';
 import { selectTests } from '../testing/tiers.js';
@@ -25,12 +24,6 @@ import { runTool } from './runTool.mjs';
 import { startPostgres } from './startPostgres.mjs';
 
 const reports = join(cache, 'reports');
-
-/** Sized for two cores: the slower the tier, the more its tests wait for servers. */
-const WORKERS = { quick: 2, standard: 3, slow: 4 };
-
-/** A worker restarts above this size, and then compiles every module again. */
-const WORKER_HEAP = Math.round(getHeapStatistics().heap_size_limit * 0.6);
 
 function freshReport(name) {
   mkdirSync(reports, { recursive: true });
@@ -53,7 +46,7 @@ export async function scriptTests(tier) {
     '--test',
     // The default leaves one of two cores idle.
     '--test-concurrency=2',
-    '--test-reporter=dot',
+    '--test-reporter=spec',
     '--test-reporter-destination=stdout',
     '--test-reporter=tap',
     `--test-reporter-destination=${tap}`,
@@ -70,13 +63,16 @@ export async function scriptTests(tier) {
 /** @param {Tier} tier */
 export async function unitTests(tier) {
   const file = freshReport(`jest-${tier}.json`);
-  const postgres = tier === 'quick' ? undefined : await startPostgres();
+  const isQuick = tier === 'quick';
+  const postgres = isQuick ? undefined : await startPostgres();
   const { ok } = await runTool(
     [
       'yarn',
       'test:unit',
-      `--maxWorkers=${WORKERS[tier]}`,
-      `--workerIdleMemoryLimit=${WORKER_HEAP}`,
+      // Sized for two cores. Tests with servers often wait, so they get a third worker.
+      `--maxWorkers=${isQuick ? 2 : 3}`,
+      // A restarted worker loads and compiles every module again.
+      '--workerIdleMemoryLimit=1500M',
       `--reporters=${join(root, 'scripts/testing/QuietReporter.js')}`,
       '--json',
       `--outputFile=${file}`,

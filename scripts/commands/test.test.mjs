@@ -15,7 +15,6 @@ test('--only keeps the order of the steps, whatever the spaces and case', () => 
 
 test('--skip leaves all other steps', () => {
   assert.deepEqual(chosen('slow', { skip: 'build' }), [
-    'types',
     'scripts',
     'unit',
     'browser',

@@ -13,11 +13,15 @@ const LIBRARY_WARNINGS = [
 
 /** @type {Error[]} */
 const warnings = [];
+let hasEnded = false;
 
 for (const level of ['error', 'warn']) {
+  const print = console[level].bind(console);
   console[level] = (...values) => {
     const text = format(...values);
     if (LIBRARY_WARNINGS.some(pattern => pattern.test(text))) return;
+    // A file's own `afterAll` runs after the last check.
+    if (hasEnded) print(text);
     // Thrown later, because the caller might catch it.
     warnings.push(new Error(`Unexpected console.${level}: ${text}`));
   };
@@ -29,4 +33,7 @@ function failOnWarnings() {
 }
 
 afterEach(failOnWarnings);
-afterAll(failOnWarnings);
+afterAll(() => {
+  hasEnded = true;
+  failOnWarnings();
+});
