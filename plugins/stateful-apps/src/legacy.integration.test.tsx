@@ -5,17 +5,16 @@ import {
 } from '@backstage/plugin-catalog-react';
 import {
   mockApis,
-  registerMswTestHooks,
   renderInTestApp,
   TestApiProvider,
 } from '@backstage/test-utils';
 import { screen } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
-import { setupServer } from 'msw/node';
 import { Route, Routes } from 'react-router-dom';
 import { consulView } from './__testUtils__/appView';
 import { consulEntity, entity } from './__testUtils__/entity';
 import { FakeBackend } from './__testUtils__/FakeBackend';
+import { mockServer } from './__testUtils__/mockServer';
 import {
   EntityStatefulCard,
   EntityStatefulContent,
@@ -27,8 +26,7 @@ import {
 } from './legacy';
 
 describe('the plugin for the old frontend system', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
 
   async function show(
     element: JSX.Element,

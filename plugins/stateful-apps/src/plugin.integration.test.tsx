@@ -1,6 +1,5 @@
 import {
   createExtensionTester,
-  registerMswTestHooks,
   renderTestApp,
 } from '@backstage/frontend-test-utils';
 import {
@@ -17,18 +16,17 @@ import {
 import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
 import { FormFieldBlueprint } from '@backstage/plugin-scaffolder-react/alpha';
 import { screen } from '@testing-library/react';
-import { setupServer } from 'msw/node';
 import { catalogApiRef, entityRouteRef } from '@backstage/plugin-catalog-react';
 import { appList } from './__testUtils__/appList';
 import { consulEntity, entity } from './__testUtils__/entity';
 import { FakeBackend } from './__testUtils__/FakeBackend';
+import { mockServer } from './__testUtils__/mockServer';
 import { allScenes } from './__testUtils__/scenes';
 import { NotFound } from './features/entity/NotFound';
 import plugin from './index';
 
 describe('the plugin', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
 
   it('has a fleet page', async () => {
     server.use(...new FakeBackend(allScenes()).handlers);

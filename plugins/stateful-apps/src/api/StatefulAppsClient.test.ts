@@ -1,16 +1,15 @@
-import { mockApis, registerMswTestHooks } from '@backstage/frontend-test-utils';
+import { mockApis } from '@backstage/frontend-test-utils';
 import { sentView } from '@stateful-apps/backstage-plugin-common/internal';
 import { http, HttpResponse } from 'msw';
-import { setupServer } from 'msw/node';
 import { appView, consulView } from '../__testUtils__/appView';
+import { mockServer } from '../__testUtils__/mockServer';
 import { StatefulAppsClient } from './StatefulAppsClient';
 
 const BASE = 'http://localhost:7007/api/stateful-apps';
 const ref = { cluster: 'east/1', namespace: 'course', name: 'store' };
 
 describe('StatefulAppsClient', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
 
   const client = new StatefulAppsClient({
     discoveryApi: mockApis.discovery({ baseUrl: 'http://localhost:7007' }),

@@ -1,16 +1,14 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { act, screen } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
-import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { AppBoard } from './AppBoard';
 
 describe('LiveAge', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
 
   async function showBoard() {
     renderWithBackend(<AppBoard app={consulView(3).ref} />);

@@ -1,17 +1,15 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { act, screen, waitFor } from '@testing-library/react';
-import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { EntityStateful } from '../entity/EntityStateful';
 
 describe('MissingEntityLinkNotice', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
 
   async function show(view: AppView) {
     const backend = new FakeBackend([view]);

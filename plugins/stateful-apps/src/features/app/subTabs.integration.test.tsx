@@ -1,20 +1,18 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';
-import { setupServer } from 'msw/node';
 import { appView, consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { consulQuorumLost } from '../../__testUtils__/scenes';
 import { EntityStateful } from '../entity/EntityStateful';
 import { Fleet } from '../fleet/Fleet';
 import { writeOpenRepair } from '../repair/useOpenRepair';
 
-const server = setupServer();
-registerMswTestHooks(server);
+const server = mockServer();
 
 function show(views, path = '/', element = <EntityStateful />) {
   const backend = new FakeBackend(views);

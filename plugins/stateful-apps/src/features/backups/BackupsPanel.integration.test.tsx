@@ -1,12 +1,11 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { FakeBackups } from '../../__testUtils__/FakeBackups';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { openTab } from '../../__testUtils__/subTabs';
@@ -18,8 +17,7 @@ import { BackupsPanel } from './BackupsPanel';
 
 jest.mock('../../components/saveFile');
 
-const server = setupServer();
-registerMswTestHooks(server);
+const server = mockServer();
 const user = userEvent.setup();
 const lastAt = '2026-11-22T09:58:00Z';
 let backups;

@@ -1,18 +1,16 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { fireEvent, screen } from '@testing-library/react';
-import { setupServer } from 'msw/node';
 import { useState } from 'react';
 import { appList } from '../../__testUtils__/appList';
 import { consulEntity } from '../../__testUtils__/entity';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { namedApp } from '../../__testUtils__/namedApp';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { EntityApps } from './EntityApps';
 import { EntityStateful } from './EntityStateful';
 
 describe('EntityApps', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
 
   function follow(id) {
     server.use(

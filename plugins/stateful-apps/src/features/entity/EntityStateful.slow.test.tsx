@@ -1,12 +1,11 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { setupServer } from 'msw/node';
 import { appView, consulView } from '../../__testUtils__/appView';
 import { consulEntity, entity } from '../../__testUtils__/entity';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { consulQuorumLost, webPartial } from '../../__testUtils__/scenes';
@@ -14,8 +13,7 @@ import { detailsOf, openTab } from '../../__testUtils__/subTabs';
 import { EntityStateful } from './EntityStateful';
 
 describe('EntityStateful', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
 
   function show(
     views: AppView[],

@@ -1,18 +1,16 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { AppView } from '@stateful-apps/backstage-plugin-common';
 import { act, screen, waitFor } from '@testing-library/react';
-import { setupServer } from 'msw/node';
 import { appView, consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { consulQuorumLost } from '../../__testUtils__/scenes';
 import { StatefulCard } from './StatefulCard';
 
 describe('StatefulCard', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
 
   function show(views: AppView[], options: Partial<FakeBackend> = {}) {
     const backend = Object.assign(new FakeBackend(views), options);

@@ -1,11 +1,10 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';
-import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { EntityStateful } from './EntityStateful';
 import { StatefulCard } from './StatefulCard';
@@ -13,8 +12,7 @@ import { StatefulCard } from './StatefulCard';
 const VIEWER = { permissions: ['stateful-apps.app.read'] };
 
 describe('an entity page with limited access', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
 
   function show(
     backend: FakeBackend,

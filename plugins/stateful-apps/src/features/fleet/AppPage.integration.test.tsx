@@ -1,17 +1,15 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { setupServer } from 'msw/node';
 import { http, HttpResponse } from 'msw';
 import { appView, consulView } from '../../__testUtils__/appView';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { FleetRoutes } from './FleetRoutes';
 
 describe('AppPage', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
 
   const orphan = appView(2, {
     ref: { cluster: 'east/1', namespace: 'course', name: 'orphan' },

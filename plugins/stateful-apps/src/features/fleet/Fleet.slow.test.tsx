@@ -1,13 +1,12 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { AppListView, AppView } from '@stateful-apps/backstage-plugin-common';
 import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { act, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';
-import { setupServer } from 'msw/node';
 import { appList } from '../../__testUtils__/appList';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { namedApp } from '../../__testUtils__/namedApp';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
@@ -15,8 +14,7 @@ import { allScenes } from '../../__testUtils__/scenes';
 import { Fleet } from './Fleet';
 
 describe('Fleet', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
 
   function show(more: Partial<AppListView> = {}, path = '/stateful-apps') {
     const backend = new FakeBackend(allScenes(), more);

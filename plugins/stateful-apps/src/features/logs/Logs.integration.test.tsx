@@ -1,4 +1,3 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { LogEntry, LogsView } from '@stateful-apps/backstage-plugin-common';
 import {
   act,
@@ -8,11 +7,11 @@ import {
   within,
 } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { openTab } from '../../__testUtils__/subTabs';
 import { EntityStateful } from '../entity/EntityStateful';
@@ -40,8 +39,7 @@ const THREE = logsOf([
 ]);
 
 describe('Logs', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
   const user = userEvent.setup();
 
   beforeEach(() => {

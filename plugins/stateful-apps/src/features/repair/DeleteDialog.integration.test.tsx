@@ -1,13 +1,11 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';
-import { setupServer } from 'msw/node';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { DeleteDialog } from './DeleteDialog';
 
-const server = setupServer();
-registerMswTestHooks(server);
+const server = mockServer();
 
 it('names the cluster, and counts the kept PVCs afterwards', async () => {
   const changes = [

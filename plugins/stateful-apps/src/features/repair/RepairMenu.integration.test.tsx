@@ -1,12 +1,11 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
 import { act, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { EntityStateful } from '../entity/EntityStateful';
@@ -37,8 +36,7 @@ const plan: RepairPlanView = {
 };
 
 describe('RepairMenu', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
   const user = userEvent.setup();
 
   async function choose(menu: string, item: string) {

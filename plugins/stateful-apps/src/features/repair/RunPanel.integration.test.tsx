@@ -1,4 +1,3 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
 import {
@@ -8,11 +7,11 @@ import {
 import { screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';
-import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { consulQuorumLost } from '../../__testUtils__/scenes';
 import { EntityStateful } from '../entity/EntityStateful';
@@ -37,8 +36,7 @@ function running(): RepairRun {
 }
 
 describe('a repair that was approved', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
   const user = userEvent.setup();
 
   function show(run: RepairRun, path?: string, view = consulView(3)) {

@@ -1,4 +1,3 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
 import {
   assessApp,
@@ -12,8 +11,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { setupServer } from 'msw/node';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { AppBoard } from '../app/AppBoard';
 
@@ -21,8 +20,7 @@ const request = { repair: 'snapshot-volumes' } as const;
 const name = 'Snapshot the volumes of web';
 
 describe('taking a snapshot', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
   const user = userEvent.setup();
 
   function show(path: string, more?: Partial<RepairPlanView>): FakeBackend {

@@ -1,9 +1,8 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';
-import { setupServer } from 'msw/node';
 import { FieldHarness } from '../../__testUtils__/FieldHarness';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { ClusterNamespacePicker } from './ClusterNamespacePicker';
 import { ClaimFields } from './StorageClassPicker';
@@ -11,8 +10,7 @@ import { ClaimFields } from './StorageClassPicker';
 jest.setTimeout(60_000);
 
 describe('typed form values', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
   const place = () => JSON.parse(screen.getByTestId('data').textContent!).place;
 
   it('takes a suggested namespace, or a typed one that matches a pattern', async () => {

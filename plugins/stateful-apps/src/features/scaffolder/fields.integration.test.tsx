@@ -1,4 +1,3 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import {
   ClusterChoice,
   CreateAppRequest,
@@ -7,11 +6,11 @@ import {
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { delay, http, HttpResponse } from 'msw';
-import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
 import { FieldHarness } from '../../__testUtils__/FieldHarness';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { ClusterNamespacePicker } from './ClusterNamespacePicker';
 import { IdentityPagesPicker } from './IdentityPagesPicker';
@@ -53,8 +52,7 @@ const bare: ClusterChoice = {
 };
 
 describe('the scaffolder fields', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
 
   function offer(clusters: ClusterChoice[], message?: string) {
     server.use(

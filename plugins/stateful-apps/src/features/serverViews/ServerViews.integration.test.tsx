@@ -1,4 +1,3 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { ServerViewsView } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
@@ -10,11 +9,11 @@ import {
 } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { setupServer } from 'msw/node';
 import { appView, consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { openTab } from '../../__testUtils__/subTabs';
@@ -31,8 +30,7 @@ function recorded(
 }
 
 describe('Views side by side', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
   const user = userEvent.setup();
 
   async function open(

@@ -1,12 +1,11 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';
-import { setupServer } from 'msw/node';
 import { Route, Routes } from 'react-router-dom';
 import { consulView } from '../../__testUtils__/appView';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { FleetRoutes } from '../fleet/FleetRoutes';
 
@@ -36,8 +35,7 @@ const FAILING = {
 };
 
 describe('the setup check', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
 
   function show(path, backend, ...responses) {
     server.use(

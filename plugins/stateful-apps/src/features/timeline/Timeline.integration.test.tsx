@@ -1,12 +1,11 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { AppView, TimelineEntry } from '@stateful-apps/backstage-plugin-common';
 import { act, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { NOW } from '../../__testUtils__/now';
 import { recordedTimeline } from '../../__testUtils__/recordedTimeline';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
@@ -32,8 +31,7 @@ function entry(more: Partial<TimelineEntry> = {}): TimelineEntry {
 }
 
 describe('Timeline', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
   const user = userEvent.setup();
 
   async function open(

@@ -1,11 +1,10 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import { AppView, TrendsView } from '@stateful-apps/backstage-plugin-common';
 import { act, screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { setupServer } from 'msw/node';
 import { consulView } from '../../__testUtils__/appView';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { NOW } from '../../__testUtils__/now';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { HistoryLanes } from '../history/HistoryLanes';
@@ -13,8 +12,7 @@ import { axisMax } from './chartModel';
 import { RaftTrends } from './RaftTrends';
 import { VolumeTrends } from './VolumeTrends';
 
-const server = setupServer();
-registerMswTestHooks(server);
+const server = mockServer();
 const user = userEvent.setup();
 
 const ago = (minutes: number) =>

@@ -1,4 +1,3 @@
-import { registerMswTestHooks } from '@backstage/frontend-test-utils';
 import {
   assessApp,
   planRepair,
@@ -9,15 +8,14 @@ import {
 } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { setupServer } from 'msw/node';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
+import { mockServer } from '../../__testUtils__/mockServer';
 import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { AppBoard } from '../app/AppBoard';
 import { DeletedSets } from './DeletedSets';
 
 describe('volume operations', () => {
-  const server = setupServer();
-  registerMswTestHooks(server);
+  const server = mockServer();
   const user = userEvent.setup();
 
   function show(
