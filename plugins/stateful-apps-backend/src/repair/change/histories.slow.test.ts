@@ -75,7 +75,11 @@ it('blocks the clients again, and finishes a rebuild that stopped empty', () =>
     const isRebuilt = () =>
       store.get('pods', 'course', 'app-0')?.metadata.uid !== uid;
     runtime.exec = async (namespace, pod, options) => {
-      if (!isRebuilt() || ended().length > 0 || !isBlocked(store))
+      // The sync below lets clients in. If one happened to write then, the
+      // restore would discard that key, and report it.
+      const isClient = options.command.join().includes('ledger/');
+      const isBroken = isClient || isBlocked(store);
+      if (!isRebuilt() || ended().length > 0 || !isBroken)
         return exec(namespace, pod, options);
       return {
         exitCode: 1,
