@@ -32,8 +32,8 @@ const adviceOn = (inputs, code) =>
 describe('a refusal', () => {
   it.each([
     [
-      ON_EMPTY_DIR,
-      /^The data that db-0 .* probably in emptyDir data.*data-volumes=none/,
+      { ...ON_EMPTY_DIR, image: 'redis' },
+      /^The data that db-0 .* is in emptyDir data.*data-volumes=none/,
     ],
     [
       { others: [budget({ minAvailable: '51%' })] },
@@ -67,6 +67,7 @@ describe('a refusal', () => {
       refusal(
         chartApp({
           ...ON_EMPTY_DIR,
+          image: 'redis',
           metadata: annotated('data-volumes', 'none'),
         }),
       ),
@@ -283,7 +284,10 @@ describe('a recommendation', () => {
     expect(assessApp(inputs, 1).verdict).toEqual(
       assessApp(chartApp(ON_EMPTY_DIR), 1).verdict,
     );
-    expect(refusal(inputs)).toMatch(/is lost/);
+    expect(planRepair(inputs, RESTART).risks[0]).toMatchObject({
+      code: 'EmptyDirCleared',
+      isRequired: true,
+    });
   });
 });
 

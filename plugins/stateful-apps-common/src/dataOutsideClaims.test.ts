@@ -126,8 +126,9 @@ describe('two emptyDirs', () => {
   });
 
   it('keeps the volume that a hint does not name', () => {
-    expect(refusalOf(planRepair(inputs, RESTART_POD))).toMatch(
-      /in emptyDir data\..*data-volumes=config\./,
+    // The risk names both volumes, so its hint may declare both.
+    expect(planRepair(inputs, RESTART_POD).risks[0].sentence).toMatch(
+      /in emptyDirs data and config are deleted.*data-volumes=none/,
     );
     expect(noPersistence(inputs).remedy).toContain('data-volumes=config.');
   });

@@ -110,8 +110,25 @@ it.each([
     { replicas: 3, ...stated('independent') },
     'at risk',
   ],
-  ['only /tmp', { claims: {}, emptyDirs: { tmp: '/tmp' } }, 'neither'],
-  ['no volume', { claims: {} }, 'neither'],
+  ['only /tmp', { claims: {}, emptyDirs: { tmp: '/tmp' } }, 'unknown'],
+  ['no volume', { claims: {} }, 'unknown'],
+  ['an app without data', { claims: {}, image: 'memcached' }, 'neither'],
+  ['a quorum by its image', { replicas: 3, image: 'zookeeper' }, 'unknown'],
+  ['a stated quorum', { replicas: 3, ...stated('quorum') }, 'neither'],
+  [
+    'a cache whose SingleCopy is dismissed',
+    { metadata: annotated('dismissed-recommendations', 'SingleCopy') },
+    'neither',
+  ],
+  [
+    'an emptyDir whose SingleCopy is dismissed',
+    {
+      claims: {},
+      emptyDirs: { data: '/data' },
+      metadata: annotated('dismissed-recommendations', 'SingleCopy'),
+    },
+    'at risk',
+  ],
 ])('lists %s', (_, shape, list) => {
   expect(listOf(chartApp(shape))).toBe(list);
 });
@@ -120,6 +137,9 @@ it.each([
   [{ emptyDirs: { 'monitor-data': '/opt/monitor/etc' } }, 'reduced'],
   [{ claims: {}, emptyDirs: { tmp: '/tmp' } }, 'interrupted'],
   [{ claims: {} }, 'interrupted'],
+  [{ claims: {}, image: 'opensearch' }, 'unknown'],
+  [{ claims: {}, image: 'clickhouse-keeper' }, 'unknown'],
+  [{ claims: {}, image: 'memcached' }, 'interrupted'],
   [{ claims: {}, emptyDirs: { data: '/tmp/db' } }, 'unknown'],
   [{ claims: {}, emptyDirs: { work: '/data' } }, 'data-lost'],
   [{ replicas: 2, emptyDirs: { wal: '/wal' }, ...stated('quorum') }, 'at-risk'],
@@ -173,9 +193,17 @@ describe('StatefulSets of one release', () => {
 
   it('are a primary and its copy, if one names the other', () => {
     const [main, copy] = together(manifest('main'), manifest('copy', { env }));
-    expect([listOf(main), listOf(copy)]).toEqual(['neither', 'neither']);
+    expect([listOf(main), listOf(copy)]).toEqual(['unknown', 'unknown']);
     expect(partialRestore(main)).toMatch(/StatefulSet copy .* ahead of main/);
     expect(partialRestore(copy)).toContain('the primary overwrites');
+  });
+
+  it('are no copy of a primary without a lasting volume', () => {
+    const volatile = manifest('main');
+    volatile.spec.volumeClaimTemplates = [];
+    volatile.spec.template.spec.volumes = [{ name: 'data', emptyDir: {} }];
+    const [main] = together(volatile, manifest('copy', { env, replicas: 2 }));
+    expect(listOf(main)).toBe('at risk');
   });
 
   it.each([

@@ -349,7 +349,7 @@ export { certificateNotice, nextNotice, type Notice } from './notices';
 /** @internal */
 export { configCheckSpec, readConfigCheck } from './repair/configCheck';
 /** @internal */
-export { whyNoConsent } from './repair/consent';
+export { unacceptedRisks, whyNoConsent } from './repair/consent';
 /** @internal */
 export {
   canGoWithoutToken,

@@ -131,7 +131,12 @@ describe('siblings', () => {
     expect(risks(zones({}, 'db-b'))).toEqual([]);
     expect(
       planRepair(
-        zones({ env: ZONES, claims: {}, emptyDirs: { data: '/data' } }),
+        zones({
+          image: 'redis',
+          env: ZONES,
+          claims: {},
+          emptyDirs: { data: '/data' },
+        }),
         RESTART,
       ).refusedBy,
     ).toBe('QuorumKept');
@@ -149,11 +154,14 @@ describe('siblings', () => {
 
 describe('scaling', () => {
   it.each([
-    [{}, ['ShardRemoved']],
-    [{ image: 'elasticsearch' }, ['ShardRemoved']],
-    [{ image: 'hashicorp/vault' }, []],
+    [{}, ['VoterNotRemoved', 'ShardRemoved']],
+    [{ image: 'elasticsearch' }, ['VoterNotRemoved', 'ShardRemoved']],
+    [{ image: 'hashicorp/vault' }, ['VoterNotRemoved']],
     [{ metadata: annotated('replication', ' Primary') }, []],
-    [{ metadata: annotated('replication', 'shards') }, ['ShardRemoved']],
+    [
+      { metadata: annotated('replication', 'shards') },
+      ['VoterNotRemoved', 'ShardRemoved'],
+    ],
   ])('down with %j has the risks %j', (options, expected) => {
     expect(risks(chartApp({ replicas: 3, ...options }), scale(2))).toEqual(
       expected,
@@ -208,6 +216,7 @@ it('notes an init container in a restore, and says that all replicas stop', () =
       code: 'MajorityRemoved',
       sentence: expect.stringContaining('All replicas stop.'),
     },
+    { code: 'ReplicasMayDiffer' },
   ]);
   expect(plan.notes.join()).toContain('An init container');
 });

@@ -11,6 +11,7 @@ import {
 import {
   nameRepair,
   REPAIR_RISKS,
+  unacceptedRisks,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { callApps } from './errors';
 import { followRepair } from './followRepair';
@@ -121,9 +122,11 @@ function requireAcceptedRisks(
   { risks = [] }: RepairPlan,
   accepted: string[] | undefined,
 ): void {
-  const due = risks.filter(({ isRequired }) => isRequired || accepted);
-  const loss = due.find(({ code }) => REPAIR_RISKS[code].isLoss);
-  const open = loss ?? due.find(({ code }) => !accepted?.includes(code));
+  const loss = risks.find(
+    ({ code, isRequired }) =>
+      REPAIR_RISKS[code].isLoss && (isRequired || accepted),
+  );
+  const open = loss ?? unacceptedRisks(risks, accepted).at(0);
   if (!open) return;
   const fix = loss
     ? 'A template cannot accept a loss of data, the loss of a majority, or an outage that a PDB forbids. Review'

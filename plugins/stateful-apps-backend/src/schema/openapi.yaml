@@ -3019,6 +3019,8 @@ components:
                   - MemoryReduced
                   - EditOverwritten
                   - NoNodeFits
+                  - VoterNotRemoved
+                  - ReplicasMayDiffer
               sentence: { type: string }
               isRequired:
                 description: Set if even an approval without acceptsRisks is refused.

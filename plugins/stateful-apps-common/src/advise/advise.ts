@@ -220,7 +220,11 @@ export function overviewOf(
   );
   const advice: AdviceCounts = { high: 0, medium: 0, low: 0 };
   for (const { severity } of open) advice[severity] += 1;
-  const single = singleCopies(context);
+  // Only `NoPersistence` is about data that does not outlive its pod.
+  const isAccepted =
+    dismissedCodes(subject).includes('SingleCopy') &&
+    !open.some(it => it.reason === 'NoPersistence');
+  const single = isAccepted ? undefined : singleCopies(context);
   const copies = lastingCopies(context);
   const kept = context.slots.length === 0 ? slotsWithData(context) : [];
   return {
@@ -246,7 +250,7 @@ export function overviewOf(
 
 /** Whether any of the app's data has no known second copy. @internal */
 export function hasSingleCopy(inputs: AppInputs): boolean {
-  return singleCopies(createContext(inputs))?.isCertain === true;
+  return overviewOf(inputs).hasSingleCopy === true;
 }
 
 function whereOf({ source, object }: AdviceCase, patch?: PatchPlan): string {

@@ -58,8 +58,9 @@ function factsOf(
 }
 
 /**
- * The only reader of what is stated about replication. An annotation or its
- * default outranks the image, and a peer list shows only votes.
+ * What a StatefulSet alone suggests about replication, guesses included. An
+ * annotation or its default outranks the image, and a peer list shows only votes.
+ * `replicationEvidence` tells which of these facts can be relied on.
  */
 export function replicationOf({
   app,

@@ -2,13 +2,14 @@ import { IdentitySlot } from '../assess/context';
 import { isClearedWithPod, nameVolumes } from '../assess/dataSurvival';
 import { assessPatroni } from '../assess/replication/patroni';
 import {
-  describeLostServices,
   losesMemory,
-  roleOf,
-} from '../assess/replication/roles';
+  replicationEvidence,
+} from '../assess/replication/description';
+import { describeLostServices, roleOf } from '../assess/replication/roles';
 import {
   describeSharedService,
   servingElsewhere,
+  servingPods,
   sharingSiblings,
   whyNoSharedMajority,
 } from '../assess/replication/siblings';
@@ -47,19 +48,53 @@ function lostWrites(simulation: Simulation): string | undefined {
   return groups.map(it => whyNoSuccessor(context, it)).find(Boolean)?.sentence;
 }
 
+/** The ready pods that are known to serve the app's clients, and whether they are a majority. */
+function remainingServers({
+  subject: { context },
+  set,
+  fewestReady,
+}: Simulation): { left: number; isMajority: boolean } {
+  const { votes } = replicationEvidence(context).known;
+  let [left, all] = [fewestReady, set.replicas];
+  for (const sibling of context.inputs.siblings ?? []) {
+    const serving = servingPods(context, sibling, votes?.value === true);
+    left += serving;
+    // A sibling without a ready pod has no labels to show whether it served.
+    if (serving > 0 || sibling.ready.length === 0) all += sibling.replicas;
+  }
+  return { left, isMajority: left > all / 2 };
+}
+
+/** Whether a minority of the replicas is known to serve: they do not vote, and no unlabeled one is the primary. */
+function needsNoMajority({ subject: { context } }: Simulation): boolean {
+  const { votes, primary } = replicationEvidence(context).known;
+  return (
+    votes?.value === false &&
+    (!primary || context.slots.some(it => roleOf(context, it)?.isPrimary))
+  );
+}
+
 /** Whether a replica or a sibling serves every client throughout. @internal */
 export function staysAvailable(simulation: Simulation): boolean {
-  const {
-    subject: { context, view },
-    fewestReady,
-  } = simulation;
+  const { context, view } = simulation.subject;
+  const { left, isMajority } = remainingServers(simulation);
   const slots = stoppedSlots(simulation);
   return (
     !view.quorum &&
-    fewestReady + servingElsewhere(context) > 0 &&
+    left > 0 &&
+    (isMajority || needsNoMajority(simulation)) &&
     !slots.some(it => roleOf(context, it)?.isPrimary) &&
     describeLostServices(context, slots).length === 0
   );
+}
+
+/** The caveat of a forecast that leaves only a minority of replicas whose votes are unknown. */
+function doubtfulMajority(simulation: Simulation): string | undefined {
+  const { context } = simulation.subject;
+  const { left, isMajority } = remainingServers(simulation);
+  return left > 0 && !isMajority && !replicationEvidence(context).known.votes
+    ? 'If the app needs a majority of its replicas, writes stop.'
+    : undefined;
 }
 
 /** Why an app whose quorum cannot be counted may have none. @internal */
@@ -89,10 +124,10 @@ export function doubtfulOutcome(
   const { set, replicas, waiting, marks } = simulation;
   if (lostMajority(simulation) || lostWrites(simulation) || marks.has('narrow'))
     return 'at-risk';
-  // Any crash loses a container's files, so few apps keep their data there.
+  // Any crash loses a container's files, so few apps keep their data there. A database with no volume must.
   if (
     clearedVolumes(simulation, 'maybe-data').some(
-      it => it.source !== 'container',
+      it => it.source !== 'container' || set.workload?.image,
     )
   )
     return 'unknown';
@@ -122,7 +157,7 @@ export function describeReactions(simulation: Simulation): string[] {
   return [
     describeFailover(simulation),
     ...describeLostServices(subject.context, stoppedSlots(simulation)),
-    lostMajority(simulation),
+    lostMajority(simulation) ?? doubtfulMajority(simulation),
     startsPods && set.workload?.image?.restartNote,
   ].flatMap(it => it || []);
 }

@@ -1,6 +1,7 @@
 /**
  * The risks that a plan can have. With `isLoss`, data or a majority is at stake,
- * and a template cannot accept the risk.
+ * and a template cannot accept the risk. With `isAdvisory`, an approval must list
+ * the risk only if the plan marks it as required.
  *
  * @public
  */
@@ -32,6 +33,8 @@ export const REPAIR_RISKS = {
   MemoryReduced: { isLoss: false },
   EditOverwritten: { isLoss: false },
   NoNodeFits: { isLoss: false },
+  VoterNotRemoved: { isLoss: false, isAdvisory: true },
+  ReplicasMayDiffer: { isLoss: false, isAdvisory: true },
 } as const;
 
 /** The code of a risk, stable across versions. @public */

@@ -20,6 +20,8 @@ export interface VolumeSnapshotFacts extends ObjectFacts {
   isCut?: true;
   /** Only if this plugin took it: the revision of the pod template. */
   revision?: string;
+  /** Set if this plugin took it while the app had no replica and no pod. */
+  isOfStoppedApp?: true;
   /** Only if this plugin took it, of a PVC that the pod template names: that PVC as it was. */
   savedClaim?: ClaimFacts;
 }
@@ -143,6 +145,7 @@ export const SNAPSHOT_KEYS = {
   set: 'stateful-apps.io/snapshot-set',
   appUid: 'stateful-apps.io/app-uid',
   revision: 'stateful-apps.io/revision',
+  stopped: 'stateful-apps.io/app-stopped',
   claim: 'stateful-apps.io/claim',
   /** The label that marks a staging pod. */
   staging: 'stateful-apps.io/staging',

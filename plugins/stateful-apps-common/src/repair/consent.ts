@@ -1,5 +1,17 @@
-import { RepairApproval, RepairPlan } from '../model';
+import { RepairApproval, RepairPlan, RepairRisk } from '../model';
 import { REPAIR_RISKS } from '../model/repairRisk';
+
+/** The risks that stop an approval. Without a list of codes, only the required ones do. @internal */
+export function unacceptedRisks(
+  risks: readonly RepairRisk[],
+  accepted: readonly string[] | undefined,
+): RepairRisk[] {
+  return risks.filter(
+    ({ code, isRequired }) =>
+      !accepted?.includes(code) &&
+      (isRequired || (accepted && !('isAdvisory' in REPAIR_RISKS[code]))),
+  );
+}
 
 /**
  * Checks that an approval names the app and accepts every loss and risk in the plan.
@@ -33,10 +45,7 @@ export function whyNoConsent(
   if (loss?.isForeignBackup && !approval.acceptsForeignBackup) {
     return 'The backup belongs to another app or owner. Confirm that with `acceptsForeignBackup`.';
   }
-  const { acceptsRisks } = approval;
-  const open = risks.filter(({ code, isRequired }) =>
-    acceptsRisks ? !acceptsRisks.includes(code) : isRequired,
-  );
+  const open = unacceptedRisks(risks, approval.acceptsRisks);
   if (open.length > 0) {
     return `Accept the plan's risks by listing their codes in \`acceptsRisks\`: ${risks
       .map(it => it.code)

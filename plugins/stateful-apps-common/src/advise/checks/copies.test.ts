@@ -4,20 +4,23 @@ import {
   PEERS,
   refusalOf,
 } from '../../__testUtils__/chartApp';
+import { patroniApp } from '../../__testUtils__/patroniApp';
 import { loadFixture } from '../../testUtils';
 import { withSnapshots } from '../../repair/__testUtils__/withSnapshots';
 import { planRepair } from '../../repair/planRepair';
-import { advise, hasSingleCopy, overviewOf } from '../advise';
+import { advise, hasSingleCopy } from '../advise';
 
 const SAVED = '2026-11-21T00:00:00Z';
 const LOST = '2026-11-22T00:00:00Z';
+
+const INDEPENDENT = { metadata: annotated('replication', 'independent') };
 
 let app;
 const find = reason => advise(app).items.find(it => it.reason === reason);
 
 describe('VolumeLost', () => {
-  function lose(options, ordinals = [0]) {
-    app = withSnapshots(chartApp(options));
+  function lose(options, ordinals = [0], create = chartApp) {
+    app = withSnapshots(create(options));
     for (const snapshot of app.snapshots.items) snapshot.takenAt = SAVED;
     for (const ordinal of ordinals)
       app.claims[ordinal].creationTimestamp = LOST;
@@ -44,7 +47,7 @@ describe('VolumeLost', () => {
   });
 
   it('gives each shard the snapshot from before its own loss', () => {
-    lose({ replicas: 3 });
+    lose({ replicas: 3, ...INDEPENDENT });
     app.claims[1].creationTimestamp = app.now;
     app.snapshots.items.push(
       ...app.snapshots.items.map(it => ({
@@ -57,6 +60,32 @@ describe('VolumeLost', () => {
       { snapshot: 'first', ordinal: 0 },
       { snapshot: 'second', ordinal: 1 },
     ]);
+  });
+
+  it.each([
+    {},
+    { env: PEERS },
+    { image: 'bitnami/mariadb-galera' },
+    { image: 'bitnami/redis', env: { REDIS_REPLICATION_MODE: 'replica' } },
+    { metadata: annotated('replication', 'quorum') },
+  ])(
+    'says to check the data first if other replicas of %j kept theirs',
+    shape => {
+      lose({ replicas: 3, ...shape });
+      expect(find('VolumeLost').remedy).toMatch(
+        /^Check the data first.*Restore first/,
+      );
+      expect(find('VolumeLost')).not.toHaveProperty('requests');
+    },
+  );
+
+  it('warns a quorum at zero that its empty replica may be copied', () => {
+    lose({ replicas: 3, env: PEERS }, []);
+    app.statefulSet.replicas = 0;
+    Object.assign(app, { pods: [], claims: app.claims.slice(1) });
+    expect(find('VolumeLost').remedy).toMatch(
+      /snapshot the remaining PVCs before you scale up/,
+    );
   });
 
   it('comes before an app at zero starts empty', () => {
@@ -93,7 +122,7 @@ describe('VolumeLost', () => {
       'an approved loss',
       () => (app.discarded = [{ replica: 'db-0', at: LOST }]),
     ],
-    ['replication', () => lose({ replicas: 3, env: PEERS })],
+    ['replication that Patroni reports', () => lose({}, [1], patroniApp)],
     ["another owner's app", () => (app.snapshots.items[0].appUid = 'earlier')],
   ])('is silent after %s', (_, change) => {
     change();
@@ -105,7 +134,7 @@ describe('VolumeLost', () => {
       'all members of a quorum',
       () => lose({ replicas: 3, env: PEERS }, [0, 1, 2]),
     ],
-    ['one shard', () => lose({ replicas: 3 }, [1])],
+    ['one shard', () => lose({ replicas: 3, ...INDEPENDENT }, [1])],
     [
       'newer data than an operation gave up',
       () => (app.discarded = [{ replica: 'db-0', at: '2026-11-20T12:00:00Z' }]),
@@ -125,7 +154,13 @@ describe('SingleCopy', () => {
   it.each([
     ['one replica', {}, 0, true],
     ['one replica with a snapshot', {}, 1, false],
-    ['shards of which one has a snapshot', { replicas: 2 }, 1, true],
+    ['replicas that may be copies', { replicas: 2 }, 0, false],
+    [
+      'independent replicas of which one has a snapshot',
+      { replicas: 2, ...INDEPENDENT },
+      1,
+      true,
+    ],
     ['a quorum', { replicas: 3, image: 'zookeeper' }, 0, false],
     [
       'a quorum on the disks of one node',
@@ -141,10 +176,10 @@ describe('SingleCopy', () => {
     ],
   ])('counts like the fleet page: %s', (_, options, saved, expected) => {
     use(options, saved);
-    expect([
-      Boolean(find('SingleCopy')),
-      hasSingleCopy(app) || 'hasUnknownCopies' in overviewOf(app),
-    ]).toEqual([expected, expected]);
+    expect([Boolean(find('SingleCopy')), hasSingleCopy(app)]).toEqual([
+      expected,
+      expected,
+    ]);
   });
 
   it('does not flag Consul on three nodes', () => {

@@ -3,7 +3,6 @@ import { evidence } from '../../assess/checks/check';
 import { timeSince } from '../../assess/contextQueries';
 import {
   dataClaims,
-  replicates,
   savedClaims,
   singleCopies,
 } from '../../assess/volumes/copies';
@@ -61,7 +60,7 @@ export const singleCopy: AdviceCheck = {
     const { context, set, kind } = subject;
     if (kind === 'consul' || !context.inputs.snapshots) return undefined;
     const single = singleCopies(context);
-    if (!single || (!single.isCertain && replicates(context))) return undefined;
+    if (!single?.isCertain) return undefined;
     const saved = savedClaims(context);
     const claims = [
       ...new Set(single.slots.flatMap(slot => dataClaims(context, slot))),

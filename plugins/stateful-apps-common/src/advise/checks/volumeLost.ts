@@ -2,7 +2,11 @@ import { ANNOTATION_DISMISSED_RECOMMENDATIONS } from '../../annotations';
 import { evidence } from '../../assess/checks/check';
 import { AssessContext } from '../../assess/context';
 import { isLive } from '../../assess/contextQueries';
-import { observedReplication } from '../../assess/replication/roles';
+import {
+  mayReplicate,
+  replicationEvidence,
+} from '../../assess/replication/description';
+import { sharingSiblings } from '../../assess/replication/siblings';
 import { dataClaims, replicates } from '../../assess/volumes/copies';
 import { restoreRequest, startedEmpty } from '../../assess/volumes/lostData';
 import {
@@ -78,11 +82,10 @@ function findLoss(context: AssessContext, name: string): Loss | undefined {
   return isIntended ? undefined : { name, ordinal, claim, snapshot };
 }
 
-/** The PVCs whose data is gone, has no other copy, and was not given up in an operation. */
-export function findLosses(context: AssessContext): Loss[] {
+/** The PVCs that hold the app's data or, at zero, are in its newest snapshots. */
+function dataClaimNames(context: AssessContext): string[] {
   const { set, slots } = context;
   const snapshots = usableSnapshots(context);
-  if (snapshots.length + context.inputs.history.length === 0) return [];
   const names =
     set.replicas > 0
       ? slots.flatMap(slot =>
@@ -91,22 +94,36 @@ export function findLosses(context: AssessContext): Loss[] {
       : snapshots.flatMap(it =>
           setNameOf(it) === setNameOf(snapshots[0]) ? it.claim ?? [] : [],
         );
-  const losses = [...new Set(names)].flatMap(
-    name => findLoss(context, name) ?? [],
-  );
-  if (!replicates(context)) return losses;
+  return [...new Set(names)];
+}
+
+/** Whether another replica had its data when these PVCs were emptied. */
+function hadSource(context: AssessContext, losses: readonly Loss[]): boolean {
   const times = losses.flatMap(({ claim }) =>
     claim ? Date.parse(claim.creationTimestamp ?? '') : [],
   );
-  const hasSource =
-    observedReplication(context).primary === 'outside' ||
-    Math.max(...times) - Math.min(...times) > RESYNC_MS ||
-    names.some(
+  return (
+    (replicates(context) &&
+      Math.max(...times) - Math.min(...times) > RESYNC_MS) ||
+    sharingSiblings(context).some(it => !it.lacks && it.role !== 'replica') ||
+    dataClaimNames(context).some(
       name =>
         context.claims.get(name)?.phase === 'Bound' &&
-        losses.every(it => it.ordinal !== replicaOfClaim(set, name)),
-    );
-  return hasSource ? [] : losses;
+        losses.every(it => it.ordinal !== replicaOfClaim(context.set, name)),
+    )
+  );
+}
+
+/** The PVCs whose data is gone, has no observed copy, and was not given up in an operation. */
+export function findLosses(context: AssessContext): Loss[] {
+  if (usableSnapshots(context).length + context.inputs.history.length === 0)
+    return [];
+  const losses = dataClaimNames(context).flatMap(
+    name => findLoss(context, name) ?? [],
+  );
+  const isReplicated =
+    replicationEvidence(context).observed.data?.value === 'all';
+  return isReplicated && hadSource(context, losses) ? [] : losses;
 }
 
 /** Each replica gets its own snapshot, because a later set has the empty volumes of earlier losses. */
@@ -148,6 +165,17 @@ export const volumeLost: AdviceCheck = {
       ? []
       : newestFirst(losses.flatMap(it => it.snapshot ?? [])).reverse();
     const snapshot = saved.at(0);
+    const restore = snapshot
+      ? `Restore ${setNameOf(snapshot)}${
+          set.replicas === 0 ? ' before you scale up' : ''
+        }.`
+      : 'No snapshot can bring it back here. Restore the data from your own backup.';
+    // A restore would discard the newer data of an app that has copied it back.
+    const mayBeCopied = mayReplicate(context) && hadSource(context, losses);
+    const check =
+      set.replicas === 0
+        ? 'Check the data first, and snapshot the remaining PVCs before you scale up: the other replicas may have it, but can also copy an empty replica that starts first.'
+        : 'Check the data first: the app may have copied it back from another replica, or the others may have copied the empty one.';
     return {
       severity: 'high',
       sentence: [
@@ -160,12 +188,8 @@ export const volumeLost: AdviceCheck = {
         .join(' '),
       risk: 'The app can be ready without its earlier data. What clients write to the empty volume is not merged by a later restore.',
       remedy: `${
-        snapshot
-          ? `Restore ${setNameOf(snapshot)}${
-              set.replicas === 0 ? ' before you scale up' : ''
-            }.`
-          : 'No snapshot can bring it back here. Restore the data from your own backup.'
-      } If you do not need that data, or the app has copied it back, list VolumeLost in the annotation ${ANNOTATION_DISMISSED_RECOMMENDATIONS}.`,
+        mayBeCopied ? `${check} If data is missing: ` : ''
+      }${restore} If you do not need that data, or the app has copied it back, list VolumeLost in the annotation ${ANNOTATION_DISMISSED_RECOMMENDATIONS}.`,
       where: "In the app's volumes. Its manifest does not change.",
       evidence: losses
         .slice(0, SHOWN)
@@ -176,9 +200,7 @@ export const volumeLost: AdviceCheck = {
             claim?.creationTimestamp ?? 'not found',
           ),
         ),
-      ...(snapshot && {
-        requests: restores(context, saved),
-      }),
+      ...(snapshot && !mayBeCopied && { requests: restores(context, saved) }),
     };
   },
 };

@@ -18,7 +18,8 @@ import {
   PatroniMember,
   Standing,
 } from './patroni';
-import { followsPrimary, observedReplication, roleOf } from './roles';
+import { followsPrimary, replicationEvidence } from './description';
+import { roleOf } from './roles';
 
 const MINUTE = 60_000;
 
@@ -212,10 +213,10 @@ export function describeReplication(
     return `${primary.slot.name} is the primary${
       slots.length > 1 ? ', and every replica follows it' : ''
     }.`;
-  const known = observedReplication(context);
+  const { apparent } = replicationEvidence(context);
   const mayReplicate =
     followsPrimary(context) ||
     slots.some(it => roleOf(context, it)) ||
-    (set.replicas > 1 && (known.primary || known.votes?.value));
+    (set.replicas > 1 && (apparent.primary || apparent.votes?.value));
   return mayReplicate ? 'Replication is not checked.' : undefined;
 }

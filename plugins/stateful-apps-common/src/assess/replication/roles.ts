@@ -1,9 +1,12 @@
 import { matchesLabels } from '../../lib/labels';
-import { memoize } from '../../lib/memoize';
-import { DisruptionBudgetFacts, PodFacts, RoleView } from '../../model';
+import {
+  DisruptionBudgetFacts,
+  PodFacts,
+  RoleView,
+  ServiceFacts,
+} from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
 import { isReady } from '../identityState';
-import { isOpaque, isStated, Replication, replicationOf } from '../workload';
 import { assessPatroni } from './patroni';
 import { coveringBudgets, maySelect, selects, servicesOf } from './selectors';
 import { servingElsewhere } from './siblings';
@@ -25,6 +28,11 @@ const PRIMARY_LABELS: ReadonlyMap<string, readonly string[]> = new Map([
 /** Kubernetes adds these to each pod. */
 const PER_POD =
   /^(?:controller-revision-hash$|(?:statefulset|apps|topology)\.kubernetes\.io\/)/;
+
+const POD_NAME_KEYS = [
+  'statefulset.kubernetes.io/pod-name',
+  'apps.kubernetes.io/pod-index',
+];
 
 function isRoleKey({ set }: AssessContext, key: string): boolean {
   return !Object.hasOwn(set.templateLabels, key) && !PER_POD.test(key);
@@ -82,16 +90,30 @@ export function roleOf(
   );
 }
 
-/** The Services that select by role, and that have no ready pod without these replicas. @internal */
+/** The Services that select a replica by its name. If each replica has one, they only address the pods, and mark no role. */
+function servicesByName(context: AssessContext): ServiceFacts[] {
+  const naming = servicesOf(context).filter(({ selector }) =>
+    POD_NAME_KEYS.some(key => Object.hasOwn(selector, key)),
+  );
+  const perPod = context.slots.flatMap(({ pod }) =>
+    pod ? [naming.filter(it => selects(it, pod.labels))] : [],
+  );
+  const fewest = Math.min(...perPod.map(it => it.length));
+  return perPod.filter(it => it.length > fewest).flat();
+}
+
+/** The Services that select by role or by name, and that have no ready pod without these replicas. @internal */
 export function servicesOnlyOf(
   context: AssessContext,
   slots: readonly IdentitySlot[],
 ): string[] {
+  const byName = servicesByName(context);
   return servicesOf(context).flatMap(service => {
     // Beside a shared Service, one of its own marks a role of the whole StatefulSet.
     const isOwn = !service.headless && servingElsewhere(context) > 0;
     if (
       !isOwn &&
+      !byName.includes(service) &&
       !Object.keys(service.selector).some(key => isRoleKey(context, key))
     )
       return [];
@@ -130,46 +152,6 @@ export function roleRank(context: AssessContext, slot: IdentitySlot): number {
   );
 }
 
-/** `replicationOf`, completed with the roles of the pods and of siblings. @internal */
-export const observedReplication = memoize(
-  (context: AssessContext): Replication => {
-    const known = replicationOf(context.set);
-    if (isStated(known.data) || !isOpaque(context.set)) return known;
-    const data = { value: 'all', source: 'app' } as const;
-    // Patroni's primary works alone.
-    if (assessPatroni(context))
-      return {
-        data,
-        votes: { value: false, source: 'app' },
-        primary: 'inside',
-      };
-    // Redis Cluster, for example, has several primaries.
-    if (known.data?.value === 'part') return known;
-    if (context.slots.filter(it => roleOf(context, it)?.isPrimary).length === 1)
-      return { ...known, data, primary: 'inside' };
-    const roles = (context.inputs.siblings ?? []).flatMap(
-      it => (it.isCopy && it.role) || [],
-    );
-    if (known.data || roles.length === 0) return known;
-    if (roles.includes('primary'))
-      return {
-        ...known,
-        data: { ...data, source: 'template' },
-        primary: 'outside',
-      };
-    // A second replica of a primary would not copy the first.
-    return context.set.replicas > 1
-      ? known
-      : { ...known, data: { ...data, source: 'template' } };
-  },
-);
-
-/** Whether the replicas follow one primary. @internal */
-export function followsPrimary(context: AssessContext): boolean {
-  const { primary } = observedReplication(context);
-  return primary === 'inside' || primary === 'outside';
-}
-
 /** Why a PodDisruptionBudget that selects a role keeps its pod, and how to free that pod. @internal */
 export function whyRoleIsProtected(
   context: AssessContext,
@@ -187,28 +169,4 @@ export function whyRoleIsProtected(
   const [{ name, pod }] = covered;
   const role = keys.map(key => `${key}=${pod!.labels[key] ?? ''}`).join(', ');
   return `PodDisruptionBudget ${budget.name} protects the pod with ${role}, which is ${name}. Switch that role over to another pod first.`;
-}
-
-/** Whether these replicas have data only in memory, which no running primary gives back. @internal */
-export function losesMemory(
-  context: AssessContext,
-  stopped: readonly IdentitySlot[],
-): boolean {
-  const { image, dataVolumes } = context.set.workload ?? {};
-  if (
-    !image?.savesNothing ||
-    replicationOf(context.set).primary === 'outside' ||
-    dataVolumes?.length === 0 ||
-    stopped.length === 0
-  )
-    return false;
-  return (
-    !followsPrimary(context) ||
-    !context.slots.some(
-      it =>
-        !stopped.includes(it) &&
-        roleOf(context, it)?.isPrimary &&
-        isReady(it.pod!),
-    )
-  );
 }

@@ -160,19 +160,26 @@ export function findSiblings(
     .slice(0, MAX_SIBLINGS);
 }
 
-/** The ready pods of siblings that are behind a client Service of the app, or that vote with it and have data. @internal */
-export function servingElsewhere(context: AssessContext): number {
-  const { set, inputs } = context;
+/** The ready pods of a sibling that are behind a client Service of the app or, with `countsVoters`, that vote with it and have data. @internal */
+export function servingPods(
+  context: AssessContext,
+  { ready, quorumBy, lacks }: SiblingFacts,
+  countsVoters: boolean,
+): number {
+  if (countsVoters && quorumBy && lacks !== 'data') return ready.length;
   const services = servicesOf(context).filter(
-    it => !it.headless && selects(it, set.templateLabels),
+    it => !it.headless && selects(it, context.set.templateLabels),
   );
-  return (inputs.siblings ?? []).flatMap(({ ready, quorumBy, lacks }) =>
-    ready.filter(
-      pod =>
-        (quorumBy && lacks !== 'data') ||
-        services.some(it => selects(it, pod.labels)),
-    ),
-  ).length;
+  return ready.filter(pod => services.some(it => selects(it, pod.labels)))
+    .length;
+}
+
+/** The ready pods of siblings that appear to serve the app's clients. @internal */
+export function servingElsewhere(context: AssessContext): number {
+  return (context.inputs.siblings ?? []).reduce(
+    (sum, it) => sum + servingPods(context, it, true),
+    0,
+  );
 }
 
 /** Says how many pods still serve while `ready` of the app's own do. `undefined` if no sibling serves. @internal */

@@ -6,13 +6,16 @@ import { parseAsideClaim } from '../../model/snapshots';
 import { AssessContext, IdentitySlot } from '../context';
 import { identityAt, timeSince } from '../contextQueries';
 import { isReady } from '../identityState';
-import { followsPrimary, observedReplication } from '../replication/roles';
+import {
+  followsPrimary,
+  replicationEvidence,
+} from '../replication/description';
 import { sharingSiblings } from '../replication/siblings';
 import { formsQuorum } from '../workload';
 import { replicaOfClaim, usableSnapshots } from './snapshots';
 import { volumeViews } from './volumeViews';
 
-/** Whether the app copies its data between replicas, as far as its kind, image or peer list shows. @internal */
+/** Whether the app appears to copy its data between replicas. @internal */
 export function replicates(context: AssessContext): boolean {
   const { set } = context;
   return (
@@ -68,9 +71,9 @@ const COPY_AGE_MS = 30 * 86_400_000;
 const isLasting = ({ survival }: VolumeView): boolean =>
   survival !== 'dies-with-pod' && survival !== 'dies-with-container';
 
-/** The ready copies that outlive their pods, of an app whose replicas each have all data. @internal */
+/** The ready copies that outlive their pods, of an app whose members report that each has all data. @internal */
 export function lastingCopies(context: AssessContext): number {
-  if (observedReplication(context).data?.value !== 'all') return 0;
+  if (replicationEvidence(context).observed.data?.value !== 'all') return 0;
   const slots = context.slots.filter(
     slot =>
       slot.pod &&
@@ -94,7 +97,7 @@ export function savedClaims(context: AssessContext): Set<string | undefined> {
 /** The one description of an app that the plugin does not query. @internal */
 export function describeApp(context: AssessContext): AppDescription {
   const { set } = context;
-  const { votes, data } = observedReplication(context);
+  const { votes, data } = replicationEvidence(context).apparent;
   const siblings = sharingSiblings(context);
   const volumes = dataVolumes(
     context,
@@ -144,9 +147,7 @@ export const singleCopies = memoize(
             dataVolumes(context, slot).some(
               it => it.holdsData && !it.claim && !isLasting(it),
             )
-        : dataVolumes(context, slot).some(
-            it => it.holdsData || it.source !== 'container',
-          );
+        : dataVolumes(context, slot).length > 0;
     });
     if (slots.length === 0) return undefined;
     if (
@@ -154,7 +155,8 @@ export const singleCopies = memoize(
     )
       return { slots, isCertain: false };
 
-    const { data, primary } = observedReplication(context);
+    const { known, apparent } = replicationEvidence(context);
+    const { data, primary } = apparent;
     const siblings = data?.value === 'own' ? [] : sharingSiblings(context);
     const lasting = all.filter(slot =>
       dataVolumes(context, slot).some(it => it.holdsData && isLasting(it)),
@@ -169,10 +171,12 @@ export const singleCopies = memoize(
       )
       .map(it => it.pod?.nodeName);
     const elsewhere = siblings
-      .flatMap(it => (it.lacks ? [] : it.ready))
+      // Replicas copy a primary that has restarted empty.
+      .filter(it => !it.lacks && (it.role !== 'replica' || lasting.length > 0))
+      .flatMap(it => it.ready)
       .filter(it => !ownDisks.includes(it.nodeName));
     const places = countPlaces(context, lasting) + elsewhere.length;
-    if (data?.value === 'all' && places + Number(hasOutside) > 1)
+    if (known.data?.value === 'all' && places + Number(hasOutside) > 1)
       return undefined;
     return {
       slots,

@@ -58,9 +58,13 @@ export function snapshotOrdinals(
 ): number[] {
   const ordinals = identities.some(it => it.role === 'replica')
     ? identities.flatMap(it => (it.role === 'replica' ? it.ordinal : []))
-    : leftovers.flatMap(({ name }) =>
-        parseAsideClaim(name) ? [] : ordinalOfClaim(name),
-      );
+    : [
+        // The PVC of a pod that is still stopping is no leftover yet.
+        ...identities.map(it => it.ordinal),
+        ...leftovers.flatMap(({ name }) =>
+          parseAsideClaim(name) ? [] : ordinalOfClaim(name),
+        ),
+      ];
   return [...new Set(ordinals)];
 }
 

@@ -2,7 +2,7 @@ import { StatefulSetFacts } from '../../model';
 import { loseServers } from '../consul/raftEvents';
 import { keepsData } from '../replicaFacts';
 import { terminatePods } from '../simulation/endPods';
-import { settle, Simulation } from '../simulation/Simulation';
+import { hasOtherCopy, settle, Simulation } from '../simulation/Simulation';
 import { startPods } from '../simulation/startPods';
 import { describeDataLoss, joinNames, pluralizeVerb } from '../wording';
 import { blockedByUnreadyPod } from './rollOut';
@@ -25,13 +25,13 @@ function reportDataLoss(
   replicas: number,
 ): void {
   const { set, isConsul } = simulation;
-  const hasOtherCopy = isConsul
+  const isCopied = isConsul
     ? replicas > 0 || simulation.subject.outside.some(it => it.isAlive)
-    : simulation.members?.hasQuorum;
+    : hasOtherCopy(simulation, ordinals);
   const claims = claimsDeletedByScaling(set, [...ordinals].reverse());
   if (claims.length > 0) {
     const pvcs = `${pluralizeVerb(claims, 'PVC', 'PVCs')} ${claims.join(', ')}`;
-    if (!hasOtherCopy) simulation.marks.add('emptied');
+    if (!isCopied) simulation.marks.add('emptied');
     simulation.addStep(
       {
         sentence: `Kubernetes deletes ${pvcs}, because persistentVolumeClaimRetentionPolicy.whenScaled is Delete.`,
@@ -68,7 +68,7 @@ function reportDataLoss(
       },
       ordinals,
     );
-  } else if (!hasOtherCopy) {
+  } else if (!isCopied) {
     simulation.marks.add('emptied');
     simulation.addStep(
       {

@@ -1,11 +1,6 @@
-import { describeLostServices } from '../../assess/replication/roles';
 import { servingElsewhere } from '../../assess/replication/siblings';
 import { hasQuorum, isOutsideVoter } from '../consul/raftState';
-import {
-  describeFiles,
-  describeReactions,
-  stoppedSlots,
-} from '../describePods';
+import { describeFiles, describeReactions } from '../describePods';
 import { terminatePods } from '../simulation/endPods';
 import { settle, Simulation } from '../simulation/Simulation';
 import { startPods } from '../simulation/startPods';
@@ -62,7 +57,7 @@ export function simulateZoneOutage(
   simulation: Simulation,
   nodes: ReadonlySet<string>,
 ): string[] {
-  const { context, view } = simulation.subject;
+  const { view } = simulation.subject;
   const there = view.identities.filter(
     ({ pod, place }) => pod && nodes.has(place?.node ?? ''),
   );
@@ -103,8 +98,6 @@ export function simulateZoneOutage(
     hasPrimary
       ? 'A failover loses the writes that no replica has received.'
       : [],
-    describeLostServices(context, stoppedSlots(simulation)),
-
     describeFiles(simulation),
   ].flat();
 }

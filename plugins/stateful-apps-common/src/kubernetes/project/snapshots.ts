@@ -44,6 +44,9 @@ export function projectVolumeSnapshot(
     set: asName(annotations?.[SNAPSHOT_KEYS.set], 63),
     appUid: asName(annotations?.[SNAPSHOT_KEYS.appUid], 128),
     revision: asName(annotations?.[SNAPSHOT_KEYS.revision], 253),
+    ...(annotations?.[SNAPSHOT_KEYS.stopped] === 'true' && {
+      isOfStoppedApp: true,
+    }),
     savedClaim: projectSavedClaim(annotations?.[SNAPSHOT_KEYS.claim]),
     ...(schedule && when && { scheduledSet: `${schedule}-${when}` }),
     ...(asTimestamp(status?.creationTime) && { isCut: true }),

@@ -1,10 +1,11 @@
-import { IdentitySlot } from '../../assess/context';
+import { AssessContext, IdentitySlot } from '../../assess/context';
 import { isClearedWithPod } from '../../assess/dataSurvival';
+import { replicationEvidence } from '../../assess/replication/description';
 import { updatesAtOnce } from '../../assess/rollout';
 import { isDataInferred } from '../../assess/volumes/volumeViews';
 import { replicationOf } from '../../assess/workload';
 import { ForecastCase } from '../../forecast/ForecastCase';
-import { StatefulSetFacts, VolumeView } from '../../model';
+import { VolumeView } from '../../model';
 import { Round } from './Round';
 
 /** The volumes whose files are deleted with these replicas' pods. Consul resyncs its data, so it has none. @internal */
@@ -22,19 +23,23 @@ export function volumesClearedWith(
 
 /**
  * Whether clearing a volume is a risk that the approver can accept. It is not,
- * and refuses the plan, if the volume has the only copy of the data.
+ * and refuses the plan, if the volume is known to have the only copy of the data.
  *
  * @internal
  */
 export function isDoubtfulLoss(
-  set: StatefulSetFacts,
+  context: AssessContext,
   volume: VolumeView,
 ): boolean {
-  const { holdsData, content, source } = volume;
+  const { set } = context;
+  const { holdsData, content, source, isGuess } = volume;
   if (!isDataInferred(set) || !isClearedWithPod(volume)) return false;
   // Any crash loses a container's files, so few apps keep their data there.
   if (source === 'container') return holdsData === true;
   if (!holdsData) return content === 'maybe-data';
+  // Members that report their replication show that the guess is right.
+  if (isGuess && replicationEvidence(context).observed.data?.value !== 'all')
+    return true;
   const { dataVolumes } = set.workload ?? {};
   const { primary, votes } = replicationOf(set);
   const mayHaveCopy =
@@ -51,13 +56,14 @@ export function withoutDoubtfulLosses(
   subject: ForecastCase,
   { replicas, stopped, isRolling }: Round,
 ): ForecastCase {
-  const { set } = subject.context;
+  const { context } = subject;
+  const { set } = context;
   // If all replicas stop together, none is left that could have a copy.
   const atOnce = isRolling ? updatesAtOnce(set) : stopped.length;
   const stopsAll =
     replicas === 0 || (set.replicas > 1 && atOnce >= set.replicas);
   const demote = (volume: VolumeView): VolumeView =>
-    isDoubtfulLoss(set, volume) && (!stopsAll || volume.source === 'container')
+    isDoubtfulLoss(context, volume) && (!stopsAll || volume.isGuess)
       ? { ...volume, holdsData: false, content: 'maybe-data' }
       : volume;
   const identities = new Map(

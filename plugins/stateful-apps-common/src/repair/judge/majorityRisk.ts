@@ -1,9 +1,11 @@
 import { orderedStartWarning } from '../../assess/checks/identity/orderedStart';
 import { assessPatroni } from '../../assess/replication/patroni';
-import { observedReplication } from '../../assess/replication/roles';
+import { replicationEvidence } from '../../assess/replication/description';
 import { whyNoSharedMajority } from '../../assess/replication/siblings';
 import { updatesAtOnce } from '../../assess/rollout';
+import { dataClaims, describeApp } from '../../assess/volumes/copies';
 import { apparentQuorum, isOpaque } from '../../assess/workload';
+import { joinNames } from '../../forecast/wording';
 import { RepairRisk } from '../../model';
 import { OperationCase } from '../operations/OperationCase';
 import { readyCounts, Round } from './Round';
@@ -17,7 +19,7 @@ export function majorityRisk(
   // Patroni's primary works alone.
   if (assessPatroni(subject.context)) return undefined;
   const quorum = apparentQuorum(set);
-  const { votes, primary } = observedReplication(subject.context);
+  const { votes, primary } = replicationEvidence(subject.context).apparent;
   // A configuration file can turn servers with one primary into a cluster that votes.
   const isUnknown =
     isOpaque(set) &&
@@ -73,7 +75,7 @@ export function majorityRisk(
         (before < set.replicas && 'Get the other replicas ready first.') ||
         (voters > set.replicas
           ? `Scale back to ${voters}, or shorten the peer list, first.`
-          : 'They must form a majority again when they start.');
+          : 'They may need a manual recovery to form a majority again.');
       return {
         sentence: `${quorum.because}. ${left} ${remedy}`,
         isRequired: true,
@@ -81,4 +83,40 @@ export function majorityRisk(
     }
   }
   return undefined;
+}
+
+/** Kubernetes removes a pod, but not its member, which then counts towards every later majority. @internal */
+export function voterRisk(
+  subject: OperationCase,
+  rounds: readonly Round[],
+): Omit<RepairRisk, 'code'> | undefined {
+  const { context } = subject;
+  const { set, claims } = context;
+  const removed = rounds
+    .flatMap(it => (it.replicas ? it.stopped : []))
+    // A replica that never started has no vote.
+    .filter(
+      slot =>
+        slot.pod?.phase === 'Running' ||
+        dataClaims(context, slot).some(it => claims.get(it)?.phase === 'Bound'),
+    );
+  if (!isOpaque(set) || removed.length === 0) return undefined;
+  const { votes } = describeApp(context);
+  const { primary } = replicationEvidence(context).apparent;
+  const mayVote = votes?.value ?? (!primary || set.replicas > 2);
+  // `MajorityRemoved` has the same remedy.
+  if (!mayVote || majorityRisk(subject, rounds)) return undefined;
+  const names = joinNames(removed.map(it => it.name));
+  const harm = `Scaling does not remove ${names} from the app's members. A missing voter still counts towards the majority, so writes may stop now or after the next failure.`;
+  return votes
+    ? {
+        sentence: `${
+          apparentQuorum(set)?.because ??
+          'The replicas probably vote with those of a sibling StatefulSet'
+        }. ${harm} Remove ${names} with the app's own tools first.`,
+        isRequired: true,
+      }
+    : {
+        sentence: `It is unknown whether the replicas vote. ${harm} If they do, remove ${names} with the app's own tools first.`,
+      };
 }

@@ -6,11 +6,8 @@ import {
   primaryFix,
 } from '../../assess/replication/checks';
 import { assessPatroni, patronictl } from '../../assess/replication/patroni';
-import {
-  describeLostServices,
-  observedReplication,
-  roleOf,
-} from '../../assess/replication/roles';
+import { replicationEvidence } from '../../assess/replication/description';
+import { describeLostServices, roleOf } from '../../assess/replication/roles';
 import { whyNoSuccessor } from '../../assess/replication/succession';
 import { updatesAtOnce } from '../../assess/rollout';
 import { isOpaque } from '../../assess/workload';
@@ -200,16 +197,16 @@ export function roleNotes(
   const unchecked =
     'Replication is not checked: make sure that a replica is current, or a failover loses writes.';
   const { image } = context.set.workload ?? {};
-  const known = observedReplication(context);
+  const { apparent } = replicationEvidence(context);
   const hasHiddenPrimary =
     isOpaque(context.set) &&
     !patroni &&
     stopped.length > 0 &&
     context.slots.length > 1 &&
     context.slots.every(it => !roleOf(context, it)) &&
-    (known.primary === 'inside' ||
-      known.primary === 'possible' ||
-      (/^(?:Redis|Valkey)/.test(image?.name ?? '') && known.votes?.value));
+    (apparent.primary === 'inside' ||
+      apparent.primary === 'possible' ||
+      (/^(?:Redis|Valkey)/.test(image?.name ?? '') && apparent.votes?.value));
   return [
     primaries &&
       (patroni

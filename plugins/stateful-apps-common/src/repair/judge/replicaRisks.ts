@@ -7,8 +7,8 @@ import { nameVolumes } from '../../assess/dataSurvival';
 import { assessPatroni } from '../../assess/replication/patroni';
 import {
   losesMemory,
-  observedReplication,
-} from '../../assess/replication/roles';
+  replicationEvidence,
+} from '../../assess/replication/description';
 import { namedClaims } from '../../assess/volumes/sharedVolumes';
 import { isOpaque, isStated } from '../../assess/workload';
 import { joinNames } from '../../forecast/wording';
@@ -46,7 +46,7 @@ export function shardRemovedRisk(
   subject: OperationCase,
   rounds: readonly Round[],
 ): Found {
-  const { data } = observedReplication(subject.context);
+  const { data } = replicationEvidence(subject.context).apparent;
   const removed = removedWithData(subject, rounds);
   if (removed.length === 0 || (data && data.value !== 'part')) return undefined;
   return {

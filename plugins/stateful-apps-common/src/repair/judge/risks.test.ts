@@ -66,8 +66,9 @@ describe('the risks of a plan', () => {
         others: CLIENTS,
         image: 'bitnami/redis',
         env: { REDIS_REPLICATION_MODE: 'replica' },
+        replicas: 2,
       },
-      scale(2),
+      scale(3),
       '',
     ],
     [
@@ -80,7 +81,7 @@ describe('the risks of a plan', () => {
       'a minority of a peer list',
       { replicas: 3, env: PEERS },
       scale(2),
-      'ShardRemoved',
+      'VoterNotRemoved! ShardRemoved',
     ],
     [
       'a peer list, in two steps',
@@ -315,6 +316,7 @@ describe('the risks of a plan', () => {
   it('do not cover clearing every copy at once', () => {
     const inputs = chartApp({
       replicas: 3,
+      image: 'redis',
       env: PEERS,
       spec: ON_DELETE,
       claims: {},

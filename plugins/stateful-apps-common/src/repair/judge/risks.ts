@@ -2,12 +2,12 @@ import { IdentitySlot } from '../../assess/context';
 import { isClearedWithPod, nameVolumes } from '../../assess/dataSurvival';
 import {
   followsPrimary,
-  observedReplication,
-} from '../../assess/replication/roles';
+  replicationEvidence,
+} from '../../assess/replication/description';
 import { selects, servicesOf } from '../../assess/replication/selectors';
 import { scratchHint } from '../../assess/volumes/scratchHint';
 import { isDataInferred, volumeViews } from '../../assess/volumes/volumeViews';
-import { isOpaque, isStated, isUnpaced } from '../../assess/workload';
+import { isOpaque, isUnpaced } from '../../assess/workload';
 import { joinNames } from '../../forecast/wording';
 import { RepairRisk, RepairRiskCode, VolumeView } from '../../model';
 import { OperationCase } from '../operations/OperationCase';
@@ -17,7 +17,7 @@ import { downgradeRisk } from './downgrade';
 import { autoscalerRisk, fieldManagerRisk } from './fieldOwners';
 import { gossipKeyRisk } from './gossipKey';
 import { hostPathRisk } from './hostPathRisk';
-import { majorityRisk } from './majorityRisk';
+import { majorityRisk, voterRisk } from './majorityRisk';
 import { nodeFitRisk } from './nodeFit';
 import { brokenReplicationRisk, manualFailoverRisk } from './primary';
 import {
@@ -46,7 +46,7 @@ function doubtfulVolumes(
   // A pod that was never scheduled has no files.
   const slots = stoppedIn(rounds).filter(({ pod }) => pod?.nodeName);
   return volumesClearedWith(subject, slots).filter(it =>
-    isDoubtfulLoss(subject.context.set, it),
+    isDoubtfulLoss(subject.context, it),
   );
 }
 
@@ -58,13 +58,16 @@ const emptyDirCleared: RiskCheck = (subject, rounds) => {
   const files = `The files of ${namesOf(stoppedIn(rounds))} in ${nameVolumes(
     volumes,
   )} are deleted`;
+  const hint = scratchHint(subject.context, volumes);
+  const data = volumes.filter(it => it.holdsData);
+  const lost = 'It is lost unless the app copies it from another server.';
   return {
-    sentence: volumes.some(it => it.holdsData)
-      ? `${files}, and they include the app's data. It is lost unless the app copies it from another server.`
-      : `${files}, and may include data. If they never do, ${scratchHint(
-          subject.context,
-          volumes,
-        )}.`,
+    sentence:
+      (data.length === 0 &&
+        `${files}, and may include data. If they never do, ${hint}.`) ||
+      (data.every(it => it.isGuess)
+        ? `${files}, and probably include the app's data. ${lost} If you need none of these files, ${hint}.`
+        : `${files}, and they include the app's data. ${lost}`),
     isRequired: true,
   };
 };
@@ -86,7 +89,7 @@ const containerDataLost: RiskCheck = (subject, rounds) => {
 
 const emptyReplica: RiskCheck = ({ context, view }, rounds) => {
   const { set, claims } = context;
-  const known = observedReplication(context);
+  const { known, apparent } = replicationEvidence(context);
   const added = rounds.flatMap(it =>
     it.replicas === undefined ? [] : it.started,
   );
@@ -101,19 +104,22 @@ const emptyReplica: RiskCheck = ({ context, view }, rounds) => {
       ? data?.source === 'container' ||
         set.initVolumes?.includes(data?.name ?? '')
       : !isOpaque(set) ||
-        (isStated(known.data)
-          ? known.data?.value !== 'own'
-          : set.workload?.peers) ||
-        followsPrimary(context) ||
-        (known.votes?.value && set.replicas !== 1);
+        (known.data
+          ? known.data.value !== 'own'
+          : // One replica has not shown that a second would join it.
+            set.replicas !== 1 &&
+            (set.workload?.peers ||
+              followsPrimary(context) ||
+              apparent.votes?.value));
   if (!isOwn || isFilled) return undefined;
   const selecting = servicesOf(context).filter(it =>
     selects(it, set.templateLabels),
   );
   const balanced = selecting.filter(({ headless }) => !headless);
-  // Clients of a single database also use the name of its headless Service.
+  // Clients of a single server also use the name of its headless Service.
   const services =
-    balanced.length === 0 && known.primary === 'possible'
+    balanced.length === 0 &&
+    (set.replicas === 1 || apparent.primary === 'possible')
       ? selecting
       : balanced;
   if (services.length === 0) return undefined;
@@ -176,6 +182,7 @@ type JudgedRisk = Exclude<
   | 'LowMemory'
   | 'LicenseUnverified'
   | 'PartialRestore'
+  | 'ReplicasMayDiffer'
   | 'RestoredFilesChanged'
   | 'OrderedStart'
   | 'AttributesClassDiffers'
@@ -189,6 +196,7 @@ const CHECKS: Record<JudgedRisk, RiskCheck> = {
   ContainerDataLost: containerDataLost,
   HostPathDataLeft: hostPathRisk,
   MajorityRemoved: majorityRisk,
+  VoterNotRemoved: voterRisk,
   EmptyReplica: emptyReplica,
   UnpacedRollout: unpacedRollout,
   PendingRevision: pendingRevision,
@@ -210,6 +218,7 @@ const ADVISORY: readonly JudgedRisk[] = [
   'ManualFailover',
   'ShardRemoved',
   'SharedClaim',
+  'VoterNotRemoved',
 ];
 
 /** Callers that predate `acceptsRisks` could neither clear such an app's emptyDir nor restart it under `OnDelete`. */

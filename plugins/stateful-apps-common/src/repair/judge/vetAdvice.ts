@@ -1,5 +1,5 @@
 import { nameVolumes } from '../../assess/dataSurvival';
-import { losesMemory } from '../../assess/replication/roles';
+import { losesMemory } from '../../assess/replication/description';
 import { whyNoSuccessor } from '../../assess/replication/succession';
 import {
   unreadyReplacedTogether,
@@ -91,7 +91,7 @@ export function whyNotReplacePods(
   const moved = hostPathRisk(app, rounds);
   if (moved) return moved.sentence;
   const doubtful = volumesClearedWith(app, up).filter(
-    it => !it.holdsData && isDoubtfulLoss(context.set, it),
+    it => !it.holdsData && isDoubtfulLoss(context, it),
   );
   if (doubtful.length === 0) return undefined;
   return `That deletes the files in ${nameVolumes(

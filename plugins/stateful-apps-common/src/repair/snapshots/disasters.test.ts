@@ -84,7 +84,7 @@ describe('a restore covers', () => {
       labels: LABELS,
       staging: { spec: { storageClassName: 'disk' } },
     });
-    expect(restore().risks).toBeUndefined();
+    expect(restore().risks).toMatchObject([{ code: 'ReplicasMayDiffer' }]);
   });
 
   it.each([
@@ -433,7 +433,10 @@ it('restores into a recreated app of the same owner, and sees no changed templat
   for (const it of app.snapshots.items)
     Object.assign(it, { appUid: 'earlier', takenAt: '2026-11-01T00:00:00Z' });
   app.snapshots.inherited = app.snapshots.items.map(it => it.uid);
-  expect([restore().loss, restore().risks]).toEqual([undefined, undefined]);
+  expect([restore().loss, risk('RestoredFilesChanged')]).toEqual([
+    undefined,
+    undefined,
+  ]);
   app.snapshots.items[0].revision = 'db-other';
   expect(risk('RestoredFilesChanged')).toBeDefined();
 });

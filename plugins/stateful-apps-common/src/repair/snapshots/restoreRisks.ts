@@ -3,10 +3,11 @@ import { orderedStartWarning } from '../../assess/checks/identity/orderedStart';
 import { AssessContext } from '../../assess/context';
 import {
   followsPrimary,
-  observedReplication,
-  roleOf,
-} from '../../assess/replication/roles';
+  replicationEvidence,
+} from '../../assess/replication/description';
+import { roleOf } from '../../assess/replication/roles';
 import { sharingSiblings } from '../../assess/replication/siblings';
+import { replicates } from '../../assess/volumes/copies';
 import { isOfEarlierApp, replicaOfClaim } from '../../assess/volumes/snapshots';
 import { listNames } from '../../lib/format';
 import { RepairRisk, RepairRiskCode, VolumeSwap } from '../../model';
@@ -49,7 +50,7 @@ function partialRestore(
   const { targets, untouched, lacking } = scope;
   const forgotten = forgottenReplicas(context, scope);
   const pods = new Set(targets.map(({ slot }) => slot.name));
-  const { primary, data } = observedReplication(context);
+  const { primary, data } = replicationEvidence(context).apparent;
   const others = sharingSiblings(context)
     .filter(it => it.replicas > 0 && it.lacks !== 'data')
     .map(it => it.name);
@@ -113,11 +114,22 @@ function hasChangedSince(
     : Date.parse(takenAt);
   const isNewer = (at = '') => Date.parse(at) > since;
   const { updateRevision } = set.status;
-  const isOtherTemplate = snapshot?.revision
+  const revisions = inputs.controllerRevisions;
+  const current = revisions.find(it => it.name === updateRevision);
+  const saved = snapshot?.revision
+    ? revisions.find(it => it.name === snapshot.revision)
+    : revisions
+        .filter(it => !isNewer(it.creationTimestamp))
+        .sort((a, b) => a.revision - b.revision)
+        .at(-1);
+  const isOtherRevision = snapshot?.revision
     ? snapshot.revision !== updateRevision
-    : inputs.controllerRevisions.some(
-        it => it.name === updateRevision && isNewer(it.creationTimestamp),
-      );
+    : isNewer(current?.creationTimestamp);
+  // A rolling restart adds a revision with the same template.
+  const isOtherTemplate =
+    isOtherRevision &&
+    (saved?.templateHash === undefined ||
+      saved.templateHash !== current?.templateHash);
   return (
     isOtherTemplate ||
     (inputs.podStart?.objects ?? []).some(it => isNewer(it.changedAt))
@@ -143,7 +155,36 @@ function changedFiles(
   ];
 }
 
-/** The risks that depend on the snapshots. All are required. */
+/** Snapshots of running replicas are seconds apart, and only an app whose members report it is seen to reconcile them. */
+function differingReplicas(
+  context: AssessContext,
+  { targets, isQuorum }: RestoreScope,
+): RepairRisk[] {
+  const { observed, apparent } = replicationEvidence(context);
+  const live = targets.filter(
+    ({ template, source: { snapshot } }) =>
+      template && snapshot && !snapshot.isOfStoppedApp,
+  );
+  if (
+    new Set(live.map(it => it.slot.name)).size < 2 ||
+    observed.data ||
+    apparent.data?.value === 'own'
+  )
+    return [];
+  const isRequired =
+    isQuorum || replicates(context) || apparent.data?.value === 'all';
+  return [
+    {
+      code: 'ReplicasMayDiffer',
+      sentence: `The snapshots are not known to be from a stopped app, so the replicas were saved at different moments. ${
+        isRequired ? 'They' : 'If they copy each other, they'
+      } may have different data afterwards, and stay ready without reconciling it. Compare their data after the restore, or restore a set that was taken at 0 replicas.`,
+      ...(isRequired && { isRequired }),
+    },
+  ];
+}
+
+/** The risks that depend on the snapshots. */
 export function restoreRisks(
   context: AssessContext,
   scope: RestoreScope,
@@ -164,8 +205,9 @@ export function restoreRisks(
       ],
     ],
   ];
-  return found.flatMap(([code, sentences]) => {
+  const required = found.flatMap(([code, sentences]): RepairRisk[] => {
     const sentence = sentences.filter(Boolean).join(' ');
-    return sentence ? { code, sentence, isRequired: true } : [];
+    return sentence ? [{ code, sentence, isRequired: true }] : [];
   });
+  return [...required, ...differingReplicas(context, scope)];
 }

@@ -24,13 +24,16 @@ const swapsOf = more => restore(more).steps[0].action.swaps;
 beforeEach(() => use());
 
 describe('the plan', () => {
-  it('replaces all PVCs of all replicas, without a loss or a risk', () => {
+  it('replaces all PVCs of all replicas, without a loss', () => {
     use({
       claims: { data: '/data', wal: '/wal' },
       spec: { persistentVolumeClaimRetentionPolicy: { whenScaled: 'Delete' } },
     });
     expect(swapsOf()).toHaveLength(6);
-    expect([restore().loss, risksOf()]).toEqual([undefined, undefined]);
+    expect([restore().loss, risksOf()]).toEqual([
+      undefined,
+      ['ReplicasMayDiffer'],
+    ]);
   });
 
   it.each([
@@ -174,7 +177,7 @@ describe('the plan', () => {
     ],
   ])('warns that %s may change the files', (_, change) => {
     change();
-    expect(risksOf()).toEqual(['RestoredFilesChanged']);
+    expect(risksOf()).toContain('RestoredFilesChanged');
   });
 
   it.each([

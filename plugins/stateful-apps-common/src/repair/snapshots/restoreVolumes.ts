@@ -1,4 +1,5 @@
 import { AssessContext } from '../../assess/context';
+import { replicationEvidence } from '../../assess/replication/description';
 import { isUnavailable } from '../../assess/volumes/lostData';
 import { whyNeverRestored } from '../../assess/volumes/snapshots';
 import { listFirst } from '../../lib/format';
@@ -45,6 +46,22 @@ function whyBoundElsewhere(
   );
 }
 
+/** Members that stop together may not form their cluster again, so only an app that is known not to vote is promised an undo. */
+function describeUndo(
+  context: AssessContext,
+  kept: readonly VolumeSwap[],
+): string {
+  const { set } = context;
+  const name = parseAsideClaim(kept[0].kept)?.set;
+  const { votes } = replicationEvidence(context).known;
+  if (new Set(kept.map(it => it.pod)).size < 2 || votes?.value === false)
+    return `To undo the restore, restore ${name}.`;
+  const back = `You can put it back by restoring ${name}, but the app may then need its own recovery to start.`;
+  return set.replicas > 0 && set.podManagementPolicy === 'OrderedReady'
+    ? `${back} To lower that risk, scale to 0 before this restore, which stops the replicas in order.`
+    : back;
+}
+
 function notesOf(
   context: AssessContext,
   { targets, unused, isQuorum }: RestoreScope,
@@ -62,11 +79,7 @@ function notesOf(
       kept.map(it => it.kept),
       list =>
         `The current data is kept on PVC ${list}.${
-          canUndo
-            ? ` To undo the restore, restore ${
-                parseAsideClaim(kept[0].kept)?.set
-              }.`
-            : ''
+          canUndo ? ` ${describeUndo(context, kept)}` : ''
         }`,
     ),
     ...[...new Set(swaps.flatMap(it => stagingSecrets(context, it)))].map(

@@ -179,6 +179,7 @@ function planSnapshotVolumes(
       `The name ${name} is taken. Choose another, or remove that set with delete-snapshot.`,
     );
   }
+  const isStopped = set.replicas === 0 && inputs.pods.length === 0;
   const manifests = claims.map(({ claim, template, slot }, index) => ({
     apiVersion: 'snapshot.storage.k8s.io/v1',
     kind: 'VolumeSnapshot',
@@ -199,6 +200,7 @@ function planSnapshotVolumes(
             ...(slot.pod?.revision && {
               [SNAPSHOT_KEYS.revision]: slot.pod.revision,
             }),
+            ...(isStopped && { [SNAPSHOT_KEYS.stopped]: 'true' }),
             ...(!template && { [SNAPSHOT_KEYS.claim]: describeClaim(claim) }),
           },
         },

@@ -1,6 +1,6 @@
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { isLive } from '../../assess/contextQueries';
-import { followsPrimary } from '../../assess/replication/roles';
+import { followsPrimary } from '../../assess/replication/description';
 import { volumeViews } from '../../assess/volumes/volumeViews';
 import { sizeText } from '../../assess/volumes/wording';
 import { listNames } from '../../lib/format';
