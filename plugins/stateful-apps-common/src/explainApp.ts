@@ -1,3 +1,4 @@
+import { describePodsOnly } from './assess/checked';
 import { AdviceView, AppView, HealthState, TimelineEntry } from './model';
 
 /** The inputs of {@link explainApp}. @public */
@@ -25,8 +26,11 @@ export function explainApp({ view, advice, timeline }: ExplainedApp): string {
   const { ref, verdict, identities, notLive, asOf } = view;
   const { state, sentence, next, evidence } = verdict;
   const by = next?.by ? ` (by ${next.by})` : '';
+  const status = describePodsOnly(verdict) ?? STATES[state];
+  const label = (it: HealthState) =>
+    it === 'healthy' && verdict.checked === 'pods' ? 'ready' : it;
   return [
-    `${ref.namespace}/${ref.name} on ${ref.cluster} ${STATES[state]}, as of ${asOf}.`,
+    `${ref.namespace}/${ref.name} on ${ref.cluster} ${status}, as of ${asOf}.`,
     sentence,
     ...(next ? [`Next: ${next.sentence}${by}`] : []),
     ...section(
@@ -38,7 +42,7 @@ export function explainApp({ view, advice, timeline }: ExplainedApp): string {
     ),
     ...section(
       'Replicas',
-      identities.map(it => `${it.name} (${it.state}): ${it.sentence}`),
+      identities.map(it => `${it.name} (${label(it.state)}): ${it.sentence}`),
     ),
     ...section(
       'Recent events',

@@ -26,6 +26,12 @@ export function registerGetApp(
             state: z
               .string()
               .describe('healthy, healing, unknown or needs-person'),
+            checked: z
+              .string()
+              .optional()
+              .describe(
+                'Kind other: members, or pods if the app itself is not queried, so that healthy means only Pods ready',
+              ),
             reason: z.string().describe('Reason code'),
             sentence: z.string(),
             next: z

@@ -63,6 +63,12 @@ An app must match all filters. Only apps that the caller may read are listed.`,
               name: z.string(),
               kind: z.string().describe('consul, web or other'),
               state: z.string().describe(`One of ${HEALTH_STATES.join(', ')}`),
+              checked: z
+                .string()
+                .optional()
+                .describe(
+                  'Kind other: members, or pods if the app itself is not queried, so that healthy means only Pods ready',
+                ),
               sentence: z
                 .string()
                 .optional()

@@ -1411,6 +1411,12 @@ components:
     HealthState:
       description: From best to worst.
       enum: [healthy, healing, unknown, needs-person]
+    Checked:
+      description: >-
+        What the status rests on. With `pods`, the app itself is not queried,
+        and the state `healthy` is shown as Pods ready. Omitted for the kinds
+        `consul` and `web`, which are always queried.
+      enum: [pods, members]
     Survival:
       description: Which failures the volume's data survives.
       enum:
@@ -1465,6 +1471,7 @@ components:
       required: [state, reason, sentence, evidence]
       properties:
         state: { $ref: '#/components/schemas/HealthState' }
+        checked: { $ref: '#/components/schemas/Checked' }
         reason: { type: string, pattern: '^[A-Z][A-Za-z]*$' }
         sentence: { type: string }
         since: { $ref: '#/components/schemas/Instant' }
@@ -1531,6 +1538,7 @@ components:
           description: The ID of the member health provider of an app of kind `other`, such as etcd.
           type: string
         state: { $ref: '#/components/schemas/HealthState' }
+        checked: { $ref: '#/components/schemas/Checked' }
         sentence:
           description: Omitted if the app is healthy, its replicas are ready, and canLose says the rest.
           type: string

@@ -7,6 +7,7 @@ import {
   ReplicationClock,
   SetView,
 } from '../model';
+import { whatIsChecked } from './checked';
 import { AppCase } from './checks/app/AppCheck';
 import { assessVerdict } from './checks/app/assessVerdict';
 import { assessIdentity } from './checks/identity/assessIdentity';
@@ -214,6 +215,7 @@ export function assessWithClock(
     notLive: inputs.freshness.filter(item => item.state !== 'live'),
     entityRefs: inputs.entityRefs,
   };
+  if (kind === 'other') view.verdict.checked = whatIsChecked(context);
   if (consul) view.quorum = consul.quorum;
   const certificate = consul && knownCertificate(context);
   if (certificate) view.certificateExpiresAt = certificate.expiresAt;

@@ -33,6 +33,7 @@ export function summarizeApp(view: AppView): AppSummary {
     kind,
     ...(view.provider && { provider: view.provider }),
     state: verdict.state,
+    ...(verdict.checked && { checked: verdict.checked }),
     ...(needsSentence(view) && { sentence: verdict.sentence }),
     ...(quorum?.canLose !== undefined && { canLose: quorum.canLose }),
     storage: view.keptStorage ?? dataSurvival(identities),

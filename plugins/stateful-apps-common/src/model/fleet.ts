@@ -1,6 +1,6 @@
 import { BackupStatus } from './backup';
 import { AppKindName } from './detected';
-import { HealthState } from './health';
+import { AppVerdict, HealthState } from './health';
 import { AppRef } from './ref';
 import { ResourceFreshness } from './resources';
 import { Survival } from './volumeView';
@@ -19,6 +19,8 @@ export interface AppSummary {
   /** As in {@link AppView}. */
   provider?: string;
   state: HealthState;
+  /** As in {@link AppVerdict}. */
+  checked?: AppVerdict['checked'];
   /**
    * The status message. Absent if the app is healthy, all replicas are ready,
    * and the message adds nothing to `canLose`.

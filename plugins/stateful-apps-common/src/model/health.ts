@@ -102,4 +102,14 @@ export interface Verdict {
 /** The status of a whole app. @public */
 export interface AppVerdict extends Verdict {
   reason: FailureMode;
+  /**
+   * What the status rests on, in any state. Absent for the kinds `consul` and
+   * `web`, which are always queried, and if the assessment failed.
+   *
+   * - `members`: also what the replicas report. This applies to Patroni and to
+   *   apps with a member health provider.
+   * - `pods`: only what Kubernetes reports. The state `healthy` is then shown as
+   *   Pods ready.
+   */
+  checked?: 'pods' | 'members';
 }

@@ -1,4 +1,6 @@
-import { RepairRequest, RepairRun, RestoreRequest } from '../model';
+import { whatIsChecked } from '../assess/checked';
+import { createContext } from '../assess/createContext';
+import { AppInputs, RepairRequest, RepairRun, RestoreRequest } from '../model';
 import { knownLosses } from './dataLoss';
 import { Planner } from './operations/OperationCase';
 import { PLANNERS } from './operations/planners';
@@ -20,8 +22,12 @@ function describeRecovery(run: RepairRun): string {
 export function describeResult(
   run: RepairRun,
   request: Exclude<RepairRequest, RestoreRequest>,
+  inputs: AppInputs | undefined,
 ): string {
   if (request.repair === 'quorum') return describeRecovery(run);
   const planner: Planner = PLANNERS[request.repair];
-  return planner.result(run, request);
+  const result = planner.result(run, request);
+  return inputs && whatIsChecked(createContext(inputs)) === 'pods'
+    ? `${result} For this app, only the readiness of pods and volumes is checked, not the data or the app's own state.`
+    : result;
 }

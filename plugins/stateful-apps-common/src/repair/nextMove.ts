@@ -93,7 +93,7 @@ function decideMove(
   if (step < 0) {
     const loss = inputs && findUnstatedLoss(run, inputs);
     if (loss) return { move: 'end', state: 'needs-person', why: loss };
-    const why = unfinishedWork(run) || describeResult(run, run.request);
+    const why = unfinishedWork(run) || describeResult(run, run.request, inputs);
     return { move: 'end', state: 'done', why };
   }
   const { action } = run.plan.steps[step];

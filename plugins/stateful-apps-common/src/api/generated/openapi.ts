@@ -376,6 +376,7 @@ export interface components {
         Count: number;
         AppKindName: "consul" | "web" | "other";
         HealthState: "healthy" | "healing" | "unknown" | "needs-person";
+        Checked: "pods" | "members";
         Survival: "survives-pod" | "dies-with-node" | "dies-with-pod" | "dies-with-container" | "not-data" | "unknown";
         AppRef: {
             cluster: string;
@@ -397,6 +398,7 @@ export interface components {
         };
         Verdict: {
             state: components["schemas"]["HealthState"];
+            checked?: components["schemas"]["Checked"];
             reason: string;
             sentence: string;
             since?: components["schemas"]["Instant"];
@@ -431,6 +433,7 @@ export interface components {
             kind: components["schemas"]["AppKindName"];
             provider?: string;
             state: components["schemas"]["HealthState"];
+            checked?: components["schemas"]["Checked"];
             sentence?: string;
             canLose?: components["schemas"]["Count"];
             storage: components["schemas"]["Survival"];

@@ -1,0 +1,19 @@
+import { AppVerdict } from '../model';
+import { AssessContext } from './context';
+import { assessPatroni } from './replication/patroni';
+import { isOpaque } from './workload';
+
+/** Whether the replicas report on themselves, or only Kubernetes reports on them. */
+export function whatIsChecked(context: AssessContext): 'pods' | 'members' {
+  return isOpaque(context.set) && !assessPatroni(context) ? 'pods' : 'members';
+}
+
+/** The phrase that replaces "is healthy" for an app that is not queried. `undefined` for any other status. */
+export function describePodsOnly({
+  state,
+  reason,
+  checked,
+}: AppVerdict): string | undefined {
+  if (state !== 'healthy' || checked !== 'pods') return undefined;
+  return reason === 'ScaledToZero' ? 'is stopped' : 'has the status Pods ready';
+}
