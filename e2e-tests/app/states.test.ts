@@ -1,10 +1,45 @@
 import { AppBoard } from './support/AppBoard';
+import { ClusterApi } from './support/ClusterApi';
 import { expect, test } from './support/test';
 
 const LISTS = /\/api\/stateful-apps\/apps\?/;
 const BACKEND = /\/api\/stateful-apps\//;
 
 test.setTimeout(240_000);
+
+test.describe('an app that is not queried', () => {
+  test.beforeAll(() => ClusterApi.create().createSleepers('course', 'queue'));
+  test.afterAll(() => ClusterApi.create().deleteStatefulSet('course', 'queue'));
+
+  for (const colorScheme of ['light', 'dark'] as const) {
+    test(`is Pods ready, and never Healthy, in a ${colorScheme} theme`, async ({
+      open,
+      page,
+      expectAccessible,
+    }) => {
+      await page.emulateMedia({ colorScheme });
+      await open('/stateful-apps?state=healthy');
+      const row = page.getByRole('row').filter({ hasText: 'queue' });
+      await expect(row).toContainText('Pods ready');
+      await expect(row.getByRole('img')).toHaveAccessibleName(/1 pods ready$/);
+      await expectAccessible();
+
+      await row.getByRole('link', { name: /queue/ }).click();
+      const board = new AppBoard(page, 'queue');
+      await expect(board.state('Pods ready')).toBeVisible();
+      await expect(board.identities()).toHaveText([/Pods ready/, /Pods ready/]);
+      await expect(board.root.last()).not.toContainText(/healthy/i);
+
+      await board.tab('History').click();
+      await expect(
+        board.root.getByRole('list', { name: 'Legend' }),
+      ).toContainText('Pods ready');
+      await expect(board.root.getByRole('table')).toContainText('Pods ready');
+      await expect(board.root.last()).not.toContainText(/healthy/i);
+      await expectAccessible();
+    });
+  }
+});
 
 for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`the drawer and the empty and error states, in a ${colorScheme} theme`, () => {

@@ -52,6 +52,34 @@ export class ClusterApi {
     );
   }
 
+  /** Creates a StatefulSet whose two pods only sleep, so that the plugin cannot query it. */
+  async createSleepers(namespace: string, name: string): Promise<void> {
+    const labels = { app: name };
+    const container = {
+      name,
+      image: 'busybox',
+      command: ['sleep', 'infinity'],
+    };
+    await this.request(
+      'POST',
+      `/apis/apps/v1/namespaces/${namespace}/statefulsets`,
+      {
+        apiVersion: 'apps/v1',
+        kind: 'StatefulSet',
+        metadata: { name },
+        spec: {
+          replicas: 2,
+          serviceName: name,
+          selector: { matchLabels: labels },
+          template: {
+            metadata: { labels },
+            spec: { terminationGracePeriodSeconds: 0, containers: [container] },
+          },
+        },
+      },
+    );
+  }
+
   /** Also deletes its pods. */
   async deleteStatefulSet(namespace: string, name: string): Promise<void> {
     await this.request(
@@ -124,14 +152,15 @@ export class ClusterApi {
     );
   }
 
-  private async request(method: string, path: string, patch?: object) {
+  private async request(method: string, path: string, sent?: object) {
+    const type = method === 'PATCH' ? 'merge-patch+json' : 'json';
     const response = await fetch(this.server + path, {
       method,
       headers: {
         authorization: `Bearer ${this.token}`,
-        ...(patch && { 'content-type': 'application/merge-patch+json' }),
+        ...(sent && { 'content-type': `application/${type}` }),
       },
-      body: patch && JSON.stringify(patch),
+      body: sent && JSON.stringify(sent),
     });
     const body = await response.json();
     if (!response.ok) {

@@ -19,7 +19,7 @@ function picture(
   return app.step(file, () =>
     onAppPage({ checkout, api: app.backend.api }, app.ref, async page => {
       const board = new AppBoard(page, app.ref.name);
-      await board.state('Healthy').waitFor();
+      await board.state('Healthy').or(board.state('Pods ready')).waitFor();
       page.setDefaultTimeout(60_000);
       const part = await show(board, page);
       // The page around the board is an article too.

@@ -2,7 +2,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import { HealthState } from '@stateful-apps/backstage-plugin-common';
 import { decodeIdentityStates } from '@stateful-apps/backstage-plugin-common/internal';
 import { useText } from '../hooks/useText';
-import { stateAppearance } from '../model/appearance';
+import { Checked, stateAppearance } from '../model/appearance';
 import { useToneStyles } from './useToneStyles';
 
 const SIZE = 12;
@@ -26,10 +26,11 @@ const useStyles = makeStyles(
 
 // Each state has its own shape, so that colour is not needed to tell them
 // apart.
-const SHAPES: Record<HealthState, JSX.Element> = {
+const SHAPES: Record<HealthState | 'ready', JSX.Element> = {
   healthy: (
     <rect x="1" y="1" width="10" height="10" rx="1.5" fill="currentColor" />
   ),
+  ready: <circle cx="6" cy="6" r="5" fill="currentColor" />,
   healing: <path d="M6 0.5 11.5 6 6 11.5 0.5 6Z" fill="currentColor" />,
   unknown: (
     <rect
@@ -48,7 +49,11 @@ const SHAPES: Record<HealthState, JSX.Element> = {
 };
 
 /** One small shape per replica, in ordinal order. */
-export function ReplicaSquares(props: { identities: string }) {
+export function ReplicaSquares(props: {
+  identities: string;
+  checked: Checked;
+}) {
+  const { checked } = props;
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();
@@ -60,7 +65,12 @@ export function ReplicaSquares(props: { identities: string }) {
       total: String(identities.length),
     };
     return (
-      <span title={t('board.scrollHint', counts)}>
+      <span
+        title={t(
+          checked === 'pods' ? 'board.podsReadyHint' : 'board.scrollHint',
+          counts,
+        )}
+      >
         {t('fleet.healthyOf', counts)}
       </span>
     );
@@ -69,24 +79,25 @@ export function ReplicaSquares(props: { identities: string }) {
     .map(({ ordinal, state }) =>
       t('fleet.identityLabel', {
         ordinal: String(ordinal),
-        state: stateAppearance(state, t).word.toLocaleLowerCase(),
+        state: stateAppearance(state, t, checked).word.toLocaleLowerCase(),
       }),
     )
     .join(', ');
   return (
     <span role="img" aria-label={label} title={label} className={classes.root}>
-      {identities.map(({ ordinal, state }) => (
-        <svg
-          key={ordinal}
-          viewBox="0 0 12 12"
-          className={`${classes.square} ${
-            tones[stateAppearance(state, t).tone]
-          }`}
-          aria-hidden
-        >
-          {SHAPES[state]}
-        </svg>
-      ))}
+      {identities.map(({ ordinal, state }) => {
+        const { tone } = stateAppearance(state, t, checked);
+        return (
+          <svg
+            key={ordinal}
+            viewBox="0 0 12 12"
+            className={`${classes.square} ${tones[tone]}`}
+            aria-hidden
+          >
+            {SHAPES[tone === 'ready' ? tone : state]}
+          </svg>
+        );
+      })}
     </span>
   );
 }

@@ -1,5 +1,6 @@
 import { SvgIconProps } from '@material-ui/core/SvgIcon';
 import AutorenewIcon from '@material-ui/icons/Autorenew';
+import CheckIcon from '@material-ui/icons/Check';
 import CheckCircleOutlineIcon from '@material-ui/icons/CheckCircleOutline';
 import ErrorOutlineIcon from '@material-ui/icons/ErrorOutline';
 import HelpOutlineIcon from '@material-ui/icons/HelpOutline';
@@ -9,6 +10,7 @@ import { Tone } from '../model/appearance';
 
 const ICONS: Partial<Record<Tone, ComponentType<SvgIconProps>>> = {
   good: CheckCircleOutlineIcon,
+  ready: CheckIcon,
   busy: AutorenewIcon,
   unknown: HelpOutlineIcon,
   warn: ReportProblemOutlinedIcon,

@@ -1,5 +1,6 @@
 import {
   AppSummary,
+  AppVerdict,
   HealthState,
   Survival,
 } from '@stateful-apps/backstage-plugin-common';
@@ -13,13 +14,32 @@ const TONES: Record<HealthState, Tone> = {
   'needs-person': 'bad',
 };
 
-/** The label and tone of a health state. */
+/** What an app's status rests on. */
+export type Checked = AppVerdict['checked'];
+
+/** The label and tone of a health state of an app or a replica. */
 export function stateAppearance(
   state: HealthState,
   t: Translate,
+  checked: Checked,
 ): { word: string; tone: Tone } {
+  if (state === 'healthy' && checked === 'pods')
+    return { word: t('state.podsReady'), tone: 'ready' };
   const key = state === 'needs-person' ? 'needsPerson' : state;
   return { word: t(`state.${key}`), tone: TONES[state] };
+}
+
+/** The label and tone of an app's current status. Without replicas, "Pods ready" would be untrue. */
+export function appAppearance(
+  app: Pick<AppSummary, 'state' | 'checked'> & {
+    identities: ArrayLike<unknown>;
+  },
+  t: Translate,
+): { word: string; tone: Tone } {
+  const look = stateAppearance(app.state, t, app.checked);
+  return look.tone === 'ready' && app.identities.length === 0
+    ? { ...look, word: t('state.stopped') }
+    : look;
 }
 
 /** Describes which events a volume's data survives. */
@@ -48,6 +68,7 @@ export type Tone =
   | 'plain'
   | 'quiet'
   | 'good'
+  | 'ready'
   | 'busy'
   | 'unknown'
   | 'warn'

@@ -1,7 +1,7 @@
 import { AppSummary } from '@stateful-apps/backstage-plugin-common';
 import { decodeIdentityStates } from '@stateful-apps/backstage-plugin-common/internal';
 import { Translate } from '../translations/Translate';
-import { stateAppearance } from './appearance';
+import { appAppearance } from './appearance';
 import { formatTime } from './format';
 
 // Control, bidirectional and zero-width characters can make one name look like
@@ -61,9 +61,9 @@ export function sentenceAfter(word: string, sentence: string): string {
  * so it is built here.
  */
 export function summarySentence(summary: AppSummary, t: Translate): string {
-  const { state, sentence, canLose, identities } = summary;
+  const { sentence, canLose, identities } = summary;
   if (sentence !== undefined) {
-    return sentenceAfter(stateAppearance(state, t).word, sentence);
+    return sentenceAfter(appAppearance(summary, t).word, sentence);
   }
   if (canLose === 0) return t('fleet.healthyCanLoseNone');
   if (canLose !== undefined)

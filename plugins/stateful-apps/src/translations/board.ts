@@ -19,6 +19,8 @@ export const boardMessages = {
   state: 'Status',
   inside: 'Inspect',
   scrollHint: '{{healthy}} of {{total}} replicas are healthy.',
+  podsReadyHint:
+    '{{healthy}} of {{total}} replicas have the status Pods ready.',
   sortBy: 'Sort by {{column}}',
   missing: 'missing',
   condemned: 'to be removed',

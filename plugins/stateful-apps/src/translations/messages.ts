@@ -31,6 +31,9 @@ export const messages = {
   },
   state: {
     healthy: 'Healthy',
+    podsReady: 'Pods ready',
+    healthyOrPodsReady: 'Healthy or Pods ready',
+    stopped: 'Stopped',
     healing: 'Healing',
     unknown: 'Unknown',
     lastKnown: 'Last known: {{state}}',

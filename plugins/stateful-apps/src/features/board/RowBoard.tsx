@@ -293,12 +293,17 @@ export function RowBoard(props: {
       </div>
       {/* Many browsers show no scroll bar, and the box may end just below a row. */}
       <p className={classes.count}>
-        {t('board.scrollHint', {
-          healthy: String(
-            identities.filter(it => it.state === 'healthy').length,
-          ),
-          total: String(identities.length),
-        })}
+        {t(
+          identities.some(it => it.tone === 'ready')
+            ? 'board.podsReadyHint'
+            : 'board.scrollHint',
+          {
+            healthy: String(
+              identities.filter(it => it.state === 'healthy').length,
+            ),
+            total: String(identities.length),
+          },
+        )}
       </p>
     </>
   );

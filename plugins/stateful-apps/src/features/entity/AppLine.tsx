@@ -10,7 +10,7 @@ import { ToneIcon } from '../../components/ToneIcon';
 import { OUTDATED } from '../../components/useIsOutdated';
 import { toneColor, useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { lastKnown, stateAppearance } from '../../model/appearance';
+import { appAppearance, lastKnown } from '../../model/appearance';
 import { summarySentence } from '../../model/text';
 import { BackupAge } from '../backups/BackupAge';
 
@@ -57,7 +57,7 @@ export function AppLine(props: {
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();
-  const look = stateAppearance(summary.state, t);
+  const look = appAppearance(summary, t);
   const { word, tone } = props.isOutdated ? lastKnown(look, t) : look;
   return (
     <div
@@ -81,7 +81,10 @@ export function AppLine(props: {
             {t('board.subtitle', { ...ref })}
           </span>
           <span className={classes.squares}>
-            <ReplicaSquares identities={summary.identities} />
+            <ReplicaSquares
+              identities={summary.identities}
+              checked={summary.checked}
+            />
           </span>
         </div>
         <div className={classes.sentence}>

@@ -4,7 +4,7 @@ import { Link } from 'react-router-dom';
 import { ToneIcon } from '../../components/ToneIcon';
 import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { lastKnown, stateAppearance } from '../../model/appearance';
+import { appAppearance, lastKnown } from '../../model/appearance';
 import { visibleText } from '../../model/text';
 
 const useStyles = makeStyles(
@@ -57,7 +57,7 @@ function Entry({ summary, name, to, isSelected, isOutdated }: EntryProps) {
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();
-  const look = stateAppearance(summary.state, t);
+  const look = appAppearance(summary, t);
   const { word, tone } = isOutdated ? lastKnown(look, t) : look;
   const { details } = summary;
   return (

@@ -51,7 +51,7 @@ export function FleetStrip(props: {
   return (
     <div className={classes.root} role="group" aria-label={t('fleet.counts')}>
       {[...HEALTH_STATES].reverse().map(state => {
-        const { word, tone } = stateAppearance(state, t);
+        const { word, tone } = stateAppearance(state, t, undefined);
         const isChosen = state === chosen;
         return (
           <ButtonBase
@@ -65,7 +65,8 @@ export function FleetStrip(props: {
             )}
           >
             <ToneIcon tone={tone} className={classes.icon} />
-            {word} <span className={classes.count}>{counts[state]}</span>
+            {state === 'healthy' ? t('state.healthyOrPodsReady') : word}{' '}
+            <span className={classes.count}>{counts[state]}</span>
           </ButtonBase>
         );
       })}

@@ -84,7 +84,7 @@ export function FleetTableRow(props: { row: FleetRow; isOutdated?: boolean }) {
         </div>
       </td>
       <td>
-        <ReplicaSquares identities={row.identities} />
+        <ReplicaSquares identities={row.identities} checked={row.checked} />
       </td>
       <td>
         <ChangingText text={row.canLose} />

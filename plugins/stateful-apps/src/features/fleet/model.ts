@@ -5,7 +5,8 @@ import {
   parseAppId,
 } from '@stateful-apps/backstage-plugin-common';
 import {
-  stateAppearance,
+  appAppearance,
+  Checked,
   storageAppearance,
   Tone,
 } from '../../model/appearance';
@@ -25,6 +26,7 @@ export interface FleetRow {
   sentence: string;
   /** Encoded replica states, as in `AppSummary`. */
   identities: string;
+  checked: Checked;
   canLose: string;
   storage: string;
   storageTone: Tone;
@@ -61,7 +63,7 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
     entityRefs = [],
   } = summary;
   const ref = parseAppId(id);
-  const look = stateAppearance(state, t);
+  const look = appAppearance(summary, t);
   const storage = storageAppearance(summary, t);
   let loss: string = t('fleet.canLoseNone');
   if (canLose !== undefined) loss = String(canLose);
@@ -75,6 +77,7 @@ export function fleetRow(summary: AppSummary, t: Translate): FleetRow {
     ...look,
     sentence: summarySentence(summary, t),
     identities: summary.identities,
+    checked: summary.checked,
     canLose: loss,
     storage: storage.text,
     storageTone: storage.tone,

@@ -147,7 +147,7 @@ function Lanes(props: {
 
   return (
     <div className={classes.grid} ref={grid}>
-      <Textures id={id} />
+      <Textures id={id} checked={view.verdict.checked} />
       {lanes.map(lane => {
         const { key, name, items } = lane;
         const item = items[indexIn(lane)];
@@ -211,6 +211,7 @@ function Lanes(props: {
         <TimeAxis trends={trends} />
         <Legend
           textures={id}
+          checked={view.verdict.checked}
           hasLeader={view.kind === 'consul'}
           events={new Set(trends.events.map(({ type }) => type))}
         />

@@ -5,7 +5,7 @@ import {
   TrendEvent,
   TrendsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { stateAppearance } from '../../model/appearance';
+import { Checked, stateAppearance } from '../../model/appearance';
 import { formatAge, formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
@@ -35,7 +35,7 @@ export function historyLanes(
 ): { app: Lane; replicas: Lane[]; operations?: Lane } {
   const itemsOf = (ordinal?: number) => {
     const lane = trends.lanes.find(it => it.ordinal === ordinal);
-    return periods(lane?.spans ?? [], trends, t);
+    return periods(lane?.spans ?? [], trends, t, view.verdict.checked);
   };
   const marksOf = (ordinal?: number) =>
     trends.events.filter(it => it.ordinal === ordinal).map(it => mark(it, t));
@@ -99,6 +99,7 @@ function periods(
   spans: StateSpan[],
   trends: TrendsView,
   t: Translate,
+  checked: Checked,
 ): LaneItem[] {
   const items: LaneItem[] = [];
   const add = (span: Pick<StateSpan, 'from' | 'to'> & Partial<StateSpan>) => {
@@ -106,7 +107,7 @@ function periods(
     const [from, to] = [Date.parse(span.from), Date.parse(span.to)];
     if (!state && to <= from) return;
     const word = state
-      ? stateAppearance(state, t).word
+      ? stateAppearance(state, t, checked).word
       : t('history.notObserved');
     const text = t('history.span', {
       state: isLeader ? t('history.asLeader', { state: word }) : word,

@@ -7,7 +7,7 @@ import {
 import { ReactNode } from 'react';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
-import { stateAppearance } from '../../model/appearance';
+import { Checked, stateAppearance } from '../../model/appearance';
 
 /** Each state has its own texture, so that colour is not needed to tell them apart. */
 const TEXTURES = {
@@ -50,12 +50,14 @@ const useStyles = makeStyles(
 );
 
 /** Defines the fills that `Band` refers to by `id`. */
-export function Textures({ id }: { id: string }) {
+export function Textures({ id, checked }: { id: string; checked: Checked }) {
+  const t = useText();
   const theme = useTheme();
   return (
     <svg width={0} height={0} style={{ position: 'absolute' }} aria-hidden>
       {HEALTH_STATES.map(state => {
-        const { tone, opacity, path } = TEXTURES[state];
+        const { opacity, path } = TEXTURES[state];
+        const { tone } = stateAppearance(state, t, checked);
         const color = toneColor(tone, theme);
         return (
           <pattern
@@ -144,6 +146,7 @@ export function Mark({ type, at }: { type: TrendEvent['type']; at: number }) {
 /** Explains the states, and the symbols that the lanes contain. */
 export function Legend(props: {
   textures: string;
+  checked: Checked;
   hasLeader: boolean;
   events: ReadonlySet<TrendEvent['type']>;
 }) {
@@ -161,7 +164,10 @@ export function Legend(props: {
   return (
     <ul className={classes.legend} aria-label={t('history.legend')}>
       {HEALTH_STATES.map(state =>
-        entry(stateAppearance(state, t).word, <Band {...band} state={state} />),
+        entry(
+          stateAppearance(state, t, props.checked).word,
+          <Band {...band} state={state} />,
+        ),
       )}
       {entry(t('history.notObserved'), <Band {...band} />)}
       {props.hasLeader &&

@@ -9,7 +9,7 @@ import { errorMessage } from '../../api/errors';
 import { ChoiceSelect } from '../../components/ChoiceSelect';
 import { useKnownApps } from '../../hooks/useKnownApps';
 import { useText } from '../../hooks/useText';
-import { stateAppearance } from '../../model/appearance';
+import { appAppearance } from '../../model/appearance';
 import { summarySentence, visibleText } from '../../model/text';
 
 /** Picks one of the apps that the user may see, listed worst first. */
@@ -38,7 +38,7 @@ export function StatefulAppPicker(
         value: item.id,
         label: t('create.app.choice', {
           ...parseAppId(item.id),
-          state: stateAppearance(item.state, t).word,
+          state: appAppearance(item, t).word,
         }),
       }))}
       help={

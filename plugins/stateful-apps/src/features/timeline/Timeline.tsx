@@ -16,6 +16,7 @@ import { saveFile } from '../../components/saveFile';
 import { Section } from '../../components/Section';
 import { TextButton } from '../../components/TextButton';
 import { useText } from '../../hooks/useText';
+import { Checked } from '../../model/appearance';
 import { visibleText } from '../../model/text';
 import { timelineMarkdown, timelineModel } from './model';
 import { TimelineTable } from './TimelineTable';
@@ -30,15 +31,15 @@ const useStyles = makeStyles(
  * Saves the full timeline for a post-mortem, including entries that are not
  * shown.
  */
-function SaveTimeline({ app }: { app: AppRef }) {
+function SaveTimeline({ app, checked }: { app: AppRef; checked: Checked }) {
   const api = useApi(statefulAppsApiRef);
   const classes = useStyles();
   const t = useText();
   const [{ error, loading }, save] = useAsyncFn(async () => {
     const { items } = await loadTimeline(api, app, Infinity);
-    const text = timelineMarkdown(app, items, t);
+    const text = timelineMarkdown(app, items, t, checked);
     saveFile(`timeline-${app.namespace}-${app.name}.md`, text);
-  }, [api, app, t]);
+  }, [api, app, t, checked]);
   return (
     <>
       <span className={classes.button}>
@@ -87,18 +88,19 @@ function TimelineList({ view }: { view: AppView }) {
 
 function Entries(props: { view: AppView; timeline: TimelineView }) {
   const { ref, identities } = props.view;
+  const { checked } = props.view.verdict;
   const { items } = props.timeline;
   const t = useText();
   const model = useMemo(
-    () => timelineModel({ ref, identities }, items, t),
-    [ref, identities, items, t],
+    () => timelineModel({ ref, identities }, items, t, checked),
+    [ref, identities, items, t, checked],
   );
   if (items.length === 0) {
     return <Typography variant="body2">{t('timeline.none')}</Typography>;
   }
   return (
     <>
-      <SaveTimeline app={ref} />
+      <SaveTimeline app={ref} checked={checked} />
       <TimelineTable app={ref} timeline={model} />
     </>
   );

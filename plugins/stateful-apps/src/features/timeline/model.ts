@@ -6,7 +6,7 @@ import {
   TimelineLane,
 } from '@stateful-apps/backstage-plugin-common';
 import { escapeMarkdown } from '@stateful-apps/backstage-plugin-common/internal';
-import { stateAppearance, Tone } from '../../model/appearance';
+import { Checked, stateAppearance, Tone } from '../../model/appearance';
 import { createFact, Fact } from '../../model/Fact';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
@@ -55,6 +55,7 @@ export function timelineModel(
   { ref, identities }: Pick<AppView, 'ref' | 'identities'>,
   entries: readonly TimelineEntry[],
   t: Translate,
+  checked: Checked,
 ): TimelineModel {
   const lanes = lanesOf(identities, entries);
   const states = statesAt(entries);
@@ -72,7 +73,7 @@ export function timelineModel(
           time: formatTime(at),
           ...(state && {
             state: {
-              ...stateAppearance(state, t),
+              ...stateAppearance(state, t, checked),
               isNew: entry.state !== undefined,
             },
           }),
@@ -167,15 +168,16 @@ export function timelineMarkdown(
   app: AppRef,
   entries: readonly TimelineEntry[],
   t: Translate,
+  checked: Checked,
 ): string {
   const rows = entries.map(entry => {
     const { at, state, was, evidence } = entry;
     const about = entrySubject(app.name, entry, t);
-    const word = state && stateAppearance(state, t).word;
+    const word = state && stateAppearance(state, t, checked).word;
     const change =
       word && was && was !== state
         ? t('timeline.markdown.change', {
-            was: stateAppearance(was, t).word,
+            was: stateAppearance(was, t, checked).word,
             state: word,
           })
         : word;

@@ -4,7 +4,7 @@ import {
   IdentityView,
 } from '@stateful-apps/backstage-plugin-common';
 import { isWorse } from '@stateful-apps/backstage-plugin-common/internal';
-import { stateAppearance, Tone } from '../../../model/appearance';
+import { Checked, stateAppearance, Tone } from '../../../model/appearance';
 import { Fact } from '../../../model/Fact';
 import { StepModel, stepModel } from '../../../model/step';
 import { visibleSentence } from '../../../model/text';
@@ -80,7 +80,7 @@ export function boardModel(view: AppView, t: Translate): BoardModel {
       label: t(`board.rows.${aspect}`),
     })),
     identities: view.identities.map(identity => ({
-      ...identityHead(identity, t),
+      ...identityHead(identity, t, view.verdict.checked),
       cells: Object.fromEntries(
         aspects.map(aspect => [aspect, factsOf[aspect](identity)]),
       ),
@@ -91,6 +91,7 @@ export function boardModel(view: AppView, t: Translate): BoardModel {
 function identityHead(
   identity: IdentityView,
   t: Translate,
+  checked: Checked,
 ): Omit<IdentityModel, 'cells'> {
   const { ordinal, name, state, pod, role } = identity;
   let absent: string | undefined;
@@ -100,7 +101,7 @@ function identityHead(
     ordinal,
     name,
     state,
-    ...stateAppearance(state, t),
+    ...stateAppearance(state, t, checked),
     sentence:
       state === 'healthy' ? undefined : visibleSentence(identity.sentence),
     next: identity.next?.by ? stepModel(identity.next) : undefined,
