@@ -128,6 +128,17 @@ describe('a full volume', () => {
     );
   });
 
+  it.each([true, false])(
+    'loses no files to the advice, with allowVolumeExpansion %s',
+    allowVolumeExpansion => {
+      const { verdict } = assess('volume-full', inputs => {
+        inputs.storageClasses[0].allowVolumeExpansion = allowVolumeExpansion;
+      });
+      expect(verdict.next?.sentence).toMatch(/expand the PVC/i);
+      expect(verdict.next?.sentence).not.toMatch(/delete|free/i);
+    },
+  );
+
   it('shows why its resize fails', () => {
     const { verdict } = assess('volume-full', inputs => {
       const { resize, requestedBytes } = claimOf(

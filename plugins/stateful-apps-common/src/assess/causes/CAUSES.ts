@@ -32,8 +32,7 @@ const TABLE = {
   DiskFull: {
     pattern: /no space left on device|disk quota exceeded/i,
     cause: 'The disk is full.',
-    remedy:
-      'Free space on the volume, or grow its PVC with the operation expand-volumes.',
+    remedy: 'Enlarge the volume: for a PVC, use the operation expand-volumes.',
     mode: 'VolumeFull',
     namesVolume: true,
   },

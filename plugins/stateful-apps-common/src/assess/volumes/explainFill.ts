@@ -14,26 +14,23 @@ export interface FillFinding {
   evidence: Evidence[];
 }
 
-/** How to get more space on a PVC, as far as its storage allows. */
+/** How to get more space on a PVC, as far as its storage allows. Any file may be a database's log, so none is to be deleted. */
 function moreSpaceStep(
   { inputs }: AssessContext,
-  { claim, sharedDisk, mountPath }: VolumeView,
+  { claim, sharedDisk }: VolumeView,
 ): NextStep {
   if (sharedDisk) {
     return operatorStep(
-      'Free space on that disk, or enlarge it. Expanding the PVC does not help, because its size is not enforced. If the disk is monitored elsewhere, label the PVC excluded_from_alerts=true.',
+      'Enlarge that disk, or free space on it outside the PVCs. Expanding the PVC does not help, because its size is not enforced. If the disk is monitored elsewhere, label the PVC excluded_from_alerts=true.',
     );
   }
-  const free = `Delete data that is no longer needed${
-    mountPath ? ` from ${mountPath}` : ''
-  }`;
   const storageClass = inputs.storageClasses.find(
     ({ name }) => name === claim?.storageClass,
   );
   return operatorStep(
     storageClass?.allowVolumeExpansion === false
-      ? `${free}. StorageClass ${storageClass.name} does not allow volume expansion.`
-      : `${free}, or grow the PVC with the operation expand-volumes.`,
+      ? `StorageClass ${storageClass.name} does not allow volume expansion. Enable allowVolumeExpansion if its driver supports that, and expand the PVC. Otherwise restore a backup into larger PVCs.`
+      : 'Expand the PVC with the operation expand-volumes.',
   );
 }
 
