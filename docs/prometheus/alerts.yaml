@@ -35,6 +35,7 @@ groups:
       # An app has the status Action required.
       - alert: StatefulAppActionRequired
         # A replica that has just started does not know the owners yet, and must not page again.
+        # The last part keeps a page open while the app's state is unknown or cannot be reported.
         expr: |
           max by (k8s_cluster_name, k8s_namespace_name, k8s_statefulset_name, owner) (
             stateful_apps_app_state{owner!=""}
@@ -43,15 +44,29 @@ groups:
           max by (k8s_cluster_name, k8s_namespace_name, k8s_statefulset_name) (
             stateful_apps_app_state
           ) == 2
+            or ignoring (owner)
+          max by (k8s_cluster_name, k8s_namespace_name, k8s_statefulset_name, owner) (
+            ALERTS{alertname="StatefulAppActionRequired", alertstate="firing"}
+              and on (k8s_cluster_name, k8s_namespace_name, k8s_statefulset_name) (
+                stateful_apps_app_state == -1
+                  and on (k8s_cluster_name) stateful_apps_apps{state="unknown"} > 0
+              )
+            or ALERTS{alertname="StatefulAppActionRequired", alertstate="firing"}
+              and on (k8s_cluster_name) stateful_apps_cluster_up == 0
+            or ALERTS{alertname="StatefulAppActionRequired", alertstate="firing"}
+              unless on () stateful_apps_gateway_up == 1
+          )
+            unless on (k8s_cluster_name, k8s_namespace_name, k8s_statefulset_name)
+          stateful_apps_app_state >= 0
         for: 2m
-        # Bridges a restart of the only backend replica. Requires Prometheus 2.42.
+        # Bridges the first assessment after a restart. Requires Prometheus 2.42.
         keep_firing_for: 3m
         labels:
           severity: critical
         annotations:
           summary: >-
             {{ $labels.k8s_cluster_name }}/{{ $labels.k8s_namespace_name }}/{{ $labels.k8s_statefulset_name }}
-            does not recover automatically.
+            requires action.
           description: Open the app's Stateful tab for the cause and the next step.
 
       # A token in the config expires within 14 days, or a token file has expired.
