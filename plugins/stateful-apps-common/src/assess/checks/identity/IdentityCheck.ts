@@ -29,6 +29,8 @@ export interface IdentityVerdict extends Verdict {
   probeOutput?: string;
   /** What the replica waits for, as a clause after `until`. */
   downUntil?: string;
+  /** Set if it may wait for peers that `OrderedReady` creates only after it. */
+  awaitsPeers?: true;
   /** The cause that a log, event or probe error revealed. */
   cause?: FoundCause;
 }

@@ -1,6 +1,7 @@
 import { listFirst } from '../../../lib/format';
 import { quote, recreateCommand, shellCommand } from '../../../lib/shell';
-import { StatefulSetFacts } from '../../../model';
+import { PodFacts, StatefulSetFacts } from '../../../model';
+import { AssessContext } from '../../context';
 import { timeSince } from '../../contextQueries';
 import { isReady } from '../../identityState';
 import { formsQuorum } from '../../workload';
@@ -9,12 +10,6 @@ import { IdentityCase, IdentityVerdict } from './IdentityCheck';
 
 /** A member that starts alone is usually ready within this time. */
 const START_MS = 60_000;
-
-const WAITING: readonly string[] = [
-  'NotReady',
-  'CrashLoopBackOff',
-  'ContainerFails',
-];
 
 /** The warning before all pods of a quorum stop. @internal */
 export function orderedStartWarning(set: StatefulSetFacts): string | undefined {
@@ -47,6 +42,22 @@ function startTogetherCommand(set: StatefulSetFacts): string {
   ].join(' && ');
 }
 
+/** A member that crashes waits for nothing, although it is unready between two crashes. */
+function isWaiting(
+  context: AssessContext,
+  { containers }: PodFacts,
+  { reason }: IdentityVerdict,
+): boolean {
+  const hasStayedUp = containers.every(
+    ({ init, ready, state, startedAt }) =>
+      init ||
+      ready ||
+      (state === 'running' &&
+        (timeSince(context, startedAt) ?? START_MS) >= START_MS),
+  );
+  return reason === 'KilledByProbe' || (reason === 'NotReady' && hasStayedUp);
+}
+
 /** Names the deadlock in which a member waits for peers that `OrderedReady` creates only after it. @internal */
 export function withOrderedStart(
   { context, slot: { pod } }: IdentityCase,
@@ -58,7 +69,7 @@ export function withOrderedStart(
     !formsQuorum(set) ||
     pod?.phase !== 'Running' ||
     isReady(pod) ||
-    ![verdict.mode, verdict.reason].some(it => WAITING.includes(it)) ||
+    !isWaiting(context, pod, verdict) ||
     (timeSince(context, pod.startTime ?? pod.creationTimestamp) ?? 0) < START_MS
   )
     return verdict;
@@ -66,6 +77,7 @@ export function withOrderedStart(
   if (absent.length < set.replicas / 2) return verdict;
   return {
     ...verdict,
+    awaitsPeers: true,
     sentence: `${
       verdict.sentence
     } It may be waiting for a majority, but OrderedReady creates ${listFirst(
