@@ -4,9 +4,10 @@ import {
   MemberCase,
   memberInputs,
 } from './__fixtures__/memberInputs';
-import { assessApp } from './assess/assessApp';
+import { assessApp, assessWithClock } from './assess/assessApp';
 import { AppView, FailureMode, HealthState, ResourceFreshness } from './model';
 import { nextNotice, NoticeCase } from './notices';
+import { withOperation } from './repair/status/withOperation';
 
 const MINUTE = 60_000;
 const NOW = Date.parse('2026-12-17T10:00:00Z');
@@ -92,35 +93,7 @@ describe('nextNotice', () => {
     expect(notice?.told).toBeUndefined();
   });
 
-  it('reports that writes still fail when the quorum is overdue', () => {
-    const away = view('healing', 'QuorumAway');
-    const backIn = (ms: number): AppView => ({
-      ...away,
-      verdict: {
-        ...away.verdict,
-        next: { sentence: 'Its container starts.', by: ago(-ms) },
-      },
-    });
-    // A drain or a rollout may take this long.
-    expect(next({ view: backIn(0) })).toEqual({ againMs: 2 * MINUTE });
-    let reasonSince = ago(3 * MINUTE);
-    expect(next({ view: backIn(30_000), reasonSince })).toEqual({
-      againMs: 30_000,
-    });
-    expect(next({ view: backIn(0), reasonSince }).notice).toMatchObject({
-      told: 'healing QuorumAway',
-      title: expect.stringMatching(/ is still failing writes$/),
-      description: 'The status. Its container starts.',
-      severity: 'high',
-    });
-    // There is no expected time, or it keeps being postponed.
-    expect(next({ view: away })).toEqual({ againMs: 4 * MINUTE });
-    reasonSince = ago(5 * MINUTE);
-    expect(next({ view: away, reasonSince }).notice).toBeDefined();
-    expect(next({ view: backIn(30_000), reasonSince }).notice).toBeDefined();
-  });
-
-  it('follows up after a notification about failing writes', () => {
+  it("follows up after an earlier release's notification about failing writes", () => {
     const told = 'healing QuorumAway';
     expect(next({ told, view: view('healing', 'QuorumAway') })).toEqual({});
     expect(next({ told, view: view('healing', 'Healing') })).toEqual({});
@@ -139,8 +112,12 @@ describe('nextNotice', () => {
     expect(next(stuck).notice?.told).toBe('needs-person QuorumAway');
   });
 
-  it('does not notify about other automatic recovery, however long it takes', () => {
-    const healing = { view: view('healing'), since: ago(1e9) };
+  it('does not notify about automatic recovery, however long it takes', () => {
+    const healing = {
+      view: view('healing', 'QuorumAway'),
+      since: ago(1e9),
+      reasonSince: ago(1e9),
+    };
     expect(next(healing)).toEqual({});
     expect(next({ ...healing, told: 'needs-person QuorumLost' })).toEqual({});
   });
@@ -178,8 +155,15 @@ describe('an app with a member health provider', () => {
     ['an alarm', [{ problems: [alarm] }], 'It is full.'],
   ])('notifies its owners of %s', (_, cases, text) => {
     const since = ago(5 * MINUTE);
+    const inputs = memberInputs(cases);
+    inputs.outageClock = {
+      downtime: { since: Date.parse(inputs.now) - 3 * MINUTE },
+    };
+    inputs.incarnations = {
+      0: { podUid: 'gone', claimUids: {}, hadLeader: true },
+    };
     const { notice } = next({
-      view: assessApp(memberInputs(cases), 1),
+      view: withOperation(assessWithClock(inputs, 1), {}),
       since,
       reasonSince: since,
     });

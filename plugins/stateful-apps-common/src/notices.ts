@@ -40,17 +40,8 @@ export interface NextNotice {
   againMs?: number;
 }
 
-/**
- * Multiple of the delay for an unknown status, and the limit for one that may
- * recover automatically.
- */
+/** Multiple of the delay for an unknown status. */
 const LATER_DELAYS = 5;
-
-/**
- * Multiple of the delay for which an ordinary drain or rollout can keep a
- * single server down.
- */
-const HEALING_DELAYS = 3;
 
 const FILLING = 'healthy VolumeFilling';
 
@@ -58,7 +49,7 @@ const FILLING = 'healthy VolumeFilling';
  * Decides whether to notify the owners that an app has degraded or recovered, or
  * that a volume is filling up. There is no notification for:
  *
- * - automatic recovery, unless writes fail for longer than expected;
+ * - automatic recovery;
  * - a short-lived status;
  * - a status that is unknown only because the backend has just started or
  * cannot reach the cluster.
@@ -70,19 +61,11 @@ export function nextNotice(item: NoticeCase): NextNotice {
   const { state, reason } = view.verdict;
   const value = `${state} ${reason}`;
   if (value === told) return {};
-  if (state === 'healing' && reason !== 'QuorumAway') return {};
+  if (state === 'healing') return {};
   if (state === 'healthy' && !told && reason !== 'VolumeFilling') return {};
   if (state === 'healthy' && told === FILLING && !hasSpace(view)) return {};
   if (state === 'unknown' && (!item.wasKnown || isBlind(view))) return {};
-  // An alert about an operation does not tell the owners that writes fail.
-  const isNewOutage = reason === 'QuorumAway' && told?.includes(' Operation');
-  if (
-    told &&
-    !isNewOutage &&
-    state !== 'healthy' &&
-    isWorse(stateOf(told), state)
-  )
-    return {};
+  if (told && state !== 'healthy' && isWorse(stateOf(told), state)) return {};
 
   const againMs = dueAt(item) - Date.parse(now);
   return againMs > 0 ? { againMs } : { notice: noticeOf(view, value) };
@@ -91,16 +74,9 @@ export function nextNotice(item: NoticeCase): NextNotice {
 /** When a verdict has lasted long enough, in milliseconds since the epoch. */
 function dueAt(item: NoticeCase): number {
   const { view, told, delayMs } = item;
-  const { state, reason, next } = view.verdict;
+  const { state, reason } = view.verdict;
   const since = Date.parse(item.since);
   const reasonSince = Date.parse(item.reasonSince);
-  if (state === 'healing') {
-    const soon = reasonSince + HEALING_DELAYS * delayMs;
-    const late = reasonSince + LATER_DELAYS * delayMs;
-    // Each late step postpones the expected time, so cap it.
-    const expected = next?.by ? Date.parse(next.by) : late;
-    return Math.min(Math.max(soon, expected), late);
-  }
   // After a notification, a new reason or a new state restarts the delay.
   const isNews = (told && state !== 'healthy') || reason === 'VolumeFilling';
   const start = isNews ? Math.max(since, reasonSince) : since;
@@ -129,7 +105,7 @@ const PRESENTATION: Record<
   { title: string; severity: Notice['severity'] }
 > = {
   'needs-person': { title: 'requires action', severity: 'high' },
-  healing: { title: 'is still failing writes', severity: 'high' },
+  healing: { title: 'is recovering', severity: 'low' },
   unknown: { title: 'has an unknown status', severity: 'normal' },
   healthy: { title: 'is healthy again', severity: 'low' },
 };

@@ -66,6 +66,19 @@ describe('stateful-apps:wait-ready', () => {
     );
   });
 
+  it('waits for an outage that requires action only for its duration', async () => {
+    const down = fixtureView('consul-healthy');
+    down.verdict = {
+      ...down.verdict,
+      state: 'needs-person',
+      reason: 'QuorumAway',
+      escalatedFrom: { state: 'healing', reason: 'QuorumAway' },
+    };
+    rig.apps.views = [...Array(20).fill(down), healthy];
+    await rig.run(WAIT, input);
+    expect(rig.outputs.state).toBe('healthy');
+  });
+
   it('ends with the members', async () => {
     rig.apps.views = [healthy];
     await rig.run(WAIT, input);

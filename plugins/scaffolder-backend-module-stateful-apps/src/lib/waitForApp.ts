@@ -112,7 +112,7 @@ async function settle(
   const settled = clock.now() + SETTLE_MS;
   await pollUntil(
     async () => {
-      const { state } = last.verdict;
+      const { state } = last.verdict.escalatedFrom ?? last.verdict;
       if (state === 'healthy') return last;
       // Only a healing app is worth waiting for beyond SETTLE_MS.
       if (state !== 'healing' && clock.now() >= settled) return last;

@@ -154,6 +154,7 @@ export class ClusterForecasts {
       gate: decideGate(
         rows.map(({ app, record: { view } }) => ({
           ...app,
+          state: view.verdict.escalatedFrom?.state ?? app.state,
           status: view.verdict.sentence,
           mayRecover: this.#mayRecover(view),
         })),

@@ -134,7 +134,7 @@ export class AppAssessor {
     };
     observed.lineage = this.sources.lineages?.observe(observed);
     const { revision } = this.sources.apps;
-    const { context, view, replicas, outageClock, replicationClock } =
+    const { context, view, replicas, overdue, outageClock, replicationClock } =
       assessWithClock(observed, revision);
     if (outageClock || replicationClock)
       this.#clocks.set(app.uid, { outageClock, replicationClock });
@@ -147,6 +147,7 @@ export class AppAssessor {
     return {
       inputs,
       replicas,
+      overdue,
       // Backups go by the kind in the record, so it has to be the observed one.
       set:
         view.kind === set.app.kind ? set : completedSet(this.gather(app, set)),

@@ -10,6 +10,7 @@ import {
 } from '../model';
 import { completeSet } from './completeSet';
 import { buildSlots } from './createContext';
+import { isReady, wasReady } from './identityState';
 import { observeAgent } from './observeAgent';
 import { claimedDirectory } from './volumes/dataLocation';
 
@@ -23,6 +24,29 @@ function votes({ probes }: AppInputs, nodeId: string): boolean {
         server => server.nodeId === nodeId && server.voter,
       ),
   );
+}
+
+/**
+ * What a pod shows of its replica's service. A member can be ready before its
+ * cluster has formed, so its own report is kept apart.
+ *
+ * @internal
+ */
+export function signsOfService(
+  { probes, reports }: AppInputs,
+  pod: PodFacts,
+): Pick<IdentityIncarnation, 'wasReady' | 'hadLeader'> {
+  const probe = probes.get(pod.uid);
+  const hadLeader =
+    (probe?.kind === 'consul' && probe.leader) ||
+    reports?.get(pod.uid)?.report?.hasLeader ||
+    pod.patroni?.state === 'running';
+  const hasBeenReady =
+    isReady(pod) || (pod.phase === 'Running' && wasReady(pod));
+  return {
+    ...(hasBeenReady && { wasReady: true }),
+    ...(hadLeader && { hadLeader: true }),
+  };
 }
 
 /**
@@ -95,6 +119,7 @@ function incarnationOf(
     ...(data && { data }),
     ...(agent && isNews && { agent }),
     ...(nodeId && votes(inputs, nodeId) && { hasVoted: true }),
+    ...signsOfService(inputs, pod),
     ...(gracePeriodSeconds > 0 && { gracePeriodSeconds }),
     ...endingOf(inputs, pod),
   };
@@ -140,7 +165,13 @@ function merge(
   seen: IdentityIncarnation,
 ): IdentityIncarnation {
   const agent = seen.agent ?? before?.agent;
-  if (before?.podUid !== seen.podUid) return agent ? { ...seen, agent } : seen;
+  const lasting = {
+    ...(agent && { agent }),
+    ...((seen.wasReady || before?.wasReady) && { wasReady: true }),
+    ...((seen.hadLeader || before?.hadLeader) && { hadLeader: true }),
+    ...(!seen.wasReady && before?.wasScaledAway && { wasScaledAway: true }),
+  };
+  if (before?.podUid !== seen.podUid) return { ...seen, ...lasting };
   const nodeName = seen.nodeName ?? before.nodeName;
   const nodeId = seen.nodeId ?? before.nodeId;
   const same = nodeId === before.nodeId ? before : undefined;
@@ -162,7 +193,7 @@ function merge(
     ...(seen.hasClaims && { hasClaims: true }),
     ...(nodeId && { nodeId }),
     ...(data && { data }),
-    ...(agent && { agent }),
+    ...lasting,
     ...(hasVoted && { hasVoted }),
     ...(gracePeriodSeconds > 0 && { gracePeriodSeconds }),
     ...(wasTerminating && { wasTerminating }),
@@ -183,6 +214,9 @@ function isSame(
     a.data?.path === b.data?.path &&
     a.hasClaims === b.hasClaims &&
     a.hasVoted === b.hasVoted &&
+    a.wasReady === b.wasReady &&
+    a.hadLeader === b.hadLeader &&
+    a.wasScaledAway === b.wasScaledAway &&
     !a.wasTerminating === !b.wasTerminating &&
     a.gracePeriodSeconds === b.gracePeriodSeconds &&
     a.goneAt === b.goneAt &&
@@ -239,6 +273,20 @@ function withEnds(
   return { ...incarnations, ...Object.fromEntries(noted) };
 }
 
+/** Marks the replicas that were scaled away, because their return is no outage. */
+function withScaleDown(
+  incarnations: IdentityIncarnations,
+  { statefulSet: { startOrdinal, replicas } }: AppInputs,
+): IdentityIncarnations {
+  let result = incarnations;
+  for (const [ordinal, last] of Object.entries(incarnations)) {
+    const isDesired = Number(ordinal) < startOrdinal + replicas;
+    if (!isDesired && last.goneAt && !last.wasScaledAway)
+      result = { ...result, [ordinal]: { ...last, wasScaledAway: true } };
+  }
+  return result;
+}
+
 /**
  * Derives pod replacements from successive observations. An observation without
  * a live watch on pods changes nothing. A replica without a pod keeps its last
@@ -287,5 +335,6 @@ export function nextHistory(
     if (known) changes.push({ ...known, to: withoutAgent(to) });
   }
   incarnations = withOrphansGrace(incarnations, inputs);
-  return { incarnations: withEnds(incarnations, inputs), changes };
+  incarnations = withScaleDown(withEnds(incarnations, inputs), inputs);
+  return { incarnations, changes };
 }

@@ -12,6 +12,20 @@ export function isReady(pod: PodFacts): boolean {
   );
 }
 
+/**
+ * Whether an unready pod was ready before: its Ready condition changed after
+ * its containers started.
+ *
+ * @internal
+ */
+export function wasReady(pod: PodFacts): boolean {
+  const ready = pod.conditions.find(({ type }) => type === 'Ready');
+  const changed = Date.parse(ready?.lastTransitionTime ?? '');
+  return pod.containers.every(
+    ({ startedAt, init }) => init || changed > Date.parse(startedAt ?? ''),
+  );
+}
+
 /** Ready for `minReadySeconds` at least. @internal */
 export function isAvailable(context: AssessContext, pod: PodFacts): boolean {
   if (!isReady(pod)) return false;

@@ -40,6 +40,10 @@ export const THRESHOLDS = {
    * default `progressDeadlineSeconds`.
    */
   notReady: 600_000,
+  /** For an app that has no leader, no primary or no ready majority. */
+  outage: 180_000,
+  /** An outage ends once the app has served for this long. */
+  recovered: 20_000,
   /** Consul elects a leader within 25 s after the leader's host loses power. */
   noLeader: 60_000,
   /**

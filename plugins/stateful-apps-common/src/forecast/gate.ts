@@ -1,6 +1,6 @@
 import { AppForecast, ClusterForecastView } from '../model/clusterForecast';
 import { FORECAST_OUTCOMES } from '../model/forecast';
-import { Verdict } from '../model/health';
+import { AppVerdict } from '../model/health';
 import { worseOutcome } from './cluster';
 
 const UNHEALTHY = 'unhealthy';
@@ -17,7 +17,8 @@ const PASSING: readonly string[] = [
 ];
 
 /** Whether waiting can make an app healthy. @internal */
-export function isRecovering({ state, reason }: Verdict): boolean {
+export function isRecovering(verdict: AppVerdict): boolean {
+  const { state, reason } = verdict.escalatedFrom ?? verdict;
   return (
     state === 'healing' || (state === 'unknown' && PASSING.includes(reason))
   );

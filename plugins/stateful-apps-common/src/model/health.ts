@@ -101,6 +101,11 @@ export interface Verdict {
 
 /** The status of a whole app. @public */
 export interface AppVerdict extends Verdict {
+  /**
+   * Set if only the duration of an outage requires action: the status without
+   * that rule. A caller that waits for a recovery decides by this.
+   */
+  escalatedFrom?: { state: HealthState; reason: FailureMode };
   reason: FailureMode;
   /**
    * What the status rests on, in any state. Absent for the kinds `consul` and

@@ -136,6 +136,12 @@ export interface IdentityIncarnation {
    * new server.
    */
   hasVoted?: boolean;
+  /** Whether this or an earlier pod was ready, which distinguishes an outage from a first start. */
+  wasReady?: boolean;
+  /** Whether this or an earlier pod reported a leader, or a running PostgreSQL under Patroni. */
+  hadLeader?: boolean;
+  /** Whether the replica was scaled away, and has not been ready since. */
+  wasScaledAway?: boolean;
   /**
    * When the pod was first observed to be gone, ISO 8601. Absent while it
    * exists.
@@ -280,7 +286,7 @@ export interface AppInputs {
   raft?: RaftRecord;
   /** Consul: the cluster's origin. Absent until a leader was observed. */
   lineage?: Lineage;
-  /** Consul: the clock after the previous assessment. */
+  /** The clock after the previous assessment. */
   outageClock?: OutageClock;
   /** Patroni: the clock after the previous assessment. */
   replicationClock?: ReplicationClock;

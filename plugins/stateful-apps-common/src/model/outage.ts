@@ -12,12 +12,23 @@ export interface Outage {
 }
 
 /**
- * What one assessment of a Consul cluster passes to the next, so that an outage
+ * What one assessment of an app passes to the next, so that an outage
  * is timed as a whole while its symptoms change.
  *
  * @public
  */
 export interface OutageClock {
+  /** For any app with a leader or votes. Empty without an outage. Times are milliseconds since the epoch. */
+  downtime?: {
+    since?: number;
+    /** When the app was last seen to be down. */
+    seenAt?: number;
+    /** Since when it serves again. */
+    backAt?: number;
+    /** Whether it has returned and failed again. */
+    hasRelapsed?: boolean;
+  };
+  /** Only for Consul, like `leader`. */
   outage?: Outage;
   /** The last observed leader. */
   leader?: {

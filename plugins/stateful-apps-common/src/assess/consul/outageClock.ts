@@ -10,9 +10,6 @@ import { isLeaderless } from './serverView';
 /** A leader commits an entry within milliseconds. */
 const STALL_MS = 5_000;
 
-/** An outage ends once one leader has committed its log for this long. */
-const STABLE_MS = 20_000;
-
 /** An outage that can no longer be observed is dropped after this time. */
 const UNOBSERVED_MS = 60_000;
 
@@ -108,7 +105,10 @@ function extend(
   const { now } = context.inputs;
   if (consul.quorumLost) return { ...before, lastFailedAt: now };
   // Unobserved time is not evidence, so a long gap counts only in part.
-  const gapMs = Math.min(between(before.lastFailedAt, now), STABLE_MS);
+  const gapMs = Math.min(
+    between(before.lastFailedAt, now),
+    THRESHOLDS.recovered,
+  );
   const outage: Outage = {
     ...before,
     lastFailedAt: now,
@@ -155,7 +155,7 @@ export function nextOutageClock(
   }
   if (!outage) return { leader };
   const isOver =
-    (seen && between(outage.lastFailedAt, seen.at) >= STABLE_MS) ||
+    (seen && between(outage.lastFailedAt, seen.at) >= THRESHOLDS.recovered) ||
     between(outage.lastFailedAt, now) > UNOBSERVED_MS;
   return isOver ? { leader } : { leader, outage };
 }

@@ -2,6 +2,7 @@ import { Assessment } from '../../assess/assessApp';
 import { evidence } from '../../assess/checks/check';
 import { nextStep, operatorStep } from '../../assess/checks/nextStep';
 import { createContext } from '../../assess/createContext';
+import { THRESHOLDS } from '../../assess/thresholds';
 import { appUidOf } from '../../lib/appUid';
 import { wholeSeconds } from '../../lib/format';
 import {
@@ -14,6 +15,7 @@ import {
 } from '../../model';
 import { blockedServices } from '../consul/steps/clients';
 import { Activity, currentStep } from './activity';
+import { escalateOutage } from './escalateOutage';
 import {
   ExpectedEffects,
   expectedEffects,
@@ -303,7 +305,10 @@ export function withOperation(
       : whyBlocked(run, inputs.now) ??
         whyOverdue(run, inputs.silentSince ?? inputs.now);
     if (stall || isDisturbing(run, createContext(inputs)))
-      return duringRun(run, assessment, { stall, isBlocked });
+      return escalateOutage(
+        duringRun(run, assessment, { stall, isBlocked }),
+        assessment,
+      );
   }
   const isSettling =
     run?.state === 'done' &&
@@ -313,7 +318,21 @@ export function withOperation(
   if (settling && settling.verdict.reason === 'OperationRunning')
     return settling;
   const rested = atRest(assessment, stopped.filter(isOwn), held);
-  return run ? afterExpansion(rested, run, inputs.now) : rested;
+  const status = run ? afterExpansion(rested, run, inputs.now) : rested;
+  return wasPlanned(assessment, run)
+    ? status
+    : escalateOutage(status, assessment);
+}
+
+/** An outage that began during a successful run counts only from the end of that run. */
+function wasPlanned({ inputs, overdue }: Assessment, run?: RepairRun): boolean {
+  return (
+    run?.state === 'done' &&
+    Date.parse(overdue?.since ?? '') > Date.parse(run.approvedAt) - 1_000 &&
+    Date.parse(inputs.now) - Date.parse(run.endedAt ?? '') <
+      THRESHOLDS.outage &&
+    isDisturbing(run, createContext(inputs))
+  );
 }
 
 /** The kubelet and Prometheus each report usage up to two minutes late. */

@@ -1,4 +1,4 @@
-import { FailureMode, NextStep, PodFacts } from '../../../model';
+import { FailureMode, NextStep } from '../../../model';
 import { IdentityCase } from '../../checks/identity/IdentityCheck';
 import {
   accessStep,
@@ -8,22 +8,10 @@ import {
   unreachableStep,
 } from '../../checks/nextStep';
 import { serverContainer, timeSince } from '../../contextQueries';
-import { isReady } from '../../identityState';
+import { isReady, wasReady } from '../../identityState';
 import { isProbeBlocked } from '../../probeAccess';
 import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
 import { failedLeave, failedToLeave } from './memberState';
-
-/**
- * Whether an unready pod was ready before: its Ready condition changed after
- * its containers started.
- */
-function wasReady(pod: PodFacts): boolean {
-  const ready = pod.conditions.find(({ type }) => type === 'Ready');
-  const changed = Date.parse(ready?.lastTransitionTime ?? '');
-  return pod.containers.every(
-    ({ startedAt, init }) => init || changed > Date.parse(startedAt ?? ''),
-  );
-}
 
 /** Whether a new server has had ample time to become a voter. */
 function hasRunLong({ context, slot }: IdentityCase): boolean {

@@ -1,0 +1,83 @@
+import { Assessment } from '../../assess/assessApp';
+import { evidence } from '../../assess/checks/check';
+import { operatorStep } from '../../assess/checks/nextStep';
+import { OverdueOutage } from '../../assess/downtime';
+import { shellCommand } from '../../lib/shell';
+import { AppVerdict, AppView, FailureMode, NextStep } from '../../model';
+
+/** The outage is planned, or the facts about it are outdated. */
+const EXEMPT: readonly FailureMode[] = [
+  'OperationRunning',
+  'Unreadable',
+  'ApiServerSlow',
+];
+
+const FINDINGS: Record<OverdueOutage['reason'], string> = {
+  NoLeader: 'The app has had no stable leader for over three minutes.',
+  NoPrimary: 'The app has had no stable primary for over three minutes.',
+  NotReady:
+    'No stable majority of the replicas has been ready for over three minutes, so writes probably fail.',
+};
+
+function describeOutlook({ state }: AppVerdict, awaitsPeers: boolean): string {
+  if (awaitsPeers) return 'Waiting may not help.';
+  return state === 'unknown'
+    ? 'It is unknown whether waiting helps.'
+    : 'Waiting may still help.';
+}
+
+/** A step that only waits is no answer to a page. */
+function stepFor({ ref, identities, verdict }: AppView): NextStep {
+  const { next } = verdict;
+  if (next?.command || next?.requests?.length) return next;
+  const pods = identities.filter(it => it.pod);
+  const { name } =
+    pods.find(it => !it.pod?.ready) ??
+    pods.find(it => it.member?.error ?? it.health?.error) ??
+    pods[0] ??
+    ref;
+  const kind = pods.length > 0 ? 'pod' : 'statefulset';
+  return operatorStep(
+    `Check the events and logs of ${name}. ${next?.sentence ?? ''}`.trim(),
+    shellCommand`kubectl -n ${ref.namespace} describe ${kind} ${name}`,
+  );
+}
+
+/**
+ * Makes an overdue outage require action. Only the app's status changes: repairs
+ * are offered, refused and given up by the states of the replicas.
+ */
+export function escalateOutage(
+  view: AppView,
+  { overdue, replicas }: Assessment,
+): AppView {
+  const { verdict } = view;
+  const { state, reason } = verdict;
+  if (!overdue || state === 'needs-person' || EXEMPT.includes(reason))
+    return view;
+  const isBack = state === 'healthy';
+  const outlook = describeOutlook(
+    verdict,
+    replicas.some(it => it.awaitsPeers),
+  );
+  return {
+    ...view,
+    verdict: {
+      ...verdict,
+      state: 'needs-person',
+      reason: reason === 'QuorumAway' ? reason : overdue.reason,
+      escalatedFrom: isBack
+        ? { state: 'healing', reason: 'Healing' }
+        : { state, reason },
+      since: overdue.since,
+      sentence: `${FINDINGS[overdue.reason]} ${outlook} ${
+        isBack ? 'It has just returned, as it did before.' : verdict.sentence
+      }`,
+      next: stepFor(view),
+      evidence: [
+        evidence(`StatefulSet/${view.ref.name}`, 'outage since', overdue.since),
+        ...verdict.evidence,
+      ],
+    },
+  };
+}
