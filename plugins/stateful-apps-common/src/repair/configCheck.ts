@@ -6,7 +6,7 @@ import {
 import { readTemplateContainers } from '../kubernetes/detect/readTemplateContainers';
 import { cleanText } from '../lib/text';
 import { versionInTag } from '../members/consul/versionStep';
-import { temporarySpec } from './objects/temporaryPod';
+import { SCRATCH_DIR, temporarySpec } from './objects/temporaryPod';
 
 /** Consul quotes this invalid value when it reaches the point at which it is meant to stop. */
 const STOP = 'stateful-apps-stop';
@@ -149,7 +149,7 @@ export function configCheckSpec(
       volume =>
         template.volumes?.find(it => it.name === volume && holdsConfig(it)) ?? {
           name: volume,
-          emptyDir: {},
+          emptyDir: SCRATCH_DIR,
         },
     ),
   });

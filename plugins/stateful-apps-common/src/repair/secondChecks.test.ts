@@ -35,7 +35,10 @@ it('mounts no projected volume that has a token beside a ConfigMap', () => {
     },
     server,
   );
-  expect(volumes).toContainEqual({ name: 'mixed', emptyDir: {} });
+  expect(volumes).toContainEqual({
+    name: 'mixed',
+    emptyDir: { sizeLimit: '64Gi' },
+  });
 });
 
 describe('if only one of two survivors keeps its data in a restart', () => {

@@ -42,6 +42,13 @@ describe('a rescue pod', () => {
       expect(step().commands.join()).toContain(text);
   });
 
+  it('limits the size of each emptyDir', () => {
+    expect(pod().spec.volumes).toEqual([
+      { name: 'data', emptyDir: { sizeLimit: '64Gi' } },
+      { name: 'tmp', emptyDir: { sizeLimit: '64Gi' } },
+    ]);
+  });
+
   const selector = { ...TEAM, tier: 'data' };
   const bySpec = spec => () => {
     inputs.statefulSet.peerSelectors = projectPeerSelectors(spec, selector);

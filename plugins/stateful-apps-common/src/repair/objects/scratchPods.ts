@@ -3,7 +3,12 @@ import { createCommand, shellCommand } from '../../lib/shell';
 import { RepairAction } from '../../model';
 import { configCheckSpec } from '../configCheck';
 import { KnownApp } from './ownMetadata';
-import { temporaryPod, TemporaryPod, temporarySpec } from './temporaryPod';
+import {
+  SCRATCH_DIR,
+  temporaryPod,
+  TemporaryPod,
+  temporarySpec,
+} from './temporaryPod';
 
 /** Labels a pod with the ID of its repair or rehearsal. No selector uses it. */
 export const LABEL_RESCUE = 'stateful-apps.io/rescue';
@@ -84,7 +89,7 @@ export function scratchPod(
         terminationMessagePolicy: 'FallbackToLogsOnError',
       },
     ],
-    volumes: volumeMounts.map(({ name }) => ({ name, emptyDir: {} })),
+    volumes: volumeMounts.map(({ name }) => ({ name, emptyDir: SCRATCH_DIR })),
   });
   return temporaryPod(
     app,

@@ -15,6 +15,9 @@ export interface TemporaryPod {
   spec: PodSpec;
 }
 
+/** Some policies require a limit. A smaller one could evict a rescue pod, whose archive can hold 64 GiB. It reserves nothing. */
+export const SCRATCH_DIR = { sizeLimit: '64Gi' };
+
 /**
  * Probes for the policies that require them, some of which reject equal ones. No
  * pod lives to reach the threshold, so they stop nothing, even if the image lacks the command.
