@@ -334,6 +334,14 @@ export interface Config {
     /** Annotations for the same objects as `defaultLabels`. Default: none. */
     defaultAnnotations?: { [key: string]: string };
 
+    /**
+     * Names of ValidatingAdmissionPolicies and webhooks that concern only who
+     * sends a request. If one rejects the dry run of a write that Kubernetes'
+     * controllers would send, that write is listed as not checked. Do not name
+     * a webhook that serves several rules. Default: none.
+     */
+    senderOnlyPolicies?: string[];
+
     /** Who owns an app. An owner or entity that the StatefulSet names always wins. */
     ownership?: {
       /**

@@ -296,7 +296,11 @@ export {
 /** @internal */
 export { didYouMean, normalizeQuantity, splitList } from './input/text';
 /** @internal */
-export { classifyAdmission, isAdmissionOutage } from './kubernetes/admission';
+export {
+  classifyAdmission,
+  isAdmissionOutage,
+  isDeniedBy,
+} from './kubernetes/admission';
 /** @internal */
 export { detectApp } from './kubernetes/detect/detectApp';
 /** @internal */

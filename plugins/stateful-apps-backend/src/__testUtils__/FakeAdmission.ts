@@ -26,6 +26,12 @@ export class FakeAdmission {
         : {};
   }
 
+  /** Rejects them as a ValidatingAdmissionPolicy does. */
+  deny(pattern: RegExp, text = 'Not allowed.', policy = 'rule'): void {
+    const source = `ValidatingAdmissionPolicy '${policy}' with binding 'all'`;
+    this.reject(pattern, `${source} denied request: ${text}`);
+  }
+
   async dryRun(_ref: unknown, write: DryRunRequest) {
     this.sent.push(write);
     return this.answer(write);

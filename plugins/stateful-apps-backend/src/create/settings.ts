@@ -40,6 +40,8 @@ export interface CreateSettings {
   allowedSettings?: AllowedSettings;
   /** The labels and annotations of new apps. */
   defaultMetadata?: ObjectMetadata;
+  /** `statefulApps.senderOnlyPolicies`. */
+  senderOnlyPolicies?: readonly string[];
 }
 
 const PATH = 'statefulApps.create';
@@ -98,6 +100,9 @@ export function readCreateSettings(config: Config): CreateSettings {
         ),
       }),
       defaultMetadata: parseDefaultMetadata(config.getOptional('statefulApps')),
+      senderOnlyPolicies: config.getOptionalStringArray(
+        'statefulApps.senderOnlyPolicies',
+      ),
       ...(config.has(`${PATH}.defaultImages`) && {
         defaultImages: readDefaultImages(config),
       }),

@@ -281,7 +281,7 @@ export class DefaultRepairService implements RepairService {
     requireConsent(ref, plan, approval);
     if (plan.refusedBy) {
       throw new ConflictError(
-        `The plan for ${name} has no steps.${refusal} Nothing was changed.`,
+        `The plan for ${name} is refused.${refusal} Nothing was changed.`,
       );
     }
     await assertClusterAccess(

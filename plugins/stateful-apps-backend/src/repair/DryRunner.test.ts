@@ -109,7 +109,8 @@ it.each([
     expect(refusalOf(await plan())).toBeUndefined();
     cluster.reject(rule);
     const refused = await plan();
-    expect(refused).toMatchObject({ refusedBy, steps: [] });
+    expect(refused.refusedBy).toBe(refusedBy);
+    expect(refused.steps).toHaveLength(fixture === 'outage' ? 1 : 0);
     expect(refusalOf(refused)).toContain(text);
     expect(refusalOf(refused)).toContain('a rule denies it.');
   },
@@ -136,18 +137,11 @@ it.each([
 });
 
 it.each([
-  ['Only controllers may create pods', undefined],
-  ['Pods must not be created directly', undefined],
-  ['system:serviceaccount:backstage:repair has no access', undefined],
   [FULL, undefined],
   ['unable to validate against any security context constraint', 'CanStart'],
-  ['container <controller> has no resource limits', 'CanStart'],
-  ['Images must not be pulled directly from the internet', 'CanStart'],
-  ['Running as the root user is not allowed', 'CanStart'],
-  [
-    "ValidatingAdmissionPolicy 'controller' denied request: a label is missing",
-    'CanStart',
-  ],
+  ['violates PodSecurity "restricted:latest": privileged', 'CanStart'],
+  ['maximum memory usage per Container is 512Mi, but limit is 1Gi', 'CanStart'],
+  ['error looking up service account system:serviceaccount:a:b', 'CanStart'],
 ])(
   "a replica's pod that is rejected with “%s” is refused by %s",
   async (cause, refusedBy) => {

@@ -57,6 +57,7 @@ export class DryRunner {
   constructor(
     private readonly gateway: Gateway,
     private readonly clock: Clock,
+    private readonly senderOnlyPolicies?: readonly string[],
   ) {}
 
   /** Adds the answers to a plan, from the cache unless `isFresh` is set. */
@@ -111,7 +112,7 @@ export class DryRunner {
           };
         }),
       ]);
-      return { answers, quotas };
+      return { answers, quotas, senderOnlyPolicies: this.senderOnlyPolicies };
     } catch (error) {
       return { answers: [], failure: errorOf(error, signal).message };
     }

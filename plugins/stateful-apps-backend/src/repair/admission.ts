@@ -81,7 +81,7 @@ export function requireFresh(
 
 /**
  * Hashes what an approval covers: the actions, their targets and the accepted
- * loss and risks. The ID does not depend on wording, or on which backend replica planned.
+ * loss and risks. The ID does not depend on this plugin's wording, or on which backend replica planned.
  */
 export function planIdOf(plan: RepairPlan): string {
   const { refusedBy, strategy, survivors, steps } = plan;
@@ -95,7 +95,10 @@ export function planIdOf(plan: RepairPlan): string {
     acceptedLoss(plan),
     actions,
     ...(plan.finishes ? [plan.finishes.id] : []),
-    ...(plan.risks ?? []).map(({ code }) => code),
+    ...(plan.risks ?? []).flatMap(({ code, rejections = [] }) => [
+      code,
+      ...rejections,
+    ]),
   ];
   return createHash('sha256').update(JSON.stringify(approved)).digest('hex');
 }

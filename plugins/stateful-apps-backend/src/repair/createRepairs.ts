@@ -38,7 +38,11 @@ export function createRepairs(options: Options) {
     resolvedRepairs: settings.resolvedRepairs,
   });
   const recreations = new Recreations(knex);
-  const dryRunner = new DryRunner(options.gateway, clock);
+  const dryRunner = new DryRunner(
+    options.gateway,
+    clock,
+    settings.senderOnlyPolicies,
+  );
   const tools = {
     ...options,
     dryRunner,

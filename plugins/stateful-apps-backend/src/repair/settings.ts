@@ -28,6 +28,8 @@ export interface RepairSettings {
   resolvedRepairs?: readonly string[];
   /** `false` disables the unattended recovery checks. */
   recoveryChecks?: boolean;
+  /** `statefulApps.senderOnlyPolicies`. */
+  senderOnlyPolicies?: readonly string[];
 }
 
 const PATH = 'statefulApps.repair';
@@ -100,6 +102,9 @@ export function readRepairSettings(
       .getOptionalStringArray(`${PATH}.resolvedRepairs`)
       ?.map(id => id.trim().toLowerCase()),
     recoveryChecks: config.getOptionalBoolean(`${PATH}.recoveryChecks`),
+    senderOnlyPolicies: config.getOptionalStringArray(
+      'statefulApps.senderOnlyPolicies',
+    ),
     ...(totalMiB && { maxTotalBackupBytes: totalMiB * 1024 ** 2 }),
     ...(maxBackupMiB && { maxBackupBytes: maxBackupMiB * 1024 ** 2 }),
   };

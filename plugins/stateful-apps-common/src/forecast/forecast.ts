@@ -1,5 +1,6 @@
 import { isLive, unknownReason } from '../assess/contextQueries';
 import { coveringBudgets } from '../assess/replication/selectors';
+import { isPolicyDenial } from '../kubernetes/admission';
 import { asSentence } from '../lib/json';
 import { matchesLabels } from '../lib/labels';
 import { AppInputs, Forecast, ForecastQuestion } from '../model';
@@ -106,12 +107,15 @@ export function runQuestion(
     : answer;
 }
 
-/** The simulation assumes that the API server admits new pods, which the last recovery check has refuted. */
+/** The simulation assumes that the API server admits new pods, which the last recovery check has put in doubt. */
 function withRejectedPods(
   { outcome, sentence, steps, notKnown }: Forecast,
   rejection: string,
 ): Forecast {
-  const cause = `No new pod would start, because the API server rejected one in the last recovery check: ${asSentence(
+  const effect = isPolicyDenial(rejection)
+    ? 'A new pod may not start'
+    : 'No new pod would start';
+  const cause = `${effect}, because the API server rejected one in the last recovery check: ${asSentence(
     rejection,
   )}`;
   return ['continues', 'interrupted', 'reduced'].includes(outcome)

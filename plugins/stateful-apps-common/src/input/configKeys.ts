@@ -45,7 +45,7 @@ export const CONFIG_KEYS: ConfigKeys = {
       },
     },
   },
-  ...keys('defaultLabels', 'defaultAnnotations'),
+  ...keys('defaultLabels', 'defaultAnnotations', 'senderOnlyPolicies'),
   images: keys('image', 'replication', 'dataVolumes', 'snapshots'),
   watch: { clusters: keys('name', 'namespaces') },
   create: {

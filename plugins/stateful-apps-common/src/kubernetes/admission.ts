@@ -1,6 +1,8 @@
-/** How validation, admission plugins, policies and webhooks word a rejection. */
-const REJECTION =
-  /is forbidden: |denied (the )?request|(Pod|StatefulSet\.apps) "[^"]*" is invalid/;
+/** How the API server introduces the message of a policy or a webhook. */
+const DENIAL = /denied (?:the )?request/;
+
+/** How validation and admission plugins word a rejection. */
+const REJECTION = /is forbidden: |(Pod|StatefulSet\.apps) "[^"]*" is invalid/;
 
 /** Admission itself is failing. It rejects every pod meanwhile, and often recovers. */
 const OUTAGE = /failed calling webhook|status unknown for quota/;
@@ -18,6 +20,7 @@ export function classifyAdmission(
   message: string,
   createsAccount = false,
 ): 'rejected' | 'unknown' {
+  if (isPolicyDenial(message)) return 'rejected';
   const isUnrelated =
     NOT_ABOUT_THE_POD.test(message) ||
     (createsAccount && message.includes('error looking up service account'));
@@ -28,28 +31,31 @@ export function classifyAdmission(
 
 /** Whether a rejection can end without a change to the pod. @internal */
 export function isAdmissionOutage(message: string): boolean {
-  return OUTAGE.test(message);
+  return OUTAGE.test(message) && !isPolicyDenial(message);
 }
 
-/** How rules word a rejection that depends on who sends the request. */
-const ABOUT_THE_SENDER = [
-  /system:serviceaccount:|statefulset-controller|controller-manager/,
-  /\b(created|managed) (only )?(by|through|via) ([\w-]+ ){0,2}controllers?\b/i,
-  /\bcreat\w+ (\w+ ){0,2}(directly|manually|by hand)\b|\b(direct|manual)(ly)? (\w+ )?creat/i,
-  /\bonly\b[^.]{1,80}\b(may|can|allowed to) create\b/i,
-  /\b(users?|service ?accounts?|you)\b[^.]{0,80}(not (allowed|permitted|authorized) to|may not|cannot) create\b/i,
-  /cannot set (blockOwnerDeletion|an ownerRef)/,
-];
+/** Whether a policy or a webhook has rejected the write. Only its author knows why. */
+export function isPolicyDenial(message: string): boolean {
+  return DENIAL.test(message);
+}
 
-/** Whether a controller of Kubernetes may be admitted although a dry run got this rejection. */
-export function isAboutSender(message: string): boolean {
-  // The names of the object and of the rule say nothing about the cause.
-  const cause = message.replace(
-    /^.*?denied (the )?request|^.*?is forbidden: /s,
-    '',
-  );
+/** The fix for a policy that rejects the dry run of a controller's write, but not the controller. */
+export const NAME_THE_POLICY =
+  'If the rule concerns only who sends the request, an administrator can add it to statefulApps.senderOnlyPolicies.';
+
+/** Whether one of these policies or webhooks has rejected the write. @internal */
+export function isDeniedBy(
+  message: string,
+  names: readonly string[] = [],
+): boolean {
+  // The API server names the rule first. What follows is the rule's own text.
+  const [source, text] = message.split(DENIAL);
   return (
-    !cause.includes('violates PodSecurity') &&
-    ABOUT_THE_SENDER.some(it => it.test(cause))
+    text !== undefined &&
+    names.some(
+      name =>
+        source.includes(`Policy '${name}'`) ||
+        source.includes(`webhook "${name}"`),
+    )
   );
 }

@@ -16,7 +16,7 @@ export interface RecoveryResult {
   scenario: RecoveryScenario;
   /** `passed` means only that no obstacle was found. */
   outcome: 'passed' | 'blocked' | 'not-checked';
-  /** With `blocked`: the cause and its fix. */
+  /** The cause and its fix. With `not-checked`, a rule that may block the recovery. */
   obstacle?: string;
   /** What the check left out, one sentence each. */
   notChecked: string[];
@@ -29,7 +29,7 @@ export interface RecoveryCheck {
   /** ISO 8601. */
   checkedAt: string;
   scenarios: RecoveryResult[];
-  /** The API server's message, if it would reject a replica's next pod. */
+  /** The API server's message, if it rejected a replica's next pod in a dry run. */
   podRejection?: string;
 }
 

@@ -158,7 +158,10 @@ export interface RepairWait {
 export interface RepairPlan {
   /** The applicable prechecks, in order. */
   guards: GuardResult[];
-  /** The first precheck that did not pass. The plan then has no steps. */
+  /**
+   * The first precheck that did not pass. The plan then has no steps, unless it
+   * is a quorum repair that admission refuses: that keeps steps to run manually.
+   */
   refusedBy?: RepairGuard;
   /** What the prechecks could not verify, one sentence each. It does not refuse the plan. */
   notChecked?: string[];

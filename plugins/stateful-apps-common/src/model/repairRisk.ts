@@ -46,4 +46,6 @@ export interface RepairRisk {
   sentence: string;
   /** Set if even an approval without the field `acceptsRisks` is refused. */
   isRequired?: true;
+  /** For `WriteMayBeRejected`: the API server's messages, without object names. Accepting the risk covers only these. */
+  rejections?: string[];
 }

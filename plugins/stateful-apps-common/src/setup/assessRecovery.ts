@@ -17,7 +17,9 @@ function findingOf({ check, skipped }: Result): Finding {
   const blocked = describeBlocked(check);
   if (blocked) {
     return {
-      status: 'failed',
+      status: check.scenarios.some(it => it.outcome === 'blocked')
+        ? 'failed'
+        : 'warning',
       message: `RecoveryBlocked: ${blocked.sentence} ${sentence(
         blocked.remedy,
       )} ${when}`,

@@ -93,6 +93,22 @@ it.each([
   },
 );
 
+it("leaves a named webhook's rejection open, unless it concerns the StatefulSet", async () => {
+  refusal = [400, { message: 'admission webhook "a" denied the request' }];
+  const { statefulSet, pod, claim } = await tryAdmission(stack.createGateway, {
+    ref,
+    manifests,
+    objects: [],
+    namespace: {},
+    senderOnlyPolicies: ['a'],
+  });
+  expect([statefulSet, pod, claim].map(it => it.outcome)).toEqual([
+    'rejected',
+    'unknown',
+    'unknown',
+  ]);
+});
+
 it('sends the PVC as a dry run', async () => {
   refusal = [422, { message: 'denied request: The label team is required.' }];
   const urls = [];

@@ -209,6 +209,7 @@ export async function gatherPreflightFacts(
           manifests,
           objects: facts.objects,
           namespace: metadata,
+          senderOnlyPolicies: settings.senderOnlyPolicies,
           signal,
         })
       : undefined,

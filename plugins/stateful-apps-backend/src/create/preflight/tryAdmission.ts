@@ -8,6 +8,7 @@ import {
   AdmissionFacts,
   AdmissionResult,
   classifyAdmission,
+  isDeniedBy,
   StandingObject,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
@@ -44,10 +45,11 @@ export async function tryAdmission(
     manifests: AppManifests;
     objects: StandingObject[];
     namespace: Pick<KubeObject['metadata'], 'labels' | 'annotations'>;
+    senderOnlyPolicies?: readonly string[];
     signal?: AbortSignal;
   },
 ): Promise<AdmissionFacts | undefined> {
-  const { ref, manifests, objects, signal } = options;
+  const { ref, manifests, objects, senderOnlyPolicies, signal } = options;
   const set = manifests.objects.find(
     (object): object is StatefulSet => object.kind === 'StatefulSet',
   );
@@ -56,14 +58,17 @@ export async function tryAdmission(
     const match = objects.find(({ object }) => object.kind === kind);
     return match?.state === 'present' ? match.found : undefined;
   };
-  const dryRun = async (build: () => object): Promise<AdmissionResult> => {
+  const dryRun = async (
+    build: () => object,
+    exempting?: readonly string[],
+  ): Promise<AdmissionResult> => {
     try {
       const answer = await gateway.dryRunAdmission!(ref, build(), { signal });
       const { warnings, object } = answer;
       return { outcome: 'admitted', warnings, hasUid: hasUid(object) };
     } catch (error) {
       const outcome =
-        error instanceof GatewayError
+        error instanceof GatewayError && !isDeniedBy(error.message, exempting)
           ? classifyAdmission(error.message, !existing('ServiceAccount'))
           : 'unknown';
       return { outcome, message: clusterErrorMessage(error) };
@@ -73,8 +78,11 @@ export async function tryAdmission(
   const pvc = claimOf(keepClaimTemplates(set, found) as StatefulSet);
   const [statefulSet, pod, claim] = await Promise.all([
     dryRun(() => desiredObject(set, found ? readKubeObject(found) : undefined)),
-    dryRun(() => podOf(set, existing('ServiceAccount') !== undefined)),
-    pvc && dryRun(() => pvc),
+    dryRun(
+      () => podOf(set, existing('ServiceAccount') !== undefined),
+      senderOnlyPolicies,
+    ),
+    pvc && dryRun(() => pvc, senderOnlyPolicies),
   ]);
   const { labels = {}, annotations = {} } = options.namespace;
   return { statefulSet, pod, claim, labels, annotations };

@@ -41,7 +41,7 @@ function open(inputs = loadFixture('consul-no-volume'), settings = {}) {
     },
     apps: new AppLookup({ store, inputs: { inputsOf } }),
     leases: { addTo: async known => known },
-    dryRunner: new DryRunner(cluster, clock),
+    dryRunner: new DryRunner(cluster, clock, ['named']),
     logger: mockServices.logger.mock(),
   });
   return {
@@ -89,6 +89,53 @@ it('lets a forecast know that no pod would return', async () => {
     sentence: expect.stringContaining('a rule denies it'),
   });
 });
+
+it.each([
+  'Bare pods are not permitted. Use a Deployment or a StatefulSet.',
+  "The container is privileged. Requested by user: 'system:serviceaccount:a:b'.",
+])('warns that a recovery may be blocked after “%s”', async text => {
+  const app = open(withSnapshots(loadFixture('web-two-identities')));
+  app.cluster.deny(/create pods web-\d/, text);
+  expect(await app.outcomes()).toEqual(['not-checked']);
+  const warning = {
+    sentence: expect.stringContaining('may block the restore'),
+    risk: expect.stringContaining('may not return'),
+    remedy: expect.stringContaining(text),
+  };
+  expect(app.advice()).toMatchObject([warning]);
+  expect(
+    forecast(app.inputsOf(), { type: 'delete-pods', ordinals: [1] }).sentence,
+  ).toContain('A new pod may not start');
+  app.cluster.answer = () => ({
+    error: { reason: 'timeout', message: 'No response.' },
+  });
+  expect(await app.outcomes()).toEqual(['not-checked']);
+  expect(app.advice()).toMatchObject([{ sentence: warning.sentence }]);
+  app.cluster.deny(/create pods web-\d/, text, 'named');
+  expect(await app.outcomes()).toEqual(['passed']);
+  expect(app.inputsOf().recovery.scenarios[0].notChecked[0]).toContain(text);
+  expect(app.advice()).toEqual([]);
+});
+
+it("reports a rebuild as blocked if a policy rejects the servers' pods", async () => {
+  const app = open();
+  app.cluster.deny(/create pods consul-\d/);
+  expect(await app.outcomes()).toEqual(['blocked', 'not-checked']);
+  expect(app.advice()[0].remedy).not.toContain('PVCs');
+});
+
+it.each([/create pods consul-rescue/, /patch services/])(
+  'recommends PVCs under a rule against %s, which their repair does not meet',
+  async rule => {
+    const bare = open();
+    bare.cluster.deny(rule);
+    expect(await bare.outcomes()).toEqual(['blocked', 'passed']);
+    expect(bare.advice()[0].remedy).toContain('Move Consul onto PVCs');
+    const onClaims = open(loadFixture('consul-persistent-healthy'));
+    onClaims.cluster.deny(rule);
+    expect(await onClaims.outcomes()).toEqual(['passed', 'passed']);
+  },
+);
 
 it('checks the restore of snapshots, with its RBAC permissions', async () => {
   const app = open(withSnapshots(loadFixture('web-two-identities')));

@@ -1,17 +1,29 @@
 import { evidence } from '../../assess/checks/check';
+import { isPolicyDenial } from '../../kubernetes/admission';
 import { listNames } from '../../lib/format';
 import { RECOVERY_NAMES, RecoveryCheck } from '../../model';
 import { AdviceCheck } from '../AdviceCheck';
 
-/** Which recoveries are blocked, and each obstacle once with its fix. `undefined` if none is. */
+/** Which recoveries are or may be blocked, and each obstacle once with its fix. `undefined` if none is. */
 export function describeBlocked({
   scenarios,
 }: RecoveryCheck): { sentence: string; remedy: string } | undefined {
-  const blocked = scenarios.filter(it => it.outcome === 'blocked');
+  const blocked = scenarios.filter(it => it.obstacle);
   if (blocked.length === 0) return undefined;
-  const names = listNames(blocked.map(it => RECOVERY_NAMES[it.scenario]));
+  const [certain, possible] = ['blocked', 'not-checked'].map(outcome =>
+    listNames(
+      blocked.flatMap(it =>
+        it.outcome === outcome ? RECOVERY_NAMES[it.scenario] : [],
+      ),
+    ),
+  );
   return {
-    sentence: `An obstacle would stop ${names}.`,
+    sentence: [
+      certain && `An obstacle would stop ${certain}.`,
+      possible && `An admission rule may block ${possible}.`,
+    ]
+      .filter(Boolean)
+      .join(' '),
     remedy: [...new Set(blocked.map(it => it.obstacle))].join(' '),
   };
 }
@@ -22,13 +34,18 @@ export const recoveryBlocked: AdviceCheck = {
   check({ context: { inputs }, name }) {
     const found = inputs.recovery && describeBlocked(inputs.recovery);
     if (!found) return undefined;
-    const { checkedAt, podRejection } = inputs.recovery!;
+    const { checkedAt, podRejection, scenarios } = inputs.recovery!;
+    const isCertain = scenarios.some(it => it.outcome === 'blocked');
     return {
       severity: 'high',
       sentence: found.sentence,
       risk: podRejection
-        ? 'A pod that is deleted, evicted or lost does not return.'
-        : 'After a loss, the app stays down or without its data until the obstacle is removed.',
+        ? `A pod that is deleted, evicted or lost ${
+            isPolicyDenial(podRejection) ? 'may' : 'does'
+          } not return.`
+        : `After a loss, the app ${
+            isCertain ? 'stays' : 'may stay'
+          } down or without its data until the obstacle is removed.`,
       remedy: `${found.remedy} Then select Check now in the What if sub-tab.`,
       where: 'In the rule, setting or object that the fix names.',
       evidence: [evidence(name, 'recovery check', 'blocked', checkedAt)],

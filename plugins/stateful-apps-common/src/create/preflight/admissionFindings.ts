@@ -1,4 +1,8 @@
-import { isAdmissionOutage } from '../../kubernetes/admission';
+import {
+  isAdmissionOutage,
+  isPolicyDenial,
+  NAME_THE_POLICY,
+} from '../../kubernetes/admission';
 import { AppOptions, PreflightFinding } from '../../model';
 import { grantFix } from '../../setup/grantFix';
 import { isUnprivileged } from '../consul/layout';
@@ -59,7 +63,10 @@ function fixFor(facts: PreflightFacts, kind: string, message: string): string {
     return 'Request fewer `resources` or less storage, raise the ResourceQuota, or choose another namespace.';
   if (OPENSHIFT_SCC.test(message)) return USE_ARBITRARY_UID;
   if (POD_SECURITY.test(message)) return USE_RESTRICTED;
-  return fixForPolicy(kind, !statefulSetExists(facts));
+  const fix = fixForPolicy(kind, !statefulSetExists(facts));
+  return kind !== 'StatefulSet' && isPolicyDenial(message)
+    ? `${fix} ${NAME_THE_POLICY}`
+    : fix;
 }
 
 function meetsRestricted(options: AppOptions): boolean {

@@ -37,7 +37,7 @@ function resultOf(
   writes: WriteJudgement,
 ): RecoveryResult {
   const { scenario, inconclusive, leftOut, access } = trial;
-  const { guard, podRejection } = writes;
+  const { guard, podRejection, warning } = writes;
   const rejection = guard?.outcome === 'fail' ? guard.sentence : undefined;
   // A recovery that is manual anyway does not depend on this plugin's writes. It does need new pods.
   const found = inconclusive
@@ -58,6 +58,8 @@ function resultOf(
     const obstacle = asSentence(found);
     return { scenario, outcome: 'blocked', obstacle, notChecked };
   }
+  if (warning && (podRejection || !inconclusive))
+    return { scenario, outcome: 'not-checked', obstacle: warning, notChecked };
   const isOpen = inconclusive || trial.lacks || !guard || isUnanswered(trial);
   return { scenario, outcome: isOpen ? 'not-checked' : 'passed', notChecked };
 }
@@ -67,16 +69,19 @@ export function judgeRecoveries(
   { ref, now, recovery: last }: AppInputs,
   trials: readonly RecoveryTrial[],
 ): RecoveryCheck {
-  const judged = trials.map(it => judgeWrites(ref, it.dryRuns, true));
+  const judged = trials.map(it =>
+    judgeWrites(ref, it.dryRuns, { ...it.plan, isTrial: true }),
+  );
   const { podRejection } = judged.find(it => it.podRejection) ?? {};
   const scenarios = trials.map((trial, index) => {
     const result = resultOf(trial, judged[index]);
-    const { obstacle } =
+    const { outcome, obstacle } =
       last?.scenarios.find(it => it.scenario === trial.scenario) ?? {};
     if (!isUnanswered(trial)) return result;
     // Silence does not show that an obstacle is gone.
-    const kept = obstacle &&
-      !result.obstacle && { outcome: 'blocked' as const, obstacle };
+    const kept = outcome &&
+      obstacle &&
+      !result.obstacle && { outcome, obstacle };
     return { ...result, ...kept, isUnanswered: true as const };
   });
   return { checkedAt: now, scenarios, ...(podRejection && { podRejection }) };

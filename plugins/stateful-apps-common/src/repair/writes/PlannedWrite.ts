@@ -1,3 +1,4 @@
+import { isPolicyDenial } from '../../kubernetes/admission';
 import { DryRunRequest, DryRunResult, QuotaFacts } from '../../model';
 
 /** A write that a plan causes. @internal */
@@ -34,6 +35,8 @@ export interface DryRuns {
   answers: Array<{ write: PlannedWrite; result: DryRunResult }>;
   /** Absent if no write needs them, or if they cannot be listed. */
   quotas?: QuotaFacts[];
+  /** `statefulApps.senderOnlyPolicies`. */
+  senderOnlyPolicies?: readonly string[];
   /** Why no write could be dry-run. */
   failure?: string;
 }
@@ -59,7 +62,8 @@ export function whyUnanswered({
       .find(
         it =>
           UNANSWERED.includes(it.reason) &&
-          !/denied the request|disruption budget/.test(it.message),
+          !isPolicyDenial(it.message) &&
+          !it.message.includes('disruption budget'),
       )?.message
   );
 }

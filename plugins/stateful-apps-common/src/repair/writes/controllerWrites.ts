@@ -134,7 +134,7 @@ function claimCreations(app: ControllerCase, round: Round): PlannedWrite[] {
     });
 }
 
-/** Rules against deletions usually exempt Kubernetes' controllers, which a dry run cannot show. */
+/** A rejected deletion destroys nothing, so it never refuses a plan. */
 function deletions(round: Round): PlannedWrite[] {
   if (!round.isRolling && round.replicas === undefined) return [];
   return [

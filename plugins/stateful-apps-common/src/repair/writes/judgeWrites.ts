@@ -1,13 +1,15 @@
 import { evidence } from '../../assess/checks/check';
 import {
   classifyAdmission,
-  isAboutSender,
   isAdmissionOutage,
+  isDeniedBy,
+  isPolicyDenial,
+  NAME_THE_POLICY,
 } from '../../kubernetes/admission';
 import { listFirst } from '../../lib/format';
 import { asSentence } from '../../lib/json';
 import { shellCommand } from '../../lib/shell';
-import { AppRef, GuardResult, RepairRisk } from '../../model';
+import { AppRef, GuardResult, RepairPlan, RepairRisk } from '../../model';
 import { grantFix } from '../../setup/grantFix';
 import { describeWrite, DryRuns, PlannedWrite } from './PlannedWrite';
 import { findExceededQuota, fitsAsReplacement, needsQuotas } from './quotas';
@@ -16,17 +18,50 @@ type Answer = DryRuns['answers'][number];
 
 /** What the dry runs mean for a plan. @internal */
 export interface WriteJudgement {
-  /** Absent if the API server answered no dry run. */
+  /** Absent if the API server answered no dry run, or if there is a `warning`. */
   guard?: GuardResult;
   risks: RepairRisk[];
   notChecked: string[];
   /** The API server's message, if it rejects a replica's pod. */
   podRejection?: string;
+  /** What policies have rejected that a controller would send, and the fix. */
+  warning?: string;
+  /** Set if all that stands in the way are policies against this plugin's own writes, which may admit another account. */
+  mayAdmitOthers?: boolean;
 }
 
-function isReplicaPod({ request, isByController }: PlannedWrite): boolean {
+/** The plan whose writes are judged. */
+interface JudgedPlan extends Pick<RepairPlan, 'steps' | 'strategy'> {
+  /** Set if the loss that the plan answers has not happened. */
+  isTrial?: boolean;
+}
+
+const messageOf = ({ result }: Answer): string => result.error?.message ?? '';
+
+function isReplicaPod(write: PlannedWrite): boolean {
+  const { request, isByController, standsInFor } = write;
   return Boolean(
-    isByController && request.verb === 'create' && request.resource === 'pods',
+    isByController &&
+      !standsInFor &&
+      request.verb === 'create' &&
+      request.resource === 'pods',
+  );
+}
+
+/** A policy can tell a controller from the dry run's sender, so it may admit the real write. */
+function mayBeAdmitted(answer: Answer): boolean {
+  return Boolean(
+    answer.write.isByController && isPolicyDenial(messageOf(answer)),
+  );
+}
+
+/** Whether the plan deletes data, or a PVC in use, before it knows that the replica returns. */
+function needsAdmission({ strategy, steps }: JudgedPlan): boolean {
+  return (
+    strategy === 'save-and-rebuild' ||
+    steps.some(({ action }) =>
+      ['delete-claim', 'reserve-volume'].includes(action?.type ?? ''),
+    )
   );
 }
 
@@ -34,11 +69,16 @@ function isReplicaPod({ request, isByController }: PlannedWrite): boolean {
 function doubtOf(
   { write, result: { error, isNameTaken } }: Answer,
   isRecovery: boolean,
+  senderOnlyPolicies: DryRuns['senderOnlyPolicies'],
 ): string | undefined {
   if (write.isLater) return 'An earlier step has yet to create the object.';
   if (!error) return undefined;
   const { reason, message } = error;
   const quoted = asSentence(message);
+  if (write.isByController && isPolicyDenial(message))
+    return isDeniedBy(message, senderOnlyPolicies)
+      ? `Kubernetes sends it under its own identity, and statefulApps.senderOnlyPolicies names the rule that rejected the dry run: ${quoted}`
+      : undefined;
   // While a webhook is down, a stopped pod does not return. A recovery saves its data first, and then asks again.
   if (isAdmissionOutage(message))
     return isReplicaPod(write) && !isRecovery ? undefined : quoted;
@@ -47,16 +87,19 @@ function doubtOf(
     classifyAdmission(message, write.createsAccount) === 'unknown'
   )
     return quoted;
-  if (write.isByController && isAboutSender(message))
-    return `Kubernetes sends it under its own identity, and the dry run was rejected for its sender: ${quoted}`;
   const { replaces = isNameTaken ? 1 : 0 } = write;
   return replaces > 0 && fitsAsReplacement(message, replaces)
     ? 'A quota has room only once an earlier step has deleted its predecessor.'
     : undefined;
 }
 
-function quote({ write, result }: Answer): string {
-  const message = asSentence(result.error?.message ?? '');
+function quote(answer: Answer): string {
+  const { write } = answer;
+  const message = asSentence(messageOf(answer));
+  if (mayBeAdmitted(answer))
+    return `The API server rejected ${describeWrite(
+      write,
+    )} in a dry run: ${message}`;
   return isReplicaPod(write)
     ? `The API server would reject a new pod ${write.request.name}: ${message}`
     : `The API server would reject ${describeWrite(write)}: ${message}`;
@@ -70,22 +113,33 @@ function fixOf({ write, result }: Answer): string {
     return 'Raise the quota, or free a share of it.';
   if (isReplicaPod(write))
     return `The pod template must meet the rule. If it cannot, or if changing it would replace the last copy of the data, ${exemption}.`;
-  if (write.isByController)
+  if (write.isByController && write.request.verb === 'create')
     return `The StatefulSet's PVC template does not meet the rule, and Kubernetes allows no change to it, so ${exemption}.`;
   return write.hasDefaults
     ? `If the rule requires a label or an annotation, have it added to statefulApps.defaultLabels or statefulApps.defaultAnnotations. Otherwise, ${exemption}.`
     : `To continue, ${exemption}.`;
 }
 
-function refusalOf(answer: Answer): GuardResult {
+function refusalOf(answer: Answer, plan: JudgedPlan): GuardResult {
   const { write, result } = answer;
   const { resource, name, verb } = write.request;
   const object = `${resource}/${name}`;
+  const isAvoidable =
+    plan.isTrial &&
+    plan.strategy === 'save-and-rebuild' &&
+    (write.hasDefaults || resource === 'services');
+  const sentences = [
+    quote(answer),
+    fixOf(answer),
+    mayBeAdmitted(answer) && NAME_THE_POLICY,
+    isAvoidable &&
+      'Or select Move Consul onto PVCs while the app is healthy: a repair on PVCs needs no rescue pod, and changes no Service.',
+  ];
   return {
     // Callers know a rejected replica by this released code.
     guard: isReplicaPod(write) ? 'CanStart' : 'Admitted',
     outcome: 'fail',
-    sentence: `${quote(answer)} ${fixOf(answer)}`,
+    sentence: sentences.filter(Boolean).join(' '),
     evidence: [evidence(object, `dry run: ${verb}`, result.error?.message)],
   };
 }
@@ -128,16 +182,39 @@ function describeDoubts(doubts: ReadonlyMap<Answer, string>): string[] {
   );
 }
 
+/** The first answer with each message. Messages that differ only in the object's name are equal. */
+function byMessage(answers: readonly Answer[]): Map<string, Answer> {
+  const found = new Map<string, Answer>();
+  for (const answer of answers) {
+    const key = messageOf(answer).replaceAll(answer.write.request.name, '…');
+    if (!found.has(key)) found.set(key, answer);
+  }
+  return found;
+}
+
+function warningOf(answers: readonly Answer[]): string | undefined {
+  if (answers.length === 0) return undefined;
+  const quotes = [...byMessage(answers).values()].map(quote).join(' ');
+  const effect =
+    answers[0].write.request.verb === 'create'
+      ? 'a replica that stops does not return, and no new replica starts'
+      : 'the operation cannot finish';
+  return `${quotes} Kubernetes sends this write under its own identity, which the rule may admit. If it does not, ${effect}. ${fixOf(
+    answers[0],
+  )} ${NAME_THE_POLICY}`;
+}
+
 /**
- * Only a definite rejection of a write that the run needs refuses a plan. A
- * rejected stand-in is a risk, and any other failure is listed as not checked.
+ * A definite rejection of a write that the run needs refuses a plan. A rejected
+ * stand-in is a risk, and so is a policy's rejection of a controller's write,
+ * unless data depends on that write. Any other failure is listed as not checked.
  *
  * @internal
  */
 export function judgeWrites(
   ref: AppRef,
-  { answers, quotas, failure }: DryRuns,
-  isRecovery: boolean,
+  { answers, quotas, failure, senderOnlyPolicies }: DryRuns,
+  plan: JudgedPlan,
 ): WriteJudgement {
   if (failure) {
     const sentence = `Whether the API server admits the operation's writes. ${asSentence(
@@ -145,13 +222,16 @@ export function judgeWrites(
     )}`;
     return { risks: [], notChecked: [sentence] };
   }
+  const isRecovery = Boolean(plan.strategy ?? plan.isTrial);
   const doubts = new Map<Answer, string>();
   const rejected: Answer[] = [];
   for (const answer of answers) {
     const { write, result } = answer;
-    const doubt = doubtOf(answer, isRecovery);
+    const doubt = doubtOf(answer, isRecovery, senderOnlyPolicies);
+    const isDeletionDenied =
+      write.request.verb === 'delete' && mayBeAdmitted(answer);
     if (doubt) doubts.set(answer, doubt);
-    else if (result.error && write.ifRejected) {
+    else if (result.error && write.ifRejected && !isDeletionDenied) {
       const message = asSentence(result.error.message);
       doubts.set(
         answer,
@@ -170,24 +250,51 @@ export function judgeWrites(
     );
   }
   const risks = memoryRisks(answers);
-  const standIn = rejected.find(it => it.write.standsInFor);
-  if (standIn) {
-    const sentence = `${quote(standIn)} ${standIn.write.standsInFor}`;
-    risks.push({ code: 'WriteMayBeRejected', sentence, isRequired: true });
+  const standIns = rejected.filter(it => it.write.standsInFor);
+  const real = rejected.filter(it => !it.write.standsInFor);
+  const uncertain = needsAdmission(plan) ? [] : real.filter(mayBeAdmitted);
+  const warning = warningOf(uncertain);
+  const rejections = [...byMessage([...uncertain, ...standIns]).keys()].sort();
+  if (rejections.length > 0) {
+    const sentence = [
+      ...(warning ? [warning] : []),
+      ...[...byMessage(standIns).values()].map(
+        it => `${quote(it)} ${it.write.standsInFor}`,
+      ),
+    ].join(' ');
+    risks.push({
+      code: 'WriteMayBeRejected',
+      sentence,
+      isRequired: true,
+      rejections,
+    });
   }
-  const needed = rejected.find(it => !it.write.standsInFor);
+  const needed = real.find(it => !uncertain.includes(it));
   const quota = findExceededQuota(writes, quotas ?? []);
   const admitted = answers.length - doubts.size - rejected.length;
   const base = { guard: 'Admitted' as const, evidence: [] };
   let guard: GuardResult | undefined;
-  if (needed) guard = refusalOf(needed);
+  if (needed) guard = refusalOf(needed, plan);
   else if (quota) {
     const command = shellCommand`kubectl -n ${ref.namespace} describe resourcequota ${quota.name}`;
     guard = { ...base, outcome: 'fail', sentence: quota.sentence, command };
-  } else if (admitted > 0) {
+  } else if (admitted > 0 && !warning) {
     const sentence = `The API server admitted ${admitted} of ${answers.length} writes in a dry run, and none that the operation needs is known to be rejected.`;
     guard = { ...base, outcome: 'pass', sentence };
   }
+  const mayAdmitOthers =
+    !quota &&
+    rejected.every(
+      it => !it.write.isByController && isPolicyDenial(messageOf(it)),
+    ) &&
+    !answers.some(it => isAdmissionOutage(messageOf(it)));
   const pod = rejected.find(it => isReplicaPod(it.write));
-  return { guard, risks, notChecked, podRejection: pod?.result.error?.message };
+  return {
+    guard,
+    risks,
+    notChecked,
+    warning,
+    podRejection: pod?.result.error?.message,
+    mayAdmitOthers,
+  };
 }

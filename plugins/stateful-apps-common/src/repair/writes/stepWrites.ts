@@ -141,6 +141,7 @@ const recreateSet: WritesOf<'recreate-set'> = (action, { context, set }) => {
     },
     {
       request: creationOf('pods', orphan),
+      isByController: true,
       replaces: 1,
       standsInFor:
         'That pod had no owner, like the running pods while the StatefulSet is recreated. If the rule covers updates too, the StatefulSet stays Terminating and replaces no lost pod. Have the rule lifted for this operation.',

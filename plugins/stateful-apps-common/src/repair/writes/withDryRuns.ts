@@ -3,7 +3,7 @@ import { asSentence } from '../../lib/json';
 import { AppInputs, GuardResult, RepairPlan } from '../../model';
 import { showPodsCommand } from '../commands';
 import { planWithoutSteps } from '../planWithoutSteps';
-import { judgeWrites } from './judgeWrites';
+import { judgeWrites, WriteJudgement } from './judgeWrites';
 import { DryRuns, whyUnanswered } from './PlannedWrite';
 
 /**
@@ -29,7 +29,7 @@ function retainOnly(
   const own = answers.filter(({ write: { request } }) =>
     ['persistentvolumes', 'leases'].includes(request.resource),
   );
-  const { guard } = judgeWrites(inputs.ref, { answers: own }, false);
+  const { guard } = judgeWrites(inputs.ref, { answers: own }, plan);
   if (guard?.outcome === 'fail') return undefined;
   return {
     ...planWithoutSteps(
@@ -46,21 +46,58 @@ function retainOnly(
   };
 }
 
+const BY_HAND = 'dist-packages/docs/repair.md#recover-by-hand';
+
+/**
+ * A refused quorum repair keeps its commands if a policy may admit another
+ * account. Otherwise they would fail too, or delete servers that do not return,
+ * so only those that save the data remain.
+ */
+function manualRecovery(
+  plan: RepairPlan,
+  refusal: GuardResult,
+  { mayAdmitOthers, notChecked }: WriteJudgement,
+): RepairPlan {
+  const wayOut = mayAdmitOthers
+    ? `If the rule admits your own account, run the plan's commands in order, or follow ${BY_HAND}.`
+    : `Save the data with the plan's commands, and delete no server unless its new pod is admitted. Then repair again, or follow ${BY_HAND}.`;
+  const sentence = `${refusal.sentence} ${wayOut}`;
+  const { loss, notes = [] } = plan;
+  return {
+    ...plan,
+    refusedBy: refusal.guard,
+    guards: plan.guards.map(it => (it === refusal ? { ...it, sentence } : it)),
+    // The tab shows no `loss` for a refused plan.
+    notes: loss && mayAdmitOthers ? [loss.sentence, ...notes] : undefined,
+    notChecked,
+    steps: plan.steps
+      .filter(it => mayAdmitOthers || it.action?.type === 'save-data')
+      .map(step => ({ ...step, action: undefined })),
+  };
+}
+
 /** Adds the precheck, risks and gaps that the dry runs of a plan's writes show. @internal */
 export function withDryRuns(
   plan: RepairPlan,
   inputs: AppInputs,
   dryRuns: DryRuns,
 ): RepairPlan {
-  const found = judgeWrites(inputs.ref, dryRuns, Boolean(plan.strategy));
+  const found = judgeWrites(inputs.ref, dryRuns, plan);
   const guard = found.guard && {
     command: showPodsCommand(inputs.statefulSet),
     ...found.guard,
   };
-  const guards = guard
-    ? [...plan.guards.filter(it => it.guard !== guard.guard), guard]
-    : plan.guards;
+  // `CanStart` has passed without knowing of the dry runs.
+  const guards = [
+    ...plan.guards.filter(
+      it =>
+        it.guard !== guard?.guard &&
+        !(found.warning && it.guard === 'CanStart'),
+    ),
+    ...(guard ? [guard] : []),
+  ];
   if (guard?.outcome === 'fail') {
+    if (plan.strategy) return manualRecovery({ ...plan, guards }, guard, found);
     const { survivors, revision, changes, backup } = plan;
     return (
       retainOnly(plan, inputs, dryRuns, guard) ?? {
@@ -86,7 +123,7 @@ export function whyNotAdmitted(
   { ref }: AppInputs,
   dryRuns: DryRuns,
 ): string | undefined {
-  const { guard, risks } = judgeWrites(ref, dryRuns, Boolean(plan.strategy));
+  const { guard, risks, warning } = judgeWrites(ref, dryRuns, plan);
   if (guard?.outcome === 'fail') return guard.sentence;
   // Without a StatefulSet no lost pod is replaced, so its deletion waits for an answer.
   const silence =
@@ -103,8 +140,12 @@ export function whyNotAdmitted(
   const doubt = silence || outage;
   if (doubt)
     return `The API server cannot check the next writes: ${asSentence(doubt)}`;
-  return risks.find(
-    ({ code, isRequired }) =>
-      isRequired && !plan.risks?.some(it => it.code === code),
-  )?.sentence;
+  return risks.find(({ code, isRequired, rejections = [] }) => {
+    const accepted = plan.risks?.find(it => it.code === code);
+    // A plan of release 0.5.0 lists no rejections, and had this risk only for stand-ins.
+    const covered = accepted?.rejections ?? (warning ? [] : rejections);
+    return (
+      isRequired && !(accepted && rejections.every(it => covered.includes(it)))
+    );
+  })?.sentence;
 }
