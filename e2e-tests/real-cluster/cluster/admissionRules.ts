@@ -5,18 +5,31 @@ import { manifest } from './manifest';
 export const TEAM_LABEL = 'example.com/team';
 
 interface Rule {
-  resource: 'pods' | 'persistentvolumeclaims';
+  resource: 'pods' | 'persistentvolumeclaims' | 'services';
   /** Default: `CREATE`. */
   operations?: string[];
   /** The CEL expression that an admitted request meets. */
   expression: string;
   message: string;
+  /** A CEL expression for a longer message, which starts with `message`. */
+  messageExpression?: string;
   /** Applies only in a namespace that turns it on. */
   isOptIn?: true;
 }
 
 const hasLabel = (key: string) =>
   `has(object.metadata.labels) && '${key}' in object.metadata.labels`;
+
+/** Exempts users and Kubernetes' controllers, but not the plugin. */
+const IS_TRUSTED =
+  "!request.userInfo.username.startsWith('system:serviceaccount:') || request.userInfo.username.contains(':kube-system:')";
+
+const SENDER: Rule = {
+  resource: 'pods',
+  expression: IS_TRUSTED,
+  message: 'Bare pods are not permitted',
+  isOptIn: true,
+};
 
 /** The rules of a company's cluster. They apply in every namespace of a run that does not turn them off. */
 export const RULES = {
@@ -74,6 +87,33 @@ export const RULES = {
     message: 'PVCs are permanent',
     isOptIn: true,
   },
+  sender: SENDER,
+  // The stage `policies` lists this one in `senderOnlyPolicies`.
+  'sender-named': SENDER,
+  // Like GKE Autopilot, it names the sender of a pod that it rejects from anyone.
+  'names-requester': {
+    resource: 'pods',
+    expression:
+      "object.metadata.?annotations[?'sidecar.istio.io/inject'].orValue('') == 'false'",
+    message: 'The injected container is privileged',
+    messageExpression:
+      "'The injected container is privileged. Requested by user: ' + request.userInfo.username",
+    isOptIn: true,
+  },
+  'sized-emptydir': {
+    resource: 'pods',
+    expression:
+      'object.spec.?volumes.orValue([]).all(it, !has(it.emptyDir) || has(it.emptyDir.sizeLimit))',
+    message: 'An emptyDir needs a sizeLimit',
+    isOptIn: true,
+  },
+  'fixed-services': {
+    resource: 'services',
+    operations: ['UPDATE'],
+    expression: IS_TRUSTED,
+    message: 'Services change only through Git',
+    isOptIn: true,
+  },
 } satisfies Record<string, Rule>;
 
 export type RuleName = keyof typeof RULES;
@@ -118,7 +158,9 @@ export function installRules(kubectl: Kubectl, prefix: string): Promise<void> {
               expression: `request.namespace.startsWith('${prefix}-')`,
             },
           ],
-          validations: [{ expression, message }],
+          validations: [
+            { expression, message, messageExpression: rule.messageExpression },
+          ],
         },
       },
       {

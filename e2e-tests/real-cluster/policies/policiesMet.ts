@@ -1,4 +1,7 @@
-import { BackupsView } from '@stateful-apps/backstage-plugin-common';
+import {
+  BackupsView,
+  RepairPlanView,
+} from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
 import { appPath } from '../backend/appPath';
 import { playStories, Stories } from '../change/appsChanged';
@@ -6,59 +9,118 @@ import { ChangedApp } from '../change/ChangedApp';
 import { lostAndRecovered } from '../change/interrupted';
 import { volumesRestored } from '../change/snapshots';
 import { upgraded } from '../change/upgrades';
-import { RULES } from '../cluster/admissionRules';
+import { RULES, RuleStates } from '../cluster/admissionRules';
 import { Run } from '../Run';
 import { eventually } from '../settle';
 import { injectSidecar, SIDECAR } from './injectSidecar';
 import { misboundServersKept, misboundVolumeKept } from './misboundClaims';
-import { recoverable, recoveryBlocked } from './recoveryChecks';
+import { blockedBy, recoverable, recoveryBlocked } from './recoveryChecks';
 import {
   memoryChecked,
   orphansRejected,
   rescuedInTwoRuns,
   volumeChangesRefused,
 } from './refusals';
+import {
+  requesterNamed,
+  senderRuleAccepted,
+  senderRuleNamed,
+} from './senderRules';
 
 /** The longest first. */
 const STORIES: Stories = {
   // With a probe, the course preset runs under every rule.
   losses: app => lostAndRecovered(app, { readinessProbe: true }),
   sidecar: maintainedWithSidecar,
+  'rescue-pod': rescuePodReplaced,
   'snapshots-restored': volumesRestored,
   orphans: orphansRejected,
   printed: repairedByCommands,
+  'fixed-services': repairedByAdministrator,
   blocked: recoveryBlocked,
   'snapshots-refused': volumeChangesRefused,
   'misbound-consul': misboundServersKept,
   rescue: rescuedInTwoRuns,
+  'snapshots-requester': requesterNamed,
+  'snapshots-named': senderRuleNamed,
+  sender: senderRuleAccepted,
   misbound: misboundVolumeKept,
   memory: memoryChecked,
 };
 
 /** Operations keep their data under the usual admission rules, and say beforehand which rule they cannot meet. */
 export function policiesMet(run: Run): Promise<void> {
-  return playStories(run, 'policies', STORIES);
+  return playStories(run, 'policies', STORIES, {
+    configs: [
+      { statefulApps: { senderOnlyPolicies: [`${run.prefix}-sender-named`] } },
+    ],
+  });
+}
+
+/** Loses two servers, and runs the plan's commands as the administrator. */
+async function repairByCommands(
+  app: ChangedApp,
+  rules: RuleStates,
+  isExpected: (plan: RepairPlanView) => boolean,
+): Promise<void> {
+  await app.create(app.consul({ preset: 'course', readinessProbe: true }));
+  await app.sh(0, 'consul kv put before kept');
+  await app.rules(rules);
+  await app.kubectl('delete', 'pod/app-1', 'pod/app-2', '--force');
+  const commands = await eventually(
+    240_000,
+    async () => {
+      const plan = await app.plan({ repair: 'quorum' });
+      assert(isExpected(plan), JSON.stringify(plan.guards));
+      return plan.steps.flatMap(it => it.commands);
+    },
+    5_000,
+  );
+  // The commands save the data in the working directory.
+  const scratch = `saved=$(mktemp -d); trap 'rm -r "$saved"' EXIT; cd "$saved"`;
+  await app.run.kubectl.script([scratch, ...commands].join('\n'), 600_000);
+  assert.equal(await app.sh(2, 'consul kv get before'), 'kept');
 }
 
 /** The plan's printed rescue pod meets the same rules. */
 function repairedByCommands(app: ChangedApp): Promise<void> {
-  return app.step('the printed commands repair the quorum', async () => {
-    await app.create(app.consul({ preset: 'course', readinessProbe: true }));
+  return app.step('the printed commands repair the quorum', () =>
+    repairByCommands(app, { 'sized-emptydir': 'on' }, it => !it.refusedBy),
+  );
+}
+
+/** A rule rejects the plugin's change of a Service, but not the administrator's. */
+function repairedByAdministrator(app: ChangedApp): Promise<void> {
+  return app.step("a refused plan's commands repair the quorum", () =>
+    repairByCommands(
+      app,
+      { 'fixed-services': 'on' },
+      ({ refusedBy, guards }) =>
+        refusedBy === 'Admitted' &&
+        guards.some(it => it.sentence.includes('repair.md#recover-by-hand')),
+    ),
+  );
+}
+
+/** The rescue pod meets one rule. PVCs answer another, which it cannot meet. */
+async function rescuePodReplaced(app: ChangedApp): Promise<void> {
+  await app.step('a rebuild under a rule on emptyDirs', async () => {
+    await app.create(app.consul({ preset: 'course' }));
     await app.sh(0, 'consul kv put before kept');
+    await app.rules({ 'sized-emptydir': 'on' });
     await app.kubectl('delete', 'pod/app-1', 'pod/app-2', '--force');
-    const commands = await eventually(
-      240_000,
-      async () => {
-        const { steps, guards } = await app.plan({ repair: 'quorum' });
-        assert(steps.length > 0, JSON.stringify(guards));
-        return steps.flatMap(it => it.commands);
-      },
-      5_000,
-    );
-    // The commands save the data in the working directory.
-    const scratch = `saved=$(mktemp -d); trap 'rm -r "$saved"' EXIT; cd "$saved"`;
-    await app.run.kubectl.script([scratch, ...commands].join('\n'), 600_000);
+    await app.operate({ repair: 'quorum' });
     assert.equal(await app.sh(2, 'consul kv get before'), 'kept');
+  });
+  await app.step('the recommended PVCs unblock the repair', async () => {
+    await app.rules({ controllers: 'on', owners: 'off' });
+    const { remedy } = await blockedBy(app, 'majority-lost', RULES.controllers);
+    assert.match(remedy, /Move Consul onto PVCs/);
+    // The rule rejects the stand-in for an orphan, but does not cover updates.
+    await app.operate({ repair: 'add-storage', size: '1Gi' }, 'done', [
+      'WriteMayBeRejected',
+    ]);
+    return recoverable(app.run, app.ref, ['majority-lost']);
   });
 }
 

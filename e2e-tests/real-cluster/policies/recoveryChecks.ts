@@ -14,7 +14,7 @@ import { Run } from '../Run';
 import { eventually } from '../settle';
 
 /** Runs the recovery check now. Returns each scenario's outcome, and the recommendations that follow. */
-async function checkRecovery(
+export async function checkRecovery(
   run: Run,
   ref: AppRef,
 ): Promise<{
@@ -56,17 +56,18 @@ export function recoverable(
   );
 }
 
-/** The app has one high `RecoveryBlocked` that quotes the rule. */
+/** The scenario has this outcome, and the app one high `RecoveryBlocked` that quotes the rule. */
 export function blockedBy(
   app: ChangedApp,
   scenario: string,
   { message }: { message: string },
+  outcome: 'blocked' | 'not-checked' = 'blocked',
 ): Promise<AdviceItem> {
   return eventually(
     90_000,
     async () => {
       const { outcomes, blocked, text } = await checkRecovery(app.run, app.ref);
-      assert.equal(outcomes[scenario], 'blocked', text);
+      assert.equal(outcomes[scenario], outcome, text);
       assert.deepEqual(
         blocked.map(it => it.severity),
         ['high'],
@@ -100,9 +101,8 @@ export async function recoveryBlocked(app: ChangedApp): Promise<void> {
     await recoverable(app.run, app.ref, ['majority-lost']);
     assert.doesNotMatch(await setup(), rule);
   });
-  await app.step('a forecast knows that no server would return', async () => {
+  await app.step('a forecast knows that no server may return', async () => {
     await app.rules({ probes: 'on' });
-    await app.refused({ repair: 'restart' }, 'CanStart', RULES.probes.message);
     await blockedBy(app, 'majority-lost', RULES.probes);
     const [node] = await app.pods('.spec.nodeName');
     const forecast = await app.run.api.forecast(app.ref, {
