@@ -1,4 +1,7 @@
-import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
+import {
+  GatewayError,
+  RepairTarget,
+} from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
 
 const MIB = 1024 ** 2;
@@ -13,8 +16,13 @@ interface Disk {
   used?: number;
 }
 
+export interface Caller {
+  gateway: Pick<ActionContext['gateway'], 'run'>;
+  signal?: AbortSignal;
+}
+
 export async function readDiskSpace(
-  { gateway, signal }: ActionContext,
+  { gateway, signal }: Caller,
   target: RepairTarget,
 ): Promise<Disk> {
   const command = { command: 'read-disk' } as const;
@@ -37,18 +45,45 @@ export function requireDiskSpace({
   wanted,
   where,
   free,
+  fix = 'Free up space first.',
 }: {
   what: string;
   wanted: number | undefined;
   where: string;
   free: number | undefined;
+  fix?: string;
 }): void {
   if (wanted === undefined || free === undefined || wanted <= free) return;
   throw new Error(
     `${what} ${Math.ceil(wanted / MIB)} MiB, but only ${Math.floor(
       free / MIB,
-    )} MiB is free ${where}. Free up space first.`,
+    )} MiB is free ${where}. ${fix}`,
   );
+}
+
+/** Each server stores a restored snapshot, unpacked, beside its current data. */
+export async function requireDataSpace(
+  context: Caller,
+  servers: readonly RepairTarget[],
+  stateBytes: number | undefined,
+): Promise<void> {
+  if (!stateBytes) return;
+  for (const server of servers) {
+    const { free } = await readDiskSpace(context, server).catch(
+      (error): Disk => {
+        // A server that is down must not prevent a recovery.
+        if (error instanceof GatewayError) return {};
+        throw error;
+      },
+    );
+    requireDiskSpace({
+      what: 'The restored data needs',
+      wanted: stateBytes,
+      where: `in the data directory of ${server.pod}`,
+      free,
+      fix: 'Free up space first, or grow the PVCs with the operation expand-volumes.',
+    });
+  }
 }
 
 /**

@@ -4,15 +4,10 @@ import {
   RestoreFacts,
 } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
-import { requireDiskSpace } from './diskSpace';
+import { Caller, requireDataSpace, requireDiskSpace } from './diskSpace';
 import { currentServer } from './servers';
 
 const MAX_MESSAGE_LENGTH = 600;
-
-type Caller = {
-  gateway: Pick<ActionContext['gateway'], 'run'>;
-  signal?: AbortSignal;
-};
 
 /**
  * The server that runs in `pod` now, addressed with the `snapshotToken`: a new
@@ -29,7 +24,7 @@ export function restoreTarget(
 
 /**
  * Proves that a snapshot can be restored through this server: address, port,
- * TLS, token, tools and temp space. Changes nothing, and needs no leader.
+ * TLS, token, tools and disk space. Changes nothing, and needs no leader.
  *
  * @throws Error that names the cause and the fix.
  */
@@ -39,6 +34,10 @@ export async function checkRestorePath(
   options: {
     /** The temp space that the restore needs: the archive plus its `state.bin`. */
     snapshotBytes?: number;
+    /** The size of `state.bin`, which each server stores in its data directory. */
+    stateBytes?: number;
+    /** The servers that get the data. Default: `successors`. */
+    receivers?: readonly RepairTarget[];
     /** Whether the token with this AccessorID is in the snapshot, and so survives the restore. */
     snapshotHasToken?: (accessorId: string) => boolean | Promise<boolean>;
     /** Empty servers that started after `target`. Their configuration is the one that a new cluster gets. */
@@ -60,6 +59,11 @@ export async function checkRestorePath(
       free: tempFreeBytes,
     });
   }
+  await requireDataSpace(
+    context,
+    options.receivers ?? successors,
+    options.stateBytes,
+  );
   const [{ token, isTempInMemory }, ...others] = facts;
   if (isTempInMemory) options.onTempInMemory?.();
   if (!token) return;

@@ -85,7 +85,10 @@ export const verifyCopy: ActionHandler<'prove-copy'> = async (
   });
   const meta = await readMeta(context, server);
   requireLastIndex(context, server, meta.Index);
-  await checkRebuildPath(context, server.pod, bytes + (meta.Size ?? 0));
+  await checkRebuildPath(context, server.pod, {
+    snapshotBytes: bytes + (meta.Size ?? 0),
+    stateBytes: meta.Size,
+  });
   // The temporary server had the survivor's memory limit. The new cluster gets that of the empty servers.
   const empty = currentServers(context).filter(it =>
     run.plan.survivors.every(survivor => survivor.name !== it.pod),
@@ -127,7 +130,7 @@ export async function checkRebuildPath(
       run: Pick<ActionContext['run'], 'plan'>;
     },
   pod: string,
-  snapshotBytes?: number,
+  sizes: { snapshotBytes?: number; stateBytes?: number } = {},
 ): Promise<void> {
   const servers = currentServers(context);
   const target = servers.find(it => it.pod === pod);
@@ -136,7 +139,7 @@ export async function checkRebuildPath(
   const successors = servers.filter(
     it => it !== target && !survivors.has(it.pod),
   );
-  await checkRestorePath(context, target, { snapshotBytes, successors });
+  await checkRestorePath(context, target, { ...sizes, successors });
 }
 
 function isEnterprise(

@@ -86,6 +86,18 @@ describe('a rebuild', () => {
     expect(await whyNothingIsDeleted()).toMatch(/temp directory of consul-2/);
   });
 
+  it('deletes nothing if the data does not fit on the disk of a new server', async () => {
+    const snapshot = await buildSnapshot([], { Index: 1_000_000 });
+    const save = rig.gateway.save.bind(rig.gateway);
+    rig.gateway.save = (target, content) =>
+      content === 'snapshot' ? streamOf(snapshot) : save(target, content);
+    rig.gateway.answer = (command, pod) =>
+      command === 'read-disk' && pod === 'consul-2'
+        ? { exitCode: 0, stdout: '/dev/sda 64 64 0 100% /data', stderr: '' }
+        : undefined;
+    expect(await whyNothingIsDeleted()).toMatch(/data directory of consul-2/);
+  });
+
   it.each<[string, object, object]>([
     ['came from acl bootstrap', { isInitial: false }, {}],
     ['is configured no more', { isInitial: true, isConfigured: false }, {}],

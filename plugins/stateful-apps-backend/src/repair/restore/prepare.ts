@@ -63,6 +63,8 @@ export const checkRestore: ActionHandler<'check-restore'> = async (
   await retryFor(context, CHECK_RETRY_MS, () =>
     checkRestorePath(context, pickServer(context), {
       snapshotBytes,
+      stateBytes: summary.stateBytes,
+      receivers: currentServers(context),
       onTempInMemory: () => {
         tmpfsBytes = snapshotBytes;
       },

@@ -7,6 +7,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { readKeys } from '../../backups/snapshot/contents';
 import { sleep } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
+import { requireDataSpace } from '../actions/diskSpace';
 import { ActionUndoneError } from '../actions/errors';
 import { requireMemory } from '../actions/requireMemory';
 import { restoreThrough } from '../actions/restorePath';
@@ -73,7 +74,8 @@ export const restoreBackup: ActionHandler<'restore-backup'> = async (
   const restricted = await compareBeforeRestore(context, backup);
   // An earlier attempt took effect in the meantime.
   if (!restricted && attempts > 0) return RESTORED;
-  if (attempts === 0) await beforeRestore(context, () => checkMemory(context));
+  if (attempts === 0)
+    await beforeRestore(context, () => checkRoom(context, backup));
   await context.note(
     `Sending the backup to Consul (attempt ${attempts + 1}).`,
     {
@@ -98,10 +100,15 @@ export const restoreBackup: ActionHandler<'restore-backup'> = async (
   }
 };
 
-/** Repeats the precheck, because the snapshots since then took memory too. */
-async function checkMemory(context: ActionContext): Promise<void> {
+/** Repeats the prechecks, because the snapshots since then took memory and disk space too. */
+async function checkRoom(
+  context: ActionContext,
+  { manifest }: OpenBackup,
+): Promise<void> {
+  const servers = currentServers(context);
+  await requireDataSpace(context, servers, manifest.snapshot.stateBytes);
   const bytes = measuredMemory(context.run);
-  if (bytes) await requireMemory(context, currentServers(context), bytes);
+  if (bytes) await requireMemory(context, servers, bytes);
 }
 
 function hasRunOutOfMemory(context: ActionContext): boolean {

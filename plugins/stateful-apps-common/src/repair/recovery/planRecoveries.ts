@@ -1,5 +1,7 @@
 import { AssessContext } from '../../assess/context';
 import { setNameOf, usableSnapshots } from '../../assess/volumes/snapshots';
+import { volumeViews } from '../../assess/volumes/volumeViews';
+import { sizeText } from '../../assess/volumes/wording';
 import {
   AdviceReason,
   AppInputs,
@@ -18,6 +20,7 @@ import { planStrategy } from '../planRepair';
 import { planWithoutSteps } from '../planWithoutSteps';
 import { restoreSteps } from '../consulRestore/restoreSteps';
 import { planRestoreVolumes } from '../snapshots/restoreVolumes';
+import { findUndersized, UndersizedClaim } from '../volumes/claimSizes';
 
 /** The plan that a recovery would have after a loss that has not happened. @internal */
 export interface RecoveryPlan {
@@ -116,6 +119,16 @@ function lossOfServers({ inputs }: AssessContext): RepairAction[] {
   ];
 }
 
+/** A data PVC that was expanded, and that a loss would recreate at the template's size. */
+function findShrinking(context: AssessContext): UndersizedClaim | undefined {
+  return context.slots.flatMap(slot => {
+    const { claim } = volumeViews(context, slot).find(it => it.holdsData) ?? {};
+    return claim?.templateBytes
+      ? findUndersized(context, [slot], claim.name)
+      : [];
+  })[0];
+}
+
 function planConsulRecoveries(
   healthy: RepairFacts,
   advised: readonly AdviceReason[],
@@ -142,6 +155,15 @@ function planConsulRecoveries(
   const whyNoRestore = survivor
     ? formRefusal(withSurvivor(false), advised, true)
     : silent;
+  const small = findShrinking(context);
+  const noSpace =
+    small && small.usedBytes >= small.bytes
+      ? `Space for the data: a server uses ${Math.ceil(
+          small.usedBytes / 1024 ** 2,
+        )} MiB, but a new PVC gets only ${sizeText(
+          small.bytes,
+        )}. Apply the recommendation VolumeSizeDrift.`
+      : undefined;
   const allLost: RecoveryPlan = {
     scenario: 'all-lost',
     plan: {
@@ -150,12 +172,13 @@ function planConsulRecoveries(
     },
     loss,
     ...(cannotStart ?? (inputs.backups ? whyNoRestore : noBackups)),
-    ...(inputs.backups &&
-      !inputs.backups.status?.lastAt && {
-        lacks: 'The restore itself: no backup is known. Take one.',
-      }),
+    lacks:
+      inputs.backups && !inputs.backups.status?.lastAt
+        ? 'The restore itself: no backup is known. Take one.'
+        : noSpace,
     leftOut: [
       'Whether a backup can be read, and fits in memory. A rehearsal tests that.',
+      'Whether a backup fits on the disks of new servers. The restore checks that first.',
     ],
   };
   // A single server has no majority to lose short of all.
@@ -168,6 +191,8 @@ function planConsulRecoveries(
       : empty,
     loss,
     ...(cannotStart ?? (facts ? formRefusal(facts, advised) : silent)),
+    // A quorum repair expands the new PVCs if it can.
+    lacks: small?.canGrow ? undefined : noSpace,
     leftOut: [
       'What depends on the outage: which server survives, whether the others are fenced, and whether a rollout or GitOps sync must be paused.',
     ],

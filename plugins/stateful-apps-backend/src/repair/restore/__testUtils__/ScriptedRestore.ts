@@ -17,7 +17,7 @@ export class ScriptedRestore {
   readonly inputs: any = quorumLostInputs();
   readonly commands: any[] = [];
   /** By command name. A result that is not a string is printed as JSON; an Error fails the command. */
-  answers: Record<string, (command: any) => unknown> = {};
+  answers: Record<string, (command: any, target: any) => unknown> = {};
   podIps: Record<string, string> = {};
   trigger = 'manual';
   readonly run: any = {
@@ -95,9 +95,10 @@ export class ScriptedRestore {
           getObject: async ({ name }) => ({
             status: { podIP: this.podIps[name] },
           }),
-          run: async (_target, command) => {
+          run: async (target, command) => {
             this.commands.push(command);
-            const result = this.answers[command.command]?.(command) ?? '';
+            const result =
+              this.answers[command.command]?.(command, target) ?? '';
             if (result instanceof Error) {
               return { exitCode: 1, stdout: '', stderr: result.message };
             }
