@@ -5,6 +5,7 @@ import { admits } from '../../assess/placement';
 import { isOpaque } from '../../assess/workload';
 import { answerQuestion, runQuestion } from '../../forecast/forecast';
 import { createForecastCase, ForecastCase } from '../../forecast/ForecastCase';
+import { listNames } from '../../lib/format';
 import { Forecast, ForecastQuestion, GuardResult } from '../../model';
 import { listServersCommand } from '../operations/guards';
 import { OperationCase } from '../operations/OperationCase';
@@ -62,6 +63,23 @@ function describeQuorumKept(
   return `Consul keeps its quorum. ${tolerance}`.trim();
 }
 
+/** While a server joins, a forecast's outage and its fix describe a state that soon ends. */
+function waitForJoining(
+  { consul, view }: ForecastCase,
+  { outcome, steps }: Forecast,
+): string | undefined {
+  const pending = view.identities.filter(it => it.state !== 'healthy');
+  const isJoining =
+    consul?.quorum.leader &&
+    pending.length > 0 &&
+    pending.every(it => it.state === 'healing' && it.role === 'replica');
+  const isLasting =
+    outcome === 'data-lost' || steps.some(it => it.blockers.length > 0);
+  if (!isJoining || isLasting) return undefined;
+  const names = listNames(pending.map(it => it.name));
+  return `This could cost the quorum now. Wait for ${names} to join the cluster and vote, then try again.`;
+}
+
 /** Checks the forecast, assuming the worst case for everything unknown. */
 function forecastGuard(
   subject: ForecastCase,
@@ -87,6 +105,7 @@ function forecastGuard(
     sentence:
       (passes && isUncounted && describePassed(subject, question)) ||
       (passes && describeQuorumKept(subject, answer)) ||
+      (!passes && waitForJoining(subject, answer)) ||
       (outcome === 'interrupted' && lost) ||
       [(isUncounted && describeObstacles(answer)) || sentence, fix]
         .filter(Boolean)
