@@ -63,6 +63,41 @@ describe('fenceOf', () => {
   );
 });
 
+describe('a deleted server that gossip lists as alive', () => {
+  it.each([
+    [
+      'is awaited at first',
+      '2026-11-22T14:37:55Z',
+      'unknown',
+      /until recently/,
+    ],
+    ['must be compared if it outlives its pod', LOST_AT, 'fail', /newer data/],
+  ])('%s', (_, at, outcome, words) => {
+    const inputs = withProbe(quorumLostInputs(), 1, probe => ({
+      ...probe,
+      members: [
+        {
+          name: 'consul-2',
+          address: '10.244.2.9',
+          port: 8301,
+          status: 'alive',
+          role: 'server',
+          nodeId: LOST_IDS[1],
+        },
+      ],
+    }));
+    const { guards, steps } = planRepair({
+      ...inputs,
+      history: inputs.history.map(change => ({ ...change, at })),
+    })!;
+    expect(guards.find(it => it.guard === 'LostServersFenced')).toMatchObject({
+      outcome,
+      sentence: expect.stringMatching(words),
+    });
+    expect(steps).toEqual([]);
+  });
+});
+
 describe('a lost server whose pod got a new PVC', () => {
   const inputs = onClaims(quorumLostInputs());
   const [, claim] = inputs.claims;

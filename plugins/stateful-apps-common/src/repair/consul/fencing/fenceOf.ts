@@ -166,12 +166,17 @@ export function fenceOf(
 ): Fence {
   const { slots } = context;
   const { nodeId, host } = server;
+  const holder = holderOf(context, server);
+  const ending =
+    server.ending ?? (holder ? undefined : endingOf(context, server));
+  // Gossip lists a deleted server as alive until it has stopped and was missed.
+  const isStopping = ending && fenceOfNode(context, ending).state === 'waiting';
   const witness = views.find(({ probe }) =>
     probe.members?.some(
       it => nodeId && it.nodeId === nodeId && it.status === 'alive',
     ),
   );
-  if (witness) {
+  if (witness && !isStopping) {
     const found = evidence(
       `Consul/${witness.slot.name}`,
       '/v1/agent/members',
@@ -200,9 +205,6 @@ export function fenceOf(
   }
   const unlisted = withoutMemberList(views);
   if (unlisted) return unlisted;
-  const holder = holderOf(context, server);
-  const ending =
-    server.ending ?? (holder ? undefined : endingOf(context, server));
   if (ending) return fenceAfter(context, views, ending, nodeId);
   const present =
     holder ?? slots.find(({ pod }) => pod?.podIP && pod.podIP === host);
