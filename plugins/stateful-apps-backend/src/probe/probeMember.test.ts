@@ -7,10 +7,11 @@ import {
   MemberOperation,
   MemberResponse,
 } from '@stateful-apps/backstage-plugin-node';
+import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { probeMember } from './probeMember';
-import { ProbeTarget } from './probeTargets';
+import { ProbeTarget, probeTargets } from './probeTargets';
 
 const SERVER: ProbeTarget = {
   ref: { cluster: 'one', namespace: 'course', name: 'consul' },
@@ -83,6 +84,24 @@ describe('probeMember', () => {
       { operations: ['consul-autopilot-health'] },
     ]);
   });
+
+  it.each([
+    ['stateful-apps', /read\. Enable useAppSecrets .*, or set such a token/],
+    ['Helm', /read\. Set one in statefulApps/],
+  ])(
+    'names the fix for a missing token in an app of %s',
+    async (manager, fix) => {
+      const { ref, statefulSet, pods } = loadFixture('consul-healthy');
+      statefulSet.labels = {
+        'app.kubernetes.io/managed-by': manager,
+        'app.kubernetes.io/instance': ref.name,
+      };
+      answers['consul-agent-self'] = answer('Permission denied', 403);
+      const [target] = probeTargets(ref, statefulSet, pods);
+      const { errors } = await ask<ConsulProbe>(target);
+      expect(errors).toMatchObject([{ message: expect.stringMatching(fix) }]);
+    },
+  );
 
   it('queries the stabilization time while a server has just become healthy', async () => {
     const healthSince = (StableSince: string) =>

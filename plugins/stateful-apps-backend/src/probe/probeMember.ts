@@ -114,6 +114,7 @@ async function probeConsul(
         status,
         body,
         maxBytes,
+        target.isCreated,
       );
       Object.assign(probe, facts);
       if (error) probe.errors.push(error);

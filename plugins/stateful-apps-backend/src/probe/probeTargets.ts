@@ -4,6 +4,7 @@ import {
   AppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  isOurs,
   MemberProbe,
   PodFacts,
   ProviderProbe,
@@ -27,12 +28,14 @@ export interface ProbeTarget {
   pod: string;
   podUid: string;
   endpoint: AppEndpoint;
+  /** Set if this plugin created the app. */
+  isCreated?: boolean;
 }
 
 /** The pods of a StatefulSet that have an IP and a running server container. */
 export function probeTargets(
   ref: AppRef,
-  { app }: StatefulSetFacts,
+  { app, labels }: StatefulSetFacts,
   pods: PodFacts[],
 ): ProbeTarget[] {
   const { kind, endpoint, provider } = app.candidate ?? app;
@@ -43,6 +46,7 @@ export function probeTargets(
     kind,
     endpoint,
     ...(provider && { provider: provider.id }),
+    ...(isOurs({ metadata: { labels } }, ref.name) && { isCreated: true }),
   };
   return pods
     .filter(pod => pod.owner && pod.podIP && runs(pod, endpoint.container))

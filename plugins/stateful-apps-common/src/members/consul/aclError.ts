@@ -22,12 +22,19 @@ const ACL_RULES: Readonly<Record<ConsulOperation, string>> = {
   'consul-autopilot-configuration': 'operator:read',
 };
 
-function messageFor(rule: string, response: string): string {
+function messageFor(
+  rule: string,
+  response: string,
+  isCreated: boolean,
+): string {
   if (UNKNOWN_TOKEN.test(response)) {
     return `Consul does not recognize the token in ${SETTING}. It is wrong or was revoked.`;
   }
   if (WEAK_TOKEN.test(response) && !response.includes(ANONYMOUS_ACCESSOR)) {
     return `The token in ${SETTING} lacks ${rule}.`;
+  }
+  if (isCreated) {
+    return `Consul requires a token with ${rule}. Enable useAppSecrets in statefulApps.create.clusters, or set such a token in ${SETTING}.`;
   }
   return response
     ? `Consul requires a token with ${rule}. Set one in ${SETTING}.`
@@ -39,16 +46,18 @@ function messageFor(rule: string, response: string): string {
  *
  * @param response - Consul's response. Without it, a missing token and a weak
  * one look the same.
+ * @param isCreated - Whether this plugin created the app, and so its token.
  *
  * @internal
  */
 export function aclError(
   operation: ConsulOperation,
-  response = '',
+  response: string,
+  isCreated: boolean,
 ): ProbeError {
   return {
     kind: 'acl',
     endpoint: `GET ${CONSUL_ENDPOINTS[operation]}`,
-    message: messageFor(ACL_RULES[operation], response),
+    message: messageFor(ACL_RULES[operation], response, isCreated),
   };
 }

@@ -20,11 +20,13 @@ function readConsulFailure(
   operation: ConsulOperation,
   status: number,
   text: string,
+  isCreated: boolean,
 ): ProbeError {
   const endpoint = `GET ${CONSUL_ENDPOINTS[operation]}`;
   const proxyFailure = readProxyFailure(endpoint, status, text);
   if (proxyFailure) return proxyFailure;
-  if (status === 401 || status === 403) return aclError(operation, text);
+  if (status === 401 || status === 403)
+    return aclError(operation, text, isCreated);
   if (NO_LEADER.test(text)) {
     return {
       kind: 'no-leader',
@@ -80,6 +82,7 @@ function isAnswer(operation: ConsulOperation, status: number): boolean {
  * @param status - the HTTP status.
  * @param body - the complete body.
  * @param maxBytes - a larger body is refused. Default: 1 MiB.
+ * @param isCreated - whether this plugin created the app, which decides the fix for a missing token.
  *
  * @public
  */
@@ -88,6 +91,7 @@ export function parseConsulAnswer(
   status: number,
   body: Uint8Array | string,
   maxBytes: number = MIB,
+  isCreated: boolean = false,
 ): ConsulAnswer {
   const endpoint = `GET ${CONSUL_ENDPOINTS[operation]}`;
   if (body.length > maxBytes) {
@@ -113,7 +117,7 @@ export function parseConsulAnswer(
     // A server always lists itself, so an empty list means that ACLs filtered
     // it.
     if (facts?.members?.length === 0) {
-      return { error: aclError(operation) };
+      return { error: aclError(operation, '', isCreated) };
     }
     if (facts) return { facts };
     if (status !== 429) {
@@ -126,5 +130,5 @@ export function parseConsulAnswer(
       };
     }
   }
-  return { error: readConsulFailure(operation, status, text) };
+  return { error: readConsulFailure(operation, status, text, isCreated) };
 }
