@@ -151,6 +151,16 @@ describe('planRestore', () => {
     expect(plan.guards[0].sentence).toContain('Repair the quorum first');
   });
 
+  it('names the way out if the missing servers cannot read their data', () => {
+    const away = loadFixture('consul-quorum-away');
+    expect(planRestore(away, request, backup())!.guards[0]).toMatchObject({
+      outcome: 'fail',
+      sentence: expect.stringMatching(
+        /unreadable, copy it, then delete the PVC and the pod.*then restore/,
+      ),
+    });
+  });
+
   it.each(['consul-all-lost', 'consul-recreated-empty'] as const)(
     'can be approved for %s',
     fixture => {
