@@ -1,4 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
+import { readRecording } from '../../__testUtils__/readRecording';
 import { planOperation } from '../operations/planOperation';
 
 const quorumKept = (inputs, request) =>
@@ -26,4 +27,13 @@ it('does not say to wait for a server without a quorum to join', () => {
     outcome: 'fail',
     sentence: expect.not.stringContaining('Wait for'),
   });
+});
+
+it('does not say to wait for a server that requires action', () => {
+  const inputs = readRecording('corrupt-follower');
+  const { sentence } = quorumKept(inputs, {
+    repair: 'restart-pod',
+    ordinal: 1,
+  });
+  expect(sentence).toMatch(/^Quorum would be lost temporarily/);
 });

@@ -186,7 +186,7 @@ describe('a running maintenance operation', () => {
     expect(story.next()).toMatchObject({
       move: 'end',
       state: 'stopped',
-      why: expect.stringContaining('Quorum would be lost temporarily'),
+      why: expect.stringContaining('This could cost the quorum now'),
     });
   });
 

@@ -209,7 +209,7 @@ describe('maintenance operations', () => {
       loadFixture('consul-one-lost-healing'),
       { repair: 'restart-pod', ordinal: 1 },
       'QuorumKept',
-      /Quorum is lost/,
+      /could cost the quorum now\. Wait for/,
     ],
     [
       'the restart of a server without a leader',
