@@ -23,6 +23,7 @@ import {
   rotatedAndShrunk,
   storageAdded,
 } from './reruns';
+import { outgrownAndLost, unreadableAndRestored } from './restores';
 import { changedInTurn, resized } from './sequences';
 import { volumesRestored } from './snapshots';
 import { corrected, upgraded, upgradedUnderHelm } from './upgrades';
@@ -58,6 +59,7 @@ const STORIES: Stories = {
   gossip: rotatedAndShrunk,
   corrected,
   course: app => lostAndRecovered(app),
+  outgrown: outgrownAndLost,
   'nginx-a': app => changedInTurn(app, 'nginx', [...FIRST]),
   'rolled-back': failedAndRolledBack,
   'nginx-b': app => changedInTurn(app, 'nginx', [...SECOND]),
@@ -74,6 +76,7 @@ const STORIES: Stories = {
   'add-storage': storageAdded,
   'old-consul': app => fromEarlierRelease(app, 'consul'),
   'old-nginx': app => fromEarlierRelease(app, 'nginx'),
+  unreadable: unreadableAndRestored,
   git: repositoryCorrected,
 };
 
@@ -119,7 +122,7 @@ export function serversEvicted(run: Run): Promise<void> {
 function whatIsMissing({ storage }: Run, story: string): string | undefined {
   if (story.startsWith('snapshots'))
     return missingStorage(storage, 'snapshots');
-  return /^(consul-|nginx-|seed-|expanded)/.test(story)
+  return /^(consul-|nginx-|seed-|expanded|outgrown)/.test(story)
     ? missingStorage(storage, 'expansion')
     : undefined;
 }
