@@ -11,6 +11,7 @@ import { untilHostHasRoom } from '../plan/playStages';
 import { Skip } from '../Report';
 import { Run } from '../Run';
 import { ChangedApp } from './ChangedApp';
+import { serversFrozen } from './frozenServers';
 import { changedTwice, editedAndUpdated, rebuiltAlone } from './histories';
 import {
   failedAndRolledBack,
@@ -73,6 +74,7 @@ const STORIES: Stories = {
   edited: editedAndUpdated,
   'one-writer': rebuiltAlone,
   hung: survivorHung,
+  frozen: serversFrozen,
   'add-storage': storageAdded,
   'old-consul': app => fromEarlierRelease(app, 'consul'),
   'old-nginx': app => fromEarlierRelease(app, 'nginx'),

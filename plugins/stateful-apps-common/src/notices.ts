@@ -1,3 +1,4 @@
+import { describePodsOnly } from './assess/checked';
 import { RENEWAL_MS } from './assess/consul/certificates';
 import { hasRoom } from './assess/volumes/usage';
 import { AppView, HealthState, isWorse } from './model';
@@ -113,12 +114,13 @@ const PRESENTATION: Record<
 function noticeOf({ ref, verdict }: AppView, value: string): Notice {
   const { state, sentence, next } = verdict;
   const isWarning = value === FILLING;
+  const podsOnly = describePodsOnly(verdict);
   const { title, severity } = isWarning
     ? ({
         title: 'has a volume that is filling up',
         severity: 'normal',
       } as const)
-    : PRESENTATION[state];
+    : { ...PRESENTATION[state], ...(podsOnly && { title: podsOnly }) };
   return {
     ...((state !== 'healthy' || isWarning) && { told: value }),
     title: `${ref.namespace}/${ref.name} on ${ref.cluster} ${title}`,

@@ -377,6 +377,7 @@ paths:
       summary: The plan for a repair, maintenance operation or restore
       description: >-
         Read-only. A refused plan names the failed precheck and has no steps.
+        A quorum repair that admission refuses keeps steps to run manually.
         The parameters are the fields of RepairRequest; each operation accepts only its own.
       parameters:
         - name: repair
@@ -1476,6 +1477,16 @@ components:
         sentence: { type: string }
         since: { $ref: '#/components/schemas/Instant' }
         next: { $ref: '#/components/schemas/NextStep' }
+        escalatedFrom:
+          description: >-
+            Set if only the duration of an outage requires action. It is the
+            status without that rule, by which a waiting caller decides.
+          type: object
+          additionalProperties: false
+          required: [state, reason]
+          properties:
+            state: { $ref: '#/components/schemas/HealthState' }
+            reason: { type: string, pattern: '^[A-Z][A-Za-z]*$' }
         evidence:
           type: array
           items: { $ref: '#/components/schemas/Evidence' }
@@ -2621,7 +2632,8 @@ components:
                     type: string
                     enum: [passed, blocked, not-checked]
                   obstacle:
-                    { type: string, description: The cause and its fix. }
+                    description: The cause and its fix. With not-checked, a rule that may block the recovery.
+                    type: string
                   notChecked:
                     type: array
                     items: { type: string }
@@ -2629,7 +2641,7 @@ components:
                     description: Set if the cluster did not answer every request.
                     type: boolean
             podRejection:
-              description: The API server's message, if it would reject a replica's next pod.
+              description: The API server's message, if it rejected a replica's next pod in a dry run.
               type: string
         skipped: { type: string, description: Why the check cannot run now. }
         asOf: { $ref: '#/components/schemas/Instant' }
@@ -3033,6 +3045,10 @@ components:
               isRequired:
                 description: Set if even an approval without acceptsRisks is refused.
                 type: boolean
+              rejections:
+                description: For WriteMayBeRejected, the API server's messages without object names. Accepting the risk covers only these.
+                type: array
+                items: { type: string }
         notes:
           description: Expected effects that need no consent.
           type: array

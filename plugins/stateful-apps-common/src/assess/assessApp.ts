@@ -18,6 +18,7 @@ import { nextOutageClock } from './consul/outageClock';
 import { AssessContext } from './context';
 import { hasData } from './contextQueries';
 import { createContext } from './createContext';
+import { nextDowntime, OverdueOutage } from './downtime';
 import { findSource } from './findSource';
 import {
   dnsView,
@@ -43,6 +44,8 @@ export interface Assessment {
   view: AppView;
   /** In the order of `view.identities`. */
   replicas: IdentityVerdict[];
+  /** `withOperation` adds it to the status, unless an operation explains it. */
+  overdue?: OverdueOutage;
 }
 
 function headlessState(context: AssessContext): SetView['serviceHeadless'] {
@@ -233,12 +236,20 @@ export function assessWithClock(
   if (inputs.probingOff) view.probingOff = inputs.probingOff;
   if (inputs.usageUnknown) view.usageUnknown = inputs.usageUnknown;
   const replicas = identities.map(item => item.verdict);
+  const { downtime, overdue } = nextDowntime({
+    context,
+    identities,
+    rollout,
+    consul,
+    members,
+  });
   return {
     inputs,
     view,
     context,
     replicas,
-    outageClock,
+    overdue,
+    outageClock: downtime ? { ...outageClock, downtime } : outageClock,
     replicationClock: assessPatroni(context)?.clock,
   };
 }

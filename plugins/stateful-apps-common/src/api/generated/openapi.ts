@@ -403,6 +403,10 @@ export interface components {
             sentence: string;
             since?: components["schemas"]["Instant"];
             next?: components["schemas"]["NextStep"];
+            escalatedFrom?: {
+                state: components["schemas"]["HealthState"];
+                reason: string;
+            };
             evidence: components["schemas"]["Evidence"][];
         };
         ResourceFreshness: {
@@ -1066,6 +1070,7 @@ export interface components {
                 code: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "VoterNotRemoved" | "ReplicasMayDiffer";
                 sentence: string;
                 isRequired?: boolean;
+                rejections?: string[];
             }[];
             notes?: string[];
             notChecked?: string[];

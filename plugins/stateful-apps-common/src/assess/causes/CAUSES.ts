@@ -26,7 +26,7 @@ export interface Cause {
 
 /** @internal */
 export const RESYNC =
-  'If the other servers have a leader, run the operation refresh-volume: it deletes the data of this server and resyncs it. Otherwise, copy the data directory before you change anything.';
+  'If the other servers have a leader, run the operation refresh-volume: it deletes the data of this server and resyncs it. Otherwise, copy the data directory before you change anything. To recover from another server or a backup, see "If a server cannot read its data" in dist-packages/docs/backup-restore.md.';
 
 const TABLE = {
   DiskFull: {

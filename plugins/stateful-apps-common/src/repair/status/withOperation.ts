@@ -194,7 +194,7 @@ function duringRun(
   });
   return {
     ...view,
-    verdict,
+    verdict: { ...verdict, checked: view.verdict.checked },
     identities,
     operation: operationView(run, 'running'),
   };
@@ -239,6 +239,7 @@ function withLeftover(
       : {
           state: 'needs-person',
           reason: 'OperationUnfinished',
+          checked: verdict.checked,
           sentence: join(
             sentence,
             verdict.reason === 'Healthy' ? undefined : verdict.sentence,

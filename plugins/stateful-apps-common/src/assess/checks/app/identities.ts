@@ -1,4 +1,5 @@
 import { AppVerdict, FailureMode, NextStep, QuorumView } from '../../../model';
+import { whatIsChecked } from '../../checked';
 import { configurationFact } from '../../consul/evidence';
 import { isLive } from '../../contextQueries';
 import { describeWarnings } from '../../members/appChecks';
@@ -153,6 +154,7 @@ function driftSentence({ context }: AppCase): string {
 export function checkHealthy(item: AppCase): AppVerdict {
   const { context, consul, members, rollout } = item;
   const { name, status } = context.set;
+  const label = whatIsChecked(context) === 'pods' ? 'Pods ready' : 'Healthy';
   const details = [
     (consul ?? members)?.quorum.sentence ?? readySentence(item),
     ...(members ? describeWarnings(members) : []),
@@ -160,9 +162,9 @@ export function checkHealthy(item: AppCase): AppVerdict {
   return {
     state: 'healthy',
     reason: 'Healthy',
-    sentence: `Healthy. ${details}${scopeSentence(item)}${driftSentence(item)}${
-      rollout.sentence ? ` ${rollout.sentence}` : ''
-    }`,
+    sentence: `${label}. ${details}${scopeSentence(item)}${driftSentence(
+      item,
+    )}${rollout.sentence ? ` ${rollout.sentence}` : ''}`,
     evidence: [
       ...(consul
         ? [configurationFact(context, consul, countOf(consul.quorum))]

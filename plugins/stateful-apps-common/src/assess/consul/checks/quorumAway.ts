@@ -7,6 +7,7 @@ import {
   NextStep,
   worstOf,
 } from '../../../model';
+import { CAUSES, RESYNC } from '../../causes/CAUSES';
 import { AppCase } from '../../checks/app/AppCheck';
 import { latestStep } from '../../checks/app/identities';
 import { operatorStep } from '../../checks/nextStep';
@@ -177,10 +178,16 @@ export function quorumAway(
   );
   const their = away.length === 1 ? 'its' : 'their';
   const have = away.length === 1 ? 'has' : 'have';
+  const isUnreadable = item.identities.some(
+    ({ verdict: { cause } }) => cause && CAUSES[cause.code].remedy === RESYNC,
+  );
   let data = `still ${have} ${their} data and can return`;
   if (servers.some(({ name }) => isFragile(item, name))) {
     data = `may still have ${their} data, if ${their} containers are still running`;
-  } else if (away.some(({ leftover }) => leftover?.isCertain === false)) {
+  } else if (
+    isUnreadable ||
+    away.some(({ leftover }) => leftover?.isCertain === false)
+  ) {
     data = `may still have ${their} data`;
   }
   const leftovers = describeLeftovers(item.context, servers);
