@@ -9,7 +9,12 @@ import { isReady } from './identityState';
 import { assessPatroni } from './replication/patroni';
 import { whyNoSharedMajority } from './replication/siblings';
 import { THRESHOLDS } from './thresholds';
-import { apparentQuorum, isOpaque, isStated, replicationOf } from './workload';
+import {
+  apparentQuorum,
+  isOpaque,
+  isStated,
+  apparentReplication,
+} from './workload';
 
 type Downtime = NonNullable<OutageClock['downtime']>;
 
@@ -52,7 +57,7 @@ function byReadiness(context: AssessContext): Service | undefined {
     // A peer list can name members that were removed.
     isUp: hasMajority || ready >= set.replicas,
     needed: isShared ? 1 : needed,
-    isAssumed: !isStated(replicationOf(set).votes),
+    isAssumed: !isStated(apparentReplication(set).votes),
   };
 }
 

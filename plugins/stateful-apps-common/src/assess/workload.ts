@@ -62,7 +62,7 @@ function factsOf(
  * annotation or its default outranks the image, and a peer list shows only votes.
  * `replicationEvidence` tells which of these facts can be relied on.
  */
-export function replicationOf({
+export function apparentReplication({
   app,
   workload,
 }: StatefulSetFacts): Replication {
@@ -105,7 +105,7 @@ export function apparentQuorum(
   set: StatefulSetFacts,
 ): { voters: number; because: string } | undefined {
   const { image, peers = 0 } = set.workload ?? {};
-  const { votes } = replicationOf(set);
+  const { votes } = apparentReplication(set);
   const voters = Math.max(peers, set.replicas);
   if (!isOpaque(set) || voters < 2 || !votes?.value) return undefined;
   const because = {
@@ -119,7 +119,7 @@ export function apparentQuorum(
 }
 
 /** Whether the replicas of an app other than Consul vote, or seem to. @internal */
-export function formsQuorum(set: StatefulSetFacts): boolean {
+export function appearsToVote(set: StatefulSetFacts): boolean {
   return Boolean(set.app.provider ?? apparentQuorum(set));
 }
 

@@ -7,7 +7,7 @@ import {
   replicationEvidence,
 } from '../../assess/replication/description';
 import { sharingSiblings } from '../../assess/replication/siblings';
-import { dataClaims, replicates } from '../../assess/volumes/copies';
+import { dataClaims, appearsToReplicate } from '../../assess/volumes/copies';
 import { restoreRequest, startedEmpty } from '../../assess/volumes/lostData';
 import {
   newestFirst,
@@ -16,7 +16,7 @@ import {
   usableSnapshots,
   whyNeverRestored,
 } from '../../assess/volumes/snapshots';
-import { formsQuorum } from '../../assess/workload';
+import { appearsToVote } from '../../assess/workload';
 import { listFirst, wholeSeconds } from '../../lib/format';
 import { ClaimFacts, RepairRequest, VolumeSnapshotFacts } from '../../model';
 import { AdviceCheck } from '../AdviceCheck';
@@ -103,7 +103,7 @@ function hadSource(context: AssessContext, losses: readonly Loss[]): boolean {
     claim ? Date.parse(claim.creationTimestamp ?? '') : [],
   );
   return (
-    (replicates(context) &&
+    (appearsToReplicate(context) &&
       Math.max(...times) - Math.min(...times) > RESYNC_MS) ||
     sharingSiblings(context).some(it => !it.lacks && it.role !== 'replica') ||
     dataClaimNames(context).some(
@@ -136,7 +136,7 @@ function restores(
     it => setNameOf(it) === setNameOf(oldest),
   );
   if (
-    formsQuorum(context.set) ||
+    appearsToVote(context.set) ||
     (together.length === saved.length &&
       together.every(it => saved.includes(it)))
   )

@@ -18,7 +18,7 @@ import {
   PatroniMember,
   Standing,
 } from './patroni';
-import { followsPrimary, replicationEvidence } from './description';
+import { appearsToFollowPrimary, replicationEvidence } from './description';
 import { roleOf } from './roles';
 
 const MINUTE = 60_000;
@@ -215,7 +215,7 @@ export function describeReplication(
     }.`;
   const { apparent } = replicationEvidence(context);
   const mayReplicate =
-    followsPrimary(context) ||
+    appearsToFollowPrimary(context) ||
     slots.some(it => roleOf(context, it)) ||
     (set.replicas > 1 && (apparent.primary || apparent.votes?.value));
   return mayReplicate ? 'Replication is not checked.' : undefined;

@@ -1,7 +1,12 @@
 import { memoize } from '../../lib/memoize';
 import { AssessContext, IdentitySlot } from '../context';
 import { isReady } from '../identityState';
-import { isOpaque, isStated, Replication, replicationOf } from '../workload';
+import {
+  isOpaque,
+  isStated,
+  Replication,
+  apparentReplication,
+} from '../workload';
 import { assessPatroni } from './patroni';
 import { roleOf } from './roles';
 
@@ -33,7 +38,7 @@ function observe(context: AssessContext): Replication {
   const isQueried = set.app.provider
     ? [...(inputs.reports?.values() ?? [])].some(it => it.report)
     : !isOpaque(set);
-  return isQueried ? replicationOf(set) : {};
+  return isQueried ? apparentReplication(set) : {};
 }
 
 /** Completes the StatefulSet's own hints with the roles of its pods and of its siblings. */
@@ -56,7 +61,7 @@ function assume(context: AssessContext, hinted: Replication): Replication {
 /** Sorts the facts about an app's replication by their evidence. @internal */
 export const replicationEvidence = memoize(
   (context: AssessContext): ReplicationEvidence => {
-    const hinted = replicationOf(context.set);
+    const hinted = apparentReplication(context.set);
     const observed = observe(context);
     if (isStated(hinted.data)) {
       // `shards` alone leaves the votes to the image or the peer list.
@@ -69,7 +74,7 @@ export const replicationEvidence = memoize(
 );
 
 /** Whether the replicas appear to follow one primary. @internal */
-export function followsPrimary(context: AssessContext): boolean {
+export function appearsToFollowPrimary(context: AssessContext): boolean {
   const { primary } = replicationEvidence(context).apparent;
   return primary === 'inside' || primary === 'outside';
 }
@@ -87,13 +92,13 @@ export function losesMemory(
   const { image, dataVolumes } = context.set.workload ?? {};
   if (
     !image?.savesNothing ||
-    replicationOf(context.set).primary === 'outside' ||
+    apparentReplication(context.set).primary === 'outside' ||
     dataVolumes?.length === 0 ||
     stopped.length === 0
   )
     return false;
   return (
-    !followsPrimary(context) ||
+    !appearsToFollowPrimary(context) ||
     !context.slots.some(
       it =>
         !stopped.includes(it) &&

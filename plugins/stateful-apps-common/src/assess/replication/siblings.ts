@@ -10,7 +10,7 @@ import {
 import { AssessContext } from '../context';
 import { isReady } from '../identityState';
 import { classifyVolumes } from '../volumes/classifyVolumes';
-import { isOpaque, isStated, replicationOf } from '../workload';
+import { isOpaque, isStated, apparentReplication } from '../workload';
 import { selects, servicesOf } from './selectors';
 
 /** A PodDisruptionBudget can cover a whole namespace. */
@@ -126,7 +126,7 @@ export function findSiblings(
       const isSameImage =
         (other.serviceName === set.serviceName || isLinked) &&
         [set, other].every(it => {
-          const { votes } = replicationOf(it);
+          const { votes } = apparentReplication(it);
           return votes?.value && (votes.source === 'image' || isStated(votes));
         }) &&
         other.workload?.image?.name === image?.name;
@@ -206,7 +206,7 @@ export function whyNoSharedMajority(
   if (
     voting.length === 0 ||
     !isOpaque(set) ||
-    replicationOf(set).votes?.value === false
+    apparentReplication(set).votes?.value === false
   )
     return undefined;
   const sizes =

@@ -7,19 +7,21 @@ import { AssessContext, IdentitySlot } from '../context';
 import { identityAt, timeSince } from '../contextQueries';
 import { isReady } from '../identityState';
 import {
-  followsPrimary,
+  appearsToFollowPrimary,
   replicationEvidence,
 } from '../replication/description';
 import { sharingSiblings } from '../replication/siblings';
-import { formsQuorum } from '../workload';
+import { appearsToVote } from '../workload';
 import { replicaOfClaim, usableSnapshots } from './snapshots';
 import { volumeViews } from './volumeViews';
 
 /** Whether the app appears to copy its data between replicas. @internal */
-export function replicates(context: AssessContext): boolean {
+export function appearsToReplicate(context: AssessContext): boolean {
   const { set } = context;
   return (
-    set.app.kind === 'consul' || formsQuorum(set) || followsPrimary(context)
+    set.app.kind === 'consul' ||
+    appearsToVote(set) ||
+    appearsToFollowPrimary(context)
   );
 }
 

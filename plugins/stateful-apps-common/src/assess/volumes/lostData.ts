@@ -1,7 +1,7 @@
 import { ClaimFacts, RepairRequest, VolumeSnapshotFacts } from '../../model';
 import { AssessContext } from '../context';
 import { isLive } from '../contextQueries';
-import { formsQuorum } from '../workload';
+import { appearsToVote } from '../workload';
 import { pinnedNodes } from './nodeAffinity';
 import { namedClaims } from './sharedVolumes';
 import { ordinalOfClaim, setNameOf, usableSnapshots } from './snapshots';
@@ -64,7 +64,7 @@ export function restoreRequest(
     repair: 'restore-volumes',
     snapshot: setNameOf(snapshot),
   } as const;
-  if (isWhole || formsQuorum({ ...set, replicas: Math.max(set.replicas, 2) }))
+  if (isWhole || appearsToVote({ ...set, replicas: Math.max(set.replicas, 2) }))
     return all;
   return namedClaims(set).includes(claim)
     ? { ...all, snapshot: name }

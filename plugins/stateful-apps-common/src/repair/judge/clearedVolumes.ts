@@ -3,7 +3,7 @@ import { isClearedWithPod } from '../../assess/dataSurvival';
 import { replicationEvidence } from '../../assess/replication/description';
 import { updatesAtOnce } from '../../assess/rollout';
 import { isDataInferred } from '../../assess/volumes/volumeViews';
-import { replicationOf } from '../../assess/workload';
+import { apparentReplication } from '../../assess/workload';
 import { ForecastCase } from '../../forecast/ForecastCase';
 import { VolumeView } from '../../model';
 import { Round } from './Round';
@@ -41,7 +41,7 @@ export function isDoubtfulLoss(
   if (isGuess && replicationEvidence(context).observed.data?.value !== 'all')
     return true;
   const { dataVolumes } = set.workload ?? {};
-  const { primary, votes } = replicationOf(set);
+  const { primary, votes } = apparentReplication(set);
   const mayHaveCopy =
     primary === 'outside' ||
     (set.replicas > 1 &&

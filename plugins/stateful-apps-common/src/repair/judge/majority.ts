@@ -1,8 +1,7 @@
+import { whatIsChecked } from '../../assess/checked';
 import { evidence } from '../../assess/checks/check';
-import { assessPatroni } from '../../assess/replication/patroni';
 import { isDataInferred } from '../../assess/volumes/volumeViews';
 import { admits } from '../../assess/placement';
-import { isOpaque } from '../../assess/workload';
 import { answerQuestion, runQuestion } from '../../forecast/forecast';
 import { createForecastCase, ForecastCase } from '../../forecast/ForecastCase';
 import { listNames } from '../../lib/format';
@@ -226,7 +225,7 @@ export function checkMajority(
   return {
     guard: consul ? { ...guard, command } : guard,
     notChecked:
-      isOpaque(context.set) && !assessPatroni(context)
+      whatIsChecked(context) === 'pods'
         ? ['How the app itself reacts: only its pods and volumes are checked.']
         : [],
   };

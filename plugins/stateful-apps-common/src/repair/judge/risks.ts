@@ -1,7 +1,7 @@
 import { IdentitySlot } from '../../assess/context';
 import { isClearedWithPod, nameVolumes } from '../../assess/dataSurvival';
 import {
-  followsPrimary,
+  appearsToFollowPrimary,
   replicationEvidence,
 } from '../../assess/replication/description';
 import { selects, servicesOf } from '../../assess/replication/selectors';
@@ -109,7 +109,7 @@ const emptyReplica: RiskCheck = ({ context, view }, rounds) => {
           : // One replica has not shown that a second would join it.
             set.replicas !== 1 &&
             (set.workload?.peers ||
-              followsPrimary(context) ||
+              appearsToFollowPrimary(context) ||
               apparent.votes?.value));
   if (!isOwn || isFilled) return undefined;
   const selecting = servicesOf(context).filter(it =>

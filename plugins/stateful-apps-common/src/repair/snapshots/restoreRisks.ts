@@ -2,12 +2,12 @@ import { LABEL_MANAGED_BY, MANAGED_BY } from '../../annotations';
 import { orderedStartWarning } from '../../assess/checks/identity/orderedStart';
 import { AssessContext } from '../../assess/context';
 import {
-  followsPrimary,
+  appearsToFollowPrimary,
   replicationEvidence,
 } from '../../assess/replication/description';
 import { roleOf } from '../../assess/replication/roles';
 import { sharingSiblings } from '../../assess/replication/siblings';
-import { replicates } from '../../assess/volumes/copies';
+import { appearsToReplicate } from '../../assess/volumes/copies';
 import { isOfEarlierApp, replicaOfClaim } from '../../assess/volumes/snapshots';
 import { listNames } from '../../lib/format';
 import { RepairRisk, RepairRiskCode, VolumeSwap } from '../../model';
@@ -56,7 +56,7 @@ function partialRestore(
     .map(it => it.name);
   const isOverwritten =
     primary === 'outside' ||
-    (followsPrimary(context) &&
+    (appearsToFollowPrimary(context) &&
       context.slots.some(
         it => !pods.has(it.name) && roleOf(context, it)?.isPrimary,
       ));
@@ -172,7 +172,7 @@ function differingReplicas(
   )
     return [];
   const isRequired =
-    isQuorum || replicates(context) || apparent.data?.value === 'all';
+    isQuorum || appearsToReplicate(context) || apparent.data?.value === 'all';
   return [
     {
       code: 'ReplicasMayDiffer',

@@ -7,7 +7,7 @@ import {
   snapshotClassFor,
   usableSnapshots,
 } from '../../assess/volumes/snapshots';
-import { formsQuorum } from '../../assess/workload';
+import { appearsToVote } from '../../assess/workload';
 import { listFirst, listNames } from '../../lib/format';
 import { createCommand } from '../../lib/shell';
 import { GuardResult } from '../../model';
@@ -158,7 +158,8 @@ export function restoreScope(
     ),
     unused,
     isQuorum:
-      replicas.length > 1 && formsQuorum({ ...set, replicas: replicas.length }),
+      replicas.length > 1 &&
+      appearsToVote({ ...set, replicas: replicas.length }),
   };
 }
 

@@ -1,6 +1,6 @@
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { isLive } from '../../assess/contextQueries';
-import { followsPrimary } from '../../assess/replication/description';
+import { appearsToFollowPrimary } from '../../assess/replication/description';
 import { volumeViews } from '../../assess/volumes/volumeViews';
 import { sizeText } from '../../assess/volumes/wording';
 import { listNames } from '../../lib/format';
@@ -133,7 +133,8 @@ export function planClaimSizes(
   const { context, view } = subject;
   const undersized = findUndersized(context, targets, replaced);
   const overflows = (it: UndersizedClaim) =>
-    it.usedBytes >= it.bytes && Boolean(view.quorum || followsPrimary(context));
+    it.usedBytes >= it.bytes &&
+    Boolean(view.quorum || appearsToFollowPrimary(context));
   const fixed = undersized.filter(it => !it.canGrow);
   const describe = ({ claim, bytes, wantedBytes }: UndersizedClaim) =>
     `PVC ${claim} gets ${sizeText(bytes)} instead of ${sizeText(

@@ -4,7 +4,7 @@ import { PodFacts, StatefulSetFacts } from '../../../model';
 import { AssessContext } from '../../context';
 import { timeSince } from '../../contextQueries';
 import { isReady } from '../../identityState';
-import { formsQuorum } from '../../workload';
+import { appearsToVote } from '../../workload';
 import { operatorStep } from '../nextStep';
 import { IdentityCase, IdentityVerdict } from './IdentityCheck';
 
@@ -66,7 +66,7 @@ export function withOrderedStart(
   const { set, slots } = context;
   if (
     set.podManagementPolicy !== 'OrderedReady' ||
-    !formsQuorum(set) ||
+    !appearsToVote(set) ||
     pod?.phase !== 'Running' ||
     isReady(pod) ||
     !isWaiting(context, pod, verdict) ||

@@ -7,7 +7,7 @@ import { remainingCopies } from '../../deletionCost';
 import { isReady } from '../../identityState';
 import { nodesOfVolumes } from '../../scheduler';
 import { THRESHOLDS } from '../../thresholds';
-import { dataClaims, replicates } from '../../volumes/copies';
+import { dataClaims, appearsToReplicate } from '../../volumes/copies';
 import { explainClaim, rebindCommand } from '../../volumes/explainClaim';
 import { isUnavailable, restoreRequest } from '../../volumes/lostData';
 import { namedClaims } from '../../volumes/sharedVolumes';
@@ -218,7 +218,7 @@ export function withSnapshotOffer(
   )
     return verdict;
   if (
-    replicates(context) &&
+    appearsToReplicate(context) &&
     slots.filter(({ pod }) => pod && isReady(pod)).length > set.replicas / 2
   )
     return verdict;
