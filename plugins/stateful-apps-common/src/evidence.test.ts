@@ -32,6 +32,13 @@ const stated = value => ({ metadata: annotated('replication', value) });
 const scale = replicas => ({ repair: 'scale', replicas });
 const lose = (app, ...ordinals) =>
   forecast(app, { type: 'lose-pods', ordinals });
+const voters = (...names) =>
+  names.map(name => ({
+    name,
+    replicas: 1,
+    ready: [{ labels: {} }],
+    quorumBy: 'image',
+  }));
 const riskOf = (plan, code) => plan.risks?.find(it => it.code === code);
 
 /** `required`, `advisory` or `none`. */
@@ -136,6 +143,18 @@ describe('a forecast', () => {
     expect([outcome, staysAvailable]).toEqual(['interrupted', promise]);
   });
 
+  it('promises no service from siblings that only appear to vote', () => {
+    const [two, three] = [voters('b'), voters('b', 'c')].map(siblings =>
+      lose({ ...chartApp(MONGO), siblings }, 0),
+    );
+    expect([two.staysAvailable, three.staysAvailable]).toEqual([
+      undefined,
+      undefined,
+    ]);
+    expect(two.sentence).toContain('If the app needs a majority');
+    expect(three.sentence).not.toContain('majority');
+  });
+
   it('keeps its promise for a primary that Patroni reports', () => {
     expect(lose(patroniApp(), 1, 2).staysAvailable).toBe(true);
   });
@@ -192,6 +211,7 @@ describe('scaling', () => {
     [{ replicas: 3, ...MONGO }, 2, 'required'],
     [{ replicas: 5, ...stated('quorum') }, 4, 'required'],
     [{ replicas: 3 }, 2, 'advisory'],
+    [{ replicas: 3, image: 'postgresql-repmgr' }, 2, 'advisory'],
     [{ replicas: 3, ...stated('independent') }, 2, 'none'],
     [{ replicas: 2, image: 'postgres' }, 1, 'none'],
     [{ replicas: 3, ...MONGO }, 4, 'none'],
@@ -210,6 +230,13 @@ describe('scaling', () => {
       expect(risks.map(it => it.code)).toEqual(['MajorityRemoved']);
     },
   );
+
+  it('one StatefulSet of a quorum to 0 leaves a voter behind', () => {
+    const app = { ...chartApp(MONGO), siblings: voters('b', 'c') };
+    expect(weightOf(planRepair(app, scale(0)), 'VoterNotRemoved')).toBe(
+      'required',
+    );
+  });
 
   it('down stops an earlier caller only if the replicas appear to vote', () => {
     const consent = (shape, acceptsRisks) =>

@@ -48,16 +48,14 @@ function lostWrites(simulation: Simulation): string | undefined {
   return groups.map(it => whyNoSuccessor(context, it)).find(Boolean)?.sentence;
 }
 
-/** The ready pods that are known to serve the app's clients, and whether they are a majority. */
-function remainingServers({
-  subject: { context },
-  set,
-  fewestReady,
-}: Simulation): { left: number; isMajority: boolean } {
-  const { votes } = replicationEvidence(context).known;
+/** The ready pods that serve the app's clients, and whether they are a majority. */
+function remainingServers(
+  { subject: { context }, set, fewestReady }: Simulation,
+  countsVoters: boolean,
+): { left: number; isMajority: boolean } {
   let [left, all] = [fewestReady, set.replicas];
   for (const sibling of context.inputs.siblings ?? []) {
-    const serving = servingPods(context, sibling, votes?.value === true);
+    const serving = servingPods(context, sibling, countsVoters);
     left += serving;
     // A sibling without a ready pod has no labels to show whether it served.
     if (serving > 0 || sibling.ready.length === 0) all += sibling.replicas;
@@ -77,7 +75,11 @@ function needsNoMajority({ subject: { context } }: Simulation): boolean {
 /** Whether a replica or a sibling serves every client throughout. @internal */
 export function staysAvailable(simulation: Simulation): boolean {
   const { context, view } = simulation.subject;
-  const { left, isMajority } = remainingServers(simulation);
+  const { votes } = replicationEvidence(context).known;
+  const { left, isMajority } = remainingServers(
+    simulation,
+    votes?.value === true,
+  );
   const slots = stoppedSlots(simulation);
   return (
     !view.quorum &&
@@ -91,7 +93,7 @@ export function staysAvailable(simulation: Simulation): boolean {
 /** The caveat of a forecast that leaves only a minority of replicas whose votes are unknown. */
 function doubtfulMajority(simulation: Simulation): string | undefined {
   const { context } = simulation.subject;
-  const { left, isMajority } = remainingServers(simulation);
+  const { left, isMajority } = remainingServers(simulation, true);
   return left > 0 && !isMajority && !replicationEvidence(context).known.votes
     ? 'If the app needs a majority of its replicas, writes stop.'
     : undefined;

@@ -35,6 +35,10 @@ export async function readDiskSpace(
   };
 }
 
+/** The fix for a server's data directory, whose files must never be deleted by hand. */
+export const GROW_VOLUME =
+  'Grow the volume first. For a PVC, use the operation expand-volumes.';
+
 /**
  * Passes if either size is unknown.
  *
@@ -81,7 +85,7 @@ export async function requireDataSpace(
       wanted: stateBytes,
       where: `in the data directory of ${server.pod}`,
       free,
-      fix: 'Free up space first, or grow the PVCs with the operation expand-volumes.',
+      fix: GROW_VOLUME,
     });
   }
 }

@@ -12,6 +12,7 @@ import { runAll } from '../../lib/async';
 import { checkArchive } from '../backup/archive';
 import { ActionContext, ActionHandler } from './ActionContext';
 import {
+  GROW_VOLUME,
   readDiskSpace,
   requireDiskSpace,
   requireSpaceForBackup,
@@ -94,6 +95,7 @@ export const saveData: ActionHandler<'save-data'> = async (
       wanted: isRestarted ? disk.used ?? bytes : bytes,
       where: 'on its data volume',
       free: disk.free,
+      fix: GROW_VOLUME,
     });
     // Taken after the copy, because a snapshot makes the server rewrite its
     // files.

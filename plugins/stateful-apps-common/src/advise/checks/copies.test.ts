@@ -79,6 +79,23 @@ describe('VolumeLost', () => {
     },
   );
 
+  it('reports a later loss after one PVC was dismissed', () => {
+    lose({ replicas: 3 }, [2]);
+    const [, key, value] = /PVC with (\S+)=(\w+)/.exec(
+      find('VolumeLost').remedy,
+    );
+    app.claims[2].annotations = { [key]: value };
+    expect(find('VolumeLost')).toBeUndefined();
+    app.claims[0].creationTimestamp = LOST;
+    expect(find('VolumeLost').sentence).toMatch(/^PVC data-db-0 was/);
+  });
+
+  it('takes no sibling for a copy, even if the members report', () => {
+    lose({ replicas: 1 }, [0], patroniApp);
+    app.siblings = [{ name: 'b', replicas: 1, ready: [], quorumBy: 'peers' }];
+    expect(find('VolumeLost').requests).toHaveLength(1);
+  });
+
   it('warns a quorum at zero that its empty replica may be copied', () => {
     lose({ replicas: 3, env: PEERS }, []);
     app.statefulSet.replicas = 0;

@@ -105,7 +105,6 @@ function hadSource(context: AssessContext, losses: readonly Loss[]): boolean {
   return (
     (appearsToReplicate(context) &&
       Math.max(...times) - Math.min(...times) > RESYNC_MS) ||
-    sharingSiblings(context).some(it => !it.lacks && it.role !== 'replica') ||
     dataClaimNames(context).some(
       name =>
         context.claims.get(name)?.phase === 'Bound' &&
@@ -148,13 +147,19 @@ function restores(
     .map(it => restoreRequest(context, it));
 }
 
+/** A dismissal on the PVC ends with that PVC, so it hides no later loss. */
+function isDismissed({ claim }: Loss): boolean {
+  const codes = claim?.annotations?.[ANNOTATION_DISMISSED_RECOMMENDATIONS];
+  return /volume[-_]?lost/i.test(codes ?? '');
+}
+
 /** A replica's PVC is gone or was replaced by an empty one, which its pod's readiness does not show. Consul's status reports that itself. @internal */
 export const volumeLost: AdviceCheck = {
   reason: 'VolumeLost',
   check({ context, set, kind }) {
     if (kind === 'consul' || !isLive(context, 'persistentvolumeclaims'))
       return undefined;
-    const losses = findLosses(context);
+    const losses = findLosses(context).filter(it => !isDismissed(it));
     if (losses.length === 0) return undefined;
     const [emptied, gone] = [true, false].map(exists =>
       listFirst(
@@ -171,7 +176,12 @@ export const volumeLost: AdviceCheck = {
         }.`
       : 'No snapshot can bring it back here. Restore the data from your own backup.';
     // A restore would discard the newer data of an app that has copied it back.
-    const mayBeCopied = mayReplicate(context) && hadSource(context, losses);
+    const mayBeCopied =
+      mayReplicate(context) &&
+      (hadSource(context, losses) ||
+        sharingSiblings(context).some(
+          it => it.ready.length > 0 && !it.lacks && it.role !== 'replica',
+        ));
     const check =
       set.replicas === 0
         ? 'Check the data first, and snapshot the remaining PVCs before you scale up: the other replicas may have it, but can also copy an empty replica that starts first.'
@@ -189,7 +199,7 @@ export const volumeLost: AdviceCheck = {
       risk: 'The app can be ready without its earlier data. What clients write to the empty volume is not merged by a later restore.',
       remedy: `${
         mayBeCopied ? `${check} If data is missing: ` : ''
-      }${restore} If you do not need that data, or the app has copied it back, list VolumeLost in the annotation ${ANNOTATION_DISMISSED_RECOMMENDATIONS}.`,
+      }${restore} If you do not need that data, or the app has copied it back, annotate the new PVC with ${ANNOTATION_DISMISSED_RECOMMENDATIONS}=VolumeLost.`,
       where: "In the app's volumes. Its manifest does not change.",
       evidence: losses
         .slice(0, SHOWN)

@@ -92,8 +92,14 @@ export function voterRisk(
 ): Omit<RepairRisk, 'code'> | undefined {
   const { context } = subject;
   const { set, claims } = context;
+  // At 0 the app stops, unless it goes on voting in a sibling.
+  const fewest = context.inputs.siblings?.some(
+    it => it.quorumBy && it.replicas > 0,
+  )
+    ? 0
+    : 1;
   const removed = rounds
-    .flatMap(it => (it.replicas ? it.stopped : []))
+    .flatMap(it => ((it.replicas ?? -1) >= fewest ? it.stopped : []))
     // A replica that never started has no vote.
     .filter(
       slot =>
@@ -102,13 +108,22 @@ export function voterRisk(
     );
   if (!isOpaque(set) || removed.length === 0) return undefined;
   const { votes } = describeApp(context);
-  const { primary } = replicationEvidence(context).apparent;
-  const mayVote = votes?.value ?? (!primary || set.replicas > 2);
+  const {
+    known,
+    apparent: { data, primary },
+  } = replicationEvidence(context);
+  // A configuration file can turn three servers with one primary into a cluster that votes.
+  const mayVote =
+    known.votes?.value ??
+    (votes?.value ||
+      (primary
+        ? primary !== 'outside' && set.replicas > 2
+        : data?.value !== 'own'));
   // `MajorityRemoved` has the same remedy.
   if (!mayVote || majorityRisk(subject, rounds)) return undefined;
   const names = joinNames(removed.map(it => it.name));
   const harm = `Scaling does not remove ${names} from the app's members. A missing voter still counts towards the majority, so writes may stop now or after the next failure.`;
-  return votes
+  return votes?.value
     ? {
         sentence: `${
           apparentQuorum(set)?.because ??
