@@ -15,6 +15,7 @@ import { zonalDisk } from '../nodes/zonalDisk';
 import { companyServed } from '../policies/companyServed';
 import { policiesMet } from '../policies/policiesMet';
 import { recoverable } from '../policies/recoveryChecks';
+import { quorumsCompared } from '../quorums/quorumsCompared';
 import { approvalsRefused } from '../repair/approvalsRefused';
 import { kubeletRestarted, longGracePeriod } from '../repair/outlivedPod';
 import { quorumRepairRefused } from '../repair/quorumRepairRefused';
@@ -153,6 +154,7 @@ const RESTARTS: PlannedStage = {
 const CHANGES = stories('changes', appsChanged);
 const EVICTIONS = stories('evictions', serversEvicted);
 const DISASTERS = stories('disasters', disastersSurvived);
+const QUORUMS = stories('quorums', quorumsCompared);
 const LIFETIMES = stories('lifetimes', lifetimesPlayed);
 const NODES = stories('nodes', run =>
   playAsOwner(run, [
@@ -307,6 +309,7 @@ export function planStages(
     POLICIES,
     LIFETIMES,
     COMPANY,
+    QUORUMS,
     DISASTERS,
     CHANGES,
     EVICTIONS,
@@ -326,6 +329,7 @@ export function planStages(
         POLICIES,
         LIFETIMES,
         COMPANY,
+        QUORUMS,
         // Runs last, because it cuts a node's power.
         DISASTERS,
       ]
