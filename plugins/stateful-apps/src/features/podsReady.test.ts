@@ -1,9 +1,9 @@
 import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { appView } from '../__testUtils__/appView';
 import { t } from '../__testUtils__/englishText';
-import { boardModel } from '../features/board/model/board';
-import { fleetRow } from '../features/fleet/model';
-import { timelineMarkdown } from '../features/timeline/model';
+import { boardModel } from './board/model/board';
+import { fleetRow } from './fleet/model';
+import { timelineMarkdown } from './timeline/model';
 import { headlineModel } from './headlineModel';
 
 function viewOf(replicas: number, verdict: object) {
