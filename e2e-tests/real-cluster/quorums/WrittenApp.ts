@@ -39,6 +39,7 @@ export class WrittenApp {
   /** The rows that the app had after the last change. */
   rows: string[] = [];
   #risks: RepairRisk[] = [];
+  #hasDiverged = false;
 
   constructor(readonly app: OwnedApp, private readonly quorum: QuorumApp) {}
 
@@ -121,7 +122,9 @@ export class WrittenApp {
       ).split('\n');
       const lost = expected.filter(it => !this.rows.includes(it));
       if (lost.length > 0) harms.push('loss');
-      if (copies.length > 1) harms.push('divergence');
+      // A divergence lasts, so only the change that caused it must announce it.
+      if (copies.length > 1 && !this.#hasDiverged) harms.push('divergence');
+      this.#hasDiverged = copies.length > 1;
       seen.push(
         `${lost.length} lost`,
         `longest gap ${gap} s`,
@@ -132,7 +135,8 @@ export class WrittenApp {
     const told = [];
     for (const harm of harms)
       told.push(`${harm}: ${await this.#told(harm, seen.join(', '))}`);
-    const { state, sentence } = (await this.app.view()).verdict;
+    const { state, sentence, checked } = (await this.app.view()).verdict;
+    if (state === 'healthy') assert.equal(checked, 'pods', sentence);
     const summary = [seen.join(', '), ...told, `${state}: ${sentence}`];
     return { harms, acceptsWrites, summary: summary.join('; ') };
   }

@@ -68,5 +68,5 @@ export const NATS: QuorumApp = {
     { subjects_filter: 'orders.*' },
     2,
   )} | grep -o '"orders\\.[0-9][0-9]*"' | grep -o '[0-9][0-9]*'`,
-  digest: `wget -qO- -T 5 "http://$host:8222/jsz?streams=1" | tr -d ' \\n' | grep -o '"state":{"messages":[0-9]*,"bytes":[0-9]*' | cut -d'{' -f2 | grep .`,
+  digest: `timeout 5 wget -qO- "http://$host:8222/jsz?streams=1" | tr -d ' \\n' | grep -o '"state":{"messages":[0-9]*,"bytes":[0-9]*' | cut -d'{' -f2 | grep .`,
 };

@@ -58,17 +58,18 @@ async function assertEmptyVolumeReported(db: WrittenApp): Promise<void> {
 async function nats(app: OwnedApp): Promise<void> {
   const db = new WrittenApp(app, NATS);
   await restarted(db);
-  await app.step('all replicas are restored', async () => {
-    const saved = await snapshot(db);
-    return (await db.change(() => db.operate(RESTORE), saved)).summary;
-  });
+  let saved: string[];
   await app.step('an emptied PVC is reported', async () => {
+    saved = await snapshot(db);
     const { summary } = await db.change(async () => {
       await app.kubectl('delete', 'pvc/data-db-0', 'pod/db-0');
       await app.ready();
     });
     await assertEmptyVolumeReported(db);
     return summary;
+  });
+  await app.step('all replicas are restored', async () => {
+    return (await db.change(() => db.operate(RESTORE), saved)).summary;
   });
   await app.step('it is scaled to 2', async () => {
     return (await db.change(() => db.operate(scale(2)))).summary;
