@@ -97,7 +97,11 @@ describe('an app that is not queried', () => {
     const latest = runOf(inputs, { repair: 'restart' });
     expect(
       withOperation(assessWithClock(inputs, 1), { latest }).verdict,
-    ).toMatchObject({ reason: 'OperationRunning', checked: 'pods' });
+    ).toMatchObject({
+      reason: 'OperationRunning',
+      checked: 'pods',
+      sentence: expect.stringMatching(/\. \d of \d replicas are ready\.$/),
+    });
   });
 
   it('says what is checked after an operation has left a pod behind', () => {

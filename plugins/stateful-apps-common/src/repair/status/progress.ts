@@ -72,11 +72,10 @@ export function describeClients(
     ) || roles.some(it => it.timeline);
   if (isPatroni && !roles.some(it => it.isPrimary))
     return 'Clients cannot write.';
-  if (!quorum)
-    return `Clients are served by ${ready} of ${Math.max(
-      set.replicas,
-      ready,
-    )} replicas.`;
+  const count = `${ready} of ${Math.max(set.replicas, ready)} replicas`;
+  if (verdict.checked === 'pods')
+    return `${count} ${ready === 1 ? 'is' : 'are'} ready.`;
+  if (!quorum) return `Clients are served by ${count}.`;
   const { leader, aliveVoters, needed = 1 } = quorum;
   if (aliveVoters === undefined) return unknown;
   if (!leader || aliveVoters < needed || verdict.reason === 'WritesFailing')
