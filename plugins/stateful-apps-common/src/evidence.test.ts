@@ -293,6 +293,23 @@ it.each([{ repair: 'restart' }, scale(0)])(
   },
 );
 
+it.each([
+  ['admission webhook "rules.example.com" denied the request: no', undefined],
+  ['violates PodSecurity "restricted:latest"', 'QuorumKept'],
+])(
+  'a restart after the recovery check saw %j is refused by %s',
+  (podRejection, guard) => {
+    const app = {
+      ...chartApp({ replicas: 2, image: 'nginx' }),
+      recovery: { scenarios: [], podRejection },
+    };
+    expect(
+      planRepair(app, { repair: 'restart-pod', ordinal: 0 }).refusedBy,
+    ).toBe(guard);
+    expect(lose(app, 0).outcome).toBe('at-risk');
+  },
+);
+
 it('counts only the copies that the members report', () => {
   const shapes = [GALERA, stated('quorum')].map(it =>
     chartApp({ replicas: 3, ...it }),

@@ -5,6 +5,7 @@ import { admits } from '../../assess/placement';
 import { answerQuestion, runQuestion } from '../../forecast/forecast';
 import { createForecastCase, ForecastCase } from '../../forecast/ForecastCase';
 import { listNames } from '../../lib/format';
+import { isPolicyDenial } from '../../kubernetes/admission';
 import { Forecast, ForecastQuestion, GuardResult } from '../../model';
 import { listServersCommand } from '../operations/guards';
 import { OperationCase } from '../operations/OperationCase';
@@ -161,12 +162,24 @@ function movesReplicas(app: ForecastCase, { stopped }: Round): boolean {
   );
 }
 
+/** The plan's own dry run decides what a policy's rejection means, and makes it a risk. */
+function withoutEarlierDenial(subject: ForecastCase): ForecastCase {
+  const { context } = subject;
+  if (!isPolicyDenial(context.inputs.recovery?.podRejection ?? ''))
+    return subject;
+  const inputs = { ...context.inputs, recovery: undefined };
+  return { ...subject, context: { ...context, inputs } };
+}
+
 function checkRound(
   subject: OperationCase,
   round: Round,
 ): GuardResult | undefined {
   const { stopped, replicas, isForced, isRolling, revision } = round;
-  const current = withoutDoubtfulLosses(withClaimsOf(subject, round), round);
+  const current = withoutDoubtfulLosses(
+    withoutEarlierDenial(withClaimsOf(subject, round)),
+    round,
+  );
   const app = risksMajority(current, round)
     ? current
     : { ...current, members: undefined };
