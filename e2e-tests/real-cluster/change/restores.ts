@@ -106,6 +106,9 @@ export async function outgrownAndLost(app: ChangedApp): Promise<void> {
       ].join('\n'),
       300_000,
     );
+    // The recreated StatefulSet has no backup of its own, and the check asks for one.
+    await untilCheck('not-checked', 'Take one.');
+    await backUp(app);
     await untilCheck('passed');
     assert.equal(await app.sh(0, 'consul kv get kept'), 'yes');
   });
