@@ -4,7 +4,7 @@ import { t } from '../__testUtils__/englishText';
 import { boardModel } from './board/model/board';
 import { fleetRow } from './fleet/model';
 import { timelineMarkdown } from './timeline/model';
-import { headlineModel } from './headlineModel';
+import { headlineModel } from '../model/headlineModel';
 
 function viewOf(replicas: number, verdict: object) {
   const view = appView(replicas);
