@@ -100,7 +100,9 @@ describe('an app that is not queried', () => {
     ).toMatchObject({
       reason: 'OperationRunning',
       checked: 'pods',
-      sentence: expect.stringMatching(/\. \d of \d replicas are ready\.$/),
+      sentence: expect.stringMatching(
+        /\. \d of \d replicas are ready, but it is unknown whether clients are served/,
+      ),
     });
   });
 

@@ -74,7 +74,9 @@ export function describeClients(
     return 'Clients cannot write.';
   const count = `${ready} of ${Math.max(set.replicas, ready)} replicas`;
   if (verdict.checked === 'pods')
-    return `${count} ${ready === 1 ? 'is' : 'are'} ready.`;
+    return `${count} ${
+      ready === 1 ? 'is' : 'are'
+    } ready, but it is unknown whether clients are served.`;
   if (!quorum) return `Clients are served by ${count}.`;
   const { leader, aliveVoters, needed = 1 } = quorum;
   if (aliveVoters === undefined) return unknown;
