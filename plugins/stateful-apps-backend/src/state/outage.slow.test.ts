@@ -13,8 +13,6 @@ describe('two frozen Consul servers', () => {
     }
   };
   const status = async () => (await stage.api('')).body.verdict;
-  const passUntil = (seconds: number) =>
-    stage.pass(frozenAt + seconds * 1000 - stage.now(), 250);
 
   beforeAll(async () => {
     stage = await BackupDriver.start({
@@ -35,12 +33,16 @@ describe('two frozen Consul servers', () => {
   afterAll(() => stage.stop());
 
   it('require action after three minutes', async () => {
-    await passUntil(175);
-    expect(await status()).toMatchObject({
-      state: 'healing',
-      reason: 'QuorumAway',
-    });
-    await passUntil(220);
+    await stage.verdict('QuorumAway');
+    // Probes time out in real time, so the outage is timed from when it was seen.
+    while ((await status()).state !== 'needs-person') {
+      expect(stage.now() - frozenAt).toBeLessThan(540_000);
+      await stage.pass(2_000, 250);
+    }
+    const since = Date.parse((await status()).since);
+    expect(since).toBeGreaterThan(frozenAt - 1_000);
+    expect(stage.now() - since).toBeGreaterThanOrEqual(180_000);
+    expect(stage.now() - since).toBeLessThan(220_000);
     expect(await status()).toMatchObject({
       state: 'needs-person',
       reason: 'QuorumAway',
@@ -51,7 +53,7 @@ describe('two frozen Consul servers', () => {
 
   it('notify the owners after the usual delay', async () => {
     expect(stage.notifications).toEqual([]);
-    await passUntil(280);
+    await stage.pass(90_000, 250);
     expect(stage.notifications.map(it => it.payload.title)).toEqual([
       expect.stringMatching(/requires action$/),
     ]);
