@@ -9,6 +9,7 @@ import { playAsOwner } from '../disasters/disastersSurvived';
 import { OwnedApp } from '../disasters/OwnedApp';
 import { Skip } from '../Report';
 import { Run } from '../Run';
+import { eventually } from '../settle';
 import { galera } from './galera';
 import { NATS } from './nats';
 import { WrittenApp } from './WrittenApp';
@@ -67,6 +68,14 @@ async function nats(app: OwnedApp): Promise<void> {
     });
     await assertEmptyVolumeReported(db);
     return summary;
+  });
+  await app.step('it is dismissed on that PVC', async () => {
+    const { remedy } = await db.volumeLost();
+    const [annotation] = /\S+=VolumeLost/.exec(remedy) ?? assert.fail(remedy);
+    await app.kubectl('annotate', 'pvc/data-db-0', annotation);
+    await eventually(30_000, async () =>
+      assert(!(await app.view()).adviceReasons?.includes('VolumeLost')),
+    );
   });
   await app.step('all replicas are restored', async () => {
     return (await db.change(() => db.operate(RESTORE), saved)).summary;
