@@ -45,10 +45,9 @@ export class S3BackupStore implements BackupStore {
       customUserAgent: 'backstage-stateful-apps',
       requestHandler: { connectionTimeout: 10_000, socketTimeout: 120_000 },
       // Some compatible services reject the SDK's default checksums. Every file is read back anyway.
-      ...(client.endpoint && {
-        requestChecksumCalculation: 'WHEN_REQUIRED',
-        responseChecksumValidation: 'WHEN_REQUIRED',
-      }),
+      ...(client.endpoint && { requestChecksumCalculation: 'WHEN_REQUIRED' }),
+      // In SDKs from before July 2026, a validated download that breaks never ends. SHA-256 verifies each snapshot.
+      responseChecksumValidation: 'WHEN_REQUIRED',
       ...client,
     });
   }

@@ -2,6 +2,7 @@ import { TestDatabases } from '@backstage/backend-test-utils';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, RequestListener } from 'node:http';
+import { runInThisContext } from 'node:vm';
 import { streamOf } from '../../__testUtils__/snapshots';
 import {
   NEW_BACKUP,
@@ -48,6 +49,42 @@ describe('the S3 store on a service that differs or hangs', () => {
     await expect(store.delete('a')).rejects.toMatchObject({
       name: 'NoSuchBucket',
     });
+  });
+
+  it('sends a checksum to AWS_ENDPOINT_URL_S3, and fails a broken download without one', async () => {
+    // The SDK is loaded outside Jest's sandbox, which has a copy of `process`.
+    const env = jest.replaceProperty(runInThisContext('process'), 'env', {
+      AWS_ENDPOINT_URL_S3: `http://127.0.0.1:${server.address().port}`,
+    });
+    const amazon = new S3BackupStore({
+      bucketName: 'backups',
+      bucketRootPath: '',
+      client: {
+        // If the variable were ignored, the test must not reach Amazon.
+        requestHandler: {
+          httpsAgent: { lookup: (host, _, done) => done(new Error(host)) },
+        },
+        region: 'us-east-1',
+        credentials: { accessKeyId: 'test', secretAccessKey: 'test-only' },
+      },
+    });
+    const sent = {};
+    answer = ({ method, headers }, response) => {
+      sent[method] = headers;
+      if (method === 'PUT') response.end();
+      else response.write('part');
+    };
+    try {
+      await amazon.write('a', streamOf(randomBytes(99)));
+      const download = amazon.read('a');
+      await download.next();
+      server.closeAllConnections();
+      await expect(download.next()).rejects.toThrow('aborted');
+    } finally {
+      env.restore();
+    }
+    expect(sent.PUT).toHaveProperty('x-amz-checksum-crc32');
+    expect(sent.GET).not.toHaveProperty('x-amz-checksum-mode');
   });
 
   it('aborts the parts in flight, and deletes them', async () => {
