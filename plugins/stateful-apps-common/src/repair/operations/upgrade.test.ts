@@ -85,6 +85,22 @@ it('names the values to set if Helm owns the image', () => {
 });
 
 it.each([
+  ['1.22.9', '1.9'],
+  ['2.0.3', '2.0.3'],
+  ['2.1', '2.1'],
+])('names the chart of Consul %s', (tag, chart) => {
+  const { inputs } = healthy();
+  inputs.statefulSet.annotations = { 'meta.helm.sh/release-name': 'consul' };
+  const { guards } = planRepair(inputs, {
+    ...request,
+    image: `hashicorp/consul:${tag}`,
+  });
+  expect(guards.map(it => it.sentence).join()).toContain(
+    `chart version ${chart},`,
+  );
+});
+
+it.each([
   ['crash', 1],
   ['requireAllPods', 0],
   ['deleteClaim', 2],

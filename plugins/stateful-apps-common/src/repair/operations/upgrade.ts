@@ -162,7 +162,7 @@ export function prepareImage(
   };
 }
 
-/** The version of HashiCorp's chart that ships each Consul 1.x. */
+/** The version of HashiCorp's chart that ships each Consul 1.x. From 2.0, the chart has Consul's version. */
 const CHARTS: Record<number, string> = {
   13: '0.49',
   14: '1.0',
@@ -177,8 +177,9 @@ const CHARTS: Record<number, string> = {
 };
 
 function chartFor(image: string): string {
-  const minor = Number(/^1\.(\d+)/.exec(versionInTag(image) ?? '')?.[1]);
-  const version = CHARTS[minor];
+  const [consul] = (versionInTag(image) ?? '').split('+');
+  const [major, minor] = consul.split('.').map(Number);
+  const version = major >= 2 ? consul : CHARTS[minor];
   return version
     ? `chart version ${version}`
     : 'the chart version for this Consul';
