@@ -157,6 +157,15 @@ it('refuses a rescue pod for which the quota has no room', async () => {
   expect(refusalOf(await plan())).toMatch(/consul-rescue.*Raise the quota/);
 });
 
+it('names who needs the SCC that a rescue pod lacks', async () => {
+  const { cluster, plan } = open('outage');
+  cluster.reject(
+    /create pods consul-rescue/,
+    'unable to validate against any security context constraint',
+  );
+  expect(refusalOf(await plan())).toMatch(/repair ServiceAccount the SCC/);
+});
+
 it('makes a rule against orphans a required risk', async () => {
   const { cluster, plan } = open('consul-no-volume', ADD_STORAGE);
   const error = { reason: 'invalid', message: 'denied request: no owner' };

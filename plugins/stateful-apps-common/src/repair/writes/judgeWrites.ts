@@ -115,6 +115,8 @@ function fixOf({ write, result }: Answer): string {
     return `The pod template must meet the rule. If it cannot, or if changing it would replace the last copy of the data, ${exemption}.`;
   if (write.isByController && write.request.verb === 'create')
     return `The StatefulSet's PVC template does not meet the rule, and Kubernetes allows no change to it, so ${exemption}.`;
+  if (message.includes('security context constraint'))
+    return "Ask the cluster's administrator to grant the repair ServiceAccount the SCC of the app's pods in this namespace.";
   return write.hasDefaults
     ? `If the rule requires a label or an annotation, have it added to statefulApps.defaultLabels or statefulApps.defaultAnnotations. Otherwise, ${exemption}.`
     : `To continue, ${exemption}.`;
