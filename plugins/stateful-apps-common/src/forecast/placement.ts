@@ -8,7 +8,9 @@ import {
   tolerationsOf,
 } from '../assess/scheduler';
 import { canMount, matchesNode } from '../kubernetes/nodeTerms';
+import { listFirst } from '../lib/format';
 import { ForecastBlocker, NodeFacts } from '../model';
+import { NodeRequirement } from '../model/scheduling';
 import { joinNames } from './wording';
 
 /** Where a replica's next pod could run. @internal */
@@ -78,8 +80,18 @@ export function isTiedToNode(
   );
 }
 
+function describeRequirement({
+  key,
+  operator,
+  values,
+}: NodeRequirement): string {
+  return operator === 'In' && values.length === 1
+    ? `${key}=${values[0]}`
+    : `${key} ${operator} ${listFirst(values)}`.trim();
+}
+
 function blockerOf(
-  { set }: AssessContext,
+  { set, inputs }: AssessContext,
   name: string,
   obstacle: Obstacle,
 ): ForecastBlocker {
@@ -92,12 +104,21 @@ function blockerOf(
         object: `Pod/${name}`,
         sentence: `No node is schedulable, so ${name} stays Pending.`,
       };
-    case 'selector':
+    case 'selector': {
+      const terms = set.placement?.nodeTerms ?? [];
+      const wanted = terms.map(it => it.map(describeRequirement).join(' and '));
+      // Taints and volumes have already excluded the nodes that match.
+      const usable = inputs.nodes.some(it => matchesNode(terms, it))
+        ? ' that suits the tolerations and volumes'
+        : '';
       return {
         reason: 'NoNode',
         object,
-        sentence: `No schedulable node matches the node selector or node affinity of ${name}. ${pending}`,
+        sentence: `No schedulable node${usable} has ${wanted.join(
+          ', or ',
+        )}, which the node selector or node affinity of ${name} requires. ${pending}`,
       };
+    }
     case 'volume': {
       const { volume } = obstacle;
       const where = volume.pinnedToNodes ?? volume.pinnedToZones;

@@ -98,6 +98,8 @@ function forecastGuard(
     isDataInferred(subject.context.set) ||
     (subject.view.kind === 'other' && !subject.members);
   const fix = !passes && wayForward(subject, answer, isScaleDown);
+  const summary = (isUncounted && describeObstacles(answer)) || sentence;
+  const cause = !passes && steps.flatMap(it => it.blockers)[0]?.sentence;
   const refusal = outcome === 'unknown' ? 'unknown' : 'fail';
   return {
     guard: 'QuorumKept',
@@ -107,7 +109,7 @@ function forecastGuard(
       (passes && describeQuorumKept(subject, answer)) ||
       (!passes && waitForJoining(subject, answer)) ||
       (outcome === 'interrupted' && lost) ||
-      [(isUncounted && describeObstacles(answer)) || sentence, fix]
+      [summary, cause && !summary.includes(cause) && cause, fix]
         .filter(Boolean)
         .join(' '),
     evidence: steps.map((step, index) =>
