@@ -7,7 +7,7 @@ const ref = { cluster: 'practice', namespace: 'course', name: 'shop' };
 const input = {
   ...ref,
   datacenter: 'eu1',
-  labels: { 'example.com/center': '1' },
+  labels: { 'example.com/center': '1', 'sidecar.istio.io/inject': 'true' },
   extraConfig: { telemetry: { disable_hostname: true } },
 };
 
@@ -17,7 +17,10 @@ describe('company settings', () => {
       labels: { team: 'platform' },
       tolerations: [{ key: 'data', operator: 'Exists' }],
     },
-    allowedSettings: { labels: ['example.com/*'], nodeSelector: 'pool' },
+    allowedSettings: {
+      labels: ['example.com/*', 'sidecar.istio.io/inject'],
+      nodeSelector: 'pool',
+    },
   };
   let stage;
   const set = () => stage.world.store.get('statefulsets', 'course', 'shop');
@@ -83,6 +86,10 @@ describe('company settings', () => {
 
   it.each([
     [{ labels: { tier: 'trusted' } }, 'allowedSettings.labels'],
+    [
+      { labels: { 'azure.workload.identity/use': 'true' } },
+      'allowedSettings.labels',
+    ],
     [{ labels: { team: 'other' } }, 'allowedSettings.labels'],
     [{ podAnnotations: { role: 'admin' } }, 'allowedSettings.podAnnotations'],
     [{ nodeSelector: { zone: 'a' } }, 'allowedSettings.nodeSelector'],
@@ -115,6 +122,17 @@ describe('company settings', () => {
         { name: 'other', nodeSelector: { pool: 'gone' } },
         'warning',
       ),
+    ).toContain('No schedulable node has pool=gone');
+  });
+
+  it('name the selector for which an update is refused', async () => {
+    const { body } = await stage.api(
+      '/repair-plan',
+      { repair: 'update', settings: { nodeSelector: { pool: 'gone' } } },
+      { app: 'shop' },
+    );
+    expect(
+      body.guards.find(it => it.guard === body.refusedBy).sentence,
     ).toContain('No schedulable node has pool=gone');
   });
 

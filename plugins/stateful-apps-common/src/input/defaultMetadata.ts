@@ -1,5 +1,9 @@
 import { KUBERNETES_ID_ANNOTATION, LABEL_MANAGED_BY } from '../annotations';
-import { namesApp, whyReserved } from '../kubernetes/metadataKeys';
+import {
+  namesApp,
+  requestsInjection,
+  whyReserved,
+} from '../kubernetes/metadataKeys';
 import { asRecord } from '../lib/json';
 import { KEY_PATTERN, VALUE_PATTERN } from '../lib/labels';
 import { ObjectMetadata } from '../model';
@@ -10,7 +14,7 @@ type Setting = 'defaultLabels' | 'defaultAnnotations';
 const OWNERSHIP = [KUBERNETES_ID_ANNOTATION, LABEL_MANAGED_BY];
 
 export function whyInvalidEntry(
-  setting: Setting,
+  setting: Setting | 'labels',
   key: string,
   value: unknown,
 ): string | undefined {
@@ -18,8 +22,11 @@ export function whyInvalidEntry(
     return 'it is not a valid key. Use a name such as team or example.com/team';
   if (typeof value !== 'string')
     return 'its value is not a string. Put the value in quotes';
-  const reserved = whyReserved(key, value);
+  const reserved = whyReserved(key);
   if (reserved) return `${reserved}. Remove it`;
+  // Defaults also reach temporary pods. For an app's own labels, `allowedSettings` decides.
+  if (setting !== 'labels' && requestsInjection(key, value))
+    return 'it can give a pod a sidecar, a Secret or a cloud identity. Remove it';
   if (setting === 'defaultAnnotations') return undefined;
   if (namesApp(key) || OWNERSHIP.includes(key))
     return 'it says which app or tool an object belongs to. Remove it';

@@ -34,19 +34,18 @@ export function requestsInjection(key: string, value: string): boolean {
 }
 
 /** Why a label or annotation is neither copied to another object nor a default, as a clause. */
-export function whyReserved(key: string, value: string): string | undefined {
+export function whyReserved(key: string): string | undefined {
   if (TRACKING.test(key)) return 'a GitOps tool tracks its objects by it';
   if (CONTROLLERS.test(key) || CONTROLLER_KEYS.test(key))
     return 'it is reserved for Kubernetes, Helm or this plugin';
-  return requestsInjection(key, value)
-    ? 'it can give a pod a sidecar, a Secret or a cloud identity'
-    : undefined;
+  return undefined;
 }
 
 /** Whether an app's label or annotation may be copied. Only an administrator extends a policy's exemption to other objects. */
 export function isCopyable(key: string, value: string): boolean {
   return (
-    !whyReserved(key, value) &&
+    !whyReserved(key) &&
+    !requestsInjection(key, value) &&
     !BACKUP_TOOLS.test(key) &&
     !/exempt|bypass|gatekeeper\.sh\/|kyverno\.io\/|polic.*(?:skip|ignore|except)|(?:skip|ignore).*polic/i.test(
       key,

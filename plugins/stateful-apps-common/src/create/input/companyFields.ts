@@ -5,8 +5,11 @@ import { cleanText } from '../../lib/text';
 
 const MAX_ENTRIES = 32;
 
-function mapOf(whyInvalid: (key: string, value: string) => string | undefined) {
-  return z.record(z.string().max(4096)).superRefine((map, context) => {
+function mapOf(
+  whyInvalid: (key: string, value: string) => string | undefined,
+  text = z.string().trim(),
+) {
+  return z.record(text.max(4096)).superRefine((map, context) => {
     const entries = Object.entries(map);
     if (entries.length > MAX_ENTRIES)
       context.addIssue({
@@ -52,13 +55,16 @@ const toleration = z
 
 /** The fields of `PodOptions`. @internal */
 export const podFields = {
-  labels: mapOf((key, value) => whyInvalidEntry('defaultLabels', key, value))
+  labels: mapOf((key, value) => whyInvalidEntry('labels', key, value))
     .describe('Labels of all objects, pods and PVCs')
     .optional(),
-  podAnnotations: mapOf(key =>
-    key.startsWith('stateful-apps.io/')
-      ? 'it is reserved for this plugin. Remove it'
-      : undefined,
+  podAnnotations: mapOf(
+    key =>
+      key.startsWith('stateful-apps.io/')
+        ? 'it is reserved for this plugin. Remove it'
+        : undefined,
+    // Spaces and line breaks can be part of an annotation.
+    z.string(),
   )
     .describe('Annotations of the pods')
     .optional(),
