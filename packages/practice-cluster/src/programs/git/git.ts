@@ -93,6 +93,9 @@ const init: Subcommand = (context, operands) => {
   });
 };
 
+/** Only Git LFS would read the remote, and no repository here uses it. */
+const remote: Subcommand = context => finish(context, 0, {});
+
 const fetch: Subcommand = (context, operands) => {
   const { rest } = readOptions(operands);
   const [url = 'origin', ref = 'HEAD'] = rest;
@@ -128,6 +131,7 @@ const checkout: Subcommand = (context, operands) => {
 const SUBCOMMANDS: ReadonlyMap<string, Subcommand> = new Map([
   ['clone', clone],
   ['init', init],
+  ['remote', remote],
   ['fetch', fetch],
   ['checkout', checkout],
   ['version', version],

@@ -247,3 +247,22 @@ describe('an update', () => {
     );
   });
 });
+
+describe('the clone script', () => {
+  const html = { source: 'git', repository: 'https://a.example/b' };
+  const scriptOf = set => set.spec.template.spec.initContainers[0].command[2];
+  const released = { set: setOf(buildApp(nginx({ html }))) };
+
+  it.each([
+    ['a new clone', created(nginx({ html })), true],
+    ['a released clone', released, false],
+    ['an app that starts to clone', created(nginx()), true],
+  ])('of %s is the same after any rerun or update', (_, app, hasRemote) => {
+    for (const input of [{ html }, { html: { ...html, ref: 'other' } }]) {
+      const { manifests, overwritten } = resolveUpdate(ref, app, input);
+      expect(overwritten).toEqual([]);
+      for (const each of [manifests, fitManifests(nginx(input), app)])
+        expect(scriptOf(setOf(each)).includes('git remote')).toBe(hasRemote);
+    }
+  });
+});

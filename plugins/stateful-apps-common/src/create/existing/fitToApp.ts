@@ -12,6 +12,7 @@ import {
 } from '../consul/statefulSet';
 import { DefaultImages, withDefaultImages } from '../defaultImages';
 import { AppManifests } from '../manifests';
+import { enableGitLfs } from '../nginx/htmlContainer';
 import { typedPage } from '../nginx/pages';
 import {
   byName,
@@ -179,6 +180,7 @@ export function fitManifests(
 ): AppManifests {
   const manifests = buildApp(request);
   const set = setOf(manifests);
+  enableGitLfs(set, app?.set);
   const task = app
     ? app.set.metadata.annotations?.[ANNOTATION_TASK]
     : request.taskId;

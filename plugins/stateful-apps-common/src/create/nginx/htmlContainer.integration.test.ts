@@ -9,9 +9,11 @@ import {
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { NginxOptions } from '../../model';
+import { fitManifests, setOf } from '../existing/fitToApp';
 import { parseNginxInput } from '../input/parse';
-import { htmlContainer } from './htmlContainer';
 import { generatePage, pagesOf } from './pages';
+
+const hasLfs = !spawnSync('git-lfs', ['version']).error;
 
 let root: string;
 
@@ -37,7 +39,8 @@ function requestOf(html: object) {
  */
 function start(html: object, pod: string, env: object = {}) {
   const request = requestOf(html);
-  const container = htmlContainer(request);
+  const [container] = setOf(fitManifests(request, undefined)).spec.template.spec
+    .initContainers;
   for (const [ordinal, page] of Object.entries(pagesOf(request) ?? {})) {
     writeFileSync(join(root, 'pages', ordinal), page);
   }
@@ -130,6 +133,29 @@ describe('a replica’s volume', () => {
       expect(() => served('secret')).toThrow('ENOENT');
       expect(() => served('.git/config')).toThrow('ENOENT');
     });
+
+    (hasLfs ? describe : describe.skip)(
+      'with a file that requires git-lfs',
+      () => {
+        it.each([undefined, 'main'])('gets its content at the ref %s', ref => {
+          run('lfs', 'install', '--local');
+          run('lfs', 'track', '*.bin');
+          writeFileSync(join(repository, '0/large.bin'), 'large');
+          run('add', '.');
+          run('commit', '-q', '-m', 'Large');
+          // As in alpine/git.
+          execFileSync('git', ['lfs', 'install', '--skip-repo'], {
+            cwd: root,
+            env: { PATH: process.env.PATH, HOME: root },
+          });
+          const local = { HOME: root, REPOSITORY: `file://${repository}` };
+          expect(start({ ...git, ref }, 'web-0', local)).toMatchObject({
+            status: 0,
+          });
+          expect(served('large.bin')).toBe('large');
+        });
+      },
+    );
 
     it('gets it from a branch by name', () => {
       expect(start({ ...git, ref: 'main' }, 'web-0', env).status).toBe(0);

@@ -6,6 +6,7 @@ import {
   NginxOptions,
   ResourceOptions,
 } from '../../model';
+import type { SetObject } from '../existing/readOptions';
 import { generatePage } from './pages';
 
 const OFFSET = 0xcbf29ce484222325n;
@@ -105,6 +106,27 @@ fi
 echo "$SOURCE" > /html/.source
 echo "The volume of $HOSTNAME has its pages."
 `;
+
+const ADD_REMOTE = 'git remote add -- origin "$REPOSITORY"';
+
+/**
+ * Gives a clone the remote from which Git LFS downloads. It is a separate step,
+ * because another script would restart the pods of an app that clones already.
+ *
+ * @internal
+ */
+export function enableGitLfs(set: SetObject, live?: SetObject): void {
+  const [command, liveCommand] = [set, live].map(
+    it =>
+      it?.spec?.template.spec?.initContainers?.find(
+        ({ name }) => name === 'html',
+      )?.command ?? [],
+  );
+  const script = liveCommand.join();
+  if (script.includes('git fetch') && !script.includes(ADD_REMOTE)) return;
+  if (command[2] === CLONE_PAGES)
+    command[2] = CLONE_PAGES.replace('git fetch', `${ADD_REMOTE}\ngit fetch`);
+}
 
 /**
  * The memory that git needs to fetch large files. nginx serves them with less.
