@@ -215,6 +215,7 @@ spec:
         mode: ${{ 'render' if parameters.pullRequest else 'apply' }}
         targetPath: manifests
         useDefaults: true
+        gitLfs: true
         cluster: ${{ parameters.place.cluster }}
         namespace: ${{ parameters.place.namespace }}
         name: ${{ parameters.name }}

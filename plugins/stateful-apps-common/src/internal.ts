@@ -165,6 +165,16 @@ export { checkGitRepository } from './create/input/checkGit';
 export { checkEntityRef } from './create/input/checkNames';
 /** @internal */
 export {
+  convertInput,
+  convertSettings,
+  isBlank,
+} from './create/input/convertInput';
+/** @internal */
+export { asRecord } from './lib/json';
+/** @internal */
+export { enableGitLfs } from './create/nginx/htmlContainer';
+/** @internal */
+export {
   checkImageReference,
   checkQuantity,
 } from './create/input/checkPodSettings';

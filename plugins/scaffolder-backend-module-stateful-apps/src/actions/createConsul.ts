@@ -5,6 +5,7 @@ import {
 import { parseConsulInput } from '@stateful-apps/backstage-plugin-common';
 import { consulInputSchema } from '@stateful-apps/backstage-plugin-common/internal';
 import { createOutput, createStep } from '../lib/create';
+import { completeInput } from '../lib/normalizeInput';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
 
@@ -77,8 +78,9 @@ export function createConsulAction(dependencies: ActionDependencies) {
     supportsDryRun: true,
     schema: { input: () => consulInputSchema, output: () => createOutput },
     async handler(ctx) {
-      const { mode, targetPath, useDefaults } = ctx.input;
-      const request = parseConsulInput(ctx.input);
+      const input = completeInput(ctx.input, consulInputSchema);
+      const { mode, targetPath, useDefaults } = input;
+      const request = parseConsulInput(input);
       await createStep(ctx, {
         request,
         mode,

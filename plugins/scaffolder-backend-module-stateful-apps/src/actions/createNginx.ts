@@ -5,6 +5,7 @@ import {
 import { parseNginxInput } from '@stateful-apps/backstage-plugin-common';
 import { nginxInputSchema } from '@stateful-apps/backstage-plugin-common/internal';
 import { createOutput, createStep } from '../lib/create';
+import { completeInput } from '../lib/normalizeInput';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
 
@@ -81,13 +82,15 @@ export function createNginxAction(dependencies: ActionDependencies) {
     supportsDryRun: true,
     schema: { input: () => nginxInputSchema, output: () => createOutput },
     async handler(ctx) {
-      const { mode, targetPath, useDefaults } = ctx.input;
-      const request = parseNginxInput(ctx.input);
+      const input = completeInput(ctx.input, nginxInputSchema);
+      const { mode, targetPath, useDefaults, gitLfs } = input;
+      const request = parseNginxInput(input);
       await createStep(ctx, {
         request,
         mode,
         targetPath,
         useDefaults,
+        gitLfs,
         ...dependencies,
       });
     },

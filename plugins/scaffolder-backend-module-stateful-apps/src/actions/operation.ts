@@ -8,6 +8,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  convertSettings,
   describeRun,
   didYouMean,
   findOperation,
@@ -60,7 +61,7 @@ const TYPES = {
   count,
   text,
   size: text.transform(normalizeQuantity),
-  object: z.record(z.string(), z.any()),
+  object: z.record(z.string(), z.any()).transform(convertSettings),
 };
 
 /** The input `name` is the app's, so the name of a snapshot set is `snapshotName`. */

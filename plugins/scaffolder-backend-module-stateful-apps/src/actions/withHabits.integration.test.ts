@@ -197,6 +197,15 @@ describe('rendering', () => {
     });
   });
 
+  it('changes the clone script for Git LFS only if asked', async () => {
+    const html = { source: 'git', repository: 'https://a.example/b' };
+    const text = async input =>
+      JSON.stringify(await render({ html, ...input }));
+    expect(await text({ useDefaults: true })).not.toContain('git remote');
+    expect(await text({ gitLfs: 'false' })).not.toContain('git remote');
+    expect(await text({ gitLfs: true })).toContain('git remote');
+  });
+
   it('keeps Flux from substituting the variables of scripts', async () => {
     expect((await render({})).metadata.annotations).toMatchObject({
       'kustomize.toolkit.fluxcd.io/substitute': 'disabled',

@@ -118,7 +118,7 @@ export function createHabits({
           },
         };
         try {
-          const clean = normalizeInput(ctx.input, schema);
+          const clean = normalizeInput(ctx.input);
           const input = isCreation
             ? clean
             : await withApp(ctx, clean, 'entityRef' in strict.properties!);

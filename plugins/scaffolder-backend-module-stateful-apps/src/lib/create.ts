@@ -18,6 +18,7 @@ import {
   DefaultImages,
   defaultsFor,
   describeAddress,
+  enableGitLfs,
   entityPaths,
   ObjectMetadata,
   recordDefaults,
@@ -231,6 +232,7 @@ export async function createStep(
     mode?: 'apply' | 'render';
     targetPath?: string;
     useDefaults?: boolean;
+    gitLfs?: boolean;
     defaults?: unknown;
     defaultImages?: DefaultImages;
     defaultMetadata?: ObjectMetadata;
@@ -257,6 +259,7 @@ export async function createStep(
       defaults,
     );
     if (options.useDefaults) addMetadata(manifests, options.defaultMetadata);
+    if (options.gitLfs) enableGitLfs(setOf(manifests));
     // The entity may be registered long after the deployment, and would then give no ownership.
     const owner = request.expectedOwner?.toLowerCase();
     const { metadata } = setOf(manifests);

@@ -1,4 +1,5 @@
 import { InputError } from '@backstage/errors';
+import { convertInput } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 
 const DNS_LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
@@ -54,7 +55,7 @@ export function parseInput<TSchema extends z.ZodTypeAny>(
   schema: TSchema,
   input: unknown,
 ): z.output<TSchema> {
-  const parsed = schema.safeParse(input);
+  const parsed = schema.safeParse(convertInput(input, schema));
   if (parsed.success) return parsed.data;
   const problems = parsed.error.issues.map(
     ({ path, message }) => `${path.join('.') || 'input'}: ${message}`,

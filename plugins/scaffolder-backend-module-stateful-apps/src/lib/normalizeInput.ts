@@ -1,6 +1,11 @@
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import { InputError } from '@backstage/errors';
 import { JsonObject } from '@backstage/types';
+import {
+  convertInput,
+  isBlank,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { z } from 'zod/v3';
 
 /** The part of JSON Schema that zod derives for an action's input. */
 export interface Schema {
@@ -11,7 +16,6 @@ export interface Schema {
   enum?: unknown[];
   anyOf?: Schema[];
   properties?: Record<string, Schema>;
-  additionalProperties?: Schema | boolean;
   items?: Schema;
   $ref?: string;
 }
@@ -84,39 +88,6 @@ export function loosen(schema: Schema, root = schema): Schema {
   );
 }
 
-const isBlank = (value: unknown): boolean =>
-  value === null || (typeof value === 'string' && value.trim() === '');
-
-/** Converts numbers and Booleans as the schema expects them, and drops blank fields. */
-function convert(value: unknown, schema: Schema, root: Schema): any {
-  const {
-    type,
-    properties,
-    additionalProperties: values,
-    items = {},
-  } = flatten(schema, root);
-  if (Array.isArray(value)) return value.map(it => convert(it, items, root));
-  if (value && typeof value === 'object') {
-    const given = Object.entries(value).filter(
-      ([, it]) => it !== undefined && !(properties && isBlank(it)),
-    );
-    return mapValues(Object.fromEntries(given), (it, key) =>
-      convert(
-        it,
-        properties?.[key] ?? (typeof values === 'object' ? values : {}),
-        root,
-      ),
-    );
-  }
-  const text = String(value).trim().toLowerCase();
-  if (type === 'string' && value !== null) return String(value);
-  if (type === 'array' && typeof value === 'string') return [value];
-  if (type === 'boolean' && /^(true|false)$/.test(text)) return text === 'true';
-  return (type === 'integer' || type === 'number') && /^-?\d+$/.test(text)
-    ? Number(text)
-    : value;
-}
-
 /** Completes a short reference, such as `guests`. */
 function completeRef(target: any, key: string, defaultKind: string): void {
   const text = target?.[key];
@@ -128,11 +99,11 @@ function completeRef(target: any, key: string, defaultKind: string): void {
 }
 
 /**
- * An action's input in its clean form.
+ * An action's input without its blank fields.
  *
  * @throws InputError for a blank value whose absence would make the action touch more.
  */
-export function normalizeInput(given: JsonObject, schema: Schema): JsonObject {
+export function normalizeInput(given: JsonObject): JsonObject {
   const narrowing = [
     'prefix',
     'keys',
@@ -141,7 +112,9 @@ export function normalizeInput(given: JsonObject, schema: Schema): JsonObject {
       ? ['ordinal']
       : []),
   ];
-  const input = convert(given, schema, schema);
+  const input = Object.fromEntries(
+    Object.entries(given).filter(([, it]) => it !== undefined && !isBlank(it)),
+  );
   const blank = narrowing.find(it => isBlank(given[it]));
   if (blank && narrowing.every(it => input[it] === undefined))
     throw new InputError(
@@ -149,6 +122,13 @@ export function normalizeInput(given: JsonObject, schema: Schema): JsonObject {
     );
   if (typeof input.reason === 'string')
     input.reason = input.reason.replace(/\s+/g, ' ');
+  completeRef(input, 'entityRef', 'component');
+  return input;
+}
+
+/** A create action's input, with its short forms written out. It is not validated yet. */
+export function completeInput<T>(given: unknown, schema: z.ZodType<T>): T {
+  const input: any = convertInput(given, schema);
   for (const name of ['persistence', 'volume']) {
     if (typeof input[name] !== 'object') continue;
     const { storageClassName: storageClass, ...volume } = input[name];
@@ -160,7 +140,6 @@ export function normalizeInput(given: JsonObject, schema: Schema): JsonObject {
   if (typeof input.antiAffinity === 'object')
     input.antiAffinity.type ??= 'required';
   if (typeof input.leave === 'object') input.leave.enabled ??= true;
-  completeRef(input, 'entityRef', 'component');
   completeRef(input, 'expectedOwner', 'group');
   completeRef(input.entity, 'owner', 'group');
   completeRef(input.entity, 'system', 'system');

@@ -104,3 +104,10 @@ it('suggests a valid name for a snapshot set', () => {
     }),
   ).toThrow('before-release-2');
 });
+
+it('drops blank settings, which would be resets in a stored run', () => {
+  const settings = { backupSchedule: '', labels: { a: '' }, leave: null };
+  expect(
+    readQuery(repairRequestSchema, { repair: 'update', settings }).settings,
+  ).toEqual({ labels: { a: '' }, leave: null });
+});

@@ -2,6 +2,7 @@ import { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import {
   checkImageReference,
   checkQuantity,
+  convertSettings,
   normalizeQuantity,
   OperationParameter,
   OPERATIONS,
@@ -53,7 +54,7 @@ const settings = z.preprocess(value => {
   } catch {
     return value;
   }
-}, z.record(z.string().max(64), z.unknown(), 'must be a JSON object of the settings that change'));
+}, z.record(z.string().max(64), z.unknown(), 'must be a JSON object of the settings that change').transform(convertSettings));
 
 function objectName(what: string) {
   const message = `must be the name of a ${what}`;

@@ -42,10 +42,10 @@ export function defaultsFor(options: AppOptions, config: unknown): AppDefaults {
   const { kind } = options;
   const isCourse = kind === 'consul' && options.preset === 'course';
   try {
-    const defaults = parseWith<AppDefaults>(
-      defaultsSchema,
-      withText({ ...general, ...asRecord({ consul, nginx }[kind]) }),
-    );
+    const defaults = parseWith<AppDefaults>(defaultsSchema, {
+      ...general,
+      ...asRecord({ consul, nginx }[kind]),
+    });
     const resources = mergeResources(
       isCourse ? {} : { requests: REQUESTS[kind] },
       defaults.resources ?? {},
@@ -61,19 +61,6 @@ export function defaultsFor(options: AppOptions, config: unknown): AppDefaults {
       }`,
     );
   }
-}
-
-/** YAML reads `cpu: 1` as a number and `inject: false` as a Boolean, where Kubernetes needs text. */
-function withText({
-  extraConfig,
-  ...settings
-}: Record<string, unknown>): object {
-  const converted = JSON.parse(JSON.stringify(settings), (key, value) =>
-    typeof value === 'object' || key === 'tolerationSeconds'
-      ? value
-      : String(value),
-  );
-  return extraConfig ? { ...converted, extraConfig } : converted;
 }
 
 /** The defaults that an existing app was created with. @internal */

@@ -42,6 +42,25 @@ describe.each(databases.eachSupportedId())('DatabaseRepairJournal, %p', id => {
     expect(await journal.list(ref, { limit: 5, before })).toEqual(older);
   });
 
+  it('reads the blanks that a release stored as resets', async () => {
+    const { journal } = await create();
+    const run = approved();
+    const withResets = reset => {
+      const settings = {
+        backupSchedule: reset,
+        resources: { limits: { cpu: reset } },
+        labels: { empty: '' },
+      };
+      const action = { type: 'apply-settings', settings };
+      return {
+        request: { repair: 'update', settings },
+        plan: { ...run.plan, steps: [{ action }] },
+      };
+    };
+    await journal.add({ ...run, ...withResets('') });
+    expect(await journal.find(ref, run.id)).toMatchObject(withResets(null));
+  });
+
   it('keeps what was approved, intended and done', async () => {
     const { journal } = await create();
     const run = approved();

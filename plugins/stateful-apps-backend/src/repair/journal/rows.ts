@@ -6,6 +6,10 @@ import {
   RepairState,
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  asRecord,
+  isBlank,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { appColumns } from '../../lib/database/queries';
 import { notesOf } from './restricted';
 
@@ -66,8 +70,21 @@ export function toRow(run: RepairRun): Partial<RepairRow> {
   };
 }
 
+/** Up to 0.5.0, a blank setting meant `null`. Later requests lose their blanks before they are stored. */
+function markLegacyResets(settings: Record<string, unknown>): void {
+  for (const [key, value] of Object.entries(settings)) {
+    if (isBlank(value)) settings[key] = null;
+    else if (!['labels', 'podAnnotations', 'nodeSelector'].includes(key))
+      markLegacyResets(asRecord(value) ?? {});
+  }
+}
+
 export function toRun(row: RepairRow, steps: readonly StepRow[]): RepairRun {
   const plan: RepairPlan = JSON.parse(row.plan);
+  const request: RepairRun['request'] = JSON.parse(row.request);
+  if (request.repair === 'update') markLegacyResets(request.settings);
+  for (const { action } of plan.steps)
+    if (action?.type === 'apply-settings') markLegacyResets(action.settings);
   const stepRuns = plan.steps.map((_, index) =>
     toStepRun(steps.find(({ step }) => step === index)),
   );
@@ -75,7 +92,7 @@ export function toRun(row: RepairRow, steps: readonly StepRow[]): RepairRun {
     id: row.id,
     ref: appColumns(row),
     setUid: row.set_uid,
-    request: JSON.parse(row.request),
+    request,
     plan,
     state: row.state,
     ...(row.why && { why: row.why }),

@@ -21,6 +21,7 @@ import { ANNOTATION_DEFAULTS } from '../companyDefaults';
 import { resolveConsulOptions } from '../consul/options';
 import { DefaultImages } from '../defaultImages';
 import { describedEntity } from '../describedEntity';
+import { convertSettings } from '../input/convertInput';
 import { consulInputSchema, nginxInputSchema } from '../input/inputSchemas';
 import { parseWith } from '../input/parse';
 import { findOptionProblems } from '../input/requestSchema';
@@ -115,10 +116,12 @@ function resolveOptions(
     ...ref,
     ...Object.fromEntries(changed.map(name => [name, merged[name]])),
   };
+  const cleared = Object.fromEntries(changed.map(name => [name, undefined]));
   if (current.kind === 'consul') {
     const parsed = parseWith(consulInputSchema, input);
     return resolveConsulOptions({
       ...current,
+      ...cleared,
       ...parsed,
       image: parsed.image || current.image,
       servers: parsed.servers ?? current.servers,
@@ -129,6 +132,7 @@ function resolveOptions(
   const parsed = parseWith(nginxInputSchema, input);
   const options = resolveNginxOptions({
     ...current,
+    ...cleared,
     ...parsed,
     image: parsed.image || current.image,
     replicas: parsed.replicas ?? current.replicas,
@@ -270,13 +274,14 @@ function hasEarlierScript(set: SetObject): boolean {
 export function resolveUpdate(
   ref: AppRef,
   app: ExistingApp,
-  settings: Settings,
+  given: Settings,
   images?: DefaultImages,
 ): {
   request: CreateAppRequest;
   manifests: AppManifests;
   overwritten: string[];
 } {
+  const settings = convertSettings(given);
   const options = resolveOptions(ref, readOptions(app)!, settings);
   const request = fitRequest(
     {

@@ -145,7 +145,7 @@ describe('the input of an action', () => {
       /^resources\.requests\.cpu: 2 exceeds the limit of 500m/,
     ],
     [{ resources: { requests: { gpu: '1' } } }, /^resources\.requests: Unrec/],
-    [{ image: 7 }, /^image: /],
+    [{ image: [7] }, /^image: /],
     [{ persistence: { type: 'claim', size: '10' } }, /`10Gi`/],
     [{ persistence: { type: 'claim', size: '1024m' } }, /`1024Mi`/],
     [{ resources: { limits: { memory: '512' } } }, /`512Mi`/],
@@ -185,7 +185,7 @@ describe('the input of an action', () => {
       { html: { source: 'inline', pages: {} } },
       /^html\.pages: There is no page/,
     ],
-    [{ html: { source: 'inline', pages: { 0: 1 } } }, /^html\.pages\.0: /],
+    [{ html: { source: 'inline', pages: { 0: [1] } } }, /^html\.pages\.0: /],
     [{ html: { source: 'ftp' } }, /^html\.source: /],
     [
       { html: { source: 'git', repository: 'https://u:p@host/a' } },

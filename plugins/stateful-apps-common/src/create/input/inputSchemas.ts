@@ -144,6 +144,12 @@ export const nginxInputSchema: z.ZodType<NginxInput> = z
         'What each replica serves. `generated`: a page with the replica’s name. `inline`: the pages in this input. `git`: a folder of a repository. Default: `generated`.',
       )
       .optional(),
+    gitLfs: z
+      .boolean()
+      .describe(
+        'Whether `render` writes a clone script that supports Git LFS. Setting it for a deployed app replaces its pods. `apply` always gives a new app that script. Default: `false`.',
+      )
+      .optional(),
     volume: z
       .discriminatedUnion('type', [fields.emptyDir, claimField])
       .describe(

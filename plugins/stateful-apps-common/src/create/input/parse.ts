@@ -1,38 +1,16 @@
 import { InputError } from '@backstage/errors';
 import { z } from 'zod/v3';
-import { asRecord } from '../../lib/json';
 import { AppOptions, CreateAppRequest } from '../../model';
 import { resolveConsulOptions } from '../consul/options';
 import { imagesOf } from '../manifests';
 import { resolveNginxOptions } from '../nginx/options';
 import { checkImageReference } from './checkPodSettings';
+import { convertInput } from './convertInput';
 import { consulInputSchema, nginxInputSchema } from './inputSchemas';
 import { createAppRequestSchema } from './requestSchema';
 import { CreateInput, NginxInput } from './types';
 
 const SHOWN = 20;
-
-const COUNTS = ['servers', 'replicas', 'minQuorum', 'gracePeriodSeconds'];
-const SECTIONS = ['', 'options', 'leave', 'resources', 'requests', 'limits'];
-
-/** YAML makes a number of `cpu: 0.5`, and a form makes text of a count. */
-function withExpectedTypes(value: unknown, key = '', depth = 0): unknown {
-  if (typeof value === 'number')
-    return key === 'cpu' || key === 'memory' ? String(value) : value;
-  if (typeof value === 'string')
-    return COUNTS.includes(key) && /^\d{1,9}$/.test(value.trim())
-      ? Number(value)
-      : value;
-  const record = SECTIONS.includes(key) && depth < 4 && asRecord(value);
-  return record
-    ? Object.fromEntries(
-        Object.entries(record).map(([name, it]) => [
-          name,
-          withExpectedTypes(it, name, depth + 1),
-        ]),
-      )
-    : value;
-}
 
 /**
  * Parses external input with a schema.
@@ -48,7 +26,7 @@ export function parseWith<T>(
   input: unknown,
   root?: string,
 ): T {
-  const result = schema.safeParse(withExpectedTypes(input));
+  const result = schema.safeParse(convertInput(input, schema));
   if (result.success) return result.data;
   const problems = result.error.issues.map(({ path, message }) => {
     const [first, ...rest] = path;

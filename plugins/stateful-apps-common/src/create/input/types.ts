@@ -82,4 +82,6 @@ export interface NginxInput extends CreateInput {
         image?: string;
       });
   volume?: { type: 'emptyDir' } | ClaimInput;
+  /** Whether `render` writes a clone script that supports Git LFS. Default: `false`. */
+  gitLfs?: boolean;
 }

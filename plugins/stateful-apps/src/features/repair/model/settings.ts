@@ -43,7 +43,11 @@ export function draftOf(
       const value = readPath(requested, path);
       return [
         field,
-        String((value === undefined ? readPath(options, path) : value) ?? ''),
+        String(
+          (value === undefined || value === ''
+            ? readPath(options, path)
+            : value) ?? '',
+        ),
       ];
     }),
   ) as Record<Field, string>;
@@ -115,7 +119,10 @@ export function changedSettings(
   if (draft.source !== 'inline') return settings;
   for (const ordinal of Object.keys({ ...before.pages, ...draft.pages })) {
     if (draft.pages[ordinal] !== before.pages[ordinal])
-      set(`html.pages.${ordinal}`, draft.pages[ordinal] ?? null);
+      set(
+        `html.pages.${ordinal}`,
+        draft.pages[ordinal]?.trim() ? draft.pages[ordinal] : null,
+      );
   }
   return settings;
 }
