@@ -388,6 +388,12 @@ export {
   returnTemplate,
 } from './repair/fieldManagers';
 /** @internal */
+export { handOver } from './repair/source/handOver';
+/** @internal */
+export { judgeDeletion } from './repair/source/judgeSource';
+/** @internal */
+export { markedSource } from './assess/findSource';
+/** @internal */
 export { consulImage } from './repair/judge/downgrade';
 /** @internal */
 export { nextMove } from './repair/nextMove';

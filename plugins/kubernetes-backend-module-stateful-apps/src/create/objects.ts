@@ -1,4 +1,8 @@
-import { escapeForYaml } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  escapeForYaml,
+  handOver,
+  ManagedMeta,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   WritableResourceDefinition,
@@ -76,6 +80,36 @@ function canForce(error: unknown, takesEdits = false): boolean {
   );
 }
 
+/**
+ * Patches only `managedFields`, so no value changes. The controller's status
+ * update follows each apply, and can outdate an attempt.
+ */
+async function releaseFields(
+  context: GatewayContext,
+  upstream: Awaited<ReturnType<typeof objectRequest>>,
+  before: unknown,
+  attemptsLeft = 5,
+): Promise<void> {
+  const after = (await getObject(context.client, upstream)) as
+    | { metadata: ManagedMeta }
+    | undefined;
+  const managedFields = after && handOver(before, after);
+  if (!managedFields) return;
+  const { resourceVersion } = after.metadata;
+  await sendWrite(context.client, {
+    ...upstream,
+    method: 'PATCH',
+    headers: {
+      ...upstream.headers,
+      'content-type': 'application/merge-patch+json',
+    },
+    body: JSON.stringify({ metadata: { resourceVersion, managedFields } }),
+  }).catch(error => {
+    if (error.reason !== 'conflict' || attemptsLeft === 1) throw error;
+    return releaseFields(context, upstream, before, attemptsLeft - 1);
+  });
+}
+
 /** Server-side apply. Fields of any manager but this plugin are a conflict. */
 export async function serveApply(
   context: GatewayContext,
@@ -116,10 +150,16 @@ export async function serveApply(
           },
           body: escapeForYaml(JSON.stringify(body)),
         });
-      return apply(false).catch(error => {
+      const before =
+        what.handsOver && !what.dryRun
+          ? await getObject(context.client, upstream)
+          : undefined;
+      const applied = await apply(false).catch(error => {
         if (!canForce(error, what.takesEdits)) throw error;
         return apply(true);
       });
+      if (before) await releaseFields(context, upstream, before);
+      return applied;
     },
   );
   response.json({ object });

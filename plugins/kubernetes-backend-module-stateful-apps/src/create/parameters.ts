@@ -46,6 +46,7 @@ const list = z.object({
 const apply = object.extend({
   dryRun,
   takesEdits: parameterSchemas.flag.optional(),
+  handsOver: parameterSchemas.flag.optional(),
 });
 const remove = object.extend({ dryRun, uid });
 

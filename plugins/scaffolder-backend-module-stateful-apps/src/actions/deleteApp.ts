@@ -86,6 +86,7 @@ export function createDeleteAction({ apps }: ActionDependencies) {
         );
         if (answer.loss) ctx.logger.warn(answer.loss);
         logChanges(answer.changes, ctx.logger);
+        for (const task of answer.followUp ?? []) ctx.logger.warn(task);
         if (answer.failure) {
           const { object, message, next } = answer.failure;
           throw new Error(

@@ -214,10 +214,11 @@ export class DefaultAppCreationService implements AppCreationService {
     this.#requireEnabledNamespace(request.ref);
     if (!dryRun) await this.#operations?.requireNone(request.ref, signal);
     const gateway = this.#gateway;
+    const now = this.#clock.now();
     const store = this.#watched(request.ref.cluster)?.watcher?.store;
     const snapshots = store && snapshotsNamedAfter(store, request.ref);
     return this.#exclusively(request.ref, dryRun, () =>
-      deleteApp({ gateway, request, snapshots, dryRun, signal }).catch(
+      deleteApp({ gateway, request, snapshots, dryRun, now, signal }).catch(
         error => {
           throw toReadError(error, request.ref);
         },

@@ -3,10 +3,15 @@ import {
   AppRef,
   DeleteAppRequest,
   DeleteAppResult,
+  GuardResult,
   ObjectChange,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { nameObject } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  judgeDeletion,
+  nameObject,
+  projectObject,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
   GatewayError,
@@ -31,25 +36,35 @@ export async function deleteApp(options: {
   /** The names of the app's VolumeSnapshots, which are never deleted with it. */
   snapshots?: string[];
   dryRun: boolean;
+  now: number;
   signal?: AbortSignal;
 }): Promise<DeleteAppResult> {
-  const { gateway, request, dryRun, signal, snapshots = [] } = options;
+  const { gateway, request, dryRun, now, signal, snapshots = [] } = options;
   const { ref } = request;
   const found = await findObjects(gateway, ref, signal);
   if (found.length === 0) throw appNotFound(ref);
 
+  const set = projectObject(
+    'statefulsets',
+    found.find(it => it.resource === 'statefulsets')?.object,
+  );
+  const deletesState = found.some(it => isKept(it, {}) && !isKept(it, request));
+  const { refusal, followUp = [] } = set
+    ? judgeDeletion({ set, now }, deletesState)
+    : {};
+  const tasks = followUp.length > 0 && { followUp };
   const changes: ObjectChange[] = [];
   for (const each of found) {
     const object = each.ref;
     try {
       requireNotAborted(object, signal);
-      requireDeletable(each, request);
+      requireDeletable(each, request, refusal);
       const kept = isKept(each, request);
       if (!kept) await deleteObject(gateway, ref.cluster, each, dryRun);
       changes.push({ object, change: kept ? 'kept' : 'deleted', diff: [] });
     } catch (error) {
       const failure = explainFailure(error, object, RETRY_HINT);
-      return { dryRun, outcome: 'failed', changes, failure };
+      return { dryRun, outcome: 'failed', changes, failure, ...tasks };
     }
   }
   for (const name of snapshots) {
@@ -62,7 +77,7 @@ export async function deleteApp(options: {
     changes.push({ object, change: 'kept', diff: [] });
   }
   const loss = describeLoss(found, request, snapshots.length > 0);
-  return { dryRun, outcome: 'done', changes, ...(loss && { loss }) };
+  return { dryRun, outcome: 'done', changes, ...(loss && { loss }), ...tasks };
 }
 
 function mountsClaims({ object }: FoundObject): boolean {
@@ -132,7 +147,10 @@ async function deleteObject(
   }
 }
 
-function isKept({ resource }: FoundObject, request: DeleteAppRequest): boolean {
+function isKept(
+  { resource }: FoundObject,
+  request: Partial<DeleteAppRequest>,
+): boolean {
   switch (resource) {
     case 'persistentvolumeclaims':
       return !request.deleteClaims;
@@ -146,8 +164,15 @@ function isKept({ resource }: FoundObject, request: DeleteAppRequest): boolean {
 function requireDeletable(
   { ref, resource, object }: FoundObject,
   { ref: app, deleteClaims }: DeleteAppRequest,
+  missingPause: GuardResult | undefined,
 ): void {
   requireManaged(ref, object, app.name);
+  if (missingPause)
+    throw new WriteProblem(
+      ref,
+      `A sync would recreate ${app.name} without the deleted PVCs or Secrets.`,
+      `${missingPause.sentence} The command is \`${missingPause.command}\`.`,
+    );
   if (resource !== 'statefulsets' || deleteClaims) return;
   const { persistentVolumeClaimRetentionPolicy: policy } = object.spec as {
     persistentVolumeClaimRetentionPolicy?: { whenDeleted?: string };

@@ -94,7 +94,7 @@ export class CreateGatewayClient implements CreateGateway {
   async applyObject(
     ref: GatewayObjectRef,
     object: object,
-    options: { dryRun: boolean; takesEdits?: boolean; signal?: AbortSignal },
+    options: Parameters<CreateGateway['applyObject']>[2],
   ): Promise<unknown> {
     const answer = await this.#request(
       {
@@ -103,6 +103,7 @@ export class CreateGatewayClient implements CreateGateway {
           namespace: ref.namespace,
           dryRun: options.dryRun,
           takesEdits: options.takesEdits,
+          handsOver: options.handsOver,
         },
         body: object,
         signal: withTimeout(options.signal, TIMEOUT_MS),

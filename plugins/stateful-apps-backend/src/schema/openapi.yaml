@@ -3041,6 +3041,7 @@ components:
                   - NoNodeFits
                   - VoterNotRemoved
                   - ReplicasMayDiffer
+                  - ClaimManaged
               sentence: { type: string }
               isRequired:
                 description: Set if even an approval without acceptsRisks is refused.
@@ -3164,6 +3165,10 @@ components:
         snapshotName:
           description: For `snapshot-volumes`, the name of the new set.
           type: string
+        followUp:
+          description: What to do afterwards in the tool that deploys the app, in order.
+          type: array
+          items: { type: string }
         nextOrdinal:
           description: If the plan adds replicas, the ordinal of the first.
           type: integer
@@ -4400,6 +4405,10 @@ components:
         loss:
           description: Which data the deletion destroys. Absent if it destroys none.
           type: string
+        followUp:
+          description: What to do afterwards in the tool that deploys the app, in order.
+          type: array
+          items: { type: string }
         changes:
           type: array
           items: { $ref: '#/components/schemas/ObjectChange' }

@@ -1,3 +1,4 @@
+import { isKustomized } from '../kubernetes/annotateCommand';
 import { quote } from '../lib/shell';
 import { AdviceSource, StatefulSetFacts } from '../model';
 
@@ -15,26 +16,33 @@ export function describeSource({ tool, name }: AdviceSource): string {
 }
 
 /**
- * The command that pauses GitOps sync.
+ * The command that pauses or resumes GitOps sync.
  *
  * @param source - from `findSource`; only Argo CD and Flux have such a command.
  *
  * @internal
  */
-export function pauseCommand(
-  { labels }: StatefulSetFacts,
+export function syncCommand(
+  verb: 'suspend' | 'resume',
+  set: StatefulSetFacts,
   { tool, name }: AdviceSource,
 ): string {
   if (tool === 'Argo CD') {
     // An Application outside Argo CD's own namespace is tracked as
     // namespace_name.
     const application = quote(name.replace('_', '/'));
-    return `argocd app set ${application} --sync-policy none`;
+    const policy = verb === 'suspend' ? 'none' : 'automated';
+    return `argocd app set ${application} --sync-policy ${policy}`;
   }
-  const kind = labels['kustomize.toolkit.fluxcd.io/name']
-    ? 'kustomization'
-    : 'helmrelease';
+  const kind = isKustomized(set) ? 'kustomization' : 'helmrelease';
   const [object, namespace] = name.split('/').reverse();
   const where = namespace ? ` -n ${quote(namespace)}` : '';
-  return `flux suspend ${kind} ${quote(object)}${where}`;
+  return `flux ${verb} ${kind} ${quote(object)}${where}`;
+}
+
+/** The fix for a change that conflicts with a field that the source applies. */
+export function changeThere(source: AdviceSource): string {
+  return `Make this change in ${describeSource(
+    source,
+  )}. It cannot be made here, even during a pause.`;
 }

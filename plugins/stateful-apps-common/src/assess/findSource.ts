@@ -1,10 +1,12 @@
 import { LABEL_INSTANCE, LABEL_MANAGED_BY, MANAGED_BY } from '../annotations';
-import { AdviceSource, Evidence, StatefulSetFacts } from '../model';
+import { AdviceSource, ClaimFacts, Evidence, StatefulSetFacts } from '../model';
 import { evidence } from './checks/check';
 
 const HELM_RELEASE = 'meta.helm.sh/release-name';
 const ARGO_TRACKING = 'argocd.argoproj.io/tracking-id';
 const ARGO_INSTANCE = 'argocd.argoproj.io/instance';
+
+type Marked = Pick<StatefulSetFacts, 'labels' | 'annotations'>;
 
 /**
  * The markers that tools put on objects they manage. Helm is last, because the
@@ -14,7 +16,7 @@ const MARKS: ReadonlyArray<{
   tool: AdviceSource['tool'];
   on: 'labels' | 'annotations';
   key: string;
-  name: (value: string, set: StatefulSetFacts) => string;
+  name: (value: string, object: Marked) => string;
 }> = [
   {
     tool: 'Argo CD',
@@ -34,7 +36,7 @@ const MARKS: ReadonlyArray<{
     tool: 'Flux' as const,
     on: 'labels' as const,
     key: `${kind}.toolkit.fluxcd.io/name`,
-    name: (value: string, { labels }: StatefulSetFacts) => {
+    name: (value: string, { labels }: Marked) => {
       const namespace = labels[`${kind}.toolkit.fluxcd.io/namespace`];
       return namespace ? `${namespace}/${value}` : value;
     },
@@ -109,4 +111,45 @@ export function findSource(
     };
   }
   return undefined;
+}
+
+/** The tool whose marker any object has. Only a StatefulSet shows whether Argo CD set the instance label. */
+export function markedSource({
+  labels = {},
+  annotations = {},
+}: Partial<Marked>): AdviceSource | undefined {
+  const object = { labels, annotations };
+  const mark = MARKS.find(
+    ({ on, key }) => key !== LABEL_INSTANCE && object[on][key],
+  );
+  return (
+    mark && {
+      tool: mark.tool,
+      name: mark.name(object[mark.on][mark.key], object),
+    }
+  );
+}
+
+/** The tool that applies a PVC itself. Labels that the PVC got from its template do not count. */
+export function sourceOfClaim(
+  set: StatefulSetFacts,
+  claim: ClaimFacts,
+): AdviceSource | undefined {
+  const template = set.claimTemplates.find(it =>
+    claim.name.startsWith(`${it.name}-${set.name}-`),
+  );
+  // An operator also copies the markers of its custom resource.
+  if (template && set.owner) return undefined;
+  const inherited = template ? { ...template.labels, ...set.matchLabels } : {};
+  const labels = Object.fromEntries(
+    Object.entries(claim.labels).filter(
+      ([key, value]) => inherited[key] !== value,
+    ),
+  );
+  const ofSet = findSource(set)?.source;
+  const isTracked = ofSet?.isInferred && labels[LABEL_INSTANCE] === ofSet.name;
+  return (
+    markedSource({ labels, annotations: claim.ownerAnnotations }) ??
+    (isTracked ? ofSet : undefined)
+  );
 }

@@ -231,6 +231,8 @@ export interface DeleteAppResult {
   outcome: 'done' | 'failed';
   /** Which data the deletion destroys. Absent if it destroys none. */
   loss?: string;
+  /** What to do afterwards in the tool that deploys the app, in order. */
+  followUp?: string[];
   /** Deleted and kept objects, always including PVCs and Secrets. */
   changes: ObjectChange[];
   failure?: { object: ObjectRef; message: string; next: string };

@@ -169,6 +169,8 @@ export interface RepairPlan {
   risks?: RepairRisk[];
   /** Expected effects that need no consent, such as downtime and cleared scratch space. */
   notes?: string[];
+  /** What to do afterwards in the tool that deploys the app, in order. The result repeats it. */
+  followUp?: string[];
   /** Set if the plan is refused only because time is missing. */
   wait?: RepairWait;
   strategy?: RepairStrategy;

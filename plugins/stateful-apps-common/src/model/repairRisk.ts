@@ -35,6 +35,7 @@ export const REPAIR_RISKS = {
   NoNodeFits: { isLoss: false },
   VoterNotRemoved: { isLoss: false, isAdvisory: true },
   ReplicasMayDiffer: { isLoss: false, isAdvisory: true },
+  ClaimManaged: { isLoss: false, isAdvisory: true },
 } as const;
 
 /** The code of a risk, stable across versions. @public */

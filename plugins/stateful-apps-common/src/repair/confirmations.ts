@@ -1,13 +1,9 @@
-import { pauseCommand } from '../advise/source';
-import {
-  ANNOTATION_MACHINES_OFF,
-  ANNOTATION_SOURCE_PAUSED,
-} from '../annotations';
+import { ANNOTATION_MACHINES_OFF } from '../annotations';
 import { evidence } from '../assess/checks/check';
 import { AssessContext } from '../assess/context';
 import { annotateCommand } from '../kubernetes/annotateCommand';
 import { quote, shellCommand } from '../lib/shell';
-import { AdviceSource, Evidence, StatefulSetFacts } from '../model';
+import { Evidence } from '../model';
 
 /**
  * Gets the operator's Kubernetes user name. A confirmation without a name is
@@ -23,8 +19,8 @@ const WHO = `who=$(kubectl auth whoami -o jsonpath='{.status.userInfo.username}'
  *
  * @internal
  */
-function confirmCommand(
-  set: StatefulSetFacts,
+export function confirmCommand(
+  set: Parameters<typeof annotateCommand>[0],
   annotation: string,
   words: string,
 ): string {
@@ -84,44 +80,4 @@ export function hostOffCommand(
     .map(word => `${word.node}@${word.outage} by ${word.who},`);
   const words = quote(`${others.join('')}${node}@${outage} by `);
   return confirmCommand(context.set, ANNOTATION_MACHINES_OFF, words);
-}
-
-/**
- * A pause confirmation expires, because the objects do not show when the tool
- * resumes.
- */
-const PAUSE_VALID_MS = 60 * 60_000;
-
-const PAUSE_PATTERN = /^(\S+)@([^@\s]+) by (\S.*)$/;
-
-/**
- * Looks for a confirmation that the tool which manages the StatefulSet is
- * paused.
- *
- * @returns who confirmed it, if the confirmation is still valid, and the
- * command that pauses the tool and confirms that.
- *
- * @internal
- */
-export function findSourcePause(
-  { set, now }: AssessContext,
-  source: AdviceSource,
-): { saidBy?: string; command: string } {
-  const [, name, at, who] =
-    PAUSE_PATTERN.exec(set.annotations[ANNOTATION_SOURCE_PAUSED] ?? '') ?? [];
-  // The operator's clock may be ahead, but a far-future timestamp must not
-  // count.
-  const isValid =
-    name === source.name && Math.abs(now - Date.parse(at)) < PAUSE_VALID_MS;
-  const subject = quote(`${source.name}@`);
-  const words = `${subject}"$(date -u +%FT%TZ)"' by '`;
-  const confirm = confirmCommand(set, ANNOTATION_SOURCE_PAUSED, words);
-  return {
-    ...(isValid && { saidBy: who }),
-    // No command pauses every operator, and an inferred Application may not exist.
-    command:
-      source.tool === 'Operator' || source.isInferred
-        ? confirm
-        : `${pauseCommand(set, source)} && ${confirm}`,
-  };
 }

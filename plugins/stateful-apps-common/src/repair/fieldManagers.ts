@@ -1,10 +1,10 @@
 import { ANNOTATION_FIELD_MANAGERS, MANAGED_BY } from '../annotations';
 import { asList, asRecord } from '../lib/json';
 
-type Fields = { [key: string]: Fields | undefined };
+export type Fields = { [key: string]: Fields | undefined };
 
 /** An entry of `metadata.managedFields`. */
-interface Entry {
+export interface Entry {
   manager?: string;
   operation?: string;
   subresource?: string;
@@ -125,7 +125,7 @@ export function returnField(
   return entries.filter(it => it.fieldsV1);
 }
 
-function union(a: Fields = {}, b: Fields = {}): Fields {
+export function union(a: Fields = {}, b: Fields = {}): Fields {
   return Object.fromEntries(
     Object.keys({ ...a, ...b }).map(key => [key, union(a[key], b[key])]),
   );

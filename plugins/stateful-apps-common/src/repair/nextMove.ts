@@ -2,6 +2,7 @@ import { AppInputs, RepairMove, RepairRun } from '../model';
 import { describeResult } from './describeResult';
 import { nextRestoreMove } from './consulRestore/nextRestoreMove';
 import { snapshotMove } from './snapshots/snapshotMove';
+import { resumeTasks } from './source/pause';
 import {
   abortEarly,
   abortHalfway,
@@ -18,6 +19,7 @@ import {
   canStopWaiting,
   hasTimedOut,
   isForwardOnly,
+  isRecovery,
   isUntouched,
   mayHaveLeader,
   startedChanges,
@@ -62,6 +64,11 @@ export function nextMove(
   workedMs = Infinity,
 ): RepairMove {
   const move = decideMove(run, inputs, workedMs);
+  if (move.move === 'end')
+    return {
+      ...move,
+      why: [move.why, ...remainingTasks(run, move.state, inputs)].join(' '),
+    };
   if (move.move !== 'wait' || !run.isCancelled || !canStopWaiting(run))
     return move;
   const isStuck = inputs
@@ -77,6 +84,20 @@ export function nextMove(
         inputs,
       )
     : move;
+}
+
+/** What an ended run leaves to do in the source. A sync must not resume while a change is half done. */
+function remainingTasks(
+  run: RepairRun,
+  state: RepairRun['state'],
+  inputs: AppInputs | undefined,
+): string[] {
+  if (state === 'done' && run.plan.followUp) return run.plan.followUp;
+  const isSettled =
+    state === 'done' || (!isRecovery(run) && startedChanges(run).length === 0);
+  return inputs && isSettled
+    ? resumeTasks({ set: inputs.statefulSet, now: Date.parse(inputs.now) })
+    : [];
 }
 
 function decideMove(

@@ -18,6 +18,7 @@ import { estimateDataLoss } from './dataLoss';
 import { judgeRecovery } from './judge/judgePlan';
 import { planOperation } from './operations/planOperation';
 import { planWithoutSteps } from './planWithoutSteps';
+import { judgeSource } from './source/judgeSource';
 
 const WHY: Record<RepairStrategy, string> = {
   'restart-in-place':
@@ -95,6 +96,7 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
     };
     return { ...plan, wait };
   }
+  const { followUp } = judgeSource(facts.context, steps);
   const notes =
     strategy === 'save-and-rebuild' ? correctExpect(facts.context).notes : [];
   return {
@@ -111,6 +113,7 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
       ? ['all other settings of the StatefulSet']
       : UNTOUCHED[strategy],
     ...(notes.length > 0 && { notes }),
+    ...(followUp.length > 0 && { followUp }),
     leftOut: facts.lost.flatMap(({ nodeId }) => nodeId ?? []),
     ...(updateRevision && { revision: updateRevision }),
   };

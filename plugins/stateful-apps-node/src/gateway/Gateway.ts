@@ -257,13 +257,19 @@ export interface CreateGateway {
    * field of another manager gives `conflict` and a rejected object `invalid`,
    * both with the API server's message.
    * With `takesEdits`, only a manager that applies a field is a conflict.
+   * With `handsOver`, a tool that also applies the object is its only manager afterwards.
    *
    * @returns the object as it is stored, or as it would be in a dry run.
    */
   applyObject(
     ref: GatewayObjectRef,
     object: object,
-    options: { dryRun: boolean; takesEdits?: boolean; signal?: AbortSignal },
+    options: {
+      dryRun: boolean;
+      takesEdits?: boolean;
+      handsOver?: boolean;
+      signal?: AbortSignal;
+    },
   ): Promise<unknown>;
 
   /**

@@ -5,6 +5,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   diffObject,
+  markedSource,
   nameObject,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
@@ -86,7 +87,11 @@ async function apply(
   const after = await gateway.applyObject(
     gatewayRef(cluster, ref),
     desiredObject(object, before, resourceVersion),
-    { dryRun, takesEdits },
+    {
+      dryRun,
+      takesEdits,
+      ...(before && markedSource(before.metadata) && { handsOver: true }),
+    },
   );
   if (!before) {
     // Show the requested object without the API server's defaults, which make

@@ -1,5 +1,9 @@
-import { RepairTarget } from '@stateful-apps/backstage-plugin-node';
+import {
+  GatewayError,
+  RepairTarget,
+} from '@stateful-apps/backstage-plugin-node';
 import { ActionContext, ActionHandler } from './ActionContext';
+import { blockAgain } from './borrowedFields';
 import { restoreTarget, restoreThrough } from './restorePath';
 import { retryFor } from './retryFor';
 import { backupNames } from './saveData';
@@ -27,6 +31,15 @@ export const restoreSnapshot: ActionHandler<'restore-snapshot'> = async (
     const snapshot = await backups.read(run.id, name);
     if (!snapshot) throw new Error(`${name} was not saved.`);
     await restoreThrough(context, target, snapshot);
+  });
+  // The runner checks the block only between steps, and a sync can lift it during this one.
+  await blockAgain(
+    run.plan.steps.flatMap(({ action }) =>
+      action?.type === 'hold-clients' ? action.services : [],
+    ),
+    context,
+  ).catch(error => {
+    if (!(error instanceof GatewayError)) throw error;
   });
   return `${name} was restored.`;
 };

@@ -1,6 +1,6 @@
 import { findSource } from '../../assess/findSource';
 import { AdviceCheck } from '../AdviceCheck';
-import { describeSource, pauseCommand } from '../source';
+import { describeSource, syncCommand } from '../source';
 
 /**
  * Argo CD, Flux, Helm or an operator manages the StatefulSet and reverts
@@ -42,7 +42,7 @@ export const managedBySource: AdviceCheck = {
       }`,
       evidence: [found.evidence],
       // Helm has no sync to pause.
-      ...(!isHelm && { commands: [pauseCommand(set, source)] }),
+      ...(!isHelm && { commands: [syncCommand('suspend', set, source)] }),
     };
   },
 };

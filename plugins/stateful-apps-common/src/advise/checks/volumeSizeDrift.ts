@@ -43,10 +43,10 @@ export const volumeSizeDrift: AdviceCheck = {
       ...finding,
       severity: 'low',
       risk: `A new replica or a recreated PVC gets only ${wanted}, which may not hold the data.`,
-      remedy: `The template is immutable, so recreate the StatefulSet with --cascade=orphan and the new size. No pod restarts.${
+      remedy: `The template is immutable, so recreate the StatefulSet with --cascade=orphan and the new size. ${
         source
-          ? ' Changing only the source fails the sync, and forcing the sync can delete the pods.'
-          : ''
+          ? 'Changing only the source fails the sync, and forcing the sync can delete the pods. If the source lacks anything in the live pod template, such as the annotation of a restart, all pods are replaced. Follow dist-packages/docs/helm-gitops.md#grow-a-disk.'
+          : 'No pod restarts.'
       }`,
       patch: patchFields(
         subject,

@@ -1067,7 +1067,7 @@ export interface components {
             }[];
             refusedBy?: components["schemas"]["RepairGuard"];
             risks?: {
-                code: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "VoterNotRemoved" | "ReplicasMayDiffer";
+                code: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "VoterNotRemoved" | "ReplicasMayDiffer" | "ClaimManaged";
                 sentence: string;
                 isRequired?: boolean;
                 rejections?: string[];
@@ -1118,6 +1118,7 @@ export interface components {
                 request: components["schemas"]["RepairRequest"];
             };
             snapshotName?: string;
+            followUp?: string[];
             nextOrdinal?: number;
             leftOut?: string[];
             backup?: Record<string, unknown>;
@@ -1679,6 +1680,7 @@ export interface components {
             dryRun: boolean;
             outcome: "done" | "failed";
             loss?: string;
+            followUp?: string[];
             changes: components["schemas"]["ObjectChange"][];
             failure?: components["schemas"]["WriteFailure"];
         };

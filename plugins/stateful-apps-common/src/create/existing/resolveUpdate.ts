@@ -1,4 +1,5 @@
 import { InputError } from '@backstage/errors';
+import { changeThere } from '../../advise/source';
 import {
   ANNOTATION_CATALOG_INFO,
   ANNOTATION_CREATED_BY,
@@ -8,6 +9,7 @@ import {
   KUBERNETES_ID_ANNOTATION,
   LABEL_ENTITY,
 } from '../../annotations';
+import { markedSource } from '../../assess/findSource';
 import { didYouMean } from '../../input/text';
 import { asRecord } from '../../lib/json';
 import { shellCommand } from '../../lib/shell';
@@ -327,7 +329,14 @@ export function whyNotApplied(
   result: ExistingApp,
 ): string[] {
   const [asked, got]: Settings[] = [{ ...wanted }, { ...readOptions(result) }];
+  const source = markedSource(result.set.metadata);
+  const fix = source
+    ? changeThere(source)
+    : 'Remove that part with kubectl edit first.';
   return [
+    ...(source
+      ? ['antiAffinity', 'labels', 'podAnnotations', 'podSecurity']
+      : []),
     'resources',
     'imagePullSecrets',
     'backupSchedule',
@@ -342,7 +351,7 @@ export function whyNotApplied(
       name =>
         `${name} would be ${JSON.stringify(
           got[name],
-        )}, because another field manager has set a part of it. Remove that part with kubectl edit first.`,
+        )}, because another field manager has set a part of it. ${fix}`,
     );
 }
 

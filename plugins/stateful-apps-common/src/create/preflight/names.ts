@@ -1,4 +1,7 @@
+import { changeThere } from '../../advise/source';
+import { markedSource } from '../../assess/findSource';
 import { listFirst } from '../../lib/format';
+import { asRecord } from '../../lib/json';
 import { PreflightFinding } from '../../model';
 import {
   afterRefusal,
@@ -24,6 +27,18 @@ function problemsOf(
     object.kind === 'StatefulSet' ? findSetProblems(request, found) : [];
   // The dry run's error would repeat the known problems.
   if (known.length > 0 || !tried || 'after' in tried) return known;
+  const source =
+    tried.refused === 'conflict' &&
+    markedSource(asRecord(asRecord(found)?.metadata) ?? {});
+  if (source)
+    return [
+      {
+        sentence: `The source of ${nameObject(
+          object,
+        )} sets a field that would change.`,
+        next: changeThere(source),
+      },
+    ];
   return [
     {
       sentence: `${nameObject(

@@ -176,9 +176,10 @@ const pendingRevision: RiskCheck = (subject, rounds) => {
     : undefined;
 };
 
-/** The other risks depend on a snapshot, an image or a dry run, and are derived with it. */
+/** The other risks depend on a snapshot, an image, a source or a dry run, and are derived with it. */
 type JudgedRisk = Exclude<
   RepairRiskCode,
+  | 'ClaimManaged'
   | 'LowMemory'
   | 'LicenseUnverified'
   | 'PartialRestore'

@@ -171,7 +171,7 @@ function planUpdate(
         (subject.consul && slots.length > 0 && down.length === 0
           ? [hasLeaderGuard(subject)]
           : [])),
-      noOtherActorGuard(subject, down.length > 0 ? 'rollout' : 'set'),
+      noOtherActorGuard(subject, { expectsRollout: down.length > 0 }),
     ],
     why: warnOfElection(
       subject,

@@ -196,7 +196,7 @@ function cleanUp(subject: OperationCase): OperationResult {
     !raft.lost &&
     subject.view.quorum?.leader;
   return {
-    guards: [noOtherActorGuard(subject, 'pods')],
+    guards: [noOtherActorGuard(subject)],
     why: 'An earlier operation did not revert its temporary changes.',
     ...(subject.consul &&
       removals.length > 0 &&

@@ -53,7 +53,7 @@ function planFormCluster(subject: OperationCase): OperationResult {
     );
   return {
     isRecovery: true,
-    guards: [noOtherActorGuard(subject, 'rollout')],
+    guards: [noOtherActorGuard(subject, { expectsRollout: true })],
     why: `All servers are empty, and wait for more than the ${set.replicas} that start.`,
     notes,
     loss: {

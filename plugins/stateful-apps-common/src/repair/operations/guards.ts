@@ -59,19 +59,17 @@ export function hasLeaderGuard(subject: OperationCase): GuardResult {
 /**
  * The `NobodyElseActs` precheck for a maintenance operation.
  *
- * @param changes - With `set`, a GitOps sync would revert the change. With
- * `rollout`, the same applies, but a rollout in progress is expected.
+ * @param expectsRollout - Whether a rollout in progress is what the operation resolves.
  *
  * @internal
  */
 export function noOtherActorGuard(
-  { context, rollout, source }: OperationCase,
-  changes: 'pods' | 'set' | 'rollout' = 'pods',
+  { context, rollout }: OperationCase,
+  { expectsRollout = false } = {},
 ): GuardResult {
   const result = nobodyElseActsGuard.check({
     context,
-    rollout: changes === 'rollout' ? { ...rollout, moving: false } : rollout,
-    ...(source && changes !== 'pods' && { source }),
+    rollout: expectsRollout ? { ...rollout, moving: false } : rollout,
   });
   return { guard: nobodyElseActsGuard.name, ...result };
 }

@@ -14,6 +14,7 @@ import {
   SHARED_CHECKS,
 } from '../judge/judgePlan';
 import { planWithoutSteps } from '../planWithoutSteps';
+import { judgeSource } from '../source/judgeSource';
 import {
   createOperationCase,
   OperationCase,
@@ -57,6 +58,17 @@ function dispatch(
   if (!planner)
     throw new TypeError(`No such repair: ${JSON.stringify(request)}`);
   return planner.plan(subject, request);
+}
+
+/** Asks for a pause only once nothing else fails `NobodyElseActs`, so that no user pauses in vain. */
+function withPause(
+  guards: GuardResult[],
+  refusal: GuardResult | undefined,
+): GuardResult[] {
+  if (!refusal) return guards;
+  const own = guards.find(it => it.guard === refusal.guard);
+  if (!own) return [...guards, refusal];
+  return guards.map(it => (it === own && it.outcome === 'pass' ? refusal : it));
 }
 
 /**
@@ -110,9 +122,13 @@ export function planOperation(
           found.loss,
           checksFor(subject, found.steps(), checks),
         );
-  const plan = planWith([...found.guards, ...guards]);
+  const { refusal, followUp, ...ofSource } = judgeSource(
+    subject.context,
+    steps,
+  );
+  const plan = planWith([...withPause(found.guards, refusal), ...guards]);
   if (plan.refusedBy) return plan;
-  risks.push(...(found.risks ?? []));
+  risks.push(...(found.risks ?? []), ...ofSource.risks);
   notes.push(...(found.notes ?? []));
   return {
     ...plan,
@@ -129,6 +145,7 @@ export function planOperation(
     ...(notChecked.length > 0 && { notChecked }),
     ...(risks.length > 0 && { risks }),
     ...(notes.length > 0 && { notes }),
+    ...(followUp.length > 0 && { followUp }),
     steps,
     untouched: found.untouched,
   };

@@ -1,5 +1,6 @@
 import { isReady } from '../../assess/identityState';
 import { roleRank } from '../../assess/replication/roles';
+import { isKustomized, KEPT_BY_FLUX } from '../../kubernetes/annotateCommand';
 import { shellCommand } from '../../lib/shell';
 import {
   hasLeftPartition,
@@ -120,10 +121,7 @@ function planRestart(subject: OperationCase): OperationResult {
     };
   }
   return {
-    guards: [
-      // GitOps tools ignore the restart annotation; an operator may remove it.
-      noOtherActorGuard(subject, context.set.owner ? 'set' : 'pods'),
-    ],
+    guards: [noOtherActorGuard(subject)],
     why: 'Each pod is deleted and recreated with the same name and PVCs.',
     untouched: ['the PVCs, and the StatefulSet except for one annotation'],
     steps: () => [
@@ -135,7 +133,10 @@ function planRestart(subject: OperationCase): OperationResult {
         },
         {
           sentence: `Replace all pods of ${name} in a rolling restart.`,
-          command: shellCommand`rollout restart statefulset/${name}`,
+          command: [
+            shellCommand`rollout restart statefulset/${name}`,
+            ...(isKustomized(context.set) ? [KEPT_BY_FLUX] : []),
+          ].join(' '),
           expects: 'The pods are replaced, highest ordinal first.',
         },
       ),

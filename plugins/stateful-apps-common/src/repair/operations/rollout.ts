@@ -67,7 +67,7 @@ function planFreeRollout(subject: OperationCase): OperationResult {
   const names = listNames(old.map(pod => pod.name));
   const ordinals = old.flatMap(({ ordinal }) => ordinal ?? []);
   return {
-    guards: [noOtherActorGuard(subject, 'rollout')],
+    guards: [noOtherActorGuard(subject, { expectsRollout: true })],
     why: warnOfElection(
       subject,
       ordinals,
@@ -149,7 +149,7 @@ function planRollBack(subject: OperationCase): OperationResult {
     hasLeftPartition(set) ||
     set.updateStrategy === 'OnDelete';
   return {
-    guards: [noOtherActorGuard(subject, 'rollout')],
+    guards: [noOtherActorGuard(subject, { expectsRollout: true })],
     why: warnOfElection(
       subject,
       leaving,

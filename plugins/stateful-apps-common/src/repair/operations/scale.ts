@@ -76,7 +76,7 @@ export function planScale(
   );
   const sizes = planClaimSizes(subject, added);
   return {
-    guards: [noOtherActorGuard(subject, 'set'), ...sizes.guards],
+    guards: [noOtherActorGuard(subject), ...sizes.guards],
     notes: [...sizes.notes, ...expectNotes(subject, replicas)],
     why: warnOfElection(
       subject,

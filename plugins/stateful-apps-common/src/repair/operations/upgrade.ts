@@ -19,7 +19,7 @@ import {
 import { consulImage } from '../judge/downgrade';
 import { NEW_REVISION } from '../judge/effects';
 import { runOnceCommands } from '../objects/scratchPods';
-import { backupStep, usualStrategy } from '../volumes/storageSteps';
+import { backupStep } from '../volumes/storageSteps';
 import {
   hasLeaderGuard,
   listServersCommand,
@@ -246,12 +246,8 @@ function planUpgrade(
     );
   }
   const { guards, steps, risks } = prepareImage(subject, image);
-  const changesSet = !isSet || usualStrategy(set).type !== 'OnDelete';
   const isStuck = downSlots(subject, slots).length > 0;
-  const others = noOtherActorGuard(
-    subject,
-    (isStuck && 'rollout') || (changesSet ? 'set' : 'pods'),
-  );
+  const others = noOtherActorGuard(subject, { expectsRollout: isStuck });
   const change = changeSetStep(
     subject,
     { image, container, from: set.status.updateRevision ?? '' },

@@ -212,10 +212,7 @@ export function planRestoreVolumes(
           'pass',
           'Each source is ready and fits its PVC template, and nothing else holds the PVCs.',
         ),
-      noOtherActorGuard(
-        withoutStuckRollout(subject),
-        set.owner ? 'set' : 'pods',
-      ),
+      noOtherActorGuard(withoutStuckRollout(subject)),
     ],
     why: `The data of ${listFirst(pods)} is replaced with that of ${
       request.snapshot

@@ -212,7 +212,7 @@ function planRemainingPods(
       hasLeaderGuard(subject),
       votersGuard(subject),
       // The controller cannot roll these pods, whatever the strategy says.
-      noOtherActorGuard(subject, 'rollout'),
+      noOtherActorGuard(subject, { expectsRollout: true }),
     ],
     why: `${set.name} has the PVC template ${volume} already, so its size and StorageClass apply. ${ONE_AT_A_TIME}`,
     untouched: ['the PVC template', 'the servers that have their PVC'],
@@ -265,7 +265,7 @@ function planAddStorage(
     guards: [
       hasLeaderGuard(subject),
       votersGuard(subject),
-      noOtherActorGuard(subject, 'set'),
+      noOtherActorGuard(subject),
       outdated.length > 0
         ? refuse(
             `${listNames(

@@ -1,6 +1,6 @@
 import { describeSource } from '../../advise/source';
 import { isLive } from '../../assess/contextQueries';
-import { findSource } from '../../assess/findSource';
+import { sourceOfClaim } from '../../assess/findSource';
 import { sizeText } from '../../assess/volumes/wording';
 import { checkQuantity } from '../../create/input/checkPodSettings';
 import { didYouMean, normalizeQuantity } from '../../input/text';
@@ -176,14 +176,15 @@ function manifestNotes(
   claims: ClaimFacts[],
   size: string,
 ): string[] {
-  return claims
-    .filter(({ name }) => set.templateVolumes.some(it => it.claimName === name))
-    .map(({ name, labels, ownerAnnotations: annotations = {} }) => {
-      const { source } = findSource({ ...set, labels, annotations }) ?? {};
-      const where =
-        source && !source.isInferred ? describeSource(source) : 'its manifest';
-      return `${SET_SIZE} ${name} to ${size} in ${where} too. Otherwise the next sync or apply fails, because a PVC cannot shrink.`;
-    });
+  return claims.flatMap(claim => {
+    const { name } = claim;
+    const source = sourceOfClaim(set, claim);
+    if (!source && set.templateVolumes.every(it => it.claimName !== name))
+      return [];
+    const where =
+      source && !source.isInferred ? describeSource(source) : 'its manifest';
+    return `${SET_SIZE} ${name} to ${size} in ${where} too. Otherwise the next sync or apply fails, because a PVC cannot shrink.`;
+  });
 }
 
 /**
@@ -248,7 +249,7 @@ function planExpandVolumes(
 
   const skipped = names.filter(name => !bound.some(it => it.name === name));
   const sync = source
-    ? ' Do not change the size in the source of the StatefulSet: the sync would fail, and forcing it can delete the pods.'
+    ? ' Do not change only the size in the source of the StatefulSet: the sync would fail, and forcing it can delete the pods. Follow dist-packages/docs/helm-gitops.md#grow-a-disk.'
     : '';
   const byClass = classGuard(subject, smaller);
   return {

@@ -1,8 +1,23 @@
 import { isPolicyDenial } from '../../kubernetes/admission';
 import { DryRunRequest, DryRunResult, QuotaFacts } from '../../model';
 
-/** A write that a plan causes. @internal */
-export interface PlannedWrite {
+/** A write that a step declares, and what it means for a source that applies its object. */
+export interface DeclaredWrite {
+  request: Pick<DryRunRequest, 'verb' | 'name'> & {
+    resource: DryRunRequest['resource'] | 'configmaps' | 'secrets';
+  };
+  /** Set if it only resembles a write that cannot be dry-run: what follows if that write is rejected too. */
+  standsInFor?: string;
+  /** The sources that can stay active during it. `gitops` excludes operators. Default: none. */
+  toleratedBy?: 'all' | 'gitops';
+  /** What to change in the source afterwards. It continues a sentence that names the source. */
+  inSource?: string;
+  /** For a PVC: what to do before, or instead of, the write. */
+  precaution?: string;
+}
+
+/** A write that a plan causes, and that can be dry-run. @internal */
+export interface PlannedWrite extends DeclaredWrite {
   request: DryRunRequest;
   /** What the run sends instead if RBAC denies `request`, or if its object does not exist. */
   fallback?: DryRunRequest;
@@ -12,8 +27,6 @@ export interface PlannedWrite {
   hasDefaults?: true;
   /** Set if the run does not depend on it: what follows if it is rejected. */
   ifRejected?: string;
-  /** Set if it only resembles a write that cannot be dry-run: what follows if that write is rejected too. */
-  standsInFor?: string;
   /** Set if the object does not exist until an earlier step has created it. */
   isLater?: true;
   /** Set if an earlier step may create the pod's ServiceAccount. */

@@ -100,7 +100,7 @@ export function planWrites(
   const own = actions.flatMap(action => {
     const spec = specAfter(action, { set: after, revisions }, inputs);
     after = { ...after, spec };
-    return stepWrites(action, { context, set, after, survivor });
+    return stepWrites(action, { context, manifests: { set, after, survivor } });
   });
   // The controller creates no PVC that a step has created.
   const created = own.flatMap(({ request: { verb, resource, name } }) =>

@@ -1,11 +1,17 @@
 import { ANNOTATION_ACCEPTED_LOSS, LABEL_HELD } from '../../annotations';
 import { AssessContext } from '../../assess/context';
 import { parseQuantity } from '../../kubernetes/parseQuantity';
-import { DryRunRequest, RepairAction } from '../../model';
+import { DryRunRequest, RepairAction, RepairStep } from '../../model';
 import { podOfAction } from '../objects/scratchPods';
 import { pausePatch } from '../operations/pacedRollout';
 import { preparedClaim, recreatedManifest } from '../volumes/manifests';
-import { creationOf, PlannedWrite } from './PlannedWrite';
+import {
+  changeInSource,
+  partitionInSource,
+  settingsInSource,
+  storageInSource,
+} from './inSource';
+import { creationOf, DeclaredWrite, PlannedWrite } from './PlannedWrite';
 import { claimGrowth, storageGrowth } from './quotas';
 import { mergePatchOf, RawSet, RawTemplate, replicaPod } from './setChanges';
 import {
@@ -16,18 +22,19 @@ import {
   volumePatch,
 } from './swapWrites';
 
-/** The app, and its StatefulSet now and after one step. */
 interface StepCase {
   context: AssessContext;
-  set: RawSet;
-  after: RawSet;
-  survivor?: RawTemplate;
+  /** The StatefulSet now and after the step. Without them, the writes lack the bodies and creations that are built from them. */
+  manifests?: { set: RawSet; after: RawSet; survivor?: RawTemplate };
 }
+
+/** A write that the repair credential cannot dry-run. */
+type UntriedWrite = DeclaredWrite & { isUntried: true };
 
 type WritesOf<T extends RepairAction['type']> = (
   action: RepairAction & { type: T },
   subject: StepCase,
-) => PlannedWrite[];
+) => Array<PlannedWrite | UntriedWrite>;
 
 const CLAIMS = 'persistentvolumeclaims';
 
@@ -45,18 +52,36 @@ function write(
   return { request: { verb, resource, name, body } };
 }
 
-function patchSet({ set, after }: StepCase, body: object): PlannedWrite {
-  const patch = write('patch', 'statefulsets', set.metadata.name, body);
+function untriedPatch(
+  resource: DeclaredWrite['request']['resource'],
+  name: string,
+  inSource?: string,
+): UntriedWrite {
+  return {
+    request: { verb: 'patch', resource, name },
+    inSource,
+    isUntried: true,
+  };
+}
+
+function patchSet(
+  { context, manifests }: StepCase,
+  body?: object,
+): PlannedWrite {
+  const { set, after } = manifests ?? {};
+  const patch = write('patch', 'statefulsets', context.set.name, body);
   // Other PVC templates mean another StatefulSet, which may meet a rule that this one breaks.
-  return after.spec.volumeClaimTemplates === set.spec.volumeClaimTemplates
+  return after?.spec.volumeClaimTemplates === set?.spec.volumeClaimTemplates
     ? patch
     : { ...patch, isLater: true };
 }
 
 const temporaryPod: WritesOf<'prove-copy' | 'prove-image' | 'check-image'> = (
   action,
-  { context, set, survivor },
+  { context, manifests },
 ) => {
+  if (!manifests) return [];
+  const { set, survivor } = manifests;
   const like = (survivor ?? set.spec.template).spec;
   const pod = podOfAction(context.inputs, action, { id: DRY_RUN_ID, like });
   return [
@@ -87,7 +112,10 @@ const selectPods: WritesOf<'hold-clients' | 'release-clients'> = action =>
   action.services.map(name => {
     const value = action.type === 'hold-clients' ? 'true' : null;
     const spec = { selector: { [LABEL_HELD]: value } };
-    return write('patch', 'services', name, { spec });
+    return {
+      ...write('patch', 'services', name, { spec }),
+      ...(!value && { toleratedBy: 'all' }),
+    };
   });
 
 const expandClaims: WritesOf<'expand-claims'> = (
@@ -102,6 +130,8 @@ const expandClaims: WritesOf<'expand-claims'> = (
     return {
       ...write('patch', CLAIMS, claim, { spec }),
       growth: storageGrowth(storageClassName, bytes, 0),
+      precaution: `Change the size to ${size} in that source instead, which expands the volume too.`,
+      ...(parseQuantity(size) === requestedBytes && { toleratedBy: 'all' }),
     };
   });
 
@@ -122,8 +152,17 @@ const createClaims: WritesOf<'create-claims'> = (action, { context }) =>
   });
 
 /** The garbage collector patches each pod to orphan it. The repair role cannot, so a creation stands in. */
-const recreateSet: WritesOf<'recreate-set'> = (action, { context, set }) => {
+const recreateSet: WritesOf<'recreate-set'> = (
+  action,
+  { context, manifests },
+) => {
   const { startOrdinal, status, name } = context.set;
+  const deletion = {
+    ...write('delete', 'statefulsets', name),
+    inSource: storageInSource(action.storage),
+  };
+  if (!manifests) return [deletion];
+  const { set } = manifests;
   const { template } = set.spec;
   const orphan = replicaPod(set, template, startOrdinal, status.updateRevision);
   delete orphan.metadata.ownerReferences;
@@ -132,7 +171,7 @@ const recreateSet: WritesOf<'recreate-set'> = (action, { context, set }) => {
     replaces: 1,
   });
   return [
-    write('delete', 'statefulsets', name),
+    deletion,
     create(recreatedManifest(set, DRY_RUN_ID, action.storage)),
     {
       ...create(recreatedManifest(set, DRY_RUN_ID)),
@@ -164,14 +203,34 @@ const WRITES: { [T in RepairAction['type']]: WritesOf<T> } = {
   'hold-clients': selectPods,
   'release-clients': selectPods,
   'delete-pods': deletePods,
-  'delete-claim': ({ claim }) => [write('delete', CLAIMS, claim)],
-  'change-set': (_, subject) => [
-    patchSet(subject, {
-      spec: mergePatchOf(subject.set.spec, subject.after.spec),
-    }),
+  'delete-claim': ({ claim }) => [
+    {
+      ...write('delete', CLAIMS, claim),
+      inSource: `remove PVC ${claim}, unless the next deployment should recreate it empty.`,
+    },
+  ],
+  'change-set': ({ change }, subject) => [
+    {
+      ...patchSet(
+        subject,
+        subject.manifests && {
+          spec: mergePatchOf(
+            subject.manifests.set.spec,
+            subject.manifests.after.spec,
+          ),
+        },
+      ),
+      ...changeInSource(change, subject.context),
+    },
   ],
   'set-strategy': ({ strategy: updateStrategy, saved }, subject) => [
-    patchSet(subject, saved ? pausePatch(saved) : { spec: { updateStrategy } }),
+    saved
+      ? patchSet(subject, pausePatch(saved))
+      : {
+          ...patchSet(subject, { spec: { updateStrategy } }),
+          toleratedBy: 'all',
+          inSource: partitionInSource(updateStrategy, subject.context),
+        },
   ],
   'accept-loss': (_, subject) => {
     const annotations = {
@@ -180,13 +239,15 @@ const WRITES: { [T in RepairAction['type']]: WritesOf<T> } = {
     return [
       {
         ...patchSet(subject, { metadata: { annotations } }),
+        toleratedBy: 'all',
         ifRejected: 'The data is restored, but a data loss status stays.',
       },
     ];
   },
   'expand-claims': expandClaims,
   // The PVCs do not exist yet. If a quota rejects their growth, the step is left to an operator.
-  'grow-claims': none,
+  'grow-claims': ({ claims }) =>
+    claims.map(({ claim }) => untriedPatch(CLAIMS, claim)),
   'create-claims': createClaims,
   'recreate-set': recreateSet,
   'reserve-volume': ({ volume }) => [volumePatch(volume, 'Retain', true)],
@@ -209,9 +270,22 @@ const WRITES: { [T in RepairAction['type']]: WritesOf<T> } = {
   'swap-volumes': ({ swaps }, { context }) => swapWrites(context, swaps),
   'settle-volumes': ({ swaps }, { context }) => settleWrites(context, swaps),
   // These write with the create credential, which the repair credential cannot stand in for.
-  'apply-settings': none,
-  'add-pages': none,
-  'renew-certificate': none,
+  'apply-settings': ({ settings }, { context: { set, inputs } }) => [
+    untriedPatch('statefulsets', set.name, settingsInSource(settings)),
+    ...(inputs.change?.update?.changes ?? [])
+      .filter(({ object }) => object.kind === 'ConfigMap')
+      .map(({ object }) => untriedPatch('configmaps', object.name)),
+  ],
+  'add-pages': (_, { context: { set } }) => [
+    untriedPatch(
+      'configmaps',
+      `${set.name}-html`,
+      `add the new pages of ConfigMap ${set.name}-html.`,
+    ),
+  ],
+  'renew-certificate': (_, { context: { set } }) => [
+    untriedPatch('secrets', `${set.name}-tls`),
+  ],
   // These change only Consul, files in a container, or the backup store.
   'save-data': none,
   'save-snapshot': none,
@@ -235,10 +309,23 @@ const WRITES: { [T in RepairAction['type']]: WritesOf<T> } = {
   verify: none,
 };
 
+const writesOf: WritesOf<RepairAction['type']> = (action, subject) =>
+  (WRITES[action.type] as WritesOf<RepairAction['type']>)(action, subject);
+
+/** The writes of a step that can be dry-run. */
 export function stepWrites(
   action: RepairAction,
   subject: StepCase,
 ): PlannedWrite[] {
-  const writes = WRITES[action.type] as WritesOf<RepairAction['type']>;
-  return writes(action, subject);
+  return writesOf(action, subject).flatMap(it => ('isUntried' in it ? [] : it));
+}
+
+/** The objects that these steps change or delete, from facts alone. */
+export function declaredWrites(
+  context: AssessContext,
+  steps: readonly RepairStep[],
+): DeclaredWrite[] {
+  return steps.flatMap(({ action }) =>
+    action ? writesOf(action, { context }) : [],
+  );
 }

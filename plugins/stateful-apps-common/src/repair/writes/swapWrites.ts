@@ -110,7 +110,15 @@ export const swapWrites: SwapWrites = ({ inputs }, swaps) =>
         request: { verb: 'patch', resource, name: swap.claim, body },
       });
     }
-    return [deleteClaim(swap.claim), ...writes];
+    return [
+      {
+        ...deleteClaim(swap.claim),
+        precaution:
+          'If its manifest sets volumeName, a selector or a data source, deploy nothing until you have removed that field after the restore. Pause any sync first.',
+        inSource: `remove volumeName, the selector and the data source from PVC ${swap.claim}, if it has any. It is now bound to another volume.`,
+      },
+      ...writes,
+    ];
   });
 
 export const settleWrites: SwapWrites = ({ inputs, claims, set }, swaps) => {
@@ -141,6 +149,7 @@ export const settleWrites: SwapWrites = ({ inputs, claims, set }, swaps) => {
         name: set.name,
         body: { metadata: { annotations } },
       },
+      toleratedBy: 'gitops',
       ifRejected: 'The data is restored, but the pods may start minutes later.',
     },
   ];

@@ -22,6 +22,7 @@ import { errorMessage } from '../../api/errors';
 import { statefulAppsApiRef } from '../../api/StatefulAppsApi';
 import { useText } from '../../hooks/useText';
 import { visibleSentence } from '../../model/text';
+import { FollowUp } from './PlanRisks';
 
 const useStyles = makeStyles(
   { actions: { '& button': { textTransform: 'none' } } },
@@ -124,6 +125,7 @@ export function DeleteDialog(props: {
       <Dialog open fullWidth onClose={onClose} aria-labelledby={id}>
         {heading}
         <DialogContent dividers>
+          <FollowUp tasks={deletion.value.followUp} />
           <Deleted changes={deletion.value.changes} />
         </DialogContent>
         <DialogActions className={classes.actions}>{close}</DialogActions>
@@ -137,6 +139,7 @@ export function DeleteDialog(props: {
         {error && (
           <Alert severity="error">{visibleSentence(errorMessage(error))}</Alert>
         )}
+        <FollowUp tasks={preview?.followUp} />
         {preview && (
           <Alert severity={preview.loss ? 'warning' : 'info'}>
             {preview.loss ?? t('repair.deletion.noLoss')}

@@ -25,9 +25,26 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsPlanRisks' },
 );
 
+/** What remains to do in the tool that deploys the app. */
+export function FollowUp({ tasks = [] }: { tasks?: string[] }) {
+  const classes = useStyles();
+  const t = useText();
+  if (tasks.length === 0) return null;
+  return (
+    <Alert className={classes.root} severity="info" role="note">
+      <AlertTitle>{t('repair.followUp')}</AlertTitle>
+      <ul className={classes.list}>
+        {tasks.map(task => (
+          <li key={task}>{visibleSentence(task)}</li>
+        ))}
+      </ul>
+    </Alert>
+  );
+}
+
 /** A plan's risks. With `approval`, each has a checkbox that accepts it. */
 export function PlanRisks(props: {
-  plan: Pick<RepairPlanView, 'id' | 'risks'>;
+  plan: Pick<RepairPlanView, 'id' | 'risks' | 'followUp'>;
   approval?: Pick<Approval, 'draft' | 'setDraft'>;
 }) {
   const { plan, approval } = props;
@@ -36,13 +53,9 @@ export function PlanRisks(props: {
   const id = useId();
   const risks = risksToAccept(plan);
   const task = plan.risks?.find(it => it.code === 'FieldManaged');
-  const followUp = task && (
-    <Alert className={classes.root} severity="info" role="note">
-      <AlertTitle>{t('repair.followUp')}</AlertTitle>
-      {visibleSentence(task.sentence)}
-    </Alert>
-  );
-  if (risks.length === 0) return followUp ?? null;
+  // That risk has the same task, and says how Helm's conflict is resolved.
+  const followUp = <FollowUp tasks={task ? [task.sentence] : plan.followUp} />;
+  if (risks.length === 0) return followUp;
   const accepted = approval?.draft.acceptsRiskOf;
   const accept = (code: string, isAccepted: boolean) =>
     approval?.setDraft({

@@ -1,4 +1,4 @@
-import { describeSource, pauseCommand } from '../../../advise/source';
+import { describeSource } from '../../../advise/source';
 import {
   LABEL_INSTANCE,
   LABEL_MANAGED_BY,
@@ -12,9 +12,9 @@ import { findSource } from '../../../assess/findSource';
 import { isGenerationObserved } from '../../../assess/identityState';
 import { listNames } from '../../../lib/format';
 import { shellCommand } from '../../../lib/shell';
-import { AdviceSource, GuardResult, StatefulSetFacts } from '../../../model';
+import { GuardResult, StatefulSetFacts } from '../../../model';
 import { partitionCommand, showStatefulSetCommand } from '../../commands';
-import { findSourcePause } from '../../confirmations';
+import { missingPause, pausedBy } from '../../source/pause';
 import { RepairFacts, Survivor } from '../facts/RepairFacts';
 import { dataVolumeOf } from '../facts/serverState';
 import { Guard } from './Guard';
@@ -112,7 +112,7 @@ function pauseRolloutHint(
 
 /**
  * Maintenance operations omit `consul` and `survivors`, because the forecast
- * checks their pods.
+ * checks their pods. They omit `source`, because their writes decide on a pause.
  */
 type Subject = Pick<RepairFacts, 'context' | 'rollout' | 'source'> &
   Partial<Pick<RepairFacts, 'consul' | 'survivors'>>;
@@ -127,28 +127,20 @@ function resumeReminder({ partition }: StatefulSetFacts): string {
     : '';
 }
 
-function whyNotPaused(set: StatefulSetFacts, source: AdviceSource): string {
-  const tool = describeSource(source);
-  if (source.tool === 'Operator') {
-    return `The StatefulSet is controlled by ${tool}, whose operator can revert changes. Make the change in ${tool}. Or pause the operator first, and confirm that with the command.`;
-  }
-  return source.isInferred
-    ? `The label ${LABEL_INSTANCE} suggests that ${tool} manages the StatefulSet and would revert changes. If it does, pause it first: "${pauseCommand(
-        set,
-        source,
-      )}". Then confirm with the command.`
-    : `${tool} reverts changes when it syncs. Pause it and confirm that with the command, or make the change in its source.`;
-}
-
 /** A missing marker does not prove that nothing manages the StatefulSet. */
-function markersOf(set: StatefulSetFacts): string {
+function markersOf(context: AssessContext): string {
+  const { set } = context;
   const source = findSource(set)?.source;
   if (source?.tool === 'Helm')
     return `${describeSource(
       source,
     )} changes the StatefulSet only when it is upgraded`;
-  if (source)
-    return `this operation does not conflict with ${describeSource(source)}`;
+  if (source) {
+    const who = pausedBy(context);
+    return who
+      ? `${who} confirmed that ${describeSource(source)} is paused`
+      : `${describeSource(source)} manages the StatefulSet`;
+  }
   return set.labels[LABEL_INSTANCE] &&
     set.labels[LABEL_MANAGED_BY] !== MANAGED_BY
     ? `no marker of an operator or of Flux was found. Argo CD may track the StatefulSet by its label ${LABEL_INSTANCE}`
@@ -178,20 +170,9 @@ export const nobodyElseActsGuard = {
         command,
       };
     }
-    // Helm changes objects only when an operator runs it.
-    const active = source && source.tool !== 'Helm' ? source : undefined;
-    const tool = active && describeSource(active);
-    const paused = active && findSourcePause(context, active);
-    if (active && paused && !paused.saidBy) {
-      return {
-        outcome: active.isInferred ? 'unknown' : 'fail',
-        sentence: whyNotPaused(context.set, active),
-        evidence: [
-          evidence(object, 'managed by', `${active.tool} ${active.name}`),
-        ],
-        command: paused.command,
-      };
-    }
+    // Whatever a quorum repair writes, a sync could replace the only server that has data.
+    const unpaused = source && missingPause(context);
+    if (unpaused) return unpaused;
     const isChanging = !isGenerationObserved(context.set);
     if (rollout.moving || isChanging) {
       const held =
@@ -217,9 +198,7 @@ export const nobodyElseActsGuard = {
     }
     const cordoned = cordonedSurvivor(context, survivors);
     if (cordoned) return cordoned;
-    const others = paused
-      ? `${paused.saidBy} confirmed that ${tool} is paused`
-      : markersOf(context.set);
+    const others = markersOf(context);
     const resume = consul ? resumeReminder(context.set) : '';
     return {
       outcome: 'pass',
