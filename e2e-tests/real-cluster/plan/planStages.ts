@@ -8,6 +8,7 @@ import { createApps } from '../create/createApps';
 import { withOwnBackend } from '../create/directCreation';
 import { podSecurity } from '../create/podSecurity';
 import { removeCreated } from '../create/removeCreated';
+import { syncedWithFlux } from '../gitops/syncedWithFlux';
 import { patroniRestarted } from '../nodes/patroni';
 import { schedulerAgrees } from '../nodes/scheduler';
 import { nodesUpgraded } from '../nodes/upgradeLoop';
@@ -155,6 +156,7 @@ const CHANGES = stories('changes', appsChanged);
 const EVICTIONS = stories('evictions', serversEvicted);
 const DISASTERS = stories('disasters', disastersSurvived);
 const QUORUMS = stories('quorums', quorumsCompared);
+const GITOPS = stories('gitops', syncedWithFlux);
 const LIFETIMES = stories('lifetimes', lifetimesPlayed);
 const NODES = stories('nodes', run =>
   playAsOwner(run, [
@@ -310,6 +312,7 @@ export function planStages(
     LIFETIMES,
     COMPANY,
     QUORUMS,
+    GITOPS,
     DISASTERS,
     CHANGES,
     EVICTIONS,
@@ -330,6 +333,7 @@ export function planStages(
         LIFETIMES,
         COMPANY,
         QUORUMS,
+        GITOPS,
         // Runs last, because it cuts a node's power.
         DISASTERS,
       ]

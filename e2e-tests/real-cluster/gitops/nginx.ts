@@ -1,0 +1,124 @@
+import assert from 'node:assert/strict';
+import { manifest } from '../cluster/manifest';
+import { documentedCommands } from '../documented';
+import { eventually } from '../settle';
+import { SyncedApp } from './SyncedApp';
+
+const FILE = '/usr/share/nginx/html/kept';
+
+async function deployNginx(synced: SyncedApp, volume?: object): Promise<void> {
+  const { app } = synced;
+  await synced.render(app.nginx({ replicas: 2, volume }));
+  await app.sh(0, `echo kept >${FILE}`);
+  synced.checkData = async () =>
+    assert.equal(await app.sh(0, `cat ${FILE}`), 'kept');
+}
+
+async function manualCommands(
+  { app }: SyncedApp,
+  heading: string,
+): Promise<string> {
+  return (await documentedCommands(app.run.checkout, 'helm-gitops.md', heading))
+    .replaceAll('<namespace>', app.ref.namespace)
+    .replaceAll('<name>', 'app');
+}
+
+/** The operations that change a rendered nginx's pods or settings. */
+export async function nginxChanged(synced: SyncedApp): Promise<void> {
+  const { app } = synced;
+  await app.step('nginx is synced', () => deployNginx(synced));
+  await synced.step({ repair: 'restart-pod', ordinal: 0 });
+  await app.step('a sync keeps the printed restart', async () => {
+    const { steps } = await app.plan({ repair: 'restart' });
+    await synced.script(steps[0].commands.join('\n'));
+    await synced.settle();
+    await synced.syncsQuietly();
+  });
+  await app.step('a change of its fields names the source', async () => {
+    for (const settings of [
+      { image: 'nginx:stable' },
+      { html: { source: 'inline', pages: { 0: 'new' } } },
+      { resources: { requests: null } },
+    ])
+      await app.refused(
+        { repair: 'update', settings },
+        'Applies',
+        'Make this change in Flux’s source flux-system/apps',
+      );
+  });
+  await synced.updateAndRemove();
+  for (const repair of ['free-rollout', 'roll-back'] as const) {
+    await app.step(`${repair} after a wrong image`, async () => {
+      const [container] = synced.pod.containers;
+      const { image } = container;
+      container.image = 'nginx:mistyped';
+      await synced.sync();
+      await eventually(
+        120_000,
+        async () =>
+          assert.match(await app.kubectl('get', 'pod/app-1'), /ImagePull/),
+        2_000,
+      );
+      container.image = image;
+      if (repair === 'roll-back')
+        return synced.operate(
+          { repair },
+          { needsPause: true, advice: /revert the pod template/ },
+        );
+      await synced.sync();
+      return synced.operate({ repair });
+    });
+  }
+  await app.step("the manual releases an earlier update's fields", async () => {
+    const applied = structuredClone(synced.set);
+    applied.spec.revisionHistoryLimit = 7;
+    await app.run.kubectl.run(
+      ['apply', '--server-side', '--field-manager=stateful-apps', '-f-'],
+      { input: manifest([applied]) },
+    );
+    await synced.script(
+      await manualCommands(synced, 'Release fields to the source'),
+    );
+    await synced.syncsQuietly();
+    assert.equal(await app.field('.spec.revisionHistoryLimit'), '7');
+  });
+}
+
+/** The operations on a rendered nginx's volumes, and the manual's procedure for growing them. */
+export async function nginxVolumesChanged(synced: SyncedApp): Promise<void> {
+  const { app } = synced;
+  const { storageClass } = app.run.storage;
+  await app.step('nginx is synced', () =>
+    deployNginx(synced, { type: 'claim', storageClass, size: '100Mi' }),
+  );
+  await synced.step({ repair: 'restart' });
+  await synced.step({ repair: 'snapshot-volumes', name: 'first' });
+  await app.step('a file is deleted', () => app.sh(0, `rm ${FILE}`));
+  await synced.step({ repair: 'restore-volumes', snapshot: 'first' });
+  await synced.step({ repair: 'delete-snapshot', snapshot: 'first' });
+  await synced.step({ repair: 'expand-volumes', size: '200Mi' });
+  await app.step('the manual grows the PVC template', async () => {
+    // The procedure orphans the pods.
+    await app.rules({ owners: 'off' });
+    const before = await synced.identity();
+    const [show, remove] = (await manualCommands(synced, 'Grow a disk'))
+      .split('\n')
+      .filter(it => it.trim());
+    const { template, volumeClaimTemplates } = synced.set.spec;
+    template.metadata.annotations = JSON.parse(await synced.script(show));
+    volumeClaimTemplates[0].spec.resources.requests.storage = '200Mi';
+    await synced.script(remove);
+    await synced.rollOut();
+    assert.deepEqual(await synced.identity(), before);
+  });
+  await synced.scale(3);
+  await synced.scale(2);
+  await app.step('a new PVC has the new size', async () =>
+    assert.match(await app.kubectl('get', 'pvc/html-app-2'), /200Mi/),
+  );
+  await synced.step({ repair: 'delete-claim', claim: 'html-app-2' });
+  await app.step('a PVC is deleted by mistake', () =>
+    app.kubectl('delete', 'pvc/html-app-0', '--wait=false'),
+  );
+  await synced.step({ repair: 'rescue-claim', claim: 'html-app-0' });
+}

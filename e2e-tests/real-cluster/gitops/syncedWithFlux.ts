@@ -1,0 +1,43 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { playStories } from '../change/appsChanged';
+import { ChangedApp } from '../change/ChangedApp';
+import { allowChangingVolumes } from '../cluster/accounts';
+import { Skip } from '../Report';
+import { Run } from '../Run';
+import { shell } from '../shell';
+import { claimInGit } from './claimInGit';
+import { consulChanged, consulMaintained, consulRebuilt } from './consul';
+import { nginxChanged, nginxVolumesChanged } from './nginx';
+import { SyncedApp } from './SyncedApp';
+
+/** Runs the operations beside Flux's apply engine, and follows their advice. */
+export async function syncedWithFlux(run: Run): Promise<void> {
+  const program = join(run.checkout, '.cache', 'flux-sync');
+  const folder = join(run.checkout, 'e2e-tests/real-cluster/gitops/flux-sync');
+  let isBuilt = false;
+  await run.report.check("Flux's apply engine is built", async () => {
+    const { code, stderr } = await shell(
+      'go',
+      ['build', '-C', folder, '-trimpath', '-buildvcs=false', '-o', program],
+      { timeoutMs: 900_000 },
+    ).catch(error => {
+      throw error.code === 'ENOENT' ? new Skip('Go is not installed.') : error;
+    });
+    assert.equal(code, 0, stderr);
+    isBuilt = true;
+  });
+  if (!isBuilt) return;
+  await allowChangingVolumes(run);
+  const synced =
+    (story: (app: SyncedApp) => Promise<void>) => (app: ChangedApp) =>
+      story(new SyncedApp(app, program));
+  await playStories(run, 'gitops', {
+    'flux-consul': synced(consulChanged),
+    'flux-maintained': synced(consulMaintained),
+    'snapshots-flux': synced(nginxVolumesChanged),
+    'flux-rebuilt': synced(consulRebuilt),
+    'snapshots-git-pvc': synced(claimInGit),
+    'flux-nginx': synced(nginxChanged),
+  });
+}
