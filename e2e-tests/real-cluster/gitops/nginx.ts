@@ -36,7 +36,7 @@ export async function nginxChanged(synced: SyncedApp): Promise<void> {
   });
   await app.step('a change of its fields names the source', async () => {
     for (const settings of [
-      { image: 'nginx:stable' },
+      { image: 'nginx:alpine' },
       { html: { source: 'inline', pages: { 0: 'new' } } },
       { resources: { requests: null } },
     ])

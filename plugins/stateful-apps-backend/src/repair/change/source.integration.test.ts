@@ -43,7 +43,7 @@ beforeEach(async () => {
 afterEach(() => stage.stop());
 
 it('leaves every field to the source after an update', async () => {
-  for (const settings of [{ image: 'nginx:stable' }, { resources: null }]) {
+  for (const settings of [{ image: 'nginx:alpine' }, { resources: null }]) {
     const { body } = await stage.api('/repair-plan', {
       repair: 'update',
       settings,
@@ -56,7 +56,7 @@ it('leaves every field to the source after an update', async () => {
   await pause();
   for (const settings of [
     { resources: { limits: { memory: '1Gi' } } },
-    { podAnnotations: { 'example.com/a': 'b' } },
+    { resources: { limits: { cpu: '2' } } },
   ]) {
     const run = await stage.ended(
       await stage.repair({ repair: 'update', settings }),
