@@ -71,11 +71,11 @@ export function toRow(run: RepairRun): Partial<RepairRow> {
 }
 
 /** Up to 0.5.0, a blank setting meant `null`. Later requests lose their blanks before they are stored. */
-function markLegacyResets(settings: Record<string, unknown>): void {
+function markLegacyResets(settings: Record<string, unknown> = {}): void {
   for (const [key, value] of Object.entries(settings)) {
     if (isBlank(value)) settings[key] = null;
     else if (!['labels', 'podAnnotations', 'nodeSelector'].includes(key))
-      markLegacyResets(asRecord(value) ?? {});
+      markLegacyResets(asRecord(value));
   }
 }
 

@@ -74,7 +74,7 @@ const CONSUL = pairwise<Varied<ConsulInput>>({
   entity: ENTITIES,
 });
 
-const NGINX = pairwise<Varied<NginxInput>>({
+const NGINX = pairwise<Varied<Omit<NginxInput, 'gitLfs'>>>({
   replicas: [1, 2, 3],
   image: ['nginx:stable', 'nginx'],
   html: [
