@@ -51,6 +51,19 @@ describe('expiredBackups', () => {
     ]);
   });
 
+  it("keeps one token's backup before a drop, whatever drops another sees", () => {
+    const by = (subject, hours, keys) =>
+      backup(hours * HOUR, {
+        createdBy: `service:${subject}`,
+        counts: { keys },
+      });
+    const own = [by('ci', 50, 10), by('ci', 51, 100)];
+    const others = Array.from({ length: 30 }, (_, i) =>
+      by('cd', i, i % 2 ? 900 : 10),
+    );
+    expect(kept([...others, ...own], ONLY_ONE)).toContain(own[1]);
+  });
+
   it('does not count days without a backup', () => {
     const rare = [100, 200, 300].map(days => backup(days * DAY));
     expect(kept(rare, { ...ONLY_ONE, daily: 2 })).toEqual(rare.slice(0, 2));

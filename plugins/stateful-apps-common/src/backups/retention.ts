@@ -1,3 +1,4 @@
+import { groupBy } from '../lib/groupBy';
 import { BackupManifest } from '../model';
 import { SERVICE_PREFIX } from '../model/callers';
 import { findKeyDrops, KeyDrop, keysOf } from './keyDrops';
@@ -46,7 +47,7 @@ export function expiredBackups(
 
   const kept = new Set<BackupManifest | undefined>([
     ...keepDrops(newestFirst),
-    ...keepDrops(newestFirst.filter(it => !serviceOf(it))),
+    ...groupBy(newestFirst, it => serviceOf(it) ?? '').flatMap(keepDrops),
   ]);
   for (const series of groupBy(newestFirst, seriesKey)) {
     const keptByPolicy =
@@ -140,16 +141,4 @@ function dayOf(backup: BackupManifest): number {
 function weekOf(backup: BackupManifest): number {
   // The epoch was a Thursday.
   return Math.floor((dayOf(backup) + 3) / 7);
-}
-
-/** Keeps the order of the items, within the groups and among them. */
-function groupBy<T>(items: T[], keyOf: (item: T) => string | number): T[][] {
-  const groups = new Map<string | number, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return [...groups.values()];
 }

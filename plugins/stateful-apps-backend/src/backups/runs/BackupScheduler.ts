@@ -132,7 +132,8 @@ export class BackupScheduler {
     const since = new Date(clock.now() - AFTER_REPAIR_MS).toISOString();
     const activity = {
       running: await repairs.running(),
-      done: await repairs.doneSince(since),
+      // A backup after each run of a pipeline would displace the users' backups.
+      done: await repairs.doneByUsersSince(since),
     };
     const records = [...store.records()].filter(it => this.#covers(it));
     // One app's failure must not cost the others their backups.

@@ -1,4 +1,5 @@
 import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import { SERVICE_PREFIX } from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { SetKey } from './BackupStates';
 
@@ -17,9 +18,13 @@ export class RepairActivity {
     return read(this.knex('repairs').where({ state: 'running' }));
   }
 
-  /** Repairs that completed after a timestamp, newest first. */
-  doneSince(since: string): Promise<RepairSummary[]> {
-    return read(this.#done().where('ended_at', '>', since));
+  /** Users' repairs that completed after a timestamp, newest first. */
+  doneByUsersSince(since: string): Promise<RepairSummary[]> {
+    return read(
+      this.#done()
+        .where('ended_at', '>', since)
+        .whereNot('approved_by', 'like', `${SERVICE_PREFIX}%`),
+    );
   }
 
   /** The latest completed rebuild or full restore under the app's name. */
