@@ -1677,7 +1677,7 @@ components:
       required: [items]
       properties:
         items:
-          description: The newest 100 VolumeSnapshots of the replicas' PVCs, newest first.
+          description: The VolumeSnapshots of the replicas' PVCs, newest first. Of those without a set, only the newest 100.
           type: array
           items:
             type: object

@@ -68,7 +68,7 @@ export interface SnapshotView {
 export interface SnapshotsView {
   /** Newest first. */
   items: SnapshotView[];
-  /** How many older ones are not listed. */
+  /** How many older ones are not listed. None of them belongs to a set. */
   omitted?: number;
   /** What is missing for snapshots of this app. */
   unavailable?: string;

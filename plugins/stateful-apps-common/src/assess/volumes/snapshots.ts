@@ -13,7 +13,7 @@ import {
 import { AssessContext } from '../context';
 import { namedClaims } from './sharedVolumes';
 
-/** A schedule can keep thousands, and every view carries the list. @internal */
+/** Another tool can keep thousands of single snapshots, and every view carries the list. @internal */
 export const LISTED = 100;
 
 /** The ordinal in the name of a replica's PVC. @internal */
@@ -199,11 +199,16 @@ export function snapshotsView(
   // A set can leave out a PVC that the pod template names.
   const isPossible = names === named && missing.includes(undefined);
   const unavailable = unreadable ?? (!isPossible && missing.find(Boolean));
+  const sorted = newestFirst(items);
+  // No set is cut, because its rows offer its restore and its deletion.
+  const omitted = new Set(
+    sorted.filter(it => !it.set && !it.scheduledSet).slice(LISTED),
+  );
   return {
-    items: newestFirst(items)
-      .slice(0, LISTED)
+    items: sorted
+      .filter(it => !omitted.has(it))
       .map(it => snapshotView(context, it)),
-    ...(items.length > LISTED && { omitted: items.length - LISTED }),
+    ...(omitted.size > 0 && { omitted: omitted.size }),
     ...(unavailable && { unavailable }),
     newestAt: usableSnapshots(context)[0]?.takenAt,
     notRestored: whyNeverRestored(set),

@@ -82,6 +82,29 @@ describe('delete-snapshot', () => {
   });
 });
 
+describe('a long list of snapshots', () => {
+  it.each([
+    ['set', undefined],
+    ['scheduledSet', undefined],
+    ['uid', 2900],
+  ])('offers an old set after thousands with their own %s', (key, omitted) => {
+    const { items } = app.snapshots;
+    const newer = {
+      ...items[0],
+      set: undefined,
+      takenAt: '2099-01-01T00:00:00Z',
+    };
+    for (let i = 0; i < 3000; i++)
+      items.push({ ...newer, name: `s${i}`, [key]: `run-${i}` });
+    const view = assessApp(app, 1);
+    expect(view.snapshots.omitted).toBe(omitted);
+    expect(offerVolumeOperations(view).slice(-2)).toEqual([
+      { repair: 'restore-volumes', snapshot: 'first' },
+      { repair: 'delete-snapshot', snapshot: 'first' },
+    ]);
+  });
+});
+
 describe('the newest snapshot', () => {
   it('is no backup', () => {
     const view = assessApp(app, 1);

@@ -1,5 +1,6 @@
 import { setNameOf, snapshotOrdinals } from '../../assess/volumes/snapshots';
 import { sizeText } from '../../assess/volumes/wording';
+import { groupBy } from '../../lib/groupBy';
 import { AppView, RepairRequest, VolumeView } from '../../model';
 
 const FIRST_SIZE = '1Gi';
@@ -50,8 +51,8 @@ function snapshotOperations({
     for (const ordinal of ordinals.length > 1 ? ordinals : [])
       offers.push({ repair: 'snapshot-volumes', ordinal });
   }
-  for (const snapshot of new Set(items.map(setNameOf))) {
-    const own = items.filter(it => setNameOf(it) === snapshot);
+  for (const own of groupBy(items, setNameOf)) {
+    const snapshot = setNameOf(own[0]);
     const covered = [
       ...new Set(
         own.flatMap(it =>

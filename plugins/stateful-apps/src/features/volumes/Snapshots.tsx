@@ -5,9 +5,11 @@ import {
   SnapshotView,
 } from '@stateful-apps/backstage-plugin-common';
 import { setNameOf } from '@stateful-apps/backstage-plugin-common/internal';
+import { useState } from 'react';
 import { Age } from '../../components/Age';
 import { Section } from '../../components/Section';
 import { SmallTable } from '../../components/SmallTable';
+import { TextButton } from '../../components/TextButton';
 import { useText } from '../../hooks/useText';
 import { formatBytes } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
@@ -16,6 +18,7 @@ import { OfferButtons } from '../repair/OfferButtons';
 import { ClaimTable } from './ClaimTable';
 
 const COLUMNS = ['name', 'replica', 'age', 'size', 'state', 'policy'] as const;
+const PAGE_ROWS = 100;
 
 function stateText(
   { state, error, set, isForeign }: SnapshotView,
@@ -63,6 +66,7 @@ function SnapshotActions(props: { snapshot: SnapshotView; isFirst: boolean }) {
 /** The VolumeSnapshots of the replicas' PVCs, or what is missing for them. */
 export function Snapshots({ view }: { view: AppView }) {
   const t = useText();
+  const [shown, setShown] = useState(PAGE_ROWS);
   if (!view.snapshots) return null;
   const { items, omitted, unavailable, notRestored } = view.snapshots;
   const title = t('volumes.snapshots.title');
@@ -87,7 +91,7 @@ export function Snapshots({ view }: { view: AppView }) {
             ...COLUMNS.map(column => t(`volumes.snapshots.${column}`)),
             t('app.actions'),
           ]}
-          rows={items.map(item => ({
+          rows={items.slice(0, shown).map(item => ({
             key: item.name,
             cells: [
               visibleText(item.name),
@@ -105,6 +109,11 @@ export function Snapshots({ view }: { view: AppView }) {
             ],
           }))}
         />
+      )}
+      {items.length > shown && (
+        <TextButton onClick={() => setShown(shown + PAGE_ROWS)}>
+          {t('volumes.snapshots.showOlder')}
+        </TextButton>
       )}
       {notRestored && <Typography variant="body2">{notRestored}</Typography>}
       {omitted && (

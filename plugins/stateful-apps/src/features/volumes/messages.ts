@@ -35,6 +35,7 @@ export const volumesMessages = {
     restore: 'Restore',
     restoreAll: 'Restore all',
     deleteSet: 'Delete set',
+    showOlder: 'Show older snapshots',
     omitted:
       'Older snapshots that are not listed: {{total}}. See them with kubectl get volumesnapshot.',
     last: 'Last snapshot',

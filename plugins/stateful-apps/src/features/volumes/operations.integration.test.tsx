@@ -74,6 +74,25 @@ describe('volume operations', () => {
     );
   });
 
+  it('reaches a set that is older than the first page', async () => {
+    show('/?tab=volumes', inputs => {
+      const { items } = withSnapshots(inputs).snapshots;
+      const newer = {
+        ...items[0],
+        set: 'new',
+        isReady: false,
+        takenAt: '2099-01-01T00:00:00Z',
+      };
+      for (let i = 0; i < 100; i++) items.push({ ...newer, name: `s${i}` });
+    });
+    const older = await screen.findByText('Show older snapshots');
+    expect(screen.queryByText('www-web-0-first')).toBeNull();
+    await user.click(older);
+    expect(screen.getByLabelText('Restore web-0 from first')).toBeVisible();
+    expect(screen.getAllByText('Delete set…')).toHaveLength(2);
+    expect(older).not.toBeInTheDocument();
+  });
+
   it('does not conclude from missing snapshots that there is no backup', async () => {
     show(
       '/?tab=volumes',
