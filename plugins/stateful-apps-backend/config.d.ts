@@ -293,7 +293,7 @@ export interface Config {
 
     /**
      * Narrows what the permission policy allows: owners operate their apps, and
-     * administrators do everything. Viewing and service tokens are not affected.
+     * administrators do everything. Viewing is not affected.
      * Default: the policy alone decides.
      */
     access?: {
@@ -312,7 +312,10 @@ export interface Config {
         clusters?: string[] | string;
       }>;
 
-      /** Where service tokens may back up, snapshot, rehearse and restart. Default: nowhere. */
+      /**
+       * Where service tokens may back up, snapshot, rehearse and restart. Default: nowhere.
+       * A token that a rule names also reads logs only there.
+       */
       services?: Array<{
         /** The subjects of tokens in `backend.auth.externalAccess`. */
         subjects: string[] | string;

@@ -282,6 +282,7 @@ export { describeUnaffected, selectNodes } from './forecast/selectNodes';
 export {
   type AccessRules,
   accessScope,
+  limitsLogsOf,
   type NamespaceOwners,
   ownersOfNamespace,
   parseAccessRules,
@@ -626,6 +627,8 @@ export { GROUP_LABELS } from './assess/replication/siblings';
 export { selects } from './assess/replication/selectors';
 /** @internal */
 export { CONFIG_KEYS } from './input/configKeys';
+/** @internal */
+export { findMisplacedKeys } from './input/misplacedKeys';
 /** @internal */
 export { canMount } from './kubernetes/nodeTerms';
 /** @internal */

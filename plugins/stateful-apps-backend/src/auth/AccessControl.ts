@@ -16,12 +16,14 @@ import {
   RESOURCE_TYPE_STATEFUL_APP,
   statefulAppsAppCreatePermission,
   statefulAppsAppReadPermission,
+  statefulAppsDiagnosticsReadPermission,
   statefulAppsRepairExecutePermission,
   statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AccessRules,
   accessScope,
+  limitsLogsOf,
   matchesNamespace,
   parseAccessRules,
   CONNECT,
@@ -143,9 +145,13 @@ export class AccessControl {
         : given;
     if (decision.result === AuthorizeResult.DENY) return decision;
     if (auth.isPrincipal(credentials, 'service')) {
-      if (!this.#rules || !PIPELINE_PERMISSIONS.includes(permission))
-        return decision;
+      if (!this.#rules) return decision;
       const { subject } = credentials.principal;
+      const isLimited =
+        permission === statefulAppsDiagnosticsReadPermission.name
+          ? limitsLogsOf(this.#rules, subject)
+          : PIPELINE_PERMISSIONS.includes(permission);
+      if (!isLimited) return decision;
       return limitTo(
         decision,
         this.#rules.services

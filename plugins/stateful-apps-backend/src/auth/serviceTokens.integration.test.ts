@@ -12,6 +12,7 @@ const everything = {
   permissionNames: statefulAppsPermissions.map(it => it.name),
 };
 const CALLERS = {
+  user: mockCredentials.user(),
   deploy: mockCredentials.service('deploy', everything),
   second: mockCredentials.service('second', everything),
   elsewhere: mockCredentials.service('elsewhere', everything),
@@ -48,7 +49,7 @@ describe('service tokens', () => {
     stage = await BackupDriver.start({
       data: 'claim',
       features: [httpAuth],
-      chain: { access: { services } },
+      chain: { access: { services, adminGroups: ['user:default/mock'] } },
     });
     await stage.put('kept', 'yes');
   });
@@ -110,6 +111,34 @@ describe('service tokens', () => {
     await stage.until(
       async () => (await stage.list()).items[0].rehearsal.state !== 'running',
     );
+  });
+
+  it.each([
+    ['deploy', 200],
+    ['elsewhere', 403],
+    ['unlisted', 200],
+  ])(
+    'read logs only where a rule that names them applies: %s',
+    async (caller, status) => {
+      expect((await call(caller, '/logs')).status).toBe(status);
+    },
+  );
+
+  it("cause no backup by a restart, unlike a user's", async () => {
+    const request = { repair: 'restart-pod', ordinal: 1 };
+    const automatic = async () =>
+      (await stage.list()).items.filter(it => !it.createdBy);
+    const { body: run } = await approve('deploy', request);
+    await stage.until(
+      async () => (await stage.api(`/repairs/${run.id}`)).body.state === 'done',
+    );
+    await stage.pass(30_000);
+    expect(await automatic()).toEqual([]);
+
+    expect((await approve('user', request)).body).toEqual(
+      expect.objectContaining({ approvedBy: 'user:default/mock' }),
+    );
+    await stage.until(async () => (await automatic()).length === 1);
   });
 
   it('restart without accepting a loss, and cancel only their own run', async () => {

@@ -147,6 +147,47 @@ it('finds the defaults wider than the strict config', async () => {
   ]);
 });
 
+/** Each object in a config, with the objects around it. */
+const placesIn = (value, above = []) =>
+  [value]
+    .flat()
+    .filter(it => typeof it === 'object')
+    .flatMap(object => [
+      { object, above },
+      ...Object.values(object).flatMap(it => placesIn(it, [...above, object])),
+    ]);
+
+it('allows no more with a key at any other depth, unless it is ambiguous', async () => {
+  const config = { statefulApps: strict() };
+  const places = placesIn(config);
+  const wider = [];
+  for (const from of places.slice(1)) {
+    for (const [key, value] of Object.entries(from.object)) {
+      delete from.object[key];
+      for (const { object, above } of placesIn(config)) {
+        const isInBranch =
+          from.above.includes(object) || above.includes(from.object);
+        if (!isInBranch || key in object) continue;
+        object[key] = value;
+        const data = { permission: { enabled: true }, ...config };
+        for (const what of await widened(JSON.parse(JSON.stringify(data))))
+          wider.push(`${key} at depth ${above.length}: ${what}`);
+        delete object[key];
+      }
+      from.object[key] = value;
+    }
+  }
+  expect(wider.sort()).toEqual([
+    // Outside statefulApps, these words can be another plugin's.
+    'clusters at depth 0: namespaces',
+    'labels at depth 0: settings',
+    'last at depth 0: backups',
+    'namespaces at depth 0: namespaces',
+    // Several lists could be meant, so viewing continues.
+    'namespaces at depth 1: namespaces',
+  ]);
+});
+
 it.each(pathsOf({ statefulApps: CONFIG_KEYS }))(
   'starts Backstage, and allows no more, with a mistake in %s',
   async path => {

@@ -1,10 +1,13 @@
 import { readSchedulerServiceTaskScheduleDefinitionFromConfig } from '@backstage/backend-plugin-api';
 import { Config, ConfigReader } from '@backstage/config';
 import { JsonObject } from '@backstage/types';
+import { AppOptions } from '@stateful-apps/backstage-plugin-common';
 import {
+  defaultsFor,
   FaultBoundary,
   Feature,
   findConfigProblems,
+  findMisplacedKeys,
   parseAccessRules,
   readDefaultImages,
   requireNamespaceList,
@@ -27,8 +30,10 @@ interface Section {
   feature: Feature;
   /** Throws if the feature's settings are invalid. */
   read(config: Config, hasCustomStore: boolean): unknown;
-  /** Settings whose default allows or deletes more, so that a misspelt key must not be ignored. */
+  /** Settings whose default allows or deletes more, so that a misspelt or misplaced key must not be ignored. */
   limits?: RegExp;
+  /** Replaces `limits` for misplaced keys. */
+  misplaced?: RegExp;
   /** Replaces parts of `statefulApps` after a failure. It allows and deletes nothing. */
   closed(settings: JsonObject): JsonObject;
 }
@@ -66,7 +71,9 @@ const SECTIONS: readonly Section[] = [
           'statefulApps.access must have the form { adminGroups: [group:<namespace>/<name>] }.',
         );
     },
-    limits: /^access(\.adminGroups)?$/,
+    limits: /^access(\.adminGroups|\.services)?$/,
+    // A misspelt key voids its rule, but a key that has left its rule widens it.
+    misplaced: /^access/,
     closed: () => ({ access: false }),
   },
   {
@@ -75,8 +82,10 @@ const SECTIONS: readonly Section[] = [
       config.getOptionalBoolean('statefulApps.ownership.includeChildGroups');
       config.getOptionalBoolean('statefulApps.ownership.fromKubernetesId');
     },
+    // It outranks the owners that labels give.
+    limits: /^ownership\.namespaces$/,
     closed: ({ ownership }) => ({
-      ownership: { gracePeriod: (ownership as JsonObject).gracePeriod },
+      ownership: { gracePeriod: (ownership as JsonObject)?.gracePeriod },
     }),
   },
   {
@@ -92,7 +101,11 @@ const SECTIONS: readonly Section[] = [
     read(config) {
       readAllowedImages(config);
       readDefaultImages(config);
-      if (!readCreateSettings(config).off) requireNamespaces(config, 'create');
+      const { off, defaults } = readCreateSettings(config);
+      if (off) return;
+      requireNamespaces(config, 'create');
+      for (const kind of ['consul', 'nginx'])
+        defaultsFor({ kind } as AppOptions, defaults);
     },
     limits: /^create(\.enabled|\.clusters|\.allowed.*)?$/,
     closed: () => ({ create: { allowedImages: [] } }),
@@ -103,6 +116,7 @@ const SECTIONS: readonly Section[] = [
       if (!readRepairSettings(config, { isDatabaseInMemory: false }).off)
         requireNamespaces(config, 'repair');
     },
+    limits: /^repair\.recoveryChecks$/,
     closed: () => ({ repair: {} }),
   },
   {
@@ -173,18 +187,25 @@ export async function safeConfig(
   boundary: FaultBoundary,
   hasCustomStore = false,
 ): Promise<Config> {
-  const problems = findConfigProblems(given.getOptional());
-  const requireSpelling = (limits?: RegExp): void => {
-    const found = problems.find(
-      it =>
-        it.isMisspelt && limits?.test(it.setting.replace('statefulApps.', '')),
+  const data = given.getOptional();
+  const misspelt = findConfigProblems(data).filter(it => it.isMisspelt);
+  const moved = findMisplacedKeys(data);
+  // A guess must never stop viewing or taking backups.
+  const surelyMoved = moved.filter(it => !it.isGuess);
+  const requireNone = (problems: typeof misspelt, limits?: RegExp): void => {
+    const found = problems.find(it =>
+      limits?.test(it.setting.replace('statefulApps.', '')),
     );
     if (found) throw new Error(found.message);
   };
   let config = given;
-  for (const { feature, read, limits, closed } of SECTIONS) {
+  for (const { feature, read, limits, misplaced, closed } of SECTIONS) {
     try {
-      requireSpelling(limits);
+      requireNone(misspelt, limits);
+      requireNone(
+        feature === 'backup' ? surelyMoved : moved,
+        misplaced ?? limits,
+      );
       await read(config, hasCustomStore);
     } catch (error) {
       boundary.report(feature, error);
@@ -199,7 +220,7 @@ export async function safeConfig(
       );
     }
   }
-  requireSpelling(/^(watch|statefulApps$)/);
+  requireNone([...misspelt, ...surelyMoved], /^(watch|statefulApps$)/);
   readWatchScope(given);
   readNamespaces(given);
   return config;

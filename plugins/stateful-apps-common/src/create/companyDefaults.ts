@@ -31,7 +31,7 @@ const REQUESTS = {
 };
 
 /**
- * The defaults of a new app. They are validated only now, so that a mistake stops no backend.
+ * The defaults of a new app.
  *
  * @param config - The value of `statefulApps.create.defaults`.
  * @throws InputError that names the setting.

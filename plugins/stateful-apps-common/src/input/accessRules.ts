@@ -20,8 +20,10 @@ export interface AccessRules {
   isUnreadable?: true;
   adminGroups: string[];
   create: CreateRule[];
-  /** Where each service token may write. */
+  /** Where each service token may write and read logs. */
   services: Array<Omit<CreateRule, 'groups'> & { subjects: string[] }>;
+  /** Set if a rule in `services` is ignored. It may have been meant for any token. */
+  hasInvalidService?: true;
 }
 
 /** One entry of `statefulApps.ownership.namespaces`. @internal */
@@ -99,8 +101,12 @@ export function parseAccessRules(
   const isUnreadable =
     !asRecord(value) ||
     (adminGroups.length === 0 && [access.adminGroups ?? []].flat().length > 0);
+  const services = rulesOf('services', 'subjects');
+  const hasInvalidService =
+    services.length < [access.services ?? []].flat().length;
   return {
     ...(isUnreadable && { isUnreadable }),
+    ...(hasInvalidService && { hasInvalidService }),
     adminGroups,
     create: rulesOf('create', 'groups').map(({ at, callers, place }) => ({
       groups: names(callers).includes('*')
@@ -108,7 +114,7 @@ export function parseAccessRules(
         : parseGroups(callers, `${at}.groups`, report),
       ...place,
     })),
-    services: rulesOf('services', 'subjects').map(({ callers, place }) => ({
+    services: services.map(({ callers, place }) => ({
       subjects: names(callers),
       ...place,
     })),
@@ -161,6 +167,15 @@ export function ownersOfNamespace(
     ({ cluster = ref.cluster, namespace }) =>
       cluster === ref.cluster && matchesNamespace([namespace], ref.namespace),
   )?.owners;
+}
+
+/** Whether a token reads logs only where its rules apply. A mistake never lifts that limit. @internal */
+export function limitsLogsOf(rules: AccessRules, subject: string): boolean {
+  return (
+    rules.isUnreadable ||
+    rules.hasInvalidService ||
+    rules.services.some(it => it.subjects.includes(subject))
+  );
 }
 
 /** Downloads are not among these: a backup has all data and tokens of an app. */

@@ -1,0 +1,64 @@
+import { ConfigReader } from '@backstage/config';
+import { FaultBoundary } from '@stateful-apps/backstage-plugin-common/internal';
+import { parse } from 'yaml';
+import { safeConfig } from './safeConfig';
+
+async function failed(settings: string, others = '{}') {
+  const config = new ConfigReader({
+    permission: { enabled: true },
+    statefulApps: parse(`{ ${settings} }`),
+    ...parse(others),
+  });
+  const boundary = new FaultBoundary({ config, logger: { error() {} } });
+  await safeConfig(config, boundary).catch(it => boundary.report('plugin', it));
+  return boundary.faults.map(it => it.feature).join(' ');
+}
+
+it.each([
+  ['access: null, adminGroups: [a]', 'access'],
+  ['repair: { access: { adminGroups: [a] } }', 'access'],
+  ['repair: { adminGroups: [a] }', 'access'],
+  ['defaultLabels: { access: { adminGroups: [a] } }', 'access'],
+  ['create: [{ groups: a }]', 'access create'],
+  ['access: { create: [{ groups: a, namespaces: a }], clusters: b }', 'access'],
+  ['access: { service: [] }', 'access'],
+  ['allowedImages: [a]', 'create'],
+  ['recoveryChecks: false', 'repair'],
+  ['backups: { last: 500 }', 'backup-retention'],
+  ['backups: { directory: a }', 'backup'],
+  ['repair: { store: { directory: a } }', 'backup'],
+  ['rehearsal: { retention: { last: 500 } }', 'backup-retention'],
+  ['watch: { clusters: [{ name: a }], namespaces: b }', 'plugin'],
+  ['statefulApps: {}', 'plugin'],
+  // Several settings could be meant.
+  ['retention: 90d', 'backup-retention history-retention'],
+  ['retention: { last: 9 }, history: { retention: 9d }', 'backup-retention'],
+  ['enabled: true, create: { enabled: false }', ''],
+  ['namespaces: b, watch: { clusters: [{ name: a }] }', 'ownership'],
+  // These are no misplaced limits.
+  ['later: { last: 1 }, backups: { compression: true }', ''],
+  ['clusters: [{ name: a, region: b }]', ''],
+  ['backups: { enabled: false, rehearsal: { enabled: true } }', ''],
+  ['defaultLabels: { access: a, accountId: b, retention: c }', ''],
+  ['ownership: { namespaces: { watch: [a], history: b } }', ''],
+])('with { %s }, closes "%s"', async (settings, features) => {
+  expect(await failed(settings)).toBe(features);
+});
+
+it("tells a section outside statefulApps from another plugin's", async () => {
+  expect(await failed('', 'access: { adminGroups: [a] }')).toBe('access');
+  expect(await failed('', 'access: { requests: true }')).toBe('');
+  expect(await failed('', 'store: { type: redis, host: a }')).toBe('');
+});
+
+it.each([
+  ['labels: { team: data }', ''],
+  ['labels: { team: Data Platform }', 'create'],
+  ['nginx: { labels: { team: Data Platform } }', 'create'],
+  ['consul: { datacenter: eu 1 }', 'create'],
+])('with the defaults { %s }, closes "%s"', async (defaults, features) => {
+  const enabled = 'enabled: true, clusters: [{ name: a, namespaces: b }]';
+  expect(
+    await failed(`create: { ${enabled}, defaults: { ${defaults} } }`),
+  ).toBe(features);
+});
