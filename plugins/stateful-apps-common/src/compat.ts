@@ -464,7 +464,9 @@ export { nextMove } from './repair/nextMove';
 export { NO_SIDECARS } from './repair/noSidecars';
 export { offerRepairs } from './repair/offerRepairs';
 /** @internal */
-export { isPaced, pausePatch } from './repair/operations/pacedRollout';
+export { isPaced } from './repair/operations/pacedRollout';
+/** @internal */
+export { pausePatch } from './repair/writes/setChanges';
 export { planRepair } from './repair/planRepair';
 /** @internal */
 export {

@@ -403,7 +403,9 @@ export { NO_SIDECARS } from './repair/noSidecars';
 /** @internal */
 export { offerRepairs } from './repair/offerRepairs';
 /** @internal */
-export { isPaced, pausePatch } from './repair/operations/pacedRollout';
+export { isPaced } from './repair/operations/pacedRollout';
+/** @internal */
+export { pausePatch } from './repair/writes/setChanges';
 /** @internal */
 export { planRepair } from './repair/planRepair';
 /** @internal */
@@ -574,7 +576,7 @@ export { checkPodOf } from './repair/operations/upgrade';
 /** @internal */
 export { canStopWaiting } from './repair/transitions/progress';
 /** @internal */
-export { stepOf } from './repair/status/activity';
+export { stepOf } from './repair/transitions/progress';
 /** @internal */
 export { whyNotApplied } from './create/existing/resolveUpdate';
 /** @internal */

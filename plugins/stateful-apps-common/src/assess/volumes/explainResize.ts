@@ -32,7 +32,7 @@ type Outcome = Pick<ResizeFinding, 'state' | 'sentence' | 'next'>;
 const CONTROLLER_GAVE_UP = /^ControllerResize(Infeasible|Failed)$/;
 const NODE_GAVE_UP = /^NodeResize(Infeasible|Failed)$/;
 
-function conditionOf({ resize }: ClaimFacts, type: string) {
+export function conditionOf({ resize }: ClaimFacts, type: string) {
   return resize?.conditions.find(it => it.type === type);
 }
 

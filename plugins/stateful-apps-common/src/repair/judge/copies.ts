@@ -11,8 +11,11 @@ import { execCommand } from '../../lib/shell';
 import { GuardResult } from '../../model';
 import { Survivor } from '../consul/facts/RepairFacts';
 import { listServersCommand } from '../operations/guards';
-import { versionOf } from '../operations/leadershipTransfer';
-import { failedGuard, OperationCase } from '../operations/OperationCase';
+import {
+  failedGuard,
+  OperationCase,
+  versionOf,
+} from '../operations/OperationCase';
 import { findLaggingCopies, findOtherHistory } from './lastCopies';
 import { Finding, isUp, Round } from './Round';
 

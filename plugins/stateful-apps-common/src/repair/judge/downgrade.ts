@@ -4,8 +4,7 @@ import {
   whyNotVersionStep,
 } from '../../members/consul/versionStep';
 import { AppInputs, RepairRisk } from '../../model';
-import { versionOf } from '../operations/leadershipTransfer';
-import { OperationCase } from '../operations/OperationCase';
+import { OperationCase, versionOf } from '../operations/OperationCase';
 import { Round } from './Round';
 
 /** The Consul image of a revision. Default: of the pod template. @internal */

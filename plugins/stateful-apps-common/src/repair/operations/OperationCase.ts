@@ -90,3 +90,12 @@ export function failedGuard(
 ): GuardResult {
   return { guard, outcome: 'fail', sentence, evidence: [], ...more };
 }
+
+/** The version of Consul that a server reports for itself. @internal */
+export function versionOf(
+  { consul }: OperationCase,
+  { ordinal }: Survivor,
+): string | undefined {
+  return consul?.views.find(({ slot }) => slot.ordinal === ordinal)?.probe
+    .build;
+}

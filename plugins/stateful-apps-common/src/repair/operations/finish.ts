@@ -4,13 +4,12 @@ import { RepairRun } from '../../model/repairRun';
 import { blockedServices, selectorSteps } from '../consul/steps/clients';
 import { removeRescueStep } from '../consul/steps/strategies';
 import { knownLosses } from '../dataLoss';
-import { currentStep, stepOf } from '../status/activity';
 import {
   emptyRebuild,
   pausedRollout,
   reservedVolume,
 } from '../status/unfinished';
-import { isForwardOnly } from '../transitions/progress';
+import { currentStep, isForwardOnly, stepOf } from '../transitions/progress';
 import { storageGuard, unreadGuard } from '../volumes/claimGuards';
 import { isStrategyBorrowed, setStrategySteps } from '../volumes/storageSteps';
 import { noOtherActorGuard } from './guards';

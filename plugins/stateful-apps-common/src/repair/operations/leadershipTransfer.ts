@@ -7,7 +7,7 @@ import { execCommand, quote } from '../../lib/shell';
 import { RepairStep } from '../../model';
 import { Survivor } from '../consul/facts/RepairFacts';
 import { awaitLeaderStep } from '../consul/steps/sharedSteps';
-import { OperationCase } from './OperationCase';
+import { OperationCase, versionOf } from './OperationCase';
 
 /** The first remaining voter that the leader reports as nearly up to date. */
 function findSuccessor(
@@ -30,15 +30,6 @@ function findSuccessor(
         lastIndex + allowed >= (own?.lastIndex ?? 0),
     )
     .sort((a, b) => a.ordinal - b.ordinal)[0];
-}
-
-/** The version of Consul that a server reports for itself. @internal */
-export function versionOf(
-  { consul }: OperationCase,
-  { ordinal }: Survivor,
-): string | undefined {
-  return consul?.views.find(({ slot }) => slot.ordinal === ordinal)?.probe
-    .build;
 }
 
 function leavingLeader({ servers }: OperationCase, leaving: readonly number[]) {

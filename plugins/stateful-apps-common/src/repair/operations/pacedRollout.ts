@@ -1,18 +1,13 @@
-import { ANNOTATION_UPDATE_STRATEGY } from '../../annotations';
 import { IdentitySlot } from '../../assess/context';
 import { isReady } from '../../assess/identityState';
 import { roleRank } from '../../assess/replication/roles';
 import { shellCommand } from '../../lib/shell';
-import {
-  findOperation,
-  RepairRun,
-  RepairStep,
-  UpdateStrategy,
-} from '../../model';
+import { findOperation, RepairRun, RepairStep } from '../../model';
 import { StatefulSetFacts } from '../../model/facts';
 import { SharedCheck } from '../judge/judgePlan';
 import { isUp } from '../judge/Round';
 import { setStrategySteps, usualStrategy } from '../volumes/storageSteps';
+import { pausePatch } from '../writes/setChanges';
 import { transferLeadershipSteps } from './leadershipTransfer';
 import { OperationCase } from './OperationCase';
 import { awaitHealthyStep, deletePodsStep } from './steps';
@@ -109,19 +104,6 @@ export function replaceInTurn(
       wait,
     ];
   });
-}
-
-/** The merge patch that keeps Kubernetes from replacing pods, and saves the strategy for the last step to restore. @internal */
-export function pausePatch(saved: UpdateStrategy): {
-  metadata: { annotations: object };
-  spec: object;
-} {
-  return {
-    metadata: {
-      annotations: { [ANNOTATION_UPDATE_STRATEGY]: JSON.stringify(saved) },
-    },
-    spec: { updateStrategy: { type: 'OnDelete', rollingUpdate: null } },
-  };
 }
 
 /** Keeps Kubernetes from replacing pods, unless the app always has `OnDelete`. @internal */

@@ -25,12 +25,13 @@ import {
   listServersCommand,
   noOtherActorGuard,
 } from './guards';
-import { versionOf, warnOfElection } from './leadershipTransfer';
+import { warnOfElection } from './leadershipTransfer';
 import {
   failedGuard,
   OperationCase,
   OperationResult,
   Planner,
+  versionOf,
 } from './OperationCase';
 import { downSlots, outdatedSlots, pacedRollout } from './pacedRollout';
 import { changeSetStep } from './steps';

@@ -1,6 +1,6 @@
-import { RepairAction, RepairRun, RepairStepRun } from '../../model';
+import { RepairRun } from '../../model';
 import { isPartial } from '../consulRestore/restoreSteps';
-import { startedChanges } from '../transitions/progress';
+import { isUnrestored, startedChanges, stepOf } from '../transitions/progress';
 
 /** What this plugin is doing to an app, or has left undone. @internal */
 export interface Activity {
@@ -10,32 +10,6 @@ export interface Activity {
   stopped?: RepairRun[];
   /** Set if `latest` is running, but no backend has worked on it for a while. */
   isAbandoned?: boolean;
-}
-
-/** The progress of the first step with one of these actions. */
-export function stepOf(
-  { plan, steps }: RepairRun,
-  ...types: Array<RepairAction['type']>
-): RepairStepRun | undefined {
-  return steps[
-    plan.steps.findIndex(({ action }) => action && types.includes(action.type))
-  ];
-}
-
-/** The index of the step that is due or that failed. After the end, of the last step. */
-export function currentStep({ steps }: RepairRun): number {
-  const index = steps.findIndex(it => !it.outcome || it.outcome === 'failed');
-  return index < 0 ? steps.length - 1 : index;
-}
-
-/** Whether a rebuild has deleted the servers, and has not restored their data. */
-export function isUnrestored(run: RepairRun): boolean {
-  const restore = stepOf(run, 'restore-snapshot');
-  return Boolean(
-    restore &&
-      restore.outcome !== 'done' &&
-      stepOf(run, 'delete-pods')?.startedAt,
-  );
 }
 
 /** Whether a later run has done the work of a stopped run, or has reverted it. */

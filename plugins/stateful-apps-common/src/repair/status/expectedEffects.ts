@@ -14,8 +14,7 @@ import {
 } from '../../model';
 import { ACTION_TRAITS } from '../actionTraits';
 import { Effect, effectsOf } from '../judge/effects';
-import { isRecovery } from '../transitions/progress';
-import { stepOf } from './activity';
+import { isRecovery, stepOf } from '../transitions/progress';
 
 /** How much later than the runner another backend replica can see the result of a step. */
 export const SETTLE_MS = 15_000;

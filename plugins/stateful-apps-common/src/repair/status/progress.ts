@@ -9,8 +9,12 @@ import {
 import { ACTION_TRAITS } from '../actionTraits';
 import { PLANNERS } from '../operations/planners';
 import { isAborting } from '../transitions/abort';
-import { dueSince, isForwardOnly } from '../transitions/progress';
-import { currentStep, stepOf } from './activity';
+import {
+  currentStep,
+  dueSince,
+  isForwardOnly,
+  stepOf,
+} from '../transitions/progress';
 
 /** What a run is doing, as the start of a sentence. */
 export function activityOf({ request: { repair } }: RepairRun): string {

@@ -9,9 +9,8 @@ import { AppVerdict, DATA_LOST, RepairRequest, RepairRun } from '../../model';
 import { AppInputs } from '../../model/inputs';
 import { consulImage } from '../judge/downgrade';
 import { LABEL_RESCUE } from '../objects/scratchPods';
-import { isRecovery } from '../transitions/progress';
+import { isRecovery, isUnrestored, stepOf } from '../transitions/progress';
 import { awaitsHandBack, hasLeftPartition } from '../volumes/storageSteps';
-import { isUnrestored, stepOf } from './activity';
 
 /** A change that a run left behind, and the way to finish or revert it. */
 export type Leftover = Required<

@@ -14,7 +14,8 @@ import {
   RepairRun,
 } from '../../model';
 import { blockedServices } from '../consul/steps/clients';
-import { Activity, currentStep } from './activity';
+import { currentStep } from '../transitions/progress';
+import { Activity } from './activity';
 import { escalateOutage } from './escalateOutage';
 import {
   ExpectedEffects,

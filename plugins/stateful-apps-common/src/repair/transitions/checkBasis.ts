@@ -14,13 +14,12 @@ import { roundsOf } from '../judge/Round';
 import { createOperationCase } from '../operations/OperationCase';
 import { isPaced } from '../operations/pacedRollout';
 import { planRepair } from '../planRepair';
-import { stepOf } from '../status/activity';
 import { pendingChange, pendingEffect } from './effects';
 import { staleReports } from './members';
 import { holdFor, PlanDrift } from './obstacles';
 import { checkPacedStep } from './paced';
 import { findChangedPin } from './pins';
-import { isForwardOnly, isRecovery } from './progress';
+import { isForwardOnly, isRecovery, stepOf } from './progress';
 
 /** Whether there is still something that an action would change. */
 function isLeftToDo(inputs: AppInputs, action: RepairAction): boolean {

@@ -8,9 +8,8 @@ import {
   RepairRun,
 } from '../../model';
 import { FailureMode } from '../../model/failureModes';
-import { currentStep } from '../status/activity';
 import { isAwaited } from './conditions';
-import { dueSince } from './progress';
+import { currentStep, dueSince } from './progress';
 
 /** A change of the replica count is visible well within this time. */
 const SEEN_MS = 20_000;

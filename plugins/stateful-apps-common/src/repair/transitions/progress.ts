@@ -1,4 +1,10 @@
-import { AppInputs, RepairRun, ServerPin } from '../../model';
+import {
+  AppInputs,
+  RepairAction,
+  RepairRun,
+  RepairStepRun,
+  ServerPin,
+} from '../../model';
 import { RepairAction } from '../../model/repairAction';
 import { ACTION_TRAITS } from '../actionTraits';
 import { describePinChange, findChangedPin } from './pins';
@@ -148,5 +154,31 @@ export function canStopWaiting({
       ({ action }, index) =>
         steps[index].outcome || !action || !MUST_FINISH.includes(action.type),
     )
+  );
+}
+
+/** The progress of the first step with one of these actions. */
+export function stepOf(
+  { plan, steps }: RepairRun,
+  ...types: Array<RepairAction['type']>
+): RepairStepRun | undefined {
+  return steps[
+    plan.steps.findIndex(({ action }) => action && types.includes(action.type))
+  ];
+}
+
+/** The index of the step that is due or that failed. After the end, of the last step. */
+export function currentStep({ steps }: RepairRun): number {
+  const index = steps.findIndex(it => !it.outcome || it.outcome === 'failed');
+  return index < 0 ? steps.length - 1 : index;
+}
+
+/** Whether a rebuild has deleted the servers, and has not restored their data. */
+export function isUnrestored(run: RepairRun): boolean {
+  const restore = stepOf(run, 'restore-snapshot');
+  return Boolean(
+    restore &&
+      restore.outcome !== 'done' &&
+      stepOf(run, 'delete-pods')?.startedAt,
   );
 }

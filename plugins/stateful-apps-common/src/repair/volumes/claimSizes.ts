@@ -9,7 +9,6 @@ import { StatefulSetFacts } from '../../model/facts';
 import { GuardResult, RepairStep } from '../../model/repair';
 import { OperationCase } from '../operations/OperationCase';
 import { storageGuard } from './claimGuards';
-import { FIXED_SOURCES } from './expandVolumes';
 
 /** A PVC that its template makes smaller than its predecessor or its peers. @internal */
 export interface UndersizedClaim {
@@ -157,3 +156,13 @@ export function planClaimSizes(
     steps: growClaimsSteps(undersized, context.set, undersized.some(overflows)),
   };
 }
+
+/** PersistentVolume sources for which Kubernetes has no resizer. */
+export const FIXED_SOURCES = new Set([
+  'nfs',
+  'hostPath',
+  'local',
+  'iscsi',
+  'fc',
+  'cephfs',
+]);

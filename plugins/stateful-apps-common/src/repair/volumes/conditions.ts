@@ -1,29 +1,13 @@
+import { conditionOf } from '../../assess/volumes/explainResize';
 import { parseQuantity } from '../../kubernetes/parseQuantity';
 import { listNames } from '../../lib/format';
-import { ClaimFacts } from '../../model';
 import { Condition } from '../transitions/Condition';
+import { resizeFailure } from './expandVolumes';
 
 /** The kubelet looks for larger volumes about every 90 s. */
 const ONLINE_MS = 2 * 60_000;
 /** A PVC still reports its last failure until the driver has tried the new size. */
 const RETRY_MS = 60_000;
-
-function conditionOf({ resize }: ClaimFacts, type: string) {
-  return resize?.conditions.find(it => it.type === type);
-}
-
-/** The driver's message, as a sentence, if it has given up on a resize. */
-export function resizeFailure(claim: ClaimFacts): string | undefined {
-  const status = claim.resize?.status;
-  if (!status?.endsWith('Infeasible') && !status?.endsWith('Failed')) {
-    return undefined;
-  }
-  const { message = status } =
-    conditionOf(claim, 'ControllerResizeError') ??
-    conditionOf(claim, 'NodeResizeError') ??
-    {};
-  return `“${message}”.`;
-}
 
 /** Every PVC of the plan has the requested size. */
 export const expandedCondition: Condition = {

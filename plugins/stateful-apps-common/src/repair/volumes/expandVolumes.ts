@@ -1,6 +1,7 @@
 import { describeSource } from '../../advise/source';
 import { isLive } from '../../assess/contextQueries';
 import { sourceOfClaim } from '../../assess/findSource';
+import { conditionOf } from '../../assess/volumes/explainResize';
 import { sizeText } from '../../assess/volumes/wording';
 import { checkQuantity } from '../../create/input/checkPodSettings';
 import { didYouMean, normalizeQuantity } from '../../input/text';
@@ -18,7 +19,7 @@ import {
   storageGuard,
   unreadGuard,
 } from './claimGuards';
-import { resizeFailure } from './conditions';
+import { FIXED_SOURCES } from './claimSizes';
 
 /** The names of the replicas' PVCs, by the template or pod volume that they come from. */
 function claimsByVolume({ context }: OperationCase): Map<string, string[]> {
@@ -73,16 +74,6 @@ function selectClaims(
 
 /** Begins the note that the result repeats. */
 const SET_SIZE = 'Set the size of PVC';
-
-/** PersistentVolume sources for which Kubernetes has no resizer. */
-export const FIXED_SOURCES = new Set([
-  'nfs',
-  'hostPath',
-  'local',
-  'iscsi',
-  'fc',
-  'cephfs',
-]);
 
 /** A StorageClass can allow expansion although nothing performs it, and the request cannot be lowered again. */
 function driverGuard(
@@ -292,3 +283,16 @@ export const expandVolumesPlanner: Planner<'expand-volumes'> = {
       : `The expansion to ${size} has finished.`;
   },
 };
+
+/** The driver's message, as a sentence, if it has given up on a resize. */
+export function resizeFailure(claim: ClaimFacts): string | undefined {
+  const status = claim.resize?.status;
+  if (!status?.endsWith('Infeasible') && !status?.endsWith('Failed')) {
+    return undefined;
+  }
+  const { message = status } =
+    conditionOf(claim, 'ControllerResizeError') ??
+    conditionOf(claim, 'NodeResizeError') ??
+    {};
+  return `“${message}”.`;
+}

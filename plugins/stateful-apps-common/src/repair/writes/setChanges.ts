@@ -1,7 +1,8 @@
+import { ANNOTATION_UPDATE_STRATEGY } from '../../annotations';
 import { RESTARTED_AT } from '../../kubernetes/project/templateHash';
 import { asRecord } from '../../lib/json';
 import { withServerCount } from '../../members/consul/serverCount';
-import { RepairAction } from '../../model';
+import { RepairAction, UpdateStrategy } from '../../model';
 import { SetManifest } from '../volumes/manifests';
 
 type Json = Record<string, unknown>;
@@ -150,4 +151,17 @@ export function replicaClaimManifests({ spec }: RawSet, pod: string): object[] {
     },
     spec: template.spec,
   }));
+}
+
+/** The merge patch that keeps Kubernetes from replacing pods, and saves the strategy for the last step to restore. @internal */
+export function pausePatch(saved: UpdateStrategy): {
+  metadata: { annotations: object };
+  spec: object;
+} {
+  return {
+    metadata: {
+      annotations: { [ANNOTATION_UPDATE_STRATEGY]: JSON.stringify(saved) },
+    },
+    spec: { updateStrategy: { type: 'OnDelete', rollingUpdate: null } },
+  };
 }

@@ -3,7 +3,6 @@ import { AssessContext } from '../../assess/context';
 import { parseQuantity } from '../../kubernetes/parseQuantity';
 import { DryRunRequest, RepairAction, RepairStep } from '../../model';
 import { podOfAction } from '../objects/scratchPods';
-import { pausePatch } from '../operations/pacedRollout';
 import { preparedClaim, recreatedManifest } from '../volumes/manifests';
 import {
   changeInSource,
@@ -13,7 +12,13 @@ import {
 } from './inSource';
 import { creationOf, DeclaredWrite, PlannedWrite } from './PlannedWrite';
 import { claimGrowth, storageGrowth } from './quotas';
-import { mergePatchOf, RawSet, RawTemplate, replicaPod } from './setChanges';
+import {
+  mergePatchOf,
+  pausePatch,
+  RawSet,
+  RawTemplate,
+  replicaPod,
+} from './setChanges';
 import {
   reserveWrites,
   settleWrites,

@@ -3,7 +3,7 @@ import { quote } from '../../../lib/shell';
 import { RepairStep, ServiceFacts, StatefulSetFacts } from '../../../model';
 import { AppInputs } from '../../../model/inputs';
 import { RepairRun } from '../../../model/repairRun';
-import { stepOf } from '../../status/activity';
+import { stepOf } from '../../transitions/progress';
 import { RepairFacts } from '../facts/RepairFacts';
 
 /**
