@@ -4,7 +4,7 @@ import { AppObjects } from './advise/__testUtils__/AppObjects';
 import { change } from './advise/__testUtils__/change';
 import { advise } from './advise/advise';
 import { shellCommand } from './lib/shell';
-import { releaseVolumeCommand } from './repair/commands';
+import { releaseVolumeCommand } from './repair/facts/commands';
 
 const NAMES = ['a; echo b', '$(echo b)', '`echo b`', "a' 'b", 'a b', '*'];
 

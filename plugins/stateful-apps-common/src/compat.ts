@@ -436,19 +436,22 @@ export {
 /** @internal */
 export { certificateNotice } from './notices';
 /** @internal */
-export { configCheckSpec, readConfigCheck } from './repair/configCheck';
-export { whyNoConsent } from './repair/consent';
+export {
+  configCheckSpec,
+  readConfigCheck,
+} from './repair/steps/objects/configCheck';
+export { whyNoConsent } from './repair/plan/consent';
 export {
   canGoWithoutToken,
   CONSUL_RIGHTS,
   consulRightsOf,
   usesAcls,
-} from './repair/consul/aclPermissions';
-export { nodesToHear } from './repair/consul/facts/gatherRepairFacts';
+} from './repair/steps/aclPermissions';
+export { nodesToHear } from './repair/facts/gatherRepairFacts';
 /** @internal */
-export { RECOVERY_GUIDE_URL } from './repair/consul/recoveryGuide';
-export { lossOfRun } from './repair/dataLoss';
-export { describeRun, nameRepair } from './repair/describeRun';
+export { RECOVERY_GUIDE_URL } from './repair/facts/recoveryGuide';
+export { lossOfRun } from './repair/operations/quorum/dataLoss';
+export { describeRun, nameRepair } from './repair/run/describeRun';
 /** @internal */
 export {
   type BorrowedField,
@@ -456,17 +459,17 @@ export {
   recordManagers,
   returnField,
   returnTemplate,
-} from './repair/fieldManagers';
+} from './repair/steps/writes/fieldManagers';
 /** @internal */
 export { consulImage } from './repair/judge/downgrade';
 export { nextMove } from './repair/nextMove';
 /** @internal */
-export { NO_SIDECARS } from './repair/noSidecars';
-export { offerRepairs } from './repair/offerRepairs';
+export { NO_SIDECARS } from './repair/steps/objects/noSidecars';
+export { offerRepairs } from './repair/plan/offerRepairs';
 /** @internal */
-export { isPaced } from './repair/operations/pacedRollout';
+export { isPaced } from './repair/operations/shared/pacedRollout';
 /** @internal */
-export { pausePatch } from './repair/writes/setChanges';
+export { pausePatch } from './repair/steps/writes/setChanges';
 export { planRepair } from './repair/planRepair';
 /** @internal */
 export {
@@ -474,7 +477,7 @@ export {
   findDeadNodes,
   isSameGossipPool,
   type NodesAndMembers,
-} from './repair/consulRestore/deadNodes';
+} from './repair/operations/restore/deadNodes';
 /** @internal */
 export {
   DEFAULT_KEY_LIMITS,
@@ -482,13 +485,13 @@ export {
   type KeyLimits,
   operationBytes,
   whyNotWritable,
-} from './repair/consulRestore/keyWrites';
+} from './repair/operations/restore/keyWrites';
 /** @internal */
 export {
   findLeftovers,
   isServed,
   type Leftovers,
-} from './repair/consulRestore/leftovers';
+} from './repair/operations/restore/leftovers';
 /** @internal */
 export {
   memoryToRestore,
@@ -497,10 +500,10 @@ export {
   type ServerMemory,
   whyMemoryIsShort,
   withMemoryCheck,
-} from './repair/consulRestore/memory';
-export { planRestore } from './repair/consulRestore/planRestore';
+} from './repair/operations/restore/memory';
+export { planRestore } from './repair/operations/restore/planRestore';
 /** @internal */
-export { revisionToStart } from './repair/revisionToStart';
+export { revisionToStart } from './repair/plan/revisionToStart';
 /** @internal */
 export { type Activity, selectRuns } from './repair/status/activity';
 /** @internal */
@@ -511,16 +514,16 @@ export {
 } from './repair/status/suggestions';
 /** @internal */
 export { withOperation } from './repair/status/withOperation';
-export { isForwardOnly } from './repair/transitions/progress';
+export { isForwardOnly } from './repair/steps/progress';
 /** @internal */
 export {
   preparedClaim,
   recreatedManifest,
   type SetManifest,
-} from './repair/volumes/manifests';
-export { offerVolumeOperations } from './repair/volumes/offerVolumeOperations';
+} from './repair/steps/objects/manifests';
+export { offerVolumeOperations } from './repair/plan/offerVolumeOperations';
 /** @internal */
-export { awaitsHandBack } from './repair/volumes/storageSteps';
+export { awaitsHandBack } from './repair/operations/shared/storageSteps';
 /** @internal */
 export { assessSetup } from './setup/assessSetup';
 /** @internal */

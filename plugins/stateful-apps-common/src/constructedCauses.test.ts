@@ -6,7 +6,7 @@ import { AppInputs, ConsulProbe, EventFacts } from './model';
 import { quorumLostInputs } from './repair/__testUtils__/quorumLostInputs';
 import { runOf } from './repair/__testUtils__/runOf';
 import { planRepair } from './repair/planRepair';
-import { votersCondition } from './repair/transitions/conditions';
+import { votersCondition } from './repair/run/conditions';
 
 // Every input here is constructed: a recording, changed to show what was not recorded.
 

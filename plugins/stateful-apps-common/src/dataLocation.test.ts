@@ -8,9 +8,9 @@ import {
   quorumLostInputs,
   withProbe,
 } from './repair/__testUtils__/quorumLostInputs';
-import { gatherRepairFacts } from './repair/consul/facts/gatherRepairFacts';
-import { recoverCommands } from './repair/consul/steps/commands';
-import { saveDataStep } from './repair/consul/steps/sharedSteps';
+import { gatherRepairFacts } from './repair/facts/gatherRepairFacts';
+import { recoverCommands } from './repair/operations/shared/consulCommands';
+import { saveDataStep } from './repair/operations/shared/consulSteps';
 import { planRepair } from './repair/planRepair';
 
 // Constructed cases: each is a recording with further volumes or other answers.

@@ -11,10 +11,10 @@ import { nextHistory } from './assess/history';
 import { isRecovering } from './forecast/gate';
 import { AppInputs, RepairRequest } from './model';
 import { approvedRun } from './repair/__testUtils__/approvedRun';
-import { offerRepairs } from './repair/offerRepairs';
+import { offerRepairs } from './repair/plan/offerRepairs';
 import { planRepair } from './repair/planRepair';
 import { withOperation } from './repair/status/withOperation';
-import { findObstacle } from './repair/transitions/obstacles';
+import { findObstacle } from './repair/run/obstacles';
 
 const STATED = { metadata: annotated('replication', 'quorum') };
 const ASSUMED = { env: PEERS };

@@ -13,7 +13,7 @@ import { forecast } from './forecast/forecast';
 import { KNOWN_IMAGES } from './kubernetes/detect/knownImages';
 import { projectObject } from './kubernetes/projectObject';
 import { withSnapshots } from './repair/__testUtils__';
-import { whyNoConsent } from './repair/consent';
+import { whyNoConsent } from './repair/plan/consent';
 import { planRepair } from './repair/planRepair';
 
 const GALERA = {

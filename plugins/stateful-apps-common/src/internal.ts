@@ -362,24 +362,27 @@ export * from './model';
 /** @internal */
 export { certificateNotice, nextNotice, type Notice } from './notices';
 /** @internal */
-export { configCheckSpec, readConfigCheck } from './repair/configCheck';
+export {
+  configCheckSpec,
+  readConfigCheck,
+} from './repair/steps/objects/configCheck';
 /** @internal */
-export { unacceptedRisks, whyNoConsent } from './repair/consent';
+export { unacceptedRisks, whyNoConsent } from './repair/plan/consent';
 /** @internal */
 export {
   canGoWithoutToken,
   CONSUL_RIGHTS,
   consulRightsOf,
   usesAcls,
-} from './repair/consul/aclPermissions';
+} from './repair/steps/aclPermissions';
 /** @internal */
-export { nodesToHear } from './repair/consul/facts/gatherRepairFacts';
+export { nodesToHear } from './repair/facts/gatherRepairFacts';
 /** @internal */
-export { RECOVERY_GUIDE_URL } from './repair/consul/recoveryGuide';
+export { RECOVERY_GUIDE_URL } from './repair/facts/recoveryGuide';
 /** @internal */
-export { lossOfRun } from './repair/dataLoss';
+export { lossOfRun } from './repair/operations/quorum/dataLoss';
 /** @internal */
-export { describeRun, nameRepair } from './repair/describeRun';
+export { describeRun, nameRepair } from './repair/run/describeRun';
 /** @internal */
 export {
   type BorrowedField,
@@ -387,11 +390,11 @@ export {
   recordManagers,
   returnField,
   returnTemplate,
-} from './repair/fieldManagers';
+} from './repair/steps/writes/fieldManagers';
 /** @internal */
-export { handOver } from './repair/source/handOver';
+export { handOver } from './repair/steps/writes/handOver';
 /** @internal */
-export { judgeDeletion } from './repair/source/judgeSource';
+export { judgeDeletion } from './repair/judge/judgeSource';
 /** @internal */
 export { markedSource } from './assess/findSource';
 /** @internal */
@@ -399,13 +402,13 @@ export { consulImage } from './repair/judge/downgrade';
 /** @internal */
 export { nextMove } from './repair/nextMove';
 /** @internal */
-export { NO_SIDECARS } from './repair/noSidecars';
+export { NO_SIDECARS } from './repair/steps/objects/noSidecars';
 /** @internal */
-export { offerRepairs } from './repair/offerRepairs';
+export { offerRepairs } from './repair/plan/offerRepairs';
 /** @internal */
-export { isPaced } from './repair/operations/pacedRollout';
+export { isPaced } from './repair/operations/shared/pacedRollout';
 /** @internal */
-export { pausePatch } from './repair/writes/setChanges';
+export { pausePatch } from './repair/steps/writes/setChanges';
 /** @internal */
 export { planRepair } from './repair/planRepair';
 /** @internal */
@@ -414,7 +417,7 @@ export {
   findDeadNodes,
   isSameGossipPool,
   type NodesAndMembers,
-} from './repair/consulRestore/deadNodes';
+} from './repair/operations/restore/deadNodes';
 /** @internal */
 export {
   DEFAULT_KEY_LIMITS,
@@ -422,13 +425,13 @@ export {
   type KeyLimits,
   operationBytes,
   whyNotWritable,
-} from './repair/consulRestore/keyWrites';
+} from './repair/operations/restore/keyWrites';
 /** @internal */
 export {
   findLeftovers,
   isServed,
   type Leftovers,
-} from './repair/consulRestore/leftovers';
+} from './repair/operations/restore/leftovers';
 /** @internal */
 export {
   memoryToRestore,
@@ -437,11 +440,11 @@ export {
   type ServerMemory,
   whyMemoryIsShort,
   withMemoryCheck,
-} from './repair/consulRestore/memory';
+} from './repair/operations/restore/memory';
 /** @internal */
-export { planRestore } from './repair/consulRestore/planRestore';
+export { planRestore } from './repair/operations/restore/planRestore';
 /** @internal */
-export { revisionToStart } from './repair/revisionToStart';
+export { revisionToStart } from './repair/plan/revisionToStart';
 /** @internal */
 export { type Activity, selectRuns } from './repair/status/activity';
 /** @internal */
@@ -453,17 +456,17 @@ export {
 /** @internal */
 export { withOperation } from './repair/status/withOperation';
 /** @internal */
-export { isForwardOnly } from './repair/transitions/progress';
+export { isForwardOnly } from './repair/steps/progress';
 /** @internal */
 export {
   preparedClaim,
   recreatedManifest,
   type SetManifest,
-} from './repair/volumes/manifests';
+} from './repair/steps/objects/manifests';
 /** @internal */
-export { offerVolumeOperations } from './repair/volumes/offerVolumeOperations';
+export { offerVolumeOperations } from './repair/plan/offerVolumeOperations';
 /** @internal */
-export { awaitsHandBack } from './repair/volumes/storageSteps';
+export { awaitsHandBack } from './repair/operations/shared/storageSteps';
 /** @internal */
 export { assessSetup } from './setup/assessSetup';
 /** @internal */
@@ -507,7 +510,7 @@ export {
 /** @internal */
 export { POD_FIELDS } from './kubernetes/project/podSettings';
 /** @internal */
-export { type KnownApp } from './repair/objects/ownMetadata';
+export { type KnownApp } from './repair/steps/objects/ownMetadata';
 /** @internal */
 export {
   LABEL_RESCUE,
@@ -515,34 +518,37 @@ export {
   rehearsalPod,
   SCRATCH_DATA_PATH,
   SCRATCH_MINUTES,
-} from './repair/objects/scratchPods';
+} from './repair/steps/objects/scratchPods';
 /** @internal */
 export {
   claimForVolume,
   type NewClaim,
   restoredMetadata,
   type VolumeSpec,
-} from './repair/objects/swapClaims';
+} from './repair/steps/objects/swapClaims';
 /** @internal */
 export {
   harmlessProbes,
   type TemporaryPod,
-} from './repair/objects/temporaryPod';
+} from './repair/steps/objects/temporaryPod';
 /** @internal */
-export { withAppResources } from './repair/snapshots/staging';
+export { withAppResources } from './repair/operations/snapshots/staging';
 /** @internal */
 export {
   judgeRecoveries,
   type RecoveryTrial,
   whyNoRecoveryCheck,
-} from './repair/recovery/judgeRecoveries';
+} from './repair/plan/recovery/judgeRecoveries';
 /** @internal */
 export {
   planRecoveries,
   type RecoveryPlan,
-} from './repair/recovery/planRecoveries';
+} from './repair/plan/recovery/planRecoveries';
 /** @internal */
-export { type DryRuns, type PlannedWrite } from './repair/writes/PlannedWrite';
+export {
+  type DryRuns,
+  type PlannedWrite,
+} from './repair/steps/writes/PlannedWrite';
 /** @internal */
 export {
   leaseNameOf,
@@ -550,9 +556,9 @@ export {
   revisionsToRead,
   scopeToRecheck,
   type WriteScope,
-} from './repair/writes/planWrites';
+} from './repair/judge/dryRuns/planWrites';
 /** @internal */
-export { needsQuotas } from './repair/writes/quotas';
+export { needsQuotas } from './repair/steps/writes/quotas';
 /** @internal */
 export {
   mergePatchOf,
@@ -560,23 +566,26 @@ export {
   type RawTemplate,
   replicaPod,
   templateOfRevision,
-} from './repair/writes/setChanges';
+} from './repair/steps/writes/setChanges';
 /** @internal */
-export { whyNotAdmitted, withDryRuns } from './repair/writes/withDryRuns';
+export {
+  whyNotAdmitted,
+  withDryRuns,
+} from './repair/judge/dryRuns/withDryRuns';
 /** @internal */
 export { parseQuantity } from './kubernetes/parseQuantity';
 /** @internal */
 export { RESTARTED_AT } from './kubernetes/project/templateHash';
 /** @internal */
-export { changedSpec } from './repair/writes/setChanges';
+export { changedSpec } from './repair/steps/writes/setChanges';
 /** @internal */
-export { reopenedServices } from './repair/consul/steps/clients';
+export { reopenedServices } from './repair/operations/quorum/steps/clients';
 /** @internal */
-export { checkPodOf } from './repair/operations/upgrade';
+export { checkPodOf } from './repair/operations/settings/upgrade';
 /** @internal */
-export { canStopWaiting } from './repair/transitions/progress';
+export { canStopWaiting } from './repair/steps/progress';
 /** @internal */
-export { stepOf } from './repair/transitions/progress';
+export { stepOf } from './repair/steps/progress';
 /** @internal */
 export { whyNotApplied } from './create/existing/resolveUpdate';
 /** @internal */
@@ -586,7 +595,7 @@ export { ADVICE_REASONS } from './model/advice';
 /** @internal */
 export { overviewOf } from './advise/advise';
 /** @internal */
-export { titleOfRun } from './repair/describeRun';
+export { titleOfRun } from './repair/run/describeRun';
 /** @internal */
 export { defaultsFor } from './create/companyDefaults';
 /** @internal */
@@ -606,7 +615,7 @@ export { isPullStuck } from './kubernetes/pullFailures';
 /** @internal */
 export { annotateCommand } from './kubernetes/annotateCommand';
 /** @internal */
-export { progressOf, whyNotForServices } from './repair/pipelines';
+export { progressOf, whyNotForServices } from './repair/plan/pipelines';
 /** @internal */
 export { SERVICE_PREFIX } from './model/callers';
 /** @internal */
@@ -620,7 +629,7 @@ export {
 /** @internal */
 export { requireNamespaceList } from './input/namespaces';
 /** @internal */
-export { canRun } from './repair/transitions/awaitNext';
+export { canRun } from './repair/run/awaitNext';
 /** @internal */
 export { STATUS_MARK, UNKNOWN_SINCE_MARK } from './timeline/appTracks';
 /** @internal */

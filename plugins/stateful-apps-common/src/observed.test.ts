@@ -11,9 +11,9 @@ import { projectMounts } from './kubernetes/project/podVolumes';
 import { projectObject } from './kubernetes/projectObject';
 import { resolveNodeAffinity } from './kubernetes/resolveNodeAffinity';
 import { AppInputs, ConsulProbe, ProbeErrorKind, WebProbe } from './model';
-import { discardDataCommand } from './repair/commands';
-import { gatherRepairFacts } from './repair/consul/facts/gatherRepairFacts';
-import { canFormAgainGuard } from './repair/consul/guards/canFormAgain';
+import { discardDataCommand } from './repair/facts/commands';
+import { gatherRepairFacts } from './repair/facts/gatherRepairFacts';
+import { canFormAgainGuard } from './repair/operations/quorum/guards/canFormAgain';
 import { planRepair } from './repair/planRepair';
 
 // Constructed cases: each is a recording with another template or other answers.

@@ -7,7 +7,7 @@ import { nodesFindings } from './create/preflight/nodes';
 import { forecast } from './forecast/forecast';
 import { projectObject } from './kubernetes/projectObject';
 import { resolveNodeAffinity } from './kubernetes/resolveNodeAffinity';
-import { NEW_REVISION } from './repair/judge/effects';
+import { NEW_REVISION } from './repair/steps/effects';
 import { nodeFitRisk } from './repair/judge/nodeFit';
 import { planRepair } from './repair/planRepair';
 import { loadFixture } from './__fixtures__';

@@ -6,7 +6,7 @@ import { AdviceReason } from './model';
 import { quorumLostInputs } from './repair/__testUtils__/quorumLostInputs';
 import { runOf } from './repair/__testUtils__/runOf';
 import { planRepair } from './repair/planRepair';
-import { votersCondition } from './repair/transitions/conditions';
+import { votersCondition } from './repair/run/conditions';
 
 function adviceOn(name: string, reason: AdviceReason) {
   return advise(readRecording(name)).items.find(it => it.reason === reason);

@@ -1,20 +1,23 @@
 import { AppInputs, RepairMove, RepairRun } from '../model';
-import { describeResult } from './describeResult';
-import { nextRestoreMove } from './consulRestore/nextRestoreMove';
-import { snapshotMove } from './snapshots/snapshotMove';
-import { resumeTasks } from './source/pause';
+import { resumeTasks } from './facts/sourcePause';
 import {
   abortEarly,
   abortHalfway,
   isAborting,
   undoAndAbort,
-} from './transitions/abort';
-import { awaitNext } from './transitions/awaitNext';
-import { checkPlanDrift } from './transitions/checkBasis';
-import { isReverted } from './transitions/effects';
-import { pendingSuccessor } from './transitions/failover';
-import { requireOperator } from './transitions/instructions';
-import { findRemedy } from './transitions/obstacles';
+} from './run/abort';
+import { awaitNext } from './run/awaitNext';
+import { checkPlanDrift } from './run/checkBasis';
+import { describeResult } from './run/describeResult';
+import { isReverted } from './run/effects';
+import { pendingSuccessor } from './run/failover';
+import { requireOperator } from './run/instructions';
+import { nextRestoreMove } from './run/nextRestoreMove';
+import { findRemedy } from './run/obstacles';
+import { isBeforeRecreation, recreationMove } from './run/recreationMove';
+import { snapshotMove } from './run/snapshotMove';
+import { findUnstatedLoss } from './run/unstatedLoss';
+import { whoReturned } from './run/whoReturned';
 import {
   canStopWaiting,
   hasTimedOut,
@@ -24,10 +27,7 @@ import {
   mayHaveLeader,
   startedChanges,
   unfinishedWork,
-} from './transitions/progress';
-import { findUnstatedLoss } from './transitions/unstatedLoss';
-import { whoReturned } from './transitions/whoReturned';
-import { isBeforeRecreation, recreationMove } from './volumes/recreationMove';
+} from './steps/progress';
 
 /** The time limit of an action. After it, the outcome counts as unknown. */
 const ACTION_MS = 10 * 60_000;

@@ -6,19 +6,19 @@ import {
   RepairStep,
   RepairStrategy,
 } from '../model';
-import { gatherRepairFacts } from './consul/facts/gatherRepairFacts';
-import { RepairFacts } from './consul/facts/RepairFacts';
-import { checkGuards } from './consul/guards/checkGuards';
-import { correctExpect } from './consul/steps/bootstrapExpect';
+import { gatherRepairFacts } from './facts/gatherRepairFacts';
+import { RepairFacts } from './facts/RepairFacts';
+import { judgeRecovery } from './judge/judgePlan';
+import { judgeSource } from './judge/judgeSource';
+import { planWithoutSteps } from './judge/planWithoutSteps';
+import { estimateDataLoss } from './operations/quorum/dataLoss';
+import { checkGuards } from './operations/quorum/guards/checkGuards';
+import { correctExpect } from './operations/quorum/steps/bootstrapExpect';
 import {
   restartInPlaceSteps,
   saveAndRebuildSteps,
-} from './consul/steps/strategies';
-import { estimateDataLoss } from './dataLoss';
-import { judgeRecovery } from './judge/judgePlan';
-import { planOperation } from './operations/planOperation';
-import { planWithoutSteps } from './planWithoutSteps';
-import { judgeSource } from './source/judgeSource';
+} from './operations/quorum/steps/strategies';
+import { planOperation } from './plan/planOperation';
 
 const WHY: Record<RepairStrategy, string> = {
   'restart-in-place':

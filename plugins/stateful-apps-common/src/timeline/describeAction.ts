@@ -7,7 +7,7 @@ import {
   RepairState,
   TimelineEntry,
 } from '../model';
-import { titleOfRun } from '../repair/describeRun';
+import { titleOfRun } from '../repair/run/describeRun';
 
 const MAX_OBJECTS = 20;
 

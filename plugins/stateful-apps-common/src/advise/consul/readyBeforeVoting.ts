@@ -8,7 +8,7 @@ import {
   secondsToVote,
 } from '../../forecast/replicaFacts';
 import { delayProbe, voterProbe } from '../../members/consul/voterProbe';
-import { consulCli } from '../../repair/consul/steps/commands';
+import { consulCli } from '../../repair/operations/shared/consulCommands';
 import { AdviceCase, AdviceCheck } from '../AdviceCheck';
 import { patchTemplate } from '../patch';
 import { describeRolloutEffect } from '../replicaHelpers';

@@ -11,7 +11,7 @@ import {
 } from '../../kubernetes/project/separation';
 import { asRecord } from '../../lib/json';
 import { GuardResult, RepairAction, StatefulSetFacts } from '../../model';
-import { effectsOf, NEW_REVISION } from './effects';
+import { effectsOf, NEW_REVISION } from '../steps/effects';
 
 /** The effects of a plan between two waits for a healthy app. They count as simultaneous. @internal */
 export interface Round {

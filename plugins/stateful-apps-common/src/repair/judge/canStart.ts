@@ -3,9 +3,9 @@ import { AssessContext } from '../../assess/context';
 import { listNames } from '../../lib/format';
 import { asSentence } from '../../lib/json';
 import { GuardResult } from '../../model';
-import { NEW_REVISION } from './effects';
-import { findKeyMismatch } from './gossipKey';
 import { grantFix } from '../../setup/grantFix';
+import { NEW_REVISION } from '../steps/effects';
+import { findKeyMismatch } from './gossipKey';
 import { findJoinBlocker, findSplit, unreadJoinSettings } from './joinBlockers';
 import { Finding, isUp, JudgedApp, Round } from './Round';
 import {

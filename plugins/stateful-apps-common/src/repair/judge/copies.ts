@@ -9,13 +9,9 @@ import { terminatingClaimsOf } from '../../assess/deletionCost';
 import { identityVolumes } from '../../assess/volumes/dataLocation';
 import { execCommand } from '../../lib/shell';
 import { GuardResult } from '../../model';
-import { Survivor } from '../consul/facts/RepairFacts';
-import { listServersCommand } from '../operations/guards';
-import {
-  failedGuard,
-  OperationCase,
-  versionOf,
-} from '../operations/OperationCase';
+import { failedGuard, OperationCase, versionOf } from '../facts/OperationCase';
+import { Survivor } from '../facts/RepairFacts';
+import { listServersCommand } from './guards';
 import { findLaggingCopies, findOtherHistory } from './lastCopies';
 import { Finding, isUp, Round } from './Round';
 

@@ -1,4 +1,4 @@
-import { planOperation } from '../operations/planOperation';
+import { planOperation } from '../plan/planOperation';
 import { APPS } from './__testUtils__/hazards';
 import { podsToCorrect } from './judgeRerun';
 

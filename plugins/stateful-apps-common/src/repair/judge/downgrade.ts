@@ -4,7 +4,7 @@ import {
   whyNotVersionStep,
 } from '../../members/consul/versionStep';
 import { AppInputs, RepairRisk } from '../../model';
-import { OperationCase, versionOf } from '../operations/OperationCase';
+import { OperationCase, versionOf } from '../facts/OperationCase';
 import { Round } from './Round';
 
 /** The Consul image of a revision. Default: of the pod template. @internal */

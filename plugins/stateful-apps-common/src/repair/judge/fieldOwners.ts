@@ -1,6 +1,6 @@
 import { describeSource } from '../../advise/source';
 import { RepairRisk } from '../../model';
-import { OperationCase } from '../operations/OperationCase';
+import { OperationCase } from '../facts/OperationCase';
 import { Round } from './Round';
 
 type Risk = Pick<RepairRisk, 'sentence'> | undefined;

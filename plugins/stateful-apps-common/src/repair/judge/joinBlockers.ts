@@ -19,7 +19,7 @@ import {
 } from '../../assess/volumes/dataLocation';
 import { leavesGracefully } from '../../forecast/replicaFacts';
 import { shellCommand } from '../../lib/shell';
-import { showStatefulSetCommand } from '../commands';
+import { showStatefulSetCommand } from '../facts/commands';
 import { JudgedApp, Round } from './Round';
 import { Blocker, nextRevision, startFactsOf } from './startBlockers';
 

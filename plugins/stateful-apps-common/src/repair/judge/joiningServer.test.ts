@@ -1,6 +1,6 @@
 import { loadFixture } from '../../__fixtures__';
 import { readRecording } from '../../__testUtils__/readRecording';
-import { planOperation } from '../operations/planOperation';
+import { planOperation } from '../plan/planOperation';
 
 const quorumKept = (inputs, request) =>
   planOperation(inputs, request).guards.find(it => it.guard === 'QuorumKept');

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { budget, chartApp } from '../../__testUtils__/chartApp';
 import { AppInputs, OPERATIONS } from '../../model';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
-import { OperationRequest, planOperation } from '../operations/planOperation';
+import { OperationRequest, planOperation } from '../plan/planOperation';
 import { findHarm } from './__testUtils__/findHarm';
 import { APPS, HAZARDS } from './__testUtils__/hazards';
 import { SHARED_CHECKS, SharedCheck } from './judgePlan';

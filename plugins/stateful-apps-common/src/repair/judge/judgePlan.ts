@@ -6,8 +6,8 @@ import {
   RepairRisk,
   RepairStep,
 } from '../../model';
-import { showPodsCommand } from '../commands';
-import { failedGuard, OperationCase } from '../operations/OperationCase';
+import { showPodsCommand } from '../facts/commands';
+import { failedGuard, OperationCase } from '../facts/OperationCase';
 import { checkRecoveryStart, checkStart } from './canStart';
 import { checkCopies } from './copies';
 import { checkDataKept } from './dataKept';

@@ -4,8 +4,8 @@ import { isReady } from '../../assess/identityState';
 import { answerQuestion } from '../../forecast/forecast';
 import { createForecastCase } from '../../forecast/ForecastCase';
 import { AppInputs, RepairAction, StatefulSetFacts } from '../../model';
-import { noOtherActorGuard } from '../operations/guards';
-import { createOperationCase } from '../operations/OperationCase';
+import { createOperationCase } from '../facts/OperationCase';
+import { noOtherActorGuard } from './guards';
 import { judgePlan, SHARED_CHECKS } from './judgePlan';
 import { roundsOf } from './Round';
 

@@ -1,7 +1,7 @@
 import { keepsRaftData } from '../../assess/consul/keepsData';
 import { IdentitySlot } from '../../assess/context';
 import { listNames } from '../../lib/format';
-import { OperationCase } from '../operations/OperationCase';
+import { OperationCase } from '../facts/OperationCase';
 import { isUp, JudgedApp, Round } from './Round';
 
 /**

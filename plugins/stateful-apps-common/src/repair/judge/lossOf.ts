@@ -4,7 +4,7 @@ import { outlivesClaim } from '../../assess/volumes/survival';
 import { describeLostEdits } from '../../forecast/replicaFacts';
 import { listNames } from '../../lib/format';
 import { LossStatement } from '../../model';
-import { OperationCase } from '../operations/OperationCase';
+import { OperationCase } from '../facts/OperationCase';
 import { Round } from './Round';
 
 /** The PVCs that the plan deletes, or lets Kubernetes delete. */

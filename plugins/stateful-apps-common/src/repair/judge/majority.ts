@@ -1,14 +1,13 @@
 import { whatIsChecked } from '../../assess/checked';
 import { evidence } from '../../assess/checks/check';
-import { isDataInferred } from '../../assess/volumes/volumeViews';
 import { admits } from '../../assess/placement';
+import { isDataInferred } from '../../assess/volumes/volumeViews';
 import { answerQuestion, runQuestion } from '../../forecast/forecast';
 import { createForecastCase, ForecastCase } from '../../forecast/ForecastCase';
-import { listNames } from '../../lib/format';
 import { isPolicyDenial } from '../../kubernetes/admission';
+import { listNames } from '../../lib/format';
 import { Forecast, ForecastQuestion, GuardResult } from '../../model';
-import { listServersCommand } from '../operations/guards';
-import { OperationCase } from '../operations/OperationCase';
+import { OperationCase } from '../facts/OperationCase';
 import { volumesClearedWith, withoutDoubtfulLosses } from './clearedVolumes';
 import { emptiedReplicas } from './copies';
 import {
@@ -16,6 +15,7 @@ import {
   describePassed,
   wayForward,
 } from './forecastWording';
+import { listServersCommand } from './guards';
 import {
   refuseBlockedStop,
   refuseByMembers,

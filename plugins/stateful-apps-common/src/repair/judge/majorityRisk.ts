@@ -1,13 +1,13 @@
 import { orderedStartWarning } from '../../assess/checks/identity/orderedStart';
-import { assessPatroni } from '../../assess/replication/patroni';
 import { replicationEvidence } from '../../assess/replication/description';
+import { assessPatroni } from '../../assess/replication/patroni';
 import { whyNoSharedMajority } from '../../assess/replication/siblings';
 import { updatesAtOnce } from '../../assess/rollout';
 import { dataClaims, describeApp } from '../../assess/volumes/copies';
 import { apparentQuorum, isOpaque } from '../../assess/workload';
 import { joinNames } from '../../forecast/wording';
 import { RepairRisk } from '../../model';
-import { OperationCase } from '../operations/OperationCase';
+import { OperationCase } from '../facts/OperationCase';
 import { readyCounts, Round } from './Round';
 
 /** A majority that the plan may take from an app whose votes cannot be counted. @internal */

@@ -5,7 +5,7 @@ import {
   whyPauseIsIgnored,
 } from '../../assess/workload';
 import { describeScratch, joinNames } from '../../forecast/wording';
-import { OperationCase } from '../operations/OperationCase';
+import { OperationCase } from '../facts/OperationCase';
 import { volumesClearedWith } from './clearedVolumes';
 import { roleNotes } from './primary';
 import { removedWithData, shardRemovedRisk } from './replicaRisks';

@@ -5,14 +5,14 @@ import {
   memberEvidence,
   primaryFix,
 } from '../../assess/replication/checks';
-import { assessPatroni, patronictl } from '../../assess/replication/patroni';
 import { replicationEvidence } from '../../assess/replication/description';
+import { assessPatroni, patronictl } from '../../assess/replication/patroni';
 import { describeLostServices, roleOf } from '../../assess/replication/roles';
 import { whyNoSuccessor } from '../../assess/replication/succession';
 import { updatesAtOnce } from '../../assess/rollout';
 import { isOpaque } from '../../assess/workload';
 import { GuardResult, RepairRisk } from '../../model';
-import { failedGuard, OperationCase } from '../operations/OperationCase';
+import { failedGuard, OperationCase } from '../facts/OperationCase';
 import { Finding, isUp, Round } from './Round';
 
 type Found = Omit<RepairRisk, 'code'> | undefined;

@@ -11,8 +11,8 @@ import {
 } from '../../model';
 import { approvedRun } from '../__testUtils__/approvedRun';
 import { nextMove } from '../nextMove';
+import { revisionToStart } from '../plan/revisionToStart';
 import { planRepair } from '../planRepair';
-import { revisionToStart } from '../revisionToStart';
 
 const RESTART = { repair: 'restart' } as const;
 const restartPod = (ordinal: number) =>

@@ -4,16 +4,16 @@ import {
 } from '../../annotations';
 import { IdentitySlot } from '../../assess/context';
 import { nameVolumes } from '../../assess/dataSurvival';
-import { assessPatroni } from '../../assess/replication/patroni';
 import {
   losesMemory,
   replicationEvidence,
 } from '../../assess/replication/description';
+import { assessPatroni } from '../../assess/replication/patroni';
 import { namedClaims } from '../../assess/volumes/sharedVolumes';
 import { isOpaque, isStated } from '../../assess/workload';
 import { joinNames } from '../../forecast/wording';
 import { RepairRisk } from '../../model';
-import { OperationCase } from '../operations/OperationCase';
+import { OperationCase } from '../facts/OperationCase';
 import { isUp, Round } from './Round';
 
 type Found = Omit<RepairRisk, 'code'> | undefined;

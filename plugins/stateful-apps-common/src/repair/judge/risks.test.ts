@@ -11,8 +11,8 @@ import {
 } from '../../__testUtils__/chartApp';
 import { forecast } from '../../forecast/forecast';
 import { approvedRun } from '../__testUtils__';
-import { whyNoConsent } from '../consent';
 import { nextMove } from '../nextMove';
+import { whyNoConsent } from '../plan/consent';
 import { planRepair } from '../planRepair';
 
 const RESTART = { repair: 'restart' };

@@ -10,7 +10,7 @@ import { isDataInferred, volumeViews } from '../../assess/volumes/volumeViews';
 import { isOpaque, isUnpaced } from '../../assess/workload';
 import { joinNames } from '../../forecast/wording';
 import { RepairRisk, RepairRiskCode, VolumeView } from '../../model';
-import { OperationCase } from '../operations/OperationCase';
+import { OperationCase } from '../facts/OperationCase';
 import { isDoubtfulLoss, volumesClearedWith } from './clearedVolumes';
 import { disruptionBudgetRisk } from './disruptionBudgets';
 import { downgradeRisk } from './downgrade';

@@ -3,7 +3,7 @@ import { createContext } from '../../assess/createContext';
 import { remainingCopies } from '../../assess/deletionCost';
 import { AppInputs, RepairGuard, RepairRequest, RepairRun } from '../../model';
 import { planRepair } from '../planRepair';
-import { findObstacle } from '../transitions/obstacles';
+import { findObstacle } from '../run/obstacles';
 import { APPS, HAZARDS } from './__testUtils__/hazards';
 import { whyNotReplacePods } from './vetAdvice';
 

@@ -8,8 +8,8 @@ import { listNames } from '../../lib/format';
 import { asSentence } from '../../lib/json';
 import { shellCommand } from '../../lib/shell';
 import { GuardResult, PodStartFacts, StatefulSetFacts } from '../../model';
-import { fitsAsReplacement } from '../writes/quotas';
-import { NEW_REVISION } from './effects';
+import { NEW_REVISION } from '../steps/effects';
+import { fitsAsReplacement } from '../steps/writes/quotas';
 import { Round } from './Round';
 
 /** Why a new pod would not start or not join, and how to fix that. @internal */

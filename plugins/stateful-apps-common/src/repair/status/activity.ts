@@ -1,6 +1,6 @@
 import { RepairRun } from '../../model';
-import { isPartial } from '../consulRestore/restoreSteps';
-import { isUnrestored, startedChanges, stepOf } from '../transitions/progress';
+import { isPartial } from '../operations/restore/restoreSteps';
+import { isUnrestored, startedChanges, stepOf } from '../steps/progress';
 
 /** What this plugin is doing to an app, or has left undone. @internal */
 export interface Activity {

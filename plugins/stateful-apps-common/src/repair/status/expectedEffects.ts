@@ -12,9 +12,9 @@ import {
   RepairRun,
   RepairStepRun,
 } from '../../model';
-import { ACTION_TRAITS } from '../actionTraits';
-import { Effect, effectsOf } from '../judge/effects';
-import { isRecovery, stepOf } from '../transitions/progress';
+import { ACTION_TRAITS } from '../steps/actionTraits';
+import { Effect, effectsOf } from '../steps/effects';
+import { isRecovery, stepOf } from '../steps/progress';
 
 /** How much later than the runner another backend replica can see the result of a step. */
 export const SETTLE_MS = 15_000;

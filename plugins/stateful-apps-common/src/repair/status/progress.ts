@@ -6,15 +6,15 @@ import {
   RepairNote,
   RepairRun,
 } from '../../model';
-import { ACTION_TRAITS } from '../actionTraits';
-import { PLANNERS } from '../operations/planners';
-import { isAborting } from '../transitions/abort';
+import { PLANNERS } from '../plan/planners';
+import { isAborting } from '../run/abort';
+import { ACTION_TRAITS } from '../steps/actionTraits';
 import {
   currentStep,
   dueSince,
   isForwardOnly,
   stepOf,
-} from '../transitions/progress';
+} from '../steps/progress';
 
 /** What a run is doing, as the start of a sentence. */
 export function activityOf({ request: { repair } }: RepairRun): string {

@@ -3,8 +3,8 @@ import { isLive } from '../../assess/contextQueries';
 import { createContext } from '../../assess/createContext';
 import { pinnedNodes } from '../../assess/volumes/nodeAffinity';
 import { RepairRequest } from '../../model';
-import { findLostHost } from '../consul/fencing/lostHosts';
-import { offerRepairs } from '../offerRepairs';
+import { findLostHost } from '../facts/fencing/lostHosts';
+import { offerRepairs } from '../plan/offerRepairs';
 
 /**
  * Suggests resyncing each Consul server whose local volume is on a node that was

@@ -5,9 +5,9 @@ import { assessWithClock } from '../../assess/assessApp';
 import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
 import { APPS, HAZARDS } from '../judge/__testUtils__/hazards';
-import { offerRepairs } from '../offerRepairs';
+import { offerRepairs } from '../plan/offerRepairs';
+import { offerVolumeOperations } from '../plan/offerVolumeOperations';
 import { planRepair } from '../planRepair';
-import { offerVolumeOperations } from '../volumes/offerVolumeOperations';
 import { suggestAfterRun, withWaysForward } from './suggestions';
 import { withOperation } from './withOperation';
 

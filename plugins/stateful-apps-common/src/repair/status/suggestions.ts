@@ -8,11 +8,11 @@ import {
   RepairRequest,
   RepairRun,
 } from '../../model';
-import { offerRepairs } from '../offerRepairs';
+import { repeatOf } from '../operations/finish/unfinished';
+import { offerRepairs } from '../plan/offerRepairs';
+import { offerVolumeOperations } from '../plan/offerVolumeOperations';
 import { planRepair } from '../planRepair';
-import { startedChanges } from '../transitions/progress';
-import { offerVolumeOperations } from '../volumes/offerVolumeOperations';
-import { repeatOf } from './unfinished';
+import { startedChanges } from '../steps/progress';
 
 /** The operation that answers a reason of an app or a replica. */
 const REMEDIES = new Map<string, RepairKind>([

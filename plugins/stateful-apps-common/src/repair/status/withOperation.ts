@@ -13,8 +13,15 @@ import {
   OperationView,
   RepairRun,
 } from '../../model';
-import { blockedServices } from '../consul/steps/clients';
-import { currentStep } from '../transitions/progress';
+import {
+  blockedClients,
+  findLeftover,
+  Leftover,
+  leftPartition,
+  leftPods,
+} from '../operations/finish/unfinished';
+import { blockedServices } from '../operations/quorum/steps/clients';
+import { currentStep } from '../steps/progress';
 import { Activity } from './activity';
 import { escalateOutage } from './escalateOutage';
 import {
@@ -35,13 +42,6 @@ import {
 } from './progress';
 import { suggestResync } from './resync';
 import { suggestForStatus } from './suggestions';
-import {
-  blockedClients,
-  findLeftover,
-  Leftover,
-  leftPartition,
-  leftPods,
-} from './unfinished';
 
 const join = (...sentences: Array<string | undefined>): string =>
   sentences.filter(Boolean).join(' ');

@@ -1,0 +1,101 @@
+import { findSource } from '../../assess/findSource';
+import { planRollout, Rollout } from '../../assess/rollout';
+import { createForecastCase, ForecastCase } from '../../forecast/ForecastCase';
+import {
+  AdviceSource,
+  AppInputs,
+  GuardResult,
+  OperationKind,
+  RepairGuard,
+  RepairPlan,
+  RepairRequest,
+  RepairRun,
+  RepairStep,
+} from '../../model';
+import { gatherRepairFacts } from './gatherRepairFacts';
+import { Survivor } from './RepairFacts';
+
+/** The inputs of a maintenance operation's plan. @internal */
+export interface OperationCase extends ForecastCase {
+  rollout: Rollout;
+  /** The tool that manages the StatefulSet, such as Argo CD. */
+  source?: AdviceSource;
+  /**
+   * The responding Consul servers that have data; empty for other apps. Sorted
+   * by ordinal, because the longest log changes with every write and the plan
+   * must stay the same until it is approved.
+   */
+  servers: readonly Survivor[];
+}
+
+/** The plan of a maintenance operation. @internal */
+export interface OperationPlan
+  extends Pick<
+    RepairPlan,
+    'loss' | 'untouched' | 'notes' | 'risks' | 'finishes' | 'snapshotName'
+  > {
+  /** Set if no majority or PDB is left to keep, so that only the start of its pods is judged. */
+  isRecovery?: true;
+  /** Only its own prechecks. `judgePlan` derives the others from the steps. */
+  guards: GuardResult[];
+  /** The purpose of the operation. */
+  why: string;
+  /** Called even if a precheck other than `Applies` fails. */
+  steps(): RepairStep[];
+}
+
+/**
+ * A plan, or the failed precheck that makes the operation inapplicable.
+ *
+ * @internal
+ */
+export type OperationResult = OperationPlan | GuardResult;
+
+/** The behaviour of a maintenance operation. `OPERATIONS` has its plain data, which the browser loads too. */
+export interface Planner<K extends OperationKind = OperationKind> {
+  /** What its run is doing, as the start of a sentence. */
+  activity: string;
+  plan(
+    subject: OperationCase,
+    request: RepairRequest & { repair: K },
+  ): OperationResult;
+  /** What its run has achieved once all steps are done. */
+  result(run: RepairRun, request: RepairRequest & { repair: K }): string;
+}
+
+/** @internal */
+export function createOperationCase(inputs: AppInputs): OperationCase {
+  const subject = createForecastCase(inputs);
+  const source = findSource(inputs.statefulSet)?.source;
+  return {
+    ...subject,
+    rollout: planRollout(subject.context),
+    ...(source && { source }),
+    servers: [...(gatherRepairFacts(inputs)?.survivors ?? [])].sort(
+      (a, b) => a.ordinal - b.ordinal,
+    ),
+  };
+}
+
+/** @internal */
+export function failedGuard(
+  guard: RepairGuard,
+  sentence: string,
+  more: Partial<
+    Pick<
+      GuardResult,
+      'evidence' | 'command' | 'outcome' | 'next' | 'isUnchanged'
+    >
+  > = {},
+): GuardResult {
+  return { guard, outcome: 'fail', sentence, evidence: [], ...more };
+}
+
+/** The version of Consul that a server reports for itself. @internal */
+export function versionOf(
+  { consul }: OperationCase,
+  { ordinal }: Survivor,
+): string | undefined {
+  return consul?.views.find(({ slot }) => slot.ordinal === ordinal)?.probe
+    .build;
+}

@@ -1,0 +1,131 @@
+import { advertisedHost } from '../../assess/consul/addresses';
+import { assessConsul } from '../../assess/consul/assessConsul';
+import { isAhead } from '../../assess/consul/history/raftMarks';
+import { keepsRaftData } from '../../assess/consul/keepsData';
+import { ServerView } from '../../assess/consul/serverView';
+import { AssessContext } from '../../assess/context';
+import { serverContainer } from '../../assess/contextQueries';
+import { createContext } from '../../assess/createContext';
+import { findSource } from '../../assess/findSource';
+import { planRollout } from '../../assess/rollout';
+import { locateData } from '../../assess/volumes/dataLocation';
+import { AppInputs } from '../../model';
+import { fenceOf } from './fencing/fenceOf';
+import { knownServers } from './knownServers';
+import { RepairFacts, Survivor } from './RepairFacts';
+import { isEmptyServer } from './serverState';
+
+/**
+ * Treats every volume that still has a PVC as reachable. A deleted Node can
+ * register again with its disks, and a server would then start on the old data.
+ *
+ * @internal
+ */
+function withDeletedNodes(inputs: AppInputs): AppInputs {
+  const claimed = new Set(inputs.claims.map(({ volumeName }) => volumeName));
+  const persistentVolumes = inputs.persistentVolumes.map(volume =>
+    claimed.has(volume.name) ? { ...volume, pinnedToNodes: undefined } : volume,
+  );
+  return { ...inputs, persistentVolumes };
+}
+
+const RAFT_PORT = '8300';
+
+function withPort(host: string, port: string): string {
+  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+}
+
+/**
+ * The server as a survivor, or `undefined` if it does not report its log or is
+ * not a Raft peer.
+ */
+function survivorOf(
+  context: AssessContext,
+  { slot, probe }: ServerView,
+): Survivor | undefined {
+  const { raft, nodeId, leader, at, raftServers = [] } = probe;
+  const own = raftServers.find(server => server.nodeId === nodeId);
+  const isPeer = raftServers.length > 0 || (probe.peers?.length ?? 0) > 0;
+  if (!nodeId || !isPeer || !raft?.lastLogIndex || !raft.lastLogTerm) {
+    return undefined;
+  }
+  const container = serverContainer(context, slot);
+  if (!slot.pod || !container?.containerId) return undefined;
+  const port = own?.address.split(':').pop() ?? RAFT_PORT;
+  const { protocolVersion } = raft;
+  const { data, isCertain } = locateData(context, slot);
+  return {
+    ordinal: slot.ordinal,
+    name: slot.name,
+    nodeId,
+    nodeName: probe.nodeName ?? slot.name,
+    address: withPort(advertisedHost({ slot, probe }) ?? '', port),
+    lastTerm: raft.lastLogTerm,
+    lastIndex: raft.lastLogIndex,
+    ...(protocolVersion !== undefined && { protocolVersion }),
+    ...(leader !== undefined && { leader }),
+    isLeader: raft.state === 'Leader',
+    pin: {
+      pod: slot.name,
+      podUid: slot.pod.uid,
+      container: container.name,
+      containerId: container.containerId,
+      nodeId,
+      dataPath: data?.path ?? '/consul/data',
+    },
+    image: container.image,
+    // A restart in place is safe only if the data is certain to survive it.
+    keepsData: isCertain && keepsRaftData(context, slot, nodeId, 'container'),
+    askedAt: at,
+  };
+}
+
+/** @returns `undefined` for an app that is not Consul. @internal */
+export function gatherRepairFacts(inputs: AppInputs): RepairFacts | undefined {
+  const context = createContext(withDeletedNodes(inputs));
+  if (context.set.app.kind !== 'consul') return undefined;
+  const consul = assessConsul(context);
+  const source = findSource(context.set)?.source;
+  const survivors = consul.views
+    .flatMap(view => survivorOf(context, view) ?? [])
+    .sort((a, b) => Number(isAhead(b, a)) - Number(isAhead(a, b)));
+  const newcomers = consul.views
+    .filter(isEmptyServer)
+    .map(({ slot }) => slot.name);
+  const reporting = new Set([
+    ...survivors.map(({ name }) => name),
+    ...newcomers,
+  ]);
+  const alive = new Set(consul.views.map(({ probe }) => probe.nodeId));
+  return {
+    context,
+    consul,
+    rollout: planRollout(context),
+    ...(source && { source }),
+    survivors,
+    newcomers,
+    silent: context.slots
+      .filter(
+        ({ pod, name }) => pod?.phase === 'Running' && !reporting.has(name),
+      )
+      .map(({ name }) => name),
+    lost: knownServers(context, consul)
+      .filter(({ nodeId }) => !nodeId || !alive.has(nodeId))
+      .map(server => ({
+        ...server,
+        fence: fenceOf(context, consul.views, server),
+      })),
+  };
+}
+
+/**
+ * The nodes whose Leases a quorum repair plan needs: ready nodes that ran a
+ * lost server.
+ *
+ * @deprecated Internal to the plugins, and may be removed in a later release.
+ * @public
+ */
+export function nodesToHear(inputs: AppInputs): string[] {
+  const lost = gatherRepairFacts(inputs)?.lost ?? [];
+  return [...new Set(lost.flatMap(({ fence }) => fence.lease ?? []))];
+}

@@ -1,0 +1,81 @@
+import { isHiddenByAcl, ServerView } from '../../assess/consul/serverView';
+import { AssessContext, IdentitySlot } from '../../assess/context';
+import { isLive } from '../../assess/contextQueries';
+import { locateData } from '../../assess/volumes/dataLocation';
+import { PodFacts, PodVolumeFacts, StatefulSetFacts } from '../../model';
+
+/**
+ * Whether a server has no data. A server behind ACLs still reports its peers,
+ * and every server with a log has peers.
+ *
+ * @internal
+ */
+export function isEmptyServer(view: ServerView): boolean {
+  const { raft, peers, raftServers } = view.probe;
+  return (
+    (raft ? raft.lastLogIndex === 0 : isHiddenByAcl(view)) &&
+    peers?.length === 0 &&
+    !raftServers?.length
+  );
+}
+
+/**
+ * Whether the pod's node is not ready or was deleted, so no kubelet can stop
+ * the pod.
+ *
+ * @internal
+ */
+export function isOnLostNode(
+  context: AssessContext,
+  pod: PodFacts | undefined,
+): boolean {
+  return (
+    pod?.nodeName !== undefined &&
+    isLive(context, 'nodes') &&
+    context.nodes.get(pod.nodeName)?.ready !== 'True'
+  );
+}
+
+/**
+ * Whether a deleted PVC belongs to this pod only, and is recreated with it. A
+ * PVC that the pod template names directly is not recreated, and all pods may
+ * share it.
+ *
+ * @internal
+ */
+export function isClaimRecreated(
+  { claimTemplates }: Pick<StatefulSetFacts, 'claimTemplates'>,
+  pod: string,
+  { source, claimName }: Pick<PodVolumeFacts, 'source' | 'claimName'>,
+): boolean {
+  return (
+    source === 'ephemeral' ||
+    claimTemplates.some(({ name }) => claimName === `${name}-${pod}`)
+  );
+}
+
+/**
+ * The volume that holds a replica's data directory.
+ *
+ * @returns `undefined` if the directory is in the container.
+ *
+ * @internal
+ */
+export function dataVolumeOf(
+  context: AssessContext,
+  slot: IdentitySlot,
+): PodVolumeFacts | undefined {
+  return locateData(context, slot).volume;
+}
+
+/**
+ * When the current, uninterrupted quorum loss was first observed.
+ *
+ * @returns `undefined` if the previous status was not a quorum loss.
+ *
+ * @internal
+ */
+export function lossSeenSince({ inputs }: AssessContext): string | undefined {
+  const { reason, since } = inputs.previous?.verdict ?? {};
+  return reason === 'QuorumLost' || reason === 'AllLost' ? since : undefined;
+}

@@ -1,0 +1,107 @@
+import { describeSource, syncCommand } from '../../advise/source';
+import { ANNOTATION_SOURCE_PAUSED, LABEL_INSTANCE } from '../../annotations';
+import { evidence } from '../../assess/checks/check';
+import { AssessContext } from '../../assess/context';
+import { findSource } from '../../assess/findSource';
+import { isKustomized } from '../../kubernetes/annotateCommand';
+import { quote, shellCommand } from '../../lib/shell';
+import { AdviceSource, GuardResult, StatefulSetFacts } from '../../model';
+import { confirmCommand } from './confirmations';
+
+/** A StatefulSet, and the time at which its confirmation is checked. */
+export type PauseCase = Pick<AssessContext, 'set' | 'now'>;
+
+/** A confirmation expires, because only a Kustomization removes it when the sync resumes. */
+const PAUSE_VALID_MS = 60 * 60_000;
+
+const PAUSE_PATTERN = /^(\S+)@([^@\s]+) by (\S.*)$/;
+
+/** The source, if it acts on its own. Helm changes objects only when a user runs it. */
+function activeSource(set: StatefulSetFacts): AdviceSource | undefined {
+  const source = findSource(set)?.source;
+  return source?.tool === 'Helm' ? undefined : source;
+}
+
+/** No command pauses every operator, and an inferred Application may not exist. */
+function hasCommand({ tool, isInferred }: AdviceSource): boolean {
+  return tool !== 'Operator' && !isInferred;
+}
+
+/** The user whose confirmation of a pause is still valid. */
+export function pausedBy({ set, now }: PauseCase): string | undefined {
+  const [, name, at, who] =
+    PAUSE_PATTERN.exec(set.annotations[ANNOTATION_SOURCE_PAUSED] ?? '') ?? [];
+  // The user's clock may be ahead, but a far-future timestamp must not count.
+  const isRecent = Math.abs(now - Date.parse(at)) < PAUSE_VALID_MS;
+  return isRecent && name === activeSource(set)?.name ? who : undefined;
+}
+
+function whyNotPaused(set: StatefulSetFacts, source: AdviceSource): string {
+  const tool = describeSource(source);
+  if (source.tool === 'Operator') {
+    return `The StatefulSet is controlled by ${tool}, whose operator can revert changes. Make the change in ${tool}. Or pause the operator first, and confirm that with the command.`;
+  }
+  const pause = syncCommand('suspend', set, source);
+  return source.isInferred
+    ? `The label ${LABEL_INSTANCE} suggests that ${tool} manages the StatefulSet and would revert changes. If it does, pause it first: "${pause}". Then confirm with the command.`
+    : `${tool} reverts changes when it syncs. Pause it and confirm that with the command, or make the change in its source.`;
+}
+
+/** The failed precheck, if a sync can run and no user has confirmed a pause. */
+export function missingPause(subject: PauseCase): GuardResult | undefined {
+  const { set } = subject;
+  const { name, namespace } = set;
+  const source = activeSource(set);
+  if (!source || pausedBy(subject)) return undefined;
+  const words = `${quote(`${source.name}@`)}"$(date -u +%FT%TZ)"' by '`;
+  // Without the labels, the command uses kubectl's own field manager, so a Kustomization's next sync removes the confirmation.
+  const confirm = confirmCommand(
+    { name, namespace },
+    ANNOTATION_SOURCE_PAUSED,
+    words,
+  );
+  return {
+    guard: 'NobodyElseActs',
+    outcome: source.isInferred ? 'unknown' : 'fail',
+    sentence: whyNotPaused(set, source),
+    evidence: [
+      evidence(
+        `StatefulSet/${name}`,
+        'managed by',
+        `${source.tool} ${source.name}`,
+      ),
+    ],
+    command: hasCommand(source)
+      ? `${syncCommand('suspend', set, source)} && ${confirm}`
+      : confirm,
+  };
+}
+
+/**
+ * The task that ends a confirmed pause, if there is one.
+ *
+ * @param isDeleted - Whether the confirmation is deleted with its StatefulSet.
+ */
+export function resumeTasks(subject: PauseCase, isDeleted = false): string[] {
+  const { set } = subject;
+  const source = activeSource(set);
+  if (!source || !pausedBy(subject)) return [];
+  const isRemoved = isDeleted || (source.tool === 'Flux' && isKustomized(set));
+  const command = [
+    !isRemoved &&
+      shellCommand`kubectl -n ${set.namespace} annotate statefulset ${
+        set.name
+      } ${`${ANNOTATION_SOURCE_PAUSED}-`}`,
+    hasCommand(source) && syncCommand('resume', set, source),
+  ]
+    .filter(Boolean)
+    .join(' && ');
+  const what = source.tool === 'Operator' ? 'the operator' : 'the sync';
+  const how = source.tool === 'Argo CD' ? ' with its previous options' : '';
+  const lead = hasCommand(source) ? '' : ', and remove the confirmation';
+  return [
+    `Once ${describeSource(source)} has all your changes, resume ${what}${how}${
+      command && `${lead}: \`${command}\``
+    }.`,
+  ];
+}

@@ -1,0 +1,192 @@
+import { loadFixture } from '../../__fixtures__';
+import { advise } from '../../advise/advise';
+import { annotatedBy } from '../../lib/__testUtils__/annotatedBy';
+import { approvedRun } from '../__testUtils__';
+import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
+import { withSnapshots } from '../__testUtils__/withSnapshots';
+import { nextMove } from '../nextMove';
+import { unacceptedRisks } from '../plan/consent';
+import { planRepair } from '../planRepair';
+
+const FLUX = {
+  labels: {
+    'kustomize.toolkit.fluxcd.io/name': 'apps',
+    'kustomize.toolkit.fluxcd.io/namespace': 'flux',
+  },
+};
+const RELEASE = { labels: { 'helm.toolkit.fluxcd.io/name': 'apps' } };
+const ARGO = { annotations: { 'argocd.argoproj.io/instance': 'apps' } };
+const HELM = { annotations: { 'meta.helm.sh/release-name': 'apps' } };
+const SCALE = { repair: 'scale', replicas: 1 };
+const EXPAND = { repair: 'expand-volumes', size: '2Gi' };
+const RESTORE = { repair: 'restore-volumes', snapshot: 'first' };
+
+function web() {
+  const inputs = withSnapshots(loadFixture('web-two-identities'));
+  for (const it of inputs.storageClasses) it.allowVolumeExpansion = true;
+  for (const it of inputs.persistentVolumes) it.source = 'csi';
+  return inputs;
+}
+
+function under({ labels, annotations }, inputs = web()) {
+  const set = inputs.statefulSet;
+  set.labels = { ...set.labels, ...labels };
+  set.annotations = { ...set.annotations, ...annotations };
+  return inputs;
+}
+
+function withClaimIn(marks) {
+  const inputs = under(marks);
+  const [claim] = inputs.claims;
+  claim.labels = { ...claim.labels, ...marks.labels };
+  claim.ownerAnnotations = marks.annotations;
+  return inputs;
+}
+
+const pauseCommand = (inputs, request) =>
+  planRepair(inputs, request).guards.find(it => it.guard === 'NobodyElseActs')
+    .command;
+
+const paused = (inputs, request = SCALE) =>
+  under(
+    {
+      annotations: annotatedBy(
+        pauseCommand(inputs, request),
+        'ada',
+        inputs.now,
+      ),
+    },
+    inputs,
+  );
+
+function resultOf(inputs, request, isCancelled = false) {
+  const run = approvedRun(planRepair(inputs, request), {
+    request,
+    isCancelled,
+    setUid: inputs.statefulSet.uid,
+  });
+  if (!isCancelled) run.steps.fill({ outcome: 'done', notes: [] });
+  return nextMove(run, inputs).why;
+}
+
+describe('a change to a StatefulSet that a source applies', () => {
+  it.each([
+    [FLUX, '`flux resume kustomization apps -n flux`'],
+    [RELEASE, 'source-paused- && flux resume helmrelease apps`'],
+    [ARGO, 'source-paused- && argocd app set apps --sync-policy automated`'],
+  ])('requires a pause, and says how to end it: %j', (marks, resume) => {
+    expect(planRepair(under(marks), SCALE).refusedBy).toBe('NobodyElseActs');
+    const inputs = paused(under(marks));
+    const { followUp, risks = [] } = planRepair(inputs, SCALE);
+    expect(followUp).toEqual([
+      expect.stringContaining('apps, set the replica count to 1.'),
+      expect.stringContaining(resume),
+    ]);
+    expect(unacceptedRisks(risks, [])).toEqual([]);
+    expect(resultOf(inputs, SCALE)).toContain(followUp.join(' '));
+  });
+
+  it('repeats the task for Helm, which has no sync', () => {
+    expect(resultOf(under(HELM), SCALE)).toMatch(
+      /In Helm’s release apps, set the replica count to 1\.[^`]*$/,
+    );
+  });
+
+  it('says only to resume if the run changed nothing', () => {
+    const why = resultOf(paused(under(FLUX)), SCALE, true);
+    expect(why).toContain('flux resume');
+    expect(why).not.toContain('replica count');
+  });
+
+  it('says to resume after a quorum repair', () => {
+    const request = { repair: 'quorum' };
+    expect(
+      resultOf(paused(under(FLUX, quorumLostInputs()), request), request),
+    ).toContain('flux resume');
+  });
+
+  it('lets a sync remove the confirmation, but not a restart', () => {
+    expect(pauseCommand(under(FLUX), SCALE)).not.toContain('--field-manager');
+    expect(
+      planRepair(under(FLUX), { repair: 'restart' }).steps[0].commands[0],
+    ).toMatch(/rollout restart .* --field-manager=flux-client-side-apply$/);
+  });
+
+  it('promises no running pods when the source recreates it', () => {
+    const inputs = under(FLUX);
+    for (const it of inputs.claims)
+      Object.assign(it, { requestedBytes: 2 ** 34, actualBytes: 2 ** 34 });
+    const { remedy } = advise(inputs).items.find(
+      it => it.reason === 'VolumeSizeDrift',
+    );
+    expect(remedy).toContain('all pods are replaced');
+    expect(remedy).not.toContain('No pod restarts');
+  });
+});
+
+describe('a plan that leaves the objects of the source alone', () => {
+  it.each([
+    { repair: 'restart' },
+    { repair: 'restart-pod', ordinal: 0 },
+    EXPAND,
+    RESTORE,
+  ])('needs no pause and leaves no task: $repair', request => {
+    const plan = planRepair(under(FLUX), request);
+    expect(plan.refusedBy).toBeUndefined();
+    expect(plan.followUp).toBeUndefined();
+    expect(JSON.stringify(plan)).not.toMatch(/ClaimManaged|does not conflict/);
+  });
+
+  it('unblocks a rollout', () => {
+    const inputs = under(FLUX);
+    Object.assign(inputs.pods[1], {
+      revision: 'broken',
+      conditions: [],
+      containers: inputs.pods[1].containers.map(it => ({
+        ...it,
+        ready: false,
+        state: 'waiting',
+        reason: 'ImagePullBackOff',
+      })),
+    });
+    expect(
+      planRepair(inputs, { repair: 'free-rollout' }).steps[0].action.type,
+    ).toBe('delete-pods');
+  });
+});
+
+describe('a PVC that a source applies', () => {
+  const riskOf = (inputs, request) =>
+    planRepair(inputs, request).risks?.find(it => it.code === 'ClaimManaged');
+
+  it.each([FLUX, RELEASE, ARGO])('has a required risk under %j', marks => {
+    for (const request of [EXPAND, RESTORE])
+      expect(riskOf(withClaimIn(marks), request)).toMatchObject({
+        isRequired: true,
+        sentence: expect.stringContaining('forced sync can delete the PVC'),
+      });
+    expect(riskOf(withClaimIn(marks), EXPAND).sentence).toMatch(
+      /^[^.]+ PVC www-web-0\. Change the size to 2Gi in that source/,
+    );
+    expect(resultOf(withClaimIn(marks), RESTORE)).toContain(
+      'remove volumeName',
+    );
+  });
+
+  it('stops no caller under Helm, which deletes no PVC', () => {
+    const risk = riskOf(withClaimIn(HELM), EXPAND);
+    expect(unacceptedRisks([risk], [])).toEqual([]);
+  });
+
+  it('has no risk once the source has requested the size', () => {
+    const inputs = withClaimIn(FLUX);
+    inputs.claims[0].requestedBytes = 2 ** 31;
+    expect(riskOf(inputs, EXPAND)).toBeUndefined();
+  });
+
+  it('is not one that has the labels from its template', () => {
+    const inputs = withClaimIn(FLUX);
+    inputs.statefulSet.claimTemplates[0].labels = FLUX.labels;
+    expect(riskOf(inputs, EXPAND)).toBeUndefined();
+  });
+});

@@ -1,0 +1,216 @@
+import { describeSource } from '../../advise/source';
+import {
+  LABEL_INSTANCE,
+  LABEL_MANAGED_BY,
+  MANAGED_BY,
+} from '../../annotations';
+import { evidence } from '../../assess/checks/check';
+import { keepsRaftData } from '../../assess/consul/keepsData';
+import { AssessContext, IdentitySlot } from '../../assess/context';
+import { serverContainer } from '../../assess/contextQueries';
+import { findSource } from '../../assess/findSource';
+import { isGenerationObserved } from '../../assess/identityState';
+import { listNames } from '../../lib/format';
+import { shellCommand } from '../../lib/shell';
+import { GuardResult, StatefulSetFacts } from '../../model';
+import { partitionCommand, showStatefulSetCommand } from '../facts/commands';
+import { RepairFacts, Survivor } from '../facts/RepairFacts';
+import { dataVolumeOf } from '../facts/serverState';
+import { missingPause, pausedBy } from '../facts/sourcePause';
+import { Guard } from './Guard';
+
+/**
+ * A cordon may be the start of a drain, which would evict a survivor and delete
+ * its emptyDir. Data on a PVC is safe, and the drain may itself be waiting for
+ * the repair: a PodDisruptionBudget blocks it while quorum is lost.
+ *
+ * @returns `undefined` if no drain could delete a survivor's data.
+ *
+ * @internal
+ */
+function cordonedSurvivor(
+  context: AssessContext,
+  survivors: readonly Survivor[],
+): ReturnType<Guard['check']> {
+  for (const { name, ordinal, nodeId } of survivors) {
+    const slot = context.slots.find(it => it.ordinal === ordinal);
+    const node = context.nodes.get(slot?.pod?.nodeName ?? '');
+    if (!slot || !node?.unschedulable) continue;
+    // A hostPath also outlives the pod, but the next pod may start on another
+    // node.
+    const hasClaim = dataVolumeOf(context, slot)?.claimName !== undefined;
+    if (hasClaim && keepsRaftData(context, slot, nodeId, 'pod')) continue;
+    return {
+      outcome: 'fail',
+      sentence: `${name} has data and runs on ${node.name}, which is cordoned. A drain would evict it during the repair. Stop any drain, and uncordon the node with the command.`,
+      evidence: [evidence(`Node/${node.name}`, 'spec.unschedulable', true)],
+      command: shellCommand`kubectl uncordon ${node.name}`,
+    };
+  }
+  return undefined;
+}
+
+type RolloutSubject = Pick<RepairFacts, 'context' | 'consul' | 'rollout'>;
+
+/** Replicas whose pods have a newer template and do not start. */
+function brokenSlots({ context }: RolloutSubject): IdentitySlot[] {
+  const { currentRevision } = context.set.status;
+  return context.slots.filter(slot => {
+    const { pod, role } = slot;
+    if (role !== 'replica' || !pod || pod.deletionTimestamp) return false;
+    const isLater = pod.revision !== currentRevision;
+    return isLater && serverContainer(context, slot)?.state !== 'running';
+  });
+}
+
+/** Whether the pod can be deleted without losing the data of a Raft peer. */
+function isSafeToDelete(
+  { context, consul }: RolloutSubject,
+  slot: IdentitySlot,
+): boolean {
+  const isInRaft = [...consul.serverStatuses.keys()].some(
+    entry => entry.raft && entry.slot === slot,
+  );
+  return !isInRaft || keepsRaftData(context, slot, undefined, 'pod');
+}
+
+/**
+ * Instructions to pause a rollout for a quorum repair. A stuck rollout would
+ * resume as soon as there is a leader, and replace the survivor. Pods below the
+ * partition are recreated from the previous template, including those that the
+ * new template broke.
+ *
+ * @internal
+ */
+function pauseRolloutHint(
+  subject: RolloutSubject,
+): Required<Pick<GuardResult, 'sentence' | 'command'>> {
+  const { set } = subject.context;
+  const { namespace, startOrdinal, partition } = set;
+  const broken = brokenSlots(subject);
+  const last = Math.max(
+    ...subject.rollout.turns.keys(),
+    ...broken.map(({ ordinal }) => ordinal),
+  );
+  const hold = partitionCommand(set, last + 1 - startOrdinal);
+  const resume = partitionCommand(set, partition);
+  const free = broken.filter(slot => isSafeToDelete(subject, slot));
+  const pods = free.map(({ name }) => name);
+  const names = listNames(pods);
+  const remade = names
+    ? `, which also deletes ${names} to be recreated from the previous template`
+    : '';
+  return {
+    sentence: `The rollout would replace servers during the repair. Pause it with the command${remade}. After the repair, fix the template and resume the rollout: “${resume}”.`,
+    command: names
+      ? [hold, shellCommand`kubectl -n ${namespace} delete pod ${pods}`].join(
+          ' && ',
+        )
+      : hold,
+  };
+}
+
+/**
+ * Maintenance operations omit `consul` and `survivors`, because the forecast
+ * checks their pods. They omit `source`, because their writes decide on a pause.
+ */
+type Subject = Pick<RepairFacts, 'context' | 'rollout' | 'source'> &
+  Partial<Pick<RepairFacts, 'consul' | 'survivors'>>;
+
+/**
+ * Reminds the operator to resume a paused rollout, which nothing else does. The
+ * previous partition, such as that of a canary, is no longer known.
+ */
+function resumeReminder({ partition }: StatefulSetFacts): string {
+  return partition > 0
+    ? ` Partition ${partition} pauses rollouts. If you raised it for this repair, restore its previous value once the app is healthy and the template is fixed.`
+    : '';
+}
+
+/** A missing marker does not prove that nothing manages the StatefulSet. */
+function markersOf(context: AssessContext): string {
+  const { set } = context;
+  const source = findSource(set)?.source;
+  if (source?.tool === 'Helm')
+    return `${describeSource(
+      source,
+    )} changes the StatefulSet only when it is upgraded`;
+  if (source) {
+    const who = pausedBy(context);
+    return who
+      ? `${who} confirmed that ${describeSource(source)} is paused`
+      : `${describeSource(source)} manages the StatefulSet`;
+  }
+  return set.labels[LABEL_INSTANCE] &&
+    set.labels[LABEL_MANAGED_BY] !== MANAGED_BY
+    ? `no marker of an operator or of Flux was found. Argo CD may track the StatefulSet by its label ${LABEL_INSTANCE}`
+    : 'no marker of an operator, Argo CD or Flux was found';
+}
+
+/** @internal */
+export const nobodyElseActsGuard = {
+  name: 'NobodyElseActs',
+  check({
+    context,
+    rollout,
+    source,
+    consul,
+    survivors = [],
+  }: Subject): Omit<GuardResult, 'guard'> {
+    const { name, deletionTimestamp, status } = context.set;
+    const object = `StatefulSet/${name}`;
+    const command = showStatefulSetCommand(context.set);
+    if (deletionTimestamp) {
+      return {
+        outcome: 'fail',
+        sentence: 'The StatefulSet is being deleted.',
+        evidence: [
+          evidence(object, 'metadata.deletionTimestamp', deletionTimestamp),
+        ],
+        command,
+      };
+    }
+    // Whatever a quorum repair writes, a sync could replace the only server that has data.
+    const unpaused = source && missingPause(context);
+    if (unpaused) return unpaused;
+    const isChanging = !isGenerationObserved(context.set);
+    if (rollout.moving || isChanging) {
+      const held =
+        consul && !isChanging && pauseRolloutHint({ context, consul, rollout });
+      const sentence =
+        rollout.sentence ??
+        'The controller is still processing a change to the StatefulSet.';
+      const fix = held
+        ? held.sentence
+        : 'Wait until it finishes, or roll it back.';
+      return {
+        outcome: 'fail',
+        sentence: `${sentence} ${fix}`,
+        evidence: [
+          evidence(
+            object,
+            'status.updateRevision',
+            status.updateRevision ?? '',
+          ),
+        ],
+        command: held ? held.command : command,
+      };
+    }
+    const cordoned = cordonedSurvivor(context, survivors);
+    if (cordoned) return cordoned;
+    const others = markersOf(context);
+    const resume = consul ? resumeReminder(context.set) : '';
+    return {
+      outcome: 'pass',
+      sentence: `No rollout is in progress, and ${others}.${resume}`,
+      evidence: [
+        evidence(
+          object,
+          'status.currentRevision',
+          status.currentRevision ?? '',
+        ),
+      ],
+      command,
+    };
+  },
+} satisfies Guard;

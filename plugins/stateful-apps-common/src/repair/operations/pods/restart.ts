@@ -1,0 +1,168 @@
+import { isReady } from '../../../assess/identityState';
+import { roleRank } from '../../../assess/replication/roles';
+import {
+  isKustomized,
+  KEPT_BY_FLUX,
+} from '../../../kubernetes/annotateCommand';
+import { shellCommand } from '../../../lib/shell';
+import {
+  failedGuard,
+  OperationCase,
+  OperationResult,
+  Planner,
+} from '../../facts/OperationCase';
+import { hasLeaderGuard, noOtherActorGuard } from '../../judge/guards';
+import {
+  transferLeadershipSteps,
+  warnOfElection,
+} from '../shared/leadershipTransfer';
+import { pacedRollout, replaceInTurn } from '../shared/pacedRollout';
+import {
+  awaitHealthyStep,
+  changeSetStep,
+  deletePodsStep,
+} from '../shared/steps';
+import {
+  hasLeftPartition,
+  isStrategyBorrowed,
+  setStrategySteps,
+} from '../shared/storageSteps';
+import { podToReplace } from '../shared/targets';
+
+/**
+ * Deletes one pod to restart it. A leader transfers leadership first.
+ */
+function planRestartPod(
+  subject: OperationCase,
+  ordinal: number,
+): OperationResult {
+  const pod = podToReplace(subject, ordinal);
+  if ('guard' in pod) return pod;
+  const { name } = pod;
+  return {
+    guards: [
+      noOtherActorGuard(subject),
+      ...(subject.consul ? [hasLeaderGuard(subject)] : []),
+    ],
+    why: warnOfElection(
+      subject,
+      [ordinal],
+      `Pod ${name} is deleted and recreated with the same name and PVCs.`,
+    ),
+    untouched: ['the StatefulSet and its PVCs', 'all other pods'],
+    steps: () => {
+      const other = subject.servers.find(it => it.ordinal !== ordinal);
+      return [
+        ...transferLeadershipSteps(subject, [ordinal]),
+        deletePodsStep([pod]),
+        awaitHealthyStep(subject, { pod: other?.name }),
+      ];
+    },
+  };
+}
+
+/** Why the plugin paces a restart itself. `undefined` if a rolling update does. */
+function whyPaced(subject: OperationCase): string | undefined {
+  const {
+    context: { set, slots },
+    consul,
+    members,
+  } = subject;
+  // A rolling update continues once a pod is ready, even if it is not a voter yet.
+  if (consul)
+    return warnOfElection(
+      subject,
+      slots.map(({ ordinal }) => ordinal),
+      'Each server is replaced, and is a voter again before the next pod is deleted.',
+    );
+  if (members) {
+    return members.quorum.voters === 1
+      ? 'The app has one voter, so it is down while that pod restarts.'
+      : 'Each member is replaced, and has caught up before the next pod is deleted. The leader is last, and writes may pause when it stops.';
+  }
+  if (slots.length > 1 && slots.some(it => roleRank(subject.context, it) > 0))
+    return 'Each pod is replaced in turn, once all others are ready. The primary is last, so its role moves only once.';
+  if (hasLeftPartition(set))
+    return 'Each pod is replaced in turn, and the partition that an earlier operation left is then removed.';
+  return set.updateStrategy === 'OnDelete'
+    ? `The update strategy is OnDelete, so each pod is deleted in turn, once all others are ready.${
+        slots.filter(({ pod }) => pod && !isReady(pod)).length > 1
+          ? ' The pods that are not ready go first, together.'
+          : ''
+      }`
+    : undefined;
+}
+
+/** Replaces all pods, one at a time. */
+function planRestart(subject: OperationCase): OperationResult {
+  const { context, consul } = subject;
+  const { name, status } = context.set;
+  const slots = context.slots.filter(
+    ({ role, pod }) => role === 'replica' && pod,
+  );
+  if (slots.length === 0) {
+    return failedGuard('Applies', `${name} has no pods to replace.`);
+  }
+  const why = whyPaced(subject);
+  if (why) {
+    // All pods get the newest template, which finishes an interrupted operation.
+    const resume =
+      isStrategyBorrowed(context.set) &&
+      (context.set.updateStrategy === 'OnDelete' ||
+        hasLeftPartition(context.set) ||
+        context.set.partition === 0)
+        ? setStrategySteps(context.set)
+        : [];
+    return {
+      guards: [
+        noOtherActorGuard(subject),
+        ...(consul ? [hasLeaderGuard(subject)] : []),
+      ],
+      why,
+      untouched: [
+        resume.length > 0
+          ? 'the pod template and the PVCs'
+          : 'the StatefulSet and its PVCs',
+      ],
+      steps: () =>
+        hasLeftPartition(context.set)
+          ? pacedRollout(subject, [], slots)
+          : [...replaceInTurn(subject, slots), ...resume],
+    };
+  }
+  return {
+    guards: [noOtherActorGuard(subject)],
+    why: 'Each pod is deleted and recreated with the same name and PVCs.',
+    untouched: ['the PVCs, and the StatefulSet except for one annotation'],
+    steps: () => [
+      changeSetStep(
+        subject,
+        {
+          restartedAt: context.inputs.now,
+          from: status.updateRevision ?? '',
+        },
+        {
+          sentence: `Replace all pods of ${name} in a rolling restart.`,
+          command: [
+            shellCommand`rollout restart statefulset/${name}`,
+            ...(isKustomized(context.set) ? [KEPT_BY_FLUX] : []),
+          ].join(' '),
+          expects: 'The pods are replaced, highest ordinal first.',
+        },
+      ),
+      awaitHealthyStep(subject),
+    ],
+  };
+}
+
+export const restartPodPlanner: Planner<'restart-pod'> = {
+  activity: 'Restarting a pod',
+  plan: (subject, { ordinal }) => planRestartPod(subject, ordinal),
+  result: ({ ref }, { ordinal }) => `Replaced pod ${ref.name}-${ordinal}.`,
+};
+
+export const restartPlanner: Planner<'restart'> = {
+  activity: 'Restarting all pods',
+  plan: planRestart,
+  result: () => 'The rolling restart has finished.',
+};

@@ -1,0 +1,138 @@
+import { isAhead } from '../../../assess/consul/history/raftMarks';
+import { listNames } from '../../../lib/format';
+import { LossStatement, RepairRun, RepairStep } from '../../../model';
+import { RepairFacts } from '../../facts/RepairFacts';
+import { isForwardOnly } from '../../steps/progress';
+import { blockableServices, openServices } from './steps/clients';
+
+/**
+ * It is unknown whether a majority had the uncommitted end of the log, but the
+ * repair commits it.
+ */
+function tailOf({ consul, survivors: [best] }: RepairFacts): string {
+  const view = consul.views.find(({ slot }) => slot.ordinal === best.ordinal);
+  const { commitIndex = best.lastIndex } = view?.probe.raft ?? {};
+  const tail = best.lastIndex - commitIndex;
+  if (tail <= 0) return '';
+  return tail === 1
+    ? ' The last entry may never have been acknowledged, but the repair commits it.'
+    : ` The last ${tail} entries may never have been acknowledged, but the repair commits them.`;
+}
+
+/**
+ * The unblocked Services of a rebuild. The restore overwrites everything
+ * written through them.
+ */
+function openNames(
+  facts: RepairFacts,
+  steps: readonly RepairStep[],
+): string[] | undefined {
+  const open = openServices(facts).map(({ name }) => name);
+  const isBlocked = open.length === 0 && blockableServices(facts).length > 0;
+  const restores = steps.some(it => it.action?.type === 'restore-snapshot');
+  return restores && !isBlocked ? open : undefined;
+}
+
+function writesOf(open: string[] | undefined): string {
+  if (!open) return '';
+  const way =
+    open.length > 0
+      ? `Client traffic to Service ${listNames(open)} cannot be blocked`
+      : 'No Service is known on which to block client traffic';
+  return ` ${way}: writes between the start of the new cluster and the restore are lost. Stop the clients first.`;
+}
+
+/**
+ * Estimates the data loss by comparing the best survivor with the most
+ * up-to-date log ever observed. The plugin does not observe every entry, so the
+ * count is a lower bound.
+ *
+ * @internal
+ */
+export function estimateDataLoss(
+  facts: RepairFacts,
+  steps: readonly RepairStep[],
+): LossStatement {
+  const [best] = facts.survivors;
+  const { raft, leftOut = [] } = facts.context.inputs;
+  const has = `The data of ${best.name} is kept.`;
+  const open = openNames(facts, steps);
+  const caveats = `${tailOf(facts)}${writesOf(open)}`;
+  const highest = raft?.highest;
+  // Entries that only an excluded server had were accepted as lost in the
+  // earlier repair.
+  if (!highest || leftOut.includes(highest.nodeId)) {
+    return {
+      sentence: `${has} Any writes that only the lost servers had are lost; their number is unknown.${caveats}`,
+      atLeast: 0,
+      ...(open && { openServices: open }),
+    };
+  }
+  // A log that ends in an earlier term lacks at least the last entry of the
+  // later term.
+  const atLeast = isAhead(highest, best)
+    ? Math.max(1, highest.lastIndex - best.lastIndex)
+    : 0;
+  const isStale = highest.lastTerm > best.lastTerm;
+  const more = isStale ? ', plus an unknown number from a later leader' : '';
+  const others =
+    atLeast > 0
+      ? ` At least ${count(atLeast)} lost${more}.`
+      : ' It has every write that was observed.';
+  return {
+    sentence: `${has}${others} Any writes after ${highest.at} that only the lost servers had are lost; their number is unknown.${caveats}`,
+    atLeast,
+    highest,
+    ...(isStale && { isSurvivorStale: true }),
+    ...(open && { openServices: open }),
+  };
+}
+
+/**
+ * Describes what a repair is known to have lost. The plan's loss becomes real
+ * only at the point of no return.
+ *
+ * @public
+ */
+export function lossOfRun(run: RepairRun): string {
+  const { plan, state, steps } = run;
+  const { loss } = plan;
+  if (!loss) return 'Nothing is lost: no step could lose any data.';
+  const isDecided = plan.steps.some(step => step.isPointOfNoReturn)
+    ? isForwardOnly(run)
+    : steps.some(({ startedAt }) => startedAt);
+  if (!isDecided) {
+    return state === 'running'
+      ? 'Nothing is lost so far: no step that could lose data has started.'
+      : 'The repair lost nothing: it ended before any step that could lose data.';
+  }
+  // A restore discards data by design, and the Raft log does not count it.
+  if (run.request.repair === 'restore') return loss.sentence;
+  const known = knownLosses(run);
+  return [
+    ...(known.length > 0 ? known : ['No entry is known to be lost.']).filter(
+      sentence => !loss.sentence.includes(sentence),
+    ),
+    loss.sentence,
+  ].join(' ');
+}
+
+/** The losses that the plan counted or a step observed, one sentence each. */
+export function knownLosses(run: RepairRun): string[] {
+  const { atLeast = 0 } = run.plan.loss ?? {};
+  return [
+    ...(atLeast > 0 ? [`At least ${count(atLeast)} lost.`] : []),
+    ...seenLost(run),
+  ];
+}
+
+/** A step's last loss note supersedes its earlier ones. */
+function seenLost({ steps }: RepairRun): string[] {
+  return steps.flatMap(({ notes }) =>
+    notes.flatMap(({ isLoss, text }) => (isLoss ? [text] : [])).slice(-1),
+  );
+}
+
+function count(entries: number): string {
+  return entries === 1 ? '1 Raft entry is' : `${entries} Raft entries are`;
+}

@@ -1,0 +1,154 @@
+import { evidence } from '../../../../assess/checks/check';
+import { timeSince } from '../../../../assess/contextQueries';
+import { execCommand, serverRequestCommand } from '../../../../lib/shell';
+import { GuardResult } from '../../../../model';
+import { RepairFacts } from '../../../facts/RepairFacts';
+import { lossSeenSince } from '../../../facts/serverState';
+import { Guard } from '../../../judge/Guard';
+import { nobodyElseActsGuard } from '../../../judge/nobodyElseActs';
+import { bestSurvivorGuard } from './bestSurvivor';
+import { canFormAgainGuard } from './canFormAgain';
+import { noWayBackGuard } from './noWayBack';
+
+/**
+ * How long the loss must last. An election or a slow server looks the same at
+ * first.
+ */
+const SEEN_MS = 30_000;
+/**
+ * Older responses are stale. Servers without a leader are polled every 10 s.
+ */
+const FRESH_MS = 30_000;
+
+/** @internal */
+export const quorumLostGuard: Guard = {
+  name: 'QuorumLost',
+  check({ context, consul, survivors }) {
+    const facts = survivors.map(({ name, leader, askedAt }) =>
+      evidence(
+        `Consul/${name}`,
+        '/v1/status/leader',
+        leader === undefined ? 'no response' : leader || '""',
+        askedAt,
+      ),
+    );
+    const [first] = survivors;
+    const command =
+      first && serverRequestCommand(context.set, first.name, 'status/leader');
+    const found = { evidence: facts, ...(command && { command }) };
+    const leading = survivors.find(
+      ({ leader, isLeader }) => leader || isLeader,
+    );
+    if (leading) {
+      return {
+        outcome: 'fail',
+        sentence: consul.quorumLost
+          ? `${leading.name} reports a leader, although too few voters are alive. A server takes a few seconds to notice the loss. Wait for the next check.`
+          : `${leading.name} reports a leader, so quorum is not lost. Remove individual servers with consul force-leave, or wait.`,
+        ...found,
+      };
+    }
+    const old = survivors.find(
+      ({ askedAt }) => (timeSince(context, askedAt) ?? Infinity) > FRESH_MS,
+    );
+    if (old || !consul.quorum.needed) {
+      return {
+        outcome: 'unknown',
+        sentence: old
+          ? `${old.name} has not responded recently. Check again in a moment.`
+          : `${consul.quorum.sentence} Check again once a server reports the Raft configuration.`,
+        ...found,
+      };
+    }
+    if (!consul.quorumLost) {
+      return { outcome: 'fail', sentence: consul.quorum.sentence, ...found };
+    }
+    const since = lossSeenSince(context);
+    // The loss is not timed while a majority may return, and `NoWayBack` refuses meanwhile.
+    if (!since && consul.canReturn) {
+      return { outcome: 'pass', sentence: consul.quorum.sentence, ...found };
+    }
+    const seen = timeSince(context, since) ?? 0;
+    if (seen < SEEN_MS) {
+      return {
+        outcome: 'unknown',
+        sentence: `Quorum has been lost for ${Math.round(
+          seen / 1000,
+        )} s. The loss is confirmed after 30 s.`,
+        passesAt: new Date(
+          Date.parse(context.inputs.now) + SEEN_MS - seen,
+        ).toISOString(),
+        ...found,
+      };
+    }
+    return {
+      outcome: 'pass',
+      sentence: `${consul.quorum.sentence} The outage began at ${since}.`,
+      ...found,
+    };
+  },
+};
+
+/** @internal */
+export const lostServersFencedGuard: Guard = {
+  name: 'LostServersFenced',
+  check({ lost, survivors: [survivor], context }) {
+    const fenceEvidence = lost.flatMap(({ fence }) => fence.evidence);
+    // This command lists unreachable voters as “(unknown)”.
+    const peers =
+      survivor &&
+      execCommand(
+        context.set,
+        survivor.name,
+        'consul operator raft list-peers -stale',
+      );
+    const open = lost.filter(({ fence }) => fence.state === 'open');
+    const waiting = lost.filter(({ fence }) => fence.state === 'waiting');
+    const [first] = [...open, ...waiting];
+    if (first) {
+      const { name, nodeId, fence } = first;
+      const { command = peers } = fence;
+      const id = nodeId ? ` (node ID ${nodeId})` : '';
+      const passesAt = Math.max(
+        ...[...open, ...waiting].map(it => it.fence.fencedAt ?? Infinity),
+      );
+      return {
+        outcome: open.length > 0 ? 'fail' : 'unknown',
+        sentence: `${name}${id} ${fence.why}.`,
+        evidence: fenceEvidence,
+        ...(command && { command }),
+        ...(passesAt < Infinity && {
+          passesAt: new Date(passesAt).toISOString(),
+        }),
+      };
+    }
+    return {
+      outcome: 'pass',
+      sentence:
+        lost.length > 0
+          ? lost.map(({ name, fence }) => `${name} ${fence.why}.`).join(' ')
+          : 'No other server was ever a Raft peer.',
+      evidence: fenceEvidence,
+      ...(peers && { command: peers }),
+    };
+  },
+};
+
+const GUARDS: readonly Guard[] = [
+  quorumLostGuard,
+  noWayBackGuard,
+  lostServersFencedGuard,
+  bestSurvivorGuard,
+  nobodyElseActsGuard,
+  canFormAgainGuard,
+];
+
+/** The results of all applicable prechecks. @internal */
+export function checkGuards(facts: RepairFacts): GuardResult[] {
+  return GUARDS.flatMap(({ name, check }) => {
+    const found = check(facts);
+    if (!found) return [];
+    const { standing: _, ...result } = found;
+    return { guard: name, ...result };
+  });
+}

@@ -1,0 +1,79 @@
+import { AppInputs, ConsulMemberFacts } from '../../../../model';
+import {
+  onEmptyDir,
+  quorumLostInputs,
+  withProbe,
+} from '../../../__testUtils__';
+import { planRepair } from '../../../planRepair';
+
+const inputs = quorumLostInputs();
+
+function stepOf(seen: AppInputs, type: string) {
+  return planRepair(seen)!.steps.find(({ action }) => action?.type === type);
+}
+
+function withClients(...clients: Array<Partial<ConsulMemberFacts>>) {
+  return withProbe(inputs, 0, probe => ({
+    ...probe,
+    members: [
+      ...probe.members!,
+      ...clients.map(client => ({
+        ...{ name: 'shop', address: '10.0.0.7', port: 8301 },
+        ...({ role: 'client', status: 'alive' } as const),
+        ...client,
+      })),
+    ],
+  }));
+}
+
+describe('the plan of a rebuild', () => {
+  it('reconnects the client agents that are alive', () => {
+    const seen = withClients(
+      {},
+      { name: 'cart', address: 'fd00::7' },
+      { name: 'gone', status: 'failed' },
+      { name: 'odd', address: '$(reboot)' },
+    );
+    const step = stepOf(seen, 'reconnect-clients')!;
+    expect(step.sentence).toBe('Reconnect 2 client agents to the new servers.');
+    expect(step.action).toMatchObject({
+      agents: [
+        { name: 'cart', address: '[fd00::7]:8301' },
+        { name: 'shop', address: '10.0.0.7:8301' },
+      ],
+    });
+    expect(step.commands[0]).toContain('join "[fd00::7]:8301" 10.0.0.7:8301');
+  });
+
+  it('has no such step without client agents, or if the survivor keeps its address', () => {
+    expect(stepOf(inputs, 'reconnect-clients')).toBeUndefined();
+    const inPlace = onEmptyDir(withClients({}));
+    expect(stepOf(inPlace, 'reconnect-clients')).toBeUndefined();
+  });
+
+  it('prints a rescue server with the security context of the servers, in its own datacenter and on loopback', () => {
+    const seen = withProbe(inputs, 0, it => ({ ...it, datacenter: 'eu' }));
+    const container = {
+      name: 'consul',
+      securityContext: { runAsNonRoot: true, capabilities: { drop: ['ALL'] } },
+    };
+    const statefulSet = {
+      ...seen.statefulSet,
+      podSettings: { containers: [container] },
+    };
+    const { commands } = stepOf({ ...seen, statefulSet }, 'prove-copy')!;
+    const [, manifest] = /printf %s '(.*?)'/.exec(commands[0])!;
+    expect(JSON.parse(manifest).spec.containers).toMatchObject([container]);
+    const text = commands.join('\n');
+    expect(text).toContain('-datacenter=eu -bind=127.0.0.1');
+    expect(text).toContain('"address":"127.0.0.1:8300"');
+    expect(text).not.toContain('hclic');
+  });
+
+  it('copies the license of Consul Enterprise (constructed fixture)', () => {
+    const seen = withProbe(inputs, 0, it => ({ ...it, build: '1.19.2+ent' }));
+    const text = stepOf(seen, 'prove-copy')!.commands.join('\n');
+    expect(text).toContain('cat > /tmp/consul.hclic');
+    expect(text).toContain('CONSUL_LICENSE_PATH=/tmp/consul.hclic consul');
+  });
+});

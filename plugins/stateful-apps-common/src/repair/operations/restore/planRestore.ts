@@ -1,0 +1,214 @@
+import { formingAdvice } from '../../../assess/consul/bootstrapExpect';
+import { isLive, unknownReason } from '../../../assess/contextQueries';
+import { describeBackupTime } from '../../../backups/backupTime';
+import { AUTH_METHOD_ADVICE } from '../../../backups/restoreWarnings';
+import {
+  createForecastCase,
+  ForecastCase,
+} from '../../../forecast/ForecastCase';
+import {
+  AppInputs,
+  ConsulProbe,
+  FailureMode,
+  GuardResult,
+  LossStatement,
+  RepairPlan,
+  RestoreRequest,
+  stringifyAppRef,
+} from '../../../model';
+import { showPodsCommand } from '../../facts/commands';
+import { planWithoutSteps } from '../../judge/planWithoutSteps';
+import { checkCompatibility } from './checkCompatibility';
+import { checkFederation, describeFederation } from './checkFederation';
+import { describeSelection, isPartial, restoreSteps } from './restoreSteps';
+
+type Backup = NonNullable<RepairPlan['backup']>;
+
+/** With these statuses, waiting for a leader would time out or hide newer data. */
+const NO_LEADER_COMING: Partial<Record<FailureMode, string>> = {
+  QuorumLost:
+    'Quorum is lost, and Consul needs a leader to restore. Repair the quorum first: the surviving server can have newer data than any backup.',
+  QuorumAway:
+    'Too few servers are running to elect a leader. Bring the missing servers back first: they still have their data. If the data of a server is unreadable, copy it, then delete the PVC and the pod of that server. You can then restore, or repair the quorum if another server has data. See "If a server cannot read its data" in dist-packages/docs/backup-restore.md.',
+};
+
+/**
+ * Plans the restore of a backup into a Consul cluster. Pure; does not throw.
+ *
+ * @returns `undefined` if the app is not a Consul cluster.
+ * @public
+ */
+export function planRestore(
+  inputs: AppInputs,
+  request: RestoreRequest,
+  source: NonNullable<RepairPlan['backup']>,
+): RepairPlan | undefined {
+  const subject = createForecastCase(inputs);
+  if (!subject.consul) return undefined;
+  const {
+    id,
+    app,
+    createdAt,
+    consul,
+    counts,
+    trigger,
+    afterLossAt,
+    isForeign,
+  } = source;
+  const backup = {
+    id,
+    app,
+    createdAt,
+    uploadedAt: source.uploadedAt,
+    consul,
+    counts,
+    trigger,
+    afterLossAt,
+    isForeign,
+  };
+  const { views } = subject.consul;
+  const servers = views.map(({ slot, probe }) => ({
+    name: slot.name,
+    build: probe.build,
+  }));
+  const probes = views.map(({ probe }) => probe);
+  const guards = [
+    checkTarget(subject),
+    // Single keys are written through the KV API, which every version accepts.
+    ...(isPartial(request)
+      ? []
+      : [
+          checkCompatibility(backup, servers),
+          ...checkFederation(backup, probes),
+        ]),
+  ].map(guard => ({ ...guard, command: showPodsCommand(inputs.statefulSet) }));
+  const plan = { ...planWithoutSteps(inputs, guards), backup };
+  if (plan.refusedBy) return plan;
+  return {
+    ...plan,
+    why: `The backup was taken at ${describeBackupTime(
+      backup,
+    )}, at Raft index ${consul.index}.`,
+    loss: describeLoss(request, backup, probes),
+    steps: restoreSteps(subject.context, request),
+    untouched: [
+      'the pods and their PVCs',
+      isPartial(request)
+        ? 'all other keys, ACL tokens, the catalog and config entries'
+        : 'the Raft peers, the gossip key and the TLS certificates',
+    ],
+  };
+}
+
+function checkTarget({ context, view, consul }: ForecastCase): GuardResult {
+  const result = (outcome: GuardResult['outcome'], sentence: string) => ({
+    guard: 'Applies' as const,
+    outcome,
+    sentence,
+    evidence: outcome === 'pass' ? [] : view.verdict.evidence,
+  });
+  const stale = (['statefulsets', 'pods'] as const).find(
+    resource => !isLive(context, resource),
+  );
+  if (stale) {
+    const why = unknownReason(context, stale);
+    return result('unknown', `The state of the app is unknown: ${why}.`);
+  }
+  const { deletionTimestamp, replicas } = context.set;
+  if (deletionTimestamp) {
+    return result('fail', 'The StatefulSet is being deleted.');
+  }
+  if (replicas === 0) {
+    return result(
+      'fail',
+      '`spec.replicas` is 0. Scale the StatefulSet up first.',
+    );
+  }
+  const forming = consul?.empty && formingAdvice(context, consul);
+  if (forming && forming.requests.length > 0)
+    return { ...result('fail', forming.sentence), next: forming.requests };
+  const noLeader = NO_LEADER_COMING[view.verdict.reason];
+  if (noLeader) return result('fail', noLeader);
+  if ((consul?.leader.claimants.length ?? 0) > 1) {
+    return result(
+      'unknown',
+      'More than one server claims to be the leader, so the restore might reach only some of the servers.',
+    );
+  }
+  const leader = consul?.quorum.leader;
+  return result(
+    'pass',
+    leader
+      ? `${leader} is the leader.`
+      : 'There is no leader yet. The restore waits for one.',
+  );
+}
+
+function describeLoss(
+  request: RestoreRequest,
+  backup: Backup,
+  servers: ConsulProbe[],
+): LossStatement {
+  const sentences = [
+    `The restore replaces ${describeSelection(
+      request,
+    )} with the state of ${describeBackupTime(backup)}.`,
+    ...(isPartial(request)
+      ? [
+          describeSiblings(request),
+          'A selected key that the backup lacks is deleted.',
+          'Keys that are held as locks are left alone.',
+          'Keys are written in batches, so clients can see a partial result.',
+        ]
+      : [
+          'Keys, ACL tokens, policies and config entries that were written since then are deleted or reverted.',
+          'Revoked tokens work again, newer services leave the catalog, and newer locks are lost.',
+          ...describeDifferences(backup, servers[0]),
+          describeFederation(backup, servers),
+          Boolean(backup.counts?.authMethods) && AUTH_METHOD_ADVICE,
+        ]),
+    backup.trigger === 'quorum-lost' &&
+      'The backup was taken without a leader and can lack the last writes.',
+    backup.afterLossAt !== undefined &&
+      `The backup was taken after the data loss of ${backup.afterLossAt} and lacks the lost data.`,
+    backup.isForeign &&
+      `The backup belongs to another app or owner: ${stringifyAppRef(
+        backup.app,
+      )}.`,
+    request.safetyBackup === 'skip'
+      ? 'No safety backup is taken: you cannot undo this restore.'
+      : 'A safety backup lets you undo the restore, except for writes that arrive between that backup and the restore.',
+  ];
+  return {
+    sentence: sentences.filter(Boolean).join(' '),
+    atLeast: 0,
+    ...(backup.isForeign && { isForeignBackup: true }),
+  };
+}
+
+function describeSiblings({ prefix }: RestoreRequest): string | undefined {
+  return prefix === undefined || prefix.endsWith('/')
+    ? undefined
+    : `The prefix does not end with "/", so it matches not only "${prefix}/" but also names such as "${prefix}2/".`;
+}
+
+function describeDifferences(
+  { consul }: Backup,
+  server: ConsulProbe | undefined,
+): string[] {
+  const { datacenter, config } = server ?? {};
+  const sentences: string[] = [];
+  if (config?.acl) {
+    sentences.push(
+      consul.acl === false
+        ? 'The backup has no ACL tokens, so every token except a configured `initial_management` token stops working.'
+        : 'A token that is not in the backup stops working, except a configured `initial_management` token.',
+    );
+  }
+  if (consul.datacenter && datacenter && consul.datacenter !== datacenter) {
+    sentences.push(
+      `The backup is from datacenter ${consul.datacenter}, but this cluster is ${datacenter}.`,
+    );
+  }
+  return sentences;
+}

@@ -1,0 +1,257 @@
+import { ANNOTATION_UPDATE_STRATEGY } from '../../../annotations';
+import { isReady } from '../../../assess/identityState';
+import { reloadCommand } from '../../../create/consul/secrets';
+import { replicasOf } from '../../../create/existing/fitToApp';
+import { imagesOf } from '../../../create/manifests';
+import {
+  describeOverwrite,
+  overwrittenReplicas,
+} from '../../../create/preflight/rerun';
+import { listNames } from '../../../lib/format';
+import {
+  AppOptions,
+  ChangeFacts,
+  GuardResult,
+  RepairStep,
+} from '../../../model';
+import { RepairRisk } from '../../../model/repairRisk';
+import {
+  failedGuard,
+  OperationCase,
+  OperationResult,
+  Planner,
+} from '../../facts/OperationCase';
+import { hasLeaderGuard, noOtherActorGuard } from '../../judge/guards';
+import { NEW_REVISION } from '../../steps/effects';
+import { runOnceCommands } from '../../steps/objects/scratchPods';
+import { planScale } from '../pods/scale';
+import { warnOfElection } from '../shared/leadershipTransfer';
+import { downSlots, outdatedSlots, pacedRollout } from '../shared/pacedRollout';
+import { checkPodOf, prepareImage } from './upgrade';
+
+/** The facts about an app that this plugin created, or the precheck that fails without them. */
+function factsOf({
+  context: { set, inputs },
+}: OperationCase): (ChangeFacts & { current: AppOptions }) | GuardResult {
+  const { change } = inputs;
+  if (change?.current && !change.refusal)
+    return { ...change, current: change.current };
+  return failedGuard(
+    'Applies',
+    change?.refusal ??
+      `${set.name} was not created by this plugin. Make the change where its manifests are kept.`,
+  );
+}
+
+/** Pulls each image that no pod runs yet, before any pod stops for it. */
+function pullSteps(
+  { context: { set, inputs } }: OperationCase,
+  current: AppOptions,
+  wanted: AppOptions,
+): RepairStep[] {
+  const { rescuePod, removal } = checkPodOf(set);
+  const known = [
+    ...imagesOf(current),
+    ...inputs.pods.filter(isReady).flatMap(it => it.containers),
+  ].map(it => it.image);
+  const steps = imagesOf(wanted)
+    .filter(({ image }) => !known.includes(image))
+    .map(
+      ({ image }): RepairStep => ({
+        sentence: `Check that ${image} can be pulled, in the scratch pod ${rescuePod}.`,
+        commands: runOnceCommands(inputs, {
+          name: rescuePod,
+          container: wanted.kind,
+          image,
+          pullSecrets: wanted.imagePullSecrets,
+          command: ['true'],
+        }),
+        expects: 'The pod completes.',
+        action: {
+          type: 'check-image',
+          rescuePod,
+          container: wanted.kind,
+          image,
+          ...(wanted.imagePullSecrets && {
+            pullSecrets: wanted.imagePullSecrets,
+          }),
+        },
+      }),
+    );
+  return steps.length > 0 ? [...steps, removal] : [];
+}
+
+function editRisks(fields: string[] = []): RepairRisk[] {
+  return fields.length > 0
+    ? [
+        {
+          code: 'EditOverwritten',
+          sentence: `The change overwrites or removes edits of ${listNames(
+            fields,
+          )}. The diff shows them.`,
+          isRequired: true,
+        },
+      ]
+    : [];
+}
+
+/**
+ * Changes settings. Surplus replicas leave first, and new ones start last, with
+ * the new template. Planned again, it continues with the outdated pods.
+ */
+function planUpdate(
+  subject: OperationCase,
+  settings: Record<string, unknown>,
+): OperationResult {
+  const { set } = subject.context;
+  const facts = factsOf(subject);
+  if ('guard' in facts) return facts;
+  const { current, update } = facts;
+  const isUnfinished = ANNOTATION_UPDATE_STRATEGY in set.annotations;
+  // Without settings, the request finishes a paused rollout.
+  const isFinishing =
+    !update &&
+    (isUnfinished ||
+      (set.updateStrategy === 'OnDelete' && outdatedSlots(subject).length > 0));
+  if (!update?.changes.length && !isUnfinished && !isFinishing)
+    return failedGuard(
+      'Applies',
+      'No setting differs from its current value.',
+      { isUnchanged: true },
+    );
+  const { wanted = current, replacesPods = false } = update ?? {};
+  const replicas = update ? replicasOf(wanted) : set.replicas;
+  const scale =
+    replicas === set.replicas ? undefined : planScale(subject, replicas);
+  if (scale && 'guard' in scale) return scale;
+  const isRollout = replacesPods || isUnfinished || isFinishing;
+  const slots = isRollout
+    ? outdatedSlots(subject, replacesPods ? NEW_REVISION : undefined).filter(
+        it => it.ordinal < set.startOrdinal + replicas,
+      )
+    : [];
+  const down = downSlots(subject, slots);
+  // Servers that have run have data, even if none of them answers now.
+  const hasSilentServers =
+    wanted.kind === 'consul' &&
+    subject.servers.length === 0 &&
+    subject.context.inputs.pods.some(pod =>
+      pod.containers.some(it => !it.init && it.containerId),
+    );
+  const isUpgrade =
+    wanted.image !== current.image &&
+    (hasSilentServers || subject.servers.some(it => it.image !== wanted.image));
+  const image = isUpgrade
+    ? prepareImage(subject, wanted.image, wanted.imagePullSecrets)
+    : undefined;
+  const apply: RepairStep = {
+    sentence: `Apply the new settings: ${Object.keys(settings)
+      .sort()
+      .join(', ')}.`,
+    commands: [],
+    expects: 'The objects match the diff. No pod restarts.',
+    action: {
+      type: 'apply-settings',
+      setUid: set.uid,
+      settings,
+      from: set.status.updateRevision ?? '',
+      replacesPods,
+    },
+  };
+  const overwritten = overwrittenReplicas(set.name, current, wanted);
+  // The waits after a scale-down count only the remaining replicas.
+  const scaled = {
+    ...subject,
+    context: {
+      ...subject.context,
+      set: { ...set, replicas: Math.min(replicas, set.replicas) },
+    },
+  };
+  return {
+    notes: facts.warnings,
+    risks: [...(image?.risks ?? []), ...editRisks(update?.overwritten)],
+    guards: [
+      ...(scale?.guards.filter(it => it.guard === 'Applies') ?? []),
+      ...(image?.guards ??
+        (subject.consul && slots.length > 0 && down.length === 0
+          ? [hasLeaderGuard(subject)]
+          : [])),
+      noOtherActorGuard(subject, { expectsRollout: down.length > 0 }),
+    ],
+    why: warnOfElection(
+      subject,
+      slots.map(({ ordinal }) => ordinal),
+      slots.length > 0
+        ? 'The pods get the new settings one at a time. If one does not recover, the others keep running as they are.'
+        : 'No running pod is replaced.',
+    ),
+    ...(overwritten.length > 0 && {
+      loss: {
+        sentence: describeOverwrite(overwritten),
+        atLeast: 0,
+        replicas: overwritten,
+      },
+    }),
+    untouched: ['all other settings', 'the Services and Secrets'],
+    steps: () => [
+      ...(image?.steps ?? pullSteps(subject, current, wanted)),
+      ...(scale && replicas < set.replicas ? scale.steps() : []),
+      ...(isRollout
+        ? pacedRollout(scaled, update ? [apply] : [], slots)
+        : [apply]),
+      ...(scale && replicas > set.replicas ? scale.steps() : []),
+    ],
+  };
+}
+
+/** Reissues the server certificate. It needs no leader, because an expired certificate may have cost it. */
+function planRenewCertificate(subject: OperationCase): OperationResult {
+  const facts = factsOf(subject);
+  if ('guard' in facts) return facts;
+  const { ref } = subject.view;
+  if (facts.current.kind !== 'consul' || !facts.current.tls)
+    return failedGuard(
+      'Applies',
+      `${ref.name} does not use TLS, so it has no certificate.`,
+    );
+  return {
+    guards: [
+      {
+        guard: 'Applies',
+        outcome: 'pass',
+        sentence: `The CA in Secret ${ref.name}-ca can issue a certificate.`,
+        evidence: [],
+      },
+    ],
+    notes: facts.warnings,
+    why: 'The servers load a new certificate from the same CA, so clients need no change.',
+    untouched: ['the CA', 'the StatefulSet', 'the pods, which keep running'],
+    steps: () => [
+      {
+        sentence: `Issue a new server certificate, and store it in Secret ${ref.name}-tls.`,
+        commands: [],
+        expects: 'The new file reaches the pods within about two minutes.',
+        action: { type: 'renew-certificate' },
+      },
+      {
+        sentence:
+          'Reload each server once it has the new file, and check the certificate that it serves.',
+        commands: [reloadCommand(ref)],
+        expects: 'Every server serves the new certificate. None restarts.',
+        action: { type: 'reload-certificate' },
+      },
+    ],
+  };
+}
+
+export const updatePlanner: Planner<'update'> = {
+  activity: 'Changing the settings',
+  plan: (subject, { settings }) => planUpdate(subject, settings),
+  result: () => 'The settings are applied.',
+};
+
+export const renewCertificatePlanner: Planner<'renew-certificate'> = {
+  activity: 'Renewing the certificate',
+  plan: planRenewCertificate,
+  result: () => 'The servers have a new certificate.',
+};

@@ -1,0 +1,216 @@
+import { AssessContext, IdentitySlot } from '../../../assess/context';
+import { identityAt } from '../../../assess/contextQueries';
+import { namedClaims } from '../../../assess/volumes/sharedVolumes';
+import {
+  replicaOfClaim,
+  setNameOf,
+  snapshotClassFor,
+  usableSnapshots,
+} from '../../../assess/volumes/snapshots';
+import { appearsToVote } from '../../../assess/workload';
+import { listFirst, listNames } from '../../../lib/format';
+import { createCommand } from '../../../lib/shell';
+import { GuardResult } from '../../../model';
+import { OperationCase } from '../../facts/OperationCase';
+import { mountedGuard, storageGuard } from '../shared/claimGuards';
+import {
+  knownSnapshots,
+  ReplicaClaim,
+  replicaClaims,
+  replicasOf,
+  whyShared,
+} from './replicaClaims';
+import {
+  noSuchSnapshot,
+  RestoreSource,
+  restoreSources,
+  RestoreTarget,
+} from './restoreSources';
+import { stagingClaim } from './staging';
+
+/** The name of a PVC can end in any number. */
+const MAX_REPLICAS = 1000;
+
+/** What a restore covers, and what it leaves out. */
+export interface RestoreScope {
+  targets: RestoreTarget[];
+  /** The replicas that the app has or, at zero, is known to have had. */
+  replicas: IdentitySlot[];
+  /** The PVCs of those replicas that are not restored. */
+  untouched: ReplicaClaim[];
+  /** Those of them that the request covers, but the set has no snapshot of. */
+  lacking: ReplicaClaim[];
+  /** One sentence for each reason why snapshots of the set are not used. */
+  unused: string[];
+  isQuorum: boolean;
+}
+
+/** At zero, neither pods nor PVCs need be left, so the set and the peer list count too. */
+function knownReplicas(
+  context: AssessContext,
+  sources: readonly RestoreSource[],
+): IdentitySlot[] {
+  const { set } = context;
+  const siblings = restoreSources(context).filter(
+    it => it.set && it.set === sources[0].set,
+  );
+  const { ordinal: highest } = replicasOf(
+    context,
+    [...sources, ...siblings].map(it => replicaOfClaim(set, it.claim)),
+  ).at(-1)!;
+  const length = Math.min(
+    Math.max(set.workload?.peers ?? 0, highest - set.startOrdinal + 1),
+    MAX_REPLICAS,
+  );
+  return replicasOf(
+    context,
+    Array.from({ length }, (_, index) => set.startOrdinal + index),
+  );
+}
+
+/** Pairs each snapshot of the request with its PVC, whether or not that PVC exists. */
+export function restoreScope(
+  subject: OperationCase,
+  request: { snapshot: string; ordinal?: number },
+): RestoreScope | GuardResult {
+  const { context } = subject;
+  const { set } = context;
+  const { snapshot: name } = request;
+  const refuse = (why: string) => storageGuard(subject, 'fail', why);
+  const all = restoreSources(context);
+  const single = all.find(it => it.name === name);
+  const sources = single ? [single] : all.filter(it => it.set === name);
+  const known = knownSnapshots(subject);
+  if ('guard' in known && !sources[0]?.aside) return known;
+  if (sources.length === 0) return noSuchSnapshot(subject, name);
+  const ordinals = [
+    ...new Set(sources.map(it => replicaOfClaim(set, it.claim))),
+  ].sort((a, b) => a - b);
+  // An undo covers exactly what its restore replaced.
+  const isExact = single || sources[0].aside;
+  const {
+    ordinal = isExact && ordinals.length === 1 ? ordinals[0] : undefined,
+  } = request;
+  if (ordinal !== undefined && !ordinals.includes(ordinal))
+    return refuse(
+      `${name} has the data of ${listNames(
+        ordinals.map(it => `${set.name}-${it}`),
+      )}. You cannot restore it on another replica.`,
+    );
+
+  const replicas = knownReplicas(context, sources);
+  const chosen = replicaClaims(
+    context,
+    ordinal === undefined ? replicas : [identityAt(context, ordinal)],
+  );
+  const unknown = chosen
+    .map(it =>
+      !it.template && sources.some(({ claim }) => claim === it.name)
+        ? mountedGuard(subject, [it.name])
+        : undefined,
+    )
+    .find(it => it?.outcome === 'unknown');
+  if (unknown) return unknown;
+  const isOneOfMany =
+    ordinal !== undefined &&
+    !single &&
+    replicas.length > 1 &&
+    set.claimTemplates.length > 0;
+  const targets: RestoreTarget[] = [];
+  const reasons = new Map<string, string[]>();
+  for (const source of sources) {
+    const claim = chosen.find(it => it.name === source.claim);
+    const why = claim
+      ? whyShared(subject, claim) ??
+        (isOneOfMany && !claim.template && 'All replicas mount its PVC.')
+      : (namedClaims(set).includes(source.claim) &&
+          'The pods only read its PVC.') ||
+        (ordinal === undefined
+          ? 'The app no longer has that replica, so data that only it had stays unavailable.'
+          : 'You chose another replica.');
+    if (why) reasons.set(why, [...(reasons.get(why) ?? []), source.name]);
+    else if (claim && !targets.some(it => it.name === claim.name))
+      targets.push({ ...claim, source });
+  }
+  const unused = [...reasons].map(
+    ([why, names]) => `Not restored: ${listNames(names)}. ${why}`,
+  );
+  if (targets.length === 0) return refuse(unused.join(' '));
+  const untouched = replicaClaims(context, replicas).filter(
+    it =>
+      !targets.some(target => target.name === it.name) &&
+      (it.template ||
+        sources.some(({ claim }) => claim === it.name) ||
+        !(
+          whyShared(subject, it) ??
+          (it.claim && snapshotClassFor(context, it.claim).missing)
+        )),
+  );
+  return {
+    targets: targets.sort((a, b) => a.slot.ordinal - b.slot.ordinal),
+    replicas,
+    untouched,
+    lacking: untouched.filter(
+      it =>
+        !isExact &&
+        chosen.some(each => each.name === it.name) &&
+        !sources.some(each => each.claim === it.name),
+    ),
+    unused,
+    isQuorum:
+      replicas.length > 1 &&
+      appearsToVote({ ...set, replicas: replicas.length }),
+  };
+}
+
+/** Refuses to take only some members of a quorum back in time, and names a set that has them all. */
+export function incompleteQuorumGuard(
+  subject: OperationCase,
+  { isQuorum, untouched, lacking, targets, replicas }: RestoreScope,
+): GuardResult | undefined {
+  if (!isQuorum || !untouched.some(it => it.template)) return undefined;
+  const { context } = subject;
+  const sources = restoreSources(context).filter(
+    it => it.aside || it.snapshot?.isReady,
+  );
+  const needed = replicaClaims(context, replicas).filter(it => it.template);
+  const complete = [
+    ...new Set([
+      targets[0].source.set,
+      ...usableSnapshots(context).map(setNameOf),
+    ]),
+  ].find(
+    name =>
+      name &&
+      needed.every(claim =>
+        sources.some(it => it.set === name && it.claim === claim.name),
+      ),
+  );
+  const pods = listFirst([...new Set(targets.map(it => it.slot.name))]);
+  const sentence = [
+    lacking.length > 0 &&
+      `The set has no snapshot of PVC ${listFirst(
+        lacking.map(it => it.name),
+      )}.`,
+    `The replicas form a quorum, and restoring only ${pods} would make a member forget its votes and acknowledged writes.`,
+    complete
+      ? `Restore all replicas from the set ${complete}, or resync the member with the app's own tools.`
+      : "No set has all replicas. Mount the saved data on a separate PVC, and recover from its files with the app's own tools.",
+    context.set.replicas === 0 &&
+      lacking.some(it => it.claim) &&
+      'If the app no longer has those replicas, remove their PVCs with delete-claim instead.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+  const [first] = targets;
+  const copy =
+    !complete && first.source.snapshot
+      ? createCommand(stagingClaim(context, first, `${first.source.name}-copy`))
+      : undefined;
+  return {
+    ...storageGuard(subject, 'fail', sentence, copy),
+    ...(complete && {
+      next: [{ repair: 'restore-volumes', snapshot: complete }],
+    }),
+  };
+}

@@ -1,0 +1,248 @@
+import { AssessContext } from '../../../assess/context';
+import { replicationEvidence } from '../../../assess/replication/description';
+import { isUnavailable } from '../../../assess/volumes/lostData';
+import { whyNeverRestored } from '../../../assess/volumes/snapshots';
+import { listFirst } from '../../../lib/format';
+import {
+  LossStatement,
+  parseAsideClaim,
+  podsOfSwap,
+  VolumeSwap,
+} from '../../../model';
+import {
+  OperationCase,
+  OperationResult,
+  Planner,
+} from '../../facts/OperationCase';
+import { noOtherActorGuard } from '../../judge/guards';
+import { storageGuard, unreadGuard } from '../shared/claimGuards';
+import { awaitHealthyStep } from '../shared/steps';
+import { planSwaps } from './planSwaps';
+import { terminatingGuard } from './replicaClaims';
+import { restoreRisks } from './restoreRisks';
+import {
+  incompleteQuorumGuard,
+  RestoreScope,
+  restoreScope,
+} from './restoreScope';
+import { lastKnownClaim, RestoreTarget, whyUnusable } from './restoreSources';
+import { stagingSecrets } from './staging';
+import { findSwapBlocker } from './swapBlockers';
+import { swapSteps } from './swapSteps';
+
+/** Why the replica's next PVC could bind to another volume than the restored one. */
+function whyBoundElsewhere(
+  { inputs }: AssessContext,
+  { name, template }: RestoreTarget,
+): string | undefined {
+  if (template?.volumeName)
+    return `The PVC template ${template.name} names PersistentVolume ${template.volumeName}, so it binds to no other. Copy the files from a restored PVC instead.`;
+  const rival = inputs.persistentVolumes.find(
+    it => it.claim?.name === name && !it.claim.uid,
+  );
+  return (
+    rival &&
+    `PersistentVolume ${rival.name} is reserved for PVC ${name}, which could bind to it. Point its claimRef at another name first.`
+  );
+}
+
+/** Members that stop together may not form their cluster again, so only an app that is known not to vote is promised an undo. */
+function describeUndo(
+  context: AssessContext,
+  kept: readonly VolumeSwap[],
+): string {
+  const { set } = context;
+  const name = parseAsideClaim(kept[0].kept)?.set;
+  const { votes } = replicationEvidence(context).known;
+  if (new Set(kept.map(it => it.pod)).size < 2 || votes?.value === false)
+    return `To undo the restore, restore ${name}.`;
+  const back = `You can put it back by restoring ${name}, but the app may then need its own recovery to start.`;
+  return set.replicas > 0 && set.podManagementPolicy === 'OrderedReady'
+    ? `${back} To lower that risk, scale to 0 before this restore, which stops the replicas in order.`
+    : back;
+}
+
+function notesOf(
+  context: AssessContext,
+  { targets, unused, isQuorum }: RestoreScope,
+  swaps: readonly VolumeSwap[],
+): string[] {
+  const kept = swaps.filter(it => it.volume);
+  const note = (names: string[], sentence: (list: string) => string) =>
+    names.length > 0 ? [sentence(listFirst([...new Set(names)]))] : [];
+  const canUndo =
+    !swaps.some(it => it.attributesClass) &&
+    !(isQuorum && kept.length < swaps.length) &&
+    !kept.some(it => isUnavailable(context, it.claim));
+  return [
+    ...note(
+      kept.map(it => it.kept),
+      list =>
+        `The current data is kept on PVC ${list}.${
+          canUndo ? ` ${describeUndo(context, kept)}` : ''
+        }`,
+    ),
+    ...[...new Set(swaps.flatMap(it => stagingSecrets(context, it)))].map(
+      secret =>
+        `The StorageClass requires Secret ${secret} for a new volume. If it is missing, create it first as a copy of the saved volume's Secret, and keep it afterwards.`,
+    ),
+    ...note(
+      swaps.flatMap(it => (it.volume ? [] : it.claim)),
+      list =>
+        `PVC ${list} has no volume now, so there is none to keep for an undo.`,
+    ),
+    ...note(
+      targets.flatMap(it => (it.template || lastKnownClaim(it) ? [] : it.name)),
+      list =>
+        `The manifest of PVC ${list} is unknown, so it is created as ReadWriteOnce and without labels. To keep them, scale to 0 and apply that manifest first.`,
+    ),
+    ...note(
+      swaps.flatMap(it => (it.staging && !it.fallbackNode ? it.pod : [])),
+      list =>
+        `No node is known to fit ${list}. The restore waits up to 30 minutes for the scheduler to find one, and stops no pod until then.`,
+    ),
+    ...note(
+      targets.flatMap(({ slot }) => (slot.role === 'replica' ? [] : slot.name)),
+      list => `Scale up afterwards to start ${list} on the restored data.`,
+    ),
+    ...unused,
+    ...(context.set.app.kind !== 'web' &&
+    targets.some(it => context.set.initVolumes?.includes(it.volume))
+      ? [
+          'An init container mounts the volume, and runs on the restored files again.',
+        ]
+      : []),
+  ];
+}
+
+function lossOf(
+  { targets }: RestoreScope,
+  snapshot: string,
+  replicas: string[],
+): LossStatement | undefined {
+  const hasForeign = targets.some(it => it.source.isForeign);
+  // A volume stays mounted after its PVC or PersistentVolume is gone.
+  const mounted = targets.filter(
+    it => it.claim?.phase !== 'Bound' && it.slot.pod?.phase === 'Running',
+  );
+  const sentence = [
+    hasForeign &&
+      `${snapshot} is from an earlier app of this name, whose data takes the place of this app's.`,
+    mounted.length > 0 &&
+      `The volume of PVC ${listFirst(
+        mounted.map(it => it.name),
+      )} cannot be kept, but its pod may still have the data mounted. Copy out what you need first.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+  return sentence
+    ? {
+        sentence,
+        atLeast: 0,
+        replicas,
+        ...(hasForeign && { isForeignBackup: true }),
+      }
+    : undefined;
+}
+
+/** A rollback after a migration waits for a pod that cannot start on the migrated data, and only the restore ends that. */
+function withoutStuckRollout(subject: OperationCase): OperationCase {
+  const isStuck = subject.view.identities.some(
+    ({ state, pod }) =>
+      pod && !pod.ready && (state === 'needs-person' || pod.restarts > 0),
+  );
+  return isStuck
+    ? { ...subject, rollout: { ...subject.rollout, moving: false } }
+    : subject;
+}
+
+/** Replaces volumes in place with those of a snapshot, or with those that an earlier restore replaced. */
+export function planRestoreVolumes(
+  subject: OperationCase,
+  request: { snapshot: string; ordinal?: number },
+): OperationResult {
+  const { context } = subject;
+  const { set } = context;
+  const refuse = (why: string) => storageGuard(subject, 'fail', why);
+  const never = whyNeverRestored(set);
+  if (never) return refuse(never);
+  const scope = restoreScope(subject, request);
+  if ('guard' in scope) return scope;
+  const { targets } = scope;
+  const refusal =
+    unreadGuard(subject, 'persistentvolumeclaims') ??
+    terminatingGuard(subject, targets) ??
+    incompleteQuorumGuard(subject, scope) ??
+    unreadGuard(subject, 'persistentvolumes') ??
+    unreadGuard(subject, 'storageclasses');
+  if (refusal) return refusal;
+  const unusable = targets
+    .map(it => whyUnusable(context, it) ?? whyBoundElsewhere(context, it))
+    .find(Boolean);
+  if (unusable) return refuse(unusable);
+  const swaps = planSwaps(context, scope);
+  const pods = [...new Set(swaps.flatMap(it => [it.pod, ...podsOfSwap(it)]))];
+  const isPartial = scope.replicas.some(it => !pods.includes(it.name));
+  const tied = scope.untouched.find(
+    ({ slot, template, claim }) =>
+      template &&
+      claim?.volumeName &&
+      swaps.some(it => it.pod === slot.name && it.staging && !it.fallbackNode),
+  );
+  if (tied)
+    return refuse(
+      `No node can run ${tied.slot.name} with PVC ${tied.name}, which is not restored. Restore a set that has all its PVCs, or make that volume's node available.`,
+    );
+  const taken = swaps
+    .flatMap(it => (it.staging ? [it.source, it.kept] : it.kept))
+    .find(name => context.claims.has(name));
+  if (taken)
+    return {
+      ...refuse(
+        `PVC ${taken} is left from an earlier restore. Remove it with delete-claim first.`,
+      ),
+      next: [{ repair: 'delete-claim', claim: taken }],
+    };
+  const { takenAt } = targets[0].source;
+  return {
+    guards: [
+      findSwapBlocker(subject, swaps, targets[0].source.set) ??
+        storageGuard(
+          subject,
+          'pass',
+          'Each source is ready and fits its PVC template, and nothing else holds the PVCs.',
+        ),
+      noOtherActorGuard(withoutStuckRollout(subject)),
+    ],
+    why: `The data of ${listFirst(pods)} is replaced with that of ${
+      request.snapshot
+    }${takenAt ? `, from ${takenAt}` : ''}.`,
+    risks: restoreRisks(context, scope, swaps),
+    notes: notesOf(context, scope, swaps),
+    loss: lossOf(scope, request.snapshot, pods),
+    untouched: [
+      "the StatefulSet's spec",
+      'the snapshots',
+      ...(isPartial ? ['all other pods and their PVCs'] : []),
+    ],
+    steps: () => [
+      ...swapSteps(context, swaps),
+      awaitHealthyStep(subject, { isRestore: true }),
+    ],
+  };
+}
+
+export const restoreVolumesPlanner: Planner<'restore-volumes'> = {
+  activity: 'Restoring volumes',
+  plan: planRestoreVolumes,
+  result: ({ plan }, { snapshot }) => {
+    const claims = plan.steps.flatMap(({ action }) =>
+      action?.type === 'swap-volumes'
+        ? action.swaps.map(({ claim }) => claim)
+        : [],
+    );
+    return claims.length > 0
+      ? `Restored PVC ${listFirst(claims)} from ${snapshot}.`
+      : 'All steps are done.';
+  },
+};

@@ -1,0 +1,285 @@
+import { AssessContext } from '../../../assess/context';
+import { listFirst } from '../../../lib/format';
+import { createCommand, quote, shellCommand } from '../../../lib/shell';
+import {
+  BINDING_ONLY,
+  handOverOrder,
+  needsFinalizer,
+  podsOfSwap,
+  RepairStep,
+  SNAPSHOT_KEYS,
+  VolumeSwap,
+} from '../../../model';
+import {
+  keptClaim,
+  NewClaim,
+  restoredMetadata,
+} from '../../steps/objects/swapClaims';
+import { withAppResources } from './staging';
+
+const RETAIN = { persistentVolumeReclaimPolicy: 'Retain' };
+
+/** The incoming volume has no name until it is provisioned, so the commands keep it in a variable. */
+const incoming = (index: number): string => `"\${volume${index}:?}"`;
+
+function patchVolume(volume: string, spec: object): string {
+  return `kubectl patch pv ${volume} --type=merge -p ${quote(
+    JSON.stringify({ spec }),
+  )}`;
+}
+
+function awaitPhase(volume: string, phase: string): string {
+  return `kubectl wait pv ${volume} '--for=jsonpath={.status.phase}=${phase}' --timeout=10m`;
+}
+
+function reserve(volume: string, name: string): string[] {
+  return [
+    awaitPhase(volume, 'Released'),
+    patchVolume(volume, {
+      claimRef: { name, uid: null, resourceVersion: null },
+    }),
+    awaitPhase(volume, 'Available'),
+  ];
+}
+
+/** Frees the incoming volume, and reserves it for the replica's PVC. One that is waiting takes it at once. */
+function handOver(
+  kubectl: string,
+  { source, claim, claimUid }: VolumeSwap,
+  index: number,
+): string[] {
+  return [
+    `${kubectl} delete pvc ${quote(source)}`,
+    ...reserve(incoming(index), claim).slice(0, claimUid ? undefined : -1),
+  ];
+}
+
+/** Nothing recreates the PVC of a replica without a pod, or one that the pod template names. */
+function createIfMissing(
+  kubectl: string,
+  { size, ...metadata }: NewClaim,
+  index: number,
+): string {
+  const fields = ['accessModes', 'volumeMode', 'volumeAttributesClassName'];
+  const spec = [
+    'spec:',
+    'volumeName: {.metadata.name}',
+    'storageClassName: "{.spec.storageClassName}"',
+    ...fields.map(it => `${it}: {.spec.${it}}`),
+    'resources:',
+    ' requests:',
+    `  storage: "${size ?? '{.spec.capacity.storage}'}"`,
+  ].join('{"\\n"} ');
+  const head = [
+    'apiVersion: v1',
+    'kind: PersistentVolumeClaim',
+    `metadata: ${JSON.stringify(metadata)}`,
+  ];
+  const exists = `${kubectl} get pvc ${quote(metadata.name)}`;
+  return `{ ${exists} || { printf '%s\\n' ${head
+    .map(it => quote(it))
+    .join(' ')}; kubectl get pv ${incoming(index)} -o ${quote(
+    `jsonpath=${spec}`,
+  )}; } | ${kubectl} create -f - || ${exists}; }`;
+}
+
+function swapStep(
+  { set, slots }: AssessContext,
+  swaps: VolumeSwap[],
+): RepairStep {
+  const kubectl = shellCommand`kubectl -n ${set.namespace}`;
+  const claims = swaps.flatMap(it => (it.claimUid ? it.claim : []));
+  const vacant = swaps.flatMap(it => (it.claimUid ? [] : it.claim));
+  const podsWith = (key: 'lostPodUids' | 'stalePodUids') =>
+    slots.flatMap(({ pod }) =>
+      pod && swaps.some(it => it[key]?.includes(pod.uid)) ? pod.name : [],
+    );
+  const holders = [
+    ...new Set(swaps.filter(it => it.claimUid).flatMap(podsOfSwap)),
+  ];
+  const lost = podsWith('lostPodUids');
+  const pods = [...new Set([...holders, ...podsWith('stalePodUids')])].filter(
+    it => !lost.includes(it),
+  );
+  const ifAny = (names: string[], text: string) =>
+    names.length > 0 ? [text] : [];
+  const handOvers = (when: 'first' | 'last') =>
+    handOverOrder(swaps)[when].flatMap(it =>
+      handOver(kubectl, it, swaps.indexOf(it)),
+    );
+  const isHeld = needsFinalizer(swaps);
+  const finalizers = (key: string) =>
+    isHeld
+      ? [
+          kubectl +
+            shellCommand` patch pvc ${claims} -p ${JSON.stringify({
+              metadata: { [key]: [SNAPSHOT_KEYS.finalizer] },
+            })}`,
+        ]
+      : [];
+  const state = `-o 'jsonpath={.spec.persistentVolumeReclaimPolicy}/{.status.phase}'`;
+  const checks = swaps.flatMap(({ volume, claimUid }, index) => [
+    ...(volume
+      ? [`[ "$(kubectl get pv ${quote(volume)} ${state})" = Retain/Bound ]`]
+      : []),
+    `[ "$(kubectl get pv ${incoming(index)} ${state})" = Retain/${
+      claimUid ? 'Available' : 'Bound'
+    } ]`,
+  ]);
+  const deleted = [
+    ...ifAny(claims, `PVC ${listFirst(claims)}`),
+    ...ifAny(pods, `pod ${listFirst(pods)}`),
+  ];
+  return {
+    sentence: [
+      ...ifAny(vacant, `Reserve the new volume for PVC ${listFirst(vacant)}.`),
+      ...ifAny(deleted, `Delete ${deleted.join(' and ')}.`),
+      ...ifAny(lost, `Force-delete pod ${listFirst(lost)}, whose host is off.`),
+      ...(swaps.some(it => it.volume) ? ['Their volumes are retained.'] : []),
+    ].join(' '),
+    commands: [
+      [
+        ...checks,
+        ...handOvers('first'),
+        ...finalizers('finalizers'),
+        ...ifAny(
+          claims,
+          kubectl + shellCommand` delete pvc ${claims} --wait=false`,
+        ),
+        ...ifAny(
+          lost,
+          kubectl +
+            shellCommand` delete pod ${lost} --ignore-not-found --force --grace-period=0`,
+        ),
+        ...ifAny(
+          pods,
+          kubectl + shellCommand` delete pod ${pods} --ignore-not-found`,
+        ),
+        ...handOvers('last'),
+      ].join(' && '),
+
+      ...finalizers('$deleteFromPrimitiveList/finalizers').map(
+        it =>
+          `pods=$(${kubectl}${shellCommand` get pod ${holders}`} --ignore-not-found -o name) && [ -z "$pods" ] && ${it}`,
+      ),
+      kubectl +
+        shellCommand` annotate statefulset ${set.name} --overwrite ${`${
+          SNAPSHOT_KEYS.restored
+        }=${swaps[0].claimUid || swaps[0].source}`}`,
+    ],
+    expects: isHeld
+      ? `No pod starts until the second command removes the finalizer ${SNAPSHOT_KEYS.finalizer}. If no backend finishes this step, run its commands yourself.`
+      : 'The new PVC binds to the reserved volume.',
+    isPointOfNoReturn: true,
+    action: { type: 'swap-volumes', swaps, replicas: set.replicas },
+  };
+}
+
+/** Each volume is reserved before its PVC is deleted, because the StatefulSet recreates the PVC at once. */
+export function swapSteps(
+  context: AssessContext,
+  planned: VolumeSwap[],
+): RepairStep[] {
+  // Only the first step needs the manifests of the pods.
+  const swaps = planned.map(({ stagingPod: _, ...swap }) => swap);
+  const pods = planned.flatMap(it => it.stagingPod ?? []);
+  const podNames = pods.map(it => it.metadata.name);
+  const kept = swaps.flatMap(it => (it.volume ? it.kept : []));
+  const kubectl = shellCommand`kubectl -n ${context.set.namespace}`;
+  const sources = listFirst(swaps.map(it => it.source));
+  return [
+    {
+      sentence: swaps[0].staging
+        ? `Restore each snapshot into a new volume, with the temporary PVC ${sources}. Mount it in a temporary pod that runs nothing.`
+        : `Find the volume of PVC ${sources}.`,
+      commands: [
+        ...swaps.flatMap(it => it.staging ?? []).map(createCommand),
+        ...pods.map(
+          it =>
+            `{ ${createCommand(it)} || ${createCommand(
+              withAppResources(it, context.set),
+            )}; }`,
+        ),
+        ...(pods.length > 0
+          ? [
+              kubectl +
+                shellCommand` wait pod ${podNames} --for=condition=PodReadyToStartContainers --timeout=30m`,
+              kubectl +
+                shellCommand` delete pod ${podNames} --ignore-not-found`,
+            ]
+          : []),
+        ...swaps.flatMap(({ source }, index) => [
+          `${kubectl} wait pvc ${quote(
+            source,
+          )} '--for=jsonpath={.status.phase}=Bound' --timeout=30m`,
+          `volume${index}=$(${kubectl} get pvc ${quote(
+            source,
+          )} -o 'jsonpath={.spec.volumeName}')`,
+          `policy${index}=$(kubectl get pv ${incoming(
+            index,
+          )} -o 'jsonpath={.spec.persistentVolumeReclaimPolicy}')`,
+        ]),
+      ],
+      expects: 'Each PVC is Bound. Run the next steps in the same shell.',
+      action: { type: 'stage-volumes', swaps: planned },
+    },
+    {
+      sentence:
+        "Set the old and the new volumes to Retain, and reserve each new one for its replica's next PVC.",
+      commands: swaps.map((swap, index) =>
+        [
+          patchVolume(
+            `${swap.volume && quote(swap.volume)} ${incoming(index)}`.trim(),
+            RETAIN,
+          ),
+          ...(swap.claimUid ? handOver(kubectl, swap, index) : []),
+        ].join(' && '),
+      ),
+      expects:
+        'Each new volume that replaces another is Available. The pods still run on the old ones.',
+      action: { type: 'reserve-volumes', swaps },
+    },
+    swapStep(context, swaps),
+    {
+      sentence: `Check that each PVC has its new volume, ${
+        kept.length > 0 ? `keep the old one as PVC ${listFirst(kept)}, ` : ''
+      }and restore the reclaim policies.`,
+      commands: swaps.map((swap, index) =>
+        [
+          ...(swap.volume ? reserve(quote(swap.volume), swap.kept) : []),
+          createIfMissing(
+            kubectl,
+            restoredMetadata(context.inputs, swap),
+            index,
+          ),
+          awaitPhase(incoming(index), 'Bound'),
+          kubectl +
+            shellCommand` patch pvc ${swap.claim} -p ${JSON.stringify({
+              metadata: {
+                labels: swap.labels,
+                managedFields: swap.manifest && BINDING_ONLY,
+              },
+              spec: swap.attributesClass && {
+                volumeAttributesClassName: swap.attributesClass,
+              },
+            })}`,
+          ...(swap.volume
+            ? [
+                createCommand(keptClaim(context.inputs, swap)),
+                awaitPhase(quote(swap.volume), 'Bound'),
+                patchVolume(quote(swap.volume), {
+                  persistentVolumeReclaimPolicy: swap.policy,
+                }),
+              ]
+            : []),
+          `kubectl patch pv ${incoming(
+            index,
+          )} -p "spec: {persistentVolumeReclaimPolicy: \${policy${index}:?}}"`,
+        ].join(' && '),
+      ),
+      expects:
+        'All volumes are Bound. A policy is restored only then, because Delete destroys a released volume.',
+      action: { type: 'settle-volumes', swaps },
+    },
+  ];
+}

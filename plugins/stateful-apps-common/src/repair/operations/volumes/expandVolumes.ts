@@ -1,0 +1,298 @@
+import { describeSource } from '../../../advise/source';
+import { isLive } from '../../../assess/contextQueries';
+import { sourceOfClaim } from '../../../assess/findSource';
+import { conditionOf } from '../../../assess/volumes/explainResize';
+import { sizeText } from '../../../assess/volumes/wording';
+import { checkQuantity } from '../../../create/input/checkPodSettings';
+import { didYouMean, normalizeQuantity } from '../../../input/text';
+import { parseQuantity } from '../../../kubernetes/parseQuantity';
+import { listFirst, listNames } from '../../../lib/format';
+import { shellCommand } from '../../../lib/shell';
+import { ClaimFacts, GuardResult, RepairStep } from '../../../model';
+import {
+  OperationCase,
+  OperationResult,
+  Planner,
+} from '../../facts/OperationCase';
+import {
+  blockingSnapshotNotes,
+  storageGuard,
+  unreadGuard,
+} from '../shared/claimGuards';
+import { FIXED_SOURCES } from '../shared/claimSizes';
+
+/** The names of the replicas' PVCs, by the template or pod volume that they come from. */
+function claimsByVolume({ context }: OperationCase): Map<string, string[]> {
+  const { set, slots } = context;
+  const replicas = slots.filter(({ role }) => role === 'replica');
+  return new Map([
+    ...set.templateVolumes.flatMap(({ name, source, claimName }) =>
+      source === 'persistentVolumeClaim' && claimName
+        ? [[name, [claimName]] as [string, string[]]]
+        : [],
+    ),
+    ...set.claimTemplates.map(({ name }): [string, string[]] => [
+      name,
+      replicas.map(slot => `${name}-${slot.name}`),
+    ]),
+  ]);
+}
+
+/** @returns the names of the PVCs to expand, or a failed precheck. */
+function selectClaims(
+  subject: OperationCase,
+  template: string | undefined,
+): string[] | GuardResult {
+  const { set } = subject.context;
+  const volumes = claimsByVolume(subject);
+  const refuse = (why: string) => storageGuard(subject, 'fail', why);
+  if (volumes.size === 0) {
+    const next = subject.consul ? ' Use add-storage to give it some.' : '';
+    return {
+      ...refuse(`${set.name} has no PVCs.${next}`),
+      ...(next && { next: [{ repair: 'add-storage', size: '1Gi' }] }),
+    };
+  }
+  const all = [...volumes.keys()];
+  if (template !== undefined) {
+    const hint = didYouMean(template, all) || ` It has ${listNames(all)}.`;
+    return (
+      volumes.get(template) ??
+      refuse(`${set.name} has no PVC template ${template}.${hint}`)
+    );
+  }
+  const templates = set.claimTemplates.map(({ name }) => name);
+  const [only, ...others] = templates.length > 0 ? templates : all;
+  return others.length === 0
+    ? volumes.get(only)!
+    : refuse(
+        `${set.name} has several PVC templates: ${listNames(
+          all,
+        )}. Name one as template.`,
+      );
+}
+
+/** Begins the note that the result repeats. */
+const SET_SIZE = 'Set the size of PVC';
+
+/** A StorageClass can allow expansion although nothing performs it, and the request cannot be lowered again. */
+function driverGuard(
+  subject: OperationCase,
+  claims: ClaimFacts[],
+): GuardResult | undefined {
+  const views = subject.view.identities.flatMap(({ volumes }) => volumes);
+  for (const { name, volumeName = '' } of claims) {
+    if (views.some(it => it.claim?.name === name && it.sharedDisk)) {
+      return storageGuard(
+        subject,
+        'fail',
+        `PVC ${name} is a directory on a shared disk, so a larger request adds no space, and cannot be reverted. Free space on that disk, or enlarge it.`,
+      );
+    }
+    const { source = '' } =
+      subject.context.persistentVolumes.get(volumeName) ?? {};
+    if (FIXED_SOURCES.has(source)) {
+      return storageGuard(
+        subject,
+        'fail',
+        `No driver expands the ${source} volume of PVC ${name}, and the request could not be reverted. Enlarge the disk or share behind it, or copy the data to a new, larger PVC.`,
+      );
+    }
+  }
+  return undefined;
+}
+
+function classGuard(subject: OperationCase, claims: ClaimFacts[]): GuardResult {
+  const { context } = subject;
+  const command = 'kubectl get storageclass';
+  const copy = 'To get more space, copy the data to a new, larger PVC.';
+  const names = new Set<string>();
+  for (const { name, storageClassName } of claims) {
+    if (!storageClassName) {
+      const sentence = `PVC ${name} has no StorageClass, so it cannot be expanded. ${copy}`;
+      return storageGuard(subject, 'fail', sentence);
+    }
+    names.add(storageClassName);
+  }
+  const classes = `StorageClass ${listNames([...names])}`;
+  // Tenants often cannot read StorageClasses, and a refused request changes nothing.
+  if (!isLive(context, 'storageclasses')) {
+    const sentence = `${classes} cannot be read. Kubernetes refuses the request unless it allows expansion.`;
+    return storageGuard(subject, 'pass', sentence, command);
+  }
+  for (const name of names) {
+    const found = context.inputs.storageClasses.find(it => it.name === name);
+    if (found?.allowVolumeExpansion) continue;
+    const sentence = found
+      ? `StorageClass ${name} does not allow expansion. A cluster administrator can set allowVolumeExpansion if its driver supports that.`
+      : `StorageClass ${name} no longer exists, so its PVCs cannot be expanded.`;
+    return storageGuard(subject, 'fail', `${sentence} ${copy}`, command);
+  }
+  return storageGuard(subject, 'pass', `${classes} allows expansion.`, command);
+}
+
+function expandSteps(claims: ClaimFacts[], size: string): RepairStep[] {
+  const [{ namespace }] = claims;
+  const names = claims.map(({ name }) => name);
+  const patch = JSON.stringify({
+    spec: { resources: { requests: { storage: size } } },
+  });
+  return [
+    {
+      sentence: `Request ${size} for PVC ${listNames(
+        names,
+      )}. A volume cannot be shrunk again.`,
+      commands: [
+        shellCommand`kubectl -n ${namespace} patch pvc ${names} --type=merge -p ${patch}`,
+      ],
+      expects: 'Each PVC is patched.',
+      action: {
+        type: 'expand-claims',
+        claims: claims.map(({ name, uid }) => ({ claim: name, claimUid: uid })),
+        size,
+      },
+    },
+    {
+      sentence: `Wait until each volume has ${size}.`,
+      commands: [shellCommand`kubectl -n ${namespace} get pvc ${names}`],
+      expects: `CAPACITY is at least ${size}, usually within two minutes. If a PVC keeps the condition FileSystemResizePending for longer, restart its pod.`,
+      action: { type: 'await', until: 'expanded' },
+    },
+  ];
+}
+
+/** A PVC that the pod template names has a manifest of its own, and Kubernetes rejects its old size afterwards. */
+function manifestNotes(
+  { context: { set } }: OperationCase,
+  claims: ClaimFacts[],
+  size: string,
+): string[] {
+  return claims.flatMap(claim => {
+    const { name } = claim;
+    const source = sourceOfClaim(set, claim);
+    if (!source && set.templateVolumes.every(it => it.claimName !== name))
+      return [];
+    const where =
+      source && !source.isInferred ? describeSource(source) : 'its manifest';
+    return `${SET_SIZE} ${name} to ${size} in ${where} too. Otherwise the next sync or apply fails, because a PVC cannot shrink.`;
+  });
+}
+
+/**
+ * Grows the replicas' PVCs. It changes neither pods nor the StatefulSet, so it
+ * also runs on a broken app and during a GitOps sync.
+ */
+function planExpandVolumes(
+  subject: OperationCase,
+  request: { size: string; template?: string },
+): OperationResult {
+  const { context, source } = subject;
+  const refuse = (why: string) => storageGuard(subject, 'fail', why);
+  const size = normalizeQuantity(request.size);
+  const invalid = checkQuantity(size, 'bytes');
+  if (invalid) return refuse(invalid);
+  const bytes = parseQuantity(size)!;
+  const names =
+    unreadGuard(subject, 'persistentvolumeclaims') ??
+    selectClaims(subject, request.template);
+  if ('guard' in names) return names;
+
+  const bound = names
+    .flatMap(name => context.claims.get(name) ?? [])
+    .filter(claim => claim.phase === 'Bound' && !claim.deletionTimestamp);
+  if (bound.length === 0) {
+    return refuse('No replica has a bound PVC, so there is nothing to expand.');
+  }
+  const smaller = bound.filter(({ actualBytes = 0 }) => actualBytes < bytes);
+  if (smaller.length === 0) {
+    const least = Math.min(...bound.map(it => it.actualBytes ?? 0));
+    return {
+      isUnchanged: true,
+      ...refuse(
+        `Every PVC already has at least ${sizeText(
+          least,
+        )}, and a volume cannot be shrunk. Choose a larger size.`,
+      ),
+    };
+  }
+  for (const claim of smaller) {
+    const { name, requestedBytes = 0 } = claim;
+    const failure = resizeFailure(claim);
+    if (failure && bytes >= requestedBytes) {
+      return refuse(
+        `PVC ${name} cannot grow to ${sizeText(
+          requestedBytes,
+        )}: ${failure} Choose a smaller size.`,
+      );
+    }
+    if (
+      !failure &&
+      bytes < requestedBytes &&
+      claim.resize?.status?.startsWith('Node')
+    ) {
+      return refuse(
+        `The volume of PVC ${name} has already grown to ${sizeText(
+          requestedBytes,
+        )}, and only its file system is pending. Choose at least that size.`,
+      );
+    }
+  }
+
+  const skipped = names.filter(name => !bound.some(it => it.name === name));
+  const sync = source
+    ? ' Do not change only the size in the source of the StatefulSet: the sync would fail, and forcing it can delete the pods. Follow dist-packages/docs/helm-gitops.md#grow-a-disk.'
+    : '';
+  const byClass = classGuard(subject, smaller);
+  return {
+    guards: [
+      (byClass.outcome === 'pass' && driverGuard(subject, smaller)) || byClass,
+    ],
+    why: `The volumes grow under their running pods if the storage driver supports that.${
+      context.set.claimTemplates.length > 0
+        ? ` The PVC template is immutable, so a PVC that is recreated without an operation gets the old size.${sync}`
+        : ''
+    }`,
+    notes: [
+      ...manifestNotes(subject, smaller, size),
+      ...blockingSnapshotNotes(subject, smaller, 'expand'),
+    ],
+    untouched: [
+      'the StatefulSet and its pods',
+      ...(skipped.length > 0
+        ? [`PVC ${listNames(skipped)}, which is not bound or is being deleted`]
+        : []),
+    ],
+    steps: () => expandSteps(smaller, size),
+  };
+}
+
+export const expandVolumesPlanner: Planner<'expand-volumes'> = {
+  activity: 'Expanding the volumes',
+  plan: planExpandVolumes,
+  result: ({ plan }, { size }) => {
+    const claims = plan.steps.flatMap(({ action }) =>
+      action?.type === 'expand-claims'
+        ? action.claims.map(({ claim }) => claim)
+        : [],
+    );
+    return claims.length > 0
+      ? [
+          `Expanded PVC ${listFirst(claims)} to ${size}.`,
+          ...(plan.notes ?? []).filter(it => it.startsWith(SET_SIZE)),
+        ].join(' ')
+      : `The expansion to ${size} has finished.`;
+  },
+};
+
+/** The driver's message, as a sentence, if it has given up on a resize. */
+export function resizeFailure(claim: ClaimFacts): string | undefined {
+  const status = claim.resize?.status;
+  if (!status?.endsWith('Infeasible') && !status?.endsWith('Failed')) {
+    return undefined;
+  }
+  const { message = status } =
+    conditionOf(claim, 'ControllerResizeError') ??
+    conditionOf(claim, 'NodeResizeError') ??
+    {};
+  return `“${message}”.`;
+}

@@ -1,0 +1,57 @@
+import { RepairApproval, RepairPlan, RepairRisk } from '../../model';
+import { REPAIR_RISKS } from '../../model/repairRisk';
+
+/** The risks that stop an approval. Without a list of codes, only the required ones do. @internal */
+export function unacceptedRisks(
+  risks: readonly RepairRisk[],
+  accepted: readonly string[] | undefined,
+): RepairRisk[] {
+  return risks.filter(
+    ({ code, isRequired }) =>
+      !accepted?.includes(code) &&
+      (isRequired || (accepted && !('isAdvisory' in REPAIR_RISKS[code]))),
+  );
+}
+
+/**
+ * Checks that an approval names the app and accepts every loss and risk in the plan.
+ *
+ * @param name - The name of the StatefulSet.
+ * @returns why the approval is insufficient, or `undefined` if it is complete.
+ *
+ * @public
+ */
+export function whyNoConsent(
+  name: string,
+  { loss, risks = [] }: Pick<RepairPlan, 'loss' | 'risks'>,
+  approval: Pick<
+    RepairApproval,
+    | 'name'
+    | 'acceptsLoss'
+    | 'acceptsStaleSurvivor'
+    | 'acceptsForeignBackup'
+    | 'acceptsRisks'
+  >,
+): string | undefined {
+  if (approval.name !== name) {
+    return `The name does not match the StatefulSet. Type ${name}.`;
+  }
+  if (
+    (loss || risks.some(it => REPAIR_RISKS[it.code].isLoss)) &&
+    !approval.acceptsLoss
+  ) {
+    return 'Accept the data loss that the plan describes, with `acceptsLoss`.';
+  }
+  if (loss?.isForeignBackup && !approval.acceptsForeignBackup) {
+    return 'The backup belongs to another app or owner. Confirm that with `acceptsForeignBackup`.';
+  }
+  const open = unacceptedRisks(risks, approval.acceptsRisks);
+  if (open.length > 0) {
+    return `Accept the plan's risks by listing their codes in \`acceptsRisks\`: ${risks
+      .map(it => it.code)
+      .join(', ')}. ${open.map(it => it.sentence).join(' ')}`;
+  }
+  return loss?.isSurvivorStale && !approval.acceptsStaleSurvivor
+    ? 'A later leader wrote entries that no surviving server has. Accept that loss too, with `acceptsStaleSurvivor`.'
+    : undefined;
+}

@@ -1,0 +1,41 @@
+import { RepairPlan, RepairRequest, RepairRun } from '../../model';
+import { REPAIR_RISKS } from '../../model/repairRisk';
+
+const ALLOWED: ReadonlyArray<RepairRequest['repair']> = [
+  'snapshot-volumes',
+  'restart',
+  'restart-pod',
+];
+
+/**
+ * Why a service token cannot run an operation. No user reads its plan, so it may put nothing at stake.
+ *
+ * @internal
+ */
+export function whyNotForServices(
+  { repair }: RepairRequest,
+  { loss, risks = [] }: Pick<RepairPlan, 'loss' | 'risks'> = {},
+): string | undefined {
+  if (!ALLOWED.includes(repair))
+    return `Only users can approve ${repair}. A service token can run ${ALLOWED.join(
+      ', ',
+    )}.`;
+  const stake =
+    loss ?? risks.find(it => REPAIR_RISKS[it.code].isLoss || it.isRequired);
+  return (
+    stake && `A user must approve this plan on the app's tab. ${stake.sentence}`
+  );
+}
+
+/** A run without the objects, commands and prechecks of its plan. @internal */
+export function progressOf(run: RepairRun): RepairRun {
+  const steps = run.plan.steps.map(({ sentence, expects }) => ({
+    sentence,
+    expects,
+    commands: [],
+  }));
+  return {
+    ...run,
+    plan: { ...run.plan, guards: [], changes: undefined, steps },
+  };
+}

@@ -1,0 +1,104 @@
+import { AppInputs, RepairCondition, RepairMove, RepairRun } from '../../model';
+import { OPERATIONS } from '../../model/repairRequest';
+import { ACTION_TRAITS } from '../steps/actionTraits';
+import { dueSince, hasTimedOut } from '../steps/progress';
+import { Condition } from './Condition';
+import { leaderCondition, readyCondition, votersCondition } from './conditions';
+import { pendingEffect } from './effects';
+import {
+  bootstrapInstructions,
+  continueWithoutInstructions,
+  rejoinInstructions,
+} from './instructions';
+import {
+  changedReplicas,
+  findObstacle,
+  findRejectedPod,
+  findRemedy,
+} from './obstacles';
+import { checkUpdated } from './paced';
+import { expandedCondition, reboundCondition } from './volumeConditions';
+
+const CONDITIONS: Record<RepairCondition, Condition> = {
+  leader: leaderCondition,
+  voters: votersCondition,
+  ready: readyCondition,
+  expanded: expandedCondition,
+  rebound: reboundCondition,
+};
+
+/** A recent change may not be visible yet. */
+const SEEN_MS = 2_000;
+
+/**
+ * The move of an `await` step, or of a `verify` step, which first waits for the
+ * voters. Only probes from after the previous step count.
+ *
+ * @returns the reason as a string if the condition can no longer be met.
+ */
+export function awaitNext(
+  run: RepairRun,
+  step: number,
+  inputs: AppInputs,
+  workedMs: number,
+): RepairMove | string {
+  const { action } = run.plan.steps[step];
+  const until = action?.type === 'await' ? action.until : 'voters';
+  const { check, limitMs } = CONDITIONS[until];
+  const since = dueSince(run, step);
+  const recent = <T extends { at: string }>(all?: ReadonlyMap<string, T>) =>
+    new Map([...(all ?? [])].filter(([, { at }]) => Date.parse(at) > since));
+  const now = {
+    ...inputs,
+    probes: recent(inputs.probes),
+    reports: recent(inputs.reports),
+  };
+  // A quorum repair needs no check for pending effects: its conditions did not
+  // hold before it.
+  const isMaintenance = run.request.repair !== 'quorum';
+  const unseen = isMaintenance ? pendingEffect(run, step, now) : undefined;
+  const { isMet, isHopeless, sentence } = unseen
+    ? { isMet: false, isHopeless: false, sentence: unseen }
+    : checkUpdated(run, step, now) ?? check(now, run);
+  if (isHopeless) return sentence;
+  if (isMet && Date.parse(inputs.now) - since >= SEEN_MS) {
+    return action?.type === 'verify'
+      ? { move: 'do', step }
+      : { move: 'pass', step, found: sentence };
+  }
+  const waitedMs = Math.min(Date.parse(inputs.now) - since, workedMs);
+  const changed = changedReplicas(run, step, inputs, waitedMs);
+  if (changed) return { move: 'end', state: 'stopped', why: changed };
+  const obstacle =
+    !isMet && !unseen && ['voters', 'ready'].includes(until)
+      ? (isMaintenance && findObstacle(run, inputs, waitedMs)) ||
+        findRemedy(run, inputs, waitedMs)
+      : undefined;
+  if (obstacle?.isLasting) {
+    return `The operation cannot finish. ${obstacle.sentence}`;
+  }
+  // The other waits keep their full time, because their later steps bring the data back.
+  const cause = obstacle?.sentence ?? findRejectedPod(run, inputs);
+  const why = cause ? `${sentence} ${cause}` : sentence;
+  if (!hasTimedOut(run, step, inputs, limitMs, workedMs)) {
+    return { move: 'wait', step, why };
+  }
+  const instructions =
+    until === 'leader'
+      ? continueWithoutInstructions(run, now) || bootstrapInstructions(run)
+      : rejoinInstructions(run, now);
+  return `${why} The step timed out.${instructions}`;
+}
+
+/** Whether this release can run an operation, which a later release may have planned. */
+export function canRun({ request: { repair }, plan }: RepairRun): boolean {
+  return (
+    (repair === 'quorum' || repair === 'restore' || repair in OPERATIONS) &&
+    plan.steps.every(
+      ({ action }) =>
+        !action ||
+        (action.type in ACTION_TRAITS &&
+          (action.type !== 'await' || action.until in CONDITIONS)),
+    )
+  );
+}

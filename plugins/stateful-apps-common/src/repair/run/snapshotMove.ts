@@ -1,0 +1,177 @@
+import { appUidOf } from '../../lib/appUid';
+import {
+  AppInputs,
+  findOperation,
+  RepairMove,
+  RepairRun,
+  RepairStepRun,
+  VolumeSwap,
+} from '../../model';
+import { createOperationCase } from '../facts/OperationCase';
+import { judgePlan } from '../judge/judgePlan';
+import { unreadGuard } from '../operations/shared/claimGuards';
+import { findSwapBlocker } from '../operations/snapshots/swapBlockers';
+import { hasTimedOut, isForwardOnly } from '../steps/progress';
+import { abortHalfway, isAborting } from './abort';
+import { awaitNext } from './awaitNext';
+import { requireOperator } from './instructions';
+
+/** A cloud driver can take this long to copy a large volume. */
+const STEP_MS = 30 * 60_000;
+
+/** How long an obstacle may last before the restore is rolled back. */
+const OBSTACLE_MS = 60_000;
+
+/** The plan's own changes would refuse a new plan, so its steps are judged again instead. */
+function whyNotSwap(
+  { plan, setUid }: RepairRun,
+  { swaps, replicas }: { swaps: VolumeSwap[]; replicas?: number },
+  inputs: AppInputs | undefined,
+): string | undefined {
+  if (!inputs) return 'The app is not visible.';
+  const { statefulSet } = inputs;
+  if (statefulSet.deletionTimestamp || appUidOf(statefulSet) !== setUid)
+    return 'The StatefulSet was deleted.';
+  if (statefulSet.status.updateRevision !== plan.revision)
+    return 'The pod template was changed.';
+  if (statefulSet.replicas !== (replicas ?? statefulSet.replicas))
+    return 'The StatefulSet was scaled.';
+  const subject = createOperationCase(inputs);
+  const { guards, risks } = judgePlan(subject, plan.steps);
+  const refusal =
+    unreadGuard(subject, 'persistentvolumeclaims') ??
+    findSwapBlocker(subject, swaps) ??
+    guards.find(it => it.outcome !== 'pass') ??
+    risks.find(({ code }) => !plan.risks?.some(it => it.code === code));
+  return refusal?.sentence;
+}
+
+/** Why a started step cannot succeed. Time in which no backend worked on it does not count. */
+function failureOf(
+  { startedAt, outcome, notes }: RepairStepRun,
+  inputs: AppInputs | undefined,
+  workedMs: number,
+): string | undefined {
+  const last = notes.at(-1)?.text ?? 'A step failed.';
+  // The API server's messages have no full stop.
+  if (outcome === 'failed') return last.replace(/\.?$/, '.');
+  if (!startedAt) return undefined;
+  const age = inputs
+    ? Date.parse(inputs.now) - Date.parse(startedAt)
+    : Infinity;
+  return Math.min(age, workedMs) > STEP_MS
+    ? `The step timed out. ${last}`
+    : undefined;
+}
+
+/** Before the swap, `settle-volumes` runs out of order and reverts the reservations. */
+function stop(
+  run: RepairRun,
+  why: string,
+  inputs: AppInputs | undefined,
+  workedMs: number,
+): RepairMove {
+  const step = run.plan.steps.findIndex(
+    it => it.action?.type === 'settle-volumes',
+  );
+  if (step < 0) return abortHalfway(run, why);
+  const settling = run.steps[step];
+  if (settling.outcome === 'done')
+    return {
+      move: 'end',
+      state: 'stopped',
+      why: `${why} ${settling.notes.at(-1)?.text}`,
+    };
+  const failure = failureOf(settling, inputs, workedMs);
+  return failure
+    ? {
+        move: 'end',
+        state: 'needs-person',
+        why: `${why} The rollback failed: ${failure} Check the claimRef and reclaim policy of the PersistentVolumes that the steps name.`,
+      }
+    : { move: 'do', step, why };
+}
+
+/**
+ * Ready pods count only on the restored volumes. The StatefulSet may be another by
+ * then, because the way out of an `OrderedReady` deadlock recreates it.
+ */
+function awaitRestored(
+  run: RepairRun,
+  step: number,
+  inputs: AppInputs,
+  workedMs: number,
+): RepairMove | undefined {
+  const astray = run.steps
+    .flatMap(it => it.notes)
+    .flatMap(it => it.incoming ?? [])
+    .find(
+      ({ claim, volume }) =>
+        !inputs.claims.some(
+          it =>
+            it.name === claim &&
+            it.volumeName === volume &&
+            !it.deletionTimestamp,
+        ),
+    );
+  if (astray) {
+    const why = `PVC ${astray.claim} is not seen on its restored volume ${astray.volume}.`;
+    return hasTimedOut(run, step, inputs, OBSTACLE_MS, workedMs)
+      ? {
+          move: 'end',
+          state: 'needs-person',
+          why: `${why} If it was deleted, restore it again.`,
+        }
+      : { move: 'wait', step, why };
+  }
+  const next =
+    appUidOf(inputs.statefulSet) !== run.setUid &&
+    awaitNext(run, step, inputs, workedMs);
+  return typeof next === 'object' ? next : undefined;
+}
+
+/**
+ * The next move of a started snapshot operation. Its actions read the cluster
+ * themselves, so a swap finishes even while the app is not visible.
+ *
+ * @returns `undefined` if the rules for all operations apply.
+ */
+export function snapshotMove(
+  run: RepairRun,
+  step: number,
+  inputs: AppInputs | undefined,
+  workedMs: number,
+): RepairMove | undefined {
+  const { action } = run.plan.steps[step];
+  if (
+    findOperation(run.request.repair)?.transitions !== 'snapshot' ||
+    !run.steps[0].startedAt
+  )
+    return undefined;
+  if (action?.type === 'await') {
+    return inputs && awaitRestored(run, step, inputs, workedMs);
+  }
+  const failure = failureOf(run.steps[step], inputs, workedMs);
+  if (isForwardOnly(run))
+    return failure ? requireOperator(run, step, failure) : { move: 'do', step };
+  const why =
+    (isAborting(run, step) && (run.why ?? 'The restore was stopped.')) ||
+    (run.isCancelled && 'The operation was cancelled.') ||
+    failure;
+  if (why) return stop(run, why, inputs, workedMs);
+  const obstacle =
+    (action?.type === 'swap-volumes' && whyNotSwap(run, action, inputs)) ||
+    inputs?.writeRefusal;
+  if (!obstacle) return { move: 'do', step };
+  const isLasting = inputs
+    ? hasTimedOut(run, step, inputs, OBSTACLE_MS, workedMs)
+    : workedMs > OBSTACLE_MS;
+  return isLasting
+    ? stop(run, obstacle, inputs, workedMs)
+    : {
+        move: 'wait',
+        step,
+        why: obstacle,
+        ...(inputs?.writeRefusal && { isObstacle: true }),
+      };
+}

@@ -1,0 +1,67 @@
+import { completedSet } from '../../assess/createContext';
+import { AppInputs, RepairAction, RepairPlan } from '../../model';
+import { ACTION_TRAITS } from './actionTraits';
+
+/** The Consul ACL permissions that a repair can require. @public */
+export const CONSUL_RIGHTS = [
+  'operator:write',
+  'key:read',
+  'key:write',
+  'node:read',
+  'node:write',
+] as const;
+
+/** @public */
+export type ConsulRight = (typeof CONSUL_RIGHTS)[number];
+
+function rightsOf({ type }: RepairAction): readonly ConsulRight[] {
+  return ACTION_TRAITS[type]?.acl ?? [];
+}
+
+/**
+ * The ACL permissions that the Consul token needs for the steps of a plan.
+ *
+ * @public
+ */
+export function consulRightsOf({
+  steps,
+}: Pick<RepairPlan, 'steps'>): ConsulRight[] {
+  const rights = steps.flatMap(({ action }) =>
+    action ? rightsOf(action) : [],
+  );
+  return [...new Set(rights)];
+}
+
+/**
+ * Whether a plan can run without a Consul token. No token can be created while
+ * quorum is lost.
+ *
+ * @public
+ */
+export function canGoWithoutToken({
+  steps,
+}: Pick<RepairPlan, 'steps'>): boolean {
+  return steps.every(
+    ({ action }) =>
+      !action ||
+      rightsOf(action).length === 0 ||
+      ACTION_TRAITS[action.type]?.isDeferrable,
+  );
+}
+
+/**
+ * Whether the servers enforce, report or last reported ACLs, or else the manifest enables them.
+ *
+ * @deprecated Internal to the plugins, and may be removed in a later release.
+ * @public
+ */
+export function usesAcls(inputs: AppInputs): boolean {
+  return (
+    completedSet(inputs).app.consul?.acl === true ||
+    [...inputs.probes.values()].some(
+      probe =>
+        probe.kind === 'consul' &&
+        (probe.config?.acl || probe.errors.some(({ kind }) => kind === 'acl')),
+    )
+  );
+}

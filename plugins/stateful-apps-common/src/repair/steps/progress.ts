@@ -1,0 +1,184 @@
+import {
+  AppInputs,
+  RepairAction,
+  RepairRun,
+  RepairStepRun,
+  ServerPin,
+} from '../../model';
+import { RepairAction } from '../../model/repairAction';
+import { ACTION_TRAITS } from './actionTraits';
+import { describePinChange, findChangedPin } from './pins';
+
+/** The sentences of the started steps that change something. */
+export function startedChanges({ plan, steps }: RepairRun): string[] {
+  return plan.steps.flatMap(({ action, sentence }, index) =>
+    steps[index].startedAt &&
+    (!action || ACTION_TRAITS[action.type]?.change !== 'none')
+      ? [sentence]
+      : [],
+  );
+}
+
+/** When a step became due: the end of the previous step. */
+export function dueSince({ steps, approvedAt }: RepairRun, step: number) {
+  return Date.parse(steps[step - 1]?.endedAt ?? approvedAt);
+}
+
+/**
+ * Whether a step has been due for longer than its limit. Time in which no
+ * backend worked on the repair does not count.
+ */
+export function hasTimedOut(
+  run: RepairRun,
+  step: number,
+  { now }: AppInputs,
+  limit: number,
+  workedMs: number,
+): boolean {
+  return Math.min(Date.parse(now) - dueSince(run, step), workedMs) > limit;
+}
+
+/**
+ * Whether the point of no return has started, so the repair may already have
+ * made irreversible changes.
+ *
+ * @public
+ */
+export function isForwardOnly({ plan, steps }: RepairRun): boolean {
+  return plan.steps.some(
+    ({ isPointOfNoReturn }, index) =>
+      isPointOfNoReturn && steps[index].startedAt !== undefined,
+  );
+}
+
+/**
+ * Whether a step is the point of no return, and all its targets are unchanged.
+ */
+export function isUntouched(
+  { plan }: RepairRun,
+  step: number,
+  inputs: AppInputs,
+): boolean {
+  const { isPointOfNoReturn, action } = plan.steps[step];
+  return isPointOfNoReturn === true && !findChangedPin(inputs, [action]);
+}
+
+/**
+ * The servers that may have an unread `peers.json`: they were given the file,
+ * and have not restarted. They would apply it at their next start. A removal of
+ * the file is not taken into account.
+ *
+ * @param inputs - `undefined` if the app is not visible. Every server then
+ * counts until the step is done.
+ */
+export function unreadPeers(
+  { plan, steps }: RepairRun,
+  inputs?: AppInputs,
+): ServerPin[] {
+  return plan.steps.flatMap(({ action }, index) => {
+    const { startedAt, outcome } = steps[index];
+    if (action?.type !== 'recover-peers' || !startedAt) return [];
+    return action.servers.filter(server =>
+      inputs ? !describePinChange(inputs, server, true) : outcome !== 'done',
+    );
+  });
+}
+
+/**
+ * Checks whether there may be a leader although the outcome of the `peers.json`
+ * step is unknown. The best survivor becomes the leader whenever it restarts.
+ * An unread file on any other server requires an operator.
+ *
+ * @returns the note for the step, or `undefined` if the repair cannot continue.
+ */
+export function mayHaveLeader(
+  run: RepairRun,
+  step: number,
+  inputs: AppInputs,
+): string | undefined {
+  const { action } = run.plan.steps[step];
+  if (action?.type !== 'recover-peers') return undefined;
+  const [best] = action.servers;
+  const unread = unreadPeers(run, inputs);
+  if (unread.some(server => server !== best)) return undefined;
+  return unread.length > 0
+    ? `${best.pod} becomes the leader when it restarts. The next step checks that.`
+    : 'All surviving servers have restarted. The next step checks for a leader.';
+}
+
+/** The work that the steps left to an operator, with its commands. */
+export function unfinishedWork({ plan, steps }: RepairRun): string {
+  return steps
+    .flatMap(({ outcome, notes }, index) => {
+      if (outcome !== 'unfinished') return [];
+      const { commands } = plan.steps[index];
+      const byHand =
+        commands.length > 0 && `Run manually: ${commands.join('; ')}`;
+      return [notes.at(-1)?.text, byHand].flatMap(words => words || []);
+    })
+    .join(' ');
+}
+
+/** Whether a run brings back a Consul that has no working cluster. */
+export function isRecovery({
+  request,
+  plan,
+}: Pick<RepairRun, 'request' | 'plan'>): boolean {
+  return (
+    ['quorum', 'form-cluster'].includes(request.repair) ||
+    plan.steps.some(it => it.action?.type === 'restore-snapshot')
+  );
+}
+
+/** Until these steps are done, the data or the StatefulSet is not back. */
+const MUST_FINISH: ReadonlyArray<RepairAction['type']> = [
+  'recover-peers',
+  'restore-snapshot',
+  'release-clients',
+  'swap-volumes',
+  'settle-volumes',
+  'recreate-set',
+];
+
+/** Whether a run that is past its point of no return only waits, and can end without harm. @internal */
+export function canStopWaiting({
+  request,
+  plan,
+  steps,
+  why,
+}: RepairRun): boolean {
+  return (
+    why !== undefined &&
+    request.repair !== 'restore' &&
+    plan.steps.every(
+      ({ action }, index) =>
+        steps[index].outcome || !action || !MUST_FINISH.includes(action.type),
+    )
+  );
+}
+
+/** The progress of the first step with one of these actions. */
+export function stepOf(
+  { plan, steps }: RepairRun,
+  ...types: Array<RepairAction['type']>
+): RepairStepRun | undefined {
+  return steps[
+    plan.steps.findIndex(({ action }) => action && types.includes(action.type))
+  ];
+}
+
+/** The index of the step that is due or that failed. After the end, of the last step. */
+export function currentStep({ steps }: RepairRun): number {
+  const index = steps.findIndex(it => !it.outcome || it.outcome === 'failed');
+  return index < 0 ? steps.length - 1 : index;
+}
+
+/** Whether a rebuild has deleted the servers, and has not restored their data. */
+export function isUnrestored(run: RepairRun): boolean {
+  const restore = stepOf(run, 'restore-snapshot');
+  return Boolean(
+    restore &&
+      restore.outcome !== 'done' &&
+      stepOf(run, 'delete-pods')?.startedAt,
+  );
+}

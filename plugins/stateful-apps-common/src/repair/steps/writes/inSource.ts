@@ -1,0 +1,54 @@
+import { AssessContext } from '../../../assess/context';
+import { listNames } from '../../../lib/format';
+import { AddedStorage, RepairAction, UpdateStrategy } from '../../../model';
+import { claimTemplateOf } from '../objects/manifests';
+import { DeclaredWrite } from './PlannedWrite';
+
+const OR_REVERTED = 'Otherwise the next deployment can revert the change.';
+
+/** What a `change-set` step means for the source of the StatefulSet. */
+export function changeInSource(
+  change: Extract<RepairAction, { type: 'change-set' }>['change'],
+  { inputs, set }: AssessContext,
+): Pick<DeclaredWrite, 'inSource' | 'toleratedBy'> {
+  const task = (what: string) => ({ inSource: `${what}. ${OR_REVERTED}` });
+  // GitOps tools ignore the restart annotation; an operator may remove it.
+  if ('restartedAt' in change) return { toleratedBy: 'gitops' };
+  if ('image' in change) return task(`set the image ${change.image}`);
+  if ('revision' in change) return task('revert the pod template too');
+  if ('bootstrapExpect' in change)
+    return task(`set bootstrap-expect to ${change.bootstrapExpect}`);
+  // A manifest with an autoscaler omits the replica count.
+  return inputs.autoscalers?.length ?? set.fieldManagers?.isAutoscaled
+    ? {}
+    : task(`set the replica count to ${change.replicas}`);
+}
+
+export function settingsInSource(settings: object): string {
+  const names = listNames(Object.keys(settings).sort());
+  return `make the same change to ${names}, as in the plan's diff. ${OR_REVERTED}`;
+}
+
+/** A partition that holds every pod was set for the operation. A lower one is a canary's. */
+export function partitionInSource(
+  { rollingUpdate: { partition = 0 } = {} }: UpdateStrategy,
+  { set }: AssessContext,
+): string | undefined {
+  return partition >= Math.max(set.replicas, 1)
+    ? 'remove the partition. Otherwise later deployments replace no pod.'
+    : undefined;
+}
+
+/** Quotes the whole PVC template, because it is immutable: the source must match it exactly. */
+export function storageInSource(storage: AddedStorage): string {
+  const { volume, mount, fsGroup } = storage;
+  const { metadata, spec } = claimTemplateOf(storage);
+  return [
+    `add \`${JSON.stringify({ metadata, spec })}\` to volumeClaimTemplates.`,
+    mount
+      ? `Mount ${volume} at ${mount.path} in container ${mount.container}.`
+      : `Remove the pod volume ${volume}.`,
+    ...(fsGroup === undefined ? [] : [`Set fsGroup to ${fsGroup}.`]),
+    'Otherwise the next deployment fails, and a forced one restarts the servers without their data.',
+  ].join(' ');
+}
