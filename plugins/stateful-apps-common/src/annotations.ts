@@ -106,7 +106,7 @@ export const ANNOTATION_CONTAINER = 'stateful-apps.io/container';
 /** On a StatefulSet, as an annotation: the number or name of the app's HTTP port, optionally after `http:` or `https:`. @public */
 export const ANNOTATION_PORT = 'stateful-apps.io/port';
 
-/** On a StatefulSet, as an annotation: `true` or `false`, whether a member leaves its cluster when its pod stops. Overrides a member health provider. @internal */
+/** On a StatefulSet, as an annotation: `true` or `false`, whether a member leaves its cluster when its pod stops. Overrides a member health provider. */
 export const ANNOTATION_LEAVES_ON_STOP = 'stateful-apps.io/leaves-on-stop';
 
 /** On a StatefulSet, as an annotation: the path to request from a web server. @public */
@@ -170,8 +170,8 @@ export const LABEL_MANAGED_BY = 'app.kubernetes.io/managed-by';
 /** The label that names an object's app. @public */
 export const LABEL_INSTANCE = 'app.kubernetes.io/instance';
 
-/** On a StatefulSet: the scaffolder task that created it, whose retry may continue. @internal */
+/** On a StatefulSet: the scaffolder task that created it, whose retry may continue. */
 export const ANNOTATION_TASK = 'stateful-apps.io/task';
 
-/** On a StatefulSet, as an annotation: how its replicas relate. @internal */
+/** On a StatefulSet, as an annotation: how its replicas relate. */
 export const ANNOTATION_REPLICATION = 'stateful-apps.io/replication';

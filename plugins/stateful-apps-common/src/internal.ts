@@ -1,168 +1,35 @@
 // What this project's own packages need beyond index.ts. Any release may change it.
 // The tag on each statement keeps it out of the published types and the API report.
 
-/* eslint max-lines: off -- This file only lists exports. */
 /** @internal */
-export { advise, countAdvice, hasSingleCopy } from './advise/advise';
+export { overviewOf } from './advise/advise';
 /** @internal */
-export {
-  ANNOTATION_FIELD_MANAGERS,
-  ANNOTATION_PREPARED_FOR,
-  ANNOTATION_RECREATION,
-  ANNOTATION_UPDATE_STRATEGY,
-} from './annotations';
+export { createContext } from './assess/createContext';
 /** @internal */
-export { ApiClient, repairPlanQuery } from './api/ApiClient';
+export { markedSource } from './assess/findSource';
 /** @internal */
-export {
-  type ApiRequest,
-  type ApiResponse,
-  type ApiRoute,
-  type ApiRouteOf,
-  type ApiStatus,
-  APP_PATH,
-} from './api/routes';
+export { selects } from './assess/replication/selectors';
 /** @internal */
-export {
-  assessApp,
-  type Assessment,
-  assessWithClock,
-} from './assess/assessApp';
+export { GROUP_LABELS } from './assess/replication/siblings';
 /** @internal */
-export {
-  causesInLog,
-  causesInProbes,
-  type SuspectLog,
-  suspectLogs,
-} from './assess/causes/sightings';
+export { fittingNodes } from './assess/scheduler';
 /** @internal */
-export { RENEWAL_MS } from './assess/consul/certificates';
+export { detailsOf } from './assess/summarizeApp';
 /** @internal */
-export { nextLineage } from './assess/consul/history/nextLineage';
+export { changes as recordChanges } from './backups/diff';
 /** @internal */
-export { nextRaftRecord } from './assess/consul/history/nextRaftRecord';
-/** @internal */
-export { compareServerViews } from './assess/consul/serverViews/compareServerViews';
-/** @internal */
-export { completedSet } from './assess/createContext';
-/** @internal */
-export { nextHistory } from './assess/history';
-/** @internal */
-export { isReady } from './assess/identityState';
-/** @internal */
-export { replacementView } from './assess/identityViews';
-/** @internal */
-export { knownAsOf } from './assess/knownAsOf';
-/** @internal */
-export { needsNormalEvents } from './assess/needsNormalEvents';
-/** @internal */
-export { takesPods } from './assess/placement';
-/** @internal */
-export { maySelect } from './assess/replication/selectors';
-/** @internal */
-export { canMove, findSiblings } from './assess/replication/siblings';
-/** @internal */
-export { sentView } from './assess/sentView';
-/** @internal */
-export { summarizeApp } from './assess/summarizeApp';
-/** @internal */
-export { THRESHOLDS } from './assess/thresholds';
-/** @internal */
-export {
-  describeDeletedSet,
-  setNameOfClaim,
-} from './assess/volumes/deletedSets';
-/** @internal */
-export { namedClaims } from './assess/volumes/sharedVolumes';
-/** @internal */
-export { isOfEarlierApp, setNameOf } from './assess/volumes/snapshots';
-/** @internal */
-export { aboutText } from './assess/volumes/wording';
-/** @internal */
-export { isAgeUnknown } from './backups/backupTime';
-/** @internal */
-export { compareState, withoutNames } from './backups/compareState';
-/** @internal */
-export { describeChanges, listSome } from './backups/describeChanges';
-/** @internal */
-export {
-  compareRestored,
-  diffKeys,
-  changes as recordChanges,
-  type RecordDigest,
-  type SnapshotDigest,
-} from './backups/diff';
-/** @internal */
-export { backupBeforeDrop } from './backups/keyDrops';
-/** @internal */
-export {
-  lossBeforeBackup,
-  recoveryOffer,
-  survivingServers,
-} from './backups/loss';
-/** @internal */
-export { findMissingData } from './backups/missingData';
-/** @internal */
-export { isForeignBackup } from './backups/ownership';
-/** @internal */
-export { expiredBackups, type RetentionPolicy } from './backups/retention';
-/** @internal */
-export {
-  type BackupSchedule,
-  backupStatusOf,
-  nextBackupAttempt,
-  parseBackupSchedule,
-} from './backups/schedule';
-/** @internal */
-export type {
-  CatalogEntry,
-  NamedDigest,
-  SnapshotState,
-} from './backups/SnapshotState';
-/** @internal */
-export { clientAddress, describeAddress } from './create/address';
-/** @internal */
-export { buildSecret } from './create/buildObjects';
-/** @internal */
-export { formatMembers } from './create/consul/formatMembers';
-/** @internal */
-export { reloadCommand } from './create/consul/secrets';
-/** @internal */
-export {
-  type DefaultImages,
-  readDefaultImages,
-  withDefaultImages,
-} from './create/defaultImages';
+export * from './compat';
 /** @internal */
 export { addMetadata } from './create/addedMetadata';
 /** @internal */
-export { fixForPolicy } from './create/preflight/admissionFindings';
-/** @internal */
-export { escapeForYaml } from './create/toYaml';
-/** @internal */
-export { describedEntity } from './create/describedEntity';
-/** @internal */
-export { diffObject } from './create/diff';
-/** @internal */
 export {
-  changesPods,
-  fitManifests,
-  fitRequest,
-  replicasOf,
-  setOf,
-} from './create/existing/fitToApp';
+  defaultsFor,
+  recordDefaults,
+  withDefaults,
+  recordedDefaults,
+} from './create/companyDefaults';
 /** @internal */
-export { type ExistingApp, readOptions } from './create/existing/readOptions';
-/** @internal */
-export {
-  minQuorumWarnings,
-  missingPages,
-  resolveUpdate,
-} from './create/existing/resolveUpdate';
-/** @internal */
-export { checkGitRepository } from './create/input/checkGit';
-/** @internal */
-export { checkEntityRef } from './create/input/checkNames';
+export { whyNotApplied } from './create/existing/resolveUpdate';
 /** @internal */
 export {
   convertInput,
@@ -170,337 +37,48 @@ export {
   isBlank,
 } from './create/input/convertInput';
 /** @internal */
-export { asRecord } from './lib/json';
-/** @internal */
 export { enableGitLfs } from './create/nginx/htmlContainer';
 /** @internal */
-export {
-  checkImageReference,
-  checkQuantity,
-} from './create/input/checkPodSettings';
+export { POD_OPTIONS } from './create/podOptions';
+/** @internal */
+export { fixForPolicy } from './create/preflight/admissionFindings';
 /** @internal */
 export {
-  consulInputSchema,
-  nginxInputSchema,
-} from './create/input/inputSchemas';
+  checkCompanyRules,
+  type AllowedSettings,
+} from './create/preflight/companyRules';
 /** @internal */
-export { parseCreateAppRequest } from './create/input/parse';
+export { escapeForYaml } from './create/toYaml';
 /** @internal */
-export { type AppSubject, readAppSubject } from './create/input/readAppSubject';
+export { appLink } from './entities/paths';
 /** @internal */
-export { keepClaimTemplates } from './create/keepClaimTemplates';
+export { notCheckedByForecast } from './forecast/forecast';
 /** @internal */
-export { LABEL_NAME, type SecretObject } from './create/manifests';
+export { decideGate, isRecovering, parseAcceptance } from './forecast/gate';
 /** @internal */
-export {
-  commonOwnership,
-  ORIGIN_PREFIX,
-  type Ownership,
-  readOwnership,
-} from './create/ownership';
+export { limitsLogsOf } from './input/accessRules';
 /** @internal */
-export { assessPreflight } from './create/preflight/assessPreflight';
-/** @internal */
-export {
-  correctedPods,
-  judgedVersion,
-  shrinksFirst,
-} from './create/preflight/changes';
-/** @internal */
-export {
-  afterRefusal,
-  isOurs,
-  nameObject,
-} from './create/preflight/existingObjects';
-/** @internal */
-export {
-  listNeededObjects,
-  listNeededRights,
-} from './create/preflight/permissions';
-/** @internal */
-export type {
-  AdmissionFacts,
-  AdmissionResult,
-  CatalogFacts,
-  Known,
-  NeededRight,
-  PreflightFacts,
-  StandingObject,
-  TriedChange,
-} from './create/preflight/PreflightFacts';
-/** @internal */
-export { appliedOptions } from './create/preflight/rerun';
-/** @internal */
-export {
-  type AppProgress,
-  describeProgress,
-  type IdentityProgress,
-  type ProgressStep,
-} from './create/progress';
-/** @internal */
-export {
-  pointBackCommand,
-  pointsBackAt,
-  splitEntityRefs,
-} from './entities/entityLink';
-/** @internal */
-export { appPagePath, appLink, entityPaths } from './entities/paths';
-/** @internal */
-export { barePodQueries, type PodQuery } from './entities/podQueries';
-/** @internal */
-export { findAnnotationErrors } from './entities/readAnnotations';
-/** @internal */
-export {
-  explainMissingApps,
-  selectAppsForEntity,
-  type StatefulSetCandidate,
-} from './entities/selectAppsForEntity';
-/** @internal */
-export { explainApp } from './explainApp';
-/** @internal */
-export {
-  APP_SORT_KEYS,
-  appSortValue,
-  compareApps,
-  hasNoRecentBackup,
-  isDataAtRisk,
-} from './fleet/query';
-/** @internal */
-export {
-  countOutcomes,
-  describeCoverage,
-  forecastSortKey,
-  worseOutcome,
-} from './forecast/cluster';
-/** @internal */
-export { drainOrder } from './forecast/drainOrder';
-/** @internal */
-export { forecast, notCheckedByForecast } from './forecast/forecast';
-/** @internal */
-export { describeUnaffected, selectNodes } from './forecast/selectNodes';
-/** @internal */
-export {
-  type AccessRules,
-  accessScope,
-  limitsLogsOf,
-  type NamespaceOwners,
-  ownersOfNamespace,
-  parseAccessRules,
-  parseNamespaceOwners,
-} from './input/accessRules';
-/** @internal */
-export {
-  type ConfigProblem,
-  describeConfigProblems,
-  findConfigProblems,
-} from './input/configProblems';
-/** @internal */
-export { isCredentialContent, parseCredential } from './input/credentialText';
-/** @internal */
-export { parseDuration } from './input/duration';
-/** @internal */
-export {
-  matchesNamespace,
-  namespaceEntryType,
-  parseNamespaceList,
-} from './input/namespaces';
-/** @internal */
-export { didYouMean, normalizeQuantity, splitList } from './input/text';
-/** @internal */
-export {
-  classifyAdmission,
-  isAdmissionOutage,
-  isDeniedBy,
-} from './kubernetes/admission';
-/** @internal */
-export { detectApp } from './kubernetes/detect/detectApp';
-/** @internal */
-export { projectObject } from './kubernetes/projectObject';
-/** @internal */
-export { resolveNodeAffinity } from './kubernetes/resolveNodeAffinity';
-/** @internal */
-export { appUidOf } from './lib/appUid';
-/** @internal */
-export { CONNECT, connectCommand } from './lib/connectCommand';
-/** @internal */
-export { withoutStoredOutput } from './lib/containerOutput';
-/** @internal */
-export { matchesLabels } from './lib/labels';
-/** @internal */
-export { shellCommand } from './lib/shell';
-/** @internal */
-export { cleanText, escapeMarkdown } from './lib/text';
-/** @internal */
-export {
-  type HeldLogEntry,
-  insertLogEntries,
-  type LogSource,
-  logSourcesOf,
-  parseLogLine,
-  releaseLogEntries,
-  whyContainerEnded,
-} from './logs';
-/** @internal */
-export { CONSUL_ENDPOINTS } from './members/consul/CONSUL_ENDPOINTS';
-/** @internal */
-export {
-  type ConsulAnswerFacts,
-  parseConsulAnswer,
-} from './members/consul/parseConsulAnswer';
-/** @internal */
-export {
-  parseImage,
-  resolveImage,
-  whyNotVersionStep,
-} from './members/consul/versionStep';
-/** @internal */
-export { parseMemberAnswers } from './members/provider';
-/** @internal */
-export { isWebPath, parseWebPage } from './members/web';
-/** @internal */
-export * from './model';
-/** @internal */
-export { certificateNotice, nextNotice, type Notice } from './notices';
-/** @internal */
-export {
-  configCheckSpec,
-  readConfigCheck,
-} from './repair/steps/objects/configCheck';
-/** @internal */
-export { unacceptedRisks, whyNoConsent } from './repair/plan/consent';
-/** @internal */
-export {
-  canGoWithoutToken,
-  CONSUL_RIGHTS,
-  consulRightsOf,
-  usesAcls,
-} from './repair/steps/aclPermissions';
-/** @internal */
-export { nodesToHear } from './repair/facts/gatherRepairFacts';
-/** @internal */
-export { RECOVERY_GUIDE_URL } from './repair/facts/recoveryGuide';
-/** @internal */
-export { lossOfRun } from './repair/operations/quorum/dataLoss';
-/** @internal */
-export { describeRun, nameRepair } from './repair/run/describeRun';
-/** @internal */
-export {
-  type BorrowedField,
-  type ManagedMeta,
-  recordManagers,
-  returnField,
-  returnTemplate,
-} from './repair/steps/writes/fieldManagers';
-/** @internal */
-export { handOver } from './repair/steps/writes/handOver';
-/** @internal */
-export { judgeDeletion } from './repair/judge/judgeSource';
-/** @internal */
-export { markedSource } from './assess/findSource';
-/** @internal */
-export { consulImage } from './repair/judge/downgrade';
-/** @internal */
-export { nextMove } from './repair/nextMove';
-/** @internal */
-export { NO_SIDECARS } from './repair/steps/objects/noSidecars';
-/** @internal */
-export { offerRepairs } from './repair/plan/offerRepairs';
-/** @internal */
-export { isPaced } from './repair/operations/shared/pacedRollout';
-/** @internal */
-export { pausePatch } from './repair/steps/writes/setChanges';
-/** @internal */
-export { planRepair } from './repair/planRepair';
-/** @internal */
-export {
-  type DeadNode,
-  findDeadNodes,
-  isSameGossipPool,
-  type NodesAndMembers,
-} from './repair/operations/restore/deadNodes';
-/** @internal */
-export {
-  DEFAULT_KEY_LIMITS,
-  fitsInUrl,
-  type KeyLimits,
-  operationBytes,
-  whyNotWritable,
-} from './repair/operations/restore/keyWrites';
-/** @internal */
-export {
-  findLeftovers,
-  isServed,
-  type Leftovers,
-} from './repair/operations/restore/leftovers';
-/** @internal */
-export {
-  memoryToRestore,
-  memoryToWrite,
-  oomKilledSince,
-  type ServerMemory,
-  whyMemoryIsShort,
-  withMemoryCheck,
-} from './repair/operations/restore/memory';
-/** @internal */
-export { planRestore } from './repair/operations/restore/planRestore';
-/** @internal */
-export { revisionToStart } from './repair/plan/revisionToStart';
-/** @internal */
-export { type Activity, selectRuns } from './repair/status/activity';
-/** @internal */
-export {
-  suggestAfterRun,
-  suggestForStatus,
-  withWaysForward,
-} from './repair/status/suggestions';
-/** @internal */
-export { withOperation } from './repair/status/withOperation';
-/** @internal */
-export { isForwardOnly } from './repair/steps/progress';
-/** @internal */
-export {
-  preparedClaim,
-  recreatedManifest,
-  type SetManifest,
-} from './repair/steps/objects/manifests';
-/** @internal */
-export { offerVolumeOperations } from './repair/plan/offerVolumeOperations';
-/** @internal */
-export { awaitsHandBack } from './repair/operations/shared/storageSteps';
-/** @internal */
-export { assessSetup } from './setup/assessSetup';
-/** @internal */
-export type {
-  SetupAppFacts,
-  SetupClusterFacts,
-  SetupConsulToken,
-  SetupConsulTokens,
-  SetupCredentialFacts,
-  SetupFacts,
-  SetupFailure,
-  SetupPodRequest,
-  SetupTrial,
-} from './setup/facts';
-/** @internal */
-export { grantFix } from './setup/grantFix';
-/** @internal */
-export type { SetupCredential } from './setup/grants';
-/** @internal */
-export { planSetupAccess, type SetupScope } from './setup/planAccess';
-/** @internal */
-export { describeExpiry } from './setup/tokenExpiry';
-/** @internal */
-export {
-  type Action,
-  describeAction,
-  describeRepair,
-} from './timeline/describeAction';
-/** @internal */
-export { nextTimeline } from './timeline/nextTimeline';
-/** @internal */
-export type { TimelineChange, TimelineMarks } from './timeline/Track';
+export { CONFIG_KEYS } from './input/configKeys';
 /** @internal */
 export { parseDefaultMetadata } from './input/defaultMetadata';
+/** @internal */
+export {
+  FAULT_EFFECTS,
+  FaultBoundary,
+  summarizeFault,
+  type Feature,
+  type StartupFault,
+} from './input/FaultBoundary';
+/** @internal */
+export { findMisplacedKeys } from './input/misplacedKeys';
+/** @internal */
+export { requireNamespaceList } from './input/namespaces';
+/** @internal */
+export { isAdmissionOutage, isDeniedBy } from './kubernetes/admission';
+/** @internal */
+export { annotateCommand } from './kubernetes/annotateCommand';
+/** @internal */
+export { parseImageDefaults } from './kubernetes/detect/imageDefaults';
 /** @internal */
 export {
   auxiliaryValue,
@@ -508,7 +86,63 @@ export {
   requestsInjection,
 } from './kubernetes/metadataKeys';
 /** @internal */
+export { canMount } from './kubernetes/nodeTerms';
+/** @internal */
 export { POD_FIELDS } from './kubernetes/project/podSettings';
+/** @internal */
+export { RESTARTED_AT } from './kubernetes/project/templateHash';
+/** @internal */
+export { isPullStuck } from './kubernetes/pullFailures';
+/** @internal */
+export { CONNECT } from './lib/connectCommand';
+/** @internal */
+export { asRecord } from './lib/json';
+/** @internal */
+export * from './model';
+/** @internal */
+export { SERVICE_PREFIX } from './model/callers';
+/** @internal */
+export { type DescriptionSource } from './model/replication';
+/** @internal */
+export {
+  leaseNameOf,
+  planWrites,
+  revisionsToRead,
+  scopeToRecheck,
+  type WriteScope,
+} from './repair/judge/dryRuns/planWrites';
+/** @internal */
+export {
+  whyNotAdmitted,
+  withDryRuns,
+} from './repair/judge/dryRuns/withDryRuns';
+/** @internal */
+export { judgeDeletion } from './repair/judge/judgeSource';
+/** @internal */
+export { reopenedServices } from './repair/operations/quorum/steps/clients';
+/** @internal */
+export { checkPodOf } from './repair/operations/settings/upgrade';
+/** @internal */
+export { withAppResources } from './repair/operations/snapshots/staging';
+/** @internal */
+export { unacceptedRisks } from './repair/plan/consent';
+/** @internal */
+export { progressOf, whyNotForServices } from './repair/plan/pipelines';
+/** @internal */
+export {
+  judgeRecoveries,
+  type RecoveryTrial,
+  whyNoRecoveryCheck,
+} from './repair/plan/recovery/judgeRecoveries';
+/** @internal */
+export {
+  planRecoveries,
+  type RecoveryPlan,
+} from './repair/plan/recovery/planRecoveries';
+/** @internal */
+export { canRun } from './repair/run/awaitNext';
+/** @internal */
+export { titleOfRun } from './repair/run/describeRun';
 /** @internal */
 export { type KnownApp } from './repair/steps/objects/ownMetadata';
 /** @internal */
@@ -532,31 +166,14 @@ export {
   type TemporaryPod,
 } from './repair/steps/objects/temporaryPod';
 /** @internal */
-export { withAppResources } from './repair/operations/snapshots/staging';
+export { canStopWaiting, stepOf } from './repair/steps/progress';
 /** @internal */
-export {
-  judgeRecoveries,
-  type RecoveryTrial,
-  whyNoRecoveryCheck,
-} from './repair/plan/recovery/judgeRecoveries';
-/** @internal */
-export {
-  planRecoveries,
-  type RecoveryPlan,
-} from './repair/plan/recovery/planRecoveries';
+export { handOver } from './repair/steps/writes/handOver';
 /** @internal */
 export {
   type DryRuns,
   type PlannedWrite,
 } from './repair/steps/writes/PlannedWrite';
-/** @internal */
-export {
-  leaseNameOf,
-  planWrites,
-  revisionsToRead,
-  scopeToRecheck,
-  type WriteScope,
-} from './repair/judge/dryRuns/planWrites';
 /** @internal */
 export { needsQuotas } from './repair/steps/writes/quotas';
 /** @internal */
@@ -566,89 +183,7 @@ export {
   type RawTemplate,
   replicaPod,
   templateOfRevision,
+  changedSpec,
 } from './repair/steps/writes/setChanges';
 /** @internal */
-export {
-  whyNotAdmitted,
-  withDryRuns,
-} from './repair/judge/dryRuns/withDryRuns';
-/** @internal */
-export { parseQuantity } from './kubernetes/parseQuantity';
-/** @internal */
-export { RESTARTED_AT } from './kubernetes/project/templateHash';
-/** @internal */
-export { changedSpec } from './repair/steps/writes/setChanges';
-/** @internal */
-export { reopenedServices } from './repair/operations/quorum/steps/clients';
-/** @internal */
-export { checkPodOf } from './repair/operations/settings/upgrade';
-/** @internal */
-export { canStopWaiting } from './repair/steps/progress';
-/** @internal */
-export { stepOf } from './repair/steps/progress';
-/** @internal */
-export { whyNotApplied } from './create/existing/resolveUpdate';
-/** @internal */
-export { detailsOf } from './assess/summarizeApp';
-/** @internal */
-export { ADVICE_REASONS } from './model/advice';
-/** @internal */
-export { overviewOf } from './advise/advise';
-/** @internal */
-export { titleOfRun } from './repair/run/describeRun';
-/** @internal */
-export { defaultsFor } from './create/companyDefaults';
-/** @internal */
-export { recordDefaults } from './create/companyDefaults';
-/** @internal */
-export { withDefaults } from './create/companyDefaults';
-/** @internal */
-export { recordedDefaults } from './create/companyDefaults';
-/** @internal */
-export { checkCompanyRules } from './create/preflight/companyRules';
-/** @internal */
-export type { AllowedSettings } from './create/preflight/companyRules';
-/** @internal */
-export { POD_OPTIONS } from './create/podOptions';
-/** @internal */
-export { isPullStuck } from './kubernetes/pullFailures';
-/** @internal */
-export { annotateCommand } from './kubernetes/annotateCommand';
-/** @internal */
-export { progressOf, whyNotForServices } from './repair/plan/pipelines';
-/** @internal */
-export { SERVICE_PREFIX } from './model/callers';
-/** @internal */
-export {
-  FAULT_EFFECTS,
-  FaultBoundary,
-  summarizeFault,
-  type Feature,
-  type StartupFault,
-} from './input/FaultBoundary';
-/** @internal */
-export { requireNamespaceList } from './input/namespaces';
-/** @internal */
-export { canRun } from './repair/run/awaitNext';
-/** @internal */
 export { STATUS_MARK, UNKNOWN_SINCE_MARK } from './timeline/appTracks';
-/** @internal */
-export { GROUP_LABELS } from './assess/replication/siblings';
-/** @internal */
-export { selects } from './assess/replication/selectors';
-/** @internal */
-export { CONFIG_KEYS } from './input/configKeys';
-/** @internal */
-export { findMisplacedKeys } from './input/misplacedKeys';
-/** @internal */
-export { canMount } from './kubernetes/nodeTerms';
-/** @internal */
-export { fittingNodes } from './assess/scheduler';
-/** @internal */
-export { createContext } from './assess/createContext';
-/** @internal */
-export { parseImageDefaults } from './kubernetes/detect/imageDefaults';
-/** @internal */
-export { decideGate, isRecovering, parseAcceptance } from './forecast/gate';
-/** @internal */
-export type { DescriptionSource } from './model/replication';

@@ -49,7 +49,7 @@ import webMissingIndex from './web-missing-index/inputs.json';
 import webSamePage from './web-same-page/inputs.json';
 import webTwoIdentities from './web-two-identities/inputs.json';
 
-/** The recorded inputs, as stored in their files. @internal */
+/** The recorded inputs, as stored in their files. */
 export const RECORDED = {
   'condemned-and-leftover': condemnedAndLeftover,
   'configuration-missing': configurationMissing,

@@ -1,7 +1,7 @@
 import { AppInputs, MemberProbe } from '../model';
 import { RECORDED } from './RECORDED';
 
-/** A new copy of a recorded fixture. @internal */
+/** A new copy of a recorded fixture. */
 export function readInputs(name: keyof typeof RECORDED): AppInputs {
   const copy = JSON.parse(JSON.stringify(RECORDED[name]));
   const probes: MemberProbe[] = copy.probes;

@@ -1,6 +1,6 @@
 import { AppInputs, ResourceFreshness } from '../model';
 
-/** The inputs with the freshness of some resources replaced. @internal */
+/** The inputs with the freshness of some resources replaced. */
 export function withFreshness(
   inputs: AppInputs,
   changes: readonly ResourceFreshness[],

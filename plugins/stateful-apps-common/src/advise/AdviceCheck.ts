@@ -10,7 +10,7 @@ import {
   ObjectRef,
 } from '../model';
 
-/** The input of every check. @internal */
+/** The input of every check. */
 export interface AdviceCase {
   context: AssessContext;
   set: AssessContext['set'];
@@ -32,12 +32,10 @@ export interface AdviceCase {
 /**
  * A patch before it is serialized. The body is lazy, because every assessment
  * counts recommendations but few show them.
- *
- * @internal
  */
 export type PatchPlan = Omit<AdvicePatch, 'yaml'> & { body: () => object };
 
-/** What one check found. @internal */
+/** What one check found. */
 export type AdviceFinding = Omit<
   AdviceItem,
   'reason' | 'where' | 'patch' | 'commands'
@@ -51,7 +49,7 @@ export type AdviceFinding = Omit<
   commands?: string[];
 };
 
-/** Why a check was skipped, in one sentence. @internal */
+/** Why a check was skipped, in one sentence. */
 export interface NotChecked {
   notChecked: string;
 }
@@ -59,8 +57,6 @@ export interface NotChecked {
 /**
  * One check. It returns a finding, the reason it was skipped, or nothing if the
  * app passes or is of another kind.
- *
- * @internal
  */
 export interface AdviceCheck {
   reason: AdviceReason;

@@ -86,7 +86,6 @@ function isSelfContained({ inputs, slots }: AssessContext): boolean {
   );
 }
 
-/** @internal */
 function createAdviceCase(context: AssessContext): AdviceCase {
   const { set } = context;
   const found = findSource(set);
@@ -112,7 +111,7 @@ function createAdviceCase(context: AssessContext): AdviceCase {
   };
 }
 
-/** All checks. Findings of equal severity keep this order. @internal */
+/** All checks. Findings of equal severity keep this order. */
 export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   managedBySource,
   volumeLost,
@@ -158,11 +157,7 @@ function dismissedCodes({ set }: AdviceCase): string[] {
   );
 }
 
-/**
- * Returns the findings, most severe first, and the skipped checks.
- *
- * @internal
- */
+/** Returns the findings, most severe first, and the skipped checks. */
 function runChecks(subject: AdviceCase): {
   findings: Array<AdviceFinding & { reason: AdviceReason }>;
   notChecked: Advice['notChecked'];
@@ -199,7 +194,7 @@ export function countAdvice(inputs: AppInputs): AdviceCounts {
   return overviewOf(inputs).advice;
 }
 
-/** What the board and the fleet show beside an app's status. @internal */
+/** What the board and the fleet show beside an app's status. */
 export function overviewOf(
   inputs: AppInputs,
   context = createContext(inputs),

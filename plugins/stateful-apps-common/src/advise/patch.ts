@@ -9,8 +9,6 @@ function pointer({ container }: ConsulTraits, path: string): string {
 /**
  * JSON patch operations that change one argument. The patch fails if the
  * argument has changed meanwhile.
- *
- * @internal
  */
 export function changeArgument(
   consul: ConsulTraits,
@@ -24,31 +22,23 @@ export function changeArgument(
   ];
 }
 
-/**
- * Appends an argument to the agent. Empty if a script starts the agent.
- *
- * @internal
- */
+/** Appends an argument to the agent. Empty if a script starts the agent. */
 export function addArgument(consul: ConsulTraits, value: string): object[] {
   if (!consul.append) return [];
   return [{ op: 'add', path: pointer(consul, `${consul.append}/-`), value }];
 }
 
-/**
- * Makes Consul leave on shutdown. Empty if a script starts the agent.
- *
- * @internal
- */
+/** Makes Consul leave on shutdown. Empty if a script starts the agent. */
 export function leaveOnTerminate(consul: ConsulTraits): object[] {
   return addArgument(consul, '-hcl=leave_on_terminate = true');
 }
 
-/** Removes a field from the Consul container. @internal */
+/** Removes a field from the Consul container. */
 export function removeField(consul: ConsulTraits, field: string): object {
   return { op: 'remove', path: pointer(consul, field) };
 }
 
-/** Changes the pod template, which triggers a rollout. @internal */
+/** Changes the pod template, which triggers a rollout. */
 export function patchTemplate(
   { object }: AdviceCase,
   podSpec: object,
@@ -61,7 +51,7 @@ export function patchTemplate(
   };
 }
 
-/** Changes single fields of the StatefulSet, by JSON pointer. @internal */
+/** Changes single fields of the StatefulSet, by JSON pointer. */
 export function patchFields(
   { object }: AdviceCase,
   operations: object[],
@@ -76,8 +66,6 @@ const FILE = 'advice.yaml';
 /**
  * The commands that apply a patch. Changing an immutable field recreates the
  * object; a StatefulSet's pods keep running.
- *
- * @internal
  */
 export function patchCommands({ type, object, remakes }: PatchPlan): string[] {
   const { kind, name, namespace } = object;

@@ -6,25 +6,19 @@ import { AdviceCase } from './AdviceCheck';
 /**
  * Whether there are several replicas. Anti-affinity and disruption budgets
  * matter only then.
- *
- * @internal
  */
 export function isReplicated({ set }: AdviceCase): boolean {
   return set.replicas > 1;
 }
 
-/**
- * The names of the desired pods as shell words, lowest ordinal first.
- *
- * @internal
- */
+/** The names of the desired pods as shell words, lowest ordinal first. */
 export function podNameArguments({ context }: AdviceCase): string {
   return context.slots
     .flatMap(({ role, name }) => (role === 'replica' ? [quote(name)] : []))
     .join(' ');
 }
 
-/** What a change of the pod template does to the pods. @internal */
+/** What a change of the pod template does to the pods. */
 export function describeRolloutEffect(set: StatefulSetFacts): string {
   const atOnce = updatesAtOnce(set);
   const pace =

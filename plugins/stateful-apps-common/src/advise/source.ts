@@ -8,7 +8,7 @@ const KINDS: Record<Exclude<AdviceSource['tool'], 'Operator'>, string> = {
   Helm: 'release',
 };
 
-/** For example "Argo CD's Application shop". @internal */
+/** For example "Argo CD's Application shop". */
 export function describeSource({ tool, name }: AdviceSource): string {
   if (tool === 'Operator') return name.replace('/', ' ');
   const owner = tool === 'Flux' ? 'Flux’s' : `${tool}’s`;
@@ -19,8 +19,6 @@ export function describeSource({ tool, name }: AdviceSource): string {
  * The command that pauses or resumes GitOps sync.
  *
  * @param source - from `findSource`; only Argo CD and Flux have such a command.
- *
- * @internal
  */
 export function syncCommand(
   verb: 'suspend' | 'resume',

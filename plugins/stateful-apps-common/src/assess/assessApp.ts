@@ -55,7 +55,7 @@ function headlessState(context: AssessContext): SetView['serviceHeadless'] {
   return service.headless ? 'yes' : 'no';
 }
 
-/** The StatefulSet-level part of the view. @internal */
+/** The StatefulSet-level part of the view. */
 function setView(context: AssessContext, rollout: Rollout): SetView {
   const { set } = context;
   const view: SetView = {

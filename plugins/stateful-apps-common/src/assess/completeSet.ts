@@ -117,8 +117,6 @@ function observedApp(
 /**
  * The StatefulSet with its app as the Consul agents report it, or last
  * reported it. The pod template fills in what they have not.
- *
- * @internal
  */
 export function completeSet(
   inputs: AppInputs,

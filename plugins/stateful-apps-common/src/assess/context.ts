@@ -9,7 +9,7 @@ import {
   StatefulSetFacts,
 } from '../model';
 
-/** One ordinal of the StatefulSet, with its pod. @internal */
+/** One ordinal of the StatefulSet, with its pod. */
 export interface IdentitySlot {
   ordinal: number;
   /** The name that its pod has or would have. */
@@ -21,7 +21,7 @@ export interface IdentitySlot {
   foreignPod?: PodFacts;
 }
 
-/** The inputs, with indexes for repeated lookups. @internal */
+/** The inputs, with indexes for repeated lookups. */
 export interface AssessContext {
   inputs: AppInputs;
   /** The StatefulSet, completed with the settings that its servers report. */

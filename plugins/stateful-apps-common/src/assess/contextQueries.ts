@@ -2,7 +2,7 @@ import { wholeSeconds } from '../lib/format';
 import { ContainerFacts, IdentityView, ResourceName } from '../model';
 import { AssessContext, IdentitySlot } from './context';
 
-/** Whether a resource has data, even if it is stale. @internal */
+/** Whether a resource has data, even if it is stale. */
 export function hasData(
   context: AssessContext,
   resource: ResourceName,
@@ -11,7 +11,7 @@ export function hasData(
   return state === 'live' || state === 'stale';
 }
 
-/** Whether the data of a resource is current. @internal */
+/** Whether the data of a resource is current. */
 export function isLive(
   context: AssessContext,
   resource: ResourceName,
@@ -19,7 +19,7 @@ export function isLive(
   return context.freshness.get(resource)?.state === 'live';
 }
 
-/** The replica at an ordinal, even if it was scaled away. @internal */
+/** The replica at an ordinal, even if it was scaled away. */
 export function identityAt(
   { set, slots }: AssessContext,
   ordinal: number,
@@ -33,11 +33,7 @@ export function identityAt(
   );
 }
 
-/**
- * The container that runs the app's server in a replica's current pod.
- *
- * @internal
- */
+/** The container that runs the app's server in a replica's current pod. */
 export function serverContainer(
   { set }: AssessContext,
   { pod }: IdentitySlot,
@@ -49,8 +45,6 @@ export function serverContainer(
 /**
  * Milliseconds from a timestamp to the assessment. `undefined` without a
  * timestamp; 0 for a future one.
- *
- * @internal
  */
 export function timeSince(
   context: AssessContext,
@@ -69,8 +63,6 @@ type Seen = Pick<IdentityView, 'reason' | 'since'>;
  *
  * @param reasons - the reasons that count as the same.
  * @param ordinal - of the replica; omit it for the app.
- *
- * @internal
  */
 export function seenSince(
   { inputs }: AssessContext,
@@ -87,11 +79,7 @@ export function seenSince(
     : wholeSeconds(now);
 }
 
-/**
- * Why a resource is unknown, as a lower-case clause without a full stop.
- *
- * @internal
- */
+/** Why a resource is unknown, as a lower-case clause without a full stop. */
 export function unknownReason(
   context: AssessContext,
   resource: ResourceName,

@@ -14,7 +14,6 @@ import { AssessContext, IdentitySlot } from './context';
  */
 const IDENTITIES = 3000;
 
-/** @internal */
 export function buildSlots(inputs: AppInputs): IdentitySlot[] {
   const set = inputs.statefulSet;
   const slots = new Map<number, IdentitySlot>();
@@ -59,7 +58,6 @@ function byResource(items: readonly ResourceFreshness[]) {
   return map;
 }
 
-/** @internal */
 export function createContext(inputs: AppInputs): AssessContext {
   const slots = buildSlots(inputs);
   return {

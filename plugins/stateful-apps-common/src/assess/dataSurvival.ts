@@ -10,7 +10,7 @@ const WORST_FIRST: Survival[] = [
   'survives-pod',
 ];
 
-/** The volumes that hold a replica's data or, if none is known to, those that may. @internal */
+/** The volumes that hold a replica's data or, if none is known to, those that may. */
 export function dataVolumesOf({
   volumes,
 }: Pick<IdentityView, 'volumes'>): VolumeView[] {
@@ -25,8 +25,6 @@ export function dataVolumesOf({
 /**
  * The lowest durability of the replicas' data. It is at best unknown if an
  * ephemeral volume may hold a part of it.
- *
- * @internal
  */
 export function dataSurvival(
   identities: ReadonlyArray<Pick<IdentityView, 'volumes'>>,
@@ -43,7 +41,7 @@ export function dataSurvival(
   return WORST_FIRST.find(survival => found.has(survival)) ?? 'not-data';
 }
 
-/** Whether a new pod starts without this volume's files, although no PVC is deleted. @internal */
+/** Whether a new pod starts without this volume's files, although no PVC is deleted. */
 export function isClearedWithPod({ source, survival }: VolumeView): boolean {
   return (
     source !== 'persistentVolumeClaim' &&
@@ -51,7 +49,7 @@ export function isClearedWithPod({ source, survival }: VolumeView): boolean {
   );
 }
 
-/** Such as `emptyDirs tmp and logs`. @internal */
+/** Such as `emptyDirs tmp and logs`. */
 export function nameVolumes(volumes: readonly VolumeView[]): string {
   const groups = [...new Set(volumes.map(it => it.source))].map(source => {
     const alike = volumes.filter(it => it.source === source);

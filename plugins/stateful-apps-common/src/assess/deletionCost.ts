@@ -4,11 +4,7 @@ import { AssessContext, IdentitySlot } from './context';
 import { identityVolumes } from './volumes/dataLocation';
 import { volumeViews } from './volumes/volumeViews';
 
-/**
- * The PVCs with data that only this replica's pod keeps from being deleted.
- *
- * @internal
- */
+/** The PVCs with data that only this replica's pod keeps from being deleted. */
 export function terminatingClaimsOf(
   context: AssessContext,
   slot: IdentitySlot,
@@ -24,8 +20,6 @@ export function terminatingClaimsOf(
  * with a Raft log that has not diverged. A silent server proves nothing.
  *
  * @param without - The replicas whose data would be deleted.
- *
- * @internal
  */
 export function remainingCopies(
   { slots, inputs }: AssessContext,
@@ -50,8 +44,6 @@ export function remainingCopies(
  * The warning that must precede advice to delete a replica's pod.
  *
  * @returns an empty string if no data is lost, else a sentence and a space.
- *
- * @internal
  */
 export function podDeletionWarning(
   context: AssessContext,

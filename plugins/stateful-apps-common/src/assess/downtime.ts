@@ -18,7 +18,7 @@ import {
 
 type Downtime = NonNullable<OutageClock['downtime']>;
 
-/** An outage that has lasted too long to count as healing. @internal */
+/** An outage that has lasted too long to count as healing. */
 export interface OverdueOutage {
   reason: Extract<FailureMode, 'NoLeader' | 'NoPrimary' | 'NotReady'>;
   since: string;
@@ -169,8 +169,6 @@ function advance(item: AppCase, service: Service): Downtime | undefined {
 /**
  * Times how long an app that served has had no leader, no primary or no ready
  * majority. It is the same rule for every app whose replicas depend on each other.
- *
- * @internal
  */
 export function nextDowntime(item: AppCase): {
   downtime?: Downtime;

@@ -75,8 +75,6 @@ function isTrackedByLabel({
 /**
  * Detects the tool that manages the StatefulSet from its labels, annotations
  * and owner.
- *
- * @internal
  */
 export function findSource(
   set: StatefulSetFacts,

@@ -29,8 +29,6 @@ function votes({ probes }: AppInputs, nodeId: string): boolean {
 /**
  * What a pod shows of its replica's service. A member can be ready before its
  * cluster has formed, so its own report is kept apart.
- *
- * @internal
  */
 export function signsOfService(
   { probes, reports }: AppInputs,
@@ -85,8 +83,6 @@ function endingOf(
 
 /**
  * The current pod, PVCs and node ID of a replica, as far as they are visible.
- *
- * @internal
  */
 function incarnationOf(
   inputs: AppInputs,

@@ -15,8 +15,6 @@ export function isReady(pod: PodFacts): boolean {
 /**
  * Whether an unready pod was ready before: its Ready condition changed after
  * its containers started.
- *
- * @internal
  */
 export function wasReady(pod: PodFacts): boolean {
   const ready = pod.conditions.find(({ type }) => type === 'Ready');
@@ -26,7 +24,7 @@ export function wasReady(pod: PodFacts): boolean {
   );
 }
 
-/** Ready for `minReadySeconds` at least. @internal */
+/** Ready for `minReadySeconds` at least. */
 export function isAvailable(context: AssessContext, pod: PodFacts): boolean {
   if (!isReady(pod)) return false;
   const { minReadySeconds } = context.set;
@@ -39,8 +37,6 @@ export function isAvailable(context: AssessContext, pod: PodFacts): boolean {
 /**
  * Whether the controller has observed the latest generation. Until then, the
  * status describes the previous one.
- *
- * @internal
  */
 export function isGenerationObserved({
   generation,
@@ -66,8 +62,6 @@ function containerReason(
  * The most relevant reason for an unready pod. In order: a container's waiting
  * error, a failed container, the pod's own reason, scheduling, a starting
  * container.
- *
- * @internal
  */
 export function podReason(pod: PodFacts): {
   reason?: string;

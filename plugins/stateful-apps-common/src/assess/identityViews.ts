@@ -34,7 +34,6 @@ function restartsOf(pod: PodFacts): number {
     .reduce((sum, { restartCount }) => sum + restartCount, 0);
 }
 
-/** @internal */
 export function podView(context: AssessContext, pod: PodFacts): PodView {
   const { reason, message } = podReason(pod);
   const view: PodView = {
@@ -121,7 +120,7 @@ function whyNoEndpoint(
     : 'Its pod is not ready.';
 }
 
-/** Whether a replica's DNS name resolves, and why not. @internal */
+/** Whether a replica's DNS name resolves, and why not. */
 export function dnsView(context: AssessContext, slot: IdentitySlot): DnsView {
   const { set } = context;
   if (!set.serviceName) {
@@ -144,7 +143,6 @@ export function dnsView(context: AssessContext, slot: IdentitySlot): DnsView {
   return noRecord ? { resolvable: 'no', why: noRecord } : { resolvable: 'yes' };
 }
 
-/** @internal */
 export function placeView(
   context: AssessContext,
   pod: PodFacts | undefined,
@@ -191,7 +189,7 @@ export function replacementView(change: IdentityChange): ReplacementView {
   };
 }
 
-/** A replica's most recent replacement. @internal */
+/** A replica's most recent replacement. */
 export function latestReplacement(
   history: readonly IdentityChange[],
   ordinal: number,

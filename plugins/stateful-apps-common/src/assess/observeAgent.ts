@@ -20,8 +20,6 @@ function roleOf(
  * What is known of the Consul agent of a replica: its answer in the present
  * pod, else the last remembered one. The age of an answer does not matter,
  * because an agent keeps the settings that it started with.
- *
- * @internal
  */
 export function observeAgent(
   { probes, clientPods, incarnations }: AppInputs,

@@ -8,8 +8,6 @@ import { AssessContext, IdentitySlot } from './context';
  *
  * @returns `undefined` if the node has none, and for keys other than hostname,
  * zone and region, which are not stored.
- *
- * @internal
  */
 export function placeOf(
   node: Pick<NodeFacts, 'name' | 'hostname' | 'zone' | 'region' | 'labels'>,
@@ -42,11 +40,7 @@ export function takesPods(node: NodeFacts): boolean {
   );
 }
 
-/**
- * The nodes that run several of the StatefulSet's pods, with the pod names.
- *
- * @internal
- */
+/** The nodes that run several of the StatefulSet's pods, with the pod names. */
 export function sharedNodes(
   slots: readonly IdentitySlot[],
 ): Array<[node: string, pods: string[]]> {
@@ -60,7 +54,7 @@ export function sharedNodes(
 
 type Rule = SeparationFacts['rules'][number];
 
-/** A rule that keeps the StatefulSet's pods on different nodes. @internal */
+/** A rule that keeps the StatefulSet's pods on different nodes. */
 interface Separation extends Rule {
   /** Whether the rule currently separates every pod. */
   holds: 'yes' | 'no' | 'unknown';
@@ -95,8 +89,6 @@ function holds(
  * The strictest rule that keeps the pods on different nodes.
  *
  * @returns `undefined` if there is none.
- *
- * @internal
  */
 export function separationOf(context: AssessContext): Separation | undefined {
   const rules = (context.set.separation?.rules ?? [])
@@ -124,8 +116,6 @@ function whyByChance(rule: Separation | undefined): string {
  *
  * @returns `undefined` for a single pod, or if the scheduling rules are
  * unknown.
- *
- * @internal
  */
 export function apartView(context: AssessContext): ApartView | undefined {
   const { set, slots } = context;
@@ -153,7 +143,7 @@ export function apartView(context: AssessContext): ApartView | undefined {
   };
 }
 
-/** Whether a toleration matches a taint. @internal */
+/** Whether a toleration matches a taint. */
 export function tolerates(
   { key, operator, value, effect }: TolerationFacts,
   taint: NodeFacts['taints'][number],
@@ -165,7 +155,7 @@ export function tolerates(
   );
 }
 
-/** Whether a pod with these tolerations can be scheduled on a node. @internal */
+/** Whether a pod with these tolerations can be scheduled on a node. */
 export function admits(
   node: NodeFacts,
   tolerations: readonly TolerationFacts[] = [],

@@ -11,8 +11,6 @@ const REFUSALS: ReadonlySet<ProbeErrorKind> = new Set([
 /**
  * Whether a probe failed because access was denied, not because the member is
  * down.
- *
- * @internal
  */
 export function isAccessError({ kind }: ProbeError): boolean {
   return REFUSALS.has(kind);
@@ -21,8 +19,6 @@ export function isAccessError({ kind }: ProbeError): boolean {
 /**
  * Whether a missing permission, token or certificate blocks the probe of a
  * replica.
- *
- * @internal
  */
 export function isProbeBlocked(
   { inputs: { probes, probingOff } }: AssessContext,
@@ -36,14 +32,12 @@ export function isProbeBlocked(
 /**
  * Whether a missing permission, token or certificate blocks the probe of any
  * replica.
- *
- * @internal
  */
 export function isAccessDenied(context: AssessContext): boolean {
   return context.slots.some(slot => isProbeBlocked(context, slot));
 }
 
-/** Why a replica has no probe result. @internal */
+/** Why a replica has no probe result. */
 export function notProbedReason(
   context: AssessContext,
   slot: IdentitySlot,

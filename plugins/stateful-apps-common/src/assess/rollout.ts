@@ -3,7 +3,7 @@ import { PodFacts, StatefulSetFacts, TurnView } from '../model';
 import { AssessContext, IdentitySlot } from './context';
 import { isGenerationObserved, isAvailable, isReady } from './identityState';
 
-/** The pods that a rolling update replaces together. The controller rounds a percentage down. @internal */
+/** The pods that a rolling update replaces together. The controller rounds a percentage down. */
 export function updatesAtOnce({
   maxUnavailable = '1',
   replicas,
@@ -17,7 +17,7 @@ export function updatesAtOnce({
   return Math.max(Math.min(pods, replicas), 1);
 }
 
-/** The fewest replicas that are up while a rollout replaces these ordinals, highest first. @internal */
+/** The fewest replicas that are up while a rollout replaces these ordinals, highest first. */
 export function fewestDuringRollout(
   set: StatefulSetFacts,
   ordinals: readonly number[],
@@ -38,8 +38,6 @@ export function fewestDuringRollout(
 /**
  * The pods that a template change may delete at once, whatever `maxUnavailable`
  * is. Kubernetes does that from 1.37, and its version is not known here.
- *
- * @internal
  */
 export function unreadyReplacedTogether({
   set,
@@ -60,7 +58,7 @@ export function unreadyReplacedTogether({
   return unready.length > 1 ? unready : [];
 }
 
-/** Why the pod template must not be changed under this update strategy. @internal */
+/** Why the pod template must not be changed under this update strategy. */
 export function whyStrategyRefuses({
   unknownStrategy,
 }: StatefulSetFacts): string | undefined {
@@ -70,11 +68,7 @@ export function whyStrategyRefuses({
   );
 }
 
-/**
- * What the StatefulSet controller does next, as far as it is observable.
- *
- * @internal
- */
+/** What the StatefulSet controller does next, as far as it is observable. */
 export interface Rollout {
   /** What each replica waits for, by ordinal. */
   waitsFor: ReadonlyMap<number, string>;
@@ -243,8 +237,6 @@ function describe(context: AssessContext): Omit<Rollout, 'waitsFor' | 'turns'> {
  * Mirrors the order of the StatefulSet controller: create replicas upwards,
  * delete condemned pods downwards, then update downwards. With `OrderedReady`,
  * an unavailable pod blocks everything after it.
- *
- * @internal
  */
 export function planRollout(context: AssessContext): Rollout {
   const waitsFor = new Map<number, string>();

@@ -51,7 +51,7 @@ export function summarizeApp(view: AppView): AppSummary {
   };
 }
 
-/** What compares one environment of a service with another. @internal */
+/** What compares one environment of a service with another. */
 export function detailsOf({
   verdict,
   set,

@@ -84,8 +84,6 @@ export const THRESHOLDS = {
  * Usual durations of automatic recovery, in milliseconds, measured on
  * Kubernetes 1.34 with Consul 1.22. Exceeding one means "slower than usual";
  * `THRESHOLDS` defines "stuck".
- *
- * @internal
  */
 export const EXPECTED_DURATIONS = {
   /** From the creation of a pod until its containers run, with the image on the node. */

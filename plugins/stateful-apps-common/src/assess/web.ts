@@ -59,7 +59,7 @@ function compare(pages: ReadonlyMap<number, PageView>) {
   }
 }
 
-/** The page of each replica that has a pod, by ordinal. @internal */
+/** The page of each replica that has a pod, by ordinal. */
 export function assessPages(
   context: AssessContext,
 ): ReadonlyMap<number, PageView> {
@@ -76,7 +76,7 @@ export function assessPages(
   return pages;
 }
 
-/** Whether the server should have an index page at the checked path: its document root is known. @internal */
+/** Whether the server should have an index page at the checked path: its document root is known. */
 export function expectsIndex({ data, endpoint }: DetectedApp): boolean {
   return data !== undefined && (endpoint?.path ?? '/') === '/';
 }
@@ -89,8 +89,6 @@ const TOGETHER_MS = 120_000;
 /**
  * Why a web server's content volume appears to be empty; `undefined` if nothing
  * suggests that.
- *
- * @internal
  */
 export function emptyVolumeReason({
   context,

@@ -3,12 +3,12 @@ import { NodeFacts } from '../model/facts';
 import { AppDescription, DescriptionSource } from '../model/replication';
 import { ImageTraits } from '../model/workload';
 
-/** Whether only Kubernetes reports on the app: it is not Consul or nginx, and has no member health. @internal */
+/** Whether only Kubernetes reports on the app: it is not Consul or nginx, and has no member health. */
 export function isOpaque({ app }: StatefulSetFacts): boolean {
   return app.kind === 'other' && !app.provider;
 }
 
-/** Whether a new pod counts as available before its app has started. @internal */
+/** Whether a new pod counts as available before its app has started. */
 export function isUnpaced(set: StatefulSetFacts): boolean {
   return (
     isOpaque(set) &&
@@ -98,8 +98,6 @@ export function isStated(
  * a scale-down, so it counts even if fewer replicas are left.
  *
  * @returns the number of voters, and a clause that gives the reason.
- *
- * @internal
  */
 export function apparentQuorum(
   set: StatefulSetFacts,
@@ -118,12 +116,12 @@ export function apparentQuorum(
   return { voters, because };
 }
 
-/** Whether the replicas of an app other than Consul vote, or seem to. @internal */
+/** Whether the replicas of an app other than Consul vote, or seem to. */
 export function appearsToVote(set: StatefulSetFacts): boolean {
   return Boolean(set.app.provider ?? apparentQuorum(set));
 }
 
-/** The setting by which a PodDisruptionBudget allows no disruption even if all pods are ready. @internal */
+/** The setting by which a PodDisruptionBudget allows no disruption even if all pods are ready. */
 export function permanentLimit(
   { minAvailable = '0', maxUnavailable, expectedPods }: DisruptionBudgetFacts,
   { replicas }: StatefulSetFacts,
@@ -144,7 +142,7 @@ export function permanentLimit(
     : undefined;
 }
 
-/** Warns of kubernetes/kubernetes#130909, unless a kubelet shows that the control plane has the fix. @internal */
+/** Warns of kubernetes/kubernetes#130909, unless a kubelet shows that the control plane has the fix. */
 export function whyPauseIsIgnored(
   set: StatefulSetFacts,
   nodes: readonly NodeFacts[],

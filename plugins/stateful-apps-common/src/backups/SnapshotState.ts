@@ -7,7 +7,7 @@ export interface NamedDigest {
   name?: string;
 }
 
-/** A service instance in the catalog. @internal */
+/** A service instance in the catalog. */
 export interface CatalogService {
   /** For reports: the service with its node and address. */
   name: string;

@@ -22,7 +22,7 @@ const ACCESS_TYPES = new Map([
   ['bindingRules', 'binding rule'],
 ]);
 
-/** The Helm chart's components log in once, and do not notice that their token is gone. @internal */
+/** The Helm chart's components log in once, and do not notice that their token is gone. */
 export const AUTH_METHOD_ADVICE =
   "After the restore, restart everything that logged in through an auth method since the backup: with the Helm chart, the connect injector, the gateways and the pods with sidecars. If the backup is from another installation, first rerun the server-acl-init Job, because the restored auth methods trust that installation's Kubernetes cluster.";
 
@@ -105,7 +105,7 @@ function servicesVanish({ records }: Comparison): RestoreWarning {
   );
 }
 
-/** A session as its name and node. Its ID lets anyone release its locks, so it is never shown. @internal */
+/** A session as its name and node. Its ID lets anyone release its locks, so it is never shown. */
 export function holderOf(
   { locks: held, others }: SnapshotState,
   key: string,

@@ -14,7 +14,7 @@ const KEY_LISTS = {
   annotations: 'stateful-apps.io/added-annotations',
 };
 
-/** The target's own values win. The maps are replaced, because objects share them. @internal */
+/** The target's own values win. The maps are replaced, because objects share them. */
 export function fill(target: Metadata, added: Metadata): void {
   for (const field of FIELDS) {
     if (Object.keys(added[field] ?? {}).length > 0)
@@ -25,8 +25,6 @@ export function fill(target: Metadata, added: Metadata): void {
 /**
  * Adds labels and annotations to all objects of an app, its pod template and
  * its PVC templates. Selectors are unchanged.
- *
- * @internal
  */
 export function addMetadata(
   { objects, secrets }: AppManifests,
@@ -50,7 +48,7 @@ export function addMetadata(
   }
 }
 
-/** Keeps what {@link addMetadata} gave an existing app, with the values that it has now. @internal */
+/** Keeps what {@link addMetadata} gave an existing app, with the values that it has now. */
 export function keepAddedMetadata(
   manifests: AppManifests,
   live: Extract<KubernetesObject, { kind: 'StatefulSet' }>,

@@ -22,7 +22,7 @@ interface Marks {
   annotations?: Texts;
 }
 
-/** What the objects of one app have in common. @internal */
+/** What the objects of one app have in common. */
 export interface BuildContext {
   name: string;
   namespace: string;
@@ -70,7 +70,6 @@ function entityMarks({
   };
 }
 
-/** @internal */
 export function buildContext(
   request: CreateAppRequest,
   kind: AppOptions['kind'],

@@ -39,8 +39,6 @@ export function buildSecret(
 /**
  * The headless governing Service, which gives each pod its DNS name, and the
  * client Service.
- *
- * @internal
  */
 export function buildServices(
   context: BuildContext,
@@ -64,11 +62,7 @@ export function buildServices(
   ];
 }
 
-/**
- * A replica's data volume: a pod volume, a PVC template or neither.
- *
- * @internal
- */
+/** A replica's data volume: a pod volume, a PVC template or neither. */
 export function buildVolume(
   context: BuildContext,
   name: string,
@@ -106,7 +100,7 @@ export function buildVolume(
 
 type Claim = Extract<PersistenceOptions, { type: 'claim' }>;
 
-/** Fills in the defaults of the PVC options. @internal */
+/** Fills in the defaults of the PVC options. */
 export function resolveClaim(claim: Partial<Claim>): Claim {
   return {
     type: 'claim',
@@ -118,7 +112,7 @@ export function resolveClaim(claim: Partial<Claim>): Claim {
   };
 }
 
-/** The `imagePullSecrets` of a pod, if the options name any. @internal */
+/** The `imagePullSecrets` of a pod, if the options name any. */
 export function buildPullSecrets({ imagePullSecrets = [] }: AppOptions): {
   imagePullSecrets?: Array<{ name: string }>;
 } {
@@ -128,7 +122,7 @@ export function buildPullSecrets({ imagePullSecrets = [] }: AppOptions): {
     : {};
 }
 
-/** Keeps an app's pods apart. @internal */
+/** Keeps an app's pods apart. */
 export function buildAffinity(
   { selector }: BuildContext,
   { type, topologyKey }: ConsulOptions['antiAffinity'],
@@ -154,7 +148,7 @@ export function buildAffinity(
   }
 }
 
-/** Lets a drain evict one pod at a time. @internal */
+/** Lets a drain evict one pod at a time. */
 export function buildBudget(context: BuildContext): KubernetesObject {
   return {
     apiVersion: 'policy/v1',

@@ -18,10 +18,10 @@ const shared = z.object({
 });
 const defaultsSchema = shared.extend(agentFields).strict();
 
-/** The settings of a new app whose request leaves them open. @internal */
+/** The settings of a new app whose request leaves them open. */
 export type AppDefaults = z.infer<typeof defaultsSchema>;
 
-/** Keeps the defaults that an app was created with, so that its rerun does not get today's. @internal */
+/** Keeps the defaults that an app was created with, so that its rerun does not get today's. */
 export const ANNOTATION_DEFAULTS = 'stateful-apps.io/defaults';
 
 /** Small enough for most LimitRanges. A pod without requests is evicted first, and a quota rejects it. */
@@ -35,7 +35,6 @@ const REQUESTS = {
  *
  * @param config - The value of `statefulApps.create.defaults`.
  * @throws InputError that names the setting.
- * @internal
  */
 export function defaultsFor(options: AppOptions, config: unknown): AppDefaults {
   const { consul, nginx, ...general } = asRecord(config) ?? {};
@@ -63,7 +62,7 @@ export function defaultsFor(options: AppOptions, config: unknown): AppDefaults {
   }
 }
 
-/** The defaults that an existing app was created with. @internal */
+/** The defaults that an existing app was created with. */
 export function recordedDefaults({ metadata }: SetObject): AppDefaults {
   try {
     return defaultsSchema.parse(
@@ -76,7 +75,6 @@ export function recordedDefaults({ metadata }: SetObject): AppDefaults {
   }
 }
 
-/** @internal */
 export function recordDefaults(
   manifests: AppManifests,
   defaults: AppDefaults,
@@ -123,7 +121,7 @@ function mergeMaps(usual: unknown, asked: unknown): any {
     : asked ?? usual;
 }
 
-/** Completes a request. Maps and tolerations are merged by key, and the request's values win. @internal */
+/** Completes a request. Maps and tolerations are merged by key, and the request's values win. */
 export function withDefaults(
   request: CreateAppRequest,
   defaults: AppDefaults,

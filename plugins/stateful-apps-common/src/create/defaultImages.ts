@@ -1,6 +1,6 @@
 import { CreateAppRequest } from '../model';
 
-/** The built-in images. Consul's is the newest release that the project has run. @internal */
+/** The built-in images. Consul's is the newest release that the project has run. */
 export const DEFAULT_IMAGES = {
   consul: 'hashicorp/consul:1.22',
   nginx: 'nginx:stable',

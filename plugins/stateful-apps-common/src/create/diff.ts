@@ -40,8 +40,6 @@ function readMetadata(value: unknown): Record<string, unknown> {
 /**
  * An object without its status and server-maintained metadata. `{}` if the
  * value is not an object.
- *
- * @internal
  */
 function toComparable(object: unknown): Record<string, unknown> {
   const record = asRecord(object);
@@ -58,13 +56,12 @@ function toComparable(object: unknown): Record<string, unknown> {
  */
 const MAX_EDITS = 2000;
 
-/** @internal */
 interface DiffLine {
   sign: '+' | '-' | ' ';
   text: string;
 }
 
-/** A line diff, including the unchanged lines. @internal */
+/** A line diff, including the unchanged lines. */
 function diffLines(before: string[], after: string[]): DiffLine[] {
   const parts = diffArrays(before, after, { maxEditLength: MAX_EDITS }) ?? [
     { removed: true, added: false, value: before },
@@ -94,8 +91,6 @@ function mask(values: Values, other: Values, changed: string): Values {
 /**
  * Replaces a Secret's values with `<set>`, or `<changed>` for a value that
  * differs from before. Other objects are unchanged.
- *
- * @internal
  */
 function maskSecrets(before: Values, after: Values): [Values, Values] {
   if (before.kind !== 'Secret' && after.kind !== 'Secret') {
@@ -116,7 +111,7 @@ interface OpenLine {
   indent: number;
 }
 
-/** Keeps the changed YAML lines and their parent keys. @internal */
+/** Keeps the changed YAML lines and their parent keys. */
 function withParents(lines: DiffLine[]): DiffLine[] {
   const wanted = new Set<number>();
   // An added line's parent is an unchanged or added line, never a removed one.

@@ -78,11 +78,7 @@ export interface AppManifests {
 /** The label that names the kind of app: `consul` or `nginx`. @public */
 export const LABEL_NAME = 'app.kubernetes.io/name';
 
-/**
- * The images that an app's pods run, each with its path in the options.
- *
- * @internal
- */
+/** The images that an app's pods run, each with its path in the options. */
 export function imagesOf(
   options: AppOptions,
 ): Array<{ path: string[]; image: string }> {

@@ -2,7 +2,6 @@ import { PodOptions } from '../model/create';
 import { fill } from './addedMetadata';
 import { AppManifests, KubernetesObject } from './manifests';
 
-/** @internal */
 export const POD_OPTIONS = [
   'labels',
   'podAnnotations',
@@ -17,7 +16,7 @@ const KEY_LISTS = {
   podAnnotations: 'stateful-apps.io/pod-annotation-keys',
 };
 
-/** The options that have a value, so that an empty one renders like an absent one. @internal */
+/** The options that have a value, so that an empty one renders like an absent one. */
 export function resolvePodOptions(choices: PodOptions): PodOptions {
   return Object.fromEntries(
     POD_OPTIONS.filter(it => Object.keys(choices[it] ?? {}).length > 0).map(
@@ -26,7 +25,7 @@ export function resolvePodOptions(choices: PodOptions): PodOptions {
   );
 }
 
-/** Adds the options to an app's manifests. The app's own labels win. @internal */
+/** Adds the options to an app's manifests. The app's own labels win. */
 export function withPodOptions(
   manifests: AppManifests,
   options: PodOptions,
@@ -55,7 +54,6 @@ export function withPodOptions(
   return manifests;
 }
 
-/** @internal */
 export function readPodOptions({
   metadata,
   spec,

@@ -4,7 +4,7 @@ import type {
 } from 'kubernetes-types/core/v1';
 import { PodSecurity } from '../model';
 
-/** What Pod Security `restricted` requires of every container. @internal */
+/** What Pod Security `restricted` requires of every container. */
 export const RESTRICTED_CONTAINER: SecurityContext = {
   allowPrivilegeEscalation: false,
   capabilities: { drop: ['ALL'] },
@@ -14,8 +14,6 @@ export const RESTRICTED_CONTAINER: SecurityContext = {
  * What Pod Security `restricted` requires of a pod. With `arbitrary-uid` the
  * IDs are left to admission, because OpenShift rejects any outside the
  * namespace's range.
- *
- * @internal
  */
 export function restrictedPod(
   podSecurity: PodSecurity | undefined,
@@ -35,8 +33,6 @@ export function restrictedPod(
 /**
  * The `podSecurity` option for an action's input. `default` is omitted, so the
  * request is the same as one that does not name the option.
- *
- * @internal
  */
 export function resolvePodSecurity(
   choice: PodSecurity | 'default' | undefined,

@@ -81,7 +81,7 @@ function hasJoined(member: MemberView | undefined): boolean {
   );
 }
 
-/** The steps of a server of Consul; none for other apps. @internal */
+/** The steps of a server of Consul; none for other apps. */
 function memberSteps(
   view: AppView,
   identity: IdentityView,

@@ -78,7 +78,7 @@ function claimNotes({ objects }: AppManifests, path: string): string[] {
   ];
 }
 
-/** The instructions for applying the objects. @internal */
+/** The instructions for applying the objects. */
 function renderNotes(manifests: AppManifests, path: string): string {
   const { name, namespace } = manifests.objects.at(-1)!.metadata;
   const apply = shellCommand`kubectl apply --server-side --field-manager=stateful-apps -f ${path}`;

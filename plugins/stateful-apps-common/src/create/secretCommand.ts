@@ -71,8 +71,6 @@ function contentOf(need: SecretNeed): { first: string; from: string[] } {
 
 /**
  * The shell command that creates and labels a Secret, unless it already exists.
- *
- * @internal
  */
 export function secretCommand(need: SecretNeed): string {
   const { first, from } = contentOf(need);

@@ -10,7 +10,6 @@ const NEEDS_ESCAPE = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;
  * Escapes the characters that the YAML parser of Kubernetes would misread.
  *
  * @param text - JSON, or YAML that has such characters only in double quotes.
- * @internal
  */
 export function escapeForYaml(text: string): string {
   return text.replace(
@@ -32,8 +31,6 @@ function inOrder(object: object): object {
 /**
  * Conventional YAML: no anchors, no folded lines, and literal blocks for
  * multi-line text.
- *
- * @internal
  */
 export function toYaml(object: object): string {
   const document = new Document(inOrder(object), {

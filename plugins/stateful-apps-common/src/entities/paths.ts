@@ -34,7 +34,6 @@ export function entityPaths(ref: {
  * The link to one app: its entity's tab, which can show several apps, or else its own page.
  *
  * @param tabPath - The path of the Stateful tab, if the app has an entity.
- * @internal
  */
 export function appLink(
   ref: AppRef,

@@ -28,7 +28,7 @@ export interface EntityLike {
   };
 }
 
-/** The selection that an entity's annotations describe. @internal */
+/** The selection that an entity's annotations describe. */
 export interface EntitySelection {
   annotated: boolean;
   references?: StatefulSetReference[];
@@ -38,7 +38,6 @@ export interface EntitySelection {
   errors: string[];
 }
 
-/** @internal */
 export function readAnnotations(
   entity: EntityLike,
   clusters?: Iterable<string>,

@@ -13,7 +13,6 @@ import {
   readAnnotations,
 } from './readAnnotations';
 
-/** @internal */
 function matchesReference(
   reference: StatefulSetReference,
   app: AppRef,

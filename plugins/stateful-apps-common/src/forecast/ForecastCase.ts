@@ -5,7 +5,7 @@ import { AssessContext } from '../assess/context';
 import { assessMembers, MembersFinding } from '../assess/members/assessMembers';
 import { AppInputs, AppView, IdentityView } from '../model';
 
-/** What a forecast starts from: the app as it is now. @internal */
+/** What a forecast starts from: the app as it is now. */
 export interface ForecastCase {
   context: AssessContext;
   view: AppView;
@@ -21,7 +21,6 @@ export interface ForecastCase {
   assumesNode?: 'unless-excluded' | 'always';
 }
 
-/** @internal */
 export function createForecastCase(inputs: AppInputs): ForecastCase {
   const { context, view } = assessWithClock(inputs, 0);
   const consul = view.kind === 'consul' ? assessConsul(context) : undefined;

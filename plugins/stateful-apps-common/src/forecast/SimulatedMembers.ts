@@ -4,8 +4,6 @@ import { QuorumView } from '../model';
 /**
  * The simulated voters of an app that has a member health provider. Their
  * number never changes, because replicas do not change the membership.
- *
- * @internal
  */
 export class SimulatedMembers {
   /** Whether some member may not rejoin after its restart. */

@@ -12,7 +12,7 @@ import { Simulation } from './simulation/Simulation';
 
 const SUMMARY_SENTENCES = 3;
 
-/** What an operator, an autoscaler or an older Kubernetes would change about an answer. @internal */
+/** What an operator, an autoscaler or an older Kubernetes would change about an answer. */
 export function describeCaveats(
   simulation: Simulation,
   { type }: ForecastQuestion,
@@ -54,7 +54,7 @@ export function describeCaveats(
   ].flatMap(it => it || []);
 }
 
-/** The first sentence of an answer and the two that matter most, for a row of a list. `undefined` if it is that short. @internal */
+/** The first sentence of an answer and the two that matter most, for a row of a list. `undefined` if it is that short. */
 export function summarizeAnswer(
   simulation: Simulation,
   text: string,

@@ -2,7 +2,7 @@ import { ForecastOutcome } from '../model';
 import { ForecastCase } from './ForecastCase';
 import { reportNoReturn, Simulation } from './simulation/Simulation';
 
-/** Why a scale leaves the number of voters as it is, and the command that changes it. @internal */
+/** Why a scale leaves the number of voters as it is, and the command that changes it. */
 export function describeMembership(
   { context: { set }, members }: ForecastCase,
   replicas: number,
@@ -70,7 +70,7 @@ function outcomeSentences(
     : ['Writes continue.', ...rest];
 }
 
-/** Summarizes the outcome for an app that has a member health provider. @internal */
+/** Summarizes the outcome for an app that has a member health provider. */
 export function memberSentences(
   simulation: Simulation,
   outcome: ForecastOutcome,

@@ -147,7 +147,7 @@ function otherSentences(
   }
 }
 
-/** Summarizes the outcome. @internal */
+/** Summarizes the outcome. */
 export function describeOutcome(
   simulation: Simulation,
   outcome: ForecastOutcome,
@@ -187,7 +187,7 @@ const HEADLINES: Partial<Record<ForecastOutcome, string>> = {
   'data-lost': 'Data can be lost permanently.',
 };
 
-/** Summarizes a scenario that names the causes of its outcome itself. @internal */
+/** Summarizes a scenario that names the causes of its outcome itself. */
 export function describeCauses(
   { subject }: Simulation,
   outcome: ForecastOutcome,
@@ -199,7 +199,7 @@ export function describeCauses(
     .join(' ');
 }
 
-/** Why nothing would happen. @internal */
+/** Why nothing would happen. */
 export function describeNoEffect(
   { view, context }: ForecastCase,
   question: ForecastQuestion,

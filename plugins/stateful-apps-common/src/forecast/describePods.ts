@@ -30,7 +30,6 @@ function clearedVolumes(
     .filter(it => it.content === content && isClearedWithPod(it));
 }
 
-/** @internal */
 export function stoppedSlots({ subject, stopped }: Simulation): IdentitySlot[] {
   return subject.context.slots.filter(it => stopped.has(it.ordinal));
 }
@@ -72,7 +71,7 @@ function needsNoMajority({ subject: { context } }: Simulation): boolean {
   );
 }
 
-/** Whether a replica or a sibling serves every client throughout. @internal */
+/** Whether a replica or a sibling serves every client throughout. */
 export function staysAvailable(simulation: Simulation): boolean {
   const { context, view } = simulation.subject;
   const { votes } = replicationEvidence(context).known;
@@ -99,7 +98,7 @@ function doubtfulMajority(simulation: Simulation): string | undefined {
     : undefined;
 }
 
-/** Why an app whose quorum cannot be counted may have none. @internal */
+/** Why an app whose quorum cannot be counted may have none. */
 function lostMajority({
   set,
   fewestReady,
@@ -119,7 +118,7 @@ function lostMajority({
   return `${quorum.because}. With ${fewestReady} of ${quorum.voters} ready, writes may stop.`;
 }
 
-/** The outcome of a scenario that Kubernetes completes, if the app itself may still be harmed. @internal */
+/** The outcome of a scenario that Kubernetes completes, if the app itself may still be harmed. */
 export function doubtfulOutcome(
   simulation: Simulation,
 ): ForecastOutcome | undefined {
@@ -138,7 +137,7 @@ export function doubtfulOutcome(
     : undefined;
 }
 
-/** What a failover means for writes, if the primary stops. @internal */
+/** What a failover means for writes, if the primary stops. */
 function describeFailover(simulation: Simulation): string | undefined {
   const { context } = simulation.subject;
   const primary =
@@ -151,7 +150,7 @@ function describeFailover(simulation: Simulation): string | undefined {
   );
 }
 
-/** What every scenario says about the app's own reaction to stopped pods. @internal */
+/** What every scenario says about the app's own reaction to stopped pods. */
 export function describeReactions(simulation: Simulation): string[] {
   const { set, replicas, stopped, subject } = simulation;
   const startsPods =
@@ -164,7 +163,7 @@ export function describeReactions(simulation: Simulation): string[] {
   ].flatMap(it => it || []);
 }
 
-/** Whether no replica or sibling serves until an operator acts. @internal */
+/** Whether no replica or sibling serves until an operator acts. */
 export function staysDown({ pods, waiting, subject }: Simulation): boolean {
   return (
     pods.size === 0 &&
@@ -173,7 +172,7 @@ export function staysDown({ pods, waiting, subject }: Simulation): boolean {
   );
 }
 
-/** Says that a drain takes the app down, and what brings it back. @internal */
+/** Says that a drain takes the app down, and what brings it back. */
 export function describeOutage(simulation: Simulation): string | undefined {
   const { drained } = simulation;
   return drained && staysDown(simulation)
@@ -225,7 +224,6 @@ function availability(simulation: Simulation): string[] {
   return sentences;
 }
 
-/** @internal */
 export function describeDoubtfulFiles(
   simulation: Simulation,
 ): string | undefined {
@@ -235,7 +233,7 @@ export function describeDoubtfulFiles(
     : undefined;
 }
 
-/** What happens to the data and to the other files of the stopped pods. @internal */
+/** What happens to the data and to the other files of the stopped pods. */
 export function describeFiles(simulation: Simulation): string[] {
   const lost = simulation.steps.flatMap(step => step.lost);
   const guessed = clearedVolumes(simulation, undefined).filter(
@@ -271,8 +269,6 @@ const BLOCKERS = 3;
 /**
  * Summarizes a forecast for an app on which only Kubernetes reports: what blocks
  * the change, which pods are down, what is lost, and last what is unknown.
- *
- * @internal
  */
 export function describePods(simulation: Simulation): string {
   const { steps, marks, stopped, replicas, set } = simulation;

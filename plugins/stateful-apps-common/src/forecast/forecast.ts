@@ -65,8 +65,6 @@ function simulate(
 /**
  * Simulates a scenario once, with every unknown taken as either the best or the
  * worst case.
- *
- * @internal
  */
 export function runQuestion(
   subject: ForecastCase,
@@ -128,7 +126,7 @@ function withRejectedPods(
     : { outcome, sentence: `${sentence} ${cause}`, steps, notKnown };
 }
 
-/** What a forecast for one app takes for granted. @internal */
+/** What a forecast for one app takes for granted. */
 export function notCheckedByForecast({ recovery }: AppInputs): string[] {
   return recovery?.podRejection
     ? []
@@ -156,8 +154,6 @@ function whyNoForecast(
 /**
  * Simulates a scenario in the worst and the best case. If their outcomes
  * differ, the outcome is `unknown`.
- *
- * @internal
  */
 export function answerQuestion(
   subject: ForecastCase,

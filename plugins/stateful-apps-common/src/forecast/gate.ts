@@ -16,7 +16,7 @@ const PASSING: readonly string[] = [
   'NodeLost',
 ];
 
-/** Whether waiting can make an app healthy. @internal */
+/** Whether waiting can make an app healthy. */
 export function isRecovering(verdict: AppVerdict): boolean {
   const { state, reason } = verdict.escalatedFrom ?? verdict;
   return (
@@ -24,7 +24,7 @@ export function isRecovering(verdict: AppVerdict): boolean {
   );
 }
 
-/** Parses `shop/db=data-lost`, which may begin with the cluster. `undefined` if it is invalid. @internal */
+/** Parses `shop/db=data-lost`, which may begin with the cluster. `undefined` if it is invalid. */
 export function parseAcceptance(
   text: string,
 ): { app: string; accepts: string } | undefined {
@@ -43,7 +43,6 @@ export function parseAcceptance(
  * Decides whether a pipeline may go ahead. It waits only for what can recover.
  *
  * @param apps - `mayRecover` is set if the app or one of its siblings is recovering.
- * @internal
  */
 export function decideGate(
   apps: ReadonlyArray<

@@ -20,7 +20,7 @@ function isUnpinnedHostPath(
   );
 }
 
-/** The data volumes that stay on a replica's node, although its next pod may start on another. @internal */
+/** The data volumes that stay on a replica's node, although its next pod may start on another. */
 export function hostPathsLeftBy(
   context: AssessContext,
   slot: IdentitySlot,
@@ -35,7 +35,7 @@ export function hostPathsLeftBy(
   return volumes.length === 0 || isTiedToNode(context, slot) ? [] : volumes;
 }
 
-/** Warns that the next pods of these replicas may not find their data. @internal */
+/** Warns that the next pods of these replicas may not find their data. */
 export function describeHostPaths(
   context: AssessContext,
   slots: readonly IdentitySlot[],

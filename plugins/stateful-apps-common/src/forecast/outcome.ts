@@ -24,7 +24,7 @@ function endsWithLess({
   );
 }
 
-/** The worst outcome that applies. @internal */
+/** The worst outcome that applies. */
 export function classifyOutcome(simulation: Simulation): ForecastOutcome {
   const { marks, members, raft, replicas, steps, subject } = simulation;
   if (steps.length === 0) return 'unaffected';
@@ -56,8 +56,6 @@ const WAITING: Partial<Record<ForecastBlocker['reason'], FailureMode>> = {
 /**
  * The reason code that the assessment would report afterwards; `undefined` if
  * the forecast does not determine it.
- *
- * @internal
  */
 export function predictVerdict(
   { isConsul, members, replicas, waiting, pods, set }: Simulation,

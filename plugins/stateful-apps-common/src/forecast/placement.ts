@@ -13,18 +13,14 @@ import { ForecastBlocker, NodeFacts } from '../model';
 import { NodeRequirement } from '../model/scheduling';
 import { joinNames } from './wording';
 
-/** Where a replica's next pod could run. @internal */
+/** Where a replica's next pod could run. */
 type Placement =
   | { found: 'yes'; node: string }
   | { found: 'no'; blocker: ForecastBlocker }
   /** `node` passes every constraint that is modeled. */
   | { found: 'unknown'; why: string; node?: string };
 
-/**
- * The nodes that pods occupy, and the nodes that are unschedulable.
- *
- * @internal
- */
+/** The nodes that pods occupy, and the nodes that are unschedulable. */
 interface Occupancy {
   /** The node of each pod, by ordinal. */
   pods: ReadonlyMap<number, string>;
@@ -37,8 +33,6 @@ interface Occupancy {
 
 /**
  * Whether a node could run a replica with a new volume, now or once it is replaced.
- *
- * @internal
  */
 export function mayRunReplica(
   context: AssessContext,
@@ -55,7 +49,7 @@ export function mayRunReplica(
   return !isReserved && matchesNode(context.set.placement?.nodeTerms, node);
 }
 
-/** Whether a replica's node affinity, its PVCs or the cluster leave it only one node. Cordons do not count. @internal */
+/** Whether a replica's node affinity, its PVCs or the cluster leave it only one node. Cordons do not count. */
 export function isTiedToNode(
   context: AssessContext,
   slot: IdentitySlot,
@@ -149,7 +143,7 @@ function blockerOf(
   }
 }
 
-/** Picks a node for a replica's next pod: its present node, or else one without another replica. @internal */
+/** Picks a node for a replica's next pod: its present node, or else one without another replica. */
 export function findPlacement(
   context: AssessContext,
   ordinal: number,

@@ -5,7 +5,7 @@ import { IdentityView, StatefulSetFacts } from '../model';
 import { secondsToVoteAfter } from './typicalDurations';
 import { joinNames } from './wording';
 
-/** A boolean that may be unknown. @internal */
+/** A boolean that may be unknown. */
 export type Tristate = 'yes' | 'no' | 'unknown';
 
 /**
@@ -30,8 +30,6 @@ function areRecreated(
  * The statement that new web pods get their pages again, without the edits.
  *
  * @returns `undefined` if the pages of these replicas outlive their pods.
- *
- * @internal
  */
 export function describeLostEdits(
   { set, slots }: AssessContext,
@@ -65,8 +63,6 @@ export function describeLostEdits(
  * Whether a replica's next pod has the current pod's data.
  *
  * @param loses - only the pod, or its node too.
- *
- * @internal
  */
 export function keepsData(
   set: StatefulSetFacts,
@@ -101,11 +97,7 @@ export function keepsData(
 /** Seconds within which a leaving server is removed from Raft. */
 const OUT_OF_RAFT = 5;
 
-/**
- * Whether a Consul server leaves the cluster when its pod is deleted.
- *
- * @internal
- */
+/** Whether a Consul server leaves the cluster when its pod is deleted. */
 export function leavesGracefully(set: StatefulSetFacts): Tristate {
   const { app, terminationGracePeriodSeconds } = set;
   const { consul, endpoint } = app;
@@ -122,12 +114,12 @@ export function leavesGracefully(set: StatefulSetFacts): Tristate {
   return needsToken || needsAddress ? 'unknown' : 'yes';
 }
 
-/** {@link secondsToVoteAfter} for the servers of a StatefulSet. @internal */
+/** {@link secondsToVoteAfter} for the servers of a StatefulSet. */
 export function secondsToVote(set: StatefulSetFacts): number {
   return secondsToVoteAfter(leavesGracefully(set) === 'yes');
 }
 
-/** Whether a new pod is ready only once it has recovered. Nothing else makes a PodDisruptionBudget hold. @internal */
+/** Whether a new pod is ready only once it has recovered. Nothing else makes a PodDisruptionBudget hold. */
 export function isReadyWhenRecovered(set: StatefulSetFacts): boolean {
   const { consul, provider } = set.app;
   if (!consul)

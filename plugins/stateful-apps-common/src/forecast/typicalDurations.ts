@@ -2,8 +2,6 @@
  * Typical durations as ranges, in seconds. Measured on Consul 1.22 and
  * Kubernetes 1.34 with images already pulled. Other clusters have the same
  * order of events but different figures.
- *
- * @internal
  */
 export const TYPICAL_DURATIONS = {
   /** `consul leave`: 5 s to drain, up to 5 s until the server is out of raft. */
@@ -34,7 +32,7 @@ export const TYPICAL_DURATIONS = {
   cleanUp: [8, 26],
 } as const satisfies Record<string, readonly [number, number]>;
 
-/** The time after which a replaced Consul server is usually a voter again. @internal */
+/** The time after which a replaced Consul server is usually a voter again. */
 export function secondsToVoteAfter(hasLeft: boolean): number {
   return TYPICAL_DURATIONS[hasLeft ? 'vote' : 'rejoin'][1] + 10;
 }

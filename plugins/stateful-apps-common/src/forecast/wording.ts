@@ -1,7 +1,7 @@
 import { nameVolumes } from '../assess/dataSurvival';
 import { VolumeView } from '../model';
 
-/** The verb that agrees with a number of names. @internal */
+/** The verb that agrees with a number of names. */
 export function pluralizeVerb(
   names: { length: number },
   one: string,
@@ -13,7 +13,7 @@ export function pluralizeVerb(
 /** As many names as fit into a sentence. */
 const NAMES = 4;
 
-/** Names as a sentence has them: `a`, `a and b`, `a, b and 7 more`. @internal */
+/** Names as a sentence has them: `a`, `a and b`, `a, b and 7 more`. */
 export function joinNames(names: readonly string[]): string {
   const shown =
     names.length > NAMES
@@ -24,12 +24,12 @@ export function joinNames(names: readonly string[]): string {
     : `${shown.slice(0, -1).join(', ')} and ${shown[shown.length - 1]}`;
 }
 
-/** The statement that replicas lose their data. @internal */
+/** The statement that replicas lose their data. */
 export function describeDataLoss(names: readonly string[]): string {
   return `The data that ${joinNames(names)} had on disk is lost.`;
 }
 
-/** The statement that scratch space is cleared. @internal */
+/** The statement that scratch space is cleared. */
 export function describeScratch(volumes: readonly VolumeView[]): string {
   const isGuess = volumes.some(it => it.isGuess || !it.content);
   return `Files in ${nameVolumes(volumes)} are cleared (${

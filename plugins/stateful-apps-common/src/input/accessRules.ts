@@ -169,7 +169,7 @@ export function ownersOfNamespace(
   )?.owners;
 }
 
-/** Whether a token reads logs only where its rules apply. A mistake never lifts that limit. @internal */
+/** Whether a token reads logs only where its rules apply. A mistake never lifts that limit. */
 export function limitsLogsOf(rules: AccessRules, subject: string): boolean {
   return (
     rules.isUnreadable ||

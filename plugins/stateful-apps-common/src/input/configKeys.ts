@@ -1,4 +1,4 @@
-/** The keys of a config object, or of each item of a list. `true` ends the check. @internal */
+/** The keys of a config object, or of each item of a list. `true` ends the check. */
 export interface ConfigKeys {
   [key: string]: ConfigKeys | true;
 }
@@ -17,8 +17,6 @@ const writableCluster = { ...keys('name', 'namespaces'), ...token };
 /**
  * Every key below `statefulApps`. Backstage does not check keys at start-up and
  * has no schema at run time, so a test keeps this equal to the config.d.ts files.
- *
- * @internal
  */
 export const CONFIG_KEYS: ConfigKeys = {
   access: {

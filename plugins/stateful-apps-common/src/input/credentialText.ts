@@ -1,4 +1,4 @@
-/** A token, certificate or key as it was meant. Messages never contain the value. @internal */
+/** A token, certificate or key as it was meant. Messages never contain the value. */
 export interface CredentialText {
   /** Absent if the value cannot be used. */
   text?: string;

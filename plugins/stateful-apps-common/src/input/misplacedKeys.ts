@@ -57,7 +57,6 @@ function lacks(value: unknown, path: string[], parents: number): boolean {
  * Finds known keys at the wrong depth, once for each setting that could be meant.
  *
  * @param config - The whole app config, because a section can slip out of `statefulApps`.
- * @internal
  */
 export function findMisplacedKeys(config: unknown): MisplacedKey[] {
   function* visit(value: unknown, at: Setting): Iterable<MisplacedKey> {

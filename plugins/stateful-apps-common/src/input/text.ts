@@ -11,7 +11,7 @@ export function splitList(text: string): string[] {
   return text.split(/[\s,;]+/).filter(Boolean);
 }
 
-/** The valid value that `text` is most likely a typo of, if one is close enough. @internal */
+/** The valid value that `text` is most likely a typo of, if one is close enough. */
 export function nearest(
   text: string,
   valid: Iterable<string>,
@@ -40,7 +40,7 @@ export function didYouMean(text: string, valid: Iterable<string>): string {
   return match === undefined ? '' : ` Did you mean ${quoteValue(match)}?`;
 }
 
-/** Quotes and shortens a value for a message. @internal */
+/** Quotes and shortens a value for a message. */
 export function quoteValue(text: string): string {
   return JSON.stringify(text.length > 120 ? `${text.slice(0, 119)}…` : text);
 }

@@ -29,7 +29,7 @@ export function classifyAdmission(
     : 'unknown';
 }
 
-/** Whether a rejection can end without a change to the pod. @internal */
+/** Whether a rejection can end without a change to the pod. */
 export function isAdmissionOutage(message: string): boolean {
   return OUTAGE.test(message) && !isPolicyDenial(message);
 }
@@ -43,7 +43,7 @@ export function isPolicyDenial(message: string): boolean {
 export const NAME_THE_POLICY =
   'If the rule concerns only who sends the request, an administrator can add it to statefulApps.senderOnlyPolicies.';
 
-/** Whether one of these policies or webhooks has rejected the write. @internal */
+/** Whether one of these policies or webhooks has rejected the write. */
 export function isDeniedBy(
   message: string,
   names: readonly string[] = [],

@@ -17,7 +17,6 @@ export function isKustomized({
  *
  * @param set - Facts have the `labels`, and a view has the `source`.
  * @param assignment - `key=value`, already quoted for the shell.
- * @internal
  */
 export function annotateCommand(
   set: {

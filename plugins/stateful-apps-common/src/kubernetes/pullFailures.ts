@@ -1,4 +1,4 @@
-/** The waiting reasons of a container that cannot get its image, and what each says about the container. @internal */
+/** The waiting reasons of a container that cannot get its image, and what each says about the container. */
 export const PULL_FAILURES: ReadonlyMap<string, string> = new Map([
   ['ErrImagePull', 'cannot pull its image'],
   ['ImagePullBackOff', 'cannot pull its image'],
@@ -13,7 +13,7 @@ export const PULL_FAILURES: ReadonlyMap<string, string> = new Map([
   ],
 ]);
 
-/** Whether the kubelet has stopped trying for now. A first failed pull is retried at once. @internal */
+/** Whether the kubelet has stopped trying for now. A first failed pull is retried at once. */
 export function isPullStuck(reason = ''): boolean {
   return PULL_FAILURES.has(reason) && reason !== 'ErrImagePull';
 }

@@ -1,9 +1,9 @@
 import { quote } from './shell';
 
-/** Runs the copy of `connect` that the installer puts in a Backstage repository. @internal */
+/** Runs the copy of `connect` that the installer puts in a Backstage repository. */
 export const CONNECT = 'node dist-packages/connect.mjs';
 
-/** Where an RBAC permission is missing. @internal */
+/** Where an RBAC permission is missing. */
 export interface GrantPlace {
   cluster?: string;
   /** One name, or several with commas. Absent for the whole cluster. */

@@ -3,7 +3,7 @@ import { EventFacts } from '../model';
 /** The kubelet's events that quote the command or the output of a probe or hook. */
 const QUOTING = /^(?:Unhealthy|ProbeWarning|Failed\w+Hook)$/;
 
-/** An event's message, as every viewer of the app may read it. @internal */
+/** An event's message, as every viewer of the app may read it. */
 export function publicMessage({ reason, message }: EventFacts): string {
   return QUOTING.test(reason) ? `see the pod's ${reason} event` : message;
 }

@@ -1,14 +1,14 @@
 /** As many names as fit into a sentence. */
 const SHOWN = 3;
 
-/** `a, b`, or `a, b, c and 4 more`. @internal */
+/** `a, b`, or `a, b, c and 4 more`. */
 export function listFirst(names: readonly string[]): string {
   const more = names.length - SHOWN;
   const first = names.slice(0, SHOWN).join(', ');
   return more > 0 ? `${first} and ${more} more` : first;
 }
 
-/** `a`, `a and b`, `a, b and c`. @internal */
+/** `a`, `a and b`, `a, b and c`. */
 export function listNames(names: readonly string[]): string {
   const [last, ...others] = [...names].reverse();
   return others.length > 0
@@ -16,7 +16,7 @@ export function listNames(names: readonly string[]): string {
     : last ?? '';
 }
 
-/** An ISO 8601 timestamp without fractional seconds. @internal */
+/** An ISO 8601 timestamp without fractional seconds. */
 export function wholeSeconds(instant: string): string {
   return instant.replace(/\.\d+/, '');
 }

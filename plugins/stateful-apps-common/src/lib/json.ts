@@ -1,17 +1,17 @@
 import { cleanText } from './text';
 
-/** A safe integer, or `undefined`. @internal */
+/** A safe integer, or `undefined`. */
 export function asInteger(value: unknown): number | undefined {
   return Number.isSafeInteger(value) ? (value as number) : undefined;
 }
 
-/** A non-negative integer, or `fallback`. @internal */
+/** A non-negative integer, or `fallback`. */
 export function asCount(value: unknown, fallback = 0): number {
   const count = asInteger(value);
   return count !== undefined && count >= 0 ? count : fallback;
 }
 
-/** `true` or `false`; `undefined` for everything else. @internal */
+/** `true` or `false`; `undefined` for everything else. */
 export function asFlag(value: unknown): boolean | undefined {
   return typeof value === 'boolean' ? value : undefined;
 }
@@ -21,8 +21,6 @@ const IDENTIFIER = /^[\w.:[\]-]{1,256}$/;
 /**
  * A node ID, address or datacenter name. Allows only letters, digits and
  * `._:[]-`, because these values end up in commands that users paste.
- *
- * @internal
  */
 export function asIdentifier(value: unknown): string | undefined {
   return typeof value === 'string' && IDENTIFIER.test(value)
@@ -33,13 +31,13 @@ export function asIdentifier(value: unknown): string | undefined {
 const RFC_3339 =
   /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:\d\d)$/;
 
-/** An RFC 3339 timestamp, or `undefined`. @internal */
+/** An RFC 3339 timestamp, or `undefined`. */
 export function asTimestamp(value: unknown): string | undefined {
   if (typeof value !== 'string' || !RFC_3339.test(value)) return undefined;
   return Number.isNaN(Date.parse(value)) ? undefined : value;
 }
 
-/** The first `limit` items of a JSON array; empty for everything else. @internal */
+/** The first `limit` items of a JSON array; empty for everything else. */
 export function asList(value: unknown, limit: number): unknown[] {
   if (!Array.isArray(value)) return [];
   return value.length > limit ? value.slice(0, limit) : value;
@@ -48,15 +46,13 @@ export function asList(value: unknown, limit: number): unknown[] {
 /**
  * A string that identifies something. It is accepted unchanged or not at all,
  * because a cleaned name would identify something else.
- *
- * @internal
  */
 export function asName(value: unknown, limit: number): string | undefined {
   if (typeof value !== 'string' || value === '') return undefined;
   return cleanText(value, limit) === value ? value : undefined;
 }
 
-/** The value as a JSON object; `undefined` for everything else. @internal */
+/** The value as a JSON object; `undefined` for everything else. */
 export function asRecord(value: unknown): Record<string, unknown> | undefined {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
     ? (value as Record<string, unknown>)
@@ -66,8 +62,6 @@ export function asRecord(value: unknown): Record<string, unknown> | undefined {
 /**
  * Ends external text with exactly one full stop, unless it ends in `?`, `!` or
  * `…`.
- *
- * @internal
  */
 export function asSentence(text: string): string {
   let end = text.length;
@@ -79,8 +73,6 @@ export function asSentence(text: string): string {
 /**
  * A string, cleaned and truncated to `limit`; `undefined` if it is empty or not
  * a string.
- *
- * @internal
  */
 export function asText(value: unknown, limit: number): string | undefined {
   if (typeof value !== 'string') return undefined;
@@ -91,8 +83,6 @@ export function asText(value: unknown, limit: number): string | undefined {
  * A string map such as labels. It has no prototype, because a key may be
  * `constructor` or `__proto__`. Entries that are not strings or are too long
  * are dropped.
- *
- * @internal
  */
 export function asTextMap(
   value: unknown,

@@ -2,7 +2,7 @@ import { StatefulSetFacts } from '../model';
 
 const PLAIN = /^[\w@%+=:,./-]+$/;
 
-/** Quotes a word for a POSIX shell, if necessary. @internal */
+/** Quotes a word for a POSIX shell, if necessary. */
 export function quote(word: string): string {
   return PLAIN.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
@@ -35,8 +35,6 @@ export function shellCommand(
  * @param pod - a name that the API server validated, or a shell variable.
  * @param command - already quoted for a shell.
  * @param input - whether the command reads standard input.
- *
- * @internal
  */
 export function execCommand(
   { namespace = '', app }: StatefulSetFacts,
@@ -57,8 +55,6 @@ export function execCommand(
  * server. Works only for endpoints that need no ACL token.
  *
  * @param path - below `/v1/`.
- *
- * @internal
  */
 export function serverRequestCommand(
   set: StatefulSetFacts,
@@ -68,7 +64,7 @@ export function serverRequestCommand(
   return `kubectl get --raw ${quote(serverPath(set, pod, path))}`;
 }
 
-/** The pod proxy path of a server's HTTP API. @internal */
+/** The pod proxy path of a server's HTTP API. */
 export function serverPath(
   { namespace, app }: StatefulSetFacts,
   pod: string,
@@ -79,7 +75,7 @@ export function serverPath(
   return `/api/v1/namespaces/${namespace}/pods/${server}/proxy/v1/${path}`;
 }
 
-/** The command that merges fields into a StatefulSet's spec. @internal */
+/** The command that merges fields into a StatefulSet's spec. */
 export function patchSpecCommand(
   { namespace, name }: StatefulSetFacts,
   spec: object,
@@ -91,8 +87,6 @@ export function patchSpecCommand(
 /**
  * The command that deletes an object and creates it from `file`. A refused
  * create would leave nothing, so a dry run under a free name comes first.
- *
- * @internal
  */
 export function recreateCommand(
   kind: string,

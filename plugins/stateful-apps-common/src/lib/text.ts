@@ -1,4 +1,4 @@
-/** A slice keeps the whole text it was cut from in memory; a copy does not. @internal */
+/** A slice keeps the whole text it was cut from in memory; a copy does not. */
 export function detachString(text: string): string {
   return JSON.parse(JSON.stringify(text)) as string;
 }
@@ -61,7 +61,7 @@ export function escapeMarkdown(text: string): string {
   );
 }
 
-/** The items of a list of names, however it was separated or quoted. @internal */
+/** The items of a list of names, however it was separated or quoted. */
 export function splitNames(text: string): string[] {
   return text.split(/[\s,;"'[\]]+/).filter(item => item !== '' && item !== '-');
 }

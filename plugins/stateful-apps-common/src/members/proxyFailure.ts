@@ -3,7 +3,7 @@ import { asRecord, asSentence } from '../lib/json';
 import { cleanText } from '../lib/text';
 import { ProbeError, ProbeErrorKind } from '../model';
 
-/** Decodes a body as UTF-8. Invalid bytes become U+FFFD. @internal */
+/** Decodes a body as UTF-8. Invalid bytes become U+FFFD. */
 export function bodyText(body: Uint8Array | string): string {
   return typeof body === 'string' ? body : new TextDecoder().decode(body);
 }
@@ -47,8 +47,6 @@ const NEXT_STEPS: Partial<Record<ProbeErrorKind, string>> = {
  * connection refused, forbidden).
  *
  * @returns `undefined` if the response came from the member itself.
- *
- * @internal
  */
 export function readProxyFailure(
   endpoint: string,

@@ -47,7 +47,7 @@ function decodeReference(
   return code > 0 && code <= 0x10ffff ? String.fromCodePoint(code) : whole;
 }
 
-/** Text of the first `<title>` of a page; `undefined` without one. @internal */
+/** Text of the first `<title>` of a page; `undefined` without one. */
 export function readTitle(html: string): string | undefined {
   const head = html.slice(0, SEARCHED_LENGTH);
   const opening = OPENING.exec(head);

@@ -1,2 +1,2 @@
-/** Precedes a token's subject where a user's entity reference would stand. @internal */
+/** Precedes a token's subject where a user's entity reference would stand. */
 export const SERVICE_PREFIX = 'service:';

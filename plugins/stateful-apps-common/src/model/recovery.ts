@@ -43,14 +43,14 @@ export interface RecoveryCheckView {
   asOf: string;
 }
 
-/** The name of each recovery within a sentence. @internal */
+/** The name of each recovery within a sentence. */
 export const RECOVERY_NAMES: Record<RecoveryScenario, string> = {
   'majority-lost': 'the quorum repair',
   'all-lost': 'the recovery from losing all servers',
   'restore-volumes': 'the restore of the volume snapshots',
 };
 
-/** Whether the app has a recovery to check. @internal */
+/** Whether the app has a recovery to check. */
 export function hasRecovery({ kind, snapshots }: AppView): boolean {
   return (
     kind === 'consul' || Boolean(snapshots?.newestAt && !snapshots.notRestored)

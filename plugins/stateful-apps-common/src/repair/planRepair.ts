@@ -42,7 +42,7 @@ function lastToPass(guards: readonly GuardResult[]): GuardResult | undefined {
   return pending.sort((a, b) => a.passesAt!.localeCompare(b.passesAt!)).at(-1);
 }
 
-/** How the surviving servers are recovered. @internal */
+/** How the surviving servers are recovered. */
 export function planStrategy(facts: RepairFacts): {
   strategy: RepairStrategy;
   steps: RepairStep[];
@@ -57,8 +57,6 @@ export function planStrategy(facts: RepairFacts): {
  * not pass, the plan names it and has no steps.
  *
  * @returns `undefined` for an app that is not Consul.
- *
- * @internal
  */
 function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
   const facts = gatherRepairFacts(inputs);

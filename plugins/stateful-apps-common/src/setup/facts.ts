@@ -96,7 +96,7 @@ export type SetupClusterFacts = { name: string } & (
     }
 );
 
-/** A feature that is disabled by default. @internal */
+/** A feature that is disabled by default. */
 export interface SetupFeatureFacts {
   /** The value of its `enabled` setting. */
   isRequested: boolean;

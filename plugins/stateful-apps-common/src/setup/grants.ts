@@ -1,7 +1,7 @@
 /** A cluster credential, by what it is used for. @internal */
 export type SetupCredential = 'read' | 'probe' | 'create' | 'repair' | 'backup';
 
-/** A part of a role in docs/rbac that is checked as a whole. @internal */
+/** A part of a role in docs/rbac that is checked as a whole. */
 export type SetupGrantName =
   | 'read'
   | 'read-cluster'
@@ -25,7 +25,7 @@ export type SetupGrantName =
   | 'backup'
   | 'backup-forward';
 
-/** An RBAC permission, in the form of an access review. @internal */
+/** An RBAC permission, in the form of an access review. */
 export interface SetupPermission {
   verb: string;
   group: string;

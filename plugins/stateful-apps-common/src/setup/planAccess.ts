@@ -9,7 +9,7 @@ import {
 /** The most namespaces that one run checks, per cluster and credential. */
 export const MAX_NAMESPACES = 10;
 
-/** A running pod of a Consul or web app. @internal */
+/** A running pod of a Consul or web app. */
 export interface SetupPod {
   name: string;
   scheme: string;
@@ -35,7 +35,7 @@ export interface SetupScope {
   podIn(namespace: string): SetupPod | undefined;
 }
 
-/** The access reviews of one grant, in one namespace or in the whole cluster. @internal */
+/** The access reviews of one grant, in one namespace or in the whole cluster. */
 export interface SetupReview {
   grant: SetupGrantName;
   namespace?: string;
@@ -44,7 +44,7 @@ export interface SetupReview {
   permissions: SetupPermission[];
 }
 
-/** The access reviews of one credential. @internal */
+/** The access reviews of one credential. */
 export interface SetupAccessPlan {
   reviews: SetupReview[];
   /** The namespaces that are reviewed. */

@@ -1,4 +1,4 @@
-/** When a token expires, from its own claims. @internal */
+/** When a token expires, from its own claims. */
 export interface TokenLifetime {
   /** ISO 8601. */
   expiresAt: string;

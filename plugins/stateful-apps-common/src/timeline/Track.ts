@@ -6,7 +6,7 @@ import {
   TimelineEntry,
 } from '../model';
 
-/** The inputs and the resulting view of an app at one moment. @internal */
+/** The inputs and the resulting view of an app at one moment. */
 export interface Observation {
   inputs: AppInputs;
   view: AppView;
@@ -38,7 +38,7 @@ export interface TimelineChange {
  */
 export type TimelineMarks = ReadonlyMap<string, string>;
 
-/** Whether the data of a resource is complete and current. @internal */
+/** Whether the data of a resource is complete and current. */
 export function isKnown(
   { freshness }: AppInputs,
   resource: ResourceName,
@@ -48,7 +48,7 @@ export function isKnown(
   );
 }
 
-/** A change in a tracked value. @internal */
+/** A change in a tracked value. */
 export interface TrackChange {
   subject: string;
   /** Left out where the subject is new. */
@@ -57,18 +57,12 @@ export interface TrackChange {
   to?: string;
 }
 
-/**
- * A timeline entry whose timestamp defaults to that of the observation.
- *
- * @internal
- */
+/** A timeline entry whose timestamp defaults to that of the observation. */
 export type EntryDraft = Omit<TimelineEntry, 'at'> & { at?: string };
 
 /**
  * One kind of value that a timeline tracks. The track's first observation only
  * sets the baseline and creates no entries.
- *
- * @internal
  */
 export interface Track {
   name: string;

@@ -20,7 +20,7 @@ const FIELDS: Record<
   }),
 };
 
-/** Changes to the StatefulSet, from any source. @internal */
+/** Changes to the StatefulSet, from any source. */
 export const setTrack: Track = {
   name: 'set',
   read({ inputs }) {
@@ -71,7 +71,7 @@ function valueOf({ state, reason }: Verdict): string {
   return tellsReason ? `${state} ${reason}` : state;
 }
 
-/** The status of the whole app. @internal */
+/** The status of the whole app. */
 export const verdictTrack: Track = {
   name: 'verdict',
   tellsFirst: true,

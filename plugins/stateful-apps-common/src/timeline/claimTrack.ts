@@ -49,7 +49,7 @@ function describeDeletion({ subject }: TrackChange): EntryDraft {
   };
 }
 
-/** The PVCs of the replicas, including leftover PVCs. @internal */
+/** The PVCs of the replicas, including leftover PVCs. */
 export const claimTrack: Track = {
   name: 'claim',
   read({ inputs }) {

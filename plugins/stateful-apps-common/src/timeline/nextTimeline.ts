@@ -14,8 +14,6 @@ import { Observation, TimelineChange, TimelineMarks, Track } from './Track';
 /**
  * All tracks. Causes come before their effects, which orders entries that have
  * the same timestamp.
- *
- * @internal
  */
 const TRACKS: readonly Track[] = [
   setTrack,

@@ -16,7 +16,7 @@ function describePodsOn({ identities }: AppView, node: string): string {
   return names.length > 0 ? ` Pods on it: ${listFirst(names)}.` : '';
 }
 
-/** Whether the nodes of its pods are ready. @internal */
+/** Whether the nodes of its pods are ready. */
 export const nodeTrack: Track = {
   name: 'node',
   read({ inputs }) {
@@ -50,8 +50,6 @@ const CORDONED = 'cordoned';
 /**
  * Whether the nodes of the pods are cordoned, which is the first sign of a
  * drain.
- *
- * @internal
  */
 export const cordonTrack: Track = {
   name: 'cordon',
@@ -80,7 +78,7 @@ export const cordonTrack: Track = {
   },
 };
 
-/** The node that each replica runs on. @internal */
+/** The node that each replica runs on. */
 export const placeTrack: Track = {
   name: 'place',
   read({ inputs, view, pods }) {

@@ -52,7 +52,7 @@ function ending(name: string, pod: PodFacts): EntryDraft {
   };
 }
 
-/** The pod of each replica. @internal */
+/** The pod of each replica. */
 export const podTrack: Track = {
   name: 'pod',
   read({ inputs, view, pods }, before) {
@@ -115,7 +115,7 @@ function lastEnd({ containers }: PodFacts) {
   );
 }
 
-/** Container restarts within the same pod. @internal */
+/** Container restarts within the same pod. */
 export const restartTrack: Track = {
   name: 'restarts',
   read({ inputs, pods }) {
@@ -159,7 +159,7 @@ export const restartTrack: Track = {
   },
 };
 
-/** The primary of an app that marks one. A time without any is the status's to report. @internal */
+/** The primary of an app that marks one. A time without any is the status's to report. */
 export const primaryTrack: Track = {
   name: 'primary',
   read({ view, inputs }) {

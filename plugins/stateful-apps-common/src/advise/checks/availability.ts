@@ -10,11 +10,7 @@ import { AdviceCase, AdviceCheck, PatchPlan } from '../AdviceCheck';
 import { patchFields, patchTemplate } from '../patch';
 import { describeRolloutEffect, isReplicated } from '../replicaHelpers';
 
-/**
- * No PodDisruptionBudget limits evictions during drains and node upgrades.
- *
- * @internal
- */
+/** No PodDisruptionBudget limits evictions during drains and node upgrades. */
 export const noDisruptionBudget: AdviceCheck = {
   reason: 'NoDisruptionBudget',
   check(subject) {
@@ -79,7 +75,7 @@ export const noDisruptionBudget: AdviceCheck = {
   },
 };
 
-/** A rollout or drain stops the next pod before the previous one serves. @internal */
+/** A rollout or drain stops the next pod before the previous one serves. */
 export const noReadinessProbe: AdviceCheck = {
   reason: 'NoReadinessProbe',
   check(subject) {
@@ -173,11 +169,7 @@ function whyNotSeparable({ context, set }: AdviceCase): string | undefined {
   return undefined;
 }
 
-/**
- * Pods can share a node, so one node failure can stop several of them.
- *
- * @internal
- */
+/** Pods can share a node, so one node failure can stop several of them. */
 export const notKeptApart: AdviceCheck = {
   reason: 'NotKeptApart',
   check(subject) {

@@ -5,7 +5,7 @@ import {
 } from '../../assess/volumes/sharedVolumes';
 import { AdviceCheck } from '../AdviceCheck';
 
-/** One PVC for all replicas, where each needs its own. There is no patch: the data has to be moved. @internal */
+/** One PVC for all replicas, where each needs its own. There is no patch: the data has to be moved. */
 export const sharedVolume: AdviceCheck = {
   reason: 'SharedVolume',
   check({ context, set, name }) {
@@ -33,7 +33,7 @@ export const sharedVolume: AdviceCheck = {
   },
 };
 
-/** A PVC retention policy under which one command deletes all of Consul's data. @internal */
+/** A PVC retention policy under which one command deletes all of Consul's data. */
 export const retentionDeletesData: AdviceCheck = {
   reason: 'RetentionDeletesData',
   check({ consul, set, name, object }) {

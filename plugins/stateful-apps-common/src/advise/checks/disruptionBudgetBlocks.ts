@@ -8,7 +8,7 @@ const PATCH = JSON.stringify({
   spec: { minAvailable: null, maxUnavailable: 1 },
 });
 
-/** A PodDisruptionBudget that allows no eviction. One for a single role is left alone, because a switchover frees its pod. @internal */
+/** A PodDisruptionBudget that allows no eviction. One for a single role is left alone, because a switchover frees its pod. */
 export const disruptionBudgetBlocks: AdviceCheck = {
   reason: 'DisruptionBudgetBlocks',
   check({ context, set, source }) {

@@ -8,8 +8,6 @@ import { AdviceCase, AdviceFinding } from '../AdviceCheck';
 /**
  * `NoPersistence` for an app whose data the plugin cannot move. It has no patch,
  * because the restart that applies one loses the data.
- *
- * @internal
  */
 export function findEphemeralData({
   context,
@@ -43,7 +41,7 @@ export function findEphemeralData({
   };
 }
 
-/** `NoPersistence` for data that outlives its pod, but does not follow it to another node. @internal */
+/** `NoPersistence` for data that outlives its pod, but does not follow it to another node. */
 export function findHostPathData({
   context,
   name,

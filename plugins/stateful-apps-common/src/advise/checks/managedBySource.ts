@@ -5,8 +5,6 @@ import { describeSource, syncCommand } from '../source';
 /**
  * Argo CD, Flux, Helm or an operator manages the StatefulSet and reverts
  * changes made in the cluster.
- *
- * @internal
  */
 export const managedBySource: AdviceCheck = {
   reason: 'ManagedBySource',

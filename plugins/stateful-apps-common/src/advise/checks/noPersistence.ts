@@ -215,7 +215,7 @@ function bypassesVolume(
   };
 }
 
-/** The data does not survive the pod. @internal */
+/** The data does not survive the pod. */
 export const noPersistence: AdviceCheck = {
   reason: 'NoPersistence',
   check(subject) {

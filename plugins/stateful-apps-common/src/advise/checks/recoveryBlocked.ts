@@ -28,7 +28,7 @@ export function describeBlocked({
   };
 }
 
-/** The last recovery check has found a standing obstacle. @internal */
+/** The last recovery check has found a standing obstacle. */
 export const recoveryBlocked: AdviceCheck = {
   reason: 'RecoveryBlocked',
   check({ context: { inputs }, name }) {

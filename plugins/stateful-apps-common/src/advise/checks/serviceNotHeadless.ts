@@ -3,7 +3,7 @@ import { hasData, unknownReason } from '../../assess/contextQueries';
 import { isOpaque } from '../../assess/workload';
 import { AdviceCheck } from '../AdviceCheck';
 
-/** The governing Service has a cluster IP. @internal */
+/** The governing Service has a cluster IP. */
 export const serviceNotHeadless: AdviceCheck = {
   reason: 'ServiceNotHeadless',
   check({ context, set }) {

@@ -53,7 +53,7 @@ function schedule(
   };
 }
 
-/** Data on a PVC has no known second copy. `NoBackup` covers Consul, and `NoPersistence` data without a PVC. @internal */
+/** Data on a PVC has no known second copy. `NoBackup` covers Consul, and `NoPersistence` data without a PVC. */
 export const singleCopy: AdviceCheck = {
   reason: 'SingleCopy',
   check(subject) {

@@ -153,7 +153,7 @@ function isDismissed({ claim }: Loss): boolean {
   return /volume[-_]?lost/i.test(codes ?? '');
 }
 
-/** A replica's PVC is gone or was replaced by an empty one, which its pod's readiness does not show. Consul's status reports that itself. @internal */
+/** A replica's PVC is gone or was replaced by an empty one, which its pod's readiness does not show. Consul's status reports that itself. */
 export const volumeLost: AdviceCheck = {
   reason: 'VolumeLost',
   check({ context, set, kind }) {

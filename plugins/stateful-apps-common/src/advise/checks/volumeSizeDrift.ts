@@ -4,7 +4,7 @@ import { sizeText } from '../../assess/volumes/wording';
 import { AdviceCheck } from '../AdviceCheck';
 import { patchFields } from '../patch';
 
-/** PVCs whose size differs from `volumeClaimTemplates`, in either direction. @internal */
+/** PVCs whose size differs from `volumeClaimTemplates`, in either direction. */
 export const volumeSizeDrift: AdviceCheck = {
   reason: 'VolumeSizeDrift',
   check(subject) {

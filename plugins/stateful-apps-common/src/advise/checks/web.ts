@@ -10,7 +10,7 @@ import { AdviceCase, AdviceCheck } from '../AdviceCheck';
  */
 const NO_PAGE = new Set([403, 404]);
 
-/** A web replica has no page at `/`. @internal */
+/** A web replica has no page at `/`. */
 export const noIndexPage: AdviceCheck = {
   reason: 'NoIndexPage',
   check({ context, kind, set }) {
@@ -62,7 +62,7 @@ function hasOwnVolumes({ set }: AdviceCase): boolean {
   );
 }
 
-/** Replicas with separate volumes serve the same page. @internal */
+/** Replicas with separate volumes serve the same page. */
 export const samePage: AdviceCheck = {
   reason: 'SamePage',
   check(subject) {

@@ -7,7 +7,7 @@ import { listFirst } from '../../lib/format';
 import { asSentence } from '../../lib/json';
 import { AdviceCheck } from '../AdviceCheck';
 
-/** A server certificate in its last 30 days. @internal */
+/** A server certificate in its last 30 days. */
 export const certificateExpires: AdviceCheck = {
   reason: 'CertificateExpires',
   check({ context, consul }) {

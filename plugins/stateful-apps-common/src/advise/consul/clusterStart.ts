@@ -20,7 +20,7 @@ function reportedConfigs({ context: { inputs, slots }, set }: AdviceCase) {
     );
 }
 
-/** Whether the servers report that they have no `bootstrap-expect`. @internal */
+/** Whether the servers report that they have no `bootstrap-expect`. */
 export function lacksBootstrapExpect(subject: AdviceCase): boolean {
   const configs = reportedConfigs(subject);
   return (
@@ -30,7 +30,7 @@ export function lacksBootstrapExpect(subject: AdviceCase): boolean {
   );
 }
 
-/** Servers that never start a first election. @internal */
+/** Servers that never start a first election. */
 export const noBootstrapExpect: AdviceCheck = {
   reason: 'NoBootstrapExpect',
   check(subject) {
@@ -55,7 +55,7 @@ export const noBootstrapExpect: AdviceCheck = {
   },
 };
 
-/** A `retry-join` that leaves at least one replica without another server to join. @internal */
+/** A `retry-join` that leaves at least one replica without another server to join. */
 export const cannotRejoin: AdviceCheck = {
   reason: 'CannotRejoin',
   check(subject) {
@@ -91,7 +91,7 @@ export const cannotRejoin: AdviceCheck = {
   },
 };
 
-/** A readiness probe that needs a leader, where an election needs ready pods. @internal */
+/** A readiness probe that needs a leader, where an election needs ready pods. */
 export const readinessBlocksStart: AdviceCheck = {
   reason: 'ReadinessBlocksStart',
   check({ consul, set, name, context }) {
@@ -129,7 +129,7 @@ export const readinessBlocksStart: AdviceCheck = {
   },
 };
 
-/** A liveness or startup probe on a port that Consul does not serve. @internal */
+/** A liveness or startup probe on a port that Consul does not serve. */
 export const probeOnWrongPort: AdviceCheck = {
   reason: 'ProbeOnWrongPort',
   check(subject) {
@@ -168,8 +168,6 @@ export const probeOnWrongPort: AdviceCheck = {
 /**
  * A probe that needs a leader makes the kubelet kill the surviving servers
  * after quorum loss.
- *
- * @internal
  */
 export const leaderProbe: AdviceCheck = {
   reason: 'LeaderProbeKillsSurvivors',

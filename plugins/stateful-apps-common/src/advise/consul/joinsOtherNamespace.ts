@@ -24,7 +24,7 @@ function joinPatch(
   );
 }
 
-/** Servers look for their peers in another namespace. @internal */
+/** Servers look for their peers in another namespace. */
 export const joinsOtherNamespace: AdviceCheck = {
   reason: 'JoinsOtherNamespace',
   check(subject) {

@@ -12,12 +12,10 @@ import { describeRolloutEffect, isReplicated } from '../replicaHelpers';
 /**
  * The recommended grace period: the default of Kubernetes and of Consul's Helm
  * chart.
- *
- * @internal
  */
 const GRACE_SECONDS = 30;
 
-/** Servers shut down without leaving the cluster. @internal */
+/** Servers shut down without leaving the cluster. */
 export const doesNotLeave: AdviceCheck = {
   reason: 'DoesNotLeave',
   check(subject) {
@@ -70,8 +68,6 @@ export const doesNotLeave: AdviceCheck = {
 /**
  * `consul leave` in the preStop hook lacks a token or connects to the wrong
  * address.
- *
- * @internal
  */
 export const leaveCannotWork: AdviceCheck = {
   reason: 'LeaveCannotWork',
@@ -137,7 +133,7 @@ export const leaveCannotWork: AdviceCheck = {
   },
 };
 
-/** The grace period can expire before the server has left. @internal */
+/** The grace period can expire before the server has left. */
 export const leaveCutShort: AdviceCheck = {
   reason: 'LeaveCutShort',
   check(subject) {

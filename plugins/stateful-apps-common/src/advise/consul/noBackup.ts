@@ -58,7 +58,7 @@ function noSchedule({
   };
 }
 
-/** Nothing is known to take snapshots of this Consul cluster. @internal */
+/** Nothing is known to take snapshots of this Consul cluster. */
 export const noBackup: AdviceCheck = {
   reason: 'NoBackup',
   check(subject) {

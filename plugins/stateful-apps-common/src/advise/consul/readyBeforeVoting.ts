@@ -94,7 +94,7 @@ function fixOf(subject: AdviceCase): { remedy: string; container: object } {
   };
 }
 
-/** A PodDisruptionBudget counts ready pods, and ignores `minReadySeconds`. @internal */
+/** A PodDisruptionBudget counts ready pods, and ignores `minReadySeconds`. */
 export const readyBeforeVoting: AdviceCheck = {
   reason: 'ReadyBeforeVoting',
   check(subject) {

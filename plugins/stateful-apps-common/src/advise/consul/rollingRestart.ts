@@ -33,8 +33,6 @@ function votes({ set, voters }: AdviceCase, directory: string): string {
  * `all_vote`. Empty for apps other than Consul.
  *
  * @param directory - Consul's data directory.
- *
- * @internal
  */
 export function voterCheckCommands(
   subject: AdviceCase,
@@ -57,8 +55,6 @@ export function voterCheckCommands(
  * It starts at the lowest ordinal, because the controller recreates no pod
  * after one that does not match its PVC templates. A Consul server is deleted
  * only while all are voters, so `voterCheckCommands` must run first.
- *
- * @internal
  */
 export function replacePodsCommand(subject: AdviceCase): string {
   const kubectl = shellCommand`kubectl -n ${subject.set.namespace}`;
@@ -98,8 +94,6 @@ function hasNeverFormed({ context }: AdviceCase): boolean {
  * the previous one is a voter. A plain rollout continues as soon as a pod is
  * ready, before it is a voter. That loses quorum temporarily, or for longer if
  * a server fails meanwhile.
- *
- * @internal
  */
 export function rollingRestartCommands(
   subject: AdviceCase,

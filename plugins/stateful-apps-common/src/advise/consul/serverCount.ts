@@ -8,7 +8,7 @@ import { addArgument, changeArgument, patchFields } from '../patch';
 import { describeRolloutEffect } from '../replicaHelpers';
 import { lacksBootstrapExpect } from './clusterStart';
 
-/** For example "1 server", "2 servers". @internal */
+/** For example "1 server", "2 servers". */
 export function formatServerCount(count: number): string {
   return count === 1 ? '1 server' : `${count} servers`;
 }
@@ -16,8 +16,6 @@ export function formatServerCount(count: number): string {
 /**
  * Patch operations that set `bootstrap-expect`. Empty if the value is not a
  * separate argument.
- *
- * @internal
  */
 export function bootstrapExpectPatch(
   consul: ConsulTraits,
@@ -29,7 +27,7 @@ export function bootstrapExpectPatch(
   return changeArgument(consul, argument, value);
 }
 
-/** Servers that start only after others are ready also have their number in the voter probe. @internal */
+/** Servers that start only after others are ready also have their number in the voter probe. */
 export function probeCountCommands({ set, inputs }: AssessContext): string[] {
   const formsUnready =
     set.podManagementPolicy === 'Parallel' &&
@@ -42,7 +40,7 @@ export function probeCountCommands({ set, inputs }: AssessContext): string[] {
     : [];
 }
 
-/** `bootstrap-expect` differs from the number of servers. @internal */
+/** `bootstrap-expect` differs from the number of servers. */
 export const wrongBootstrapExpect: AdviceCheck = {
   reason: 'BootstrapExpectUnlikeReplicas',
   check(subject) {
@@ -117,8 +115,6 @@ export const wrongBootstrapExpect: AdviceCheck = {
 
 /**
  * An even number of servers tolerates no more failures than one server fewer.
- *
- * @internal
  */
 export const evenServers: AdviceCheck = {
   reason: 'EvenServers',
@@ -163,11 +159,7 @@ export const evenServers: AdviceCheck = {
  */
 const FEWEST = 3;
 
-/**
- * Autopilot can shrink the cluster below a majority of its intended size.
- *
- * @internal
- */
+/** Autopilot can shrink the cluster below a majority of its intended size. */
 export const minQuorumZero: AdviceCheck = {
   reason: 'MinQuorumZero',
   check(subject) {

@@ -125,8 +125,6 @@ function objectsOf(
  *
  * @returns `undefined` if the image, address or CA that a separate pod would
  * need is unknown.
- *
- * @internal
  */
 export function snapshotJob(subject: AdviceCase): PatchPlan | undefined {
   const { context, set } = subject;

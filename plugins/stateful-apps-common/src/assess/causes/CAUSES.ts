@@ -1,6 +1,6 @@
 import { AppKindName, ConsulProbe, FailureMode } from '../../model';
 
-/** A cause of failures that logs, events or probe errors reveal. @internal */
+/** A cause of failures that logs, events or probe errors reveal. */
 export interface Cause {
   /** Matches one log line, event message or probe error. Absent if only the whole log reveals the cause. */
   pattern?: RegExp;
@@ -24,7 +24,6 @@ export interface Cause {
   blocksProbes?: true;
 }
 
-/** @internal */
 export const RESYNC =
   'If the other servers have a leader, run the operation refresh-volume: it deletes the data of this server and resyncs it. Otherwise, copy the data directory before you change anything. To recover from another server or a backup, see "If a server cannot read its data" in dist-packages/docs/backup-restore.md.';
 
@@ -217,16 +216,14 @@ const TABLE = {
   },
 } satisfies Record<string, Cause>;
 
-/** @internal */
 export type CauseCode = keyof typeof TABLE;
 
-/** The known causes. If several apply, the first one is shown. @internal */
+/** The known causes. If several apply, the first one is shown. */
 export const CAUSES: Readonly<Record<CauseCode, Cause>> = TABLE;
 
-/** @internal */
 export const CAUSE_CODES = Object.keys(CAUSES) as CauseCode[];
 
-/** The first cause that a text reveals. @internal */
+/** The first cause that a text reveals. */
 export function matchCause(
   text: string,
   kind: AppKindName,

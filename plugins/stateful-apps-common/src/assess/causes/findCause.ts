@@ -9,7 +9,7 @@ import { identityVolumes, locateData } from '../volumes/dataLocation';
 import { CAUSE_CODES, CauseCode, CAUSES, matchCause, RESYNC } from './CAUSES';
 import { causesInProbes } from './sightings';
 
-/** The cause of a replica's failure. @internal */
+/** The cause of a replica's failure. */
 export interface FoundCause {
   code: CauseCode;
   slot: IdentitySlot;
@@ -122,7 +122,7 @@ function firstOf(found: readonly FoundCause[]): FoundCause | undefined {
   return [...found].sort((a, b) => rank(a) - rank(b))[0];
 }
 
-/** What logs, events and probe errors reveal about a replica's running containers. @internal */
+/** What logs, events and probe errors reveal about a replica's running containers. */
 export function findCause(
   context: AssessContext,
   slot: IdentitySlot,
@@ -138,7 +138,7 @@ export function findCause(
   ]);
 }
 
-/** What a container of the replica logged before it last exited. @internal */
+/** What a container of the replica logged before it last exited. */
 export function findExitCause(
   context: AssessContext,
   slot: IdentitySlot,
@@ -170,7 +170,7 @@ function volumesOf(context: AssessContext, slot: IdentitySlot): string[] {
   });
 }
 
-/** The table's wording for one cause that several replicas may share. @internal */
+/** The table's wording for one cause that several replicas may share. */
 export function describeCause(
   context: AssessContext,
   found: readonly FoundCause[],

@@ -85,7 +85,7 @@ function blocked(item: AppCase): AppVerdict | undefined {
 
 const UNAFFECTED: readonly FailureMode[] = ['Unreadable', 'Deleting'];
 
-/** A verdict on the quorum outranks those on replicas, and must not hide its own cause. @internal */
+/** A verdict on the quorum outranks those on replicas, and must not hide its own cause. */
 export function withAppCause(item: AppCase, verdict: AppVerdict): AppVerdict {
   const { state, reason } = verdict;
   if (![...LOSSES, ...LEADERLESS, 'QuorumAway'].includes(reason)) {

@@ -55,8 +55,6 @@ function explained(
  * Adds the cause that a log, event or probe error reveals to a replica's
  * verdict. A known cause does not clear with time, so the replica requires
  * action without the usual wait. The reason stays, and so does its start time.
- *
- * @internal
  */
 export function withCause(
   item: IdentityCase,

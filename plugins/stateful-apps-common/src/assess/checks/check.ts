@@ -4,14 +4,12 @@ import { Evidence, Verdict } from '../../model';
 /**
  * One entry in an ordered list of checks. The first check that returns a
  * verdict wins.
- *
- * @internal
  */
 export type Check<T, V extends Verdict = Verdict> = (
   subject: T,
 ) => V | undefined;
 
-/** The verdict of the first check that has one. @internal */
+/** The verdict of the first check that has one. */
 export function firstVerdict<T, V extends Verdict>(
   checks: ReadonlyArray<Check<T, V>>,
   subject: T,
@@ -25,7 +23,7 @@ export function firstVerdict<T, V extends Verdict>(
 
 const VALUE_LENGTH = 200;
 
-/** One piece of evidence, with its value truncated. @internal */
+/** One piece of evidence, with its value truncated. */
 export function evidence(
   object: string,
   field: string,

@@ -73,7 +73,7 @@ function inOrder({ set }: AssessContext): string {
     : 'restart-pod on one pod at a time, lowest ordinal first';
 }
 
-/** A missing pod that the controller never reaches. @internal */
+/** A missing pod that the controller never reaches. */
 export const checkBlockedCreation: IdentityCheck = ({ context, slot }) => {
   const blocker = slot.pod ? undefined : findBlocker(context);
   if (!blocker || turnOf(context, blocker.slot) >= turnOf(context, slot)) {
@@ -98,7 +98,7 @@ export const checkBlockedCreation: IdentityCheck = ({ context, slot }) => {
   };
 };
 
-/** A move onto PVCs that nobody continues. @internal */
+/** A move onto PVCs that nobody continues. */
 export const checkBlockedRollout: AppCheck = {
   modes: ['RolloutStuck'],
   check({ context }) {

@@ -11,8 +11,6 @@ import { isReady } from '../identityState';
  *
  * @param since - when the step began, ISO 8601.
  * @param forMs - its usual duration.
- *
- * @internal
  */
 export function nextStep(
   sentence: string,
@@ -30,7 +28,7 @@ function toSeconds(instant: number): string {
   return wholeSeconds(new Date(instant).toISOString());
 }
 
-/** A step that an operator must take. It has no deadline. @internal */
+/** A step that an operator must take. It has no deadline. */
 export function operatorStep(
   sentence: string,
   command?: string,
@@ -48,8 +46,6 @@ export function operatorStep(
  * kubectl would pick the first one, which may be a sidecar.
  *
  * @param options - Default: the current run of the app's server.
- *
- * @internal
  */
 export function logsCommand(
   { set }: AssessContext,
@@ -64,7 +60,7 @@ export function logsCommand(
   ].join(' ');
 }
 
-/** The operator's step if RBAC, ACLs or TLS block the probes. @internal */
+/** The operator's step if RBAC, ACLs or TLS block the probes. */
 export function accessStep(): NextStep {
   return operatorStep(
     'Provide the missing permission, token or certificate. Until then, health cannot be confirmed.',
@@ -100,7 +96,6 @@ function whyRefused(
  * Why a replica's server cannot be reached, and how to fix that.
  *
  * @returns `undefined` if it answered, or if the error does not show a cause.
- * @internal
  */
 export function unreachableStep(
   context: AssessContext,

@@ -2,7 +2,7 @@ import { RaftServerFacts } from '../../model';
 import { IdentitySlot } from '../context';
 import { AgreedGossip, GossipObservation } from './gossip';
 
-/** Everything that the servers report about one Consul node. @internal */
+/** Everything that the servers report about one Consul node. */
 export interface RosterEntry {
   nodeId?: string;
   name: string;

@@ -8,15 +8,13 @@ const HOST_AND_PORT = /^(?:\[([^\]]+)\]|([^:]+)):\d+$/;
  * without brackets.
  *
  * @returns `undefined` for any other string.
- *
- * @internal
  */
 export function hostOf(address: string): string | undefined {
   const [, bracketed, plain] = HOST_AND_PORT.exec(address) ?? [];
   return bracketed ?? plain;
 }
 
-/** The host by which the other servers reach a server: its pod's IP, or that of a node or Service. @internal */
+/** The host by which the other servers reach a server: its pod's IP, or that of a node or Service. */
 export function advertisedHost({
   slot,
   probe,
@@ -32,8 +30,6 @@ export function advertisedHost({
 /**
  * Whether a Consul node is named after a replica, exactly or as the first label
  * of a DNS name (servers named after their host).
- *
- * @internal
  */
 export function matchesNodeName(node: string, identity: string): boolean {
   return node === identity || node.startsWith(`${identity}.`);

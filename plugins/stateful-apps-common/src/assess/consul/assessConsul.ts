@@ -24,7 +24,7 @@ import {
 } from './serverStatus';
 import { isHiddenByAcl, ServerView, toServerView } from './serverView';
 
-/** The state of the Consul cluster: members, leader and quorum. @internal */
+/** The state of the Consul cluster: members, leader and quorum. */
 export interface ConsulFinding {
   views: readonly ServerView[];
   /** The failed requests that prevent counting the quorum, one per server. */
@@ -127,7 +127,6 @@ function unknownMember(name: string, why: string): MemberView {
   };
 }
 
-/** @internal */
 export function assessConsul(context: AssessContext): ConsulFinding {
   const views: ServerView[] = [];
   const unresponsive: ServerView[] = [];

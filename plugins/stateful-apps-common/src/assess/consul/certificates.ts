@@ -7,7 +7,7 @@ import { AssessContext } from '../context';
 /** How long before its expiry a certificate is due for renewal. @internal */
 export const RENEWAL_MS = 30 * 86_400_000;
 
-/** The server certificate that expires first. @internal */
+/** The server certificate that expires first. */
 export interface ServerCertificate {
   expiresAt: string;
   isExpired: boolean;
@@ -21,8 +21,6 @@ export interface ServerCertificate {
  *
  * @returns an error if the servers have TLS but no certificate could be read,
  * and `undefined` if no TLS is known.
- *
- * @internal
  */
 export function findCertificate({
   slots,
@@ -50,7 +48,7 @@ export function findCertificate({
   };
 }
 
-/** The same, if a certificate could be read. @internal */
+/** The same, if a certificate could be read. */
 export function knownCertificate(
   context: AssessContext,
 ): ServerCertificate | undefined {
@@ -61,8 +59,6 @@ export function knownCertificate(
 /**
  * The renewal. The command sends SIGHUP, because `consul reload` cannot reach a
  * server whose certificate has expired.
- *
- * @internal
  */
 export function renewalStep(
   { set }: AssessContext,

@@ -9,8 +9,6 @@ import { ServerView } from './serverView';
 /**
  * Evidence from the Raft configuration used for the quorum count. It is
  * attributed to the reporting server, or marked as recorded if there is none.
- *
- * @internal
  */
 export function configurationFact(
   { inputs, set }: AssessContext,
@@ -39,8 +37,6 @@ const SERVERS = 3;
  * Each server's gossip observation of a node.
  *
  * @param counts - selects the observations to include.
- *
- * @internal
  */
 export function gossipFacts(
   views: readonly ServerView[],
@@ -61,7 +57,7 @@ export function gossipFacts(
     .slice(0, SERVERS);
 }
 
-/** The leader that each server reports. @internal */
+/** The leader that each server reports. */
 export function leaderFacts(views: readonly ServerView[]): Evidence[] {
   return views
     .slice(0, SERVERS)
@@ -78,7 +74,7 @@ export function leaderFacts(views: readonly ServerView[]): Evidence[] {
 /** Limit on the voters listed as evidence. */
 const VOTERS = 5;
 
-/** The voters in the Raft configuration, each with its status. @internal */
+/** The voters in the Raft configuration, each with its status. */
 export function voterFacts(
   context: AssessContext,
   consul: ConsulFinding,

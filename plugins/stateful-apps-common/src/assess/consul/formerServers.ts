@@ -4,7 +4,7 @@ import { identityAt } from '../contextQueries';
 import { matchesNodeName } from './addresses';
 import { RosterEntry } from './RosterEntry';
 
-/** Whether a server was last seen in the replica's current pod. @internal */
+/** Whether a server was last seen in the replica's current pod. */
 export function wasSeenIn(
   { inputs }: AssessContext,
   { ordinal, pod }: IdentitySlot,
@@ -16,7 +16,7 @@ export function wasSeenIn(
   );
 }
 
-/** The replica's last recorded incarnation that ran this server. @internal */
+/** The replica's last recorded incarnation that ran this server. */
 export function lastSeenWith(
   { inputs }: AssessContext,
   { ordinal }: IdentitySlot,
@@ -32,8 +32,6 @@ export function lastSeenWith(
 /**
  * The replica that ran a server, if its pod has since been replaced or scaled
  * away.
- *
- * @internal
  */
 export function formerIdentity(
   context: AssessContext,

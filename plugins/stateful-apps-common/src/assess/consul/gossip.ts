@@ -10,11 +10,7 @@ type Observation = [ordinal: number, observation: GossipObservation];
  */
 const SPREAD_MS = 15_000;
 
-/**
- * The servers' combined gossip status of a node, and any disagreement.
- *
- * @internal
- */
+/** The servers' combined gossip status of a node, and any disagreement. */
 export interface AgreedGossip {
   /** Also `unknown` if the servers disagree and nothing breaks the tie. */
   status: Gossip;
@@ -28,7 +24,7 @@ export interface AgreedGossip {
   disagreement?: string;
 }
 
-/** What is known of a node apart from gossip. @internal */
+/** What is known of a node apart from gossip. */
 export interface GossipSubject {
   /** The node's ordinal, if it is a server of the StatefulSet. */
   self?: number;
@@ -156,8 +152,6 @@ function decide(
  * itself as alive. Its own view breaks a tie between them.
  *
  * @param observations - by the ordinal of the reporting server.
- *
- * @internal
  */
 export function agreedGossip(
   observations: ReadonlyMap<number, GossipObservation>,
@@ -202,7 +196,7 @@ export function agreedGossip(
   };
 }
 
-/** One server's gossip observation of one node. @internal */
+/** One server's gossip observation of one node. */
 export interface GossipObservation {
   status: ConsulMemberFacts['status'];
   /** Address at which that server knows the node, without the port. */

@@ -12,7 +12,7 @@ import { ServerView } from './serverView';
 /** A host that cannot be checked from here gets one more attempt at the default `retry-interval`. */
 const THREE_ATTEMPTS_MS = 65_000;
 
-/** Why servers do not form or join a cluster, and the fix. @internal */
+/** Why servers do not form or join a cluster, and the fix. */
 export interface JoinCause {
   sentence: string;
   fix: string;
@@ -21,7 +21,7 @@ export interface JoinCause {
   canJoinByHand?: boolean;
 }
 
-/** Whether a server has run long enough to have joined. @internal */
+/** Whether a server has run long enough to have joined. */
 export function hasHadTimeToJoin(
   context: AssessContext,
   { slot, probe }: ServerView,
@@ -33,12 +33,12 @@ export function hasHadTimeToJoin(
   return ranMs > limitMs;
 }
 
-/** Whether a server has never met another one. A network partition leaves failed members instead. @internal */
+/** Whether a server has never met another one. A network partition leaves failed members instead. */
 export function isIsolated({ probe }: ServerView): boolean {
   return probe.members?.filter(({ role }) => role === 'server').length === 1;
 }
 
-/** One value of `agent/self` as evidence. @internal */
+/** One value of `agent/self` as evidence. */
 export function selfFact(
   { slot, probe }: ServerView,
   field: string,
@@ -90,7 +90,7 @@ const RULES: ReadonlyArray<{
   },
 ];
 
-/** A setting of a server that keeps the other servers from accepting it. @internal */
+/** A setting of a server that keeps the other servers from accepting it. */
 export function findConflict(
   own: ServerView,
   others: readonly ServerView[],
@@ -195,7 +195,7 @@ function whyUseless(
       };
 }
 
-/** Why the `retry-join` of a server leads to no other server. @internal */
+/** Why the `retry-join` of a server leads to no other server. */
 export function diagnoseIsolation(
   context: AssessContext,
   own: ServerView,
@@ -226,8 +226,6 @@ export function diagnoseIsolation(
  * Whether empty servers do not come to form a cluster, though as many of them
  * have run for minutes as wait for each other. Where one is missing or has just
  * started, the others wait for it.
- *
- * @internal
  */
 export function failsToForm(
   context: AssessContext,

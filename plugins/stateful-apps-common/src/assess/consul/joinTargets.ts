@@ -9,8 +9,6 @@ import { observeAgent } from '../observeAgent';
  * - `discovery`: pods that `provider=k8s` finds.
  * - `outside`: any other host.
  * - `unknown`: a variable, a template or a cloud provider.
- *
- * @internal
  */
 export interface JoinTarget {
   address: string;
@@ -51,7 +49,6 @@ function classify({ set, slots }: AssessContext, address: string): JoinTarget {
  *
  * @param slot - default: any server of the current revision.
  * @returns `undefined` if they are not known.
- * @internal
  */
 export function joinTargets(
   context: AssessContext,
@@ -83,14 +80,14 @@ export function joinTargets(
   ];
 }
 
-/** The `retry-join` hosts that are not part of this StatefulSet. @internal */
+/** The `retry-join` hosts that are not part of this StatefulSet. */
 export function outsideJoins(context: AssessContext): string[] {
   return (joinTargets(context) ?? [])
     .filter(({ type }) => type === 'outside')
     .map(({ address }) => address);
 }
 
-/** The `retry-join` value that finds every replica. @internal */
+/** The `retry-join` value that finds every replica. */
 export function joinFix({ set }: AssessContext): string {
   return set.serviceName
     ? `Add -retry-join=${set.serviceName}.${set.namespace}.svc, the headless Service, to the servers.`

@@ -11,8 +11,6 @@ import { lastSeenWith } from './formerServers';
  * the data's location is uncertain, because the server may return.
  *
  * @param nodeId - of the server that wrote the data.
- *
- * @internal
  */
 export function keepsRaftData(
   context: AssessContext,
@@ -50,8 +48,6 @@ function outlivesPodOn(
  * Whether a PVC still has the data that was written to it.
  *
  * @param uid - of the PVC that was written to, if recorded.
- *
- * @internal
  */
 export function claimKeepsData(
   context: AssessContext,
@@ -72,8 +68,6 @@ export function claimKeepsData(
  * cannot.
  *
  * @param nodes - the candidate nodes. Default: all.
- *
- * @internal
  */
 export function isReachable(
   context: AssessContext,

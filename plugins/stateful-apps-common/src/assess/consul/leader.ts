@@ -5,7 +5,7 @@ import { FAILURE_DETECTION_MS, lastEndOf } from './outlivesPod';
 import { RosterEntry } from './RosterEntry';
 import { ServerView } from './serverView';
 
-/** The leader, as far as the servers agree. @internal */
+/** The leader, as far as the servers agree. */
 export interface LeaderFinding {
   /** The leader, if there is exactly one and it is alive. */
   entry?: RosterEntry;
@@ -43,8 +43,6 @@ function isOvertaken(claim: ServerView, other: ServerView): boolean {
 /**
  * Finds the leader: the only server that reports being it. If no server reports
  * its Raft state, the one that most servers name, provided that it is alive.
- *
- * @internal
  */
 export function findLeader(
   views: readonly ServerView[],
@@ -88,8 +86,6 @@ export function findLeader(
  * Whether a server was still the leader well after all of these voters were
  * lost. A Raft leader without a majority steps down within seconds, so some of
  * the voters do respond to it, whatever their pods and gossip suggest.
- *
- * @internal
  */
 export function keptLeadershipWithout(
   context: AssessContext,

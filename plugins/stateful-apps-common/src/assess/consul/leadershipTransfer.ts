@@ -1,8 +1,6 @@
 /**
  * Whether a server of this version has `consul operator raft transfer-leader`,
  * which Consul added in 1.15. An unknown version counts as too old.
- *
- * @internal
  */
 export function canTransferLeadership(version: string | undefined): boolean {
   const match = /^v?(\d+)\.(\d+)/.exec(version ?? '');
@@ -11,7 +9,7 @@ export function canTransferLeadership(version: string | undefined): boolean {
   return major > 1 || (major === 1 && minor >= 15);
 }
 
-/** Explains why {@link canTransferLeadership} is false. @internal */
+/** Explains why {@link canTransferLeadership} is false. */
 export function transferUnsupportedReason(version: string | undefined): string {
   return `Leadership transfer requires Consul 1.15, and the leader ${
     version ? `runs ${version}` : 'does not report its version'

@@ -9,8 +9,6 @@ import { missingAccess } from './serverView';
  * The longest time that a server takes to leave. Consul drains for 5 s
  * (`leave_drain_time`), then waits up to 5 s to be removed from Raft. The
  * container was measured to exit 10 to 12 s after the deletion.
- *
- * @internal
  */
 export const LEAVE_SECONDS = 12;
 
@@ -23,23 +21,19 @@ const WHY = {
 /**
  * The known reasons why `consul leave` in the preStop hook is denied or cannot
  * connect.
- *
- * @internal
  */
 export function leaveFailureReasons(set: StatefulSetFacts): string[] {
   const { preStop } = set.app.consul ?? {};
   return missingAccess(set, preStop).map(what => WHY[what]);
 }
 
-/** A lost server's data, with its replica. @internal */
+/** A lost server's data, with its replica. */
 export interface LeftoverMember extends LeftoverData {
   slot: IdentitySlot;
 }
 
 /**
  * Data of lost servers that their replicas will not start with automatically.
- *
- * @internal
  */
 export function findLeftoverMembers(
   context: AssessContext,
@@ -54,8 +48,6 @@ export function findLeftoverMembers(
 
 /**
  * The first of these servers that is alive, by its own response or by gossip.
- *
- * @internal
  */
 export function firstAliveServer(
   nodeIds: ReadonlySet<string>,

@@ -5,7 +5,7 @@ import { claimedDirectory, identityVolumes } from '../volumes/dataLocation';
 import { lastSeenWith } from './formerServers';
 import { claimKeepsData, isReachable } from './keepsData';
 
-/** The remaining data of a lost server. @internal */
+/** The remaining data of a lost server. */
 export interface LeftoverData {
   /** The PVC that the server wrote to. */
   claim: string;
@@ -44,8 +44,6 @@ function isThere(
  * retained. Reverting that brings the same server back.
  *
  * @returns `undefined` if there is no such data, or the next pod finds it.
- *
- * @internal
  */
 export function leftoverData(
   context: AssessContext,

@@ -45,8 +45,6 @@ function place(
  * Finds the PVCs of Raft peers that this StatefulSet never ran, as after a
  * reinstall with fewer replicas. The lineage names them. Without it, a leftover
  * PVC is a possible copy, which matters only while there is no leader.
- *
- * @internal
  */
 export function placeLeftoverVoters(
   context: AssessContext,

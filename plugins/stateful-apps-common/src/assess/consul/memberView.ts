@@ -3,7 +3,7 @@ import { MemberView } from '../../model';
 import { RosterEntry } from './RosterEntry';
 import { lastQueriedAt, ServerView } from './serverView';
 
-/** The cluster-wide findings that a member's view needs. @internal */
+/** The cluster-wide findings that a member's view needs. */
 export interface MemberContext {
   leader?: RosterEntry;
   alive: ReadonlyMap<RosterEntry, boolean | undefined>;
@@ -86,7 +86,7 @@ function whatIsUnanswered({ probe }: ServerView): string | undefined {
     : error?.message;
 }
 
-/** The view of one Consul node. @internal */
+/** The view of one Consul node. */
 export function memberView(
   entry: RosterEntry,
   view: ServerView | undefined,

@@ -20,8 +20,6 @@ function between(from: string, to: string): number {
 /**
  * How long enough voters to elect a leader have been running on responsive
  * nodes.
- *
- * @internal
  */
 export function quorumFor(
   context: AssessContext,
@@ -127,8 +125,6 @@ function extend(
 /**
  * Advances an app's outage clock. A short-lived leader does not reset it: only
  * a leader that has committed its log for a while does.
- *
- * @internal
  */
 export function nextOutageClock(
   context: AssessContext,

@@ -8,16 +8,12 @@ import { leaderSilence, ServerView } from './serverView';
  * After this time, no server still lists a killed server as alive. It is twice
  * the gossip delay, because the kubelet gives a pod a moment, a response can be
  * seconds old, and the clocks of backend replicas differ.
- *
- * @internal
  */
 export const FAILURE_DETECTION_MS = 2 * THRESHOLDS.gossip;
 
 /**
  * When the replica's most recent pod ended, whether or not it was replaced.
  * Earlier pods do not count: with a PVC, the same server ran in each of them.
- *
- * @internal
  */
 export function lastEndOf(
   { inputs }: AssessContext,
@@ -31,8 +27,6 @@ export function lastEndOf(
 /**
  * Whether a server is still running without its pod. A force-deleted pod stops
  * only when its kubelet learns of the deletion.
- *
- * @internal
  */
 export function outlivesPod(
   context: AssessContext,

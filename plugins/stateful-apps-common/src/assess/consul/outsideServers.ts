@@ -4,7 +4,7 @@ import { hostOf } from './addresses';
 import { ConsulFinding } from './assessConsul';
 import { formerIdentity } from './formerServers';
 
-/** A server of the same Consul cluster that this StatefulSet does not run. @internal */
+/** A server of the same Consul cluster that this StatefulSet does not run. */
 export interface OutsideServer {
   name: string;
   nodeId?: string;
@@ -45,8 +45,6 @@ function unlisted(
 /**
  * The voters that run in other StatefulSets or outside Kubernetes. Before the
  * cluster has formed, every server in gossip counts.
- *
- * @internal
  */
 export function outsideServers(
   context: AssessContext,
@@ -72,8 +70,6 @@ export function outsideServers(
 /**
  * Whether a replica is a read replica (Consul Enterprise), which never votes.
  * One that has not been observed is taken to be like all the others.
- *
- * @internal
  */
 export function isReadReplica(
   { inputs, slots }: AssessContext,
@@ -87,7 +83,7 @@ export function isReadReplica(
   return own?.isIt ?? (known.length > 0 && known.every(({ isIt }) => isIt));
 }
 
-/** The number of voters when all replicas and all outside servers are in Raft. @internal */
+/** The number of voters when all replicas and all outside servers are in Raft. */
 export function expectedVoters(
   context: AssessContext,
   outside: readonly OutsideServer[],

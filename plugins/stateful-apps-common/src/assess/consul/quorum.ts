@@ -3,7 +3,7 @@ import { QuorumView } from '../../model';
 import { LeaderFinding } from './leader';
 import { RosterEntry } from './RosterEntry';
 
-/** A voter count, and whether too few voters are alive for writes. @internal */
+/** A voter count, and whether too few voters are alive for writes. */
 export interface QuorumCount {
   view: QuorumView & { voters: number; aliveVoters: number; needed: number };
   lost: boolean;
@@ -38,8 +38,6 @@ function sentenceOf(
  *
  * @param voters - whether each is alive; `undefined` if unknown.
  * @param hasLeader - `undefined` if unknown.
- *
- * @internal
  */
 export function countQuorum(
   voters: ReadonlyArray<boolean | undefined>,
@@ -68,7 +66,7 @@ export function countQuorum(
   };
 }
 
-/** The quorum, and the counts behind it. @internal */
+/** The quorum, and the counts behind it. */
 export interface QuorumFinding {
   view: QuorumView;
   /** All voters, and whether each is alive; `undefined` if unknown. */
@@ -104,8 +102,6 @@ function terminatingSentence(
  * @param peers - the number of servers in Raft, including non-voters; readable
  * without a token.
  * @param why - the reason if there is no Raft configuration.
- *
- * @internal
  */
 export function quorumView(
   roster: readonly RosterEntry[],

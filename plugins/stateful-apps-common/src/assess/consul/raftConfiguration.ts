@@ -4,7 +4,7 @@ import { isAccessDenied } from '../probeAccess';
 import { hostOf } from './addresses';
 import { ServerView } from './serverView';
 
-/** The Raft configuration for the quorum count, and its source. @internal */
+/** The Raft configuration for the quorum count, and its source. */
 export interface RaftConfiguration {
   servers: readonly RaftServerFacts[];
   /** Absent if the configuration comes from the record. */
@@ -31,8 +31,6 @@ function isBetter(a: ServerView, b: ServerView): boolean {
 /**
  * The leader's Raft configuration or, without a leader, that of the server with
  * the longest log.
- *
- * @internal
  */
 export function raftConfiguration(
   views: readonly ServerView[],
@@ -51,8 +49,6 @@ export function raftConfiguration(
  * The recorded Raft configuration, for when no server reports one: none is
  * running, or they are empty, leaderless or too slow. The record never
  * substitutes for denied access.
- *
- * @internal
  */
 export function recordedConfiguration(
   context: AssessContext,
@@ -69,8 +65,6 @@ export function recordedConfiguration(
 /**
  * Hosts of the servers in Raft, including non-voters, from the longest peer
  * list. Without a token, this is all that Consul reveals about Raft.
- *
- * @internal
  */
 export function raftPeers(views: readonly ServerView[]): ReadonlySet<string> {
   let most = new Set<string>();

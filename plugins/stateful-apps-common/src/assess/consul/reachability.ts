@@ -30,8 +30,6 @@ function isCutOff(
  * without.
  *
  * @param leader - without one, no voter counts as partitioned.
- *
- * @internal
  */
 export function findPartitioned(
   views: readonly ServerView[],
@@ -56,7 +54,7 @@ export function findPartitioned(
   return new Set(cutOff.slice(0, canLose ?? 0));
 }
 
-/** A request to a server that failed. @internal */
+/** A request to a server that failed. */
 export interface UnansweredRequests extends ServerView {
   error: ProbeError;
 }
@@ -67,8 +65,6 @@ export interface UnansweredRequests extends ServerView {
  * errors come first, because they do not clear with time.
  *
  * @param silent - servers that were queried and did not respond at all.
- *
- * @internal
  */
 export function findUnanswered(
   views: readonly ServerView[],

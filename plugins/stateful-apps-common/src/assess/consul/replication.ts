@@ -3,8 +3,6 @@ import { ServerView } from './serverView';
 /**
  * How many entries a server lags behind the leader, which reports all log ends
  * at one moment.
- *
- * @internal
  */
 export function entriesBehind(
   nodeId: string | undefined,
@@ -17,7 +15,7 @@ export function entriesBehind(
 
 const CONSUL_DEFAULT = 250;
 
-/** The entries that a healthy follower may lack: the leader's `autopilot.max_trailing_logs`. @internal */
+/** The entries that a healthy follower may lack: the leader's `autopilot.max_trailing_logs`. */
 export function trailingLogs(leader: ServerView | undefined): number {
   return leader?.probe.config?.maxTrailingLogs ?? CONSUL_DEFAULT;
 }

@@ -188,8 +188,6 @@ function addHidden(entries: RosterEntry[], views: readonly ServerView[]) {
  * node ID, else by what was last seen in that pod, else by name and address. A
  * node of a previous pod has no replica. A server that ACLs hide is assigned to
  * its pod.
- *
- * @internal
  */
 export function buildRoster(
   context: AssessContext,

@@ -21,8 +21,6 @@ import { ServerView } from './serverView';
  * - `away`: it is not running, but its data is intact, so it can return.
  * - `gone`: neither it nor its data will return.
  * - `unknown`: the status cannot be determined.
- *
- * @internal
  */
 export type ServerStatus = 'alive' | 'away' | 'gone' | 'unknown';
 
@@ -33,8 +31,6 @@ export type ServerStatus = 'alive' | 'away' | 'gone' | 'unknown';
  * of its deleted pod. So a server of the StatefulSet is alive only with a pod
  * behind it: by its own response, or by gossip at the pod's address. Without a
  * pod, it is alive only if gossip has had time to detect a failure.
- *
- * @internal
  */
 export function classifyServer(
   context: AssessContext,
@@ -174,8 +170,6 @@ function mayRun(context: AssessContext, slot: IdentitySlot): boolean {
  * Whether another server votes in place of a lost one. Raft sends to addresses,
  * not node IDs, so an empty server at the same address follows the leader as
  * its predecessor did.
- *
- * @internal
  */
 export function hasReplacementVoter(
   views: readonly ServerView[],

@@ -9,17 +9,13 @@ import { serverContainer, timeSince } from '../contextQueries';
 import { notProbedReason } from '../probeAccess';
 import { THRESHOLDS } from '../thresholds';
 
-/**
- * A server's recent probe result about itself and the other servers.
- *
- * @internal
- */
+/** A server's recent probe result about itself and the other servers. */
 export interface ServerView {
   slot: IdentitySlot;
   probe: ConsulProbe;
 }
 
-/** When the server was last queried, by a full or a short probe. @internal */
+/** When the server was last queried, by a full or a short probe. */
 export function lastQueriedAt({ at, confirmed }: ConsulProbe): string {
   return confirmed && confirmed.at > at ? confirmed.at : at;
 }
@@ -34,7 +30,7 @@ function answeredAnything(probe: ConsulProbe): boolean {
   );
 }
 
-/** The probe result of a replica's pod, whatever its age. @internal */
+/** The probe result of a replica's pod, whatever its age. */
 function probeOf(
   context: AssessContext,
   slot: IdentitySlot,
@@ -54,8 +50,6 @@ type ViewOrReason =
 /**
  * The view of a replica's server, or why there is none. A probe result does not
  * count if it is too old or the container has restarted since.
- *
- * @internal
  */
 export function toServerView(
   context: AssessContext,
@@ -89,8 +83,6 @@ const SELF = CONSUL_ENDPOINTS['consul-agent-self'];
 /**
  * Whether a responding server hides its identity. Without a token, Consul may
  * reveal only `status/*`.
- *
- * @internal
  */
 export function isHiddenByAcl({ probe }: ServerView): boolean {
   return (
@@ -102,8 +94,6 @@ export function isHiddenByAcl({ probe }: ServerView): boolean {
 /**
  * Whether a server has no leader: it reports none, is a candidate, or has had
  * no leader contact since it started.
- *
- * @internal
  */
 export function isLeaderless({ probe: { leader, raft } }: ServerView): boolean {
   if (leader === '' || raft?.state === 'Candidate') return true;
@@ -114,11 +104,7 @@ export function isLeaderless({ probe: { leader, raft } }: ServerView): boolean {
   );
 }
 
-/**
- * Milliseconds since a follower's last leader contact, if that is too long.
- *
- * @internal
- */
+/** Milliseconds since a follower's last leader contact, if that is too long. */
 export function leaderSilence({ probe }: ServerView): number | undefined {
   const contact = probe.raft?.lastContactMs ?? 0;
   return probe.raft?.state === 'Follower' && contact > THRESHOLDS.leaderContact
@@ -131,8 +117,6 @@ export function leaderSilence({ probe }: ServerView): number | undefined {
  * request to succeed.
  *
  * @param given - what the command has.
- *
- * @internal
  */
 export function missingAccess(
   { app }: StatefulSetFacts,

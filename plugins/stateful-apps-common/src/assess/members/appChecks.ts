@@ -77,7 +77,7 @@ function quorumAway(
   };
 }
 
-/** The cluster has no leader, or several. @internal */
+/** The cluster has no leader, or several. */
 export const checkMemberQuorum: AppCheck = memberCheck(
   ['TwoLeaders', 'QuorumAway', 'NoLeader'],
   (item, members) => {
@@ -116,7 +116,7 @@ export const checkMemberQuorum: AppCheck = memberCheck(
   },
 );
 
-/** The cluster lists a voter that no replica can be. @internal */
+/** The cluster lists a voter that no replica can be. */
 export const checkOutsideMembers: AppCheck = memberCheck(
   ['GhostPeer'],
   (_, { membership, provider, quorum }) => {
@@ -144,7 +144,7 @@ export const checkOutsideMembers: AppCheck = memberCheck(
   },
 );
 
-/** Comes after the replicas' own unknown states, which name the cause. @internal */
+/** Comes after the replicas' own unknown states, which name the cause. */
 export const checkMemberQuorumKnown: AppCheck = memberCheck(
   ['QuorumUnknown'],
   (item, { quorum, membership }) => {
@@ -169,7 +169,7 @@ export const checkMemberQuorumKnown: AppCheck = memberCheck(
   },
 );
 
-/** The first warning in full, and the other members that have one. @internal */
+/** The first warning in full, and the other members that have one. */
 export function describeWarnings({ states }: MembersFinding): string[] {
   const warned = states.flatMap(({ slot, view }) =>
     view.problems?.length ? [{ name: slot.name, ...view.problems[0] }] : [],

@@ -4,7 +4,7 @@ import { countQuorum, QuorumCount } from '../consul/quorum';
 import { AssessContext } from '../context';
 import { MemberState, memberStates } from './memberStates';
 
-/** Who belongs to the cluster. @internal */
+/** Who belongs to the cluster. */
 export interface Membership {
   /** The number of voters. A member that does not respond counts as one. */
   voters: number;
@@ -22,7 +22,7 @@ export interface Membership {
   isAssumed: boolean;
 }
 
-/** The assessment of an app that has a member health provider. @internal */
+/** The assessment of an app that has a member health provider. */
 export interface MembersFinding {
   provider: DetectedProvider;
   states: MemberState[];
@@ -133,11 +133,7 @@ function unknown(why: string, leader?: MemberState): Count {
   };
 }
 
-/**
- * @param open - voters of which it is unknown whether they are up.
- *
- * @internal
- */
+/** @param open - voters of which it is unknown whether they are up. */
 export function countVoters(
   voters: number,
   up: number,
@@ -210,8 +206,6 @@ function quorumOf(
  * Derives the roles and the quorum from the members' reports.
  *
  * @returns `undefined` if the app has no member health provider.
- *
- * @internal
  */
 export function assessMembers(
   context: AssessContext,

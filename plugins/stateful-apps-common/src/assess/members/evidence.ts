@@ -5,7 +5,7 @@ import { MemberState } from './memberStates';
 /** Limit on the members in an app's evidence; the replicas carry the rest. */
 const MEMBERS = 5;
 
-/** What each member reported, or why it did not. @internal */
+/** What each member reported, or why it did not. */
 export function reportFacts(states: readonly MemberState[]): Evidence[] {
   return states.slice(0, MEMBERS).map(({ slot, report, view }) => {
     const fields = (['role', 'hasLeader', 'serving', 'lag'] as const)

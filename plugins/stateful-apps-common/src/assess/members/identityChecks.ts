@@ -22,7 +22,7 @@ import { MemberState } from './memberStates';
 
 type Finding = Omit<IdentityVerdict, 'evidence'>;
 
-/** The reason of a replica whose member knows no leader. @internal */
+/** The reason of a replica whose member knows no leader. */
 export const WITHOUT_LEADER = 'WithoutLeader';
 
 function logsStep({ context, slot }: IdentityCase, more = ''): NextStep {
@@ -160,8 +160,8 @@ function checkWith(find: typeof findCause): IdentityCheck {
   };
 }
 
-/** What a member reports that explains an unready pod, so it is checked before readiness. @internal */
+/** What a member reports that explains an unready pod, so it is checked before readiness. */
 export const checkMemberProblems: IdentityCheck = checkWith(findCause);
 
-/** The rest of a member's report, in an app that has a provider. @internal */
+/** The rest of a member's report, in an app that has a provider. */
 export const checkMemberReport: IdentityCheck = checkWith(findProblem);

@@ -11,7 +11,7 @@ import { isReady } from '../identityState';
 import { isAccessError, notProbedReason } from '../probeAccess';
 import { THRESHOLDS } from '../thresholds';
 
-/** What is known of the member in one replica. @internal */
+/** What is known of the member in one replica. */
 export interface MemberState {
   slot: IdentitySlot;
   /** Absent unless it is recent and the member's container runs. */
@@ -163,7 +163,7 @@ function stateOf(
   };
 }
 
-/** The member of each replica, in ordinal order. @internal */
+/** The member of each replica, in ordinal order. */
 export function memberStates(
   context: AssessContext,
   provider: DetectedProvider,

@@ -36,7 +36,7 @@ const PROBLEMS: Partial<Record<Standing, [clause: string, limitMs: number]>> = {
   down: ['is down', Infinity],
 };
 
-/** A clause such as "db-1 is down". @internal */
+/** A clause such as "db-1 is down". */
 export function describeMember({
   slot,
   standing,
@@ -48,7 +48,6 @@ export function describeMember({
   }`;
 }
 
-/** @internal */
 export function memberEvidence({
   slot,
   role,
@@ -67,7 +66,7 @@ export function memberEvidence({
   );
 }
 
-/** How to make a replica follow the primary again. @internal */
+/** How to make a replica follow the primary again. */
 export function replicaFix(
   context: AssessContext,
   { slot, standing }: PatroniMember,
@@ -89,7 +88,7 @@ export function replicaFix(
   );
 }
 
-/** A running Patroni pod that is not a working copy. Before 4.1, such a pod is ready. @internal */
+/** A running Patroni pod that is not a working copy. Before 4.1, such a pod is ready. */
 export const checkReplication: IdentityCheck = ({ context, slot }) => {
   const { members, primary } = assessPatroni(context) ?? {};
   const member = members?.find(it => it.slot === slot);
@@ -139,7 +138,7 @@ export const checkReplication: IdentityCheck = ({ context, slot }) => {
   };
 };
 
-/** How to get a primary that Patroni does not elect on its own. @internal */
+/** How to get a primary that Patroni does not elect on its own. */
 export function primaryFix(
   context: AssessContext,
   { members, isPaused }: PatroniFinding,
@@ -176,7 +175,7 @@ export function primaryFix(
   );
 }
 
-/** Patroni runs, and has no primary. @internal */
+/** Patroni runs, and has no primary. */
 export const checkPrimary: AppCheck = {
   modes: ['NoPrimary'],
   check({ context }) {
@@ -203,7 +202,7 @@ export const checkPrimary: AppCheck = {
   },
 };
 
-/** What a healthy status says about replication. `undefined` if the app shows no sign of any. @internal */
+/** What a healthy status says about replication. `undefined` if the app shows no sign of any. */
 export function describeReplication(
   context: AssessContext,
 ): string | undefined {

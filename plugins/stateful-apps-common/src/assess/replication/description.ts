@@ -58,7 +58,7 @@ function assume(context: AssessContext, hinted: Replication): Replication {
   return set.replicas > 1 ? hinted : { ...hinted, data };
 }
 
-/** Sorts the facts about an app's replication by their evidence. @internal */
+/** Sorts the facts about an app's replication by their evidence. */
 export const replicationEvidence = memoize(
   (context: AssessContext): ReplicationEvidence => {
     const hinted = apparentReplication(context.set);
@@ -73,18 +73,18 @@ export const replicationEvidence = memoize(
   },
 );
 
-/** Whether the replicas appear to follow one primary. @internal */
+/** Whether the replicas appear to follow one primary. */
 export function appearsToFollowPrimary(context: AssessContext): boolean {
   const { primary } = replicationEvidence(context).apparent;
   return primary === 'inside' || primary === 'outside';
 }
 
-/** Whether the replicas may copy data between them, because nothing known rules that out. @internal */
+/** Whether the replicas may copy data between them, because nothing known rules that out. */
 export function mayReplicate(context: AssessContext): boolean {
   return replicationEvidence(context).known.data?.value !== 'own';
 }
 
-/** Whether these replicas have data only in memory, which no running primary gives back. @internal */
+/** Whether these replicas have data only in memory, which no running primary gives back. */
 export function losesMemory(
   context: AssessContext,
   stopped: readonly IdentitySlot[],

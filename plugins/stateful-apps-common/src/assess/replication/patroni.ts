@@ -15,8 +15,6 @@ export const REPORT_LAG_MS = 30_000;
  * - `unconfirmed`: the primary has not been observed for long enough to compare them.
  * - `diverged`: on another timeline, ahead of the primary, or a second primary.
  * - `down`: its container does not run, so its annotation is outdated.
- *
- * @internal
  */
 export type Standing =
   | 'primary'
@@ -32,7 +30,6 @@ export type Standing =
   | 'unknown'
   | 'down';
 
-/** @internal */
 export interface PatroniMember extends PatroniFacts {
   slot: IdentitySlot;
   standing: Standing;
@@ -40,7 +37,6 @@ export interface PatroniMember extends PatroniFacts {
   forMs: number;
 }
 
-/** @internal */
 export interface PatroniFinding {
   /** In the order of the slots. */
   members: PatroniMember[];
@@ -97,7 +93,7 @@ function readMember(
   };
 }
 
-/** The position that the primary had reported by a time. `undefined` if it was not observed yet. @internal */
+/** The position that the primary had reported by a time. `undefined` if it was not observed yet. */
 export function positionAt(
   { positions }: ReplicationClock,
   at: number,
@@ -203,7 +199,6 @@ const FINDINGS = new WeakMap<AssessContext, PatroniFinding>();
  * Compares each pod's annotation with that of the primary.
  *
  * @returns `undefined` for another app, or if the primary can be in another StatefulSet.
- * @internal
  */
 export function assessPatroni(
   context: AssessContext,
@@ -231,7 +226,7 @@ export function assessPatroni(
   return FINDINGS.get(context);
 }
 
-/** Runs `patronictl` in a member's pod. It keeps its prompts, which show the members before they change anything. @internal */
+/** Runs `patronictl` in a member's pod. It keeps its prompts, which show the members before they change anything. */
 export function patronictl(
   { set }: AssessContext,
   { name, pod }: IdentitySlot,

@@ -64,7 +64,7 @@ function labelRole(
   return name ? { name } : undefined;
 }
 
-/** A replica's role. Patroni's annotation outranks labels, which can be stale. @internal */
+/** A replica's role. Patroni's annotation outranks labels, which can be stale. */
 export function roleOf(
   context: AssessContext,
   { pod, ordinal }: IdentitySlot,
@@ -102,7 +102,7 @@ function servicesByName(context: AssessContext): ServiceFacts[] {
   return perPod.filter(it => it.length > fewest).flat();
 }
 
-/** The Services that select by role or by name, and that have no ready pod without these replicas. @internal */
+/** The Services that select by role or by name, and that have no ready pod without these replicas. */
 export function servicesOnlyOf(
   context: AssessContext,
   slots: readonly IdentitySlot[],
@@ -131,7 +131,7 @@ export function servicesOnlyOf(
   });
 }
 
-/** One sentence for each Service that loses its only pod with one of these replicas. @internal */
+/** One sentence for each Service that loses its only pod with one of these replicas. */
 export function describeLostServices(
   context: AssessContext,
   slots: readonly IdentitySlot[],
@@ -143,7 +143,7 @@ export function describeLostServices(
   );
 }
 
-/** How late a replica is replaced: 2 for a primary, 1 for the only pod of a role's Service, otherwise 0. @internal */
+/** How late a replica is replaced: 2 for a primary, 1 for the only pod of a role's Service, otherwise 0. */
 export function roleRank(context: AssessContext, slot: IdentitySlot): number {
   const role = roleOf(context, slot);
   if (role?.isPrimary) return 2;
@@ -152,7 +152,7 @@ export function roleRank(context: AssessContext, slot: IdentitySlot): number {
   );
 }
 
-/** Why a PodDisruptionBudget that selects a role keeps its pod, and how to free that pod. @internal */
+/** Why a PodDisruptionBudget that selects a role keeps its pod, and how to free that pod. */
 export function whyRoleIsProtected(
   context: AssessContext,
   budget: DisruptionBudgetFacts,

@@ -8,7 +8,7 @@ import { AssessContext } from '../context';
 
 type Labels = Readonly<Record<string, string>>;
 
-/** A Service without a selector selects no pod. @internal */
+/** A Service without a selector selects no pod. */
 export function selects({ selector }: ServiceFacts, labels: Labels): boolean {
   return (
     matchesLabels({ matchLabels: selector }, labels) &&
@@ -28,12 +28,12 @@ export function maySelect(
   );
 }
 
-/** The governing Service, and all others that were collected. @internal */
+/** The governing Service, and all others that were collected. */
 export function servicesOf({ inputs }: AssessContext): ServiceFacts[] {
   return [inputs.service ?? [], inputs.services ?? []].flat();
 }
 
-/** The PodDisruptionBudgets that cover a pod of the app, or would cover a new one. @internal */
+/** The PodDisruptionBudgets that cover a pod of the app, or would cover a new one. */
 export function coveringBudgets({
   inputs,
   set,
@@ -44,7 +44,7 @@ export function coveringBudgets({
   );
 }
 
-/** Zalando's operator protects its primary with this PDB, and moves the primary once its node is cordoned. @internal */
+/** Zalando's operator protects its primary with this PDB, and moves the primary once its node is cordoned. */
 export function isOperatorBudget({
   matchLabels,
 }: DisruptionBudgetFacts): boolean {

@@ -59,7 +59,7 @@ function lacksOf(set: StatefulSetFacts): SiblingFacts['lacks'] {
     : 'data';
 }
 
-/** The siblings that share the app's votes or its data. @internal */
+/** The siblings that share the app's votes or its data. */
 export function sharingSiblings({ inputs }: AssessContext): SiblingFacts[] {
   return (inputs.siblings ?? []).filter(
     it => it.quorumBy || it.role || it.sharesPrimary,
@@ -160,7 +160,7 @@ export function findSiblings(
     .slice(0, MAX_SIBLINGS);
 }
 
-/** The ready pods of a sibling that are behind a client Service of the app or, with `countsVoters`, that vote with it and have data. @internal */
+/** The ready pods of a sibling that are behind a client Service of the app or, with `countsVoters`, that vote with it and have data. */
 export function servingPods(
   context: AssessContext,
   { ready, quorumBy, lacks }: SiblingFacts,
@@ -174,7 +174,7 @@ export function servingPods(
     .length;
 }
 
-/** The ready pods of siblings that appear to serve the app's clients. @internal */
+/** The ready pods of siblings that appear to serve the app's clients. */
 export function servingElsewhere(context: AssessContext): number {
   return (context.inputs.siblings ?? []).reduce(
     (sum, it) => sum + servingPods(context, it, true),
@@ -182,7 +182,7 @@ export function servingElsewhere(context: AssessContext): number {
   );
 }
 
-/** Says how many pods still serve while `ready` of the app's own do. `undefined` if no sibling serves. @internal */
+/** Says how many pods still serve while `ready` of the app's own do. `undefined` if no sibling serves. */
 export function describeSharedService(
   context: AssessContext,
   ready: number,
@@ -196,7 +196,7 @@ export function describeSharedService(
     : undefined;
 }
 
-/** Why a quorum that spans siblings has no majority while only `ready` of the app's own pods run. @internal */
+/** Why a quorum that spans siblings has no majority while only `ready` of the app's own pods run. */
 export function whyNoSharedMajority(
   { set, inputs }: AssessContext,
   ready: number,

@@ -7,7 +7,7 @@ import {
   REPORT_LAG_MS,
 } from './patroni';
 
-/** The replicas that Patroni could promote without a loss. @internal */
+/** The replicas that Patroni could promote without a loss. */
 export function successorsOf(
   members: readonly PatroniMember[],
 ): PatroniMember[] {
@@ -23,7 +23,6 @@ export function successorsOf(
  * Why stopping these replicas together would lose writes or leave no primary.
  *
  * @returns `undefined` if a working primary is not among them, is the only pod, or has a successor.
- * @internal
  */
 export function whyNoSuccessor(
   context: AssessContext,

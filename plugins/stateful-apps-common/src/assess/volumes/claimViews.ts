@@ -5,7 +5,6 @@ import { explainResize } from './explainResize';
 import { pinnedNodes } from './nodeAffinity';
 import { namedClaims } from './sharedVolumes';
 
-/** @internal */
 export function claimView(
   context: AssessContext,
   claim: ClaimFacts,
@@ -58,7 +57,7 @@ function replacement({ name }: ClaimFacts): Pick<ClaimView, 'replacedIn'> {
   return set?.startsWith('replaced-') ? { replacedIn: set } : {};
 }
 
-/** PVCs that no pod or replica uses: those of scaled-away ordinals, and those that a restore set aside. @internal */
+/** PVCs that no pod or replica uses: those of scaled-away ordinals, and those that a restore set aside. */
 export function leftoverClaims(
   context: AssessContext,
   former: readonly ClaimFacts[] = [],

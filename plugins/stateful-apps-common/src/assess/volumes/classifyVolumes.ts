@@ -8,10 +8,10 @@ import {
 import { isWithin } from './dataLocation';
 import { sourceSurvival } from './survival';
 
-/** What a volume is used for. @internal */
+/** What a volume is used for. */
 export type VolumeUse = Pick<VolumeView, 'holdsData' | 'content' | 'isGuess'>;
 
-/** The use of each volume that is not configuration. @internal */
+/** The use of each volume that is not configuration. */
 export interface VolumeUses {
   byVolume: Map<string, VolumeUse>;
   /** The data directory of a well-known image, if no volume covers it. */
@@ -97,8 +97,6 @@ function mountOf(
  * Tells data from scratch space for an app that does not report its data
  * directory. A mounted PVC always counts as data. For other volumes, the
  * annotation decides, then the image, then their names and mount paths.
- *
- * @internal
  */
 export function classifyVolumes(
   { workload }: StatefulSetFacts,

@@ -1,10 +1,6 @@
 import { VolumeView } from '../../model';
 
-/**
- * A data directory without a volume, in the container's file system.
- *
- * @internal
- */
+/** A data directory without a volume, in the container's file system. */
 export function containerDirectory(path: string): VolumeView {
   return {
     name: path,

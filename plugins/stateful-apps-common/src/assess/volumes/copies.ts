@@ -15,7 +15,7 @@ import { appearsToVote } from '../workload';
 import { replicaOfClaim, usableSnapshots } from './snapshots';
 import { volumeViews } from './volumeViews';
 
-/** Whether the app appears to copy its data between replicas. @internal */
+/** Whether the app appears to copy its data between replicas. */
 export function appearsToReplicate(context: AssessContext): boolean {
   const { set } = context;
   return (
@@ -32,7 +32,7 @@ function dataVolumes(context: AssessContext, slot: IdentitySlot): VolumeView[] {
   );
 }
 
-/** The names of the PVCs that hold a replica's data. @internal */
+/** The names of the PVCs that hold a replica's data. */
 export function dataClaims(
   context: AssessContext,
   slot: IdentitySlot,
@@ -57,7 +57,7 @@ function countPlaces(context: AssessContext, slots = context.slots): number {
   return new Set(places).size;
 }
 
-/** The replicas or, for an app that is scaled to 0, those whose PVCs it keeps. @internal */
+/** The replicas or, for an app that is scaled to 0, those whose PVCs it keeps. */
 export function slotsWithData(context: AssessContext): readonly IdentitySlot[] {
   const { set, slots, inputs } = context;
   if (slots.length > 0) return slots;
@@ -73,7 +73,7 @@ const COPY_AGE_MS = 30 * 86_400_000;
 const isLasting = ({ survival }: VolumeView): boolean =>
   survival !== 'dies-with-pod' && survival !== 'dies-with-container';
 
-/** The ready copies that outlive their pods, of an app whose members report that each has all data. @internal */
+/** The ready copies that outlive their pods, of an app whose members report that each has all data. */
 export function lastingCopies(context: AssessContext): number {
   if (replicationEvidence(context).observed.data?.value !== 'all') return 0;
   const slots = context.slots.filter(
@@ -87,7 +87,7 @@ export function lastingCopies(context: AssessContext): number {
   return countPlaces(context, slots);
 }
 
-/** The PVCs that have a snapshot which still counts as a copy. @internal */
+/** The PVCs that have a snapshot which still counts as a copy. */
 export function savedClaims(context: AssessContext): Set<string | undefined> {
   return new Set(
     usableSnapshots(context)
@@ -96,7 +96,7 @@ export function savedClaims(context: AssessContext): Set<string | undefined> {
   );
 }
 
-/** The one description of an app that the plugin does not query. @internal */
+/** The one description of an app that the plugin does not query. */
 export function describeApp(context: AssessContext): AppDescription {
   const { set } = context;
   const { votes, data } = replicationEvidence(context).apparent;
@@ -126,8 +126,6 @@ export function describeApp(context: AssessContext): AppDescription {
 /**
  * The replicas whose data has no known second copy that lasts: no other replica,
  * snapshot or backup. Unless `isCertain`, the app may replicate it, or have none.
- *
- * @internal
  */
 export const singleCopies = memoize(
   (

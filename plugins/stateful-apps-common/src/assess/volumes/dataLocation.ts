@@ -11,7 +11,7 @@ function withSlash(path: string): string {
   return path.endsWith('/') ? path : `${path}/`;
 }
 
-/** Whether a path is the directory or below it. @internal */
+/** Whether a path is the directory or below it. */
 export function isWithin(path: string, directory: string): boolean {
   return withSlash(path).startsWith(withSlash(directory));
 }
@@ -33,7 +33,7 @@ function deepestMount(
     .at(0);
 }
 
-/** The mount above the data directory that the image's `VOLUME` hides, or may hide. @internal */
+/** The mount above the data directory that the image's `VOLUME` hides, or may hide. */
 export function hiddenMount(
   mounts: readonly VolumeMountFacts[],
   data: DataDirectory,
@@ -46,7 +46,7 @@ export function hiddenMount(
     : undefined;
 }
 
-/** The mount that holds the data, unless the data is certain to be in memory or in the container. @internal */
+/** The mount that holds the data, unless the data is certain to be in memory or in the container. */
 export function coveringMount(
   mounts: readonly VolumeMountFacts[],
   data: DataDirectory,
@@ -61,8 +61,6 @@ export function coveringMount(
  * The PVC, and the path on it, of a container's directory.
  *
  * @returns `undefined` if the directory is not on a PVC.
- *
- * @internal
  */
 export function claimedDirectory(
   pod: {
@@ -87,8 +85,6 @@ const TOKEN_VOLUME = /^kube-api-access-/;
 /**
  * The volumes and mounts of a replica's pod, or those that its next pod will
  * have.
- *
- * @internal
  */
 export function identityVolumes(
   context: AssessContext,
@@ -116,7 +112,7 @@ export function identityVolumes(
   return { volumes: [...volumes, ...others], mounts: set.templateMounts };
 }
 
-/** Where one replica keeps its data. @internal */
+/** Where one replica keeps its data. */
 export interface DataLocation {
   /** Absent if the data directory is not known. */
   data?: DataDirectory;
@@ -145,7 +141,6 @@ function dataDirectoryOf(
   };
 }
 
-/** @internal */
 export function locateData(
   context: AssessContext,
   slot: IdentitySlot,

@@ -5,7 +5,7 @@ import { hasData, isLive, timeSince } from '../contextQueries';
 import { THRESHOLDS } from '../thresholds';
 import { volumePresence } from './survival';
 
-/** A PVC's newest event with one of these reasons. @internal */
+/** A PVC's newest event with one of these reasons. */
 function latestClaimEvent(
   context: AssessContext,
   claim: ClaimFacts,
@@ -42,7 +42,7 @@ const STEPS = new Set([
 const REMINDERS = new Set(['ExternalProvisioning']);
 const MESSAGE_LENGTH = 160;
 
-/** Why a PVC is not bound, and whether it is stuck. @internal */
+/** Why a PVC is not bound, and whether it is stuck. */
 export interface ClaimExplanation {
   reason: string;
   /** One sentence. */
@@ -126,8 +126,6 @@ function explainByEvent(
 /**
  * The command that binds a Lost PVC again, if its volume names it with another
  * UID or none. A PVC that is recreated from an export is in that state.
- *
- * @internal
  */
 export function rebindCommand(
   context: AssessContext,
@@ -160,8 +158,6 @@ const WHY_LOST = {
  * Why a PVC is not bound.
  *
  * @returns `undefined` for a bound PVC.
- *
- * @internal
  */
 export function explainClaim(
   context: AssessContext,

@@ -7,7 +7,7 @@ import { explainResize } from './explainResize';
 import { availableBytesOf, isOutdated, isOutOfInodes, usageOf } from './usage';
 import { aboutText, amountText } from './wording';
 
-/** A PVC that is full or filling up. @internal */
+/** A PVC that is full or filling up. */
 export interface FillFinding {
   sentence: string;
   next: NextStep;
@@ -34,7 +34,7 @@ function moreSpaceStep(
   );
 }
 
-/** Explains a volume whose `fill` is set; `undefined` for any other. @internal */
+/** Explains a volume whose `fill` is set; `undefined` for any other. */
 export function explainFill(
   context: AssessContext,
   slot: IdentitySlot,

@@ -8,7 +8,7 @@ import { seenSince, timeSince } from '../contextQueries';
 import { THRESHOLDS } from '../thresholds';
 import { sizeText } from './wording';
 
-/** An unfinished resize of a PVC. @internal */
+/** An unfinished resize of a PVC. */
 export interface ResizeFinding extends ClaimResizeView {
   next: NextStep;
   /** When the current phase began. */
@@ -169,7 +169,7 @@ function nodePhase(item: ResizeCase): Outcome {
   };
 }
 
-/** Why a PVC is smaller than it requests; `undefined` if it is not. @internal */
+/** Why a PVC is smaller than it requests; `undefined` if it is not. */
 export function explainResize(
   context: AssessContext,
   claim: ClaimFacts,

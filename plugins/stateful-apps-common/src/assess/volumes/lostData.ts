@@ -6,7 +6,7 @@ import { pinnedNodes } from './nodeAffinity';
 import { namedClaims } from './sharedVolumes';
 import { ordinalOfClaim, setNameOf, usableSnapshots } from './snapshots';
 
-/** Whether a PVC got a new, empty volume. A restored or rescued volume was provisioned for another PVC. @internal */
+/** Whether a PVC got a new, empty volume. A restored or rescued volume was provisioned for another PVC. */
 export function startedEmpty(
   { persistentVolumes }: AssessContext,
   { uid, volumeName = '', hasDataSource, creationTimestamp = '' }: ClaimFacts,
@@ -20,7 +20,7 @@ export function startedEmpty(
   );
 }
 
-/** Whether a PVC has no volume, or one that is only on nodes that are gone or not ready. @internal */
+/** Whether a PVC has no volume, or one that is only on nodes that are gone or not ready. */
 export function isUnavailable(context: AssessContext, name: string): boolean {
   const claim = context.claims.get(name);
   if (claim?.phase !== 'Bound') return true;
@@ -32,7 +32,7 @@ export function isUnavailable(context: AssessContext, name: string): boolean {
   return nodes?.every(it => context.nodes.get(it)?.ready !== 'True') ?? false;
 }
 
-/** The newest snapshot of data that a PVC no longer has. A schedule goes on to save the empty volume, so it need not be the newest of all. @internal */
+/** The newest snapshot of data that a PVC no longer has. A schedule goes on to save the empty volume, so it need not be the newest of all. */
 export function snapshotOfLostData(
   context: AssessContext,
   name: string,
@@ -52,7 +52,6 @@ export function snapshotOfLostData(
  * The request that restores a snapshot's replica. A quorum goes back in time only as a whole.
  *
  * @param isWhole - Whether to restore the rest of its set too.
- * @internal
  */
 export function restoreRequest(
   { set }: AssessContext,

@@ -4,8 +4,6 @@ import { AssessContext } from '../context';
 /**
  * The nodes in a volume's node affinity, with hostnames resolved to node names
  * if possible. `undefined` if it names none.
- *
- * @internal
  */
 export function pinnedNodes(
   { inputs, nodes }: AssessContext,

@@ -7,8 +7,6 @@ import { volumeViews } from './volumeViews';
 /**
  * How to state that some volumes hold no data, as a clause. The annotation makes
  * every volume that it omits scratch space, so it lists all others that may hold data.
- *
- * @internal
  */
 export function scratchHint(
   context: AssessContext,

@@ -17,7 +17,7 @@ export function namedClaims(set: StatefulSetFacts): string[] {
   return templateOnly(set).flatMap(({ claimName }) => claimName ?? []);
 }
 
-/** The PVC or `hostPath` on which all Consul servers have the same data directory. @internal */
+/** The PVC or `hostPath` on which all Consul servers have the same data directory. */
 export function sharedDataVolume({
   set,
   slots,

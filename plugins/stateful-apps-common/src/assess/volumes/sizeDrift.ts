@@ -3,7 +3,7 @@ import { ClaimFacts, ClaimTemplateFacts } from '../../model';
 import { AssessContext } from '../context';
 import { sizeText } from './wording';
 
-/** The PVCs of one template that request another size than it does. @internal */
+/** The PVCs of one template that request another size than it does. */
 export interface SizeDrift {
   template: string;
   templateBytes: number;
@@ -16,8 +16,6 @@ export interface SizeDrift {
 /**
  * Whether a PVC neither requests the template's size nor has it. A driver may
  * round a request up, and an unfinished resize has a status of its own.
- *
- * @internal
  */
 export function differsFromTemplate(
   { requestedBytes, actualBytes }: ClaimFacts,
@@ -31,7 +29,7 @@ export function differsFromTemplate(
     : (actualBytes ?? 0) > wanted;
 }
 
-/** The differences between the replicas' PVCs and `volumeClaimTemplates`. @internal */
+/** The differences between the replicas' PVCs and `volumeClaimTemplates`. */
 export function findSizeDrift(context: AssessContext): SizeDrift[] {
   return context.set.claimTemplates.flatMap(template => {
     const claims = context.slots

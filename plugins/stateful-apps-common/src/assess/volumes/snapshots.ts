@@ -13,22 +13,22 @@ import {
 import { AssessContext } from '../context';
 import { namedClaims } from './sharedVolumes';
 
-/** Another tool can keep thousands of single snapshots, and every view carries the list. @internal */
+/** Another tool can keep thousands of single snapshots, and every view carries the list. */
 export const LISTED = 100;
 
-/** The ordinal in the name of a replica's PVC. @internal */
+/** The ordinal in the name of a replica's PVC. */
 export function ordinalOfClaim(name: string): number {
   return Number(name.slice(name.lastIndexOf('-') + 1));
 }
 
-/** The replica that a PVC belongs to. One that the pod template names counts as the first replica's. @internal */
+/** The replica that a PVC belongs to. One that the pod template names counts as the first replica's. */
 export function replicaOfClaim(set: StatefulSetFacts, name: string): number {
   return namedClaims(set).includes(name)
     ? set.startOrdinal
     : ordinalOfClaim(name);
 }
 
-/** The PVCs that the pod template names, and that a container can write to. @internal */
+/** The PVCs that the pod template names, and that a container can write to. */
 export function writableNamedClaims(set: StatefulSetFacts): string[] {
   return [...new Set(namedClaims(set))].filter(claim =>
     set.templateVolumes.some(({ name, claimName }) => {
@@ -51,7 +51,7 @@ export function setNameOf({
   return set ?? scheduledSet ?? name;
 }
 
-/** The ordinals that snapshots apply to. An app that is scaled to zero still has its PVCs. @internal */
+/** The ordinals that snapshots apply to. An app that is scaled to zero still has its PVCs. */
 export function snapshotOrdinals(
   identities: ReadonlyArray<Pick<IdentityView, 'role' | 'ordinal'>>,
   leftovers: readonly ClaimView[],
@@ -81,7 +81,7 @@ export function isOfEarlierApp(
     : Date.parse(creationTimestamp) < Date.parse(set.creationTimestamp ?? '');
 }
 
-/** Whether a snapshot or a replaced volume is from an earlier app that is not known to have had this app's owners. @internal */
+/** Whether a snapshot or a replaced volume is from an earlier app that is not known to have had this app's owners. */
 export function isForeign(
   { set, inputs }: AssessContext,
   source: VolumeSnapshotFacts | ClaimFacts,
@@ -92,7 +92,6 @@ export function isForeign(
   );
 }
 
-/** @internal */
 export function newestFirst(
   items: readonly VolumeSnapshotFacts[],
 ): VolumeSnapshotFacts[] {
@@ -103,7 +102,7 @@ export function newestFirst(
   );
 }
 
-/** The snapshots that the app's owner can restore now, newest first. @internal */
+/** The snapshots that the app's owner can restore now, newest first. */
 export function usableSnapshots(context: AssessContext): VolumeSnapshotFacts[] {
   return newestFirst(context.inputs.snapshots?.items ?? []).filter(
     it => it.isReady && !it.deletionTimestamp && !isForeign(context, it),
@@ -113,8 +112,6 @@ export function usableSnapshots(context: AssessContext): VolumeSnapshotFacts[] {
 /**
  * The VolumeSnapshotClass for a PVC, or what is missing. Without permission to
  * read the classes or the volume, Kubernetes picks the driver's default.
- *
- * @internal
  */
 export function snapshotClassFor(
   { inputs, persistentVolumes }: AssessContext,
@@ -141,7 +138,7 @@ export function snapshotClassFor(
   };
 }
 
-/** Why no snapshot of this app is restored, and what to use instead. @internal */
+/** Why no snapshot of this app is restored, and what to use instead. */
 export function whyNeverRestored({
   app,
   workload,
@@ -177,7 +174,7 @@ function snapshotView(
   };
 }
 
-/** The snapshots of an app's PVCs. Consul has its backups, so it shows them only if there are any. @internal */
+/** The snapshots of an app's PVCs. Consul has its backups, so it shows them only if there are any. */
 export function snapshotsView(
   context: AssessContext,
 ): SnapshotsView | undefined {

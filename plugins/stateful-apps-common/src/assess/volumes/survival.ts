@@ -12,13 +12,13 @@ import { pinnedNodes } from './nodeAffinity';
 /** Sources that store data on the node. */
 const ON_NODE = new Set(['local', 'hostPath']);
 
-/** The failures that a volume survives, with a description. @internal */
+/** The failures that a volume survives, with a description. */
 interface SurvivalVerdict {
   survival: Survival;
   sentence: string;
 }
 
-/** Whether a PersistentVolume outlives its PVC. A deleted one does not, whatever its policy is. @internal */
+/** Whether a PersistentVolume outlives its PVC. A deleted one does not, whatever its policy is. */
 export function outlivesClaim(
   volume: PersistentVolumeFacts | undefined,
 ): boolean {
@@ -28,8 +28,6 @@ export function outlivesClaim(
 /**
  * Whether the PersistentVolume that a PVC names exists. The phase `Lost` does
  * not tell, because Kubernetes also sets it if the volume's `claimRef` changes.
- *
- * @internal
  */
 export function volumePresence(
   context: AssessContext,
@@ -39,7 +37,7 @@ export function volumePresence(
   return isLive(context, 'persistentvolumes') ? 'gone' : 'unknown';
 }
 
-/** The durability of a volume with a PVC. @internal */
+/** The durability of a volume with a PVC. */
 export function claimSurvival(
   context: AssessContext,
   claim: ClaimFacts,
@@ -145,7 +143,7 @@ const REMOTE = new Set([
   'flocker',
 ]);
 
-/** The durability of a volume without a PVC, by its source. @internal */
+/** The durability of a volume without a PVC, by its source. */
 export function sourceSurvival(volume: PodVolumeFacts): SurvivalVerdict {
   const { source } = volume;
   if (NOT_DATA.has(source)) {

@@ -17,7 +17,7 @@ const OUTDATED_MS = 600_000;
 /** Drivers round sizes up, so only a much larger file system is another disk. */
 const SHARED_DISK_FACTOR = 1.5;
 
-/** The newest sample of a replica's volume. @internal */
+/** The newest sample of a replica's volume. */
 export function usageOf(
   { inputs }: AssessContext,
   { pod }: IdentitySlot,
@@ -28,7 +28,6 @@ export function usageOf(
   );
 }
 
-/** @internal */
 export function isOutdated(
   context: AssessContext,
   { at }: VolumeUsageFacts,
@@ -36,13 +35,13 @@ export function isOutdated(
   return (timeSince(context, at) ?? Infinity) > OUTDATED_MS;
 }
 
-/** A file system can reserve space, so less than the unused part may be available. @internal */
+/** A file system can reserve space, so less than the unused part may be available. */
 export function availableBytesOf(usage: VolumeUsageFacts): number {
   const { availableBytes, capacityBytes, usedBytes } = usage;
   return availableBytes ?? Math.max(capacityBytes - usedBytes, 0);
 }
 
-/** Whether the volume has space, but can take no more files. @internal */
+/** Whether the volume has space, but can take no more files. */
 export function isOutOfInodes(usage: VolumeUsageFacts): boolean {
   const { inodes = 0, inodesUsed = 0, capacityBytes } = usage;
   return (
@@ -98,8 +97,6 @@ function fillOf(
 /**
  * The usage fields of a volume. An outdated sample counts as unknown, unless
  * the volume was full: losing the source must not end that status.
- *
- * @internal
  */
 export function usageView(
   context: AssessContext,
@@ -122,12 +119,12 @@ export function usageView(
   };
 }
 
-/** Whether a PVC is known to have so much space that it cannot count as filling. @internal */
+/** Whether a PVC is known to have so much space that it cannot count as filling. */
 export function hasRoom({ usedPercent }: VolumeView): boolean {
   return usedPercent !== undefined && usedPercent < 100 * (1 - FILLING_BELOW);
 }
 
-/** The `usedPercent` of the app's fullest PVC. `undefined` if none is measured. @internal */
+/** The `usedPercent` of the app's fullest PVC. `undefined` if none is measured. */
 export function fullestPercent({ identities }: AppView): number | undefined {
   let fullest: number | undefined;
   for (const { volumes } of identities) {

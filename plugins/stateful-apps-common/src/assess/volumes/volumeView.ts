@@ -58,7 +58,6 @@ function addClaim(
   view.sentence = absent.why;
 }
 
-/** @internal */
 export function volumeView(
   context: AssessContext,
   slot: IdentitySlot,

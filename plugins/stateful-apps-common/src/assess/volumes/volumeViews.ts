@@ -82,7 +82,7 @@ const CONTAINER_FILES: VolumeView = {
   content: 'maybe-data',
 };
 
-/** Whether the app's data is located by `classifyVolumes`, because the plugin does not know the app. @internal */
+/** Whether the app's data is located by `classifyVolumes`, because the plugin does not know the app. */
 export function isDataInferred({ app, workload }: StatefulSetFacts): boolean {
   if (app.kind === 'consul' || app.provider) return false;
   return !app.data || workload?.dataVolumes !== undefined;
@@ -127,7 +127,7 @@ const cachedViews = memoize((context: AssessContext) =>
   memoize((slot: IdentitySlot) => findViews(context, slot)),
 );
 
-/** A replica's volumes, with the data volume first. @internal */
+/** A replica's volumes, with the data volume first. */
 export function volumeViews(
   context: AssessContext,
   slot: IdentitySlot,

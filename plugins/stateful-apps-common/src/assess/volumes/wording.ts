@@ -1,7 +1,7 @@
 const BINARY = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi'];
 const DECIMAL = ['', 'k', 'M', 'G', 'T', 'P'];
 
-/** A PVC's size as a Kubernetes quantity, such as `64Mi` or `5G`. Exact, so commands can use it. @internal */
+/** A PVC's size as a Kubernetes quantity, such as `64Mi` or `5G`. Exact, so commands can use it. */
 export function sizeText(bytes: number): string {
   const [binary, decimal] = [1024, 1000].map(base => {
     const units = base === 1024 ? BINARY : DECIMAL;
@@ -12,7 +12,7 @@ export function sizeText(bytes: number): string {
   return parseInt(decimal, 10) < parseInt(binary, 10) ? decimal : binary;
 }
 
-/** A measured amount, rounded, such as `80 KiB` or `1.5 GiB`. @internal */
+/** A measured amount, rounded, such as `80 KiB` or `1.5 GiB`. */
 export function amountText(bytes: number): string {
   let power = 0;
   while (power < BINARY.length - 1 && bytes >= 1024 ** (power + 1)) power += 1;

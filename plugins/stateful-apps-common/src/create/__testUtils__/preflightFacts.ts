@@ -5,7 +5,7 @@ import { PreflightFacts, StandingObject } from '../preflight/PreflightFacts';
 
 const meta = { uid: 'u', resourceVersion: '1' };
 
-/** A schedulable node. @internal */
+/** A schedulable node. */
 export function nodeFacts(
   name: string,
   changes: Partial<NodeFacts> = {},
@@ -21,7 +21,7 @@ export function nodeFacts(
   };
 }
 
-/** A typical StorageClass. @internal */
+/** A typical StorageClass. */
 export function classFacts(
   name: string,
   changes: Partial<StorageClassFacts> = {},
@@ -54,7 +54,7 @@ function tryChanges(
   });
 }
 
-/** The facts of a cluster in which every check passes. @internal */
+/** The facts of a cluster in which every check passes. */
 export function preflightFacts(
   request: CreateAppRequest,
   changes: Partial<PreflightFacts> = {},
@@ -88,7 +88,7 @@ export function preflightFacts(
   };
 }
 
-/** All objects of an app after it was created. @internal */
+/** All objects of an app after it was created. */
 export function existingObjects(
   request: CreateAppRequest,
   change: (set: any) => void = () => {},

@@ -8,7 +8,7 @@ const DATACENTER = '-datacenter=';
 const FRAGMENT =
   /^-hcl=(?:(\w+) \{ )?(\w+) = ("\w*"|[1-9]\d*|true|false)(?: \})?$/;
 
-/** One argument for each setting, in a fixed order, because another order would replace the pods. @internal */
+/** One argument for each setting, in a fixed order, because another order would replace the pods. */
 export function agentArgs({
   datacenter,
   extraConfig = {},
@@ -26,7 +26,7 @@ export function agentArgs({
   ];
 }
 
-/** Reverses `agentArgs`. @internal */
+/** Reverses `agentArgs`. */
 export function readAgentOptions(args: readonly string[]): AgentOptions {
   const extraConfig: Record<string, any> = {};
   for (const arg of args) {

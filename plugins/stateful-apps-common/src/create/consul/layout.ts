@@ -4,8 +4,6 @@ import { ConsulOptions } from '../../model';
 /**
  * Paths in the Consul container. Secrets have their own directory, because the
  * image's entrypoint changes the owner of /consul/data and /consul/config.
- *
- * @internal
  */
 export const CONSUL_PATHS = {
   data: '/consul/data',
@@ -14,7 +12,7 @@ export const CONSUL_PATHS = {
   acl: '/consul/secrets/acl',
 } as const;
 
-/** The API port: HTTP, or HTTPS only. @internal */
+/** The API port: HTTP, or HTTPS only. */
 export function apiPort(tls: boolean): {
   name: 'http' | 'https';
   port: number;
@@ -22,14 +20,13 @@ export function apiPort(tls: boolean): {
   return tls ? { name: 'https', port: 8501 } : { name: 'http', port: 8500 };
 }
 
-/** The ports for traffic between servers. @internal */
+/** The ports for traffic between servers. */
 export const MEMBER_PORTS = [
   { name: 'server-rpc', port: 8300, protocol: 'TCP' },
   { name: 'serf-lan-tcp', port: 8301, protocol: 'TCP' },
   { name: 'serf-lan-udp', port: 8301, protocol: 'UDP' },
 ] as const;
 
-/** @internal */
 export function containerPorts(tls: boolean): ContainerPort[] {
   const api = apiPort(tls);
   return [
@@ -42,7 +39,6 @@ export function containerPorts(tls: boolean): ContainerPort[] {
   ];
 }
 
-/** @internal */
 export function servicePorts(tls: boolean): {
   members: ServicePort[];
   clients: ServicePort[];
@@ -68,16 +64,12 @@ export function servicePorts(tls: boolean): {
 /**
  * The grace period of the `course` preset. Leaving can take longer, but the
  * preset matches the course manifest.
- *
- * @internal
  */
 export const COURSE_GRACE_SECONDS = 10;
 
 /**
  * Whether pods start as the image's non-root user. The `course` preset uses the
  * stock entrypoint, which starts as root and drops privileges.
- *
- * @internal
  */
 export function isUnprivileged({
   preset,

@@ -31,12 +31,12 @@ function dnsNames({ name, namespace }: BuildContext): string[] {
   return [SERVER_NAME, 'localhost', ...services, ...pods];
 }
 
-/** The name of the Secret with an app's gossip key. @internal */
+/** The name of the Secret with an app's gossip key. */
 export function gossipSecret(app: string, options?: ConsulOptions): string {
   return options?.gossipSecret ?? `${app}-gossip`;
 }
 
-/** The Secrets that the options require. @internal */
+/** The Secrets that the options require. */
 export function consulSecrets(
   context: BuildContext,
   options: ConsulOptions,
@@ -77,11 +77,7 @@ export function consulSecrets(
   return needs;
 }
 
-/**
- * The Secret volumes and mounts. The CA's private key is not mounted.
- *
- * @internal
- */
+/** The Secret volumes and mounts. The CA's private key is not mounted. */
 export function consulSecretVolumes(
   name: string,
   options: ConsulOptions,

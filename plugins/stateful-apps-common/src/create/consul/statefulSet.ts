@@ -20,15 +20,15 @@ import {
 } from './layout';
 import { consulSecretVolumes, gossipSecret } from './secrets';
 
-/** Without it, Consul requires exactly one private IPv4 address. @internal */
+/** Without it, Consul requires exactly one private IPv4 address. */
 export const ADVERTISE_POD_IP = '-advertise=$(POD_IP)';
 
-/** The headless Service also finds servers that are not ready, which `provider=k8s` skips. @internal */
+/** The headless Service also finds servers that are not ready, which `provider=k8s` skips. */
 export function joinByDns(name: string): string {
   return `-retry-join=${name}.$(NAMESPACE).svc`;
 }
 
-/** Whether a server becomes ready only once it is a voter. @internal */
+/** Whether a server becomes ready only once it is a voter. */
 export function waitsForVote({
   preset,
   readinessProbe,
@@ -66,8 +66,6 @@ function fragments(options: ConsulOptions): string[] {
 /**
  * The arguments of `consul`. All settings are visible here, except keys and
  * tokens, which are in Secret files.
- *
- * @internal
  */
 function consulArgs(name: string, options: ConsulOptions): string[] {
   const files = [
@@ -203,7 +201,7 @@ function buildContainer(
   };
 }
 
-/** The StatefulSet of a Consul cluster. @internal */
+/** The StatefulSet of a Consul cluster. */
 export function buildConsulSet(
   context: BuildContext,
   options: ConsulOptions,

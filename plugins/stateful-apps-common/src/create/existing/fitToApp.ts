@@ -32,7 +32,7 @@ export function replicasOf(options: AppOptions): number {
   return options.kind === 'consul' ? options.servers : options.replicas;
 }
 
-/** JSON that ignores the order of keys and the spelling of quantities, which the API server changes. @internal */
+/** JSON that ignores the order of keys and the spelling of quantities, which the API server changes. */
 export function canonical(value: unknown): string | undefined {
   return JSON.stringify(value, (key, it) => {
     if (key === 'cpu' || key === 'memory')
@@ -84,7 +84,7 @@ export function fitRequest(
 
 const EXPECT = '-bootstrap-expect=';
 
-/** Copies the parts of the pod template that no setting determines: those of an earlier release, or of an operation. @internal */
+/** Copies the parts of the pod template that no setting determines: those of an earlier release, or of an operation. */
 export function keepHistory(wanted: SetObject, live: SetObject): void {
   const [container] = podSpecOf(wanted).containers;
   const {
@@ -120,7 +120,7 @@ export function keepHistory(wanted: SetObject, live: SetObject): void {
   keepChecksum(wanted, live);
 }
 
-/** The checksum in the pod template shows which pages the pods have, whatever the ConfigMap holds. @internal */
+/** The checksum in the pod template shows which pages the pods have, whatever the ConfigMap holds. */
 export function keepChecksum(wanted: SetObject, live: SetObject): void {
   const init = byName(podSpecOf(wanted).initContainers, 'html');
   if (!init) return;
@@ -133,7 +133,7 @@ export function keepChecksum(wanted: SetObject, live: SetObject): void {
   if (init.env.length === 0) delete init.env;
 }
 
-/** Whether the servers are from a release whose pods were ready before they voted. @internal */
+/** Whether the servers are from a release whose pods were ready before they voted. */
 function lacksVoterProbe(app: ExistingApp): boolean {
   const options = readOptions(app);
   return (

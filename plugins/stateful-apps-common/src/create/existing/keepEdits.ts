@@ -154,7 +154,6 @@ function merge(versions: Versions, path: string, lost: string[]): unknown {
  * The object to apply, so that only the difference between two manifests changes.
  *
  * @returns also the edited fields that this difference overwrites.
- * @internal
  */
 export function keepEdits(
   before: KubernetesObject | undefined,

@@ -3,7 +3,7 @@ import { asRecord } from '../../lib/json';
 /** Deeper than any setting, so the validation refuses what is not merged. */
 const MAX_DEPTH = 4;
 
-/** RFC 7386 for an app's settings. @internal */
+/** RFC 7386 for an app's settings. */
 export function mergePatch(
   before: unknown,
   patch: unknown,

@@ -16,7 +16,6 @@ import { NginxChoices, resolveNginxOptions } from '../nginx/options';
 import { generatePage, typedPage } from '../nginx/pages';
 import { readPodOptions } from '../podOptions';
 
-/** @internal */
 export type SetObject = Extract<KubernetesObject, { kind: 'StatefulSet' }>;
 
 /** An app that this plugin created, as the API server has it. @internal */
@@ -34,12 +33,10 @@ export interface ExistingApp {
   hasBudget?: boolean;
 }
 
-/** @internal */
 export function podSpecOf(set: SetObject): PodSpec {
   return set.spec!.template.spec!;
 }
 
-/** @internal */
 export function byName<T extends { name: string }>(
   list: readonly T[] | undefined,
   name: string,

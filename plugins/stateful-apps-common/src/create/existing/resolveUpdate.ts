@@ -323,7 +323,7 @@ export function resolveUpdate(
   };
 }
 
-/** An apply removes no field that another manager has, so the result of its dry run must be read back. @internal */
+/** An apply removes no field that another manager has, so the result of its dry run must be read back. */
 export function whyNotApplied(
   wanted: AppOptions,
   result: ExistingApp,

@@ -15,8 +15,6 @@ function countOf(text: string, pattern: RegExp): number {
  * Estimates the worst-case parser steps for a page. Parse time is quadratic in
  * the number of tags, which may all be nested, and in the attributes of one
  * tag.
- *
- * @internal
  */
 export function htmlCost(html: string): number {
   const [, ...tags] = html.split('<');
@@ -27,7 +25,7 @@ export function htmlCost(html: string): number {
   return TAG_STEPS * tags.length ** 2 + attributes;
 }
 
-/** About 0.2 s of parsing. Ordinary pages stay far below this. @internal */
+/** About 0.2 s of parsing. Ordinary pages stay far below this. */
 export const MAX_HTML_COST = 50_000_000;
 
 /**
@@ -38,14 +36,13 @@ export const MAX_HTML_COST = 50_000_000;
 const ELEMENTS_OF_TAG = 3;
 const ALWAYS = 100;
 
-/** The page expands to far more elements than it has tags. @internal */
+/** The page expands to far more elements than it has tags. */
 class HtmlBomb extends Error {}
 
 /**
  * Reads a page as a browser does.
  *
  * @throws HtmlBomb
- * @internal
  */
 function parseHtml(
   html: string,
@@ -112,8 +109,6 @@ function offencesOf(element: Element): string[] {
 /**
  * Describes everything in a page that runs a script or embeds another page, in
  * document order.
- *
- * @internal
  */
 function findActiveContent(
   document: DefaultTreeAdapterTypes.Document,

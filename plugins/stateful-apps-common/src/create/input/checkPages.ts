@@ -3,7 +3,7 @@ import { checkHtml, htmlCost, MAX_HTML_COST } from './checkHtml';
 /** A ConfigMap is limited to 1 MiB, including its metadata. */
 const TOTAL_BYTES = 900_000;
 
-/** One thing that is wrong with the pages. @internal */
+/** One thing that is wrong with the pages. */
 export interface PageProblem {
   /** Absent if the problem concerns all pages. */
   ordinal?: string;
@@ -14,8 +14,6 @@ export interface PageProblem {
  * Validates pages by ordinal: each ordinal must exist, each page must be small
  * and static, and all must fit one ConfigMap. The pages share one parsing
  * budget.
- *
- * @internal
  */
 export function checkPages(
   pages: Readonly<Record<string, string>>,

@@ -53,7 +53,7 @@ const toleration = z
     'Give a key and a value, or the operator Exists without a value.',
   );
 
-/** The fields of `PodOptions`. @internal */
+/** The fields of `PodOptions`. */
 export const podFields = {
   labels: mapOf((key, value) => whyInvalidEntry('labels', key, value))
     .describe('Labels of all objects, pods and PVCs')
@@ -145,7 +145,6 @@ const extraConfig = section({
   }),
 });
 
-/** @internal */
 export const agentFields = {
   datacenter: z
     .string()

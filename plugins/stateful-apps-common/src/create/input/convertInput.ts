@@ -2,7 +2,7 @@ import { z } from 'zod/v3';
 import { asRecord } from '../../lib/json';
 import { consulInputSchema, nginxInputSchema } from './inputSchemas';
 
-/** Whether a form field was left empty. @internal */
+/** Whether a form field was left empty. */
 export const isBlank = (value: unknown): boolean =>
   value === null || (typeof value === 'string' && value.trim() === '');
 
@@ -20,7 +20,6 @@ function definitionOf({ _def: own }: z.ZodTypeAny): z.ZodTypeAny['_def'] {
  * blank fields. The schema's validation reports what does not fit.
  *
  * @param isPatch - Keeps `null`, which resets a value in a merge patch.
- * @internal
  */
 export function convertInput(
   value: unknown,
@@ -60,7 +59,7 @@ export function convertInput(
     : Object.fromEntries(entries);
 }
 
-/** The settings of an `update`, converted as a create action's input is. @internal */
+/** The settings of an `update`, converted as a create action's input is. */
 export function convertSettings(
   settings: Record<string, unknown>,
 ): Record<string, unknown> {

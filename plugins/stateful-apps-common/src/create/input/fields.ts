@@ -12,11 +12,7 @@ import {
 import { checkQuantity, checkTopologyKey } from './checkPodSettings';
 import { podFields } from './companyFields';
 
-/**
- * Turns a check that returns an error message into a Zod refinement.
- *
- * @internal
- */
+/** Turns a check that returns an error message into a Zod refinement. */
 function toRefinement(
   check: (value: string) => string | undefined,
 ): (value: string, context: z.RefinementCtx) => void {
@@ -101,8 +97,6 @@ const none = z.object({ type: z.literal('none') }).strict();
 /**
  * The schemas of the fields that inputs and requests share. Every object
  * rejects unknown keys.
- *
- * @internal
  */
 export const fields = {
   cluster: z
@@ -247,7 +241,6 @@ export const fields = {
     .describe('Number of replicas, for example 2.'),
 };
 
-/** @internal */
 export const expectedOwnerField = z
   .string()
   .superRefine(toRefinement(checkEntityRef))
@@ -256,7 +249,7 @@ export const expectedOwnerField = z
   )
   .optional();
 
-/** The fields that all create actions share. @internal */
+/** The fields that all create actions share. */
 export const createFields = {
   cluster: fields.cluster,
   namespace: fields.namespace,
@@ -300,11 +293,11 @@ export const createFields = {
     .optional(),
 };
 
-/** PVC options in which only `type` is required. @internal */
+/** PVC options in which only `type` is required. */
 export const claimField = fields.claim.partial({
   size: true,
   accessMode: true,
 });
 
-/** An action's image. Forms send an empty string for a field that was left blank. @internal */
+/** An action's image. Forms send an empty string for a field that was left blank. */
 export const imageField = z.string().trim().max(512);

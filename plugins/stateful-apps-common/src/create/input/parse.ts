@@ -18,8 +18,6 @@ const SHOWN = 20;
  * @param root - a leading path segment to omit from errors, because the sender
  * does not use it.
  * @throws InputError that lists the problems by field.
- *
- * @internal
  */
 export function parseWith<T>(
   schema: z.ZodType<T>,
@@ -57,8 +55,6 @@ const renderedRequestSchema = createAppRequestSchema.superRefine(
  * every rule that needs no preflight.
  *
  * @throws InputError that lists the problems by field.
- *
- * @internal
  */
 function toRequest(
   input: CreateInput & Pick<NginxInput, 'image' | 'html'>,

@@ -81,7 +81,7 @@ function resourceProblems(resources: ResourceOptions): OptionProblem[] {
   return problems;
 }
 
-/** Finds conflicts between options that are each valid alone. @internal */
+/** Finds conflicts between options that are each valid alone. */
 export function findOptionProblems({
   ref,
   options,
@@ -176,7 +176,7 @@ const nginxOptions = z
   })
   .strict();
 
-/** The cluster, namespace and name of an app. @internal */
+/** The cluster, namespace and name of an app. */
 export const appRefSchema: z.ZodType<AppRef> = z
   .object({
     cluster: fields.cluster,

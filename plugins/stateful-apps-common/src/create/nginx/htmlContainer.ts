@@ -12,11 +12,7 @@ import { generatePage } from './pages';
 const OFFSET = 0xcbf29ce484222325n;
 const PRIME = 0x100000001b3n;
 
-/**
- * A 64-bit FNV-1a checksum to detect changes. It is not cryptographic.
- *
- * @internal
- */
+/** A 64-bit FNV-1a checksum to detect changes. It is not cryptographic. */
 function checksumOf(text: string): string {
   let hash = OFFSET;
   for (const byte of new TextEncoder().encode(text)) {
@@ -25,7 +21,7 @@ function checksumOf(text: string): string {
   return hash.toString(16).padStart(16, '0');
 }
 
-/** The names of the pod's volumes. @internal */
+/** The names of the pod's volumes. */
 export const HTML_VOLUMES = { html: 'html', pages: 'pages' } as const;
 
 /**
@@ -112,8 +108,6 @@ const ADD_REMOTE = 'git remote add -- origin "$REPOSITORY"';
 /**
  * Gives a clone the remote from which Git LFS downloads. It is a separate step,
  * because another script would restart the pods of an app that clones already.
- *
- * @internal
  */
 export function enableGitLfs(set: SetObject, live?: SetObject): void {
   const [command, liveCommand] = [set, live].map(
@@ -150,7 +144,7 @@ function resourcesForGit(resources: ResourceOptions): ResourceOptions {
 
 const MOUNT = { name: HTML_VOLUMES.html, mountPath: '/html' };
 
-/** The init container that writes each replica's files. @internal */
+/** The init container that writes each replica's files. */
 export function htmlContainer(
   request: CreateAppRequest & { options: NginxOptions },
 ): Container {

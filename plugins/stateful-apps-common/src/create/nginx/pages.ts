@@ -8,12 +8,12 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Escapes text for HTML content and quoted attributes. @internal */
+/** Escapes text for HTML content and quoted attributes. */
 function escapeHtml(text: string): string {
   return text.replace(/[&<>"']/g, character => ENTITIES[character]);
 }
 
-/** A page that names the replica that serves it. @internal */
+/** A page that names the replica that serves it. */
 export function generatePage(identity: {
   name: string;
   namespace: string;
@@ -40,8 +40,6 @@ export function generatePage(identity: {
 /**
  * The page of each ordinal, inline or generated. `undefined` if the pages come
  * from a repository.
- *
- * @internal
  */
 export function pagesOf(
   request: CreateAppRequest & { options: NginxOptions },
@@ -79,7 +77,7 @@ function withCharset(page: string): string {
   return doctype + CHARSET + page.slice(doctype.length);
 }
 
-/** A page of the ConfigMap as its author typed it. @internal */
+/** A page of the ConfigMap as its author typed it. */
 export function typedPage(stored: string): string {
   return stored.replace(CHARSET, '');
 }

@@ -11,8 +11,6 @@ const PORT = 8080;
  * Replaces the image's configuration, which binds port 80 and writes to
  * directories that belong to root. Redirects are relative, because the
  * Service's port differs from the container's.
- *
- * @internal
  */
 export const UNPRIVILEGED_CONFIG = `worker_processes 1;
 pid /tmp/nginx.pid;
@@ -53,7 +51,6 @@ const CONFIG = {
  * The nginx pod, changed to run as any non-root user without capabilities.
  *
  * @param configMap - name of the ConfigMap that holds `nginx.conf`.
- * @internal
  */
 export function unprivilegedPod(
   pod: PodSpec,

@@ -38,7 +38,7 @@ function finding(
   return { check: 'admission', level, sentence, ...(next && { next }) };
 }
 
-/** How to get an object past the rule that rejected it. @internal */
+/** How to get an object past the rule that rejected it. */
 export function fixForPolicy(kind: string, isNewApp: boolean): string {
   const isClaim = kind === 'PersistentVolumeClaim';
   const settings =
@@ -279,7 +279,7 @@ function uncheckedFindings(
   ];
 }
 
-/** What admission control would do with the app's StatefulSet, pods and PVCs. @internal */
+/** What admission control would do with the app's StatefulSet, pods and PVCs. */
 export function admissionFindings(facts: PreflightFacts): PreflightFinding[] {
   const { admission, namespace } = facts;
   if (namespace.state === 'missing' && namespace.mayCreate) {

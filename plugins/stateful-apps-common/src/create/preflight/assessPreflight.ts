@@ -15,7 +15,7 @@ import { storageFindings } from './storage';
 
 const check = 'backups';
 
-/** Whether the requested backup schedule could run. The app works without it, so this never refuses. @internal */
+/** Whether the requested backup schedule could run. The app works without it, so this never refuses. */
 function backupFindings({ backups }: PreflightFacts): PreflightFinding[] {
   switch (backups?.state) {
     case 'ready':

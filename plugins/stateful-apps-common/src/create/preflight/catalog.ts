@@ -62,7 +62,7 @@ function describedElsewhere(
       };
 }
 
-/** Checks whether the app can be linked to the requested entity. @internal */
+/** Checks whether the app can be linked to the requested entity. */
 export function entityFindings(facts: PreflightFacts): PreflightFinding[] {
   const { catalog, request } = facts;
   const entityRef = request.entityRef?.toLowerCase();
@@ -103,8 +103,6 @@ export function entityFindings(facts: PreflightFacts): PreflightFinding[] {
 
 /**
  * Forms offer every owner, including owners whose apps the caller cannot view.
- *
- * @internal
  */
 export function ownerFindings({
   request,

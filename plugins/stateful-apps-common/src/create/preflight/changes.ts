@@ -9,12 +9,12 @@ import { diffObject } from '../diff';
 import { isOurs } from './existingObjects';
 import { PreflightFacts } from './PreflightFacts';
 
-/** Whether Consul servers leave the cluster on shutdown. @internal */
+/** Whether Consul servers leave the cluster on shutdown. */
 export function leavesOnShutdown({ app }: StatefulSetFacts): boolean {
   return app.consul?.preStop !== undefined || !!app.consul?.leavesOnTerminate;
 }
 
-/** What a change of a StatefulSet does to its pods. @internal */
+/** What a change of a StatefulSet does to its pods. */
 interface SetChange {
   /** Whether a rollout replaces the pods. */
   replaces: boolean;
@@ -35,8 +35,6 @@ function specOf(set: unknown): Record<string, unknown> {
  *
  * @param found - the current object.
  * @param after - the dry run's result, with the API server's defaults.
- *
- * @internal
  */
 function describeSetChange(found: unknown, after: unknown): SetChange {
   const before = specOf(found);
@@ -95,7 +93,7 @@ function podsAtStake(facts: PreflightFacts): ExistingSet | undefined {
   return replaces || removes > 0 ? existing : undefined;
 }
 
-/** Whether the app exists and the request schedules no new pod. @internal */
+/** Whether the app exists and the request schedules no new pod. */
 export function schedulesNoPod(facts: PreflightFacts): boolean {
   const existing = existingSet(facts);
   return (
@@ -105,7 +103,7 @@ export function schedulesNoPod(facts: PreflightFacts): boolean {
   );
 }
 
-/** Whether the app exists and the request does not scale it up. @internal */
+/** Whether the app exists and the request does not scale it up. */
 export function addsNoPod(facts: PreflightFacts): boolean {
   return existingSet(facts)?.change.adds === 0;
 }
@@ -316,11 +314,7 @@ export function shrinksFirst(facts: PreflightFacts): boolean {
   return facts.request.options.kind === 'consul' && replaces && removes > 0;
 }
 
-/**
- * Checks the effect of the request on the pods of an existing app.
- *
- * @internal
- */
+/** Checks the effect of the request on the pods of an existing app. */
 export function changeFindings(facts: PreflightFacts): PreflightFinding[] {
   const atStake = podsAtStake(facts);
   if (!atStake) return judgedFindings(facts);

@@ -3,7 +3,6 @@ import { PreflightFacts } from './PreflightFacts';
 
 const check = 'cluster';
 
-/** @internal */
 export function clusterFindings({
   request,
   cluster,
@@ -41,7 +40,6 @@ export function clusterFindings({
   ];
 }
 
-/** @internal */
 export function namespaceFindings({
   request,
   cluster,

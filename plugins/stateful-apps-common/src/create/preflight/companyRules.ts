@@ -15,7 +15,7 @@ import { Known } from './PreflightFacts';
 
 type Setting = (typeof POD_OPTIONS)[number];
 
-/** The patterns of `statefulApps.create.allowedSettings`. @internal */
+/** The patterns of `statefulApps.create.allowedSettings`. */
 export type AllowedSettings = Partial<Record<Setting, string[]>>;
 
 /** A setting's values, each with the name that config must allow. */
@@ -40,8 +40,6 @@ const refusal = (sentence: string, next: string): PreflightFinding => ({
 /**
  * Refuses the settings that give an app power which no administrator has granted.
  * What the app has already, or gets from config, needs no entry.
- *
- * @internal
  */
 export function checkCompanyRules(
   request: CreateAppRequest,

@@ -32,8 +32,6 @@ export function isOurs(object: unknown, app: string): boolean {
 /**
  * Whether an object is not being deleted. A terminating object does not block a
  * new app, because Kubernetes reuses its name only after it is gone.
- *
- * @internal
  */
 export function isNotTerminating({
   deletionTimestamp,
@@ -46,8 +44,6 @@ export function isNotTerminating({
 /**
  * Whether a StatefulSet with the app's name exists. If not, the app is new, and
  * its other objects are leftovers.
- *
- * @internal
  */
 export function statefulSetExists({
   objects,
@@ -68,7 +64,7 @@ function ownerOf(found: unknown): string {
   return `and is managed by ${cleanText(`${manager}${app}`, 128)}`;
 }
 
-/** The refusal to change an object that belongs to something else. @internal */
+/** The refusal to change an object that belongs to something else. */
 export function foreignFinding(
   check: PreflightCheckName,
   object: ObjectRef,

@@ -13,7 +13,6 @@ function isFloating(image: string): boolean {
   return !image.includes('@') && (!name.includes(':') || /:latest$/.test(name));
 }
 
-/** @internal */
 export function imageFindings({ request }: PreflightFacts): PreflightFinding[] {
   return imagesOf(request.options).map(({ image }) => {
     const problem = checkImageReference(image);

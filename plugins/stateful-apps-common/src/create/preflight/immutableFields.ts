@@ -263,8 +263,6 @@ function projectDesired(request: CreateAppRequest): StatefulSetFacts {
  * requested.
  *
  * @param found - from the API server.
- *
- * @internal
  */
 export function findSetProblems(
   request: CreateAppRequest,
@@ -303,8 +301,6 @@ export function findSetProblems(
  * rest of the request still applies, so a template can be rerun after an expansion.
  *
  * @param found - from the API server.
- *
- * @internal
  */
 export function findSizeWarnings(
   request: CreateAppRequest,

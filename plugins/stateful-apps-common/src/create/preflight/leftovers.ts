@@ -54,8 +54,6 @@ function scaleUpFindings(facts: PreflightFacts): PreflightFinding[] {
 /**
  * A new app would inherit the keys and data that an earlier app of this name
  * left, so it must have the same owner.
- *
- * @internal
  */
 export function leftoverFindings(facts: PreflightFacts): PreflightFinding[] {
   const { request, objects, claims } = facts;

@@ -49,7 +49,6 @@ function problemsOf(
   ];
 }
 
-/** @internal */
 export function namesFindings({
   request,
   namespace,
@@ -124,8 +123,6 @@ const ENDED: readonly string[] = ['Succeeded', 'Failed'];
 /**
  * Services and Consul's `retry-join` select pods only by the `app` label, so
  * they would also select foreign pods that have it.
- *
- * @internal
  */
 export function foreignObjectFindings(
   facts: PreflightFacts,

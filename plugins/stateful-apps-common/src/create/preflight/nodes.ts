@@ -69,7 +69,6 @@ function apartFindings(
 const AUTOSCALED =
   /^(karpenter\.sh\/|cluster-autoscaler\.|eks\.amazonaws\.com\/(nodegroup|compute-type)$|cloud\.google\.com\/gke-nodepool$|kubernetes\.azure\.com\/agentpool$|doks\.digitalocean\.com\/node-pool$|hcloud\/node-group$)/;
 
-/** @internal */
 export function nodesFindings(facts: PreflightFacts): PreflightFinding[] {
   const label =
     facts.nodes.known &&

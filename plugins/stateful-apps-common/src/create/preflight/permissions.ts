@@ -95,7 +95,6 @@ function describe(rights: NeededRight[]): string {
     .join('; ');
 }
 
-/** @internal */
 export function permissionFindings({
   rights,
   request,

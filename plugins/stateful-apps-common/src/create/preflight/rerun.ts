@@ -84,7 +84,7 @@ function settingFindings(
     }));
 }
 
-/** The running replicas whose files other settings would overwrite. @internal */
+/** The running replicas whose files other settings would overwrite. */
 export function overwrittenReplicas(
   name: string,
   current: AppOptions,
@@ -104,7 +104,6 @@ export function overwrittenReplicas(
     .map(ordinal => `${name}-${ordinal}`);
 }
 
-/** @internal */
 export function describeOverwrite(replicas: string[]): string {
   return `The pages of ${listFirst(
     replicas,
@@ -252,7 +251,7 @@ function sourceFindings({ objects }: PreflightFacts): PreflightFinding[] {
   ];
 }
 
-/** What a request changes about an existing app, or about the data of a deleted one. @internal */
+/** What a request changes about an existing app, or about the data of a deleted one. */
 export function rerunFindings(facts: PreflightFacts): PreflightFinding[] {
   const {
     current,

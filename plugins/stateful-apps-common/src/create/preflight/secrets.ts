@@ -12,7 +12,6 @@ import { PreflightFacts } from './PreflightFacts';
 
 const check = 'secrets';
 
-/** @internal */
 export function secretsFindings({
   request,
   objects,
@@ -52,8 +51,6 @@ export function secretsFindings({
  * A server prefers the gossip key on its volume to the configured one. Servers
  * on an earlier cluster's volumes would keep the old key, and servers on new
  * volumes could never join them.
- *
- * @internal
  */
 export function gossipKeyFindings(facts: PreflightFacts): PreflightFinding[] {
   const { request, objects, claims } = facts;

@@ -10,7 +10,7 @@ const check = 'storage';
 
 type Claim = Extract<PersistenceOptions, { type: 'claim' }>;
 
-/** If several StorageClasses are the default, Kubernetes uses the newest. @internal */
+/** If several StorageClasses are the default, Kubernetes uses the newest. */
 export function defaultStorageClass(
   classes: StorageClassFacts[],
 ): StorageClassFacts | undefined {
@@ -140,7 +140,6 @@ function leftovers(facts: PreflightFacts): PreflightFinding[] {
   return findings;
 }
 
-/** @internal */
 export function storageFindings(facts: PreflightFacts): PreflightFinding[] {
   const { request, storageClasses } = facts;
   const { options } = request;

@@ -34,8 +34,6 @@ function applyDueEvents(raft: RaftState, at: number): RaftServer[] {
 /**
  * Advances time: servers return, join and are removed. `Infinity` runs until
  * nothing changes.
- *
- * @internal
  */
 export function advance(raft: RaftState, to: number): RaftState {
   const instants = raft.servers
@@ -53,7 +51,7 @@ export function advance(raft: RaftState, to: number): RaftState {
   return { ...next, at: to === Infinity ? next.at : Math.max(to, next.at) };
 }
 
-/** Servers stop without leaving, so they still count as voters. @internal */
+/** Servers stop without leaving, so they still count as voters. */
 export function loseServers(
   raft: RaftState,
   ordinals: readonly number[],
@@ -80,7 +78,6 @@ export function loseServers(
 
 const [, LEAVE] = TYPICAL_DURATIONS.leave;
 
-/** @internal */
 export interface Leaving {
   raft: RaftState;
   /**
@@ -102,8 +99,6 @@ function without(raft: RaftState, ordinals: readonly number[]): RaftState {
 /**
  * Servers leave gracefully: they are removed from Raft, and the quorum shrinks
  * (consul#5947). The last voter cannot leave.
- *
- * @internal
  */
 export function leaveServers(
   raft: RaftState,
@@ -126,8 +121,6 @@ const [, RETURN] = TYPICAL_DURATIONS.return;
 /**
  * Starts new server pods. A pod with data is the same Raft peer as before. An
  * empty pod is a new peer, and the old peer never returns.
- *
- * @internal
  */
 export function startServers(
   raft: RaftState,

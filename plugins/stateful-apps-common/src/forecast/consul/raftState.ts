@@ -8,8 +8,6 @@ import { TYPICAL_DURATIONS } from '../typicalDurations';
 
 /**
  * A simulated Raft server. Times are seconds from the start of the forecast.
- *
- * @internal
  */
 export interface RaftServer {
   /** The replica that runs it. Absent for a server that never returns. */
@@ -30,7 +28,7 @@ export interface RaftServer {
   lostAt?: number;
 }
 
-/** The simulated Raft state at one moment. @internal */
+/** The simulated Raft state at one moment. */
 export interface RaftState {
   /** Seconds from the start of the forecast. */
   at: number;
@@ -45,11 +43,7 @@ export interface RaftState {
   minQuorum: number;
 }
 
-/**
- * The simulated quorum, counted in the same way as the current one.
- *
- * @internal
- */
+/** The simulated quorum, counted in the same way as the current one. */
 export function quorumOf({ servers, led }: RaftState): QuorumCount {
   const voters = servers.filter(server => server.voter);
   return countQuorum(
@@ -61,8 +55,6 @@ export function quorumOf({ servers, led }: RaftState): QuorumCount {
 /**
  * Whether there would be a leader to accept writes and membership changes.
  * `false` if unknown.
- *
- * @internal
  */
 export function hasQuorum(raft: RaftState): boolean {
   const { aliveVoters, needed } = quorumOf(raft).view;
@@ -72,8 +64,6 @@ export function hasQuorum(raft: RaftState): boolean {
 /**
  * Whether no server with data is left or returning. Empty servers then
  * bootstrap a new cluster.
- *
- * @internal
  */
 export function hasNoData({ servers }: RaftState): boolean {
   return !servers.some(
@@ -102,8 +92,6 @@ function isLed({
  * unless it is recovering.
  *
  * @returns `undefined` if the Raft configuration is unknown.
- *
- * @internal
  */
 export function currentRaftState(subject: ForecastCase): RaftState | undefined {
   const { consul, context, identities } = subject;
@@ -153,7 +141,7 @@ export function currentRaftState(subject: ForecastCase): RaftState | undefined {
   };
 }
 
-/** Whether a live voter is not one of the app's replicas. @internal */
+/** Whether a live voter is not one of the app's replicas. */
 export function isOutsideVoter({ ordinal, voter, alive }: RaftServer): boolean {
   return ordinal === undefined && voter && alive === true;
 }

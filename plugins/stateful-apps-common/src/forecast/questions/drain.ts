@@ -24,8 +24,6 @@ function needsFlag(simulation: Simulation, ordinals: readonly number[]) {
 /**
  * Cordons the node and evicts its pods, as many at a time as the
  * PodDisruptionBudget allows.
- *
- * @internal
  */
 export function simulateDrain(simulation: Simulation, node: string): void {
   let left = podsOn(simulation, node);

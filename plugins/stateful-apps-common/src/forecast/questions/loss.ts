@@ -8,18 +8,14 @@ import { hasOtherCopy, settle, Simulation } from '../simulation/Simulation';
 import { startPods } from '../simulation/startPods';
 import { describeDataLoss, joinNames } from '../wording';
 
-/** Ordinals of the replicas whose pods are on a node. @internal */
+/** Ordinals of the replicas whose pods are on a node. */
 export function podsOn({ subject }: Simulation, node: string): number[] {
   return [...subject.identities.values()]
     .filter(({ pod, place }) => pod && place?.node === node)
     .map(({ ordinal }) => ordinal);
 }
 
-/**
- * The pods stop at the same time, and the StatefulSet recreates them.
- *
- * @internal
- */
+/** The pods stop at the same time, and the StatefulSet recreates them. */
 export function simulatePodLoss(
   simulation: Simulation,
   ordinals: readonly number[],
@@ -63,7 +59,6 @@ function lostWithNode(
  * drain or at zero replicas.
  *
  * @returns the statement of the loss, if there is one.
- * @internal
  */
 export function loseIdleVolumes(
   simulation: Simulation,
@@ -113,8 +108,6 @@ export function loseIdleVolumes(
 /**
  * A node is lost permanently. Its pods are not replaced until an operator
  * confirms that.
- *
- * @internal
  */
 export function simulateNodeLoss(simulation: Simulation, node: string): void {
   loseIdleVolumes(simulation, new Set([node]));

@@ -196,7 +196,6 @@ function describeService({
  * Drains and replaces nodes, as a node pool upgrade does.
  *
  * @returns the causes of the outcome.
- * @internal
  */
 export function simulateReplacement(
   simulation: Simulation,

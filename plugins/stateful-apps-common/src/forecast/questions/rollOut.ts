@@ -13,7 +13,7 @@ import { settle, Simulation } from '../simulation/Simulation';
 import { startPods } from '../simulation/startPods';
 import { joinNames } from '../wording';
 
-/** With `OrderedReady` nothing is removed or updated while a pod is not ready. @internal */
+/** With `OrderedReady` nothing is removed or updated while a pod is not ready. */
 export function blockedByUnreadyPod(
   simulation: Simulation,
   replicas: number,
@@ -146,7 +146,7 @@ function replacePods(simulation: Simulation, ordinals: number[]): void {
   if (blocker) hold(simulation, ordinals.slice(reached.length), blocker);
 }
 
-/** All pods are replaced, the highest ordinal first, as `kubectl rollout restart` does. @internal */
+/** All pods are replaced, the highest ordinal first, as `kubectl rollout restart` does. */
 export function simulateRollout(simulation: Simulation): void {
   const { set, subject } = simulation;
   const all = [...subject.identities.values()]

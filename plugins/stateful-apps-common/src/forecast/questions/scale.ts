@@ -7,7 +7,7 @@ import { startPods } from '../simulation/startPods';
 import { describeDataLoss, joinNames, pluralizeVerb } from '../wording';
 import { blockedByUnreadyPod } from './rollOut';
 
-/** The PVCs that Kubernetes deletes when these replicas are removed. @internal */
+/** The PVCs that Kubernetes deletes when these replicas are removed. */
 export function claimsDeletedByScaling(
   { name, claimRetention, claimTemplates }: StatefulSetFacts,
   ordinals: readonly number[],
@@ -105,7 +105,7 @@ function dropMissingReplicas(simulation: Simulation, ordinals: number[]): void {
   );
 }
 
-/** Pods with the highest ordinals are removed, one after the other unless the policy is `Parallel`. @internal */
+/** Pods with the highest ordinals are removed, one after the other unless the policy is `Parallel`. */
 function simulateScaleDown(simulation: Simulation, replicas: number): void {
   const { set } = simulation;
   const end = set.startOrdinal + replicas;
@@ -141,7 +141,7 @@ function simulateScaleDown(simulation: Simulation, replicas: number): void {
   settle(simulation);
 }
 
-/** Scales the StatefulSet up or down. @internal */
+/** Scales the StatefulSet up or down. */
 export function simulateScale(simulation: Simulation, replicas: number): void {
   const { startOrdinal } = simulation.set;
   simulation.replicas = replicas;

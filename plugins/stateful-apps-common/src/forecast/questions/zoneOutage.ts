@@ -51,7 +51,6 @@ function describeService(simulation: Simulation): string {
  * only when the nodes return. So the volumes survive, and the pods do not.
  *
  * @returns what happens during the outage.
- * @internal
  */
 export function simulateZoneOutage(
   simulation: Simulation,

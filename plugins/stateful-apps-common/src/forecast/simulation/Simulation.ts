@@ -25,8 +25,6 @@ import { joinNames, pluralizeVerb } from '../wording';
  * - `emptied`: the only copy of some data is lost.
  * - `grown`: pods were added to an app whose membership does not follow them.
  * - `held`: the change is blocked until an operator acts.
- *
- * @internal
  */
 export type SimulationFlag =
   | 'stopped'
@@ -38,7 +36,7 @@ export type SimulationFlag =
   /** Another StatefulSet competes for the evictions that a PDB allows. */
   | 'contested';
 
-/** The simulated state of the app, and the steps that led to it. @internal */
+/** The simulated state of the app, and the steps that led to it. */
 export class Simulation {
   readonly steps: ForecastStep[] = [];
   readonly marks = new Set<SimulationFlag>();
@@ -153,7 +151,7 @@ export class Simulation {
   }
 }
 
-/** Advances time until the state is stable. @internal */
+/** Advances time until the state is stable. */
 export function settle(simulation: Simulation): void {
   const { raft } = simulation;
   if (!raft) return;
@@ -188,13 +186,13 @@ export function settle(simulation: Simulation): void {
   );
 }
 
-/** The statement that pods do not return automatically. @internal */
+/** The statement that pods do not return automatically. */
 export function reportNoReturn(names: readonly string[]): string {
   const verb = pluralizeVerb(names, 'stays', 'stay');
   return `${joinNames(names)} ${verb} down until you act.`;
 }
 
-/** Records that replicas lose their data, and returns whether a running replica is known to have it too. @internal */
+/** Records that replicas lose their data, and returns whether a running replica is known to have it too. */
 export function hasOtherCopy(
   { members, pods, subject }: Simulation,
   emptied: readonly number[],

@@ -21,8 +21,6 @@ function returns(simulation: Simulation, ordinal: number): boolean {
 /**
  * Whether servers may be killed before they have left, which would lose quorum
  * permanently.
- *
- * @internal
  */
 function dependsOnLeave(
   simulation: Simulation,
@@ -115,8 +113,6 @@ function endServers(
  * Stops pods, all at the same time.
  *
  * @param how - `lost`: abruptly; `deleted`: gracefully.
- *
- * @internal
  */
 export function terminatePods(
   simulation: Simulation,

@@ -31,7 +31,7 @@ function refusal(
   };
 }
 
-/** The PodDisruptionBudgets that cover a replica's pod. @internal */
+/** The PodDisruptionBudgets that cover a replica's pod. */
 export function budgetsOf(
   { subject: { context }, set }: Simulation,
   ordinal: number,
@@ -117,7 +117,6 @@ function siblingRecovers(
  *
  * @param down - The evicted replicas that are not ready again.
  * @param recovered - Replicas that are unready now, and will be ready by then.
- * @internal
  */
 export function evictable(
   simulation: Simulation,
@@ -149,7 +148,7 @@ export function evictable(
   return evicted;
 }
 
-/** Records that a drain waits for these replicas indefinitely. @internal */
+/** Records that a drain waits for these replicas indefinitely. */
 export function blockDrain(simulation: Simulation, ordinals: number[]): void {
   const names = joinNames(ordinals.map(it => simulation.nameOf(it)));
   const budgets = budgetsOf(simulation, ordinals[0]);

@@ -55,8 +55,6 @@ function schedulingBlocker(
  * Schedules each new pod, lowest ordinal first.
  *
  * @returns the ordinals of the pods that run; the others wait.
- *
- * @internal
  */
 export function placePods(
   simulation: Simulation,

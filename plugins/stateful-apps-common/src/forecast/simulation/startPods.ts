@@ -12,8 +12,6 @@ import { hasOtherCopy, reportNoReturn, Simulation } from './Simulation';
 /**
  * No server with data is left or returning. Once `bootstrap-expect` empty
  * servers run, they form a new cluster.
- *
- * @internal
  */
 function simulateBootstrap(simulation: Simulation): void {
   const { replicas, app } = simulation.set;
@@ -67,7 +65,7 @@ function describeNew(simulation: Simulation, names: readonly string[]): string {
     : made;
 }
 
-/** Describes how pods start, and with what data. @internal */
+/** Describes how pods start, and with what data. */
 function describeStart(
   simulation: Simulation,
   ordinals: readonly number[],
@@ -253,7 +251,7 @@ function reportWaiting(simulation: Simulation, ordinals: number[]): void {
     simulateBootstrap(simulation);
 }
 
-/** Creates the pods that can be scheduled, lowest ordinal first. @internal */
+/** Creates the pods that can be scheduled, lowest ordinal first. */
 export function startPods(
   simulation: Simulation,
   ordinals: readonly number[],

@@ -22,7 +22,7 @@ const KINDS: readonly AppKindName[] = ['consul', 'web', 'other'];
 const TLS_PORTS = new Set([443, 8443, 8501]);
 const SHOWN_LENGTH = 64;
 
-/** The annotations by which users describe an app. Collects an error for each invalid one. @internal */
+/** The annotations by which users describe an app. Collects an error for each invalid one. */
 export class AppAnnotations {
   readonly errors: string[] = [];
   readonly #annotations: Record<string, unknown> | undefined;
@@ -197,7 +197,7 @@ export class AppAnnotations {
   }
 }
 
-/** A setting that an annotation made. @internal */
+/** A setting that an annotation made. */
 export function annotationSetting(
   name: string,
   value: string,

@@ -41,8 +41,6 @@ function traitsOf(container: TemplateContainer): ImageTraits | undefined {
  * The facts about the app's image, if it is well known.
  *
  * @param candidates - The containers that may be the app, and not a sidecar.
- *
- * @internal
  */
 export function describeImage(
   candidates: readonly TemplateContainer[],

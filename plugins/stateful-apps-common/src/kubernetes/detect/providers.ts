@@ -135,8 +135,6 @@ function detectOne(
 /**
  * The app of the first provider that recognizes the containers. A provider that
  * fails takes no app from one that works.
- *
- * @internal
  */
 export function detectByProviders(
   detectors: readonly MemberDetector[],

@@ -133,7 +133,7 @@ function readPorts(value: unknown): TemplateContainer['ports'] {
   });
 }
 
-/** The containers of a pod template, without init containers. @internal */
+/** The containers of a pod template, without init containers. */
 export function readTemplateContainers(template: unknown): TemplateContainer[] {
   const podSpec = asRecord(asRecord(template)?.spec);
   return asList(podSpec?.containers, 64).flatMap((item, index) => {

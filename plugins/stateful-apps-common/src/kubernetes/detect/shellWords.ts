@@ -17,8 +17,6 @@ function endOfSubstitution(script: string, from: number): number {
  * Splits a shell script into words, well enough to find a command and its
  * flags. Handles quotes, escapes, comments, line continuations and `$(...)`, and
  * expands nothing. Each command separator becomes the word `;`.
- *
- * @internal
  */
 export function shellWords(script: string): string[] {
   const words: string[] = [];

@@ -71,7 +71,7 @@ export interface AppDetector {
   detect(containers: readonly TemplateContainer[]): DetectedApp | undefined;
 }
 
-/** The last part of a path. @internal */
+/** The last part of a path. */
 export function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }

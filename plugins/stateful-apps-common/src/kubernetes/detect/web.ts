@@ -21,7 +21,6 @@ const IMAGE_DEFAULTS = [
 
 type Port = TemplateContainer['ports'][number];
 
-/** @internal */
 export function runsNginx(container: TemplateContainer): boolean {
   return (
     IMAGE_NAMES.has(container.imageName) ||
@@ -59,7 +58,7 @@ function isMounted({ mountPaths }: TemplateContainer, root: string): boolean {
   });
 }
 
-/** Reads a container as a web server, whatever it looks like. @internal */
+/** Reads a container as a web server, whatever it looks like. */
 export function readWebApp(container: TemplateContainer): DetectedApp {
   const { ports, readinessProbe } = container;
   const { httpPort, httpScheme, httpPath = '/' } = readinessProbe ?? {};

@@ -28,8 +28,6 @@ function namesIn(...lists: unknown[]): string[] {
  * as a metrics exporter, does not show that.
  *
  * @param main - The app's container, if it is known.
- *
- * @internal
  */
 export function hasReadinessCheck(
   podSpec: Raw | undefined,
@@ -153,8 +151,6 @@ function hostsIn({ env }: TemplateContainer, keys: RegExp): string[] {
  * Reads the traits of any app from its StatefulSet.
  *
  * @returns the traits, and a sentence for each invalid annotation.
- *
- * @internal
  */
 export function detectWorkload(
   setName: string,

@@ -27,7 +27,7 @@ function projectTaints(value: unknown): NodeFacts['taints'] {
   return taints;
 }
 
-/** Projects a Node. @internal */
+/** Projects a Node. */
 export function projectNode(raw: unknown): NodeFacts | undefined {
   const meta = projectMeta(raw, false);
   if (!meta) return undefined;
@@ -75,7 +75,7 @@ export function projectNode(raw: unknown): NodeFacts | undefined {
 
 const MESSAGE_LENGTH = 1024;
 
-/** Projects a core/v1 Event, of the old form (`count`) or the new one (`series`). @internal */
+/** Projects a core/v1 Event, of the old form (`count`) or the new one (`series`). */
 export function projectEvent(raw: unknown): EventFacts | undefined {
   const meta = projectMeta(raw, true);
   const involved = asRecord(meta?.object.involvedObject);
@@ -112,8 +112,6 @@ function asIntOrPercent(value: unknown): string | undefined {
 /**
  * Projects a PodDisruptionBudget. Without a selector it covers no pod and is
  * dropped.
- *
- * @internal
  */
 export function projectDisruptionBudget(
   raw: unknown,

@@ -96,7 +96,7 @@ function projectContainer(
   return facts;
 }
 
-/** The containers of a pod with their states, init containers first. @internal */
+/** The containers of a pod with their states, init containers first. */
 export function projectContainers(
   spec: Record<string, unknown> | undefined,
   status: Record<string, unknown> | undefined,

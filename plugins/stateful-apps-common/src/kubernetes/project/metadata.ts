@@ -7,12 +7,12 @@ import {
 } from '../../lib/json';
 import { LabelRequirement, ObjectFacts, OwnerFacts } from '../../model';
 
-/** Labels; Kubernetes allows values of 63 characters. @internal */
+/** Labels; Kubernetes allows values of 63 characters. */
 export function projectLabels(value: unknown): Record<string, string> {
   return asTextMap(value, { entries: 64, valueLength: 63 });
 }
 
-/** The valid names in a list of strings. @internal */
+/** The valid names in a list of strings. */
 export function projectNames(
   value: unknown,
   options: { entries: number; length: number },
@@ -25,7 +25,7 @@ export function projectNames(
   return names;
 }
 
-/** The finalizers that can hold an object after its pods have stopped. @internal */
+/** The finalizers that can hold an object after its pods have stopped. */
 export function projectFinalizers(
   metadata: Record<string, unknown>,
 ): string[] | undefined {
@@ -36,7 +36,7 @@ export function projectFinalizers(
   return names.length > 0 ? names : undefined;
 }
 
-/** The owner reference with `controller: true`. @internal */
+/** The owner reference with `controller: true`. */
 export function projectOwner(
   metadata: Record<string, unknown>,
 ): OwnerFacts | undefined {
@@ -56,7 +56,7 @@ export function projectOwner(
  */
 const NAME_LENGTH = 253;
 
-/** What every projector needs of an object. @internal */
+/** What every projector needs of an object. */
 export interface ProjectedMeta {
   facts: ObjectFacts;
   metadata: Record<string, unknown>;
@@ -66,8 +66,6 @@ export interface ProjectedMeta {
 /**
  * Reads the name, UID and timestamps. An object without a name, a UID or a
  * required namespace cannot be identified and is dropped.
- *
- * @internal
  */
 export function projectMeta(
   raw: unknown,
@@ -101,8 +99,6 @@ const OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist'] as const;
  *
  * @returns `undefined` if a requirement is unreadable, because omitting it
  * would widen the selector.
- *
- * @internal
  */
 export function projectSelector(value: unknown):
   | {

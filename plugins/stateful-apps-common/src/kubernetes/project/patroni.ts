@@ -24,7 +24,6 @@ const count = (value: unknown): number | undefined =>
  * Parses Patroni's pod annotation. No text of it is kept, because it has URLs and free-form tags.
  *
  * @returns `undefined` if the annotation is not Patroni's.
- * @internal
  */
 export function projectPatroni(annotations: unknown): PatroniFacts | undefined {
   const text = asRecord(annotations)?.status;

@@ -72,11 +72,7 @@ function termsToResolve(terms: unknown[]): LabelRequirement[][] | undefined {
   return needsLabels ? all : undefined;
 }
 
-/**
- * The nodes and zones that a PersistentVolume's node affinity allows.
- *
- * @internal
- */
+/** The nodes and zones that a PersistentVolume's node affinity allows. */
 function projectVolumeAffinity(spec: Record<string, unknown> | undefined): {
   nodes?: string[];
   zones?: string[];
@@ -105,7 +101,7 @@ function projectClaimRef(value: unknown): PersistentVolumeFacts['claim'] {
   return { namespace, name, ...(uid && { uid }) };
 }
 
-/** Projects a PersistentVolume. @internal */
+/** Projects a PersistentVolume. */
 export function projectPersistentVolume(
   raw: unknown,
 ): PersistentVolumeFacts | undefined {

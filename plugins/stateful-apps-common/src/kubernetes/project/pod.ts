@@ -18,7 +18,7 @@ import {
 import { projectPatroni } from './patroni';
 import { projectMounts, projectVolumes } from './podVolumes';
 
-/** `.status.conditions` of a pod. @internal */
+/** `.status.conditions` of a pod. */
 function projectPodConditions(
   status: Record<string, unknown> | undefined,
 ): PodFacts['conditions'] {
@@ -43,8 +43,6 @@ function projectPodConditions(
 /**
  * A pod's permanent tolerations. Timed ones are dropped, because Kubernetes
  * adds them to every pod for node failures.
- *
- * @internal
  */
 export function projectTolerations(value: unknown): TolerationFacts[] {
   const tolerations: TolerationFacts[] = [];
@@ -136,7 +134,7 @@ function addStatus(facts: PodFacts, status: Record<string, unknown>) {
   if (startTime) facts.startTime = startTime;
 }
 
-/** Projects a Pod. @internal */
+/** Projects a Pod. */
 export function projectPod(raw: unknown): PodFacts | undefined {
   const meta = projectMeta(raw, true);
   if (!meta) return undefined;

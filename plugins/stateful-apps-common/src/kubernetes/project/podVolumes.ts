@@ -20,11 +20,7 @@ function variesPer(
   return fields.some(field => NODE_FIELDS.includes(field)) ? 'node' : undefined;
 }
 
-/**
- * The volume mounts of a pod spec, without those of init containers.
- *
- * @internal
- */
+/** The volume mounts of a pod spec, without those of init containers. */
 export function projectMounts(
   podSpec: Record<string, unknown> | undefined,
 ): VolumeMountFacts[] {
@@ -60,8 +56,6 @@ export function projectMounts(
  *
  * @param podName - used to name the PVCs of ephemeral volumes. Omit it for a
  * template.
- *
- * @internal
  */
 export function projectVolumes(
   value: unknown,

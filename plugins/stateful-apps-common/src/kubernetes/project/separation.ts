@@ -53,11 +53,7 @@ function requiredAffinity(
     ?.requiredDuringSchedulingIgnoredDuringExecution;
 }
 
-/**
- * The anti-affinity and spread rules that separate a pod spec's own pods.
- *
- * @internal
- */
+/** The anti-affinity and spread rules that separate a pod spec's own pods. */
 export function projectSeparation(
   podSpec: Record<string, unknown> | undefined,
   pods: OwnPods,
@@ -121,7 +117,7 @@ export function projectSeparation(
   return { rules, requiredTerms: required.length };
 }
 
-/** What a pod needs to be scheduled like those of a pod spec. @internal */
+/** What a pod needs to be scheduled like those of a pod spec. */
 export function projectScheduling(
   podSpec: Record<string, unknown> | undefined,
   pods: OwnPods,
@@ -158,7 +154,7 @@ export function projectScheduling(
     : undefined;
 }
 
-/** `undefined` if a pod spec allows every node. @internal */
+/** `undefined` if a pod spec allows every node. */
 export function projectPlacement(
   podSpec: Record<string, unknown> | undefined,
   pods: OwnPods,

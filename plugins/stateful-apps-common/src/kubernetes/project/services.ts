@@ -20,7 +20,7 @@ function projectPorts(value: unknown): ServiceFacts['ports'] {
   return ports;
 }
 
-/** Projects a Service. @internal */
+/** Projects a Service. */
 export function projectService(raw: unknown): ServiceFacts | undefined {
   const meta = projectMeta(raw, true);
   if (!meta) return undefined;
@@ -55,7 +55,7 @@ function projectEndpoint(item: unknown): EndpointFacts | undefined {
   return facts;
 }
 
-/** Projects an EndpointSlice. @internal */
+/** Projects an EndpointSlice. */
 export function projectEndpointSlice(
   raw: unknown,
 ): EndpointSliceFacts | undefined {

@@ -18,7 +18,7 @@ function projectSavedClaim(text: unknown): ClaimFacts | undefined {
   }
 }
 
-/** Projects a VolumeSnapshot. @internal */
+/** Projects a VolumeSnapshot. */
 export function projectVolumeSnapshot(
   raw: unknown,
 ): VolumeSnapshotFacts | undefined {
@@ -53,7 +53,7 @@ export function projectVolumeSnapshot(
   };
 }
 
-/** Projects a VolumeSnapshotClass. @internal */
+/** Projects a VolumeSnapshotClass. */
 export function projectVolumeSnapshotClass(
   raw: unknown,
 ): VolumeSnapshotClassFacts | undefined {

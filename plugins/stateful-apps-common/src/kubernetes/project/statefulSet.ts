@@ -47,7 +47,7 @@ import { projectBytes, projectCopiedAnnotations } from './storage';
 import { projectStrategyOwner } from './strategyOwner';
 import { hashTemplate } from './templateHash';
 
-/** Projects one entry of `.spec.volumeClaimTemplates`. @internal */
+/** Projects one entry of `.spec.volumeClaimTemplates`. */
 function projectClaimTemplate(raw: unknown): ClaimTemplateFacts | undefined {
   const template = asRecord(raw);
   const metadata = asRecord(template?.metadata);
@@ -180,7 +180,7 @@ function projectFieldManagers(value: unknown): FieldManagers | undefined {
   return template || replicas ? { template, replicas } : undefined;
 }
 
-/** Projects a StatefulSet; one without a spec or a selector is unusable. @internal */
+/** Projects a StatefulSet; one without a spec or a selector is unusable. */
 export function projectStatefulSet(
   raw: unknown,
   providers?: readonly MemberDetector[],
@@ -264,7 +264,7 @@ export function projectStatefulSet(
   };
 }
 
-/** Projects a ControllerRevision; of its pod template, only what a rollback checks is kept. @internal */
+/** Projects a ControllerRevision; of its pod template, only what a rollback checks is kept. */
 export function projectControllerRevision(
   raw: unknown,
 ): ControllerRevisionFacts | undefined {

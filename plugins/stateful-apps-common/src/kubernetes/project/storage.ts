@@ -22,7 +22,7 @@ import {
   projectOwner,
 } from './metadata';
 
-/** The `storage` entry of a resource list in whole bytes, rounded up as Kubernetes does. @internal */
+/** The `storage` entry of a resource list in whole bytes, rounded up as Kubernetes does. */
 export function projectBytes(resourceList: unknown): number | undefined {
   const quantity = parseQuantity(asRecord(resourceList)?.storage);
   return quantity === undefined || quantity < 0
@@ -61,7 +61,7 @@ function projectResize(raw: unknown): ClaimResizeFacts | undefined {
 const OWNER_ANNOTATION =
   /^(?:[^/]+\.)?(?:helm\.sh|argoproj\.io|fluxcd\.io|config\.k8s\.io)\/|^kapp\.k14s\.io\/(?!original)/;
 
-/** Kubernetes' own annotations describe one binding, and a request to clone or import would compete with a snapshot. @internal */
+/** Kubernetes' own annotations describe one binding, and a request to clone or import would compete with a snapshot. */
 export function projectCopiedAnnotations(
   value: unknown,
 ): Record<string, string> | undefined {
@@ -76,7 +76,7 @@ export function projectCopiedAnnotations(
 
 const PHASES = ['Pending', 'Bound', 'Lost'] as const;
 
-/** Projects a PersistentVolumeClaim. @internal */
+/** Projects a PersistentVolumeClaim. */
 export function projectClaim(raw: unknown): ClaimFacts | undefined {
   const meta = projectMeta(raw, true);
   if (!meta) return undefined;
@@ -127,7 +127,7 @@ const DEFAULT_CLASS_ANNOTATIONS = [
   'storageclass.beta.kubernetes.io/is-default-class',
 ];
 
-/** Projects a StorageClass. @internal */
+/** Projects a StorageClass. */
 export function projectStorageClass(
   raw: unknown,
 ): StorageClassFacts | undefined {
@@ -158,7 +158,7 @@ export function projectStorageClass(
   };
 }
 
-/** Projects a VolumeAttachment. @internal */
+/** Projects a VolumeAttachment. */
 export function projectVolumeAttachment(
   raw: unknown,
 ): VolumeAttachmentFacts | undefined {

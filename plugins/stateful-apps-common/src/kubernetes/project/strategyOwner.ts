@@ -27,7 +27,7 @@ function lastApplied({
   }
 }
 
-/** Tells a strategy that an operation has left from one that the source has set. @internal */
+/** Tells a strategy that an operation has left from one that the source has set. */
 export function projectStrategyOwner(
   metadata: Raw,
   strategy: Raw | undefined,

@@ -1,6 +1,6 @@
 import { asRecord } from '../../lib/json';
 
-/** The annotation with which `kubectl rollout restart` changes a pod template. @internal */
+/** The annotation with which `kubectl rollout restart` changes a pod template. */
 export const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
 /** FNV-1a of a pod template without that annotation. The template itself is not kept, because it can hold secrets. */

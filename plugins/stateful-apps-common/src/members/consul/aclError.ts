@@ -47,8 +47,6 @@ function messageFor(
  * @param response - Consul's response. Without it, a missing token and a weak
  * one look the same.
  * @param isCreated - Whether this plugin created the app, and so its token.
- *
- * @internal
  */
 export function aclError(
   operation: ConsulOperation,

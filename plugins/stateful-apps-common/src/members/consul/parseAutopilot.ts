@@ -8,7 +8,7 @@ import {
 import { AutopilotServerFacts, ConsulProbe } from '../../model';
 import { parseGoDuration } from './values';
 
-/** `operator/autopilot/configuration`. @internal */
+/** `operator/autopilot/configuration`. */
 export function parseAutopilotConfiguration(
   value: unknown,
 ): Pick<ConsulProbe, 'stabilizationMs'> | undefined {
@@ -40,7 +40,7 @@ function parseServer(value: unknown): AutopilotServerFacts | undefined {
   return facts;
 }
 
-/** `operator/autopilot/health`. @internal */
+/** `operator/autopilot/health`. */
 export function parseAutopilotHealth(
   value: unknown,
 ): Pick<ConsulProbe, 'autopilot'> | undefined {

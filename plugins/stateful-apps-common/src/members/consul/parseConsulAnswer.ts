@@ -15,7 +15,7 @@ import { parseSelf } from './parseSelf';
 
 const NO_LEADER = /no cluster leader|raft leader not found|no known leader/i;
 
-/** Classifies a response with an error status. @internal */
+/** Classifies a response with an error status. */
 function readConsulFailure(
   operation: ConsulOperation,
   status: number,

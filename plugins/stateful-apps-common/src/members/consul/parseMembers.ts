@@ -31,8 +31,6 @@ function parseMember(value: unknown): ConsulMemberFacts | undefined {
 /**
  * `agent/members`, cut to 1000 entries. Only clients are dropped, because a
  * server that is missing from the list counts as gone.
- *
- * @internal
  */
 export function parseMembers(
   value: unknown,

@@ -8,7 +8,7 @@ import {
 } from '../../lib/json';
 import { ConsulProbe, RaftServerFacts } from '../../model';
 
-/** `status/leader`: `"ip:port"`, `""` without a leader. @internal */
+/** `status/leader`: `"ip:port"`, `""` without a leader. */
 export function parseLeader(
   value: unknown,
 ): Pick<ConsulProbe, 'leader'> | undefined {
@@ -19,7 +19,7 @@ export function parseLeader(
 
 const PEERS = 1000;
 
-/** `status/peers`: the Raft addresses that this server knows. @internal */
+/** `status/peers`: the Raft addresses that this server knows. */
 export function parsePeers(
   value: unknown,
 ): Pick<ConsulProbe, 'peers'> | undefined {
@@ -50,8 +50,6 @@ function parseServer(value: unknown): RaftServerFacts | undefined {
 /**
  * `operator/raft/configuration`. One unreadable server voids the response,
  * because a quorum must not be counted from a partial list.
- *
- * @internal
  */
 export function parseRaftConfiguration(
   value: unknown,

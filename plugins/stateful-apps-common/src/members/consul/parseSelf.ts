@@ -63,8 +63,6 @@ function parseCertificates(
  * redacts keys there, so gossip encryption is read from `Stats`.
  *
  * @returns `undefined` if the response has no `DebugConfig`.
- *
- * @internal
  */
 function parseServerConfig(
   self: Record<string, unknown>,
@@ -200,8 +198,6 @@ function isFederated(
 
 /**
  * `agent/self`: the agent's identity, leader, Raft statistics and configuration.
- *
- * @internal
  */
 export function parseSelf(
   value: unknown,

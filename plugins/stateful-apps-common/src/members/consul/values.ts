@@ -1,6 +1,6 @@
 import { asText } from '../../lib/json';
 
-/** Gossip carries `version:revision`; only the version is used. @internal */
+/** Gossip carries `version:revision`; only the version is used. */
 export function parseBuild(value: unknown): string | undefined {
   return asText(value, 256)?.split(':')[0] || undefined;
 }
@@ -23,8 +23,6 @@ const MILLISECONDS = new Map([
  * Parses a Go duration, for example `1m30.5s` or `80.33ms`.
  *
  * @returns whole milliseconds; `undefined` for other text, such as `never`.
- *
- * @internal
  */
 export function parseGoDuration(text: unknown): number | undefined {
   if (text === '0') return 0;
@@ -41,8 +39,6 @@ export function parseGoDuration(text: unknown): number | undefined {
 /**
  * Summarizes `retry-join` for display. Cloud auto-join strings can contain
  * access keys, so only the provider's name is shown.
- *
- * @internal
  */
 export function redactJoinAddress(
   addresses: readonly string[],

@@ -10,7 +10,7 @@ export function parseImage(image: string): {
   };
 }
 
-/** The Consul version that an image's tag names, with `+ent` for Enterprise. @internal */
+/** The Consul version that an image's tag names, with `+ent` for Enterprise. */
 export function versionInTag(image: string): string | undefined {
   const { repository, tag = '' } = parseImage(image);
   const [, version] = /^v?(\d+\.\d+(?:\.\d+)?)/.exec(tag) ?? [];
@@ -60,7 +60,7 @@ function nameLine(line: number): string {
   return `${Math.floor(line / LINES_OF_V1) + 1}.${line % LINES_OF_V1}`;
 }
 
-/** Whether two reports name one release, whatever revision follows the version. @internal */
+/** Whether two reports name one release, whatever revision follows the version. */
 export function isSameVersion(a: string, b: string): boolean {
   const [first, second] = [parse(a), parse(b)];
   return first.line === second.line && first.patch === second.patch;
@@ -98,7 +98,7 @@ export function whyNotVersionStep(
     : undefined;
 }
 
-/** Why a step requires another license, if it does. @internal */
+/** Why a step requires another license, if it does. */
 export function whyNewLicense(from: string, to: string): string | undefined {
   const [old, next] = [parse(from), parse(to)];
   return next.isEnterprise && old.major === 1 && next.major > 1

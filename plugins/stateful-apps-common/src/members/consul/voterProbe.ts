@@ -4,7 +4,7 @@ const NEVER = 1_000_000_000;
 /** A server finds the running servers within this time. */
 const JOIN_SECONDS = 10;
 
-/** What `consul info` prints for each voter. A probe that searches for it is recognized by it. @internal */
+/** What `consul info` prints for each voter. A probe that searches for it is recognized by it. */
 export const VOTER_MARK = 'Suffrage:Voter';
 
 /**
@@ -14,8 +14,6 @@ export const VOTER_MARK = 'Suffrage:Voter';
  *
  * A server's own Raft configuration lists its pod's IP only after the leader has
  * replicated its log that far. A candidate with that IP has restarted in its pod.
- *
- * @internal
  */
 export function voterProbe(options: {
   /** The command that reaches the server's API. */
@@ -66,7 +64,7 @@ export function voterProbe(options: {
   };
 }
 
-/** A startup probe that only waits, for servers whose vote cannot be read. @internal */
+/** A startup probe that only waits, for servers whose vote cannot be read. */
 export function delayProbe(seconds: number): {
   exec: { command: string[] };
   initialDelaySeconds: number;

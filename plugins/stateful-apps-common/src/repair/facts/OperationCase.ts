@@ -15,7 +15,7 @@ import {
 import { gatherRepairFacts } from './gatherRepairFacts';
 import { Survivor } from './RepairFacts';
 
-/** The inputs of a maintenance operation's plan. @internal */
+/** The inputs of a maintenance operation's plan. */
 export interface OperationCase extends ForecastCase {
   rollout: Rollout;
   /** The tool that manages the StatefulSet, such as Argo CD. */
@@ -28,7 +28,7 @@ export interface OperationCase extends ForecastCase {
   servers: readonly Survivor[];
 }
 
-/** The plan of a maintenance operation. @internal */
+/** The plan of a maintenance operation. */
 export interface OperationPlan
   extends Pick<
     RepairPlan,
@@ -44,11 +44,7 @@ export interface OperationPlan
   steps(): RepairStep[];
 }
 
-/**
- * A plan, or the failed precheck that makes the operation inapplicable.
- *
- * @internal
- */
+/** A plan, or the failed precheck that makes the operation inapplicable. */
 export type OperationResult = OperationPlan | GuardResult;
 
 /** The behaviour of a maintenance operation. `OPERATIONS` has its plain data, which the browser loads too. */
@@ -63,7 +59,6 @@ export interface Planner<K extends OperationKind = OperationKind> {
   result(run: RepairRun, request: RepairRequest & { repair: K }): string;
 }
 
-/** @internal */
 export function createOperationCase(inputs: AppInputs): OperationCase {
   const subject = createForecastCase(inputs);
   const source = findSource(inputs.statefulSet)?.source;
@@ -77,7 +72,6 @@ export function createOperationCase(inputs: AppInputs): OperationCase {
   };
 }
 
-/** @internal */
 export function failedGuard(
   guard: RepairGuard,
   sentence: string,
@@ -91,7 +85,7 @@ export function failedGuard(
   return { guard, outcome: 'fail', sentence, evidence: [], ...more };
 }
 
-/** The version of Consul that a server reports for itself. @internal */
+/** The version of Consul that a server reports for itself. */
 export function versionOf(
   { consul }: OperationCase,
   { ordinal }: Survivor,

@@ -9,8 +9,6 @@ import { AdviceSource, Evidence, IdentityChange, ServerPin } from '../../model';
  * - `fenced`: it never can.
  * - `waiting`: the proof needs more time.
  * - `open`: it may be running or return, and an operator must act.
- *
- * @internal
  */
 export interface Fence {
   state: 'fenced' | 'waiting' | 'open';
@@ -25,7 +23,7 @@ export interface Fence {
   fencedAt?: number;
 }
 
-/** A server that was, or may have been, a Raft peer. @internal */
+/** A server that was, or may have been, a Raft peer. */
 export interface KnownServer {
   /** Absent if the server was never queried. */
   nodeId?: string;
@@ -38,7 +36,7 @@ export interface KnownServer {
   isGossip?: true;
 }
 
-/** A known server that did not survive. @internal */
+/** A known server that did not survive. */
 interface LostServer extends KnownServer {
   fence: Fence;
 }
@@ -46,8 +44,6 @@ interface LostServer extends KnownServer {
 /**
  * A server of the StatefulSet that responds and is a Raft peer, and so has the
  * data.
- *
- * @internal
  */
 export interface Survivor {
   ordinal: number;
@@ -75,7 +71,7 @@ export interface Survivor {
   askedAt: string;
 }
 
-/** The inputs of the prechecks and steps of a quorum repair. @internal */
+/** The inputs of the prechecks and steps of a quorum repair. */
 export interface RepairFacts {
   context: AssessContext;
   consul: ConsulFinding;
@@ -91,5 +87,5 @@ export interface RepairFacts {
   lost: readonly LostServer[];
 }
 
-/** A pod that no longer exists, and when that was observed. @internal */
+/** A pod that no longer exists, and when that was observed. */
 export type PodTermination = Omit<IdentityChange, 'to'>;

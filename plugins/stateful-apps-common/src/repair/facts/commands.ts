@@ -11,12 +11,12 @@ import {
 import { StatefulSetFacts } from '../../model';
 import { dataVolumeOf, isClaimRecreated, isOnLostNode } from './serverState';
 
-/** The command that lists the pods, their nodes and the PVCs. @internal */
+/** The command that lists the pods, their nodes and the PVCs. */
 export function showPodsCommand({ namespace }: StatefulSetFacts): string {
   return shellCommand`kubectl -n ${namespace} get pods,pvc -o wide`;
 }
 
-/** The command that prints the StatefulSet. @internal */
+/** The command that prints the StatefulSet. */
 export function showStatefulSetCommand({
   namespace,
   name,
@@ -27,8 +27,6 @@ export function showStatefulSetCommand({
 /**
  * The command that sets the rollout partition, which pauses or resumes a
  * rollout.
- *
- * @internal
  */
 export function partitionCommand(
   set: StatefulSetFacts,
@@ -47,8 +45,6 @@ const CLEAR_CLAIM_REF = JSON.stringify({
 /**
  * The command that clears the former PVC's UID from a volume, so the next PVC
  * with that name binds to it.
- *
- * @internal
  */
 export function releaseVolumeCommand(name: string): string {
   return shellCommand`kubectl patch pv ${name} --type=merge -p ${CLEAR_CLAIM_REF}`;
@@ -66,8 +62,6 @@ export function releaseVolumeCommand(name: string): string {
  * @param left - Data on PVCs that their pods no longer write to.
  * @returns `undefined` if no other server is verified to have the data, if the
  * data would outlive the pods and PVCs, or if other servers may share the PVC.
- *
- * @internal
  */
 export function discardDataCommand(
   context: AssessContext,
@@ -79,7 +73,7 @@ export function discardDataCommand(
   return emptyReplicasCommand(context, slots, left);
 }
 
-/** The same command without the check for other copies, for servers that are verified to be empty. @internal */
+/** The same command without the check for other copies, for servers that are verified to be empty. */
 export function emptyReplicasCommand(
   context: AssessContext,
   slots: readonly IdentitySlot[],
@@ -127,8 +121,6 @@ export function emptyReplicasCommand(
  * The command that force-leaves a gossip member.
  *
  * @param pod - The pod of a responding server.
- *
- * @internal
  */
 export function leaveCommand(
   set: StatefulSetFacts,

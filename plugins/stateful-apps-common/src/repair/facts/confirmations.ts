@@ -16,8 +16,6 @@ const WHO = `who=$(kubectl auth whoami -o jsonpath='{.status.userInfo.username}'
  * operator's name.
  *
  * @param words - The shell-quoted start of the value. The name is appended.
- *
- * @internal
  */
 export function confirmCommand(
   set: Parameters<typeof annotateCommand>[0],
@@ -28,7 +26,7 @@ export function confirmCommand(
   return `${WHO} && ${annotate}=${words}"$who"`;
 }
 
-/** An operator's confirmation that a host is permanently off. @internal */
+/** An operator's confirmation that a host is permanently off. */
 interface HostOffConfirmation {
   /** The node's name, or the Raft ID of a server whose node is unknown. */
   node: string;
@@ -40,7 +38,7 @@ interface HostOffConfirmation {
 
 const HOST_OFF_PATTERN = /^([^@\s]+)@(\S+) by (\S.*)$/;
 
-/** All host-off confirmations, including those of past outages. @internal */
+/** All host-off confirmations, including those of past outages. */
 export function hostOffConfirmations({
   set,
 }: AssessContext): HostOffConfirmation[] {
@@ -52,7 +50,7 @@ export function hostOffConfirmations({
     });
 }
 
-/** The annotation of a confirmation, as evidence. @internal */
+/** The annotation of a confirmation, as evidence. */
 export function hostOffEvidence(
   { set }: AssessContext,
   { node, outage, who }: HostOffConfirmation,
@@ -67,8 +65,6 @@ export function hostOffEvidence(
 /**
  * The command that confirms a host is off. It keeps the other confirmations
  * that are still valid.
- *
- * @internal
  */
 export function hostOffCommand(
   context: AssessContext,

@@ -18,8 +18,6 @@ import { isEmptyServer } from './serverState';
 /**
  * Treats every volume that still has a PVC as reachable. A deleted Node can
  * register again with its disks, and a server would then start on the old data.
- *
- * @internal
  */
 function withDeletedNodes(inputs: AppInputs): AppInputs {
   const claimed = new Set(inputs.claims.map(({ volumeName }) => volumeName));
@@ -80,7 +78,7 @@ function survivorOf(
   };
 }
 
-/** @returns `undefined` for an app that is not Consul. @internal */
+/** @returns `undefined` for an app that is not Consul. */
 export function gatherRepairFacts(inputs: AppInputs): RepairFacts | undefined {
   const context = createContext(withDeletedNodes(inputs));
   if (context.set.app.kind !== 'consul') return undefined;

@@ -7,8 +7,6 @@ import { lossSeenSince } from './serverState';
 /**
  * The StatefulSet's former pods, newest first. With `OrderedReady`, a pod has
  * no replacement while another pod is not ready.
- *
- * @internal
  */
 export function podTerminationsOf({
   inputs,
@@ -44,8 +42,6 @@ function cameAfterLoss(
  * servers from before a reported server had already left Raft.
  *
  * @param reported - The Raft IDs of the reported servers.
- *
- * @internal
  */
 function terminatedServers(
   context: AssessContext,
@@ -75,8 +71,6 @@ function terminatedServers(
  * gracefully or was force-left.
  *
  * @param reported - The Raft IDs of servers known from other sources.
- *
- * @internal
  */
 function gossipedServers(
   context: AssessContext,
@@ -126,8 +120,6 @@ function configuredServers(
 /**
  * Every server that was, or may have been, a Raft peer. Servers that left while
  * there was a leader are omitted, because Raft keeps them out.
- *
- * @internal
  */
 export function knownServers(
   context: AssessContext,

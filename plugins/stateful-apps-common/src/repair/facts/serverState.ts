@@ -7,8 +7,6 @@ import { PodFacts, PodVolumeFacts, StatefulSetFacts } from '../../model';
 /**
  * Whether a server has no data. A server behind ACLs still reports its peers,
  * and every server with a log has peers.
- *
- * @internal
  */
 export function isEmptyServer(view: ServerView): boolean {
   const { raft, peers, raftServers } = view.probe;
@@ -22,8 +20,6 @@ export function isEmptyServer(view: ServerView): boolean {
 /**
  * Whether the pod's node is not ready or was deleted, so no kubelet can stop
  * the pod.
- *
- * @internal
  */
 export function isOnLostNode(
   context: AssessContext,
@@ -40,8 +36,6 @@ export function isOnLostNode(
  * Whether a deleted PVC belongs to this pod only, and is recreated with it. A
  * PVC that the pod template names directly is not recreated, and all pods may
  * share it.
- *
- * @internal
  */
 export function isClaimRecreated(
   { claimTemplates }: Pick<StatefulSetFacts, 'claimTemplates'>,
@@ -58,8 +52,6 @@ export function isClaimRecreated(
  * The volume that holds a replica's data directory.
  *
  * @returns `undefined` if the directory is in the container.
- *
- * @internal
  */
 export function dataVolumeOf(
   context: AssessContext,
@@ -72,8 +64,6 @@ export function dataVolumeOf(
  * When the current, uninterrupted quorum loss was first observed.
  *
  * @returns `undefined` if the previous status was not a quorum loss.
- *
- * @internal
  */
 export function lossSeenSince({ inputs }: AssessContext): string | undefined {
   const { reason, since } = inputs.previous?.verdict ?? {};

@@ -3,8 +3,6 @@ import { RepairFacts } from '../facts/RepairFacts';
 
 /**
  * A precheck. `check` returns `undefined` if it does not apply to this repair.
- *
- * @internal
  */
 export interface Guard {
   name: RepairGuard;

@@ -13,7 +13,7 @@ import { asRecord } from '../../lib/json';
 import { GuardResult, RepairAction, StatefulSetFacts } from '../../model';
 import { effectsOf, NEW_REVISION } from '../steps/effects';
 
-/** The effects of a plan between two waits for a healthy app. They count as simultaneous. @internal */
+/** The effects of a plan between two waits for a healthy app. They count as simultaneous. */
 export interface Round {
   /** The replicas whose pods stop. */
   stopped: IdentitySlot[];
@@ -39,13 +39,13 @@ export interface Round {
   keptClaims: string[];
 }
 
-/** What most shared checks need to know about the app. @internal */
+/** What most shared checks need to know about the app. */
 export interface JudgedApp {
   context: AssessContext;
   consul?: ConsulFinding;
 }
 
-/** The result of one shared check. Empty if the plan has no effect that concerns it. @internal */
+/** The result of one shared check. Empty if the plan has no effect that concerns it. */
 export interface Finding {
   guard?: GuardResult;
   /** What could not be checked, one sentence each. */
@@ -75,7 +75,7 @@ function emptyRound(keptClaims: readonly string[]): Round {
   };
 }
 
-/** Groups the effects of actions, in order. @internal */
+/** Groups the effects of actions, in order. */
 export function roundsOf(
   context: AssessContext,
   actions: ReadonlyArray<RepairAction | undefined>,
@@ -126,8 +126,6 @@ export function roundsOf(
 /**
  * Whether stopping a replica's pod costs anything. A Consul server counts while
  * it may vote, whatever its readiness probe reports.
- *
- * @internal
  */
 export function isUp(
   { context, consul }: JudgedApp,
@@ -142,7 +140,7 @@ export function isUp(
   );
 }
 
-/** How many replicas are up before each round, and at its lowest point. @internal */
+/** How many replicas are up before each round, and at its lowest point. */
 export function readyCounts(
   app: JudgedApp,
   rounds: readonly Round[],
@@ -164,7 +162,7 @@ export function readyCounts(
   });
 }
 
-/** The StatefulSet with the scheduling rules and probes of the revision that a rollback restores. @internal */
+/** The StatefulSet with the scheduling rules and probes of the revision that a rollback restores. */
 export function setAtRevision(
   { set, inputs }: AssessContext,
   revision: string | undefined,

@@ -104,8 +104,6 @@ function guardOf(outcome: 'pass' | 'fail', blocker: Blocker): GuardResult {
  * Checks that each new pod can start now, and that a Consul server joins this
  * cluster. Running pods prove little: they keep files and connections from an
  * earlier start.
- *
- * @internal
  */
 export function checkStart(
   app: JudgedApp,
@@ -150,8 +148,6 @@ export function checkStart(
 /**
  * The same check for a recovery from quorum loss. It restarts the last copies
  * of the data, so a start that is known to fail always refuses it.
- *
- * @internal
  */
 export function checkRecoveryStart(
   app: JudgedApp,

@@ -8,7 +8,7 @@ import { ForecastCase } from '../../forecast/ForecastCase';
 import { VolumeView } from '../../model';
 import { Round } from './Round';
 
-/** The volumes whose files are deleted with these replicas' pods. Consul resyncs its data, so it has none. @internal */
+/** The volumes whose files are deleted with these replicas' pods. Consul resyncs its data, so it has none. */
 export function volumesClearedWith(
   { identities, view }: ForecastCase,
   slots: readonly IdentitySlot[],
@@ -24,8 +24,6 @@ export function volumesClearedWith(
 /**
  * Whether clearing a volume is a risk that the approver can accept. It is not,
  * and refuses the plan, if the volume is known to have the only copy of the data.
- *
- * @internal
  */
 export function isDoubtfulLoss(
   context: AssessContext,
@@ -51,7 +49,7 @@ export function isDoubtfulLoss(
   return mayHaveCopy && !dataVolumes;
 }
 
-/** The app for a forecast that reports only the losses that refuse a plan. @internal */
+/** The app for a forecast that reports only the losses that refuse a plan. */
 export function withoutDoubtfulLosses(
   subject: ForecastCase,
   { replicas, stopped, isRolling }: Round,

@@ -26,8 +26,6 @@ function claimNamesOf({ context }: OperationCase, slot: IdentitySlot) {
 /**
  * The replicas that restart on a new PVC, because the round deletes the old one
  * or it has lost its volume.
- *
- * @internal
  */
 export function emptiedReplicas(
   subject: OperationCase,
@@ -219,7 +217,7 @@ function checkRound(
   return refuseWithoutLeader(subject, round);
 }
 
-/** Checks which verified copies remain when the data of a quorum's member is deleted. @internal */
+/** Checks which verified copies remain when the data of a quorum's member is deleted. */
 export function checkCopies(
   subject: OperationCase,
   rounds: readonly Round[],

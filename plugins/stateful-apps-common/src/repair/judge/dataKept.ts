@@ -104,7 +104,7 @@ function onlyCopy(
   return undefined;
 }
 
-/** Checks that no PVC is lost that a replica depends on. @internal */
+/** Checks that no PVC is lost that a replica depends on. */
 export function checkDataKept(
   { context }: JudgedApp,
   rounds: readonly Round[],

@@ -57,7 +57,7 @@ function isPlannedOutage(
   );
 }
 
-/** The PDBs that a planned outage exceeds. @internal */
+/** The PDBs that a planned outage exceeds. */
 export function disruptionBudgetRisk(
   app: JudgedApp,
   rounds: readonly Round[],
@@ -130,8 +130,6 @@ function whyRefused(app: JudgedApp, round: Round): string | undefined {
 /**
  * Checks every PDB that covers a stopped pod. The StatefulSet controller and a
  * pod deletion both ignore PDBs.
- *
- * @internal
  */
 export function checkDisruptionBudgets(
   app: JudgedApp,
@@ -208,8 +206,6 @@ function evictionCheck(namespace: string | undefined, name: string): string {
 /**
  * Makes a step evict its pods if any of them is up. A pod that is down is
  * deleted, because an unmet PDB would refuse its eviction indefinitely.
- *
- * @internal
  */
 export function withEviction(app: JudgedApp, step: RepairStep): RepairStep {
   const { action, commands } = step;

@@ -20,7 +20,7 @@ export function consulImage(
   return containers?.find(({ name }) => name === container)?.image;
 }
 
-/** A rollback that gives running servers an older Consul. @internal */
+/** A rollback that gives running servers an older Consul. */
 export function downgradeRisk(
   subject: OperationCase,
   rounds: readonly Round[],

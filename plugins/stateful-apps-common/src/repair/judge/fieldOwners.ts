@@ -5,7 +5,7 @@ import { Round } from './Round';
 
 type Risk = Pick<RepairRisk, 'sentence'> | undefined;
 
-/** An autoscaler that would change the replica count again. It leaves a count of 0 alone. @internal */
+/** An autoscaler that would change the replica count again. It leaves a count of 0 alone. */
 export function autoscalerRisk(
   { context }: OperationCase,
   rounds: readonly Round[],
@@ -32,7 +32,7 @@ export function autoscalerRisk(
   };
 }
 
-/** Says so if a plan scales an app whose autoscalers are unknown. @internal */
+/** Says so if a plan scales an app whose autoscalers are unknown. */
 export function unreadAutoscalers(
   { context }: OperationCase,
   rounds: readonly Round[],
@@ -47,8 +47,6 @@ export function unreadAutoscalers(
 /**
  * Helm, or a user of server-side apply, whose next run fails on a changed field
  * or reverts it. `NobodyElseActs` covers the tools that run on their own.
- *
- * @internal
  */
 export function fieldManagerRisk(
   subject: OperationCase,

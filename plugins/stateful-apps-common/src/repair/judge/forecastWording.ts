@@ -5,7 +5,7 @@ import { claimsDeletedByScaling } from '../../forecast/questions/scale';
 import { Forecast, ForecastBlocker, ForecastQuestion } from '../../model';
 import { volumesClearedWith } from './clearedVolumes';
 
-/** Without members to count, the precheck covers only what Kubernetes does. @internal */
+/** Without members to count, the precheck covers only what Kubernetes does. */
 export function describePassed(
   { view }: ForecastCase,
   question: ForecastQuestion,
@@ -17,7 +17,7 @@ export function describePassed(
     : 'Kubernetes can remove the pods, and deletes no PVC.';
 }
 
-/** Only the parts of a forecast that refuse a plan. @internal */
+/** Only the parts of a forecast that refuse a plan. */
 export function describeObstacles({ steps, notKnown }: Forecast): string {
   const found = steps.flatMap(({ blockers, lost }) => [
     ...blockers.slice(0, 1).map(it => it.sentence),
@@ -34,7 +34,7 @@ const WAYS_FORWARD: Partial<Record<ForecastBlocker['reason'], string>> = {
   Partition: 'To keep the partition, replace single pods with restart-pod.',
 };
 
-/** The fix for a refused plan, if its forecast names none. @internal */
+/** The fix for a refused plan, if its forecast names none. */
 export function wayForward(
   subject: ForecastCase,
   { outcome, steps }: Forecast,

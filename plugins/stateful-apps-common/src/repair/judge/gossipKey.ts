@@ -10,8 +10,6 @@ import { Blocker, startFactsOf } from './startBlockers';
  * A server with data uses the keyring in its data directory. An empty one has
  * only the configured key, and cannot read the others' messages unless that is
  * their primary key.
- *
- * @internal
  */
 export function findKeyMismatch(
   app: JudgedApp,
@@ -45,7 +43,7 @@ export function findKeyMismatch(
   };
 }
 
-/** A key that could not be compared, in a Secret that is newer than the keyring. @internal */
+/** A key that could not be compared, in a Secret that is newer than the keyring. */
 export function gossipKeyRisk(
   app: JudgedApp,
   rounds: readonly Round[],

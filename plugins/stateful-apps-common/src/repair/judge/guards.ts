@@ -6,8 +6,6 @@ import { nobodyElseActsGuard } from './nobodyElseActs';
 
 /**
  * Runs a command that shows cluster-wide state on one of the Consul servers.
- *
- * @internal
  */
 export function listServersCommand(
   { servers, context: { set } }: OperationCase,
@@ -17,11 +15,7 @@ export function listServersCommand(
   return execCommand(set, first, command);
 }
 
-/**
- * Changing Raft or copying its data requires a leader with a quorum.
- *
- * @internal
- */
+/** Changing Raft or copying its data requires a leader with a quorum. */
 export function hasLeaderGuard(subject: OperationCase): GuardResult {
   const { consul, view } = subject;
   const leader = consul?.quorum.leader;
@@ -60,8 +54,6 @@ export function hasLeaderGuard(subject: OperationCase): GuardResult {
  * The `NobodyElseActs` precheck for a maintenance operation.
  *
  * @param expectsRollout - Whether a rollout in progress is what the operation resolves.
- *
- * @internal
  */
 export function noOtherActorGuard(
   { context, rollout }: OperationCase,

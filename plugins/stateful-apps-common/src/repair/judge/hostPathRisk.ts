@@ -25,7 +25,7 @@ function mayStartEmpty(
   return elsewhere.found !== 'no';
 }
 
-/** A stopped pod's successor may start on a node whose hostPath lacks its data. @internal */
+/** A stopped pod's successor may start on a node whose hostPath lacks its data. */
 export function hostPathRisk(
   app: JudgedApp,
   rounds: readonly Round[],

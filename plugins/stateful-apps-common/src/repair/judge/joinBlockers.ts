@@ -65,8 +65,6 @@ function hasPeers({ context, consul }: JudgedApp, { ordinal }: IdentitySlot) {
 /**
  * Why a round's empty servers would form clusters of their own. That does harm
  * even if the replaced server is already down.
- *
- * @internal
  */
 export function findSplit(app: JudgedApp, round: Round): Blocker | undefined {
   const { context } = app;
@@ -100,7 +98,7 @@ export function findSplit(app: JudgedApp, round: Round): Blocker | undefined {
   };
 }
 
-/** The Consul servers of a round that must join a running cluster without their data. @internal */
+/** The Consul servers of a round that must join a running cluster without their data. */
 export function joiningEmpty(app: JudgedApp, round: Round): IdentitySlot[] {
   if (app.context.set.app.kind !== 'consul' || round.isInPlace) return [];
   return round.started.filter(
@@ -111,8 +109,6 @@ export function joiningEmpty(app: JudgedApp, round: Round): IdentitySlot[] {
 /**
  * The settings that only a server without data reads, and that cannot be
  * checked.
- *
- * @internal
  */
 export function unreadJoinSettings(app: JudgedApp, round: Round): string[] {
   const { context } = app;
@@ -134,8 +130,6 @@ const JOIN_MS = 60_000;
 /**
  * Running servers keep their connections after their certificate expires, but
  * no new one can be opened.
- *
- * @internal
  */
 export function findExpiredCertificate(
   context: AssessContext,
@@ -246,8 +240,6 @@ function noJoinTarget(
 /**
  * The first reason why a round's new Consul servers could not join the running
  * ones, which rely on connections from an earlier start.
- *
- * @internal
  */
 export function findJoinBlocker(
   app: JudgedApp,

@@ -21,13 +21,13 @@ import { checkPrimaryKept } from './primary';
 import { risksOf } from './risks';
 import { Finding, JudgedApp, Round, roundsOf } from './Round';
 
-/** One question that is asked of every plan. @internal */
+/** One question that is asked of every plan. */
 export interface SharedCheck {
   guard: RepairGuard;
   check(subject: OperationCase, rounds: readonly Round[]): Finding;
 }
 
-/** In order: the first that fails is the plan's `refusedBy`. @internal */
+/** In order: the first that fails is the plan's `refusedBy`. */
 export const SHARED_CHECKS: readonly SharedCheck[] = [
   { guard: 'DataKept', check: checkDataKept },
   { guard: 'OthersHaveData', check: checkCopies },
@@ -37,7 +37,7 @@ export const SHARED_CHECKS: readonly SharedCheck[] = [
   { guard: 'CanStart', check: checkStart },
 ];
 
-/** What follows from a plan's steps. @internal */
+/** What follows from a plan's steps. */
 export interface Judgement {
   guards: GuardResult[];
   notChecked: string[];
@@ -75,8 +75,6 @@ function checkStrategy(
  * effects of its steps.
  *
  * @param stated - The loss that the operation itself describes.
- *
- * @internal
  */
 export function judgePlan(
   subject: OperationCase,
@@ -109,8 +107,6 @@ export function judgePlan(
  * its own steps save the data first, so only the start of its pods is checked.
  *
  * @returns the precheck that refuses it, if there is one.
- *
- * @internal
  */
 export function judgeRecovery(
   app: JudgedApp,

@@ -9,7 +9,7 @@ import { noOtherActorGuard } from './guards';
 import { judgePlan, SHARED_CHECKS } from './judgePlan';
 import { roundsOf } from './Round';
 
-/** What a create request does to an existing StatefulSet. @internal */
+/** What a create request does to an existing StatefulSet. */
 export interface Rerun {
   /** The StatefulSet as it would be. */
   after: StatefulSetFacts;
@@ -17,7 +17,7 @@ export interface Rerun {
   replaces: boolean;
 }
 
-/** A create request as the actions that have the same effects. @internal */
+/** A create request as the actions that have the same effects. */
 export function actionsOfRerun(
   { statefulSet: set, now }: AppInputs,
   { after: { replicas }, replaces }: Rerun,
@@ -37,8 +37,6 @@ export function actionsOfRerun(
 /**
  * The pods that the last change of the template broke, if a rollout replaces
  * them before any other, and all other replicas are healthy.
- *
- * @internal
  */
 export function podsToCorrect(inputs: AppInputs): string[] {
   const { context, view, identities } = createForecastCase(inputs);
@@ -80,8 +78,6 @@ export function podsToCorrect(inputs: AppInputs): string[] {
 /**
  * Gives a create request the prechecks of an operation. Its callers cannot
  * accept a risk, so only the loss of a PVC or of the quorum refuses it.
- *
- * @internal
  */
 export function judgeRerun(
   inputs: AppInputs,

@@ -9,8 +9,6 @@ import { isUp, JudgedApp, Round } from './Round';
  * all of its voters are up to date.
  *
  * @param emptied - The replicas that restart without the data that they may have.
- *
- * @internal
  */
 export function findOtherHistory(
   app: JudgedApp,
@@ -41,8 +39,6 @@ export function findOtherHistory(
  * scale-down. The forecast counts a lagging voter as a copy.
  *
  * @param isCaughtUp - Whether a replica will have all writes before the round starts.
- *
- * @internal
  */
 export function findLaggingCopies(
   subject: OperationCase,

@@ -24,8 +24,6 @@ function lostClaims({ context }: OperationCase, round: Round): string[] {
  * Everything that a plan's steps lose.
  *
  * @param stated - The operation's own statement, which is kept and completed.
- *
- * @internal
  */
 export function lossOf(
   subject: OperationCase,

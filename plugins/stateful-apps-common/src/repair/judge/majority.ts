@@ -218,8 +218,6 @@ function checkRound(
 /**
  * Checks that each round keeps the quorum and the data, and that its new pods
  * can be scheduled.
- *
- * @internal
  */
 export function checkMajority(
   subject: OperationCase,

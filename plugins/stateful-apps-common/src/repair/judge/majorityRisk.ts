@@ -10,7 +10,7 @@ import { RepairRisk } from '../../model';
 import { OperationCase } from '../facts/OperationCase';
 import { readyCounts, Round } from './Round';
 
-/** A majority that the plan may take from an app whose votes cannot be counted. @internal */
+/** A majority that the plan may take from an app whose votes cannot be counted. */
 export function majorityRisk(
   subject: OperationCase,
   rounds: readonly Round[],
@@ -85,7 +85,7 @@ export function majorityRisk(
   return undefined;
 }
 
-/** Kubernetes removes a pod, but not its member, which then counts towards every later majority. @internal */
+/** Kubernetes removes a pod, but not its member, which then counts towards every later majority. */
 export function voterRisk(
   subject: OperationCase,
   rounds: readonly Round[],

@@ -13,8 +13,6 @@ function isStopped({ stopped }: Round, { slot }: MemberState): boolean {
  * Whether a round may cost the majority of an app that has a member health
  * provider. Adding pods, or replacing members that are down, cannot, and may be
  * the only way back to a quorum. Scaling them away can make an outage permanent.
- *
- * @internal
  */
 export function risksMajority(
   { members, view }: ForecastCase,
@@ -33,8 +31,6 @@ export function risksMajority(
 /**
  * Refuses a round whose majority needs a voter with an unknown health check. A
  * member with a stalled disk still reports its role.
- *
- * @internal
  */
 export function refuseUnconfirmedMajority(
   { members }: ForecastCase,
@@ -57,7 +53,7 @@ export function refuseUnconfirmedMajority(
   };
 }
 
-/** Refuses a round that stops a member whose app objects to that. @internal */
+/** Refuses a round that stops a member whose app objects to that. */
 export function refuseBlockedStop(
   { members }: ForecastCase,
   round: Round,
@@ -75,7 +71,7 @@ export function refuseBlockedStop(
   );
 }
 
-/** Why no running member may be stopped, whatever the forecast is. @internal */
+/** Why no running member may be stopped, whatever the forecast is. */
 export function refuseByMembers({
   members,
 }: ForecastCase): GuardResult | undefined {

@@ -25,8 +25,6 @@ import { Guard } from './Guard';
  * the repair: a PodDisruptionBudget blocks it while quorum is lost.
  *
  * @returns `undefined` if no drain could delete a survivor's data.
- *
- * @internal
  */
 function cordonedSurvivor(
   context: AssessContext,
@@ -79,8 +77,6 @@ function isSafeToDelete(
  * resume as soon as there is a leader, and replace the survivor. Pods below the
  * partition are recreated from the previous template, including those that the
  * new template broke.
- *
- * @internal
  */
 function pauseRolloutHint(
   subject: RolloutSubject,
@@ -147,7 +143,6 @@ function markersOf(context: AssessContext): string {
     : 'no marker of an operator, Argo CD or Flux was found';
 }
 
-/** @internal */
 export const nobodyElseActsGuard = {
   name: 'NobodyElseActs',
   check({

@@ -52,7 +52,7 @@ function doubtfulPlacements(
   });
 }
 
-/** A new pod for which no present node fits. @internal */
+/** A new pod for which no present node fits. */
 export function nodeFitRisk(
   app: JudgedApp,
   rounds: readonly Round[],
@@ -75,7 +75,7 @@ export function nodeFitRisk(
   );
 }
 
-/** The scheduling constraints that a plan passes without an answer. @internal */
+/** The scheduling constraints that a plan passes without an answer. */
 export function uncheckedPlacements(
   app: JudgedApp,
   rounds: readonly Round[],

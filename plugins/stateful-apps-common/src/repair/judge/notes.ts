@@ -36,7 +36,7 @@ function downtime(
   return undefined;
 }
 
-/** The expected effects of a plan that need no consent. @internal */
+/** The expected effects of a plan that need no consent. */
 export function notesOf(
   subject: OperationCase,
   rounds: readonly Round[],

@@ -6,8 +6,6 @@ const VALID_MS = 10 * 60_000;
 /**
  * A plan with only the precheck results, which is the whole plan if a precheck
  * refuses it.
- *
- * @internal
  */
 export function planWithoutSteps(
   { now }: AppInputs,

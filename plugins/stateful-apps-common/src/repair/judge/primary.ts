@@ -112,7 +112,7 @@ function refuseRound(
   );
 }
 
-/** Checks that Patroni keeps a primary with all acknowledged writes. @internal */
+/** Checks that Patroni keeps a primary with all acknowledged writes. */
 export function checkPrimaryKept(
   { context }: OperationCase,
   rounds: readonly Round[],
@@ -140,7 +140,7 @@ export function checkPrimaryKept(
     : {};
 }
 
-/** All pods stop while their data differs, and any of them may start as the primary. @internal */
+/** All pods stop while their data differs, and any of them may start as the primary. */
 export function brokenReplicationRisk(
   { context }: OperationCase,
   rounds: readonly Round[],
@@ -166,7 +166,7 @@ export function brokenReplicationRisk(
   };
 }
 
-/** Patroni keeps the last primary's position outside the volumes. @internal */
+/** Patroni keeps the last primary's position outside the volumes. */
 export function manualFailoverRisk(
   { context }: OperationCase,
   rounds: readonly Round[],
@@ -180,7 +180,7 @@ export function manualFailoverRisk(
     : undefined;
 }
 
-/** What stopping a replica with a role does to clients. @internal */
+/** What stopping a replica with a role does to clients. */
 export function roleNotes(
   subject: OperationCase,
   rounds: readonly Round[],

@@ -18,7 +18,7 @@ import { isUp, Round } from './Round';
 
 type Found = Omit<RepairRisk, 'code'> | undefined;
 
-/** The running replicas that a scale-down removes, and that may have data of their own on a PVC. @internal */
+/** The running replicas that a scale-down removes, and that may have data of their own on a PVC. */
 export function removedWithData(
   subject: OperationCase,
   rounds: readonly Round[],
@@ -41,7 +41,6 @@ export function removedWithData(
     );
 }
 
-/** @internal */
 export function shardRemovedRisk(
   subject: OperationCase,
   rounds: readonly Round[],
@@ -60,7 +59,7 @@ export function shardRemovedRisk(
   };
 }
 
-/** A new replica mounts the PVC that the pod template names, like all others. @internal */
+/** A new replica mounts the PVC that the pod template names, like all others. */
 export function sharedClaimRisk(
   { context: { set, claims } }: OperationCase,
   rounds: readonly Round[],
@@ -90,7 +89,7 @@ export function sharedClaimRisk(
   return undefined;
 }
 
-/** A primary that restarts empty empties its replicas too. @internal */
+/** A primary that restarts empty empties its replicas too. */
 export function memoryDataLostRisk(
   subject: OperationCase,
   rounds: readonly Round[],

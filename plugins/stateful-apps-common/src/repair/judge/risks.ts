@@ -239,7 +239,7 @@ function hasNoEarlierCallers(
   );
 }
 
-/** The harm that a plan may do, and that no precheck can confirm or rule out. @internal */
+/** The harm that a plan may do, and that no precheck can confirm or rule out. */
 export function risksOf(
   subject: OperationCase,
   rounds: readonly Round[],

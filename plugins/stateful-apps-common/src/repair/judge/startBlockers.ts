@@ -12,10 +12,10 @@ import { NEW_REVISION } from '../steps/effects';
 import { fitsAsReplacement } from '../steps/writes/quotas';
 import { Round } from './Round';
 
-/** Why a new pod would not start or not join, and how to fix that. @internal */
+/** Why a new pod would not start or not join, and how to fix that. */
 export type Blocker = Pick<GuardResult, 'sentence' | 'evidence' | 'command'>;
 
-/** The revision that the next pod with this ordinal will have. @internal */
+/** The revision that the next pod with this ordinal will have. */
 export function nextRevision(
   { updateStrategy, startOrdinal, partition, status }: StatefulSetFacts,
   ordinal: number,
@@ -25,7 +25,7 @@ export function nextRevision(
   return isHeld ? status.currentRevision : status.updateRevision;
 }
 
-/** The revisions of a round's new pods. @internal */
+/** The revisions of a round's new pods. */
 export function revisionsOf(
   { set }: AssessContext,
   { started, revision }: Round,
@@ -33,7 +33,7 @@ export function revisionsOf(
   return started.map(({ ordinal }) => revision ?? nextRevision(set, ordinal));
 }
 
-/** The result of the start check, if it was made for the template of a round's new pods. @internal */
+/** The result of the start check, if it was made for the template of a round's new pods. */
 export function startFactsOf(
   context: AssessContext,
   round: Round,
@@ -193,7 +193,7 @@ function failingSibling(
   return undefined;
 }
 
-/** The PVC templates from which a round creates PVCs. @internal */
+/** The PVC templates from which a round creates PVCs. */
 export function templatesOfNewClaims(context: AssessContext, round: Round) {
   if (!isLive(context, 'persistentvolumeclaims')) return [];
   const used = round.started.flatMap(
@@ -235,7 +235,7 @@ function missingStorageClass(
   };
 }
 
-/** The first reason why Kubernetes would not start a round's new pods. @internal */
+/** The first reason why Kubernetes would not start a round's new pods. */
 export function findStartBlocker(
   context: AssessContext,
   round: Round,

@@ -25,8 +25,6 @@ import { isUp, roundsOf } from './Round';
  *
  * @param isLossStated - Whether the text already says that the data must be saved and restored.
  * @returns why the plugin would refuse to run them, if it would.
- *
- * @internal
  */
 export function whyNotReplacePods(
   inputs: AppInputs,

@@ -1,7 +1,7 @@
 import { RepairApproval, RepairPlan, RepairRisk } from '../../model';
 import { REPAIR_RISKS } from '../../model/repairRisk';
 
-/** The risks that stop an approval. Without a list of codes, only the required ones do. @internal */
+/** The risks that stop an approval. Without a list of codes, only the required ones do. */
 export function unacceptedRisks(
   risks: readonly RepairRisk[],
   accepted: readonly string[] | undefined,

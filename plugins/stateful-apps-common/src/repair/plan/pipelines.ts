@@ -9,8 +9,6 @@ const ALLOWED: ReadonlyArray<RepairRequest['repair']> = [
 
 /**
  * Why a service token cannot run an operation. No user reads its plan, so it may put nothing at stake.
- *
- * @internal
  */
 export function whyNotForServices(
   { repair }: RepairRequest,
@@ -27,7 +25,7 @@ export function whyNotForServices(
   );
 }
 
-/** A run without the objects, commands and prechecks of its plan. @internal */
+/** A run without the objects, commands and prechecks of its plan. */
 export function progressOf(run: RepairRun): RepairRun {
   const steps = run.plan.steps.map(({ sentence, expects }) => ({
     sentence,

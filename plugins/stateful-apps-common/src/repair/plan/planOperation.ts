@@ -27,8 +27,6 @@ import { PLANNERS } from './planners';
 /**
  * A request for a maintenance operation on one server, one PVC or the
  * StatefulSet.
- *
- * @internal
  */
 export type OperationRequest = Exclude<
   RepairRequest,
@@ -71,11 +69,7 @@ function withPause(
   return guards.map(it => (it === own && it.outcome === 'pass' ? refusal : it));
 }
 
-/**
- * @returns `undefined` if the request does not apply to this kind of app.
- *
- * @internal
- */
+/** @returns `undefined` if the request does not apply to this kind of app. */
 export function planOperation(
   inputs: AppInputs,
   request: OperationRequest,

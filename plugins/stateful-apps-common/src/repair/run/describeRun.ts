@@ -34,7 +34,7 @@ export function nameRepair(
     .replace(/ 1 replicas$/, ' 1 replica');
 }
 
-/** The name of a run's operation, to start a heading or a sentence. @internal */
+/** The name of a run's operation, to start a heading or a sentence. */
 export function titleOfRun({
   request,
   ref,

@@ -15,8 +15,6 @@ const RETRY_MS = 30 * 60_000;
 /**
  * The next move of a restore; see `nextMove`. The prechecks run again before
  * each step up to the point of no return. After it, the restore only goes forward.
- *
- * @internal
  */
 export function nextRestoreMove(
   run: RepairRun,

@@ -19,7 +19,7 @@ interface ActionTraits {
   acl: readonly string[];
 }
 
-/** Exhaustive, so that a new action does not compile until its traits are stated. @internal */
+/** Exhaustive, so that a new action does not compile until its traits are stated. */
 // prettier-ignore
 export const ACTION_TRAITS = {
   'save-data':          { change: 'confirmed', isTransfer: true,  isDeferrable: false, rollback: null, disturbs: null, acl: [] },
@@ -75,7 +75,6 @@ type Observed = {
   [T in keyof Traits]: Traits[T]['change'] extends 'observed' ? T : never;
 }[keyof Traits];
 
-/** @internal */
 export function isObserved(
   action: RepairAction,
 ): action is Extract<RepairAction, { type: Observed }> {

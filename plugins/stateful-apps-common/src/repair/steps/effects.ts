@@ -14,8 +14,6 @@ import { podsOfSwap, RepairAction } from '../../model';
  * - `keeps-volume`: the PVC's volume will be bound again, so a later deletion
  * of the PVC loses nothing.
  * - `recovers`: the plan waits until the app is healthy again.
- *
- * @internal
  */
 export type Effect =
   | {
@@ -36,7 +34,7 @@ export type Effect =
   | { type: 'sets-template'; revision: string }
   | { type: 'recovers' };
 
-/** Stands for a revision that the controller has yet to create. @internal */
+/** Stands for a revision that the controller has yet to create. */
 export const NEW_REVISION = '(new)';
 
 type EffectsOf<T extends RepairAction['type']> = (
@@ -171,7 +169,6 @@ const EFFECTS: { [T in RepairAction['type']]: EffectsOf<T> } = {
   verify: none,
 };
 
-/** @internal */
 export function effectsOf(
   action: RepairAction,
   context: AssessContext,

@@ -140,7 +140,7 @@ const MUST_FINISH: ReadonlyArray<RepairAction['type']> = [
   'recreate-set',
 ];
 
-/** Whether a run that is past its point of no return only waits, and can end without harm. @internal */
+/** Whether a run that is past its point of no return only waits, and can end without harm. */
 export function canStopWaiting({
   request,
   plan,

@@ -2,7 +2,7 @@ import { evidence } from '../../assess/checks/check';
 import { AppView, MemberView } from '../../model';
 import { Observation, Track } from '../Track';
 
-/** A server of the app's cluster, with the replica that runs it. @internal */
+/** A server of the app's cluster, with the replica that runs it. */
 export interface Server {
   member: MemberView;
   /** Absent for a server outside the StatefulSet. */
@@ -18,8 +18,6 @@ const NAMELESS = '(unknown)';
  * The known servers by name, or `undefined` if no server reports the
  * membership. Client agents are omitted, because a cluster can have thousands
  * that come and go.
- *
- * @internal
  */
 function servers(view: AppView): ReadonlyMap<string, Server> | undefined {
   const all = new Map<string, Server>();
@@ -49,7 +47,7 @@ function termOf({ inputs, view, pods }: Observation): number | undefined {
   return probe?.kind === 'consul' ? probe.raft?.term : undefined;
 }
 
-/** The leader and its term. @internal */
+/** The leader and its term. */
 export const leaderTrack: Track = {
   name: 'leader',
   read(now, before) {
@@ -115,7 +113,7 @@ const REASONS = new Map([
   ['failed', 'MemberFailed'],
 ]);
 
-/** The gossip status of each server. @internal */
+/** The gossip status of each server. */
 export const memberTrack: Track = {
   name: 'member',
   read({ view }) {
@@ -145,11 +143,7 @@ export const memberTrack: Track = {
   },
 };
 
-/**
- * The node ID that each Consul server keeps in its data directory.
- *
- * @internal
- */
+/** The node ID that each Consul server keeps in its data directory. */
 export const nodeIdTrack: Track = {
   name: 'node-id',
   read({ view }) {
@@ -179,7 +173,7 @@ export const nodeIdTrack: Track = {
 const VOTER = 'voter';
 const NO_VOTE = 'no vote';
 
-/** Which servers are Raft voters. @internal */
+/** Which servers are Raft voters. */
 export const voterTrack: Track = {
   name: 'voter',
   read({ view }) {

@@ -6,7 +6,7 @@ import { Rollout } from '../../rollout';
 import { Check } from '../check';
 import { IdentityVerdict } from '../identity/IdentityCheck';
 
-/** Everything that an app's verdict is derived from. @internal */
+/** Everything that an app's verdict is derived from. */
 export interface AppCase {
   context: AssessContext;
   /** Every replica with its verdict, in ordinal order. */
@@ -18,7 +18,7 @@ export interface AppCase {
   outage?: Outage;
 }
 
-/** Detects some failure modes of an app. @internal */
+/** Detects some failure modes of an app. */
 export interface AppCheck {
   /** The modes that the check can return, in the order of `FAILURE_MODES`. */
   modes: readonly FailureMode[];

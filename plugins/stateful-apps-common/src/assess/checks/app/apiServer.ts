@@ -9,8 +9,6 @@ import { AppCase, AppCheck } from './AppCheck';
  * While the API server is too slow, responses and watches fail at random. One
  * status covers that, instead of one for each symptom. Failures that are
  * already proven come before it, so they still notify.
- *
- * @internal
  */
 export const checkApiServer: AppCheck = {
   modes: ['ApiServerSlow'],
@@ -29,7 +27,7 @@ export const checkApiServer: AppCheck = {
   },
 };
 
-/** A slow API server is also why a watch reconnects late. @internal */
+/** A slow API server is also why a watch reconnects late. */
 export const checkSlowWatch: AppCheck = {
   modes: ['ApiServerSlow'],
   check(item) {
@@ -43,7 +41,7 @@ export const checkSlowWatch: AppCheck = {
   },
 };
 
-/** Accounts for an API server that is silent, or slow enough to explain an unknown status. @internal */
+/** Accounts for an API server that is silent, or slow enough to explain an unknown status. */
 export function withSlowApiServer(
   { context }: AppCase,
   verdict: AppVerdict,

@@ -48,8 +48,6 @@ import { checkChanging, checkRollout } from './rollout';
 /**
  * The checks in the order of `FAILURE_MODES`. Every unknown state is caught
  * before an app can count as healthy.
- *
- * @internal
  */
 export const APP_CHECKS: readonly AppCheck[] = [
   checkSlowWatch,
@@ -127,8 +125,6 @@ function findVerdict(item: AppCase): AppVerdict {
 /**
  * The app's verdict. It lists invalid annotations, because they can make the
  * detection wrong.
- *
- * @internal
  */
 export function assessVerdict(item: AppCase): AppVerdict {
   const verdict = withSlowApiServer(

@@ -42,8 +42,6 @@ function checkCandidate({ context }: AppCase): AppVerdict | undefined {
  * A resource that is still loading may hide a failure. An unreadable resource
  * does not block the verdict, because waiting would not help; the view lists it
  * in `notLive`.
- *
- * @internal
  */
 export const checkLoaded: AppCheck = {
   modes: ['StillLoading'],
@@ -70,11 +68,7 @@ export const checkLoaded: AppCheck = {
  */
 const NEEDED: ResourceName[] = ['statefulsets', 'pods'];
 
-/**
- * Nothing is known without a live watch on the StatefulSet and its pods.
- *
- * @internal
- */
+/** Nothing is known without a live watch on the StatefulSet and its pods. */
 export const checkReadable: AppCheck = {
   modes: ['Unreadable'],
   check({ context }) {
@@ -108,7 +102,7 @@ export const checkReadable: AppCheck = {
   },
 };
 
-/** Deletion outranks every other status. @internal */
+/** Deletion outranks every other status. */
 export const checkDeleting: AppCheck = {
   modes: ['Deleting'],
   check({ context }) {
@@ -135,7 +129,7 @@ export const checkDeleting: AppCheck = {
   },
 };
 
-/** `spec.replicas` is 0 and no pods remain. @internal */
+/** `spec.replicas` is 0 and no pods remain. */
 export const checkScaledToZero: AppCheck = {
   modes: ['ScaledToZero'],
   check({ context, identities }) {
@@ -157,7 +151,7 @@ export const checkScaledToZero: AppCheck = {
   },
 };
 
-/** What is remembered of the members says nothing about the present. @internal */
+/** What is remembered of the members says nothing about the present. */
 export const checkQueried: AppCheck = {
   modes: ['StillLoading'],
   check: ({ context: { inputs, set } }) =>

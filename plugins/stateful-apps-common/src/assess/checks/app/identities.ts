@@ -16,8 +16,6 @@ import { AppCase, AppCheck } from './AppCheck';
 /**
  * The step with the latest deadline. A step without a deadline is returned only
  * if none has one.
- *
- * @internal
  */
 export function latestStep(
   steps: ReadonlyArray<NextStep | undefined>,
@@ -100,8 +98,6 @@ function verdictOf(
  * Builds a check that lifts replica verdicts with one of these modes to the
  * app. The message has the first replica's sentence, the names of the others
  * and, if it has a quorum, the remaining failure tolerance.
- *
- * @internal
  */
 export function checkIdentities(...modes: FailureMode[]): AppCheck {
   return {
@@ -150,7 +146,7 @@ function driftSentence({ context }: AppCase): string {
   return drift ? ` ${drift.sentence}` : '';
 }
 
-/** The verdict if no check finds a problem. @internal */
+/** The verdict if no check finds a problem. */
 export function checkHealthy(item: AppCase): AppVerdict {
   const { context, consul, members, rollout } = item;
   const { name, status } = context.set;

@@ -56,11 +56,7 @@ function unobservedChange(context: AssessContext): AppVerdict {
   };
 }
 
-/**
- * A rollout is in progress, or the controller has not observed a change.
- *
- * @internal
- */
+/** A rollout is in progress, or the controller has not observed a change. */
 export const checkRollout: AppCheck = {
   modes: ['RolloutStuck', 'RollingUpdate'],
   check({ context, rollout }) {
@@ -125,8 +121,6 @@ function evidenceOf({ identities }: AppCase, { views }: ConsulFinding) {
 /**
  * Something has just changed, and the probe results predate it. This status is
  * time-limited: a lasting condition gets another reason.
- *
- * @internal
  */
 export const checkChanging: AppCheck = {
   modes: ['Changing'],

@@ -7,7 +7,7 @@ import { Rollout } from '../../rollout';
 import { Check } from '../check';
 import { KubernetesReason, ReplicaReason } from './ReplicaReason';
 
-/** Everything that a replica's verdict is derived from. @internal */
+/** Everything that a replica's verdict is derived from. */
 export interface IdentityCase {
   context: AssessContext;
   slot: IdentitySlot;
@@ -18,7 +18,7 @@ export interface IdentityCase {
   members?: MembersFinding;
 }
 
-/** A replica's verdict and its effect on the app. @internal */
+/** A replica's verdict and its effect on the app. */
 export interface IdentityVerdict extends Verdict {
   reason: ReplicaReason | KubernetesReason;
   /** The app's reason, unless an earlier check finds something. */
@@ -35,5 +35,4 @@ export interface IdentityVerdict extends Verdict {
   cause?: FoundCause;
 }
 
-/** @internal */
 export type IdentityCheck = Check<IdentityCase, IdentityVerdict>;

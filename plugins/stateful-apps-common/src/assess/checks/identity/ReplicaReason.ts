@@ -1,9 +1,9 @@
 import { FailureMode } from '../../../model';
 
-/** A reason that is copied from Kubernetes, which has no fixed list of them. @internal */
+/** A reason that is copied from Kubernetes, which has no fixed list of them. */
 export type KubernetesReason = string & { readonly source: 'kubernetes' };
 
-/** The reason codes that the checks give a replica. @internal */
+/** The reason codes that the checks give a replica. */
 export type ReplicaReason =
   | FailureMode
   | 'CannotJoin'

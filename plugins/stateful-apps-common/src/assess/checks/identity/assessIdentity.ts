@@ -41,7 +41,7 @@ import {
 } from './storage';
 import { checkVolumeSpace, withFullVolume } from './volumeSpace';
 
-/** Nothing is known about a replica without a live watch on pods. @internal */
+/** Nothing is known about a replica without a live watch on pods. */
 const checkReadable: IdentityCheck = ({ context, slot }) => {
   if (isLive(context, 'pods')) return undefined;
   const freshness = context.freshness.get('pods');
@@ -61,7 +61,7 @@ function describeMembers(member: MemberView): string {
   return member.raft === 'leader' ? 'leader' : 'follower';
 }
 
-/** The verdict if no check finds a problem. @internal */
+/** The verdict if no check finds a problem. */
 function checkHealthy({ view }: IdentityCase): IdentityVerdict {
   const { member, page, health } = view;
   let sentence = 'Ready.';
@@ -105,8 +105,6 @@ const BY_NODE: ReadonlySet<string> = new Set<ReplicaReason>([
 /**
  * A pod that does not become ready blocks a rollout. Fixing the template does
  * not replace it, because the controller waits for it first (kubernetes#67250).
- *
- * @internal
  */
 function withRollout(
   { context, slot }: IdentityCase,
@@ -194,7 +192,7 @@ const IDENTITY_CHECKS: readonly IdentityCheck[] = [
   checkVolumeSpace,
 ];
 
-/** The replica's verdict. @internal */
+/** The replica's verdict. */
 export function assessIdentity(item: IdentityCase): IdentityVerdict {
   const first = firstVerdict(IDENTITY_CHECKS, item);
   if (!first) return checkHealthy(item);

@@ -116,7 +116,7 @@ function samePage(item: IdentityCase, page: PageView): IdentityVerdict {
   };
 }
 
-/** Checks the page that a web server serves. @internal */
+/** Checks the page that a web server serves. */
 export const checkPage: IdentityCheck = item => {
   const { page } = item.view;
   if (!page) return undefined;

@@ -86,7 +86,7 @@ function failureReason(
   return state === 'terminated' || runs < THRESHOLDS.stable ? LOOP : undefined;
 }
 
-/** A container that will not start without intervention. @internal */
+/** A container that will not start without intervention. */
 export const checkContainers: IdentityCheck = item => {
   const { slot } = item;
   for (const container of slot.pod?.containers ?? []) {

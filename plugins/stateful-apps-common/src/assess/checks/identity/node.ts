@@ -9,8 +9,6 @@ import { IdentityCheck, IdentityVerdict } from './IdentityCheck';
 /**
  * A pod on an unresponsive node may still be running, so Kubernetes does not
  * replace it.
- *
- * @internal
  */
 export const checkNode: IdentityCheck = ({ context, slot }) => {
   const { pod } = slot;

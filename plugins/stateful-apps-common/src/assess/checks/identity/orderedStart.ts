@@ -11,7 +11,7 @@ import { IdentityCase, IdentityVerdict } from './IdentityCheck';
 /** A member that starts alone is usually ready within this time. */
 const START_MS = 60_000;
 
-/** The warning before all pods of a quorum stop. @internal */
+/** The warning before all pods of a quorum stop. */
 export function orderedStartWarning(set: StatefulSetFacts): string | undefined {
   return set.podManagementPolicy === 'OrderedReady'
     ? `With podManagementPolicy OrderedReady, no other pod starts until ${set.name}-${set.startOrdinal} is ready. If it waits for its peers, the app stays down until you run the commands that its status then shows.`
@@ -58,7 +58,7 @@ function isWaiting(
   return reason === 'KilledByProbe' || (reason === 'NotReady' && hasStayedUp);
 }
 
-/** Names the deadlock in which a member waits for peers that `OrderedReady` creates only after it. @internal */
+/** Names the deadlock in which a member waits for peers that `OrderedReady` creates only after it. */
 export function withOrderedStart(
   { context, slot: { pod } }: IdentityCase,
   verdict: IdentityVerdict,

@@ -9,11 +9,7 @@ import { evidence } from '../check';
 import { nextStep, operatorStep } from '../nextStep';
 import { IdentityCheck } from './IdentityCheck';
 
-/**
- * The controller's latest event for this pod, if it is `FailedCreate`.
- *
- * @internal
- */
+/** The controller's latest event for this pod, if it is `FailedCreate`. */
 export function failedCreate(
   context: AssessContext,
   name: string,
@@ -34,7 +30,7 @@ export function failedCreate(
 /** The reason while a new pod is due immediately. */
 const REASON = 'PodMissing';
 
-/** A replica without a pod. @internal */
+/** A replica without a pod. */
 export const checkMissing: IdentityCheck = item => {
   const { context, slot, view } = item;
   if (slot.pod) return undefined;
@@ -109,8 +105,6 @@ function endOf(pod: PodFacts | undefined): NextStep {
 
 /**
  * A pod outside the StatefulSet's ordinal range, which the controller removes.
- *
- * @internal
  */
 export const checkCondemned: IdentityCheck = ({ context, slot, view }) => {
   if (slot.role !== 'condemned') return undefined;
@@ -129,7 +123,7 @@ export const checkCondemned: IdentityCheck = ({ context, slot, view }) => {
   };
 };
 
-/** A pod that is being deleted. @internal */
+/** A pod that is being deleted. */
 export const checkTerminating: IdentityCheck = item => {
   const { pod } = item.slot;
   if (!pod?.deletionTimestamp) return undefined;
@@ -157,8 +151,6 @@ export const checkTerminating: IdentityCheck = item => {
 /**
  * A pod that is stuck in Terminating. A scaled-down pod counts too, because it
  * also blocks rollouts.
- *
- * @internal
  */
 export const checkOverdue: IdentityCheck = ({ context, slot }) => {
   const { pod, role } = slot;

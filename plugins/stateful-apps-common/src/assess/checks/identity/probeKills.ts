@@ -80,7 +80,7 @@ function explain(
   };
 }
 
-/** A container that the kubelet keeps killing because a liveness or startup probe fails. @internal */
+/** A container that the kubelet keeps killing because a liveness or startup probe fails. */
 export const checkProbeKills: IdentityCheck = item => {
   const { context, slot } = item;
   const { pod } = slot;

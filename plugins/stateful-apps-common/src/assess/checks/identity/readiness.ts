@@ -117,7 +117,7 @@ function notReady(item: IdentityCase, pod: PodFacts): IdentityVerdict {
   };
 }
 
-/** A pod that the StatefulSet does not count as available yet. @internal */
+/** A pod that the StatefulSet does not count as available yet. */
 export const checkPodReady: IdentityCheck = item => {
   const { context, slot } = item;
   const { pod } = slot;

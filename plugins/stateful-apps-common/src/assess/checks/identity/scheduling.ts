@@ -146,7 +146,7 @@ function causeOnOwnNode(
   };
 }
 
-/** A pod that cannot be scheduled. @internal */
+/** A pod that cannot be scheduled. */
 export const checkScheduled: IdentityCheck = item => {
   const { context, slot } = item;
   const condition = slot.pod?.conditions.find(

@@ -89,7 +89,7 @@ function cannotLock(item: IdentityCase): IdentityVerdict | undefined {
   );
 }
 
-/** A replica that cannot start because another one holds the volume that they share. @internal */
+/** A replica that cannot start because another one holds the volume that they share. */
 export const checkSharedVolume: IdentityCheck = item => {
   const age = timeSince(item.context, item.slot.pod?.creationTimestamp) ?? 0;
   return age > THRESHOLDS.misconfigured

@@ -76,7 +76,7 @@ function notStarted(
   };
 }
 
-/** A scheduled pod whose containers do not start. @internal */
+/** A scheduled pod whose containers do not start. */
 export const checkStart: IdentityCheck = ({ context, slot }) => {
   const { pod } = slot;
   if (pod?.phase !== 'Pending') return undefined;

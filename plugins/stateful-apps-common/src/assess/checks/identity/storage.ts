@@ -73,7 +73,7 @@ function unboundClaimStep(
   return operatorStep(warning + remedy, describe);
 }
 
-/** A PVC that will not bind without intervention. @internal */
+/** A PVC that will not bind without intervention. */
 export const checkClaims: IdentityCheck = identity => {
   const { context, view, slot } = identity;
   if (!isLive(context, 'persistentvolumeclaims')) return undefined;
@@ -117,8 +117,6 @@ const MOMENT_MS = 5_000;
 /**
  * A deleted PVC that only its pod still protects. A deletion cannot be undone,
  * and the replica works until its pod stops.
- *
- * @internal
  */
 export const checkClaimTerminating: IdentityCheck = ({ context, slot }) => {
   if (!slot.pod?.nodeName) return undefined;
@@ -148,7 +146,7 @@ export const checkClaimTerminating: IdentityCheck = ({ context, slot }) => {
   };
 };
 
-/** A deleted PersistentVolume that only its PVC still protects. @internal */
+/** A deleted PersistentVolume that only its PVC still protects. */
 export const checkVolumeTerminating: IdentityCheck = ({ context, view }) => {
   for (const { claim } of view.volumes) {
     const volume = context.persistentVolumes.get(claim?.volume ?? '');
@@ -177,7 +175,7 @@ export const checkVolumeTerminating: IdentityCheck = ({ context, view }) => {
 
 const FAILURES = new Set(['FailedAttachVolume', 'FailedMount']);
 
-/** A bound volume that cannot be attached or mounted. @internal */
+/** A bound volume that cannot be attached or mounted. */
 export const checkMounts: IdentityCheck = ({ context, slot }) => {
   const { pod } = slot;
   if (pod?.phase !== 'Pending') return undefined;
@@ -204,7 +202,7 @@ export const checkMounts: IdentityCheck = ({ context, slot }) => {
   };
 };
 
-/** Offers the snapshot of a volume that is lost, or whose node or zone is, unless other replicas still serve the data. @internal */
+/** Offers the snapshot of a volume that is lost, or whose node or zone is, unless other replicas still serve the data. */
 export function withSnapshotOffer(
   { context, slot }: IdentityCase,
   verdict: IdentityVerdict,

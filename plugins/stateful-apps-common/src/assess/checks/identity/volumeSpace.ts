@@ -45,7 +45,7 @@ function resizeVerdict({
   return undefined;
 }
 
-/** A replica that works, but whose PVC is full, being resized or filling up. @internal */
+/** A replica that works, but whose PVC is full, being resized or filling up. */
 export const checkVolumeSpace: IdentityCheck = item =>
   fillVerdict(item, 'full') ??
   resizeVerdict(item) ??
@@ -94,7 +94,6 @@ function withRemedyUnderWay(
  * the next assessment recognizes the symptom.
  *
  * @param symptom - The verdict's sentence without the cause from the logs.
- * @internal
  */
 export function withFullVolume(
   item: IdentityCase,

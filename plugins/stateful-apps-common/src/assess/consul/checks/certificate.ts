@@ -5,8 +5,6 @@ import { knownCertificate, renewalStep } from '../certificates';
 /**
  * Open connections outlast the certificate, so the cluster works until a server
  * has to reconnect.
- *
- * @internal
  */
 export const checkCertificate: AppCheck = {
   modes: ['CertificateExpired'],

@@ -195,7 +195,7 @@ function haveRebootstrapped(
   return hasDivergedLog(raft, raftServers, logEndOf(countedBy));
 }
 
-/** Too few voters are alive for writes. @internal */
+/** Too few voters are alive for writes. */
 export const checkQuorum: AppCheck = {
   modes: ['AllLost', 'QuorumLost', 'QuorumAway'],
   check(item) {

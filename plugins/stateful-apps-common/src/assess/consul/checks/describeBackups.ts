@@ -13,7 +13,7 @@ function ageOf(ms: number): string {
   return hours < 48 ? `${hours} hours` : `${Math.floor(hours / 24)} days`;
 }
 
-/** Describes the known backups of the app. @internal */
+/** Describes the known backups of the app. */
 export function describeBackups(context: AssessContext): string {
   const { set, inputs } = context;
   const { savedAt } = inputs;

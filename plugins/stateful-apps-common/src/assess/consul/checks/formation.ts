@@ -13,8 +13,6 @@ import { outsideServers } from '../outsideServers';
 /**
  * Whether the servers are still discovering each other, and no leader was ever
  * recorded.
- *
- * @internal
  */
 export function isForming({ context, identities, consul }: AppCase): boolean {
   if (!consul || context.inputs.raft || consul.leader.entry) return false;
@@ -36,8 +34,6 @@ export function isForming({ context, identities, consul }: AppCase): boolean {
  * Servers that wait for each other to bootstrap a cluster. This must return a
  * verdict whenever `isForming` is true: other checks skip that case, so the app
  * would count as healthy.
- *
- * @internal
  */
 export const checkForming: AppCheck = {
   modes: ['Forming'],
@@ -78,11 +74,7 @@ export const checkForming: AppCheck = {
   },
 };
 
-/**
- * Empty servers whose `bootstrap-expect` exceeds the number of replicas.
- *
- * @internal
- */
+/** Empty servers whose `bootstrap-expect` exceeds the number of replicas. */
 export const checkBootstrapExpect: AppCheck = {
   modes: ['BootstrapExpectUnmet'],
   check({ context, consul }) {

@@ -141,7 +141,7 @@ function findCause(
   );
 }
 
-/** Empty servers that do not form a cluster: at once if the cause is visible, else after minutes. @internal */
+/** Empty servers that do not form a cluster: at once if the cause is visible, else after minutes. */
 export const checkFormed: AppCheck = {
   modes: ['NoLeader'],
   check({ context, consul }) {

@@ -35,8 +35,6 @@ function isHeldForLeaving(
  * "leaving" on the leader indefinitely. It votes and receives the log, but a
  * leader updates only members that it lists as alive. This check runs last,
  * because other activity, especially a rollout, usually changes the leader.
- *
- * @internal
  */
 export const checkFormerAddress: AppCheck = {
   modes: ['MemberFailed'],

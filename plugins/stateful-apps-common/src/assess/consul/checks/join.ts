@@ -18,8 +18,6 @@ import { ServerView } from '../serverView';
 /**
  * A foreign pod with the replica's name keeps the StatefulSet from creating its
  * own.
- *
- * @internal
  */
 export const checkName: IdentityCheck = ({ context, slot }) => {
   const pod = slot.foreignPod;
@@ -79,7 +77,7 @@ function joinArguments({ app }: StatefulSetFacts, address: string): string {
   return `${api}${quote(address)}`;
 }
 
-/** A server that stays outside a running cluster because of its settings. @internal */
+/** A server that stays outside a running cluster because of its settings. */
 export const checkJoin: IdentityCheck = ({ context, slot, consul }) => {
   const own = consul?.views.find(view => view.slot === slot);
   if (!consul || !own || own.probe.leader || own.probe.isClient)
@@ -121,8 +119,6 @@ export const checkJoin: IdentityCheck = ({ context, slot, consul }) => {
 /**
  * The quorum depends on a server whose data is intact, but its replica will not
  * start with that data. This outranks the state of the pod.
- *
- * @internal
  */
 export const checkLeftData: IdentityCheck = ({ context, slot, consul }) => {
   if (!consul?.quorumLost) return undefined;

@@ -10,8 +10,6 @@ import { quorumFor } from '../outageClock';
 
 /**
  * Split brain: two servers report being the leader, so their logs may diverge.
- *
- * @internal
  */
 export const checkTwoLeaders: AppCheck = {
   modes: ['TwoLeaders'],
@@ -45,7 +43,7 @@ export const checkTwoLeaders: AppCheck = {
   },
 };
 
-/** Enough voters are alive, but there is no leader yet. @internal */
+/** Enough voters are alive, but there is no leader yet. */
 export const checkElecting: AppCheck = {
   modes: ['Electing'],
   check({ context, consul, outage }) {
@@ -94,8 +92,6 @@ function leaderlessFor(
 /**
  * Leaders come and go, or cannot commit. The status stays through each
  * short-lived leader, until the outage clock is reset.
- *
- * @internal
  */
 export const checkWritesFailing: AppCheck = {
   modes: ['WritesFailing'],
@@ -125,7 +121,7 @@ export const checkWritesFailing: AppCheck = {
   },
 };
 
-/** Enough voters are alive, but the election does not finish. @internal */
+/** Enough voters are alive, but the election does not finish. */
 export const checkNoLeader: AppCheck = {
   modes: ['NoLeader'],
   check(item) {
@@ -155,8 +151,6 @@ export const checkNoLeader: AppCheck = {
 /**
  * Servers report different leaders: briefly around an election, or in a
  * partition.
- *
- * @internal
  */
 export const checkViews: AppCheck = {
   modes: ['Changing', 'ViewsDisagree'],

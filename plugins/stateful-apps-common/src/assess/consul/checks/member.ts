@@ -40,7 +40,7 @@ function factsOf(
   return [evidence(`${at ? 'Consul' : 'Pod'}/${slot.name}`, 'probe', why, at)];
 }
 
-/** A Consul server that does not respond, or reports too little. @internal */
+/** A Consul server that does not respond, or reports too little. */
 const checkSilentMember: IdentityCheck = item => {
   const { context, slot, view } = item;
   const { member } = view;
@@ -182,11 +182,7 @@ const checkHasCluster: IdentityCheck = item => {
   };
 };
 
-/**
- * Checks a replica's Consul server: in gossip first, then in Raft.
- *
- * @internal
- */
+/** Checks a replica's Consul server: in gossip first, then in Raft. */
 export const checkMember: IdentityCheck = item => {
   const { member } = item.view;
   const { consul, slot } = item;

@@ -53,8 +53,6 @@ function wasCutShort(item: IdentityCase): boolean {
 /**
  * The app's reason while a replica is starting: first start, rollout, or
  * recovery from a loss.
- *
- * @internal
  */
 export function returnMode(item: IdentityCase): FailureMode {
   const { slot, context, rollout } = item;
@@ -73,8 +71,6 @@ export function returnMode(item: IdentityCase): FailureMode {
  * `Changing`, because its effect shows soon.
  *
  * @param since - when the silence was first observed.
- *
- * @internal
  */
 export function silenceMode(item: IdentityCase, since: string): FailureMode {
   const { context, slot } = item;
@@ -93,8 +89,6 @@ export function silenceMode(item: IdentityCase, since: string): FailureMode {
  * @param mode - the result of `silenceMode`.
  * @param since - when the silence was first observed.
  * @returns `undefined` if the member has not been queried yet.
- *
- * @internal
  */
 export function silenceStep(
   { context, slot }: IdentityCase,
@@ -123,7 +117,7 @@ export function silenceStep(
   }
 }
 
-/** The next step for a server that has just started. @internal */
+/** The next step for a server that has just started. */
 export function answerStep({ context, slot }: IdentityCase): NextStep {
   return nextStep(
     "Waiting for the server's first response.",

@@ -12,8 +12,6 @@ import { gossipFacts } from '../evidence';
  * grace period.
  *
  * @returns ISO 8601.
- *
- * @internal
  */
 export function deletionRequestedAt(
   deletionTimestamp: string,
@@ -40,11 +38,7 @@ const ANSWERED: ReadonlySet<string> = new Set<ReplicaReason>([
   'VolumeResizing',
 ]);
 
-/**
- * Whether the server was past its startup in the previous assessment.
- *
- * @internal
- */
+/** Whether the server was past its startup in the previous assessment. */
 export function hasAnswered({ context, slot, view }: IdentityCase): boolean {
   // The previous assessment describes the pod that was just replaced.
   if (view.replaced?.at === context.inputs.now) return false;
@@ -54,11 +48,7 @@ export function hasAnswered({ context, slot, view }: IdentityCase): boolean {
   return last !== undefined && ANSWERED.has(last.reason);
 }
 
-/**
- * Whether the server started so recently that no response is expected yet.
- *
- * @internal
- */
+/** Whether the server started so recently that no response is expected yet. */
 export function isStarting(item: IdentityCase): boolean {
   const { context, slot } = item;
   if (context.inputs.probingOff || hasAnswered(item)) return false;
@@ -70,8 +60,6 @@ export function isStarting(item: IdentityCase): boolean {
  * Whether the replica's previous server had time to leave, but gossip does not
  * show that it left. Once detected, this stays true for the new pod: the other
  * servers keep reserving the name even after the leader marks it as left.
- *
- * @internal
  */
 export function failedToLeave({
   context,
@@ -102,8 +90,6 @@ export function failedToLeave({
  * The gossip evidence about the server in a replica's current pod.
  *
  * @param counts - selects the observations to include.
- *
- * @internal
  */
 export function gossipOf(
   { slot, consul }: IdentityCase,
@@ -121,8 +107,6 @@ const PULLS = new Set(['Pulling', 'Pulled']);
 /**
  * How long a pending pod has made no progress, in milliseconds, and its events
  * since then, newest last.
- *
- * @internal
  */
 export function stalledProgress(
   context: AssessContext,
@@ -150,8 +134,6 @@ const RECENT_MS = 120_000;
 /**
  * The kubelet's event that the previous pod's preStop hook (`consul leave`)
  * failed. It is ignored if gossip shows that the server left anyway.
- *
- * @internal
  */
 export function failedLeave(item: IdentityCase): EventFacts | undefined {
   const { context, slot, view } = item;

@@ -8,8 +8,6 @@ import { acceptLossCommand } from './recreated';
 /**
  * Raft compares logs by term and index only, so it joins two clusters without
  * an error and every health check passes. Only the lineage shows the merge.
- *
- * @internal
  */
 export const checkMerged: AppCheck = {
   modes: ['ClustersMerged'],

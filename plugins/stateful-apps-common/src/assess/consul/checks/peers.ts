@@ -10,7 +10,7 @@ import { THRESHOLDS } from '../../thresholds';
 import { voterFacts } from '../evidence';
 import { firstAliveServer } from '../leave';
 
-/** Dead voters still count toward the quorum size. @internal */
+/** Dead voters still count toward the quorum size. */
 export const checkDeadVoters: AppCheck = {
   modes: ['Healing'],
   check({ context, consul }) {
@@ -35,8 +35,6 @@ export const checkDeadVoters: AppCheck = {
 /**
  * Voters that no longer exist. The leader normally removes them within seconds.
  * If it cannot, each one lowers the failure tolerance.
- *
- * @internal
  */
 export const checkStalePeers: AppCheck = {
   modes: ['GhostPeer'],
@@ -82,8 +80,6 @@ export const checkStalePeers: AppCheck = {
 /**
  * Raft accepts a returning excluded server with a diverged log, and reports no
  * error.
- *
- * @internal
  */
 export const checkExcluded: AppCheck = {
   modes: ['ExcludedReturned'],
@@ -122,8 +118,6 @@ const identities = checkIdentities('LeaveCutShort');
 /**
  * Servers that rejoin slowly because their predecessors could not leave
  * gracefully.
- *
- * @internal
  */
 export const checkLeaves: AppCheck = {
   modes: identities.modes,

@@ -26,7 +26,7 @@ function votersWith(
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Whether a replica's data is lost with its pod. @internal */
+/** Whether a replica's data is lost with its pod. */
 export function isFragile({ identities }: AppCase, name: string): boolean {
   const identity = identities.find(({ view }) => view.name === name);
   return (
@@ -156,7 +156,7 @@ function recoveryStep(
   };
 }
 
-/** Too few voters run, but enough have their data. @internal */
+/** Too few voters run, but enough have their data. */
 export function quorumAway(
   item: AppCase,
   consul: ConsulFinding,

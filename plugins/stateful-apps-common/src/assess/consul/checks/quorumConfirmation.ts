@@ -23,8 +23,6 @@ const LOST: ReadonlySet<FailureMode> = new Set<FailureMode>([
  * Whether the Raft configuration was read after the last server was lost. A
  * server that leaves on shutdown stops being a voter, which an older response
  * does not show.
- *
- * @internal
  */
 export function isVoterSetConfirmed({
   context,
@@ -40,11 +38,7 @@ export function isVoterSetConfirmed({
   );
 }
 
-/**
- * A server that may still be running, because no kubelet could stop it.
- *
- * @internal
- */
+/** A server that may still be running, because no kubelet could stop it. */
 export interface UnreachableServer {
   name: string;
   /** Its unresponsive node. */
@@ -54,8 +48,6 @@ export interface UnreachableServer {
 /**
  * Recorded Raft servers whose last node is not ready, so its kubelet may not
  * know that the pod was deleted.
- *
- * @internal
  */
 export function unreachableServers({
   inputs,
@@ -111,7 +103,7 @@ function retryStep(
     : operatorStep(again);
 }
 
-/** Consul cannot count as healthy while its quorum is unknown. @internal */
+/** Consul cannot count as healthy while its quorum is unknown. */
 export const checkQuorumKnown: AppCheck = {
   modes: ['AccessPrevented', 'QuorumUnknown'],
   check(item) {

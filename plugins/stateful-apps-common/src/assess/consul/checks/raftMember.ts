@@ -18,11 +18,7 @@ import { RosterEntry } from '../RosterEntry';
 import { returnMode } from './memberFailureModes';
 import { failedLeave } from './memberState';
 
-/**
- * The replica's previous server, if it is still running without its pod.
- *
- * @internal
- */
+/** The replica's previous server, if it is still running without its pod. */
 function formerServer({ slot, consul }: IdentityCase): RosterEntry | undefined {
   return [...(consul?.serverStatuses ?? [])].find(
     ([entry, serverStatus]) =>
@@ -227,7 +223,7 @@ function conclude(
   return { ...nonVoter(item, member), evidence: [fact] };
 }
 
-/** Checks the Raft role of a replica's server. @internal */
+/** Checks the Raft role of a replica's server. */
 export const checkRaftMember: IdentityCheck = item => {
   const { consul } = item;
   const { member } = item.view;

@@ -10,8 +10,6 @@ import { describeBackups } from './describeBackups';
 /**
  * Each backend replica saw the loss at a different time, but all before the
  * operator runs this command.
- *
- * @internal
  */
 export function acceptLossCommand(set: StatefulSetFacts): string {
   return annotateCommand(
@@ -25,8 +23,6 @@ export function acceptLossCommand(set: StatefulSetFacts): string {
  * seconds. A server recovered with peers.json continues with whatever data it
  * has. Every health check then passes, so only the recorded history shows the
  * loss.
- *
- * @internal
  */
 export const checkRecreated: AppCheck = {
   modes: ['RecreatedEmpty', 'OutdatedDataLead'],

@@ -41,8 +41,6 @@ function lastSeenAt({
 /**
  * Adds `server_rejoin_age_max` as the possible cause if a server with old data
  * does not start. Consul's log advises wiping the data, which is not needed.
- *
- * @internal
  */
 export function withRejoinAge(
   item: IdentityCase,

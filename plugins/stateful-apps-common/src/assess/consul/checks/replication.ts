@@ -12,8 +12,6 @@ const LOG_BEHIND = 'LogBehind';
 /**
  * A follower whose log lags the leader's: it is catching up, or its disk is too
  * slow.
- *
- * @internal
  */
 export const checkLogBehind: IdentityCheck = item => {
   const { context, slot, consul, view } = item;
@@ -89,8 +87,6 @@ function predatesElection(
 /**
  * A server without a leader while the others have one: briefly around an
  * election, or partitioned.
- *
- * @internal
  */
 export const checkLeaderSeen: IdentityCheck = ({ context, slot, consul }) => {
   const leader = consul?.leader.entry;

@@ -10,7 +10,7 @@ import {
 } from '../history/raftMarks';
 import { ServerView } from '../serverView';
 
-/** The last entry of a server's log; 0 if it has none. @internal */
+/** The last entry of a server's log; 0 if it has none. */
 export function logEndOf({ probe: { raft } }: ServerView): {
   lastTerm: number;
   lastIndex: number;
@@ -39,7 +39,7 @@ function hasOldData({ context }: AppCase, view: ServerView): boolean {
   );
 }
 
-/** The most up-to-date surviving server that responds. @internal */
+/** The most up-to-date surviving server that responds. */
 export function bestSurvivor(
   item: AppCase,
   { views, voters }: ConsulFinding,
@@ -64,7 +64,7 @@ function runsFormerServer(context: AssessContext, slot: IdentitySlot): boolean {
   );
 }
 
-/** The pods that do not respond, but may have the cluster's data. @internal */
+/** The pods that do not respond, but may have the cluster's data. */
 export function silentSurvivors(
   { context }: AppCase,
   { views, voters, serverStatuses }: ConsulFinding,

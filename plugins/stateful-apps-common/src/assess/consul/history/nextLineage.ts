@@ -7,7 +7,7 @@ import {
 } from '../../../model';
 import { isLossAccepted } from './raftMarks';
 
-/** Finds the app that ran a server. @internal */
+/** Finds the app that ran a server. */
 export type LineageLookup = (
   nodeId: string,
 ) => { ref: AppRef; lineage: Lineage } | undefined;

@@ -7,7 +7,7 @@ import {
 } from '../../../model';
 import { mostUpToDate } from './raftMarks';
 
-/** The response of a server that is in Raft. @internal */
+/** The response of a server that is in Raft. */
 export interface RaftAnswer {
   mark: RaftMark;
   /** The last index of its newest snapshot; 0 if it has none. */
@@ -55,7 +55,6 @@ function serversOf({
   }));
 }
 
-/** @internal */
 export function raftAnswersOf({ pods, probes }: AppInputs): RaftAnswer[] {
   return pods.flatMap(({ uid, ordinal }): RaftAnswer[] => {
     const probe = probes.get(uid);
@@ -76,11 +75,7 @@ export function raftAnswersOf({ pods, probes }: AppInputs): RaftAnswer[] {
   });
 }
 
-/**
- * A server that has a leader, and so knows the current Raft membership.
- *
- * @internal
- */
+/** A server that has a leader, and so knows the current Raft membership. */
 export interface ReportingServer {
   mark: RaftMark;
   servers: RecordedServer[];
@@ -124,8 +119,6 @@ function isClear(
  * The server whose Raft configuration is trusted. Known servers with a leader
  * outrank others, because a server that resumes after a halt may still report
  * being the leader.
- *
- * @internal
  */
 export function pickReportingServer(
   answers: readonly RaftAnswer[],

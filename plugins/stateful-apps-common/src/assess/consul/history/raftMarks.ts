@@ -5,8 +5,6 @@ import { AppInputs, RaftMark, RaftRecord } from '../../../model';
 /**
  * Whether log `a` is more up to date than `b`, by Raft's election rule: later
  * last term, then longer log.
- *
- * @internal
  */
 export function isAhead(
   a: Pick<RaftMark, 'lastTerm' | 'lastIndex'>,
@@ -19,7 +17,7 @@ export function isAhead(
 
 type LogEnd = Pick<RaftMark, 'lastTerm' | 'lastIndex'>;
 
-/** The item with the most up-to-date log. @internal */
+/** The item with the most up-to-date log. */
 export function mostUpToDate<T extends { mark: LogEnd }>(
   answers: readonly T[],
 ): T | undefined {
@@ -34,8 +32,6 @@ export function mostUpToDate<T extends { mark: LogEnd }>(
  * Finds a server that had left Raft, and so has outdated data.
  *
  * @returns its node ID.
- *
- * @internal
  */
 export function findFormerServer(
   { former = [] }: Pick<RaftRecord, 'former'>,
@@ -55,8 +51,6 @@ export function findFormerServer(
  * @param servers - those that report a leader; others may be only listed in the
  * configuration.
  * @param end - the end of the reporting server's log.
- *
- * @internal
  */
 export function hasDivergedLog(
   before: Pick<RaftRecord, 'servers' | 'former' | 'highest' | 'isResumed'>,
@@ -72,7 +66,7 @@ export function hasDivergedLog(
   );
 }
 
-/** Whether the StatefulSet's annotation accepts this loss. @internal */
+/** Whether the StatefulSet's annotation accepts this loss. */
 export function isLossAccepted(
   { at }: Pick<NonNullable<RaftRecord['lost']>, 'at'>,
   { statefulSet }: Pick<AppInputs, 'statefulSet'>,

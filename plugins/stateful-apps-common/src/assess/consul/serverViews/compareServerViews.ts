@@ -28,7 +28,7 @@ import {
   findTwoLeaders,
 } from './raftDifferences';
 
-/** All difference checks, most severe first. @internal */
+/** All difference checks, most severe first. */
 const DIFFERENCE_CHECKS: readonly DifferenceCheck[] = [
   findTwoLeaders,
   findLeaderMismatch,
@@ -53,7 +53,7 @@ const STATES: Readonly<
   Unknown: 'unknown',
 };
 
-/** What one server reported. @internal */
+/** What one server reported. */
 function serverAnswers(
   view: ServerView,
   { sights, nameAt }: Comparison,
@@ -81,7 +81,7 @@ function serverAnswers(
  */
 const AUTOPILOT = '/v1/operator/autopilot/';
 
-/** What servers did not report, grouped by reason. @internal */
+/** What servers did not report, grouped by reason. */
 function describeMissingAnswers(
   { slots }: AssessContext,
   answered: readonly ServerView[],

@@ -11,7 +11,7 @@ import { buildRoster } from '../roster';
 import { RosterEntry } from '../RosterEntry';
 import { ServerView, toServerView } from '../serverView';
 
-/** Each server's gossip view of each member. @internal */
+/** Each server's gossip view of each member. */
 interface GossipMatrix {
   /** Names of the members that are shown. */
   members: string[];
@@ -24,7 +24,7 @@ interface GossipMatrix {
   otherClients: number;
 }
 
-/** The views of the responding servers, with lookups. @internal */
+/** The views of the responding servers, with lookups. */
 export interface Comparison {
   /** The simultaneous views, in ordinal order. Only these are compared. */
   views: readonly ServerView[];
@@ -38,10 +38,10 @@ export interface Comparison {
   nameAt(address: string): string;
 }
 
-/** Finds one kind of difference. @internal */
+/** Finds one kind of difference. */
 export type DifferenceCheck = (comparison: Comparison) => ServerDifference[];
 
-/** Whether a server reports no Raft peers and no log. @internal */
+/** Whether a server reports no Raft peers and no log. */
 export function isEmpty({ probe }: ServerView): boolean {
   return (
     !probe.raftServers?.length &&
@@ -53,8 +53,6 @@ export function isEmpty({ probe }: ServerView): boolean {
 /**
  * A server's Raft peers: from its configuration, else from its peer addresses.
  * Sorted, because Raft returns them in any order.
- *
- * @internal
  */
 export function peersOf(
   { probe }: ServerView,
@@ -73,8 +71,6 @@ const NAMELESS = '(unknown)';
 /**
  * Resolves a Raft address to a name: by the Raft configurations, which include
  * previous servers, else by the current pods.
- *
- * @internal
  */
 function nameAt(
   { slots }: AssessContext,
@@ -137,8 +133,6 @@ function inOrder({ slots }: AssessContext, names: Iterable<string>): string[] {
 /**
  * Combines the member lists, keyed by name, which is unique in gossip. An empty
  * list is hidden by ACLs, because a server always knows itself.
- *
- * @internal
  */
 function createGossipMatrix(
   context: AssessContext,
@@ -200,7 +194,6 @@ function referenceOf(views: readonly ServerView[]): ServerView | undefined {
   );
 }
 
-/** @internal */
 export function createComparison(context: AssessContext): {
   comparison: Comparison;
   /** All servers that responded, including responses too old to compare. */

@@ -4,11 +4,7 @@ import { hostOf } from '../addresses';
 import { ServerView } from '../serverView';
 import { DifferenceCheck } from './comparison';
 
-/**
- * Members that some servers list at the address of a previous pod.
- *
- * @internal
- */
+/** Members that some servers list at the address of a previous pod. */
 export const findKnownElsewhere: DifferenceCheck = ({ views, sights }) =>
   sights.members.flatMap((member, column) => {
     const by = views.filter(
@@ -58,7 +54,7 @@ function standOut(groups: ReadonlyMap<string, ServerView[]>): ServerView[] {
   return bySize.slice(isDraw ? 0 : 1).flat();
 }
 
-/** Members whose gossip status differs between servers. @internal */
+/** Members whose gossip status differs between servers. */
 export const findGossipMismatch: DifferenceCheck = ({ views, sights }) =>
   sights.members.flatMap((member, column) => {
     const groups = new Map<Status, ServerView[]>();
@@ -85,7 +81,7 @@ export const findGossipMismatch: DifferenceCheck = ({ views, sights }) =>
     ];
   });
 
-/** Voters that no server sees alive. @internal */
+/** Voters that no server sees alive. */
 export const findUnseenVoters: DifferenceCheck = ({
   views,
   reference,

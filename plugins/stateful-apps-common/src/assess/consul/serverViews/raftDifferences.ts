@@ -4,7 +4,6 @@ import { entriesBehind, trailingLogs } from '../replication';
 import { ServerView } from '../serverView';
 import { Comparison, DifferenceCheck, isEmpty, peersOf } from './comparison';
 
-/** @internal */
 export const findTwoLeaders: DifferenceCheck = ({ views }) => {
   const leaders = views.filter(({ probe }) => probe.raft?.state === 'Leader');
   if (leaders.length < 2) return [];
@@ -41,8 +40,6 @@ function groupByLeader({ views, nameAt }: Comparison) {
 /**
  * Servers that report different leaders, or none. `findEmptyServers` reports
  * empty servers.
- *
- * @internal
  */
 export const findLeaderMismatch: DifferenceCheck = comparison => {
   const groups = groupByLeader(comparison);
@@ -83,7 +80,7 @@ export const findLeaderMismatch: DifferenceCheck = comparison => {
   return found;
 };
 
-/** Servers that are in another term than the reference. @internal */
+/** Servers that are in another term than the reference. */
 export const findTermMismatch: DifferenceCheck = ({ views, reference }) => {
   const term = reference?.probe.raft?.term;
   if (!reference || term === undefined) return [];
@@ -128,7 +125,7 @@ function list({ nameAt }: Comparison, view: ServerView): string {
   return listNames((peersOf(view, nameAt) ?? []).map(withVote)) || 'no peers';
 }
 
-/** Servers whose Raft peers differ from the reference's. @internal */
+/** Servers whose Raft peers differ from the reference's. */
 export const findPeerMismatch: DifferenceCheck = comparison => {
   const { views, reference } = comparison;
   if (!reference) return [];
@@ -160,7 +157,7 @@ function logLag(view: ServerView, reference: ServerView): number {
   );
 }
 
-/** Servers whose log is far behind that of the reference. @internal */
+/** Servers whose log is far behind that of the reference. */
 export const findLaggingLogs: DifferenceCheck = ({ views, reference }) => {
   if (!reference) return [];
   return views.flatMap(view => {
@@ -180,7 +177,7 @@ export const findLaggingLogs: DifferenceCheck = ({ views, reference }) => {
   });
 };
 
-/** Empty servers, if the reference has data. @internal */
+/** Empty servers, if the reference has data. */
 export const findEmptyServers: DifferenceCheck = ({ views, reference }) => {
   const empty = views.filter(isEmpty);
   if (!reference || isEmpty(reference) || empty.length === 0) return [];

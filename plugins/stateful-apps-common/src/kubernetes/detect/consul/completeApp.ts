@@ -121,8 +121,6 @@ function completeTraits(
 /**
  * A server's configuration without the values that the template states. For a
  * server of an earlier revision, those values are about to change.
- *
- * @internal
  */
 export function withoutTemplateSettings(
   { settings, consul }: DetectedApp,
@@ -151,7 +149,6 @@ export function withoutTemplateSettings(
  * which cannot show ConfigMaps, Secrets, scripts or the image's own files.
  *
  * @param configs - of the servers that report theirs.
- * @internal
  */
 export function completeApp(app: DetectedApp, configs: Configs): DetectedApp {
   const { consul, endpoint } = app;

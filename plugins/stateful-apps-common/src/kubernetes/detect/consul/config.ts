@@ -1,11 +1,7 @@
 import { asFlag, asInteger, asList, asRecord } from '../../../lib/json';
 import { TemplateContainer } from '../templateContainer';
 
-/**
- * The Consul settings that a pod template contains as configuration text.
- *
- * @internal
- */
+/** The Consul settings that a pod template contains as configuration text. */
 export interface ConsulConfig {
   server?: boolean;
   dataDir?: string;
@@ -39,8 +35,6 @@ function text(value: unknown): string | undefined {
 /**
  * Reads the JSON in `CONSUL_LOCAL_CONFIG`, which Consul's images write to a
  * file. ConfigMaps are not read.
- *
- * @internal
  */
 export function readConsulConfig(container: TemplateContainer): ConsulConfig {
   const json = container.env.get('CONSUL_LOCAL_CONFIG');
@@ -85,7 +79,7 @@ export function readConsulConfig(container: TemplateContainer): ConsulConfig {
   };
 }
 
-/** Whether env provides a token for the `consul` CLI. @internal */
+/** Whether env provides a token for the `consul` CLI. */
 export function hasToken({ env }: Pick<TemplateContainer, 'env'>): boolean {
   return env.has('CONSUL_HTTP_TOKEN') || env.has('CONSUL_HTTP_TOKEN_FILE');
 }

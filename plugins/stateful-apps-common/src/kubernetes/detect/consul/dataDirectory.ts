@@ -15,7 +15,7 @@ const IMAGE_DIRECTORIES = {
 
 const VARIABLE = 'CONSUL_DATA_DIR';
 
-/** The sources of Consul's data directory. @internal */
+/** The sources of Consul's data directory. */
 export interface DataDirectoryOptions {
   container: TemplateContainer;
   flags: ConsulFlags['flags'];
@@ -43,8 +43,6 @@ function givenByEntryPoint({ env }: TemplateContainer): Found {
  *
  * @returns `undefined` unless the path is known, absolute and free of
  * variables.
- *
- * @internal
  */
 export function dataDirectory({
   container,

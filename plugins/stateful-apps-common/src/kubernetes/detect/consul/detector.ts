@@ -19,7 +19,7 @@ const CONFIG_DIRECTORY = '/consul/config';
 const VALUE_LENGTH = 256;
 const MAX_PLACES = 16;
 
-/** Where the agent may get settings that the pod template does not show. @internal */
+/** Where the agent may get settings that the pod template does not show. */
 function unreadableConfigSources(
   container: TemplateContainer,
   found: ConsulFlags | undefined,
@@ -134,7 +134,7 @@ function isMainContainer(
   return declares(container, RAFT_PORT) && (container.index === 0 || keepsData);
 }
 
-/** Reads a container as a Consul server, whatever it looks like. @internal */
+/** Reads a container as a Consul server, whatever it looks like. */
 export function readConsulApp(
   container: TemplateContainer,
   containers: readonly TemplateContainer[],
@@ -187,7 +187,7 @@ export function readConsulApp(
   };
 }
 
-/** The container that is most likely a Consul agent, by its command, image or ports. @internal */
+/** The container that is most likely a Consul agent, by its command, image or ports. */
 export function findConsulContainer(
   containers: readonly TemplateContainer[],
 ): TemplateContainer | undefined {

@@ -55,7 +55,7 @@ function probedPort(
   )?.httpPort;
 }
 
-/** Where Consul's HTTP API listens. @internal */
+/** Where Consul's HTTP API listens. */
 export interface ConsulEndpoint {
   scheme: 'http' | 'https';
   port: number;
@@ -67,8 +67,6 @@ export interface ConsulEndpoint {
 /**
  * Where Consul's API listens. HTTP is preferred, because it needs no
  * certificate.
- *
- * @internal
  */
 export function consulEndpoint(
   container: TemplateContainer,

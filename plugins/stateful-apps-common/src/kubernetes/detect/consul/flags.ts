@@ -8,7 +8,7 @@ const OFFICIAL_IMAGE =
 /** The `CMD` of the official image. */
 const DEFAULT_ARGUMENTS = ['agent', '-dev', '-client', '0.0.0.0'];
 
-/** Flags of `consul agent`, each with its values; a flag without a value has `true`. @internal */
+/** Flags of `consul agent`, each with its values; a flag without a value has `true`. */
 export interface ConsulFlags {
   flags: ReadonlyMap<string, readonly string[]>;
   /**
@@ -18,12 +18,12 @@ export interface ConsulFlags {
   entryPoint?: 'agent' | 'consul agent';
 }
 
-/** Whether the image is a build of Consul by its name. @internal */
+/** Whether the image is a build of Consul by its name. */
 export function isConsulImage(container: TemplateContainer): boolean {
   return IMAGE_NAMES.has(container.imageName);
 }
 
-/** Whether the image is HashiCorp's own, or a mirror of it. @internal */
+/** Whether the image is HashiCorp's own, or a mirror of it. */
 export function isOfficialImage({ image }: TemplateContainer): boolean {
   return OFFICIAL_IMAGE.test(image);
 }
@@ -64,8 +64,6 @@ function entryPointFlags(before: readonly string[]): ConsulFlags['entryPoint'] {
  * The flags of the `consul agent` that a container starts.
  *
  * @returns `undefined` if it starts something else.
- *
- * @internal
  */
 export function readConsulFlags(
   container: TemplateContainer,
@@ -94,7 +92,7 @@ export function readConsulFlags(
 const LOCAL_COMMAND = /^(?:\[|test|cp|sed|cat|echo|mkdir|set|export)$/;
 const LAUNCHERS = new Set(['exec', 'dumb-init', ENTRY_POINT, 'consul']);
 
-/** Whether a container's command contacts nothing before its last step, which starts the agent. @internal */
+/** Whether a container's command contacts nothing before its last step, which starts the agent. */
 export function startsOnlyAgent({ words }: TemplateContainer): boolean {
   const commands = words
     .join('\0')

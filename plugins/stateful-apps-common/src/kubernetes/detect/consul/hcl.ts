@@ -65,8 +65,6 @@ function scan(text: string, values: Map<string, string>): void {
  * The scalar values of `-hcl` fragments by dotted path, such as `acl.enabled`.
  * A later value overrides an earlier one, as in Consul. Lists are skipped.
  * Takes linear time and accepts any text, because manifests are untrusted.
- *
- * @internal
  */
 export function readHcl(
   fragments: readonly string[],
@@ -76,7 +74,7 @@ export function readHcl(
   return values;
 }
 
-/** A boolean value; `undefined` if it is not set. @internal */
+/** A boolean value; `undefined` if it is not set. */
 export function hclFlag(
   hcl: ReadonlyMap<string, string>,
   path: string,
@@ -85,7 +83,7 @@ export function hclFlag(
   return value === 'true' || value === 'false' ? value === 'true' : undefined;
 }
 
-/** Whether ACLs are enabled. The legacy `acl_datacenter` enables them too. @internal */
+/** Whether ACLs are enabled. The legacy `acl_datacenter` enables them too. */
 export function aclInHcl(
   hcl: ReadonlyMap<string, string>,
 ): boolean | undefined {

@@ -70,8 +70,6 @@ function leaderPath(path: string): string | undefined {
  *
  * @returns the command or path, without its values; `undefined` if the probe
  * needs no leader.
- *
- * @internal
  */
 export function leaderDependentRequest(
   probe: ProbeQuestion,
@@ -114,7 +112,7 @@ function apiPortOf(
   return runsCli && !hasAddress ? CLI_PORT : undefined;
 }
 
-/** The probes that kill a Consul container and miss the ports of its API. @internal */
+/** The probes that kill a Consul container and miss the ports of its API. */
 export function wrongPortProbes(
   container: TemplateContainer,
   served: ReadonlyArray<number | undefined>,
@@ -128,7 +126,7 @@ export function wrongPortProbes(
   return wrong.length > 0 ? { wrongPortProbes: wrong } : {};
 }
 
-/** What keeps a new server's pod from being ready at once. @internal */
+/** What keeps a new server's pod from being ready at once. */
 export function readinessTraits({
   readinessProbe,
   killingProbes,

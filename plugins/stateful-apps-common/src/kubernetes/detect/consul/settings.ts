@@ -6,7 +6,7 @@ import { dataDirectory, DataDirectoryOptions } from './dataDirectory';
 import { ConsulEndpoint } from './endpoint';
 import { aclInHcl, readHcl } from './hcl';
 
-/** Formats a boolean setting for display. @internal */
+/** Formats a boolean setting for display. */
 export function formatEnabled(on: boolean | undefined): string | undefined {
   if (on === undefined) return undefined;
   return on ? 'enabled' : 'off';
@@ -44,7 +44,7 @@ function serverNameOf(
   return name !== USUAL_NAME && DNS_NAME.test(name) ? name : undefined;
 }
 
-/** What the settings are read from. @internal */
+/** What the settings are read from. */
 export interface ConsulSettingsOptions extends DataDirectoryOptions {
   endpoint: ConsulEndpoint;
   /** Configuration sources that are not read. */
@@ -55,8 +55,6 @@ export interface ConsulSettingsOptions extends DataDirectoryOptions {
  * Consul's settings, each with its source. Precedence: arguments,
  * configuration, env, ports, defaults. Secrets appear only as `set`. No default
  * is reported if an unread source could override it.
- *
- * @internal
  */
 export function consulSettings(options: ConsulSettingsOptions): {
   settings: DetectedSetting[];

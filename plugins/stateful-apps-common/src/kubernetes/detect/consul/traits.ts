@@ -109,8 +109,6 @@ function appendTo({
 /**
  * The facts that Consul recommendations are based on: the agent's arguments,
  * hooks and probes.
- *
- * @internal
  */
 export function consulTraits(options: {
   container: TemplateContainer;

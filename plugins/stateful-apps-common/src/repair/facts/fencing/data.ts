@@ -29,8 +29,6 @@ function isMadeFor({ uid }: ClaimFacts, volumeName: string): boolean {
  * find the old directory under the PVC's name.
  *
  * @returns `true` if nothing is known about the bound volume.
- *
- * @internal
  */
 function isOnUsedVolume(
   { persistentVolumes }: AssessContext,
@@ -73,8 +71,6 @@ function hasStartedEmpty(view: ServerView | undefined): boolean {
  * @param now - The server now running under its name, if it responds. It has
  * another ID.
  * @returns `undefined` if no data remains.
- *
- * @internal
  */
 export function fenceOfData(
   context: AssessContext,

@@ -45,8 +45,6 @@ function fenceOnLostNode(
  * or still the same server.
  *
  * @param view - The server that responds in the pod now.
- *
- * @internal
  */
 function fenceInPod(
   context: AssessContext,
@@ -156,8 +154,6 @@ function withoutMemberList(views: readonly ServerView[]): Fence | undefined {
  * directory. If it could, Raft would accept it as a peer, and the logs would
  * diverge at the same indexes without an error. An unreachable node or a
  * Terminating pod is no proof.
- *
- * @internal
  */
 export function fenceOf(
   context: AssessContext,

@@ -13,7 +13,7 @@ import {
  */
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
-/** A host whose Node is not ready or was deleted. @internal */
+/** A host whose Node is not ready or was deleted. */
 export interface LostHost {
   /**
    * The user who confirmed that it is permanently off, which the plugin cannot
@@ -35,8 +35,6 @@ export interface LostHost {
  * earlier outage does not count, because the host has been on since.
  *
  * @param podUid - The UID of the pod that it ran.
- *
- * @internal
  */
 export function findLostHost(
   context: AssessContext,

@@ -98,11 +98,7 @@ function fenceOfReady(
   };
 }
 
-/**
- * Checks whether a node has stopped a pod that Kubernetes has deleted.
- *
- * @internal
- */
+/** Checks whether a node has stopped a pod that Kubernetes has deleted. */
 export function fenceOfNode(
   context: AssessContext,
   ending: PodTermination,

@@ -41,8 +41,6 @@ function silentServer(
  * Fences a server whose pod was never observed, which requires an operator's
  * confirmation. A server that is only in gossip is confirmed by force-leaving
  * it, after which it no longer blocks the repair.
- *
- * @internal
  */
 export function fenceOfUnknownServer(
   context: AssessContext,

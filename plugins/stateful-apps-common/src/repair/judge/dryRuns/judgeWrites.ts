@@ -24,7 +24,7 @@ import {
 
 type Answer = DryRuns['answers'][number];
 
-/** What the dry runs mean for a plan. @internal */
+/** What the dry runs mean for a plan. */
 export interface WriteJudgement {
   /** Absent if the API server answered no dry run, or if there is a `warning`. */
   guard?: GuardResult;
@@ -218,8 +218,6 @@ function warningOf(answers: readonly Answer[]): string | undefined {
  * A definite rejection of a write that the run needs refuses a plan. A rejected
  * stand-in is a risk, and so is a policy's rejection of a controller's write,
  * unless data depends on that write. Any other failure is listed as not checked.
- *
- * @internal
  */
 export function judgeWrites(
   ref: AppRef,

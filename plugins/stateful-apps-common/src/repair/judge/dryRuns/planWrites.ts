@@ -12,7 +12,7 @@ import { DRY_RUN_ID, stepWrites } from '../../steps/writes/stepWrites';
 import { roundsOf } from '../Round';
 import { controllerWrites } from './controllerWrites';
 
-/** The steps whose writes are checked. @internal */
+/** The steps whose writes are checked. */
 export interface WriteScope {
   steps: ReadonlyArray<Pick<RepairStep, 'action'>>;
   /** Whether they recover a Consul cluster that has lost its quorum. */
@@ -21,7 +21,7 @@ export interface WriteScope {
   loss?: RepairAction[];
 }
 
-/** What facts leave out, and admission rules can check. @internal */
+/** What facts leave out, and admission rules can check. */
 export interface RawObjects {
   set: RawSet;
   /** The pod templates of `revisionsToRead`, by name. */
@@ -30,7 +30,7 @@ export interface RawObjects {
   survivor?: RawTemplate;
 }
 
-/** The earlier revisions from which the steps may start pods. @internal */
+/** The earlier revisions from which the steps may start pods. */
 export function revisionsToRead(
   { statefulSet: { partition, status } }: AppInputs,
   { steps }: WriteScope,
@@ -73,7 +73,7 @@ function specAfter(
   }
 }
 
-/** The Lease that all runs of an app share as their lock. @internal */
+/** The Lease that all runs of an app share as their lock. */
 export function leaseNameOf(app: string): string {
   return `${app}-repair`;
 }
@@ -92,7 +92,7 @@ function lockWrite(app: string): PlannedWrite {
   };
 }
 
-/** Every write that the steps cause, each once. @internal */
+/** Every write that the steps cause, each once. */
 export function planWrites(
   inputs: AppInputs,
   { steps, isRecovery, loss = [] }: WriteScope,
@@ -130,8 +130,6 @@ export function planWrites(
  * What a run dry-runs again before it starts a step. Up to the point of no
  * return, that is all that remains. A maintenance operation also checks each
  * further pod that it stops or adds.
- *
- * @internal
  */
 export function scopeToRecheck(
   run: RepairRun,

@@ -76,7 +76,7 @@ function manualRecovery(
   };
 }
 
-/** Adds the precheck, risks and gaps that the dry runs of a plan's writes show. @internal */
+/** Adds the precheck, risks and gaps that the dry runs of a plan's writes show. */
 export function withDryRuns(
   plan: RepairPlan,
   inputs: AppInputs,
@@ -116,7 +116,7 @@ export function withDryRuns(
   };
 }
 
-/** Why a run must not start its next step, after it has dry-run its writes again. @internal */
+/** Why a run must not start its next step, after it has dry-run its writes again. */
 export function whyNotAdmitted(
   plan: RepairPlan,
   step: number,

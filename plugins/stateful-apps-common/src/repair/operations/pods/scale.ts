@@ -35,7 +35,7 @@ function expectNotes(
   ];
 }
 
-/** Changes the replica count. @internal */
+/** Changes the replica count. */
 export function planScale(
   subject: OperationCase,
   replicas: number,

@@ -46,8 +46,6 @@ function writesOf(open: string[] | undefined): string {
  * Estimates the data loss by comparing the best survivor with the most
  * up-to-date log ever observed. The plugin does not observe every entry, so the
  * count is a lower bound.
- *
- * @internal
  */
 export function estimateDataLoss(
   facts: RepairFacts,

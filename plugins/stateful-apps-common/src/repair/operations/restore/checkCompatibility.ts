@@ -3,7 +3,7 @@ import { GuardResult, RepairPlan } from '../../../model';
 
 type Backup = NonNullable<RepairPlan['backup']>;
 
-/** A running server and the version that it reports, such as `1.14.11` or `1.16.2+ent`. @internal */
+/** A running server and the version that it reports, such as `1.14.11` or `1.16.2+ent`. */
 export interface ServerVersion {
   name: string;
   build?: string;
@@ -12,8 +12,6 @@ export interface ServerVersion {
 /**
  * Refuses a snapshot that a server might not be able to read. A record type
  * that Consul does not know makes the leader panic during the restore.
- *
- * @internal
  */
 export function checkCompatibility(
   backup: Backup,

@@ -7,12 +7,12 @@ import { consulCli, execWithToken } from '../shared/consulCommands';
 
 type Selection = Pick<RestoreRequest, 'keys' | 'prefix'>;
 
-/** Whether a restore changes selected keys only. @internal */
+/** Whether a restore changes selected keys only. */
 export function isPartial({ keys, prefix }: Selection): boolean {
   return keys !== undefined || prefix !== undefined;
 }
 
-/** What a restore replaces, as the object of a sentence. @internal */
+/** What a restore replaces, as the object of a sentence. */
 export function describeSelection({ keys, prefix }: Selection): string {
   if (prefix?.endsWith('/')) return `the keys under "${prefix}"`;
   if (prefix !== undefined) return `all keys that start with "${prefix}"`;
@@ -29,8 +29,6 @@ const BY_HAND =
 /**
  * The steps of a restore. Their actions name no pod: any server forwards to the
  * leader, so the plan stays valid while a new cluster forms.
- *
- * @internal
  */
 export function restoreSteps(
   context: AssessContext,

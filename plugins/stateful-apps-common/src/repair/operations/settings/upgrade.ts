@@ -80,7 +80,7 @@ function runningVersions(subject: OperationCase): string[] {
   ].sort();
 }
 
-/** The tests of an image use this name in turn, so one step cleans up after any of them. @internal */
+/** The tests of an image use this name in turn, so one step cleans up after any of them. */
 export function checkPodOf({ name, namespace }: StatefulSetFacts): {
   rescuePod: string;
   removal: RepairStep;
@@ -101,7 +101,7 @@ export function checkPodOf({ name, namespace }: StatefulSetFacts): {
   };
 }
 
-/** The prechecks, the backup and the scratch pod that come before any server gets another image. @internal */
+/** The prechecks, the backup and the scratch pod that come before any server gets another image. */
 export function prepareImage(
   subject: OperationCase,
   image: string,

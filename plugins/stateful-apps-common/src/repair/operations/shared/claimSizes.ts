@@ -10,7 +10,7 @@ import { GuardResult, RepairStep } from '../../../model/repair';
 import { OperationCase } from '../../facts/OperationCase';
 import { storageGuard } from './claimGuards';
 
-/** A PVC that its template makes smaller than its predecessor or its peers. @internal */
+/** A PVC that its template makes smaller than its predecessor or its peers. */
 export interface UndersizedClaim {
   claim: string;
   bytes: number;
@@ -24,7 +24,6 @@ export interface UndersizedClaim {
  * An expansion cannot change the PVC template, so every later PVC starts at the old size.
  *
  * @param replaced - The only PVC to consider, which is deleted first.
- * @internal
  */
 export function findUndersized(
   context: AssessContext,
@@ -90,7 +89,6 @@ export function findUndersized(
   );
 }
 
-/** @internal */
 export function growClaimsSteps(
   undersized: readonly UndersizedClaim[],
   { namespace }: StatefulSetFacts,
@@ -123,7 +121,7 @@ export function growClaimsSteps(
   ];
 }
 
-/** Gives new PVCs the size of the others, or refuses if they cannot hold the data that their replicas copy. @internal */
+/** Gives new PVCs the size of the others, or refuses if they cannot hold the data that their replicas copy. */
 export function planClaimSizes(
   subject: OperationCase,
   targets: readonly IdentitySlot[],

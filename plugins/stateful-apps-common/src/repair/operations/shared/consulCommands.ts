@@ -3,7 +3,7 @@ import { RaftPeer, ServerPin, StatefulSetFacts } from '../../../model';
 import { RepairFacts } from '../../facts/RepairFacts';
 import { usesAcls } from '../../steps/aclPermissions';
 
-/** The `consul` CLI, pointed at the API on loopback unless that has the default address. @internal */
+/** The `consul` CLI, pointed at the API on loopback unless that has the default address. */
 export function consulCli({ app }: StatefulSetFacts): string {
   const { scheme = 'http', port = 8500 } = app.endpoint ?? {};
   if (scheme === 'http' && port === 8500) return 'consul';
@@ -16,8 +16,6 @@ export function consulCli({ app }: StatefulSetFacts): string {
  * the operator's `CONSUL_HTTP_TOKEN` on stdin, where no process list shows it.
  *
  * @param file - A local file that the script reads from stdin.
- *
- * @internal
  */
 export function execWithToken(
   { context: { set, inputs } }: Pick<RepairFacts, 'context'>,
@@ -63,8 +61,6 @@ export function snapshotFile(facts: Pick<RepairFacts, 'context'>): string {
  * Autopilot promotes them once they catch up.
  *
  * @param servers - The most up-to-date server first.
- *
- * @internal
  */
 export function peersOf(
   servers: ReadonlyArray<Pick<RaftPeer, 'id' | 'address'>>,
@@ -95,8 +91,6 @@ const QUIT =
  * write the file, then one that restarts all of them.
  *
  * @param servers - The processes that run these peers.
- *
- * @internal
  */
 export function recoverCommands(
   set: StatefulSetFacts,

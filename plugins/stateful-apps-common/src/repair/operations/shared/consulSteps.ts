@@ -4,7 +4,6 @@ import { RepairFacts } from '../../facts/RepairFacts';
 import { usesAcls } from '../../steps/aclPermissions';
 import { consulCli, dataFile } from './consulCommands';
 
-/** @internal */
 export function awaitLeaderStep(
   { context: { set } }: Pick<RepairFacts, 'context'>,
   pod: string,
@@ -20,7 +19,6 @@ export function awaitLeaderStep(
   };
 }
 
-/** @internal */
 export function awaitVotersStep(
   { context: { set } }: RepairFacts,
   pod: string,
@@ -39,8 +37,6 @@ export function awaitVotersStep(
 /**
  * Saves the copies from which the repair can be retried after any later
  * failure.
- *
- * @internal
  */
 export function saveDataStep(facts: RepairFacts): RepairStep {
   const { context, survivors } = facts;
@@ -77,8 +73,6 @@ const KEY = 'stateful-apps/repaired';
 /**
  * A leader alone does not prove that the servers agree. If the API requires a
  * token or certificate that the plugin lacks, an operator runs this step.
- *
- * @internal
  */
 export function verifyStep({ context, survivors }: RepairFacts): RepairStep {
   const { set, slots, inputs } = context;

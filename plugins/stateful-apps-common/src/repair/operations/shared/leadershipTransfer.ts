@@ -41,8 +41,6 @@ function leavingLeader({ servers }: OperationCase, leaving: readonly number[]) {
 /**
  * Adds a warning to a plan's `why` if the leader stops and its version of Consul
  * cannot transfer leadership first.
- *
- * @internal
  */
 export function warnOfElection(
   subject: OperationCase,
@@ -66,8 +64,6 @@ export function warnOfElection(
  * @returns no steps if none of them is the leader, no server can take over, or
  * the leader's version lacks the command. The prechecks do not count on a
  * transfer.
- *
- * @internal
  */
 export function transferLeadershipSteps(
   subject: OperationCase,

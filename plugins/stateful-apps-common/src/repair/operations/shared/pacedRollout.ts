@@ -24,7 +24,7 @@ export function isPaced({ request, plan }: RepairRun): boolean {
   );
 }
 
-/** The replicas whose pods do not have this revision. @internal */
+/** The replicas whose pods do not have this revision. */
 export function outdatedSlots(
   { context }: OperationCase,
   revision = context.set.status.updateRevision,
@@ -38,7 +38,7 @@ export function outdatedSlots(
   );
 }
 
-/** The replicas that can stop at no cost. @internal */
+/** The replicas that can stop at no cost. */
 export function downSlots(
   subject: OperationCase,
   slots: readonly IdentitySlot[],
@@ -51,7 +51,6 @@ export function downSlots(
  * go first and the leader last, so leadership changes only once.
  *
  * @param isUpdate - Whether the pods get a new template.
- * @internal
  */
 export function replaceInTurn(
   subject: OperationCase,
@@ -106,7 +105,7 @@ export function replaceInTurn(
   });
 }
 
-/** Keeps Kubernetes from replacing pods, unless the app always has `OnDelete`. @internal */
+/** Keeps Kubernetes from replacing pods, unless the app always has `OnDelete`. */
 export function pauseSteps(set: StatefulSetFacts): RepairStep[] {
   const saved = usualStrategy(set);
   const pause: RepairStep = {
@@ -128,7 +127,6 @@ export function pauseSteps(set: StatefulSetFacts): RepairStep[] {
  * continues once a pod is ready, ignores the leader, and waits for broken pods.
  *
  * @param change - The steps that change the template, if it has to change.
- * @internal
  */
 export function pacedRollout(
   subject: OperationCase,
@@ -160,8 +158,6 @@ export function pacedRollout(
  * The checks for these steps. If they first give broken pods a new template, the
  * present state says nothing about the quorum and the PDBs afterwards. Each later
  * pod gets those checks just before it stops.
- *
- * @internal
  */
 export function checksFor(
   subject: OperationCase,

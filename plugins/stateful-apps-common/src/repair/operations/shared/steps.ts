@@ -12,8 +12,6 @@ import { snapshotFile } from './consulCommands';
  * another app are ready.
  *
  * @param pod - A server that can be queried in the meantime.
- *
- * @internal
  */
 export function awaitHealthyStep(
   { context, view, outside }: OperationCase,
@@ -77,7 +75,7 @@ export function awaitHealthyStep(
 
 type Change = Extract<RepairAction, { type: 'change-set' }>['change'];
 
-/** @param command - what follows `kubectl -n …`. @internal */
+/** @param command - what follows `kubectl -n …`. */
 export function changeSetStep(
   { context: { set } }: OperationCase,
   change: Change,
@@ -91,11 +89,7 @@ export function changeSetStep(
   };
 }
 
-/**
- * Must run before the pod is deleted, or the next pod would reuse the PVC.
- *
- * @internal
- */
+/** Must run before the pod is deleted, or the next pod would reuse the PVC. */
 export function deleteClaimStep(
   { name, namespace, uid }: ClaimFacts,
   sentence: string,
@@ -111,7 +105,7 @@ export function deleteClaimStep(
   };
 }
 
-/** Deletes pods, which the StatefulSet then recreates. @internal */
+/** Deletes pods, which the StatefulSet then recreates. */
 export function deletePodsStep(
   pods: readonly PodFacts[],
   options: { isForced?: boolean; sentence?: string } = {},
@@ -140,8 +134,6 @@ export function deletePodsStep(
 /**
  * Deletes the pod of a deleted PVC. An unscheduled pod is kept: it does not
  * hold its PVC, and may already be running on the new PVC by this step.
- *
- * @internal
  */
 export function replaceClaimPodSteps(
   pod: PodFacts,
@@ -152,7 +144,7 @@ export function replaceClaimPodSteps(
 
 const IN_POD = '/tmp/consul.snap';
 
-/** Saves the cluster's data before one server's copy is deleted. @internal */
+/** Saves the cluster's data before one server's copy is deleted. */
 export function saveSnapshotStep(
   subject: OperationCase,
   { name, pin }: Survivor,

@@ -3,11 +3,7 @@ import { failedGuard, OperationCase } from '../../facts/OperationCase';
 import { Survivor } from '../../facts/RepairFacts';
 import { listServersCommand } from '../../judge/guards';
 
-/**
- * @returns the replica's pod, or a failed precheck if it has none.
- *
- * @internal
- */
+/** @returns the replica's pod, or a failed precheck if it has none. */
 export function podOf(
   { context }: OperationCase,
   ordinal: number,
@@ -20,8 +16,6 @@ export function podOf(
 /**
  * @returns the pod to replace, or a failed precheck if it is missing or already
  * terminating.
- *
- * @internal
  */
 export function podToReplace(
   subject: OperationCase,
@@ -35,8 +29,6 @@ export function podToReplace(
 
 /**
  * Pods that will not become ready without intervention, by ascending ordinal.
- *
- * @internal
  */
 export function brokenPods({ context, identities }: OperationCase): PodFacts[] {
   return context.slots.flatMap(({ ordinal, pod, role }) => {
@@ -52,8 +44,6 @@ export function brokenPods({ context, identities }: OperationCase): PodFacts[] {
 
 /**
  * The server that receives cluster-wide requests: the leader, if it responds.
- *
- * @internal
  */
 export function pickServer(subject: OperationCase): Survivor | GuardResult {
   const { servers } = subject;

@@ -127,8 +127,6 @@ function stillMounted(
  * Checks that none of a PVC's data remains.
  *
  * @param pod - The pod that uses the PVC.
- *
- * @internal
  */
 export function volumeIsGoneGuard(
   subject: OperationCase,

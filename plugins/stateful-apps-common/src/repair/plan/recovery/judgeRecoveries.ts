@@ -10,14 +10,14 @@ import { judgeWrites, WriteJudgement } from '../../judge/dryRuns/judgeWrites';
 import { DryRuns, whyUnanswered } from '../../steps/writes/PlannedWrite';
 import { RecoveryPlan } from './planRecoveries';
 
-/** A planned recovery, and the cluster's answers about it. @internal */
+/** A planned recovery, and the cluster's answers about it. */
 export interface RecoveryTrial extends RecoveryPlan {
   dryRuns: DryRuns;
   /** The RBAC permissions, commands and tokens that an approval requires: what is missing, or why that is unknown. */
   access: { missing?: string; unknown?: string };
 }
 
-/** Why the recovery check does not run for an app now. @internal */
+/** Why the recovery check does not run for an app now. */
 export function whyNoRecoveryCheck(view: AppView): string | undefined {
   if (!hasRecovery(view))
     return 'The check covers Consul clusters, and apps with volume snapshots to restore.';
@@ -64,7 +64,7 @@ function resultOf(
   return { scenario, outcome: isOpen ? 'not-checked' : 'passed', notChecked };
 }
 
-/** Combines the prechecks and the cluster's answers into one result per recovery. @internal */
+/** Combines the prechecks and the cluster's answers into one result per recovery. */
 export function judgeRecoveries(
   { ref, now, recovery: last }: AppInputs,
   trials: readonly RecoveryTrial[],

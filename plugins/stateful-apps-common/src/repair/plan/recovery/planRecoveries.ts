@@ -25,7 +25,7 @@ import {
 import { planRestoreVolumes } from '../../operations/snapshots/restoreVolumes';
 import { planStrategy } from '../../planRepair';
 
-/** The plan that a recovery would have after a loss that has not happened. @internal */
+/** The plan that a recovery would have after a loss that has not happened. */
 export interface RecoveryPlan {
   scenario: RecoveryScenario;
   /** Never to be run: it lacks the prechecks that only the real loss can answer. */
@@ -254,7 +254,6 @@ function planSnapshotRecovery(inputs: AppInputs): RecoveryPlan[] {
  * Plans the recoveries of a healthy app with the planners of the real ones.
  *
  * @param advised - The app's other recommendations. An obstacle that one of them names is not repeated.
- * @internal
  */
 export function planRecoveries(
   current: AppInputs,

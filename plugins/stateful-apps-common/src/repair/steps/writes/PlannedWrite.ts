@@ -16,7 +16,7 @@ export interface DeclaredWrite {
   precaution?: string;
 }
 
-/** A write that a plan causes, and that can be dry-run. @internal */
+/** A write that a plan causes, and that can be dry-run. */
 export interface PlannedWrite extends DeclaredWrite {
   request: DryRunRequest;
   /** What the run sends instead if RBAC denies `request`, or if its object does not exist. */
@@ -43,7 +43,7 @@ export interface PlannedWrite extends DeclaredWrite {
   }>;
 }
 
-/** The API server's answers to the writes of a plan. @internal */
+/** The API server's answers to the writes of a plan. */
 export interface DryRuns {
   answers: Array<{ write: PlannedWrite; result: DryRunResult }>;
   /** Absent if no write needs them, or if they cannot be listed. */

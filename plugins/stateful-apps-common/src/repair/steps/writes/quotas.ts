@@ -93,7 +93,7 @@ export function podGrowth(
   );
 }
 
-/** Whether a plan adds more than any one of its dry runs shows. @internal */
+/** Whether a plan adds more than any one of its dry runs shows. */
 export function needsQuotas(writes: readonly PlannedWrite[]): boolean {
   const growing = writes.filter(({ growth = {} }) =>
     Object.values(growth).some(it => it > 0),

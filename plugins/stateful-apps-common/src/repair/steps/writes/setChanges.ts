@@ -10,7 +10,7 @@ type Metadata = Partial<
   Record<'labels' | 'annotations', Record<string, string>>
 >;
 
-/** `spec.template` of a StatefulSet, as the API server returns it. @internal */
+/** `spec.template` of a StatefulSet, as the API server returns it. */
 export type RawTemplate = {
   metadata?: Metadata;
   spec: {
@@ -24,7 +24,7 @@ export type RawTemplate = {
   };
 };
 
-/** A StatefulSet as the API server returns it. @internal */
+/** A StatefulSet as the API server returns it. */
 export interface RawSet {
   metadata: SetManifest['metadata'] & { uid: string };
   spec: {
@@ -43,8 +43,6 @@ export interface RawSet {
 /**
  * The JSON merge patch from one object to another. Arrays are replaced whole,
  * and removed fields become `null`.
- *
- * @internal
  */
 export function mergePatchOf(from: Json, to: Json): Json {
   const patch: Json = {};
@@ -57,7 +55,7 @@ export function mergePatchOf(from: Json, to: Json): Json {
   return patch;
 }
 
-/** The pod template that a ControllerRevision stores. @internal */
+/** The pod template that a ControllerRevision stores. */
 export function templateOfRevision(revision: unknown): RawTemplate | undefined {
   const { data } = (revision ?? {}) as {
     data?: { spec?: { template?: Json } };
@@ -70,7 +68,6 @@ export function templateOfRevision(revision: unknown): RawTemplate | undefined {
  * The spec of a StatefulSet after a `change-set` step.
  *
  * @param restored - For a rollback: the template of its revision.
- * @internal
  */
 export function changedSpec(
   spec: RawSet['spec'],
@@ -99,7 +96,7 @@ export function changedSpec(
   return { ...spec, template };
 }
 
-/** A replica's pod as the StatefulSet controller submits it. @internal */
+/** A replica's pod as the StatefulSet controller submits it. */
 export function replicaPod(
   { metadata: { name: set, uid }, spec }: RawSet,
   template: RawTemplate,

@@ -15,8 +15,6 @@ import { Guard } from '../../../judge/Guard';
  * diverged, so its length cannot be compared.
  *
  * @returns `undefined` if no survivor was excluded.
- *
- * @internal
  */
 function previouslyExcludedLog({
   context,
@@ -62,7 +60,6 @@ function showLogs({ set, slots }: RepairFacts['context']): string {
   )}; do echo $pod; ${info} | grep last_; done`;
 }
 
-/** @internal */
 export const bestSurvivorGuard: Guard = {
   name: 'BestSurvivor',
   check(subject) {

@@ -28,8 +28,6 @@ import { usesAcls } from '../../../steps/aclPermissions';
  * responding server already runs.
  *
  * @returns `undefined` if they all do.
- *
- * @internal
  */
 function changedTemplate({
   context: { set, slots, inputs },
@@ -71,8 +69,6 @@ function changedTemplate({
 /**
  * Why the missing servers are not running, such as an exhausted quota or a
  * failed image pull.
- *
- * @internal
  */
 function describeAbsentServers({
   context,
@@ -117,11 +113,7 @@ function countHeldBack({ context, newcomers, consul }: RepairFacts): number {
     : 0;
 }
 
-/**
- * Applies only if the survivors' data is lost with their containers.
- *
- * @internal
- */
+/** Applies only if the survivors' data is lost with their containers. */
 export const canFormAgainGuard: Guard = {
   name: 'CanFormAgain',
   check(found) {

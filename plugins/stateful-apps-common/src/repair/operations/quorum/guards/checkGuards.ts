@@ -20,7 +20,6 @@ const SEEN_MS = 30_000;
  */
 const FRESH_MS = 30_000;
 
-/** @internal */
 export const quorumLostGuard: Guard = {
   name: 'QuorumLost',
   check({ context, consul, survivors }) {
@@ -89,7 +88,6 @@ export const quorumLostGuard: Guard = {
   },
 };
 
-/** @internal */
 export const lostServersFencedGuard: Guard = {
   name: 'LostServersFenced',
   check({ lost, survivors: [survivor], context }) {
@@ -143,7 +141,7 @@ const GUARDS: readonly Guard[] = [
   canFormAgainGuard,
 ];
 
-/** The results of all applicable prechecks. @internal */
+/** The results of all applicable prechecks. */
 export function checkGuards(facts: RepairFacts): GuardResult[] {
   return GUARDS.flatMap(({ name, check }) => {
     const found = check(facts);

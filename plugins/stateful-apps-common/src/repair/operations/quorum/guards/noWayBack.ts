@@ -28,8 +28,6 @@ import { Guard } from '../../../judge/Guard';
  *
  * @param away - The voters that may return.
  * @returns an empty string if all of them belong to the StatefulSet.
- *
- * @internal
  */
 function forceLeaveHint(
   { context, survivors }: Pick<RepairFacts, 'context' | 'survivors'>,
@@ -55,8 +53,6 @@ function namesOf(left: readonly LeftoverMember[]): string {
  * must be known to be empty.
  *
  * @returns `undefined` if no volume was retained.
- *
- * @internal
  */
 function retainedVolumesHint(
   { context, newcomers }: Pick<RepairFacts, 'context' | 'newcomers'>,
@@ -128,7 +124,6 @@ function retainedVolumesHint(
   ]);
 }
 
-/** @internal */
 export const noWayBackGuard: Guard = {
   name: 'NoWayBack',
   check({ consul, context, newcomers, survivors }) {

@@ -15,8 +15,6 @@ import {
 /**
  * The steps around the deletion of all pods that let the new servers form one
  * cluster. Scaling leaves `bootstrap-expect` alone, because a change would replace every pod.
- *
- * @internal
  */
 export function correctExpect(context: AssessContext): {
   before: RepairStep[];

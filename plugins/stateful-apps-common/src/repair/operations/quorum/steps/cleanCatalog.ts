@@ -30,8 +30,6 @@ function formerServers(
  * Former servers stay in the catalog and block their replacements' names.
  * Consul deletes nodes by name, so the transaction first checks the ID to make
  * sure that it never deletes a replacement.
- *
- * @internal
  */
 export function cleanCatalogStep(
   facts: RepairFacts,

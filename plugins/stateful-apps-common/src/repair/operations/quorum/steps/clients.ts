@@ -74,8 +74,6 @@ export function openServices(facts: RepairFacts): ServiceFacts[] {
 /**
  * Blocks or unblocks client traffic, because writes to the still empty cluster
  * would be lost.
- *
- * @internal
  */
 export function clientTrafficSteps(
   facts: RepairFacts,
@@ -101,7 +99,7 @@ export function blockedServices({
     .sort();
 }
 
-/** The Services that something else has unblocked before the data is back. @internal */
+/** The Services that something else has unblocked before the data is back. */
 export function reopenedServices(run: RepairRun, inputs: AppInputs): string[] {
   if (
     stepOf(run, 'hold-clients')?.outcome !== 'done' ||

@@ -8,7 +8,7 @@ const IP_ADDRESS = /^(\d{1,3}(\.\d{1,3}){3}|[\da-f.]*:[\da-f:.]+)$/;
 /** Gossip spreads from a few agents to all, so the printed command stays short. */
 const MAX_PRINTED = 20;
 
-/** The client agents that any server sees alive, by name. @internal */
+/** The client agents that any server sees alive, by name. */
 export function clientAgentsOf({ probes }: AppInputs): ClientAgent[] {
   const agents = new Map<string, ClientAgent>();
   for (const probe of probes.values()) {
@@ -26,8 +26,6 @@ export function clientAgentsOf({ probes }: AppInputs): ClientAgent[] {
 /**
  * Client agents use `retry_join` only at startup. Once every server has a new
  * address, a server has to join them.
- *
- * @internal
  */
 export function reconnectClientsStep(
   facts: Pick<RepairFacts, 'context'>,

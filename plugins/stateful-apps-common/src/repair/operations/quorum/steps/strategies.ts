@@ -22,7 +22,7 @@ import { clientTrafficSteps } from './clients';
 import { clientAgentsOf, reconnectClientsStep } from './reconnectClients';
 import { rescuePodOf, verifyCopyStep } from './verifyCopy';
 
-/** Recovers the survivors in place with `peers.json`. @internal */
+/** Recovers the survivors in place with `peers.json`. */
 export function restartInPlaceSteps(facts: RepairFacts): RepairStep[] {
   const { survivors, context } = facts;
   const [best] = survivors;
@@ -80,8 +80,6 @@ const GRACE_SECONDS = 1;
  * Deletes the empty pods too, because a server that has met a server with peers
  * no longer bootstraps. The best survivor goes last: no new cluster forms while
  * it exists, so resuming this step never deletes a server of the new cluster.
- *
- * @internal
  */
 export function deleteAllPodsStep(
   { context: { set, slots }, survivors }: RepairFacts,
@@ -121,7 +119,6 @@ export function deleteAllPodsStep(
   };
 }
 
-/** @internal */
 export function removeRescueStep(
   { namespace }: StatefulSetFacts,
   rescuePod: string,
@@ -138,8 +135,6 @@ export function removeRescueStep(
 
 /**
  * Saves and verifies the survivor's data, then restores it into a new cluster.
- *
- * @internal
  */
 export function saveAndRebuildSteps(facts: RepairFacts): RepairStep[] {
   const { set, inputs } = facts.context;

@@ -35,8 +35,6 @@ export function rescuePodOf({ context: { set } }: RepairFacts): string {
  *
  * It uses the survivor's name and ID, so the snapshot's catalog gains no extra
  * node.
- *
- * @internal
  */
 export function verifyCopyStep(facts: RepairFacts): RepairStep {
   const [best] = facts.survivors;
