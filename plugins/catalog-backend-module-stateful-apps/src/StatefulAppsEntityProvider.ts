@@ -133,34 +133,25 @@ export const ENTITY_PROVIDER = 'stateful-apps';
  * nowhere else, so a component is removed with its last linked StatefulSet.
  */
 export class StatefulAppsEntityProvider implements EntityProvider {
-  readonly #apps: StatefulAppsService;
-  readonly #auth: AuthService;
-  readonly #catalog: CatalogService;
-  readonly #logger: LoggerService;
-  readonly #runner: SchedulerServiceTaskRunner;
   /** The last logged failure, so that a lasting failure is logged once. */
   #lastFailure?: string;
 
-  constructor(options: {
-    apps: StatefulAppsService;
-    auth: AuthService;
-    catalog: CatalogService;
-    logger: LoggerService;
-    runner: SchedulerServiceTaskRunner;
-  }) {
-    this.#apps = options.apps;
-    this.#auth = options.auth;
-    this.#catalog = options.catalog;
-    this.#logger = options.logger;
-    this.#runner = options.runner;
-  }
+  constructor(
+    private readonly options: {
+      apps: StatefulAppsService;
+      auth: AuthService;
+      catalog: CatalogService;
+      logger: LoggerService;
+      runner: SchedulerServiceTaskRunner;
+    },
+  ) {}
 
   getProviderName(): string {
     return ENTITY_PROVIDER;
   }
 
   async connect(connection: EntityProviderConnection): Promise<void> {
-    await this.#runner.run({
+    await this.options.runner.run({
       id: 'stateful-apps-entities',
       fn: async signal => {
         try {
@@ -177,12 +168,15 @@ export class StatefulAppsEntityProvider implements EntityProvider {
     connection: EntityProviderConnection,
     signal: AbortSignal,
   ): Promise<void> {
-    const credentials = await this.#auth.getOwnServiceCredentials();
-    const answer = await this.#apps.listEntities({ credentials, signal });
+    const credentials = await this.options.auth.getOwnServiceCredentials();
+    const answer = await this.options.apps.listEntities({
+      credentials,
+      signal,
+    });
     const components = await withoutForeignEntities(
       componentsOf(answer.items),
       answer.complete,
-      this.#catalog,
+      this.options.catalog,
       credentials,
     );
     const entities = components.map(entity => ({
@@ -204,7 +198,7 @@ export class StatefulAppsEntityProvider implements EntityProvider {
         : stringifyError(error);
     if (message === this.#lastFailure) return;
     this.#lastFailure = message;
-    this.#logger.warn(
+    this.options.logger.warn(
       `Cannot read the components of stateful apps. Existing catalog entities are kept until a retry succeeds. ${message}`,
     );
   }

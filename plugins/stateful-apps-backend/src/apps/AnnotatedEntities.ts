@@ -30,29 +30,22 @@ interface CatalogResult {
  * cached catalog query. Such an annotation grants no permissions.
  */
 export class AnnotatedEntities {
-  readonly #catalog: CatalogService;
-  readonly #auth: AuthService;
-  readonly #clock: Clock;
-  readonly #logger: LoggerService;
   #readAt = -Infinity;
   /** The last completed query, or the first one while it is pending. */
   #reading?: Promise<CatalogResult>;
 
-  constructor(options: {
-    catalog: CatalogService;
-    auth: AuthService;
-    clock: Clock;
-    logger: LoggerService;
-  }) {
-    this.#catalog = options.catalog;
-    this.#auth = options.auth;
-    this.#clock = options.clock;
-    this.#logger = options.logger;
-  }
+  constructor(
+    private readonly options: {
+      catalog: CatalogService;
+      auth: AuthService;
+      clock: Clock;
+      logger: LoggerService;
+    },
+  ) {}
 
   /** For each app, the references of the entities that name it. */
   async of(records: readonly AppRecord[]): Promise<string[][]> {
-    const now = this.#clock.elapsed();
+    const now = this.options.clock.elapsed();
     if (this.#readAt + MAX_AGE_MS <= now) {
       this.#readAt = now;
       const next = this.#read();
@@ -64,7 +57,7 @@ export class AnnotatedEntities {
         },
         error => {
           if (this.#reading === next) this.#reading = undefined;
-          this.#logger.warn(
+          this.options.logger.warn(
             'Cannot read annotated entities from the catalog. Using the last known entities.',
             { error: String(error) },
           );
@@ -81,9 +74,9 @@ export class AnnotatedEntities {
   }
 
   async #read(): Promise<CatalogResult> {
-    const credentials = await this.#auth.getOwnServiceCredentials();
+    const credentials = await this.options.auth.getOwnServiceCredentials();
     const entities: Entity[] = [];
-    const pages = this.#catalog.streamEntities(
+    const pages = this.options.catalog.streamEntities(
       {
         query: {
           $any: [

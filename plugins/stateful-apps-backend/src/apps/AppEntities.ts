@@ -27,31 +27,21 @@ type Visibility = Map<string, Promise<boolean>>;
  * grant permissions; see `AppOwners`.
  */
 export class AppEntities {
-  readonly #catalog: CatalogService;
-  readonly #auth: AuthService;
   readonly #claims: AnnotatedEntities;
-  readonly #clock: Clock;
-  readonly #logger: LoggerService;
-  readonly #settings: CreateSettings;
-  readonly #usesPolicy: boolean;
   readonly #readers = new Map<string, { since: number; sight: Visibility }>();
 
-  constructor(options: {
-    catalog: CatalogService;
-    auth: AuthService;
-    clock: Clock;
-    logger: LoggerService;
-    settings: CreateSettings;
-    /** Without a permission policy, all readers see the same entities. */
-    isPolicyAsked: boolean;
-  }) {
-    this.#catalog = options.catalog;
-    this.#auth = options.auth;
+  constructor(
+    private readonly options: {
+      catalog: CatalogService;
+      auth: AuthService;
+      clock: Clock;
+      logger: LoggerService;
+      settings: CreateSettings;
+      /** Without a permission policy, all readers see the same entities. */
+      isPolicyAsked: boolean;
+    },
+  ) {
     this.#claims = new AnnotatedEntities(options);
-    this.#clock = options.clock;
-    this.#logger = options.logger;
-    this.#settings = options.settings;
-    this.#usesPolicy = options.isPolicyAsked;
   }
 
   /**
@@ -64,12 +54,12 @@ export class AppEntities {
   ): Promise<string[][]> {
     try {
       return await withDeadline(
-        this.#clock,
+        this.options.clock,
         LIMIT_MS,
         this.#known(records, credentials),
       );
     } catch (error) {
-      this.#logger.warn(
+      this.options.logger.warn(
         'Cannot look up the entities of apps in the catalog. Showing the entities that the StatefulSets link to.',
         { error: String(error) },
       );
@@ -85,19 +75,26 @@ export class AppEntities {
     entityRefs: readonly string[],
     credentials: BackstageCredentials,
   ): Promise<Set<string>> {
-    if (!this.#usesPolicy || entityRefs.length === 0) return new Set();
+    if (!this.options.isPolicyAsked || entityRefs.length === 0)
+      return new Set();
     const find = async () => {
       const seen = await this.#seen(new Set(entityRefs), credentials);
       const unseen = new Set(entityRefs.filter(ref => !seen.has(ref)));
       if (unseen.size === 0) return unseen;
-      return this.#seen(unseen, await this.#auth.getOwnServiceCredentials());
+      return this.#seen(
+        unseen,
+        await this.options.auth.getOwnServiceCredentials(),
+      );
     };
     try {
-      return await withDeadline(this.#clock, LIMIT_MS, find());
+      return await withDeadline(this.options.clock, LIMIT_MS, find());
     } catch (error) {
-      this.#logger.debug('Cannot check which entities a reader may see.', {
-        error: String(error),
-      });
+      this.options.logger.debug(
+        'Cannot check which entities a reader may see.',
+        {
+          error: String(error),
+        },
+      );
       return new Set();
     }
   }
@@ -119,7 +116,10 @@ export class AppEntities {
     const seen = await this.#seen(new Set(named.flat()), credentials);
     return records.map((record, index) => {
       // A described component counts before the catalog has ingested it.
-      const described = describedComponent(record, this.#settings)?.entityRef;
+      const described = describedComponent(
+        record,
+        this.options.settings,
+      )?.entityRef;
       return named[index].filter(ref => seen.has(ref) || ref === described);
     });
   }
@@ -132,7 +132,7 @@ export class AppEntities {
     const sight = this.#visibilityOf(credentials);
     const unknown = [...refs].filter(ref => !sight.has(ref));
     if (unknown.length > 0) {
-      const answer = this.#catalog.getEntitiesByRefs(
+      const answer = this.options.catalog.getEntitiesByRefs(
         { entityRefs: unknown, fields: ['kind'] },
         { credentials },
       );
@@ -149,11 +149,11 @@ export class AppEntities {
   }
 
   #visibilityOf(credentials: BackstageCredentials): Visibility {
-    const now = this.#clock.elapsed();
+    const now = this.options.clock.elapsed();
     for (const [key, { since }] of this.#readers) {
       if (since + MAX_AGE_MS <= now) this.#readers.delete(key);
     }
-    const key = this.#usesPolicy ? principalKey(credentials) : '';
+    const key = this.options.isPolicyAsked ? principalKey(credentials) : '';
     let reader = this.#readers.get(key);
     if (!reader) {
       reader = { since: now, sight: new Map() };

@@ -59,44 +59,31 @@ interface ReaderScope {
  * Limits callers to the apps that they may read, and to those apps' clusters.
  */
 export class AuthorizedStatefulAppsService implements StatefulAppsService {
-  readonly #inner: StatefulAppsService;
-  readonly #authorizer: AppAuthorizer;
   readonly #logs: LogsAccess;
-  readonly #matches: (
-    decision: PolicyDecision,
-    resource: AppResource | undefined,
-  ) => boolean;
-  readonly #owners: AppOwners;
-  readonly #store: AppStore;
-  readonly #clock: Clock;
 
-  constructor(options: {
-    inner: StatefulAppsService;
-    authorizer: AppAuthorizer;
-    /**
-     * Whether `permission.enabled` is true. Otherwise the framework allows
-     * everything.
-     */
-    isPolicyAsked: boolean;
-    /**
-     * Applies a decision to one app. Comes from `createConditionAuthorizer`.
-     */
-    matches: (
-      decision: PolicyDecision,
-      resource: AppResource | undefined,
-    ) => boolean;
-    owners: AppOwners;
-    store: AppStore;
-    clock: Clock;
-    auth: AuthService;
-  }) {
-    this.#inner = options.inner;
-    this.#authorizer = options.authorizer;
+  constructor(
+    private readonly options: {
+      inner: StatefulAppsService;
+      authorizer: AppAuthorizer;
+      /**
+       * Whether `permission.enabled` is true. Otherwise the framework allows
+       * everything.
+       */
+      isPolicyAsked: boolean;
+      /**
+       * Applies a decision to one app. Comes from `createConditionAuthorizer`.
+       */
+      matches: (
+        decision: PolicyDecision,
+        resource: AppResource | undefined,
+      ) => boolean;
+      owners: AppOwners;
+      store: AppStore;
+      clock: Clock;
+      auth: AuthService;
+    },
+  ) {
     this.#logs = new LogsAccess(options);
-    this.#matches = options.matches;
-    this.#owners = options.owners;
-    this.#store = options.store;
-    this.#clock = options.clock;
   }
 
   async listApps(
@@ -104,17 +91,23 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     options: CallOptions,
   ): Promise<AppListView> {
     const { readable, mayKnow } = await this.#scope(options);
-    return this.#inner.listApps({ ...request, readable, mayKnow }, options);
+    return this.options.inner.listApps(
+      { ...request, readable, mayKnow },
+      options,
+    );
   }
 
   async getApp(ref: AppRef, options: CallOptions): Promise<AppView> {
     await this.#require(ref, options);
-    return this.#present(await this.#inner.getApp(ref, options), options);
+    return this.#present(
+      await this.options.inner.getApp(ref, options),
+      options,
+    );
   }
 
   async getHistory(ref: AppRef, options: CallOptions): Promise<HistoryView> {
     await this.#require(ref, options);
-    return this.#inner.getHistory(ref, options);
+    return this.options.inner.getHistory(ref, options);
   }
 
   async getTimeline(
@@ -122,11 +115,12 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     options: CallOptions,
   ): Promise<TimelineView> {
     await this.#require(request.ref, options);
-    const view = await this.#inner.getTimeline(request, options);
-    const { readsEarlier, present } = await this.#authorizer.readableSets(
-      request.ref,
-      options.credentials,
-    );
+    const view = await this.options.inner.getTimeline(request, options);
+    const { readsEarlier, present } =
+      await this.options.authorizer.readableSets(
+        request.ref,
+        options.credentials,
+      );
     const since = Date.parse(present?.creationTimestamp ?? '');
     const isEarlier = (at: string) => !(Date.parse(at) >= since);
     const items = await Promise.all(
@@ -149,7 +143,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
 
   async getAdvice(ref: AppRef, options: CallOptions): Promise<AdviceView> {
     await this.#require(ref, options);
-    return this.#inner.getAdvice(ref, options);
+    return this.options.inner.getAdvice(ref, options);
   }
 
   async getServerViews(
@@ -157,7 +151,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     options: CallOptions,
   ): Promise<ServerViewsView> {
     await this.#require(ref, options);
-    return this.#inner.getServerViews(ref, options);
+    return this.options.inner.getServerViews(ref, options);
   }
 
   async getForecast(
@@ -165,7 +159,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     options: CallOptions,
   ): Promise<ForecastView> {
     await this.#require(request.ref, options);
-    return this.#inner.getForecast(request, options);
+    return this.options.inner.getForecast(request, options);
   }
 
   async getDrainOrder(
@@ -173,7 +167,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     options: CallOptions,
   ): Promise<DrainOrderView> {
     await this.#require(ref, options);
-    return this.#inner.getDrainOrder(ref, options);
+    return this.options.inner.getDrainOrder(ref, options);
   }
 
   async getClusterForecast(
@@ -181,7 +175,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     options: CallOptions,
   ): Promise<ClusterForecastView> {
     const { readable, mayKnow } = await this.#scope(options);
-    return this.#inner.getClusterForecast(
+    return this.options.inner.getClusterForecast(
       { ...request, readable, mayKnow },
       options,
     );
@@ -192,7 +186,10 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     options: CallOptions,
   ): Promise<NodesView> {
     const { readable, mayKnow } = await this.#scope(options);
-    return this.#inner.listNodes({ ...request, readable, mayKnow }, options);
+    return this.options.inner.listNodes(
+      { ...request, readable, mayKnow },
+      options,
+    );
   }
 
   async listEntities(
@@ -200,7 +197,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     options: CallOptions,
   ): Promise<DescribedEntitiesView> {
     const { whole, ...scope } = await this.#scope(options);
-    const view = await this.#inner.listEntities(
+    const view = await this.options.inner.listEntities(
       { ...request, ...scope },
       options,
     );
@@ -212,9 +209,9 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     options: CallOptions,
   ): Promise<AsyncIterable<AppStreamMessage>> {
     await this.#require(request.ref, options);
-    const messages = await this.#inner.watchApp(request, options);
+    const messages = await this.options.inner.watchApp(request, options);
     return guardAppStream(this.#presentAll(messages, options), {
-      clock: this.#clock,
+      clock: this.options.clock,
       expiresAt: options.credentials.expiresAt,
       recheck: () => this.#require(request.ref, options),
     });
@@ -224,8 +221,11 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     request: WatchFleetRequest,
     options: CallOptions,
   ): Promise<AsyncIterable<FleetStreamMessage>> {
-    const apps = new ReadableApps(this.#store, await this.#scope(options));
-    const messages = await this.#inner.watchFleet(
+    const apps = new ReadableApps(
+      this.options.store,
+      await this.#scope(options),
+    );
+    const messages = await this.options.inner.watchFleet(
       {
         ...request,
         readable: record => apps.mayRead(record),
@@ -234,7 +234,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
       options,
     );
     return guardFleetStream(messages, {
-      clock: this.#clock,
+      clock: this.options.clock,
       expiresAt: options.credentials.expiresAt,
       recheck: async () => apps.replace(await this.#scope(options)),
     });
@@ -242,7 +242,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
 
   async getLogs(request: LogsRequest, options: CallOptions): Promise<LogsView> {
     await this.#requireLogs(request.ref, options);
-    return this.#inner.getLogs(request, options);
+    return this.options.inner.getLogs(request, options);
   }
 
   async watchLogs(
@@ -250,9 +250,9 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     options: CallOptions,
   ): Promise<AsyncIterable<LogStreamMessage>> {
     await this.#requireLogs(request.ref, options);
-    const messages = await this.#inner.watchLogs(request, options);
+    const messages = await this.options.inner.watchLogs(request, options);
     return guardAppStream(messages, {
-      clock: this.#clock,
+      clock: this.options.clock,
       expiresAt: options.credentials.expiresAt,
       recheck: () => this.#requireLogs(request.ref, options),
     });
@@ -270,7 +270,10 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
       ? {
           ...stored,
           siblings: stored.siblings?.map(it => {
-            const record = this.#store.get({ ...stored.ref, name: it.name });
+            const record = this.options.store.get({
+              ...stored.ref,
+              name: it.name,
+            });
             return record && mayRead(record) ? { ...it, isReadable: true } : it;
           }),
         }
@@ -306,7 +309,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
   }
 
   #require(ref: AppRef, { credentials }: CallOptions): Promise<void> {
-    return this.#authorizer.require(
+    return this.options.authorizer.require(
       statefulAppsAppReadPermission,
       ref,
       credentials,
@@ -315,7 +318,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
 
   /** @throws NotAllowedError if the caller may not read any app. */
   async #scope(options: CallOptions): Promise<ReaderScope> {
-    const decision = await this.#authorizer.decide(
+    const decision = await this.options.authorizer.decide(
       statefulAppsAppReadPermission,
       options.credentials,
     );
@@ -327,11 +330,11 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     if (decision.result === AuthorizeResult.ALLOW) {
       return { whole: true, readable: () => true, mayKnow: () => true };
     }
-    await this.#owners.load(this.#store.records());
+    await this.options.owners.load(this.options.store.records());
     const readable: AppFilter = record =>
-      this.#matches(decision, {
+      this.options.matches(decision, {
         ref: record.view.ref,
-        owners: this.#owners.of(record),
+        owners: this.options.owners.of(record),
       });
     return {
       whole: false,
@@ -351,8 +354,8 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
   ): boolean {
     if (cluster === undefined) return false;
     const ref = { cluster, namespace: '', name: '' };
-    if (this.#matches(decision, { ref, owners: [] })) return true;
-    for (const record of this.#store.records()) {
+    if (this.options.matches(decision, { ref, owners: [] })) return true;
+    for (const record of this.options.store.records()) {
       if (record.view.ref.cluster === cluster && readable(record)) return true;
     }
     return false;

@@ -77,52 +77,26 @@ const entrySchema = z.tuple([z.string().max(32), z.number().int()]);
  * Serves requests from the store. Decorators handle authorization and auditing.
  */
 export class DefaultStatefulAppsService implements StatefulAppsService {
-  readonly #store: AppStore;
-  readonly #clusters: ClusterDirectory;
-  readonly #fleet: Pick<FleetWatcher, 'clusters'>;
-  readonly #apps: AppLookup;
-  readonly #entities: AppEntities;
-  readonly #history: HistoryStore;
-  readonly #timelines: TimelineStore;
-  readonly #logs: AppLogs;
-  readonly #viewers: ViewerTracker;
-  readonly #catalog: CatalogService;
-  readonly #clock: Clock;
-  readonly #settings: CreateSettings;
-  readonly #owners: AppOwners;
-  readonly #control: AccessControl;
   readonly #forecasts: ClusterForecasts;
 
-  constructor(options: {
-    store: AppStore;
-    clusters: ClusterDirectory;
-    fleet: Pick<FleetWatcher, 'clusters'>;
-    apps: AppLookup;
-    entities: AppEntities;
-    history: HistoryStore;
-    timelines: TimelineStore;
-    logs: AppLogs;
-    viewers: ViewerTracker;
-    catalog: CatalogService;
-    clock: Clock;
-    settings: CreateSettings;
-    owners: AppOwners;
-    control: AccessControl;
-  }) {
-    this.#store = options.store;
-    this.#clusters = options.clusters;
-    this.#fleet = options.fleet;
-    this.#apps = options.apps;
-    this.#entities = options.entities;
-    this.#history = options.history;
-    this.#timelines = options.timelines;
-    this.#logs = options.logs;
-    this.#viewers = options.viewers;
-    this.#catalog = options.catalog;
-    this.#clock = options.clock;
-    this.#settings = options.settings;
-    this.#owners = options.owners;
-    this.#control = options.control;
+  constructor(
+    private readonly options: {
+      store: AppStore;
+      clusters: ClusterDirectory;
+      fleet: Pick<FleetWatcher, 'clusters'>;
+      apps: AppLookup;
+      entities: AppEntities;
+      history: HistoryStore;
+      timelines: TimelineStore;
+      logs: AppLogs;
+      viewers: ViewerTracker;
+      catalog: CatalogService;
+      clock: Clock;
+      settings: CreateSettings;
+      owners: AppOwners;
+      control: AccessControl;
+    },
+  ) {
     this.#forecasts = new ClusterForecasts(options);
   }
 
@@ -131,18 +105,20 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     { credentials }: CallOptions,
   ): Promise<AppListView> {
     const { entityRef, states, readable, mayKnow } = request;
-    const all = [...this.#store.records()].filter(it => readable?.(it) ?? true);
+    const all = [...this.options.store.records()].filter(
+      it => readable?.(it) ?? true,
+    );
     // Taken before the catalog call, because the rows lack changes made during
     // it.
     const moment = {
-      revision: this.#store.revision,
-      asOf: this.#clusters.asOf(),
-      ...(this.#clusters.isLoading() && { loading: true }),
+      revision: this.options.store.revision,
+      asOf: this.options.clusters.asOf(),
+      ...(this.options.clusters.isLoading() && { loading: true }),
     };
-    const clusters = visibleClusters(this.#clusters, mayKnow);
+    const clusters = visibleClusters(this.options.clusters, mayKnow);
     // Bare pods are not apps, so they are hidden from callers with limited
     // access.
-    const fleet = mayKnow?.() ?? true ? this.#fleet : undefined;
+    const fleet = mayKnow?.() ?? true ? this.options.fleet : undefined;
     const isComplete = !moment.loading && clusters.problems.length === 0;
     const among = {
       all,
@@ -150,18 +126,23 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       ...(isComplete && { clusters: clusters.statuses }),
     };
     const { records, problems } = entityRef
-      ? await selectForEntity(this.#catalog, credentials, entityRef, among)
+      ? await selectForEntity(
+          this.options.catalog,
+          credentials,
+          entityRef,
+          among,
+        )
       : { records: all, problems: [] };
-    const now = this.#clock.now();
+    const now = this.options.clock.now();
     const usesOwners = request.mine || request.owners || request.search;
-    if (usesOwners) await this.#owners.load(records);
+    if (usesOwners) await this.options.owners.load(records);
     const claims =
-      request.mine && (await this.#control.ownerClaims(credentials));
+      request.mine && (await this.options.control.ownerClaims(credentials));
     const searched = request.search
-      ? await this.#entities.of(records, credentials)
+      ? await this.options.entities.of(records, credentials)
       : [];
     const matching = records.filter((it, index) => {
-      const owners = usesOwners ? this.#owners.of(it) : [];
+      const owners = usesOwners ? this.options.owners.of(it) : [];
       return (
         (!claims || owners.some(owner => claims.includes(owner))) &&
         matchesQuery(it, request, now, owners, searched[index])
@@ -172,10 +153,10 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       : matching;
     const { page, nextCursor } = pageOfRows(rows, request);
     const [entityRefs] = await Promise.all([
-      this.#entities.of(page, credentials),
-      usesOwners || this.#owners.load(page),
+      this.options.entities.of(page, credentials),
+      usesOwners || this.options.owners.load(page),
     ]);
-    const owners = page.map(it => [...new Set(this.#owners.of(it))]);
+    const owners = page.map(it => [...new Set(this.options.owners.of(it))]);
     const allProblems = [...clusters.problems, ...problems];
     return {
       items: page.map(({ summary, view }, index) => ({
@@ -189,18 +170,18 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       counts: countStates(matching.map(({ summary }) => summary)),
       clusters: clusters.statuses,
       ...moment,
-      sentAt: isoTime(this.#clock),
+      sentAt: isoTime(this.options.clock),
       ...(allProblems.length > 0 && { problems: allProblems }),
     };
   }
 
   async getApp(ref: AppRef, { credentials }: CallOptions): Promise<AppView> {
-    const record = this.#apps.record(ref);
-    this.#viewers.touch(ref);
-    const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
+    const record = this.options.apps.record(ref);
+    this.options.viewers.touch(ref);
+    const asOf = this.options.clusters.asOf(ref.cluster, ref.namespace);
     const [[entityRefs], hidden] = await Promise.all([
-      this.#entities.of([record], credentials),
-      this.#entities.hidden(record.view.entityRefs, credentials),
+      this.options.entities.of([record], credentials),
+      this.options.entities.hidden(record.view.entityRefs, credentials),
     ]);
     const pointedAt = record.view.entityRefs.filter(it => !hidden.has(it));
     const isSame =
@@ -211,13 +192,13 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       entityRefs,
       ...(!isSame && { pointedAt }),
       asOf,
-      sentAt: isoTime(this.#clock),
+      sentAt: isoTime(this.options.clock),
     };
   }
 
   async getHistory(ref: AppRef): Promise<HistoryView> {
-    const { statefulSet } = this.#apps.record(ref);
-    const changes = await this.#history.list(
+    const { statefulSet } = this.options.apps.record(ref);
+    const changes = await this.options.history.list(
       ref.cluster,
       appUidOf(statefulSet),
     );
@@ -236,32 +217,35 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
   }: TimelineRequest): Promise<TimelineView> {
     const [at, id] = cursor ? decodeCursor(entrySchema, cursor) : [];
     const before = at && id ? { at, id } : undefined;
-    const { items, next } = await this.#timelines.list(ref, { limit, before });
-    if (items.length === 0 && !before) this.#apps.record(ref);
+    const { items, next } = await this.options.timelines.list(ref, {
+      limit,
+      before,
+    });
+    if (items.length === 0 && !before) this.options.apps.record(ref);
     const nextCursor = next && encodeCursor([next.at, next.id]);
-    const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
+    const asOf = this.options.clusters.asOf(ref.cluster, ref.namespace);
     return { asOf, items, ...(nextCursor && { nextCursor }) };
   }
 
   async getAdvice(ref: AppRef): Promise<AdviceView> {
-    const inputs = this.#apps.inputsOf(ref);
+    const inputs = this.options.apps.inputsOf(ref);
     return {
       ...advise(inputs),
-      asOf: this.#clusters.asOf(ref.cluster, ref.namespace),
+      asOf: this.options.clusters.asOf(ref.cluster, ref.namespace),
     };
   }
 
   async getServerViews(ref: AppRef): Promise<ServerViewsView> {
     // Servers are probed more often while someone views the app.
-    this.#viewers.touch(ref);
-    const inputs = await this.#apps.freshInputsOf(ref);
-    const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
+    this.options.viewers.touch(ref);
+    const inputs = await this.options.apps.freshInputsOf(ref);
+    const asOf = this.options.clusters.asOf(ref.cluster, ref.namespace);
     return { ...compareServerViews(inputs), asOf };
   }
 
   async getForecast({ ref, question }: ForecastRequest): Promise<ForecastView> {
-    const inputs = this.#apps.inputsOf(ref);
-    const asOf = this.#clusters.asOf(ref.cluster, ref.namespace);
+    const inputs = this.options.apps.inputsOf(ref);
+    const asOf = this.options.clusters.asOf(ref.cluster, ref.namespace);
     if (question.type === 'replace-nodes' || question.type === 'zone-outage') {
       const { error } = selectNodes(inputs.nodes, question);
       if (error && inputs.nodes.length > 0) throw new InputError(error);
@@ -271,10 +255,10 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
   }
 
   async getDrainOrder(ref: AppRef): Promise<DrainOrderView> {
-    const inputs = this.#apps.inputsOf(ref);
+    const inputs = this.options.apps.inputsOf(ref);
     return {
       ...drainOrder(inputs),
-      asOf: this.#clusters.asOf(ref.cluster, ref.namespace),
+      asOf: this.options.clusters.asOf(ref.cluster, ref.namespace),
     };
   }
 
@@ -293,17 +277,20 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     mayKnow,
   }: ListEntitiesRequest): Promise<DescribedEntitiesView> {
     // An empty answer would remove the components from the catalog.
-    if (this.#settings.fault)
-      throw new ServiceUnavailableError(this.#settings.fault);
-    const items = [...this.#store.records()].flatMap(record => {
+    if (this.options.settings.fault)
+      throw new ServiceUnavailableError(this.options.settings.fault);
+    const items = [...this.options.store.records()].flatMap(record => {
       const { ref } = record.view;
-      const described = describedComponent(record, this.#settings);
+      const described = describedComponent(record, this.options.settings);
       if (!described || !(readable?.(record) ?? true)) return [];
       const createdAt = record.statefulSet.creationTimestamp;
       return [{ ref, ...described, ...(createdAt && { createdAt }) }];
     });
-    const { statuses } = visibleClusters(this.#clusters, mayKnow);
-    const complete = isFleetComplete(this.#clusters, this.#settings);
+    const { statuses } = visibleClusters(this.options.clusters, mayKnow);
+    const complete = isFleetComplete(
+      this.options.clusters,
+      this.options.settings,
+    );
     return { items, complete, clusters: statuses };
   }
 
@@ -311,18 +298,18 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     { ref, after, signal }: WatchAppRequest,
     { credentials }: CallOptions,
   ): Promise<AsyncIterable<AppStreamMessage>> {
-    this.#apps.record(ref);
-    const close = this.#viewers.open(ref);
+    this.options.apps.record(ref);
+    const close = this.options.viewers.open(ref);
     if (signal.aborted) close();
     signal.addEventListener('abort', close, { once: true });
     return streamApp({
-      store: this.#store,
-      clock: this.#clock,
+      store: this.options.store,
+      clock: this.options.clock,
       ref,
       after,
       signal,
-      asOf: () => this.#clusters.asOf(ref.cluster, ref.namespace),
-      hidden: refs => this.#entities.hidden(refs, credentials),
+      asOf: () => this.options.clusters.asOf(ref.cluster, ref.namespace),
+      hidden: refs => this.options.entities.hidden(refs, credentials),
     });
   }
 
@@ -331,14 +318,14 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     { credentials }: CallOptions,
   ): Promise<AsyncIterable<FleetStreamMessage>> {
     return streamFleet({
-      store: this.#store,
-      clusters: this.#clusters,
-      clock: this.#clock,
+      store: this.options.store,
+      clusters: this.options.clusters,
+      clock: this.options.clock,
       after,
       signal,
       readable,
       mayKnow,
-      hidden: refs => this.#entities.hidden(refs, credentials),
+      hidden: refs => this.options.entities.hidden(refs, credentials),
     });
   }
 
@@ -346,11 +333,11 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     { ref, previous }: LogsRequest,
     { credentials }: CallOptions,
   ): Promise<LogsView> {
-    this.#apps.record(ref);
+    this.options.apps.record(ref);
     const reading = new AbortController();
     const { signal } = reading;
     const reader = principalKey(credentials);
-    const log = this.#logs.open(ref, { previous, reader, signal });
+    const log = this.options.logs.open(ref, { previous, reader, signal });
     try {
       await log.opened;
       return {
@@ -367,9 +354,9 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     { ref, previous, after, signal }: WatchLogsRequest,
     { credentials }: CallOptions,
   ): Promise<AsyncIterable<LogStreamMessage>> {
-    this.#apps.record(ref);
+    this.options.apps.record(ref);
     const reader = principalKey(credentials);
-    const log = this.#logs.open(ref, { previous, reader, signal });
-    return streamLogs({ log, clock: this.#clock, after, signal });
+    const log = this.options.logs.open(ref, { previous, reader, signal });
+    return streamLogs({ log, clock: this.options.clock, after, signal });
   }
 }

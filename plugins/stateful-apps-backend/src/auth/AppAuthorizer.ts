@@ -104,28 +104,16 @@ export function isCreatorOf(
 
 /** What callers may do with the apps that are watched. */
 export class AppAuthorizer {
-  readonly #permissions: PermissionsService;
-  readonly #matches: AppMatcher;
-  readonly #owners: AppOwners;
-  readonly #store: AppStore;
-  readonly #control?: AccessControl;
-  readonly #recreations?: Pick<Recreations, 'absentApp'>;
-
-  constructor(options: {
-    permissions: PermissionsService;
-    matches: AppMatcher;
-    owners: AppOwners;
-    store: AppStore;
-    recreations?: Pick<Recreations, 'absentApp'>;
-    control?: AccessControl;
-  }) {
-    this.#control = options.control;
-    this.#recreations = options.recreations;
-    this.#permissions = options.permissions;
-    this.#matches = options.matches;
-    this.#owners = options.owners;
-    this.#store = options.store;
-  }
+  constructor(
+    private readonly options: {
+      permissions: PermissionsService;
+      matches: AppMatcher;
+      owners: AppOwners;
+      store: AppStore;
+      recreations?: Pick<Recreations, 'absentApp'>;
+      control?: AccessControl;
+    },
+  ) {}
 
   /** @throws NotAllowedError that names the permission. */
   async require(
@@ -154,14 +142,14 @@ export class AppAuthorizer {
     const isConditional = decision.result === AuthorizeResult.CONDITIONAL;
     const record = isConditional
       ? await this.#appOf(ref)
-      : this.#store.get(ref);
-    if (isConditional) await this.#owners.load([record]);
+      : this.options.store.get(ref);
+    if (isConditional) await this.options.owners.load([record]);
     const isEarlier =
       record && setUid !== undefined && appUidOf(record.statefulSet) !== setUid;
     // A missing app is treated as unowned, so the response does not reveal
     // whether it exists.
-    const owners = isEarlier ? [] : this.#owners.of(record);
-    if (this.#matches(decision, { ref, owners })) return undefined;
+    const owners = isEarlier ? [] : this.options.owners.of(record);
+    if (this.options.matches(decision, { ref, owners })) return undefined;
     const verb =
       VERBS[permission.name] ??
       (permission.attributes.action === 'read' ? 'read' : 'repair');
@@ -169,7 +157,9 @@ export class AppAuthorizer {
     const then = isEarlier ? ' as it was before it was recreated' : '';
     return `Permission denied: cannot ${verb} ${name}${then}. Ask your Backstage administrator for the permission ${
       permission.name
-    } on this app.${this.#control?.hint(permission.name, credentials) ?? ''}${
+    } on this app.${
+      this.options.control?.hint(permission.name, credentials) ?? ''
+    }${
       isConditional &&
       !isEarlier &&
       permission !== statefulAppsAppReadPermission
@@ -183,14 +173,14 @@ export class AppAuthorizer {
     ref: AppRef,
     credentials: BackstageCredentials,
   ): Promise<string> {
-    const record = this.#store.get(ref);
+    const record = this.options.store.get(ref);
     if (
       !record ||
       (await this.refusalOf(statefulAppsAppReadPermission, ref, credentials))
     )
       return '';
-    await this.#owners.load([record]);
-    const owners = [...new Set(this.#owners.of(record))];
+    await this.options.owners.load([record]);
+    const owners = [...new Set(this.options.owners.of(record))];
     return owners.length > 0
       ? ` The app belongs to ${owners.join(' and ')}.`
       : ' The app has no owner.';
@@ -198,7 +188,7 @@ export class AppAuthorizer {
 
   /** What the access rules require for a permission, as a sentence to append. */
   hint(permission: AppPermission): string {
-    return this.#control?.hint(permission.name) ?? '';
+    return this.options.control?.hint(permission.name) ?? '';
   }
 
   /** The caller's permissions on one app or, without `ref`, on all apps. */
@@ -209,20 +199,23 @@ export class AppAuthorizer {
     if (ref)
       await this.require(statefulAppsAppReadPermission, ref, credentials);
     const record = ref && (await this.#appOf(ref));
-    await this.#owners.load([record]);
-    const owners = this.#owners.of(record);
+    await this.options.owners.load([record]);
+    const owners = this.options.owners.of(record);
     const names = await Promise.all(
       statefulAppsPermissions.map(async permission => {
         const decision = await this.decide(permission, credentials);
         // Creation is decided by the namespace alone, also for an existing app.
         const isCreation = permission === statefulAppsAppCreatePermission;
         const isAllowed = ref
-          ? this.#matches(decision, { ref, owners: isCreation ? [] : owners })
+          ? this.options.matches(decision, {
+              ref,
+              owners: isCreation ? [] : owners,
+            })
           : decision.result === AuthorizeResult.ALLOW;
         return isAllowed ? [permission.name] : [];
       }),
     );
-    const ownersFrom = record && this.#owners.derivedFrom(record);
+    const ownersFrom = record && this.options.owners.derivedFrom(record);
     const isCreator = isCreatorOf(record?.statefulSet, credentials);
     return {
       permissions: names.flat(),
@@ -231,7 +224,7 @@ export class AppAuthorizer {
       ...(record &&
         owners.length === 0 && {
           whyUnowned:
-            this.#owners.whyUnowned(record) ??
+            this.options.owners.whyUnowned(record) ??
             "its StatefulSet names no entity or owner, and an entity's own annotation or label selector gives no ownership",
         }),
     };
@@ -264,7 +257,7 @@ export class AppAuthorizer {
     credentials: BackstageCredentials,
   ): Promise<(app: AppResource) => boolean> {
     const decision = await this.decide(permission, credentials);
-    return app => this.#matches(decision, app);
+    return app => this.options.matches(decision, app);
   }
 
   /** The policy's decision, narrowed by the access rules. Every check uses this method. */
@@ -273,7 +266,7 @@ export class AppAuthorizer {
     credentials: BackstageCredentials,
   ): Promise<PolicyDecision> {
     return decide(
-      { permissions: this.#permissions, control: this.#control },
+      { permissions: this.options.permissions, control: this.options.control },
       permission,
       credentials,
     );
@@ -281,6 +274,8 @@ export class AppAuthorizer {
 
   /** An app keeps its owners while an operation recreates its StatefulSet. */
   async #appOf(ref: AppRef): Promise<OwnedApp | undefined> {
-    return this.#store.get(ref) ?? this.#recreations?.absentApp(ref);
+    return (
+      this.options.store.get(ref) ?? this.options.recreations?.absentApp(ref)
+    );
   }
 }

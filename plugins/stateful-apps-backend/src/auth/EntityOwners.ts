@@ -32,27 +32,20 @@ export interface CatalogEntry {
 
 /** Caches the catalog owners of the entities that StatefulSets link to. */
 export class EntityOwners {
-  readonly #catalog: CatalogService;
-  readonly #auth: AuthService;
-  readonly #clock: Clock;
-  readonly #logger: LoggerService;
   readonly #owners = new Map<
     string,
     { entry?: CatalogEntry; app?: AppRef; at: number }
   >();
   #loading: Promise<void> = Promise.resolve();
 
-  constructor(options: {
-    catalog: CatalogService;
-    auth: AuthService;
-    clock: Clock;
-    logger: LoggerService;
-  }) {
-    this.#catalog = options.catalog;
-    this.#auth = options.auth;
-    this.#clock = options.clock;
-    this.#logger = options.logger;
-  }
+  constructor(
+    private readonly options: {
+      catalog: CatalogService;
+      auth: AuthService;
+      clock: Clock;
+      logger: LoggerService;
+    },
+  ) {}
 
   /** The owners of these entities. An entity that was not loaded has none. */
   of(entityRefs: readonly string[]): string[] {
@@ -83,7 +76,7 @@ export class EntityOwners {
   }
 
   async #load(wanted: string[]): Promise<void> {
-    const now = this.#clock.elapsed();
+    const now = this.options.clock.elapsed();
     for (const [ref, { at }] of this.#owners) {
       if (at + FORGET_MS <= now) this.#owners.delete(ref);
     }
@@ -94,8 +87,8 @@ export class EntityOwners {
     for (let start = 0; start < old.length; start += BATCH) {
       const batch = old.slice(start, start + BATCH);
       try {
-        const credentials = await this.#auth.getOwnServiceCredentials();
-        const { items } = await this.#catalog.getEntitiesByRefs(
+        const credentials = await this.options.auth.getOwnServiceCredentials();
+        const { items } = await this.options.catalog.getEntitiesByRefs(
           { entityRefs: batch, fields: ['kind', 'metadata', 'relations'] },
           { credentials },
         );
@@ -112,7 +105,7 @@ export class EntityOwners {
           else this.#owners.set(ref, { at: now });
         }
       } catch (error) {
-        this.#logger.warn(
+        this.options.logger.warn(
           'Cannot read entity owners from the catalog. Until it responds, owning an entity gives no access to its apps.',
           { error: String(error) },
         );

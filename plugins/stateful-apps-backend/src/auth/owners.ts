@@ -50,29 +50,20 @@ export interface OwnedApp {
  * If it names neither, `DerivedOwners` decides.
  */
 export class AppOwners {
-  readonly #entities: EntityOwners;
-  readonly #links: EntityLinks;
-  readonly #derived: DerivedOwners;
-  readonly #settings: CreateSettings;
-  readonly #store: AppStore;
   readonly #described = new WeakMap<
     StatefulSetFacts,
     ReturnType<typeof describedComponent>
   >();
 
-  constructor(options: {
-    entities: EntityOwners;
-    links: EntityLinks;
-    derived: DerivedOwners;
-    settings: CreateSettings;
-    store: AppStore;
-  }) {
-    this.#entities = options.entities;
-    this.#links = options.links;
-    this.#derived = options.derived;
-    this.#settings = options.settings;
-    this.#store = options.store;
-  }
+  constructor(
+    private readonly options: {
+      entities: EntityOwners;
+      links: EntityLinks;
+      derived: DerivedOwners;
+      settings: CreateSettings;
+      store: AppStore;
+    },
+  ) {}
 
   /**
    * Ensures that `of` has owners for these apps that are at most a minute old.
@@ -80,19 +71,19 @@ export class AppOwners {
   async load(records: Iterable<OwnedApp | undefined>): Promise<void> {
     const apps = [...records].flatMap(it => it ?? []);
     const links = apps.flatMap(it => this.#linksOf(it, expectedOwners(it)));
-    await this.#entities.load(links.map(link => link.entityRef));
-    await this.#links.sync(links);
-    await this.#derived.load(apps);
+    await this.options.entities.load(links.map(link => link.entityRef));
+    await this.options.links.sync(links);
+    await this.options.derived.load(apps);
   }
 
   /** Where an app's owners come from, if its StatefulSet names none. */
   derivedFrom(record: OwnedApp): AccessView['ownersFrom'] {
-    return this.#derived.of(record)?.from;
+    return this.options.derived.of(record)?.from;
   }
 
   /** The watched apps that have no owner. */
   async listUnowned(): Promise<SetupFacts['unowned']> {
-    const records = [...this.#store.records()];
+    const records = [...this.options.store.records()];
     await this.load(records);
     return records
       .filter(it => this.of(it).length === 0)
@@ -108,7 +99,7 @@ export class AppOwners {
       return `its annotation ${ANNOTATION_EXPECTED_OWNER} is not an entity reference`;
     return record.view.entityRefs.length > 0
       ? 'its entity is missing, came late or has no owner'
-      : this.#derived.whyNone(record);
+      : this.options.derived.whyNone(record);
   }
 
   /** Checks all apps regularly, so that a missing entity is recorded even if nobody opens its app. Returns a function that stops it. */
@@ -117,8 +108,8 @@ export class AppOwners {
     let cancel: () => void;
     const schedule = () => {
       cancel = clock.after(CHECK_MS, async () => {
-        await this.load(this.#store.records());
-        this.#links.evict();
+        await this.load(this.options.store.records());
+        this.options.links.evict();
         if (!isStopped) schedule();
       });
     };
@@ -137,13 +128,13 @@ export class AppOwners {
     const owners = this.of(record);
     if (record.view.entityRefs.length === 0) {
       // The label gave an owner when the notice became due, so the notice is retried.
-      const why = owners.length === 0 && this.#derived.whyNone(record);
+      const why = owners.length === 0 && this.options.derived.whyNone(record);
       if (why) throw new Error(`Cannot determine the app's owners: ${why}.`);
       return owners;
     }
     const recipients = record.view.entityRefs.flatMap(entityRef => {
       if (entityRef === this.#describedBy(record)?.entityRef) return owners;
-      const entity = this.#entities.get(entityRef);
+      const entity = this.options.entities.get(entityRef);
       if (!entity) {
         throw new Error(
           `Cannot read the owners of ${entityRef} from the catalog.`,
@@ -164,10 +155,10 @@ export class AppOwners {
     if (expected) return expected;
     const described = this.#describedBy(record);
     return [
-      ...(this.#derived.of(record)?.owners ?? []),
+      ...(this.options.derived.of(record)?.owners ?? []),
       ...(described ? [described.description.owner.toLowerCase()] : []),
       ...this.#linksOf(record).flatMap(link => {
-        const allowed = this.#links.allowed(link);
+        const allowed = this.options.links.allowed(link);
         return this.#ownersOf([link.entityRef], creationTimestamp).filter(
           owner => allowed.includes(owner),
         );
@@ -188,8 +179,11 @@ export class AppOwners {
     if (!ownership) return [];
     const { entityRef, owner } = ownership;
     if (owner !== undefined) return [owner];
-    await this.#entities.load([entityRef]);
-    const allowed = await this.#links.allowedForLeftovers({ ref, entityRef });
+    await this.options.entities.load([entityRef]);
+    const allowed = await this.options.links.allowedForLeftovers({
+      ref,
+      entityRef,
+    });
     if (allowed?.isExpected) return allowed.owners;
     return this.#ownersOf([entityRef], createdAt).filter(
       it => allowed?.owners.includes(it) ?? true,
@@ -201,7 +195,7 @@ export class AppOwners {
     entityRef: string,
     { ref, owner }: { ref: AppRef; owner: string },
   ): Promise<boolean> {
-    const others = [...this.#store.records()].filter(
+    const others = [...this.options.store.records()].filter(
       ({ view }) =>
         view.entityRefs.includes(entityRef) &&
         stringifyAppRef(view.ref) !== stringifyAppRef(ref),
@@ -215,11 +209,12 @@ export class AppOwners {
    * component therefore gives no ownership of objects that are older than its app.
    */
   #ownersOf(entityRefs: string[], createdAt: string | undefined): string[] {
-    return this.#entities.of(
+    return this.options.entities.of(
       entityRefs.filter(entityRef => {
-        const app = this.#entities.describingApp(entityRef);
+        const app = this.options.entities.describingApp(entityRef);
         if (app === undefined) return true;
-        const describedAt = this.#store.get(app)?.statefulSet.creationTimestamp;
+        const describedAt =
+          this.options.store.get(app)?.statefulSet.creationTimestamp;
         return Date.parse(describedAt ?? '') < Date.parse(createdAt ?? '');
       }),
     );
@@ -238,7 +233,7 @@ export class AppOwners {
   #describedBy(record: OwnedApp): ReturnType<typeof describedComponent> {
     const { statefulSet } = record;
     if (!this.#described.has(statefulSet)) {
-      const described = describedComponent(record, this.#settings);
+      const described = describedComponent(record, this.options.settings);
       this.#described.set(statefulSet, described);
     }
     return this.#described.get(statefulSet);

@@ -66,64 +66,46 @@ function namespacesIn(
  * then allow everything.
  */
 export class AuthorizedAppCreationService implements AppCreationService {
-  readonly #inner: AppCreationService;
-  readonly #settings: CreateSettings;
-  readonly #auth: AuthService;
-  readonly #authorizer: AppAuthorizer;
-  readonly #matches: AppMatcher;
-  readonly #owners: AppOwners;
-  readonly #store: AppStore;
-  readonly #admission: CreateAdmission;
-  readonly #ownershipOfLeft: (ref: AppRef) => Promise<Ownership | undefined>;
-
-  constructor(options: {
-    inner: AppCreationService;
-    settings: CreateSettings;
-    auth: AuthService;
-    authorizer: AppAuthorizer;
-    matches: AppMatcher;
-    owners: AppOwners;
-    store: AppStore;
-    admission: CreateAdmission;
-    /** The ownership of the objects that a deleted StatefulSet left behind. */
-    ownershipOfLeft: (ref: AppRef) => Promise<Ownership | undefined>;
-  }) {
-    this.#inner = options.inner;
-    this.#settings = options.settings;
-    this.#auth = options.auth;
-    this.#authorizer = options.authorizer;
-    this.#matches = options.matches;
-    this.#owners = options.owners;
-    this.#store = options.store;
-    this.#admission = options.admission;
-    this.#ownershipOfLeft = options.ownershipOfLeft;
-  }
+  constructor(
+    private readonly options: {
+      inner: AppCreationService;
+      settings: CreateSettings;
+      auth: AuthService;
+      authorizer: AppAuthorizer;
+      matches: AppMatcher;
+      owners: AppOwners;
+      store: AppStore;
+      admission: CreateAdmission;
+      /** The ownership of the objects that a deleted StatefulSet left behind. */
+      ownershipOfLeft: (ref: AppRef) => Promise<Ownership | undefined>;
+    },
+  ) {}
 
   async createOptions(
     request: object,
     call: CreationCall,
   ): Promise<CreateOptionsView> {
-    const { off } = this.#settings;
+    const { off } = this.options.settings;
     if (off) return { clusters: [], message: off };
     this.#requireUser(call);
     const permission = statefulAppsAppCreatePermission;
-    const decision = await this.#authorizer.decide(
+    const decision = await this.options.authorizer.decide(
       permission,
       call.credentials,
     );
     const creatable = (cluster: string, namespace: string) =>
-      this.#matches(decision, {
+      this.options.matches(decision, {
         ref: { cluster, namespace, name: '' },
         owners: [],
       });
-    const view = await this.#inner.createOptions(
+    const view = await this.options.inner.createOptions(
       { ...request, creatable, permitted: namespacesInDecision(decision) },
       call,
     );
     if (view.clusters.length > 0 || view.message) return view;
     const message = `Permission denied: your ${
       permission.name
-    } permission covers none of the clusters and namespaces in which apps can be created. Ask your Backstage administrator for access.${this.#authorizer.hint(
+    } permission covers none of the clusters and namespaces in which apps can be created. Ask your Backstage administrator for access.${this.options.authorizer.hint(
       permission,
     )}`;
     return { ...view, message };
@@ -136,7 +118,10 @@ export class AuthorizedAppCreationService implements AppCreationService {
     await this.#requireCreate(appRequest.ref, call);
     const readable = await this.#readable(appRequest.ref, call);
     const admit = this.#admit(call);
-    return this.#inner.preflight({ ...appRequest, readable, admit }, call);
+    return this.options.inner.preflight(
+      { ...appRequest, readable, admit },
+      call,
+    );
   }
 
   async create(
@@ -146,7 +131,7 @@ export class AuthorizedAppCreationService implements AppCreationService {
     await this.#requireCreate(appRequest.ref, call);
     const readable = await this.#readable(appRequest.ref, call);
     const admit = this.#admit(call);
-    return this.#inner.create({ ...appRequest, readable, admit }, call);
+    return this.options.inner.create({ ...appRequest, readable, admit }, call);
   }
 
   async delete(
@@ -158,7 +143,7 @@ export class AuthorizedAppCreationService implements AppCreationService {
     await this.#require(statefulAppsAppDeletePermission, ref, call, () =>
       this.#ownersOf(ref),
     );
-    return this.#inner.delete(request, call);
+    return this.options.inner.delete(request, call);
   }
 
   async consulMembers(
@@ -166,7 +151,7 @@ export class AuthorizedAppCreationService implements AppCreationService {
     call: CreationCall,
   ): Promise<ConsulMembersView> {
     await this.#requireQueryAccess(ref, call);
-    return this.#inner.consulMembers(ref, call);
+    return this.options.inner.consulMembers(ref, call);
   }
 
   async consulVoters(
@@ -174,7 +159,7 @@ export class AuthorizedAppCreationService implements AppCreationService {
     call: CreationCall,
   ): Promise<ConsulVotersView> {
     await this.#requireQueryAccess(ref, call);
-    return this.#inner.consulVoters(ref, call);
+    return this.options.inner.consulVoters(ref, call);
   }
 
   /**
@@ -198,7 +183,7 @@ export class AuthorizedAppCreationService implements AppCreationService {
     const user = this.#requireUser(call).toLowerCase();
     const { credentials } = call;
     return (facts, report) =>
-      this.#admission.admit(facts, report, { user, credentials });
+      this.options.admission.admit(facts, report, { user, credentials });
   }
 
   async #readable(
@@ -206,12 +191,15 @@ export class AuthorizedAppCreationService implements AppCreationService {
     { credentials }: CreationCall,
   ): Promise<OwnerFilter> {
     const permission = statefulAppsAppReadPermission;
-    const decision = await this.#authorizer.decide(permission, credentials);
-    return owner => this.#matches(decision, { ref, owners: [owner] });
+    const decision = await this.options.authorizer.decide(
+      permission,
+      credentials,
+    );
+    return owner => this.options.matches(decision, { ref, owners: [owner] });
   }
 
   #requireEnabled(call: CreationCall): void {
-    const { off } = this.#settings;
+    const { off } = this.options.settings;
     if (off) throw new NotAllowedError(off);
     this.#requireUser(call);
   }
@@ -221,7 +209,7 @@ export class AuthorizedAppCreationService implements AppCreationService {
    * bypass the permission policy.
    */
   #requireUser({ credentials }: CreationCall): string {
-    if (this.#auth.isPrincipal(credentials, 'user')) {
+    if (this.options.auth.isPrincipal(credentials, 'user')) {
       return credentials.principal.userEntityRef;
     }
     throw new NotAllowedError(
@@ -239,37 +227,41 @@ export class AuthorizedAppCreationService implements AppCreationService {
     call: CreationCall,
     owners: () => string[] | Promise<string[]>,
   ): Promise<void> {
-    const decision = await this.#authorizer.decide(
+    const decision = await this.options.authorizer.decide(
       permission,
       call.credentials,
     );
     const conditional = decision.result === AuthorizeResult.CONDITIONAL;
     const resource = { ref, owners: conditional ? await owners() : [] };
-    if (this.#matches(decision, resource)) return;
+    if (this.options.matches(decision, resource)) return;
     const { action } = permission.attributes;
     throw new NotAllowedError(
       `Permission denied: cannot ${action} ${stringifyAppRef(
         ref,
       )}. Ask your Backstage administrator for the permission ${
         permission.name
-      } on this app.${this.#authorizer.hint(permission)}${
+      } on this app.${this.options.authorizer.hint(permission)}${
         action === 'delete'
-          ? await this.#authorizer.nameOwners(ref, call.credentials)
+          ? await this.options.authorizer.nameOwners(ref, call.credentials)
           : ''
       }`,
     );
   }
 
   async #ownersOf(ref: AppRef): Promise<string[]> {
-    const record = this.#store.get(ref);
+    const record = this.options.store.get(ref);
     if (record) {
-      await this.#owners.load([record]);
-      return this.#owners.of(record);
+      await this.options.owners.load([record]);
+      return this.options.owners.of(record);
     }
-    const { namespaces = [] } = this.#settings.clusters.get(ref.cluster) ?? {};
+    const { namespaces = [] } =
+      this.options.settings.clusters.get(ref.cluster) ?? {};
     // Apps cannot be created in other namespaces, so the cluster is not
     // queried.
     if (!matchesNamespace(namespaces, ref.namespace)) return [];
-    return this.#owners.ofLeftovers(ref, await this.#ownershipOfLeft(ref));
+    return this.options.owners.ofLeftovers(
+      ref,
+      await this.options.ownershipOfLeft(ref),
+    );
   }
 }

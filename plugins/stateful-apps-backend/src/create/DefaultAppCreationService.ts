@@ -70,46 +70,25 @@ const MAX_ATTEMPTS = 3;
  * authorization.
  */
 export class DefaultAppCreationService implements AppCreationService {
-  readonly #gateway: CreateGateway;
-  readonly #fleet: Pick<FleetWatcher, 'clusters' | 'listed'>;
-  readonly #settings: CreateSettings;
-  readonly #crypto: Crypto;
-  readonly #clock: Clock;
-  readonly #inputs: InputsSource;
-  readonly #store: Pick<AppStore, 'get'>;
-  readonly #catalog: CatalogService;
-  readonly #auth: AuthService;
-  readonly #repairer: RolloutRepairs;
-  readonly #operations?: RunningOperations;
   /** Apps that this process is writing. */
   readonly #busy = new Set<string>();
 
-  constructor(options: {
-    gateway: CreateGateway;
-    fleet: Pick<FleetWatcher, 'clusters' | 'listed'>;
-    settings: CreateSettings;
-    /** The source of keys and tokens. */
-    crypto: Crypto;
-    clock: Clock;
-    inputs: InputsSource;
-    store: Pick<AppStore, 'get'>;
-    catalog: CatalogService;
-    auth: AuthService;
-    repairer: RolloutRepairs;
-    operations?: RunningOperations;
-  }) {
-    this.#operations = options.operations;
-    this.#repairer = options.repairer;
-    this.#gateway = options.gateway;
-    this.#fleet = options.fleet;
-    this.#settings = options.settings;
-    this.#crypto = options.crypto;
-    this.#clock = options.clock;
-    this.#inputs = options.inputs;
-    this.#store = options.store;
-    this.#catalog = options.catalog;
-    this.#auth = options.auth;
-  }
+  constructor(
+    private readonly options: {
+      gateway: CreateGateway;
+      fleet: Pick<FleetWatcher, 'clusters' | 'listed'>;
+      settings: CreateSettings;
+      /** The source of keys and tokens. */
+      crypto: Crypto;
+      clock: Clock;
+      inputs: InputsSource;
+      store: Pick<AppStore, 'get'>;
+      catalog: CatalogService;
+      auth: AuthService;
+      repairer: RolloutRepairs;
+      operations?: RunningOperations;
+    },
+  ) {}
 
   async createOptions(
     {
@@ -118,15 +97,19 @@ export class DefaultAppCreationService implements AppCreationService {
     }: { creatable?: NamespaceFilter; permitted?: string[] },
     { signal }: CreationCall,
   ): Promise<CreateOptionsView> {
-    const { targets, message } = listTargets(this.#settings, this.#fleet, {
-      creatable,
-      permitted,
-    });
+    const { targets, message } = listTargets(
+      this.options.settings,
+      this.options.fleet,
+      {
+        creatable,
+        permitted,
+      },
+    );
     const clusters = await Promise.all(
       targets.map(choice =>
         describeChoices({
           ...choice,
-          gateway: this.#gateway,
+          gateway: this.options.gateway,
           watched: this.#watched(choice.cluster),
           signal,
         }),
@@ -150,13 +133,13 @@ export class DefaultAppCreationService implements AppCreationService {
     const request = appRequest.read();
     const { ref } = request;
     const { signal } = call;
-    if (!dryRun && (await this.#operations?.find(ref))) {
+    if (!dryRun && (await this.options.operations?.find(ref))) {
       const trial = await this.create({ ...appRequest, dryRun: true }, call);
       const isUnchanged = trial.changes.every(it =>
         ['unchanged', 'kept'].includes(it.change),
       );
       if (trial.outcome === 'done' && isUnchanged) return { ...trial, dryRun };
-      await this.#operations?.requireNone(ref, signal);
+      await this.options.operations?.requireNone(ref, signal);
     }
     const attempt = async (hasShrunk: boolean): Promise<CreateAppResult> => {
       const { facts, manifests, app } = await this.#gather(
@@ -175,15 +158,15 @@ export class DefaultAppCreationService implements AppCreationService {
           notes: [],
         };
       // The preflight takes a while, and did not account for an operation that was approved meanwhile.
-      if (!dryRun && (await this.#operations?.find(ref))) {
-        await this.#operations?.requireNone(ref, signal);
+      if (!dryRun && (await this.options.operations?.find(ref))) {
+        await this.options.operations?.requireNone(ref, signal);
         return attempt(hasShrunk);
       }
       const isStaged = app && !dryRun && !hasShrunk && shrinksFirst(facts);
       const written = await writeApp({
-        gateway: this.#gateway,
-        crypto: this.#crypto,
-        clock: this.#clock,
+        gateway: this.options.gateway,
+        crypto: this.options.crypto,
+        clock: this.options.clock,
         ref,
         manifests: mark(isStaged ? onlyScaled(facts, app) : manifests),
         namespaceMissing: facts.namespace.state === 'missing',
@@ -194,12 +177,18 @@ export class DefaultAppCreationService implements AppCreationService {
       });
       const result = { ...written, preflight };
       if (dryRun || written.outcome !== 'done') return result;
-      const waiting = { store: this.#store, clock: this.#clock, call };
+      const waiting = {
+        store: this.options.store,
+        clock: this.options.clock,
+        call,
+      };
       if (isStaged)
         return afterShrinking(result, facts, waiting, () =>
           repeatIfOutdated(() => attempt(true)),
         );
-      result.notes.push(...(await freeRollout(facts, this.#repairer, waiting)));
+      result.notes.push(
+        ...(await freeRollout(facts, this.options.repairer, waiting)),
+      );
       return result;
     };
     return this.#exclusively(ref, dryRun, () =>
@@ -212,9 +201,10 @@ export class DefaultAppCreationService implements AppCreationService {
     { signal }: CreationCall,
   ): Promise<DeleteAppResult> {
     this.#requireEnabledNamespace(request.ref);
-    if (!dryRun) await this.#operations?.requireNone(request.ref, signal);
-    const gateway = this.#gateway;
-    const now = this.#clock.now();
+    if (!dryRun)
+      await this.options.operations?.requireNone(request.ref, signal);
+    const gateway = this.options.gateway;
+    const now = this.options.clock.now();
     const store = this.#watched(request.ref.cluster)?.watcher?.store;
     const snapshots = store && snapshotsNamedAfter(store, request.ref);
     return this.#exclusively(request.ref, dryRun, () =>
@@ -243,7 +233,7 @@ export class DefaultAppCreationService implements AppCreationService {
   #serverRequest(ref: AppRef, { signal }: CreationCall): ServerCommandRequest {
     this.#requireEnabledNamespace(ref);
     return {
-      gateway: this.#gateway,
+      gateway: this.options.gateway,
       watched: this.#watched(ref.cluster),
       ref,
       signal,
@@ -257,7 +247,7 @@ export class DefaultAppCreationService implements AppCreationService {
   #requireEnabledNamespace({ cluster, namespace }: AppRef): void {
     if (
       matchesNamespace(
-        this.#settings.clusters.get(cluster)?.namespaces ?? [],
+        this.options.settings.clusters.get(cluster)?.namespaces ?? [],
         namespace,
       )
     ) {
@@ -269,7 +259,7 @@ export class DefaultAppCreationService implements AppCreationService {
   }
 
   #watched(cluster: string): WatchedCluster | undefined {
-    return this.#fleet.clusters().get(cluster);
+    return this.options.fleet.clusters().get(cluster);
   }
 
   async #gather(
@@ -278,16 +268,16 @@ export class DefaultAppCreationService implements AppCreationService {
     signal: AbortSignal | undefined,
     hasShrunk = false,
   ): Promise<PreparedRequest> {
-    await this.#inputs.probeInFull?.(request.ref);
+    await this.options.inputs.probeInFull?.(request.ref);
     return prepareRequest(request, {
       hasShrunk,
-      observed: this.#inputs.inputsOf(request.ref),
-      settings: this.#settings,
-      gateway: this.#gateway,
+      observed: this.options.inputs.inputsOf(request.ref),
+      settings: this.options.settings,
+      gateway: this.options.gateway,
       watched: this.#watched(request.ref.cluster),
-      store: this.#store,
-      catalog: this.#catalog,
-      auth: this.#auth,
+      store: this.options.store,
+      catalog: this.options.catalog,
+      auth: this.options.auth,
       readable,
       signal,
     });

@@ -26,42 +26,34 @@ import {
  * requesting user.
  */
 export class RecordedAppCreationService implements AppCreationService {
-  readonly #inner: AppCreationService;
-  readonly #timeline: TimelineRecorder;
-  readonly #auth: AuthService;
-  readonly #clock: Clock;
-
-  constructor(options: {
-    inner: AppCreationService;
-    timeline: TimelineRecorder;
-    auth: AuthService;
-    clock: Clock;
-  }) {
-    this.#inner = options.inner;
-    this.#timeline = options.timeline;
-    this.#auth = options.auth;
-    this.#clock = options.clock;
-  }
+  constructor(
+    private readonly options: {
+      inner: AppCreationService;
+      timeline: TimelineRecorder;
+      auth: AuthService;
+      clock: Clock;
+    },
+  ) {}
 
   createOptions(
     request: object,
     call: CreationCall,
   ): Promise<CreateOptionsView> {
-    return this.#inner.createOptions(request, call);
+    return this.options.inner.createOptions(request, call);
   }
 
   preflight(
     appRequest: UnparsedAppRequest,
     call: CreationCall,
   ): Promise<PreflightReport> {
-    return this.#inner.preflight(appRequest, call);
+    return this.options.inner.preflight(appRequest, call);
   }
 
   async create(
     appRequest: UnparsedAppRequest & { dryRun: boolean },
     call: CreationCall,
   ): Promise<CreateAppResult> {
-    const result = await this.#inner.create(appRequest, call);
+    const result = await this.options.inner.create(appRequest, call);
     await this.#record(appRequest.ref, { type: 'create', result }, call);
     return result;
   }
@@ -70,17 +62,17 @@ export class RecordedAppCreationService implements AppCreationService {
     request: DeleteAppRequest & { dryRun: boolean },
     call: CreationCall,
   ): Promise<DeleteAppResult> {
-    const result = await this.#inner.delete(request, call);
+    const result = await this.options.inner.delete(request, call);
     await this.#record(request.ref, { type: 'delete', result }, call);
     return result;
   }
 
   consulMembers(ref: AppRef, call: CreationCall): Promise<ConsulMembersView> {
-    return this.#inner.consulMembers(ref, call);
+    return this.options.inner.consulMembers(ref, call);
   }
 
   consulVoters(ref: AppRef, call: CreationCall): Promise<ConsulVotersView> {
-    return this.#inner.consulVoters(ref, call);
+    return this.options.inner.consulVoters(ref, call);
   }
 
   async #record(
@@ -90,11 +82,11 @@ export class RecordedAppCreationService implements AppCreationService {
   ): Promise<void> {
     const entry = describeAction({
       ...action,
-      at: isoTime(this.#clock),
-      ...(this.#auth.isPrincipal(credentials, 'user') && {
+      at: isoTime(this.options.clock),
+      ...(this.options.auth.isPrincipal(credentials, 'user') && {
         initiator: credentials.principal.userEntityRef,
       }),
     });
-    if (entry) await this.#timeline.record(ref, entry);
+    if (entry) await this.options.timeline.record(ref, entry);
   }
 }

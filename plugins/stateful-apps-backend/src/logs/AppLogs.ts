@@ -31,24 +31,20 @@ interface OpenLog {
 
 /** The logs that are currently open, shared by all readers of an app. */
 export class AppLogs {
-  readonly #fleet: FleetWatcher;
-  readonly #gateway: Gateway;
-  readonly #clock: Clock;
   readonly #random: Random;
   readonly #open = new Map<string, OpenLog>();
   readonly #unsubscribe: () => void;
 
-  constructor(options: {
-    fleet: FleetWatcher;
-    gateway: Gateway;
-    clock: Clock;
-    random?: Random;
-  }) {
-    this.#fleet = options.fleet;
-    this.#gateway = options.gateway;
-    this.#clock = options.clock;
+  constructor(
+    private readonly options: {
+      fleet: FleetWatcher;
+      gateway: Gateway;
+      clock: Clock;
+      random?: Random;
+    },
+  ) {
     this.#random = options.random ?? Math.random;
-    this.#unsubscribe = this.#fleet.subscribe(it => this.#onChange(it));
+    this.#unsubscribe = this.options.fleet.subscribe(it => this.#onChange(it));
   }
 
   /**
@@ -77,7 +73,9 @@ export class AppLogs {
       // first.
       this.#open.delete(key);
       this.#open.set(key, open);
-      open.stay = this.#clock.after(LINGER_MS, () => this.#close(key, open));
+      open.stay = this.options.clock.after(LINGER_MS, () =>
+        this.#close(key, open),
+      );
     };
     if (signal.aborted) leave();
     else signal.addEventListener('abort', leave, { once: true });
@@ -94,8 +92,8 @@ export class AppLogs {
     const log = new AppLog({
       ref,
       previous,
-      gateway: this.#gateway,
-      clock: this.#clock,
+      gateway: this.options.gateway,
+      clock: this.options.clock,
       random: this.#random,
       pods: () => this.#podsOf(ref),
     });
@@ -154,6 +152,6 @@ export class AppLogs {
   }
 
   #storeOf({ cluster }: AppRef) {
-    return this.#fleet.clusters().get(cluster)?.watcher?.store;
+    return this.options.fleet.clusters().get(cluster)?.watcher?.store;
   }
 }

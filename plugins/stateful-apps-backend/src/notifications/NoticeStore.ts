@@ -60,25 +60,23 @@ export interface NoticeStore {
  * however old it is, so that its owners are notified of the recovery.
  */
 export class NoticeRetention implements Prunable {
-  readonly #apps: AppStore;
-  readonly #store: NoticeStore;
-  readonly #clock: Clock;
-
-  constructor(options: { apps: AppStore; store: NoticeStore; clock: Clock }) {
-    this.#apps = options.apps;
-    this.#store = options.store;
-    this.#clock = options.clock;
-  }
+  constructor(
+    private readonly options: {
+      apps: AppStore;
+      store: NoticeStore;
+      clock: Clock;
+    },
+  ) {}
 
   async prune(before: string): Promise<void> {
-    const open = await this.#store.load();
-    for (const { view, statefulSet } of this.#apps.records()) {
+    const open = await this.options.store.load();
+    for (const { view, statefulSet } of this.options.apps.records()) {
       const { ref } = view;
       const uid = appUidOf(statefulSet);
       if (open.get(stringifyAppRef(ref))?.uid === uid) {
-        await this.#store.see({ ref, uid }, isoTime(this.#clock));
+        await this.options.store.see({ ref, uid }, isoTime(this.options.clock));
       }
     }
-    await this.#store.prune(before);
+    await this.options.store.prune(before);
   }
 }

@@ -43,44 +43,31 @@ interface WatchedApp {
  * backend replicas.
  */
 export class OwnerNotifier {
-  readonly #apps: AppStore;
-  readonly #store: NoticeStore;
-  readonly #notifications: NotificationService;
-  readonly #owners: Recipients;
-  readonly #clock: Clock;
-  readonly #logger: LoggerService;
-  readonly #delayMs: number;
   readonly #watched = new Map<string, WatchedApp>();
   #openNotices = new Map<string, OpenNotice>();
   #isFailing = false;
   #unsubscribe = () => {};
 
-  constructor(options: {
-    apps: AppStore;
-    store: NoticeStore;
-    notifications: NotificationService;
-    owners: Recipients;
-    clock: Clock;
-    logger: LoggerService;
-    /** How long a status must last before owners are notified. */
-    delayMs: number;
-  }) {
-    this.#apps = options.apps;
-    this.#store = options.store;
-    this.#notifications = options.notifications;
-    this.#owners = options.owners;
-    this.#clock = options.clock;
-    this.#logger = options.logger;
-    this.#delayMs = options.delayMs;
-  }
+  constructor(
+    private readonly options: {
+      apps: AppStore;
+      store: NoticeStore;
+      notifications: NotificationService;
+      owners: Recipients;
+      clock: Clock;
+      logger: LoggerService;
+      /** How long a status must last before owners are notified. */
+      delayMs: number;
+    },
+  ) {}
 
   async start(): Promise<void> {
-    this.#openNotices = await this.#store.load();
-    this.#unsubscribe = this.#apps.subscribe(change => {
+    this.#openNotices = await this.options.store.load();
+    this.#unsubscribe = this.options.apps.subscribe(change => {
       if (change.type === 'changed') this.#observe(change.record);
       else this.#forget(change.ref);
     });
-    for (const record of this.#apps.records()) this.#observe(record);
+    for (const record of this.options.apps.records()) this.#observe(record);
   }
 
   stop(): void {
@@ -94,7 +81,7 @@ export class OwnerNotifier {
     const key = stringifyAppRef(view.ref);
     if (this.#watched.get(key)?.uid !== uid) this.#forget(view.ref);
     const before = this.#watched.get(key);
-    const now = isoTime(this.#clock);
+    const now = isoTime(this.options.clock);
     if (!before) {
       const open = this.#openNotices.get(key);
       const app: WatchedApp = {
@@ -139,14 +126,17 @@ export class OwnerNotifier {
     if (app.isBusy) return;
     const { notice, againMs } = nextNotice({
       ...app,
-      now: isoTime(this.#clock),
-      delayMs: this.#delayMs,
+      now: isoTime(this.options.clock),
+      delayMs: this.options.delayMs,
     });
-    if (notice && !hasRecipients(this.#owners, this.#apps.get(app.view.ref))) {
+    if (
+      notice &&
+      !hasRecipients(this.options.owners, this.options.apps.get(app.view.ref))
+    ) {
       this.#scheduleCheck(app, UNOWNED_MS);
       return;
     }
-    const waitMs = (app.retry?.at ?? -Infinity) - this.#clock.elapsed();
+    const waitMs = (app.retry?.at ?? -Infinity) - this.options.clock.elapsed();
     if (notice && waitMs > 0) {
       this.#scheduleCheck(app, waitMs);
       return;
@@ -157,21 +147,21 @@ export class OwnerNotifier {
   }
 
   #scheduleCheck(app: WatchedApp, delayMs: number): void {
-    app.cancel = this.#clock.after(delayMs, () => this.#check(app));
+    app.cancel = this.options.clock.after(delayMs, () => this.#check(app));
   }
 
   async #notify(app: WatchedApp, notice: Notice): Promise<void> {
     const { uid, view, told: from } = app;
     const subject = { ref: view.ref, uid };
-    const at = isoTime(this.#clock);
+    const at = isoTime(this.options.clock);
     app.isBusy = true;
     try {
       const incident =
-        from === undefined ? at : await this.#store.incidentOf(subject);
+        from === undefined ? at : await this.options.store.incidentOf(subject);
       const change = { from, to: notice.told, at, incident };
-      const isFirst = await this.#store.change(subject, change);
+      const isFirst = await this.options.store.change(subject, change);
       if (isFirst) await this.#send({ uid, view }, notice, change);
-      app.told = isFirst ? notice.told : await this.#store.find(subject);
+      app.told = isFirst ? notice.told : await this.options.store.find(subject);
       this.#isFailing = false;
       app.retry = undefined;
       app.isBusy = false;
@@ -182,7 +172,7 @@ export class OwnerNotifier {
       const failures = (app.retry?.failures ?? 0) + 1;
       app.retry = {
         failures,
-        at: this.#clock.elapsed() + retryDelayMs(failures),
+        at: this.options.clock.elapsed() + retryDelayMs(failures),
       };
       this.#check(app);
     }
@@ -195,9 +185,12 @@ export class OwnerNotifier {
     change: Parameters<NoticeStore['change']>[1],
   ): Promise<void> {
     try {
-      const statefulSet = this.#apps.get(view.ref)?.statefulSet;
+      const statefulSet = this.options.apps.get(view.ref)?.statefulSet;
       if (!statefulSet || appUidOf(statefulSet) !== uid) return;
-      const to = { notifications: this.#notifications, owners: this.#owners };
+      const to = {
+        notifications: this.options.notifications,
+        owners: this.options.owners,
+      };
       await notifyOwners(
         to,
         { view, statefulSet },
@@ -207,7 +200,7 @@ export class OwnerNotifier {
       );
     } catch (error) {
       const subject = { ref: view.ref, uid };
-      await this.#store.change(subject, {
+      await this.options.store.change(subject, {
         ...change,
         from: change.to,
         to: change.from,
@@ -219,7 +212,7 @@ export class OwnerNotifier {
   #warn(error: Error): void {
     if (this.#isFailing) return;
     this.#isFailing = true;
-    this.#logger.warn(
+    this.options.logger.warn(
       `Cannot notify app owners of status changes. ${adviceAfter(error)}`,
       error,
     );

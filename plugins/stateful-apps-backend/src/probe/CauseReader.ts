@@ -47,25 +47,18 @@ interface UnhealthyApp {
  * read only leaves the cause unnamed.
  */
 export class CauseReader {
-  readonly #gateway: Pick<Gateway, 'podLog'>;
-  readonly #clock: Clock;
-  readonly #logger: LoggerService;
-  readonly #onCause: (ref: AppRef) => void;
   readonly #apps = new Map<string, UnhealthyApp>();
   #readers = 0;
 
-  constructor(options: {
-    gateway: Pick<Gateway, 'podLog'>;
-    clock: Clock;
-    logger: LoggerService;
-    /** Called when a log of this app revealed a cause. */
-    onCause: (ref: AppRef) => void;
-  }) {
-    this.#gateway = options.gateway;
-    this.#clock = options.clock;
-    this.#logger = options.logger;
-    this.#onCause = options.onCause;
-  }
+  constructor(
+    private readonly options: {
+      gateway: Pick<Gateway, 'podLog'>;
+      clock: Clock;
+      logger: LoggerService;
+      /** Called when a log of this app revealed a cause. */
+      onCause: (ref: AppRef) => void;
+    },
+  ) {}
 
   of(ref: AppRef): CauseSighting[] | undefined {
     const sightings = this.#apps.get(stringifyAppRef(ref))?.sightings;
@@ -75,7 +68,7 @@ export class CauseReader {
   /** Call this after each assessment. Unhealthy apps are assessed every few seconds. */
   observe(inputs: AppInputs, view: AppView): void {
     const key = stringifyAppRef(inputs.ref);
-    const now = this.#clock.elapsed();
+    const now = this.options.clock.elapsed();
     let app = this.#apps.get(key);
     if (view.verdict.state === 'healthy') {
       if (app && now - app.unhealthyAt > FORGET_MS) this.#apps.delete(key);
@@ -111,7 +104,7 @@ export class CauseReader {
     view: AppView,
   ): Promise<void> {
     const { ref, pods } = inputs;
-    const isSlow = this.#clock.elapsed() - app.since > SLOW_AFTER_MS;
+    const isSlow = this.options.clock.elapsed() - app.since > SLOW_AFTER_MS;
     let waitMs = isSlow ? SLOW_INTERVAL_MS : INTERVAL_MS;
     app.dueAt = Infinity;
     this.#readers += 1;
@@ -130,9 +123,9 @@ export class CauseReader {
           deleteKeys(app.sightings, it => it.startsWith(key));
         }
         remember(app, found);
-        if (found.length > 0) this.#onCause(ref);
+        if (found.length > 0) this.options.onCause(ref);
       } catch (error) {
-        this.#logger.debug(
+        this.options.logger.debug(
           `Cannot read the log of ${ref.namespace}/${pod.name}: ${error}`,
         );
         if (error instanceof GatewayError && error.reason === 'forbidden') {
@@ -142,7 +135,7 @@ export class CauseReader {
       }
     }
     this.#readers -= 1;
-    app.dueAt = this.#clock.elapsed() + waitMs;
+    app.dueAt = this.options.clock.elapsed() + waitMs;
   }
 
   async #read(
@@ -150,11 +143,11 @@ export class CauseReader {
     { pod, container }: SuspectLog,
   ): Promise<string[]> {
     const abort = new AbortController();
-    const cancel = this.#clock.after(TIMEOUT_MS, () => abort.abort());
+    const cancel = this.options.clock.after(TIMEOUT_MS, () => abort.abort());
     const lines: string[] = [];
     let bytes = 0;
     try {
-      for await (const line of this.#gateway.podLog({
+      for await (const line of this.options.gateway.podLog({
         cluster,
         namespace,
         pod: pod.name,

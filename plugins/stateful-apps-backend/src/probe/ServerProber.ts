@@ -18,14 +18,7 @@ const SILENT_MS = 1_000;
 
 /** Probes one server on the schedule of `dueAfter`, never concurrently. */
 export class ServerProber {
-  readonly #clock: Clock;
-  readonly #limiter: ProbeLimiter;
-  readonly #isViewed: () => boolean;
   readonly #probe: (signal: AbortSignal) => Promise<Probe>;
-  readonly #dueAfter: (last: number) => number;
-  readonly #onProbe: (probe: Probe) => void;
-  readonly #onSilence: () => void;
-  readonly #onError: (error: Error) => void;
   readonly #stop = new AbortController();
   #lastStart = -Infinity;
   /** When the last probe was due, if it ran early. */
@@ -38,34 +31,29 @@ export class ServerProber {
   /** Callers of `probeNow` whose probe has not started yet. */
   readonly #waiting: Array<() => void> = [];
 
-  constructor(options: {
-    clock: Clock;
-    limiter: ProbeLimiter;
-    isViewed: () => boolean;
-    ask: (signal: AbortSignal) => Promise<Probe>;
-    /**
-     * The next probe time, given the last one (`-Infinity` if none). Both are
-     * `Clock.elapsed` values.
-     */
-    dueAfter: (last: number) => number;
-    onProbe: (probe: Probe) => void;
-    /** Called when a probe has been pending for a second. */
-    onSilence: () => void;
-    /**
-     * Called for bugs in this plugin. A server's failures are part of its
-     * probe.
-     */
-    onError: (error: Error) => void;
-  }) {
-    this.#clock = options.clock;
-    this.#limiter = options.limiter;
-    this.#isViewed = options.isViewed;
+  constructor(
+    private readonly options: {
+      clock: Clock;
+      limiter: ProbeLimiter;
+      isViewed: () => boolean;
+      ask: (signal: AbortSignal) => Promise<Probe>;
+      /**
+       * The next probe time, given the last one (`-Infinity` if none). Both are
+       * `Clock.elapsed` values.
+       */
+      dueAfter: (last: number) => number;
+      onProbe: (probe: Probe) => void;
+      /** Called when a probe has been pending for a second. */
+      onSilence: () => void;
+      /**
+       * Called for bugs in this plugin. A server's failures are part of its
+       * probe.
+       */
+      onError: (error: Error) => void;
+    },
+  ) {
     // A probe never ends synchronously, before its ticket is stored.
     this.#probe = async signal => options.ask(signal);
-    this.#dueAfter = options.dueAfter;
-    this.#onProbe = options.onProbe;
-    this.#onSilence = options.onSilence;
-    this.#onError = options.onError;
   }
 
   /**
@@ -80,8 +68,8 @@ export class ServerProber {
       this.#turn();
       return;
     }
-    const wait = Math.max(0, this.#due() - this.#clock.elapsed());
-    this.#cancel = this.#clock.after(wait, () => this.#turn());
+    const wait = Math.max(0, this.#due() - this.options.clock.elapsed());
+    this.#cancel = this.options.clock.after(wait, () => this.#turn());
   }
 
   /**
@@ -90,7 +78,7 @@ export class ServerProber {
    */
   probeEarly(): void {
     if (this.#ticket || this.#stop.signal.aborted) return;
-    const now = this.#clock.elapsed();
+    const now = this.options.clock.elapsed();
     const due = this.#due();
     if (now - this.#lastStart < due - now) return;
     this.#cancel?.();
@@ -116,37 +104,37 @@ export class ServerProber {
   }
 
   #due(): number {
-    const due = this.#dueAfter(this.#lastStart);
-    return due === this.#hadEarly ? this.#dueAfter(due) : due;
+    const due = this.options.dueAfter(this.#lastStart);
+    return due === this.#hadEarly ? this.options.dueAfter(due) : due;
   }
 
   #lane(): Lane {
-    const app = this.#isViewed() ? 'viewed' : 'unviewed';
+    const app = this.options.isViewed() ? 'viewed' : 'unviewed';
     return `${app} ${this.#isSlow ? 'slow' : 'responsive'}`;
   }
 
   #turn(insteadOf?: number): void {
     this.#hadEarly = insteadOf;
-    this.#ticket = this.#limiter.enter(this.#lane(), ticket => {
+    this.#ticket = this.options.limiter.enter(this.#lane(), ticket => {
       void this.#run(ticket);
     });
   }
 
   async #run(ticket: Ticket): Promise<void> {
-    this.#lastStart = this.#clock.elapsed();
+    this.#lastStart = this.options.clock.elapsed();
     const waiting = this.#waiting.splice(0);
     let isSilent = false;
-    this.#cancel = this.#clock.after(SILENT_MS, () => {
+    this.#cancel = this.options.clock.after(SILENT_MS, () => {
       isSilent = true;
       this.#isSlow = true;
       ticket.move(this.#lane());
-      this.#onSilence();
+      this.options.onSilence();
     });
     try {
       const probe = await this.#probe(this.#stop.signal);
-      if (!this.#stop.signal.aborted) this.#onProbe(probe);
+      if (!this.#stop.signal.aborted) this.options.onProbe(probe);
     } catch (error) {
-      this.#onError(error as Error);
+      this.options.onError(error as Error);
     } finally {
       this.#isSlow = isSilent;
       this.#ticket = undefined;

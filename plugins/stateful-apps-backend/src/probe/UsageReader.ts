@@ -86,10 +86,6 @@ function volumesOf(ref: AppRef, { pods, claims }: AppVolumes): PodVolume[] {
  * one request to Prometheus or, without it, one per node.
  */
 export class UsageReader {
-  readonly #gateway: Gateway;
-  readonly #cluster: GatewayCluster;
-  readonly #clock: Clock;
-  readonly #onUsage: (ref: AppRef) => void;
   readonly #apps = new Map<string, TrackedApp>();
   readonly #prometheus?: Source;
   readonly #nodes = new Map<string, Source>();
@@ -99,18 +95,16 @@ export class UsageReader {
   #runningNodes = 0;
   #cancel?: () => void;
 
-  constructor(options: {
-    gateway: Gateway;
-    cluster: GatewayCluster;
-    clock: Clock;
-    viewers: ViewerTracker;
-    /** Called when this app has new usage data. */
-    onUsage: (ref: AppRef) => void;
-  }) {
-    this.#gateway = options.gateway;
-    this.#cluster = options.cluster;
-    this.#clock = options.clock;
-    this.#onUsage = options.onUsage;
+  constructor(
+    private readonly options: {
+      gateway: Gateway;
+      cluster: GatewayCluster;
+      clock: Clock;
+      viewers: ViewerTracker;
+      /** Called when this app has new usage data. */
+      onUsage: (ref: AppRef) => void;
+    },
+  ) {
     if (options.cluster.volumeStats) this.#prometheus = newSource();
     this.#unsubscribe = options.viewers.subscribe(ref => this.#onViewer(ref));
     this.#plan();
@@ -118,7 +112,7 @@ export class UsageReader {
 
   /** Sets the volumes to sample for an app. */
   track(ref: AppRef, objects: AppVolumes): void {
-    if (!this.#prometheus && !this.#cluster.nodeStats) return;
+    if (!this.#prometheus && !this.options.cluster.nodeStats) return;
     const id = stringifyAppRef(ref);
     const volumes = volumesOf(ref, objects);
     const samples = this.#apps.get(id)?.samples ?? new Map();
@@ -146,7 +140,7 @@ export class UsageReader {
 
   /** Why an app's volume usage is unknown, if a source has not reported it. */
   unknown(ref: AppRef): string | undefined {
-    if (!this.#prometheus && !this.#cluster.nodeStats) {
+    if (!this.#prometheus && !this.options.cluster.nodeStats) {
       return 'Volume usage requires usage.prometheus or usage.kubeletStats in statefulApps.clusters.';
     }
     const app = this.#apps.get(stringifyAppRef(ref));
@@ -176,14 +170,14 @@ export class UsageReader {
 
   /** With both sources enabled, the kubelets stand in while Prometheus fails. */
   #usesNodes(): boolean {
-    if (!this.#cluster.nodeStats) return false;
+    if (!this.options.cluster.nodeStats) return false;
     if (!this.#prometheus) return true;
     const { problem } = this.#prometheus;
     return problem !== undefined && problem !== NOT_READ;
   }
 
   #plan(): void {
-    this.#cancel = this.#clock.after(TICK_MS, () => {
+    this.#cancel = this.options.clock.after(TICK_MS, () => {
       const used = new Set([...this.#apps.values()].flatMap(nodesOf));
       for (const node of this.#nodes.keys()) {
         if (!used.has(node)) this.#nodes.delete(node);
@@ -209,7 +203,7 @@ export class UsageReader {
   #readDue(): void {
     if (this.#stop.signal.aborted || this.#apps.size === 0) return;
     const isDue = ({ isRunning, askedAt, intervalMs }: Source) =>
-      !isRunning && askedAt + intervalMs <= this.#clock.now();
+      !isRunning && askedAt + intervalMs <= this.options.clock.now();
     if (this.#prometheus && isDue(this.#prometheus)) {
       void this.#readPrometheus(this.#prometheus);
     }
@@ -225,8 +219,10 @@ export class UsageReader {
   async #readPrometheus(source: Source): Promise<void> {
     const stats = await this.#request(source, async signal =>
       parseVolumeStats(
-        await this.#gateway.volumeStats?.(this.#cluster.name, { signal }),
-        this.#clock.now(),
+        await this.options.gateway.volumeStats?.(this.options.cluster.name, {
+          signal,
+        }),
+        this.options.clock.now(),
       ),
     ).catch(error => {
       source.problem = `Cannot read volume usage: ${toError(error).message}`;
@@ -245,7 +241,9 @@ export class UsageReader {
     this.#runningNodes += 1;
     const stats = await this.#request(source, async signal =>
       parseNodeStats(
-        await this.#gateway.nodeStats(this.#cluster.name, name, { signal }),
+        await this.options.gateway.nodeStats(this.options.cluster.name, name, {
+          signal,
+        }),
       ),
     ).catch(error => {
       const isDenied =
@@ -273,7 +271,7 @@ export class UsageReader {
     send: (signal: AbortSignal) => Promise<T>,
   ): Promise<T> {
     source.isRunning = true;
-    source.askedAt = this.#clock.now();
+    source.askedAt = this.options.clock.now();
     source.intervalMs = INTERVAL_MS;
     try {
       const result = await send(this.#stop.signal);
@@ -293,9 +291,11 @@ export class UsageReader {
       const sample = sampleOf(volume);
       if (!sample) continue;
       if (!samples.has(volume.key)) samples.set(volume.key, new UsageSamples());
-      samples.get(volume.key)!.add(sample, volume.claim, this.#clock.now());
+      samples
+        .get(volume.key)!
+        .add(sample, volume.claim, this.options.clock.now());
     }
-    this.#onUsage(ref);
+    this.options.onUsage(ref);
   }
 }
 

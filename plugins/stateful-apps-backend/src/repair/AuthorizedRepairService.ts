@@ -64,27 +64,19 @@ function requires(
  * everything.
  */
 export class AuthorizedRepairService implements RepairService {
-  readonly #inner: RepairService;
-  readonly #settings: RepairSettings;
-  readonly #auth: AuthService;
-  readonly #authorizer: AppAuthorizer;
-  readonly #inputs: InputsSource;
   readonly #logs: LogsAccess;
 
-  constructor(options: {
-    inner: RepairService;
-    settings: RepairSettings;
-    auth: AuthService;
-    authorizer: AppAuthorizer;
-    inputs: InputsSource;
-    isPolicyAsked: boolean;
-  }) {
+  constructor(
+    private readonly options: {
+      inner: RepairService;
+      settings: RepairSettings;
+      auth: AuthService;
+      authorizer: AppAuthorizer;
+      inputs: InputsSource;
+      isPolicyAsked: boolean;
+    },
+  ) {
     this.#logs = new LogsAccess(options);
-    this.#inputs = options.inputs;
-    this.#inner = options.inner;
-    this.#settings = options.settings;
-    this.#auth = options.auth;
-    this.#authorizer = options.authorizer;
   }
 
   async plan(
@@ -98,7 +90,7 @@ export class AuthorizedRepairService implements RepairService {
     // This plan shows objects that are read with the create credential.
     if (missingAccess && requires(request, 'change'))
       throw new NotAllowedError(missingAccess);
-    const plan = await this.#inner.plan(ref, request, call);
+    const plan = await this.options.inner.plan(ref, request, call);
     const denied =
       missingAccess ??
       (isService
@@ -121,7 +113,10 @@ export class AuthorizedRepairService implements RepairService {
     if (approval.request.repair === 'finish')
       await this.#requireFinished(ref, approval, call);
     const checked = await this.#withoutUnusedConsent(ref, approval, call);
-    return this.#present(await this.#inner.start(ref, checked, call), call);
+    return this.#present(
+      await this.options.inner.start(ref, checked, call),
+      call,
+    );
   }
 
   async list(
@@ -131,11 +126,9 @@ export class AuthorizedRepairService implements RepairService {
   ): Promise<RepairsView> {
     await this.#requireRead(ref, call);
     if (!isTask(call)) await this.#admitService(ref, call);
-    const all = await this.#inner.list(ref, call, cursor);
-    const { readsEarlier, present } = await this.#authorizer.readableSets(
-      ref,
-      call.credentials,
-    );
+    const all = await this.options.inner.list(ref, call, cursor);
+    const { readsEarlier, present } =
+      await this.options.authorizer.readableSets(ref, call.credentials);
     const decisions = new Map<string, Promise<boolean>>();
     const repairs = await Promise.all(
       all.repairs
@@ -150,21 +143,22 @@ export class AuthorizedRepairService implements RepairService {
     const view = { repairs, ...(hasMore && { nextCursor: all.nextCursor }) };
     const off = await this.#denialReason(EXECUTE, ref, call);
     if (off === undefined) return view;
-    const isOffForAll = repairDisabledReason(this.#settings, ref) !== undefined;
+    const isOffForAll =
+      repairDisabledReason(this.options.settings, ref) !== undefined;
     return { ...view, off, isOffForAll };
   }
 
   async get(ref: AppRef, id: string, call: RepairCall): Promise<RepairRun> {
     await this.#requireRead(ref, call);
     if (!isTask(call)) await this.#admitService(ref, call);
-    const run = await this.#inner.get(ref, id, call);
+    const run = await this.options.inner.get(ref, id, call);
     await this.#requireRead(ref, call, run.setUid);
     return this.#present(run, call);
   }
 
   async cancel(ref: AppRef, id: string, call: RepairCall): Promise<RepairRun> {
     await this.#requirePermission(EXECUTE, ref, call);
-    const { setUid, approvedBy } = await this.#inner.get(ref, id, call);
+    const { setUid, approvedBy } = await this.options.inner.get(ref, id, call);
     if (
       (await this.#admitService(ref, call)) &&
       approvedBy !== callerOf(call.credentials)
@@ -173,7 +167,7 @@ export class AuthorizedRepairService implements RepairService {
         'A service token can cancel only its own runs.',
       );
     await this.#requirePermission(EXECUTE, ref, call, setUid);
-    return this.#present(await this.#inner.cancel(ref, id, call), call);
+    return this.#present(await this.options.inner.cancel(ref, id, call), call);
   }
 
   async listBackups(
@@ -183,7 +177,7 @@ export class AuthorizedRepairService implements RepairService {
   ): Promise<RepairBackupsView> {
     await this.#admitService(ref, call);
     const { setUid } = await this.get(ref, id, call);
-    const view = await this.#inner.listBackups(ref, id, call);
+    const view = await this.options.inner.listBackups(ref, id, call);
     const off = await this.#denialReason(DOWNLOAD, ref, call, setUid);
     return { ...view, ...(off !== undefined && { off }) };
   }
@@ -197,9 +191,9 @@ export class AuthorizedRepairService implements RepairService {
     // Checked first, so that a caller without the permission cannot learn which
     // repairs exist.
     await this.#requirePermission(DOWNLOAD, ref, call);
-    const { setUid } = await this.#inner.get(ref, id, call);
+    const { setUid } = await this.options.inner.get(ref, id, call);
     await this.#requirePermission(DOWNLOAD, ref, call, setUid);
-    return this.#inner.readBackup(ref, id, name, call);
+    return this.options.inner.readBackup(ref, id, name, call);
   }
 
   /**
@@ -246,7 +240,7 @@ export class AuthorizedRepairService implements RepairService {
     { request, planId }: RepairApproval,
     call: RepairCall,
   ): Promise<void> {
-    const plan = await this.#inner.plan(ref, request, call);
+    const plan = await this.options.inner.plan(ref, request, call);
     const denied = await this.#whyNoData(ref, request, plan, call);
     if (denied) throw new NotAllowedError(denied);
     if (
@@ -266,7 +260,12 @@ export class AuthorizedRepairService implements RepairService {
     { credentials }: RepairCall,
   ): Promise<string | undefined> {
     return 'snapshot' in request && loss?.isForeignBackup
-      ? this.#authorizer.refusalOf(DOWNLOAD, ref, credentials, EARLIER_APP)
+      ? this.options.authorizer.refusalOf(
+          DOWNLOAD,
+          ref,
+          credentials,
+          EARLIER_APP,
+        )
       : undefined;
   }
 
@@ -276,7 +275,7 @@ export class AuthorizedRepairService implements RepairService {
     { credentials }: RepairCall,
   ): Promise<string | undefined> {
     return requires(request, 'restore')
-      ? this.#authorizer.refusalOf(
+      ? this.options.authorizer.refusalOf(
           statefulAppsBackupRestorePermission,
           ref,
           credentials,
@@ -292,7 +291,7 @@ export class AuthorizedRepairService implements RepairService {
   ): Promise<RepairApproval> {
     const { request, acceptsForeignBackup } = approval;
     if (!acceptsForeignBackup || !('snapshot' in request)) return approval;
-    const plan = await this.#inner.plan(ref, request, call);
+    const plan = await this.options.inner.plan(ref, request, call);
     const denied = await this.#whyNoSnapshot(ref, request, plan, call);
     if (denied) throw new NotAllowedError(denied);
     return { ...approval, acceptsForeignBackup: plan.loss?.isForeignBackup };
@@ -310,7 +309,7 @@ export class AuthorizedRepairService implements RepairService {
     const isAnyChange = requires(request, 'change');
     if (!isAnyChange && !requires(request, 'change-repository'))
       return undefined;
-    const inputs = this.#inputs.inputsOf(ref);
+    const inputs = this.options.inputs.inputsOf(ref);
     const running = inputs && consulImage(inputs);
     if (
       !isAnyChange &&
@@ -320,10 +319,13 @@ export class AuthorizedRepairService implements RepairService {
         parseImage(resolveImage(request.image, running)).repository
     )
       return undefined;
-    const mayCreate = await this.#authorizer.matcher(CREATE, credentials);
+    const mayCreate = await this.options.authorizer.matcher(
+      CREATE,
+      credentials,
+    );
     const mayChange =
       isCreatorOf(inputs?.statefulSet, credentials) ||
-      (await this.#authorizer.refusalOf(DELETE, ref, credentials)) ===
+      (await this.options.authorizer.refusalOf(DELETE, ref, credentials)) ===
         undefined;
     if (mayChange && mayCreate({ ref, owners: [] })) return undefined;
     return `Permission denied: changing the ${
@@ -339,7 +341,7 @@ export class AuthorizedRepairService implements RepairService {
     setUid?: string,
   ): Promise<void> {
     const permission = statefulAppsAppReadPermission;
-    const why = await this.#authorizer.refusalOf(
+    const why = await this.options.authorizer.refusalOf(
       permission,
       ref,
       credentials,
@@ -365,7 +367,7 @@ export class AuthorizedRepairService implements RepairService {
     call: RepairCall,
     request?: RepairRequest,
   ): Promise<boolean> {
-    if (this.#auth.isPrincipal(call.credentials, 'user')) return false;
+    if (this.options.auth.isPrincipal(call.credentials, 'user')) return false;
     await this.#requirePermission(EXECUTE, ref, call);
     const why = request && whyNotForServices(request);
     if (why) throw new NotAllowedError(why);
@@ -378,11 +380,11 @@ export class AuthorizedRepairService implements RepairService {
     { credentials }: RepairCall,
     setUid?: string,
   ): Promise<string | undefined> {
-    const off = repairDisabledReason(this.#settings, ref);
+    const off = repairDisabledReason(this.options.settings, ref);
     if (off !== undefined) return off;
     return (
       whyNotGranted(permission.name, credentials) ??
-      this.#authorizer.refusalOf(permission, ref, credentials, setUid)
+      this.options.authorizer.refusalOf(permission, ref, credentials, setUid)
     );
   }
 }

@@ -70,52 +70,24 @@ function refusalOf({ refusedBy, guards }: RepairPlan): string {
  * decorator handles authorization.
  */
 export class DefaultRepairService implements RepairService {
-  readonly #apps: AppLookup;
-  readonly #clusters: ClusterDirectory;
-  readonly #leases: PlanInputs;
-  readonly #dryRunner?: DryRunner;
-  readonly #viewers: ViewerTracker;
-  readonly #journal: RepairJournal;
-  readonly #backups: RepairBackups;
-  readonly #restoreSource?: RestoreSource;
-  readonly #gateway: Pick<RepairGateway, 'run' | 'reviewAccess'>;
-  readonly #executor: Pick<RepairExecutor, 'wake'>;
-  readonly #timeline: Pick<TimelineRecorder, 'record'>;
-  readonly #runs?: RunLookup;
-  readonly #auth: AuthService;
-  readonly #clock: Clock;
-
-  constructor(options: {
-    apps: AppLookup;
-    clusters: ClusterDirectory;
-    leases: PlanInputs;
-    dryRunner?: DryRunner;
-    viewers: ViewerTracker;
-    journal: RepairJournal;
-    backups: RepairBackups;
-    restoreSource?: RestoreSource;
-    repairGateway: Pick<RepairGateway, 'run' | 'reviewAccess'>;
-    executor: Pick<RepairExecutor, 'wake'>;
-    timeline: Pick<TimelineRecorder, 'record'>;
-    runs?: RunLookup;
-    auth: AuthService;
-    clock: Clock;
-  }) {
-    this.#runs = options.runs;
-    this.#apps = options.apps;
-    this.#clusters = options.clusters;
-    this.#leases = options.leases;
-    this.#dryRunner = options.dryRunner;
-    this.#viewers = options.viewers;
-    this.#journal = options.journal;
-    this.#backups = options.backups;
-    this.#restoreSource = options.restoreSource;
-    this.#gateway = options.repairGateway;
-    this.#executor = options.executor;
-    this.#timeline = options.timeline;
-    this.#auth = options.auth;
-    this.#clock = options.clock;
-  }
+  constructor(
+    private readonly options: {
+      apps: AppLookup;
+      clusters: ClusterDirectory;
+      leases: PlanInputs;
+      dryRunner?: DryRunner;
+      viewers: ViewerTracker;
+      journal: RepairJournal;
+      backups: RepairBackups;
+      restoreSource?: RestoreSource;
+      repairGateway: Pick<RepairGateway, 'run' | 'reviewAccess'>;
+      executor: Pick<RepairExecutor, 'wake'>;
+      timeline: Pick<TimelineRecorder, 'record'>;
+      runs?: RunLookup;
+      auth: AuthService;
+      clock: Clock;
+    },
+  ) {}
 
   async plan(
     ref: AppRef,
@@ -128,7 +100,7 @@ export class DefaultRepairService implements RepairService {
       ...plan,
       ...(missingAccess && { missingAccess }),
       id: planIdOf(plan),
-      asOf: this.#clusters.asOf(ref.cluster, ref.namespace),
+      asOf: this.options.clusters.asOf(ref.cluster, ref.namespace),
     };
   }
 
@@ -142,27 +114,27 @@ export class DefaultRepairService implements RepairService {
     const approved = { ref, planId, approvedBy };
     // Check for a repeated request first: a started repair changes the app, and
     // with it the plan.
-    const before = await this.#journal.find(ref, id);
+    const before = await this.options.journal.find(ref, id);
     if (before) return requireSameApproval(before, approved);
     const plan = await this.#approvedPlan(ref, approval, call);
     const run: RepairRun = {
       id,
       ref,
-      setUid: appUidOf(this.#apps.record(ref).statefulSet),
+      setUid: appUidOf(this.options.apps.record(ref).statefulSet),
       request,
       plan,
       state: 'running',
       steps: plan.steps.map(() => ({ notes: [] })),
       approvedBy,
       reason,
-      approvedAt: isoTime(this.#clock),
+      approvedAt: isoTime(this.options.clock),
       isCancelled: false,
     };
-    const begun = await this.#journal.add(run);
+    const begun = await this.options.journal.add(run);
     if (begun === run) {
-      await this.#runs?.refresh();
-      await this.#timeline.record(ref, describeRepair(run));
-      this.#executor.wake();
+      await this.options.runs?.refresh();
+      await this.options.timeline.record(ref, describeRepair(run));
+      this.options.executor.wake();
       return run;
     }
     if (begun.id === id) return requireSameApproval(begun, approved);
@@ -174,13 +146,15 @@ export class DefaultRepairService implements RepairService {
     _call: RepairCall,
     cursor?: string,
   ): Promise<RepairsView> {
-    const before = cursor ? await this.#journal.find(ref, cursor) : undefined;
+    const before = cursor
+      ? await this.options.journal.find(ref, cursor)
+      : undefined;
     if (cursor && !before) {
       throw new InputError(
         'The cursor is unknown or has expired. Request the first page again.',
       );
     }
-    const found = await this.#journal.list(ref, {
+    const found = await this.options.journal.list(ref, {
       limit: PAGE_SIZE + 1,
       before,
     });
@@ -191,20 +165,20 @@ export class DefaultRepairService implements RepairService {
   }
 
   async get(ref: AppRef, id: string): Promise<RepairRun> {
-    const run = await this.#journal.find(ref, id);
+    const run = await this.options.journal.find(ref, id);
     if (run) return this.#withNext(run);
     throw new NotFoundError(`${stringifyAppRef(ref)} has no repair ${id}.`);
   }
 
   async cancel(ref: AppRef, id: string): Promise<RepairRun> {
     await this.get(ref, id);
-    await this.#journal.cancel(id);
+    await this.options.journal.cancel(id);
     return this.get(ref, id);
   }
 
   async listBackups(ref: AppRef, id: string): Promise<RepairBackupsView> {
     await this.get(ref, id);
-    return { backups: await this.#backups.list(id) };
+    return { backups: await this.options.backups.list(id) };
   }
 
   async readBackup(
@@ -213,9 +187,9 @@ export class DefaultRepairService implements RepairService {
     name: string,
   ): Promise<AsyncIterable<Uint8Array>> {
     await this.get(ref, id);
-    const bytes = await this.#backups.read(id, name);
+    const bytes = await this.options.backups.read(id, name);
     if (bytes) return bytes;
-    const all = await this.#backups.list(id);
+    const all = await this.options.backups.list(id);
     throw new NotFoundError(
       all.length > 0
         ? `Repair ${id} has no file ${name}. Its files are: ${all
@@ -228,8 +202,8 @@ export class DefaultRepairService implements RepairService {
   /** Assesses the app again, because the stored status can predate the end of the run. */
   async #withNext(run: RepairRun): Promise<RepairRun> {
     if (run.state === 'running' || run.state === 'done') return run;
-    const activity = selectRuns(await this.#journal.list(run.ref));
-    const inputs = this.#apps.findInputs(run.ref);
+    const activity = selectRuns(await this.options.journal.list(run.ref));
+    const inputs = this.options.apps.findInputs(run.ref);
     if (
       activity.latest?.id !== run.id ||
       !inputs ||
@@ -251,11 +225,14 @@ export class DefaultRepairService implements RepairService {
   ): Promise<string | undefined> {
     if (plan.refusedBy || !findOperation(repair)?.needsNewerRole)
       return undefined;
-    const inputs = this.#apps.inputsOf(ref);
+    const inputs = this.options.apps.inputsOf(ref);
     // With repairs disabled, the review fails, and the plan is for its commands.
-    const missing = await findForbidden(this.#gateway, ref, inputs, plan).catch(
-      () => undefined,
-    );
+    const missing = await findForbidden(
+      this.options.repairGateway,
+      ref,
+      inputs,
+      plan,
+    ).catch(() => undefined);
     return missing && `${missing}.`;
   }
 
@@ -268,14 +245,14 @@ export class DefaultRepairService implements RepairService {
     const plan = await this.#planNow(ref, approval.request, call, true);
     const name = stringifyAppRef(ref);
     const refusal = refusalOf(plan);
-    requireFresh(ref, plan, approval, this.#clock.now());
+    requireFresh(ref, plan, approval, this.options.clock.now());
     if (planIdOf(plan) !== approval.planId) {
       throw new ConflictError(
         `The plan for ${name} has changed because the app's state has changed. Review it again.${refusal} Nothing was changed.`,
       );
     }
     const forUsers =
-      !this.#auth.isPrincipal(call.credentials, 'user') &&
+      !this.options.auth.isPrincipal(call.credentials, 'user') &&
       whyNotForServices(approval.request, plan);
     if (forUsers) throw new NotAllowedError(forUsers);
     requireConsent(ref, plan, approval);
@@ -285,9 +262,9 @@ export class DefaultRepairService implements RepairService {
       );
     }
     await assertClusterAccess(
-      this.#gateway,
+      this.options.repairGateway,
       ref,
-      this.#apps.inputsOf(ref),
+      this.options.apps.inputsOf(ref),
       plan,
     );
     return plan;
@@ -300,27 +277,30 @@ export class DefaultRepairService implements RepairService {
     isApproval = false,
   ): Promise<RepairPlan> {
     // Apps with a viewer are probed more often.
-    this.#viewers.touch(ref);
-    const known = await this.#apps.freshInputsOf(ref);
+    this.options.viewers.touch(ref);
+    const known = await this.options.apps.freshInputsOf(ref);
     const inputs =
       request.repair === 'restore'
         ? known
-        : await this.#leases.addTo(known, request);
+        : await this.options.leases.addTo(known, request);
     const plan =
       request.repair === 'restore'
         ? await planWithMemory(
-            { gateway: this.#gateway, journal: this.#journal },
+            {
+              gateway: this.options.repairGateway,
+              journal: this.options.journal,
+            },
             inputs,
             request,
             await this.#backupOf(ref, request, call),
           )
         : planRepair(inputs, request);
     const checked =
-      plan && (await this.#dryRunner?.addTo(plan, inputs, isApproval));
+      plan && (await this.options.dryRunner?.addTo(plan, inputs, isApproval));
     if (plan)
       return withWaysForward(checked ?? plan, request, {
         inputs,
-        view: this.#apps.record(ref).view,
+        view: this.options.apps.record(ref).view,
       });
     throw new NotFoundError(
       request.repair === 'quorum'
@@ -339,11 +319,11 @@ export class DefaultRepairService implements RepairService {
     { backup }: RestoreRequest,
     { credentials }: RepairCall,
   ): Promise<BackupView> {
-    if (!this.#restoreSource) {
+    if (!this.options.restoreSource) {
       throw new NotAllowedError(
         'Backups are disabled, so there is nothing to restore. Set `statefulApps.backups.enabled` and `permission.enabled` to `true`.',
       );
     }
-    return this.#restoreSource.resolveBackup(ref, backup, credentials);
+    return this.options.restoreSource.resolveBackup(ref, backup, credentials);
   }
 }

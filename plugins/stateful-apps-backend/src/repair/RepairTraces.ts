@@ -31,33 +31,28 @@ type Trace = Pick<AppInputs, 'savedAt' | 'leftOut' | 'discarded'>;
  * so that callers never wait for the database.
  */
 export class RepairTraces {
-  readonly #knex: Knex;
-  readonly #clock: Pick<Clock, 'elapsed'>;
-  readonly #logger: LoggerService;
   #known?: ReadonlyMap<string, Trace>;
   #readAt = -Infinity;
 
-  constructor(options: {
-    /** From `openDatabase`. */
-    knex: Knex;
-    clock: Pick<Clock, 'elapsed'>;
-    logger: LoggerService;
-  }) {
-    this.#knex = options.knex;
-    this.#clock = options.clock;
-    this.#logger = options.logger;
-  }
+  constructor(
+    private readonly options: {
+      /** From `openDatabase`. */
+      knex: Knex;
+      clock: Pick<Clock, 'elapsed'>;
+      logger: LoggerService;
+    },
+  ) {}
 
   /**
    * The last values read, or nothing before the first read. Refreshes them in
    * the background.
    */
   of(ref: AppRef): Trace {
-    const now = this.#clock.elapsed();
+    const now = this.options.clock.elapsed();
     if (now - this.#readAt >= READ_AGAIN_MS) {
       this.#readAt = now;
       this.#read().catch(error => {
-        this.#logger.warn(
+        this.options.logger.warn(
           'Cannot read repair backups and excluded servers from the database. Retrying shortly.',
           error,
         );
@@ -68,9 +63,8 @@ export class RepairTraces {
   }
 
   async #read(): Promise<void> {
-    const rows: Array<AppRef & { made_at: string }> = await this.#knex(
-      'repair_backups',
-    )
+    const rows: Array<AppRef & { made_at: string }> = await this.options
+      .knex('repair_backups')
       .join('repairs', 'repairs.id', 'repair_backups.repair_id')
       .whereNotNull('repair_backups.sha256')
       .orderBy('repair_backups.made_at')
@@ -84,7 +78,7 @@ export class RepairTraces {
         { savedAt },
       ]),
     );
-    const journal = new DatabaseRepairJournal(this.#knex);
+    const journal = new DatabaseRepairJournal(this.options.knex);
     for (const { ref, nodeIds } of await journal.leftOut()) {
       const app = stringifyAppRef(ref);
       const { leftOut = [], ...trace } = known.get(app) ?? {};
@@ -95,7 +89,8 @@ export class RepairTraces {
   }
 
   async #addDiscarded(known: Map<string, Trace>): Promise<void> {
-    const rows = await this.#knex('repairs')
+    const rows = await this.options
+      .knex('repairs')
       .whereNot('state', 'stopped')
       .where(query => {
         for (const repair of DISCARDING)

@@ -13,19 +13,13 @@ const MAX_CLAIMS = 20;
  * Finds apps by name, or throws an error that explains why an app is missing.
  */
 export class AppLookup {
-  readonly #store: AppStore;
-  readonly #clusters: ClusterDirectory;
-  readonly #inputs: InputsSource;
-
-  constructor(options: {
-    store: AppStore;
-    clusters: ClusterDirectory;
-    inputs: InputsSource;
-  }) {
-    this.#store = options.store;
-    this.#clusters = options.clusters;
-    this.#inputs = options.inputs;
-  }
+  constructor(
+    private readonly options: {
+      store: AppStore;
+      clusters: ClusterDirectory;
+      inputs: InputsSource;
+    },
+  ) {}
 
   /**
    * @throws like `record`, and ServiceUnavailableError while the app is being
@@ -33,7 +27,7 @@ export class AppLookup {
    */
   inputsOf(ref: AppRef): AppInputs {
     this.record(ref);
-    const inputs = this.#inputs.inputsOf(ref);
+    const inputs = this.options.inputs.inputsOf(ref);
     if (inputs) return inputs;
     throw new ServiceUnavailableError(
       `${stringifyAppRef(ref)} is reloading. Try again in a moment.`,
@@ -42,12 +36,12 @@ export class AppLookup {
 
   /** Like `inputsOf`, but `undefined` if the app is not tracked. */
   findInputs(ref: AppRef): AppInputs | undefined {
-    return this.#inputs.inputsOf(ref);
+    return this.options.inputs.inputsOf(ref);
   }
 
   /** Like `inputsOf`, but with a full, recent probe of each server. */
   async freshInputsOf(ref: AppRef): Promise<AppInputs> {
-    await this.#inputs.probeInFull?.(ref);
+    await this.options.inputs.probeInFull?.(ref);
     return this.inputsOf(ref);
   }
 
@@ -56,23 +50,23 @@ export class AppLookup {
    * whether the app exists.
    */
   record(ref: AppRef): AppRecord {
-    const record = this.#store.get(ref);
+    const record = this.options.store.get(ref);
     if (record) return record;
     const name = stringifyAppRef(ref);
-    const status = this.#clusters.status(ref.cluster, ref.namespace);
+    const status = this.options.clusters.status(ref.cluster, ref.namespace);
     if (!status) {
-      const [problem] = this.#clusters.problems();
+      const [problem] = this.options.clusters.problems();
       if (problem) {
         throw new ServiceUnavailableError(`Cannot read ${name}: ${problem}`);
       }
-      if (this.#clusters.isLoading()) {
+      if (this.options.clusters.isLoading()) {
         throw new ServiceUnavailableError(
           `${name} is not known yet because clusters are still loading. Try again in a moment.`,
         );
       }
       throw new NotFoundError(
         `There is no cluster ${ref.cluster}. ${
-          this.#clusters.statuses().length > 0
+          this.options.clusters.statuses().length > 0
             ? 'The fleet page lists the watched clusters that you can access.'
             : 'No cluster is watched. Check kubernetes.clusterLocatorMethods, and statefulApps.watch.clusters if it is set.'
         }`,
@@ -85,7 +79,7 @@ export class AppLookup {
         }`,
       );
     }
-    if (this.#clusters.isPending(ref)) {
+    if (this.options.clusters.isPending(ref)) {
       throw new ServiceUnavailableError(
         `${name} is still loading. Try again in a moment.`,
       );
@@ -97,8 +91,11 @@ export class AppLookup {
             .join(', ')}${names.length > MAX_CLAIMS ? ' and more' : ''}.`
         : '';
     const advice =
-      remaining('PVCs', this.#clusters.claimsLeftBy?.(ref)) +
-        remaining('VolumeSnapshots', this.#clusters.snapshotsLeftBy?.(ref)) ||
+      remaining('PVCs', this.options.clusters.claimsLeftBy?.(ref)) +
+        remaining(
+          'VolumeSnapshots',
+          this.options.clusters.snapshotsLeftBy?.(ref),
+        ) ||
       ` Check the name with kubectl get statefulsets -n ${ref.namespace}.`;
     throw new NotFoundError(
       `There is no StatefulSet ${ref.name} in namespace ${ref.namespace} of cluster ${ref.cluster}.${advice}`,

@@ -13,28 +13,24 @@ const GAP_MS = 200;
 export class AssessmentScheduler {
   readonly ref: AppRef;
   readonly uid: string;
-  readonly #clock: Clock;
-  readonly #queue: SlicedQueue;
-  readonly #run: () => void;
   #lastRun = -Infinity;
   #due?: { at: number; cancel: () => void };
   #isUrgent = false;
   #isQueued = false;
   #ended = false;
 
-  constructor(options: {
-    ref: AppRef;
-    uid: string;
-    clock: Clock;
-    queue: SlicedQueue;
-    /** Assesses the app. */
-    run: () => void;
-  }) {
+  constructor(
+    private readonly options: {
+      ref: AppRef;
+      uid: string;
+      clock: Clock;
+      queue: SlicedQueue;
+      /** Assesses the app. */
+      run: () => void;
+    },
+  ) {
     this.ref = options.ref;
     this.uid = options.uid;
-    this.#clock = options.clock;
-    this.#queue = options.queue;
-    this.#run = options.run;
   }
 
   /**
@@ -43,7 +39,7 @@ export class AssessmentScheduler {
    */
   schedule(delayMs = 0): void {
     this.#isUrgent = true;
-    if (this.#isQueued) this.#queue.add(this.#turn, true);
+    if (this.#isQueued) this.options.queue.add(this.#turn, true);
     this.#schedule(delayMs);
   }
 
@@ -57,13 +53,13 @@ export class AssessmentScheduler {
 
   #schedule(delayMs: number): void {
     if (this.#ended) return;
-    const now = this.#clock.elapsed();
+    const now = this.options.clock.elapsed();
     const at = Math.max(now + delayMs, this.#lastRun + GAP_MS);
     if (this.#due && this.#due.at <= at) return;
     this.#due?.cancel();
-    const cancel = this.#clock.after(at - now, () => {
+    const cancel = this.options.clock.after(at - now, () => {
       this.#isQueued = true;
-      this.#queue.add(this.#turn, this.#isUrgent);
+      this.options.queue.add(this.#turn, this.#isUrgent);
     });
     this.#due = { at, cancel };
   }
@@ -78,7 +74,7 @@ export class AssessmentScheduler {
     this.#due = undefined;
     this.#isUrgent = false;
     this.#isQueued = false;
-    this.#lastRun = this.#clock.elapsed();
-    this.#run();
+    this.#lastRun = this.options.clock.elapsed();
+    this.options.run();
   };
 }

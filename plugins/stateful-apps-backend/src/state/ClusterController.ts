@@ -59,49 +59,39 @@ const FAILED_MS = 10_000;
  * freshness changes.
  */
 export class ClusterController {
-  readonly #cluster: GatewayCluster;
-  readonly #watcher: ClusterWatcher;
-  readonly #apps: AppStore;
-  readonly #history: HistoryRecorder;
   readonly #publisher: StatusPublisher;
   readonly prober: MemberProber;
   readonly #usage: UsageReader;
   readonly #causes?: CauseReader;
   readonly #origins: SetOrigins;
-  readonly #clock: Clock;
-  readonly #queue: SlicedQueue;
-  readonly #logger: LoggerService;
   readonly #tracked = new Map<string, AssessmentScheduler>();
   readonly #trackedByName = new Map<string, AssessmentScheduler>();
   readonly #assessor: AppAssessor;
-  readonly #inheritance?: InheritanceLookup;
   /** Apps whose last assessment failed, so that each failure is logged once. */
   readonly #failing = new Set<string>();
 
-  constructor(options: {
-    cluster: GatewayCluster;
-    watcher: ClusterWatcher;
-    apps: AppStore;
-    history: HistoryRecorder;
-    lineages?: Lineages;
-    timeline: TimelineRecorder;
-    prober: (onProbe: (ref: AppRef, delayMs: number) => void) => MemberProber;
-    usage: (onUsage: (ref: AppRef) => void) => UsageReader;
-    causes?: (onCause: (ref: AppRef) => void) => CauseReader;
-    repairs: RepairLookup;
-    runs?: RunLookup;
-    recreations?: Recreations;
-    backups?: BackupLookup;
-    inheritance?: InheritanceLookup;
-    defaultMetadata?: ObjectMetadata;
-    clock: Clock;
-    queue: SlicedQueue;
-    logger: LoggerService;
-  }) {
-    this.#cluster = options.cluster;
-    this.#watcher = options.watcher;
-    this.#apps = options.apps;
-    this.#history = options.history;
+  constructor(
+    private readonly options: {
+      cluster: GatewayCluster;
+      watcher: ClusterWatcher;
+      apps: AppStore;
+      history: HistoryRecorder;
+      lineages?: Lineages;
+      timeline: TimelineRecorder;
+      prober: (onProbe: (ref: AppRef, delayMs: number) => void) => MemberProber;
+      usage: (onUsage: (ref: AppRef) => void) => UsageReader;
+      causes?: (onCause: (ref: AppRef) => void) => CauseReader;
+      repairs: RepairLookup;
+      runs?: RunLookup;
+      recreations?: Recreations;
+      backups?: BackupLookup;
+      inheritance?: InheritanceLookup;
+      defaultMetadata?: ObjectMetadata;
+      clock: Clock;
+      queue: SlicedQueue;
+      logger: LoggerService;
+    },
+  ) {
     this.#publisher = new StatusPublisher(options);
     this.prober = options.prober((ref, delayMs) => this.requeue(ref, delayMs));
     this.#usage = options.usage(ref =>
@@ -120,21 +110,17 @@ export class ClusterController {
       causes: this.#causes,
       requeue: ref => this.requeue(ref),
     });
-    this.#inheritance = options.inheritance;
-    this.#clock = options.clock;
-    this.#queue = options.queue;
-    this.#logger = options.logger;
     this.refresh();
   }
 
   get watcher(): ClusterWatcher {
-    return this.#watcher;
+    return this.options.watcher;
   }
 
   /** Objects of these StatefulSets changed. */
   touch(uids: Iterable<string>): void {
     for (const uid of uids) {
-      const set = this.#watcher.store.get('statefulsets', uid);
+      const set = this.options.watcher.store.get('statefulsets', uid);
       if (set) this.#track(set);
       else this.#untrack(uid);
     }
@@ -143,7 +129,7 @@ export class ClusterController {
   /** Reassesses every app, because the freshness of the data or the API server's speed changed. */
   refresh(): void {
     this.prober.reschedule();
-    for (const set of this.#watcher.store.all('statefulsets')) {
+    for (const set of this.options.watcher.store.all('statefulsets')) {
       this.#track(set, app => app.scheduleWithOthers());
     }
   }
@@ -155,18 +141,18 @@ export class ClusterController {
 
   /** Whether the app exists but is not yet assessed. */
   isPending(ref: AppRef): boolean {
-    const { store } = this.#watcher;
+    const { store } = this.options.watcher;
     const set = store.find('statefulsets', ref.name, ref.namespace);
-    return set !== undefined && !this.#apps.get(ref);
+    return set !== undefined && !this.options.apps.get(ref);
   }
 
   /** Whether every StatefulSet that was read has been assessed. */
   isSettled(): boolean {
-    for (const { uid, name, namespace = '' } of this.#watcher.store.all(
+    for (const { uid, name, namespace = '' } of this.options.watcher.store.all(
       'statefulsets',
     )) {
-      const ref = { cluster: this.#cluster.name, namespace, name };
-      const isAssessed = this.#apps.get(ref)?.statefulSet.uid === uid;
+      const ref = { cluster: this.options.cluster.name, namespace, name };
+      const isAssessed = this.options.apps.get(ref)?.statefulSet.uid === uid;
       // The cluster's status reports namespaces that are loading or failed.
       if (!isAssessed && this.#hasEssentials(namespace)) return false;
     }
@@ -178,7 +164,7 @@ export class ClusterController {
    * app is not tracked.
    */
   inputsOf(ref: AppRef): AppInputs | undefined {
-    const { store } = this.#watcher;
+    const { store } = this.options.watcher;
     const app = this.#trackedByName.get(stringifyAppRef(ref));
     const set = app && this.#setOf(app.uid);
     return set && withWholeCluster(this.#assessor.gather(app, set), store);
@@ -197,7 +183,7 @@ export class ClusterController {
   stop(): void {
     for (const app of this.#tracked.values()) {
       app.end();
-      this.#inheritance?.forget(app.ref);
+      this.options.inheritance?.forget(app.ref);
     }
     this.prober.stop();
     this.#origins.stop();
@@ -218,7 +204,7 @@ export class ClusterController {
     // Until pods are loaded, a view would report them as missing.
     if (!this.#hasEssentials(set.namespace)) return;
     const ref: AppRef = {
-      cluster: this.#cluster.name,
+      cluster: this.options.cluster.name,
       namespace: set.namespace ?? '',
       name: set.name,
     };
@@ -226,13 +212,13 @@ export class ClusterController {
     const app = new AssessmentScheduler({
       ref,
       uid: set.uid,
-      clock: this.#clock,
-      queue: this.#queue,
+      clock: this.options.clock,
+      queue: this.options.queue,
       run: () => this.#assess(app),
     });
     this.#tracked.set(set.uid, app);
     this.#trackedByName.set(stringifyAppRef(ref), app);
-    this.#history.open(
+    this.options.history.open(
       ref,
       set.uid,
       () => app.schedule(),
@@ -246,12 +232,12 @@ export class ClusterController {
   }
 
   #setOf(uid: string): StatefulSetFacts | undefined {
-    const set = this.#watcher.store.get('statefulsets', uid);
+    const set = this.options.watcher.store.get('statefulsets', uid);
     return set && this.#origins.complete(set);
   }
 
   #hasEssentials(namespace: string | undefined): boolean {
-    return hasEssentials(this.#watcher.freshness({ namespace }));
+    return hasEssentials(this.options.watcher.freshness({ namespace }));
   }
 
   #untrack(uid: string, reason?: string): void {
@@ -262,17 +248,17 @@ export class ClusterController {
     this.#tracked.delete(uid);
     this.#assessor.forget(uid);
     this.#failing.delete(uid);
-    this.#history.close(uid);
+    this.options.history.close(uid);
     // A recreated StatefulSet of the same name may have replaced this one.
     const { ref } = app;
     const key = stringifyAppRef(ref);
     if (this.#trackedByName.get(key) !== app) return;
     this.#trackedByName.delete(key);
-    this.#requeueSiblings(this.#apps.get(ref)?.view);
-    this.#inheritance?.forget(ref);
+    this.#requeueSiblings(this.options.apps.get(ref)?.view);
+    this.options.inheritance?.forget(ref);
     this.#publisher.remove(
       ref,
-      reason ?? goneReason(this.#watcher, ref),
+      reason ?? goneReason(this.options.watcher, ref),
       reason ? undefined : uid,
       () => {
         this.prober.forget(ref);
@@ -301,7 +287,7 @@ export class ClusterController {
       this.#publisher.publish(observation);
       if (this.#failing.delete(uid)) {
         const name = stringifyAppRef(ref);
-        this.#logger.info(`StatefulSet ${name} can be assessed again.`);
+        this.options.logger.info(`StatefulSet ${name} can be assessed again.`);
       }
     } catch (error) {
       view = this.#failed(app, set, error as Error);
@@ -309,7 +295,7 @@ export class ClusterController {
     }
     const { state, reason } = view.verdict;
     this.prober.setHealthy(ref, state === 'healthy');
-    const shown = this.#apps.get(ref)?.view.verdict.state;
+    const shown = this.options.apps.get(ref)?.view.verdict.state;
     if (state !== 'healthy' || shown !== 'healthy') app.schedule(UNHEALTHY_MS);
     // If probes stall, the status must expire with the probes that it rests on.
     else app.scheduleWithOthers(this.prober.nextExpiryMs(ref));
@@ -326,14 +312,17 @@ export class ClusterController {
     if (!this.#failing.has(uid)) {
       this.#failing.add(uid);
       const name = stringifyAppRef(ref);
-      this.#logger.error(`StatefulSet ${name} could not be assessed.`, error);
+      this.options.logger.error(
+        `StatefulSet ${name} could not be assessed.`,
+        error,
+      );
     }
     app.schedule(FAILED_MS);
     const sources = {
-      freshness: this.#watcher.freshness({ namespace: ref.namespace }),
-      clock: this.#clock,
+      freshness: this.options.watcher.freshness({ namespace: ref.namespace }),
+      clock: this.options.clock,
       entityRefs: entityRefsOf(set),
     };
-    return unassessedView(ref, set, sources, this.#apps.revision);
+    return unassessedView(ref, set, sources, this.options.apps.revision);
   }
 }

@@ -53,74 +53,42 @@ const FULL_PROBE_WAIT_MS = 8_000;
  * cluster's status.
  */
 export class FleetController implements ClusterDirectory, InputsSource {
-  readonly #fleet: FleetWatcher;
-  readonly #gateway: Gateway;
-  readonly #apps: AppStore;
-  readonly #history: HistoryStore;
-  readonly #lineages?: Lineages;
-  readonly #timeline: TimelineRecorder;
-  readonly #viewers: ViewerTracker;
-  readonly #repairs: RepairLookup;
-  readonly #runs?: RunLookup;
-  readonly #recreations?: Recreations;
-  readonly #backups?: BackupLookup;
-  readonly #inheritance?: InheritanceLookup;
-  readonly #defaultMetadata?: ObjectMetadata;
   readonly #providers: readonly MemberParser[];
-  readonly #onProbe?: (cluster: string, probe: Probe) => void;
-  readonly #faults?: readonly StartupFault[];
-  readonly #clock: Clock;
-  readonly #logger: LoggerService;
   readonly #queue: SlicedQueue;
   readonly #controllers = new Map<string, ClusterController>();
   readonly #listeners = new Set<() => void>();
   readonly #unsubscribe: Array<() => void>;
 
-  constructor(options: {
-    fleet: FleetWatcher;
-    gateway: Gateway;
-    apps: AppStore;
-    history: HistoryStore;
-    lineages?: Lineages;
-    timeline: TimelineRecorder;
-    viewers: ViewerTracker;
-    repairs: RepairLookup;
-    runs?: RunLookup;
-    recoveries?: Pick<RunLookup, 'subscribe'>;
-    recreations?: Recreations;
-    backups?: BackupLookup;
-    inheritance?: InheritanceLookup;
-    defaultMetadata?: ObjectMetadata;
-    providers?: readonly MemberParser[];
-    faults?: readonly StartupFault[];
-    /** Called with every probe that was not cancelled. */
-    onProbe?: (cluster: string, probe: Probe) => void;
-    clock: Clock;
-    logger: LoggerService;
-  }) {
-    this.#fleet = options.fleet;
-    this.#gateway = options.gateway;
-    this.#apps = options.apps;
-    this.#history = options.history;
-    this.#lineages = options.lineages;
-    this.#timeline = options.timeline;
-    this.#viewers = options.viewers;
-    this.#repairs = options.repairs;
-    this.#runs = options.runs;
-    this.#recreations = options.recreations;
-    this.#backups = options.backups;
-    this.#inheritance = options.inheritance;
-    this.#defaultMetadata = options.defaultMetadata;
+  constructor(
+    private readonly options: {
+      fleet: FleetWatcher;
+      gateway: Gateway;
+      apps: AppStore;
+      history: HistoryStore;
+      lineages?: Lineages;
+      timeline: TimelineRecorder;
+      viewers: ViewerTracker;
+      repairs: RepairLookup;
+      runs?: RunLookup;
+      recoveries?: Pick<RunLookup, 'subscribe'>;
+      recreations?: Recreations;
+      backups?: BackupLookup;
+      inheritance?: InheritanceLookup;
+      defaultMetadata?: ObjectMetadata;
+      providers?: readonly MemberParser[];
+      faults?: readonly StartupFault[];
+      /** Called with every probe that was not cancelled. */
+      onProbe?: (cluster: string, probe: Probe) => void;
+      clock: Clock;
+      logger: LoggerService;
+    },
+  ) {
     this.#providers = options.providers ?? [];
-    this.#onProbe = options.onProbe;
-    this.#faults = options.faults;
-    this.#clock = options.clock;
-    this.#logger = options.logger;
     this.#queue = new SlicedQueue(options.clock);
     this.#unsubscribe = [
-      this.#fleet.subscribe(it => this.#onChange(it)),
-      this.#timeline.subscribe(update => this.#onTimeline(update)),
-      ...[this.#backups, this.#runs, options.recoveries].flatMap(
+      this.options.fleet.subscribe(it => this.#onChange(it)),
+      this.options.timeline.subscribe(update => this.#onTimeline(update)),
+      ...[this.options.backups, this.options.runs, options.recoveries].flatMap(
         source =>
           source?.subscribe(ref =>
             this.#controllers.get(ref.cluster)?.requeue(ref),
@@ -131,29 +99,31 @@ export class FleetController implements ClusterDirectory, InputsSource {
   }
 
   statuses(): ClusterStatusView[] {
-    return [...this.#fleet.clusters().values()]
-      .map(watched => clusterStatus(watched, undefined, this.#faults))
+    return [...this.options.fleet.clusters().values()]
+      .map(watched => clusterStatus(watched, undefined, this.options.faults))
       .sort((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
   }
 
   problems(): string[] {
-    const problem = this.#fleet.problem();
+    const problem = this.options.fleet.problem();
     return problem ? [problem.message] : [];
   }
 
   status(cluster: string, namespace?: string): ClusterStatusView | undefined {
-    const watched = this.#fleet.clusters().get(cluster);
+    const watched = this.options.fleet.clusters().get(cluster);
     return watched && clusterStatus(watched, namespace);
   }
 
   claimsLeftBy(ref: AppRef): string[] {
-    const store = this.#fleet.clusters().get(ref.cluster)?.watcher?.store;
+    const store = this.options.fleet.clusters().get(ref.cluster)
+      ?.watcher?.store;
     const [group] = store ? findUnclaimed(store, ref) : [];
     return group?.claims.map(({ name }) => name).sort() ?? [];
   }
 
   snapshotsLeftBy(ref: AppRef): string[] {
-    const store = this.#fleet.clusters().get(ref.cluster)?.watcher?.store;
+    const store = this.options.fleet.clusters().get(ref.cluster)
+      ?.watcher?.store;
     return store ? snapshotsNamedAfter(store, ref) : [];
   }
 
@@ -162,8 +132,9 @@ export class FleetController implements ClusterDirectory, InputsSource {
   }
 
   isLoading(cluster?: string): boolean {
-    if (!this.#fleet.listed()) return this.#fleet.problem() === undefined;
-    return [...this.#fleet.clusters()].some(([name, watched]) => {
+    if (!this.options.fleet.listed())
+      return this.options.fleet.problem() === undefined;
+    return [...this.options.fleet.clusters()].some(([name, watched]) => {
       if (cluster !== undefined && cluster !== name) return false;
       const { state } = clusterStatus(watched);
       // A failed cluster will not deliver more apps.
@@ -194,11 +165,11 @@ export class FleetController implements ClusterDirectory, InputsSource {
   }
 
   asOf(cluster?: string, namespace?: string): string {
-    const now = isoTime(this.#clock);
+    const now = isoTime(this.options.clock);
     const watched =
       cluster === undefined
-        ? [...this.#fleet.clusters().values()]
-        : [this.#fleet.clusters().get(cluster)];
+        ? [...this.options.fleet.clusters().values()]
+        : [this.options.fleet.clusters().get(cluster)];
     return watched
       .map(it => {
         const watcher = it?.watcher;
@@ -248,12 +219,12 @@ export class FleetController implements ClusterDirectory, InputsSource {
    * assessment, which limits the rate of updates.
    */
   #onTimeline({ ref, entries }: TimelineUpdate): void {
-    const record = this.#apps.get(ref);
-    const timeline = this.#timeline.last(ref);
+    const record = this.options.apps.get(ref);
+    const timeline = this.options.timeline.last(ref);
     if (record?.view.timeline || entries.some(it => it.lane === 'action')) {
       this.#controllers.get(ref.cluster)?.requeue(ref);
     } else if (record && record.view.timeline !== timeline) {
-      this.#apps.put(
+      this.options.apps.put(
         { ...record.view, timeline },
         record.statefulSet,
         record.assessed,
@@ -262,7 +233,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
   }
 
   #syncClusters(): void {
-    const watched = this.#fleet.clusters();
+    const watched = this.options.fleet.clusters();
     for (const [name, controller] of this.#controllers) {
       if (watched.get(name)?.watcher === controller.watcher) continue;
       controller.remove(`Cluster ${name} is no longer watched.`);
@@ -279,10 +250,10 @@ export class FleetController implements ClusterDirectory, InputsSource {
     watcher,
   }: WatchedCluster): ClusterController | undefined {
     if (!watcher) return undefined;
-    const gateway = this.#gateway;
-    const clock = this.#clock;
-    const viewers = this.#viewers;
-    const logger = this.#logger.child({ cluster: cluster.name });
+    const gateway = this.options.gateway;
+    const clock = this.options.clock;
+    const viewers = this.options.viewers;
+    const logger = this.options.logger.child({ cluster: cluster.name });
     // The timeouts of requests run on real time, so latency is measured on it.
     const latency = new ApiServerLatency({
       gateway,
@@ -294,10 +265,10 @@ export class FleetController implements ClusterDirectory, InputsSource {
     return new ClusterController({
       cluster,
       watcher,
-      apps: this.#apps,
-      history: new HistoryRecorder({ store: this.#history, logger }),
-      lineages: this.#lineages,
-      timeline: this.#timeline,
+      apps: this.options.apps,
+      history: new HistoryRecorder({ store: this.options.history, logger }),
+      lineages: this.options.lineages,
+      timeline: this.options.timeline,
       prober: onProbe =>
         new MemberProber({
           clock,
@@ -310,12 +281,13 @@ export class FleetController implements ClusterDirectory, InputsSource {
               signal,
               previous,
             );
-            if (!signal.aborted) this.#onProbe?.(cluster.name, probe);
+            if (!signal.aborted) this.options.onProbe?.(cluster.name, probe);
             return probe;
           },
           askShort: async (target, signal, plan) => {
             const probe = await shortProbe(paced, clock, target, signal, plan);
-            if (probe && !signal.aborted) this.#onProbe?.(cluster.name, probe);
+            if (probe && !signal.aborted)
+              this.options.onProbe?.(cluster.name, probe);
             return probe;
           },
           onProbe,
@@ -324,12 +296,12 @@ export class FleetController implements ClusterDirectory, InputsSource {
       usage: onUsage =>
         new UsageReader({ gateway, cluster, clock, viewers, onUsage }),
       causes: onCause => new CauseReader({ gateway, clock, logger, onCause }),
-      repairs: this.#repairs,
-      runs: this.#runs,
-      recreations: this.#recreations,
-      backups: this.#backups,
-      inheritance: this.#inheritance,
-      defaultMetadata: this.#defaultMetadata,
+      repairs: this.options.repairs,
+      runs: this.options.runs,
+      recreations: this.options.recreations,
+      backups: this.options.backups,
+      inheritance: this.options.inheritance,
+      defaultMetadata: this.options.defaultMetadata,
       clock,
       queue: this.#queue,
       logger,
@@ -342,7 +314,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
     signal: AbortSignal,
     previous: Probe | undefined,
   ): Promise<Probe> {
-    const request = [gateway, this.#clock, target, signal] as const;
+    const request = [gateway, this.options.clock, target, signal] as const;
     const parser = this.#providers.find(({ id }) => id === target.provider);
     return parser
       ? probeProvider(...request, {

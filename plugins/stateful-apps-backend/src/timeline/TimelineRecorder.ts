@@ -83,22 +83,18 @@ function advance(
  * view.
  */
 export class TimelineRecorder {
-  readonly #store: TimelineStore;
-  readonly #logger: LoggerService;
   readonly #outage: OutageLog;
-  readonly #onObserve?: (inputs: AppInputs, view: AppView) => void;
   readonly #apps = new Map<string, TrackedTimeline>();
   readonly #listeners = new Set<(news: TimelineUpdate) => void>();
 
-  constructor(options: {
-    store: TimelineStore;
-    logger: LoggerService;
-    /** Also receives every observation, for the samples that accompany the timeline. */
-    onObserve?: (inputs: AppInputs, view: AppView) => void;
-  }) {
-    this.#onObserve = options.onObserve;
-    this.#store = options.store;
-    this.#logger = options.logger;
+  constructor(
+    private readonly options: {
+      store: TimelineStore;
+      logger: LoggerService;
+      /** Also receives every observation, for the samples that accompany the timeline. */
+      onObserve?: (inputs: AppInputs, view: AppView) => void;
+    },
+  ) {
     this.#outage = new OutageLog('Timelines', options.logger);
   }
 
@@ -118,7 +114,7 @@ export class TimelineRecorder {
 
   /** Records an observation and its assessment. */
   observe(inputs: AppInputs, view: AppView): void {
-    this.#onObserve?.(inputs, view);
+    this.options.onObserve?.(inputs, view);
     const app = this.#appOf(inputs.ref);
     app.seenAt = inputs.now;
     if (app.marks) advance(app, app.marks, inputs, view);
@@ -136,9 +132,9 @@ export class TimelineRecorder {
     const name = stringifyAppRef(ref);
     let last: number;
     try {
-      last = await this.#store.add(ref, entry);
+      last = await this.options.store.add(ref, entry);
     } catch (error) {
-      this.#logger.warn(
+      this.options.logger.warn(
         `Cannot save this action to the timeline of ${name}: ${entry.sentence}`,
         toError(error),
       );
@@ -155,7 +151,7 @@ export class TimelineRecorder {
    */
   correctUnknown(clock: Clock): () => void {
     const correct = async (): Promise<void> => {
-      for (const { ref, status } of await this.#store.listUnknown()) {
+      for (const { ref, status } of await this.options.store.listUnknown()) {
         const app = this.#apps.get(stringifyAppRef(ref));
         if (
           !app?.marks ||
@@ -220,7 +216,7 @@ export class TimelineRecorder {
   }
 
   async #load(app: TrackedTimeline): Promise<void> {
-    const { marks: loaded, last } = await this.#store.load(app.ref);
+    const { marks: loaded, last } = await this.options.store.load(app.ref);
     const marks = new Map(compact([...loaded]));
     app.marks = marks;
     // A copy, which forces one save and so updates `seen_at`.
@@ -235,7 +231,7 @@ export class TimelineRecorder {
 
   async #save(app: TrackedTimeline): Promise<void> {
     const { marks = app.saved, waiting, seenAt } = app;
-    const { news, last } = await this.#store.keep(app.ref, {
+    const { news, last } = await this.options.store.keep(app.ref, {
       marks: diffMarks(app.saved, marks),
       changes: waiting,
       seenAt,

@@ -41,9 +41,6 @@ interface BufferedHour {
  * current hour of each app, and the previous hour until it is saved.
  */
 export class TrendRecorder {
-  readonly #table: TrendTable;
-  readonly #apps: AppStore;
-  readonly #clock: Clock;
   readonly #outage: OutageLog;
   readonly #readings = new Map<string, Readings>();
   readonly #buffer = new Map<string, BufferedHour>();
@@ -51,15 +48,14 @@ export class TrendRecorder {
   #cancelTick?: () => void;
   #unsubscribe?: () => void;
 
-  constructor(options: {
-    table: TrendTable;
-    apps: AppStore;
-    clock: Clock;
-    logger: LoggerService;
-  }) {
-    this.#table = options.table;
-    this.#apps = options.apps;
-    this.#clock = options.clock;
+  constructor(
+    private readonly options: {
+      table: TrendTable;
+      apps: AppStore;
+      clock: Clock;
+      logger: LoggerService;
+    },
+  ) {
     this.#outage = new OutageLog('Trend samples', options.logger);
   }
 
@@ -72,7 +68,7 @@ export class TrendRecorder {
 
   /** Samples every app once per slot, and on each change so that no short state is missed. */
   start(clusters: Pick<ClusterDirectory, 'asOf'>): void {
-    const clock = this.#clock;
+    const clock = this.options.clock;
     const startedAt = clock.elapsed();
     let savedAt = startedAt;
     const sample = (view: AppView) => {
@@ -85,7 +81,7 @@ export class TrendRecorder {
     };
     const tick = () => {
       this.#cancelTick = clock.after(SLOT_MS - (clock.now() % SLOT_MS), tick);
-      for (const { view } of this.#apps.records()) sample(view);
+      for (const { view } of this.options.apps.records()) sample(view);
       for (const [key, { hour }] of this.#buffer) {
         if (hour < hourOf(clock.now()) - 1) this.#buffer.delete(key);
       }
@@ -93,7 +89,7 @@ export class TrendRecorder {
       savedAt = clock.elapsed();
       void this.#save();
     };
-    this.#unsubscribe = this.#apps.subscribe(change => {
+    this.#unsubscribe = this.options.apps.subscribe(change => {
       if (change.type === 'changed') sample(change.record.view);
       else this.#readings.delete(stringifyAppRef(change.ref));
     });
@@ -110,12 +106,12 @@ export class TrendRecorder {
 
   /** The saved and the unsaved samples of an app by hour, from `fromMs` on. */
   async read(ref: AppRef, fromMs: number): Promise<Map<number, HourSamples>> {
-    const current = hourOf(this.#clock.now());
+    const current = hourOf(this.options.clock.now());
     // Taken first, because a save can remove the previous hour during the query.
     const unsaved = [current - 1, current].flatMap(
       hour => this.#buffer.get(bufferKey(ref, hour)) ?? [],
     );
-    const hours = await this.#table.list(ref, hourOf(fromMs));
+    const hours = await this.options.table.list(ref, hourOf(fromMs));
     for (const { hour, samples } of unsaved) {
       hours.set(hour, mergeHour(hours.get(hour) ?? emptyHour(), samples));
     }
@@ -152,12 +148,12 @@ export class TrendRecorder {
 
   /** Never rejects: what was not saved stays in memory for the next attempt. */
   async #saveBuffer(): Promise<void> {
-    const current = hourOf(this.#clock.now());
+    const current = hourOf(this.options.clock.now());
     try {
       for (const part of chunkRows([...this.#buffer])) {
         await Promise.all(
           part.map(async ([key, { ref, hour, samples }]) => {
-            await this.#table.merge(ref, hour, samples);
+            await this.options.table.merge(ref, hour, samples);
             if (hour < current) this.#buffer.delete(key);
           }),
         );

@@ -55,33 +55,20 @@ interface ExistingSecret {
  * because the same CA signed both.
  */
 export class SecretProvisioner {
-  readonly #gateway: CreateGateway;
-  readonly #crypto: Crypto;
-  readonly #clock: Pick<Clock, 'now'>;
-  readonly #cluster: string;
-  readonly #app: string;
-  readonly #dryRun: boolean;
-  readonly #running: boolean;
   readonly #authorities = new Map<string, CertificatePair>();
 
-  constructor(options: {
-    gateway: CreateGateway;
-    crypto: Crypto;
-    clock: Pick<Clock, 'now'>;
-    cluster: string;
-    app: string;
-    dryRun: boolean;
-    /** Whether pods of the app may be running and using its Secrets. */
-    running: boolean;
-  }) {
-    this.#gateway = options.gateway;
-    this.#crypto = options.crypto;
-    this.#clock = options.clock;
-    this.#cluster = options.cluster;
-    this.#app = options.app;
-    this.#dryRun = options.dryRun;
-    this.#running = options.running;
-  }
+  constructor(
+    private readonly options: {
+      gateway: CreateGateway;
+      crypto: Crypto;
+      clock: Pick<Clock, 'now'>;
+      cluster: string;
+      app: string;
+      dryRun: boolean;
+      /** Whether pods of the app may be running and using its Secrets. */
+      running: boolean;
+    },
+  ) {}
 
   /**
    * Call it for a CA before the certificates that the CA signs.
@@ -132,7 +119,7 @@ export class SecretProvisioner {
     const { change, notes } = await this.#apply(need, values, existing.object);
     const reload = reloadCommand({
       namespace: need.namespace,
-      name: this.#app,
+      name: this.options.app,
     });
     const note = `The server certificate is renewed because ${reason}. Wait two minutes for it to reach the pods, then reload Consul. Do not restart the servers, because that could cost the quorum. Run: ${reload}`;
     return { change, notes: [note, ...notes] };
@@ -147,15 +134,15 @@ export class SecretProvisioner {
       certificate: values['tls.crt'],
       authority,
       names: need,
-      crypto: this.#crypto,
-      now: this.#clock.now(),
+      crypto: this.options.crypto,
+      now: this.options.clock.now(),
     }).catch(cause => {
       throw this.#unusable(need, `tls.crt cannot be read: ${cause.message}`);
     });
   }
 
   #useAuthority(need: SecretNeed, { values }: ExistingSecret): SecretResult {
-    const now = this.#clock.now();
+    const now = this.options.clock.now();
     const { problem, warning } = checkAuthority(values['tls.crt'], now);
     if (problem) throw this.#unusable(need, problem);
     this.#remember(need, values);
@@ -171,8 +158,8 @@ export class SecretProvisioner {
       generateSecretValues({
         need,
         authority,
-        crypto: this.#crypto,
-        now: this.#clock.now(),
+        crypto: this.options.crypto,
+        now: this.options.clock.now(),
       });
     if (need.purpose !== 'server-certificate') return generate();
     return generate(this.#authorities.get(need.authority)).catch(cause => {
@@ -190,9 +177,9 @@ export class SecretProvisioner {
     const secret = before
       ? { ...built, metadata: { ...built.metadata, uid: before.metadata.uid } }
       : createOnly(built);
-    const ref = gatewayRef(this.#cluster, secretRef(need));
-    const after = await this.#gateway
-      .applyObject(ref, secret, { dryRun: this.#dryRun })
+    const ref = gatewayRef(this.options.cluster, secretRef(need));
+    const after = await this.options.gateway
+      .applyObject(ref, secret, { dryRun: this.options.dryRun })
       .catch(error => {
         throw hideValues(error, values);
       });
@@ -201,16 +188,18 @@ export class SecretProvisioner {
     const diff = diffObject(before, after);
     return {
       change: { object: secretRef(need), change, diff },
-      notes: this.#dryRun ? [] : describeExpiry(need, values),
+      notes: this.options.dryRun ? [] : describeExpiry(need, values),
     };
   }
 
   async #read(need: SecretNeed): Promise<ExistingSecret | undefined> {
     const ref = secretRef(need);
-    const raw = await this.#gateway.getObject(gatewayRef(this.#cluster, ref));
+    const raw = await this.options.gateway.getObject(
+      gatewayRef(this.options.cluster, ref),
+    );
     if (raw === undefined) return undefined;
     const object = readKubeObject(raw);
-    requireManaged(ref, object, this.#app);
+    requireManaged(ref, object, this.options.app);
     const read = readSecretValues(need.purpose, object);
     if ('missing' in read) {
       throw this.#unusable(need, `it has no key ${read.missing}`);
@@ -223,7 +212,7 @@ export class SecretProvisioner {
    * using the old value.
    */
   #requireUnused(need: SecretNeed): void {
-    if (!this.#running || need.purpose === 'server-certificate') return;
+    if (!this.options.running || need.purpose === 'server-certificate') return;
     throw new WriteProblem(
       secretRef(need),
       `${nameObject(

@@ -84,22 +84,14 @@ const POLL_INTERVAL_MS = 2_000;
  * database is lost.
  */
 export class ClusterLease {
-  readonly #ref: AppRef;
-  readonly #gateway: RepairGateway;
-  readonly #journal: RepairJournal;
-  readonly #clock: Clock;
-
-  constructor(options: {
-    ref: AppRef;
-    gateway: RepairGateway;
-    journal: RepairJournal;
-    clock: Clock;
-  }) {
-    this.#ref = options.ref;
-    this.#gateway = options.gateway;
-    this.#journal = options.journal;
-    this.#clock = options.clock;
-  }
+  constructor(
+    private readonly options: {
+      ref: AppRef;
+      gateway: RepairGateway;
+      journal: RepairJournal;
+      clock: Clock;
+    },
+  ) {}
 
   /**
    * @returns the hold, with a raised fencing token if the Lease had reached the
@@ -114,7 +106,7 @@ export class ClusterLease {
       if (lease) await this.#requireFree(hold, lease, signal);
       const held =
         lease && lease.fence >= hold.fence
-          ? await this.#journal.raise(hold, lease.fence + 1)
+          ? await this.options.journal.raise(hold, lease.fence + 1)
           : hold;
       try {
         await this.#write(held, lease);
@@ -138,8 +130,8 @@ export class ClusterLease {
   /** @throws LockLostError if another holder has taken the Lease. */
   async renew(hold: RepairHold): Promise<void> {
     const { resourceVersion } = await this.check(hold);
-    const { renewTime } = heldSpec(hold, this.#clock.now()) as any;
-    await this.#gateway.patchObject(leaseRef(this.#ref), {
+    const { renewTime } = heldSpec(hold, this.options.clock.now()) as any;
+    await this.options.gateway.patchObject(leaseRef(this.options.ref), {
       metadata: { resourceVersion },
       spec: { renewTime },
     });
@@ -153,7 +145,7 @@ export class ClusterLease {
     const lease = await this.#read();
     if (lease?.holder !== hold.id || lease.fence !== hold.fence) return;
     const { resourceVersion } = lease;
-    await this.#gateway.patchObject(leaseRef(this.#ref), {
+    await this.options.gateway.patchObject(leaseRef(this.options.ref), {
       metadata: { resourceVersion },
       spec: { holderIdentity: null },
     });
@@ -165,7 +157,7 @@ export class ClusterLease {
     if (!lease || (lease.holder ?? id) !== id) return;
     const [, last = ''] = lease.ended?.split(' ') ?? [];
     if (!lease.holder && last > approvedAt) return;
-    await this.#gateway.patchObject(leaseRef(this.#ref), {
+    await this.options.gateway.patchObject(leaseRef(this.options.ref), {
       metadata: { annotations: { [ANNOTATION_ENDED]: `${id} ${approvedAt}` } },
     });
   }
@@ -175,8 +167,8 @@ export class ClusterLease {
     const [endedId, approvedAt] = ended.split(' ');
     if (endedId !== id) {
       // A run that this journal knows came earlier, whatever the clocks say.
-      if (await this.#journal.find(this.#ref, endedId)) return;
-      const run = await this.#journal.find(this.#ref, id);
+      if (await this.options.journal.find(this.options.ref, endedId)) return;
+      const run = await this.options.journal.find(this.options.ref, id);
       if (!run || !(Date.parse(approvedAt) > Date.parse(run.approvedAt)))
         return;
     }
@@ -200,17 +192,17 @@ export class ClusterLease {
     if (!holder || holder === id) return;
     // This database allows one running repair per app, so a holder that it
     // knows has ended.
-    if (await this.#journal.find(this.#ref, holder)) return;
-    const since = this.#clock.elapsed();
-    while (this.#clock.elapsed() - since < LEASE_SECONDS * 1000) {
-      await sleep(this.#clock, POLL_INTERVAL_MS, signal);
+    if (await this.options.journal.find(this.options.ref, holder)) return;
+    const since = this.options.clock.elapsed();
+    while (this.options.clock.elapsed() - since < LEASE_SECONDS * 1000) {
+      await sleep(this.options.clock, POLL_INTERVAL_MS, signal);
       signal.throwIfAborted();
       const now = await this.#read();
       if (!now?.holder) return;
       if (now.resourceVersion !== seen.resourceVersion) {
         throw new Error(
           `Another Backstage instance is repairing ${stringifyAppRef(
-            this.#ref,
+            this.options.ref,
           )} and holds Lease ${this.#name()}. Follow the repair in that instance.`,
         );
       }
@@ -218,18 +210,18 @@ export class ClusterLease {
   }
 
   async #write(hold: RepairHold, lease: LeaseState | undefined): Promise<void> {
-    const ref = leaseRef(this.#ref);
-    const spec = heldSpec(hold, this.#clock.now());
+    const ref = leaseRef(this.options.ref);
+    const spec = heldSpec(hold, this.options.clock.now());
     if (lease) {
       const { resourceVersion } = lease;
-      await this.#gateway.patchObject(ref, {
+      await this.options.gateway.patchObject(ref, {
         metadata: { resourceVersion },
         spec,
       });
       return;
     }
     const { namespace, name } = ref;
-    await this.#gateway.createObject(ref, {
+    await this.options.gateway.createObject(ref, {
       apiVersion: 'coordination.k8s.io/v1',
       kind: 'Lease',
       metadata: { namespace, name },
@@ -238,12 +230,14 @@ export class ClusterLease {
   }
 
   async #read(): Promise<LeaseState | undefined> {
-    const object = await this.#gateway.getObject(leaseRef(this.#ref));
+    const object = await this.options.gateway.getObject(
+      leaseRef(this.options.ref),
+    );
     return object === undefined ? undefined : readLease(object);
   }
 
   #name(): string {
-    const { namespace, name } = leaseRef(this.#ref);
+    const { namespace, name } = leaseRef(this.options.ref);
     return `${namespace}/${name}`;
   }
 }

@@ -37,10 +37,6 @@ const RENEWED_MS = 2 * RENEW_MS;
  */
 export class RepairLock {
   readonly #lost = new AbortController();
-  readonly #journal: RepairJournal;
-  readonly #lease: ClusterLease;
-  readonly #clock: Clock;
-  readonly #logger: LoggerService;
   #hold: RepairHold;
   #seenAt: number;
   #renewedAt: number;
@@ -49,18 +45,16 @@ export class RepairLock {
   #isRenewing = false;
   #isEnded = false;
 
-  private constructor(options: {
-    hold: RepairHold;
-    lease: ClusterLease;
-    journal: RepairJournal;
-    clock: Clock;
-    logger: LoggerService;
-  }) {
+  private constructor(
+    private readonly options: {
+      hold: RepairHold;
+      lease: ClusterLease;
+      journal: RepairJournal;
+      clock: Clock;
+      logger: LoggerService;
+    },
+  ) {
     this.#hold = options.hold;
-    this.#lease = options.lease;
-    this.#journal = options.journal;
-    this.#clock = options.clock;
-    this.#logger = options.logger;
     this.#seenAt = options.clock.elapsed();
     this.#renewedAt = this.#seenAt;
     this.#beatLater();
@@ -98,19 +92,19 @@ export class RepairLock {
    */
   async check(): Promise<void> {
     if (!this.#hasLease) {
-      this.#hold = await this.#lease.take(this.#hold, this.signal);
+      this.#hold = await this.options.lease.take(this.#hold, this.signal);
       this.#hasLease = true;
-      this.#renewedAt = this.#clock.elapsed();
+      this.#renewedAt = this.options.clock.elapsed();
     }
     await this.confirm();
-    await this.#lease.check(this.#hold);
+    await this.options.lease.check(this.#hold);
   }
 
   /** @throws LockLostError */
   async confirm(): Promise<void> {
     this.signal.throwIfAborted();
-    const at = this.#clock.elapsed();
-    await this.#journal.beat(this.#hold);
+    const at = this.options.clock.elapsed();
+    await this.options.journal.beat(this.#hold);
     // A late response must not revive a lock that was given up meanwhile.
     this.signal.throwIfAborted();
     this.#seenAt = Math.max(this.#seenAt, at);
@@ -118,10 +112,10 @@ export class RepairLock {
 
   /** Notes in the cluster that the run has ended. Never rejects. */
   async recordEnd(run: RepairRun): Promise<void> {
-    await this.#lease
+    await this.options.lease
       .recordEnd(run)
       .catch(error =>
-        this.#logger.warn(
+        this.options.logger.warn(
           `Cannot record the end of repair ${run.id} on its Lease`,
           toError(error),
         ),
@@ -136,14 +130,14 @@ export class RepairLock {
     this.#isEnded = true;
     this.#cancelBeat();
     const ends = [
-      ...(free ? [() => this.#journal.release(this.#hold)] : []),
-      ...(this.#hasLease ? [() => this.#lease.release(this.#hold)] : []),
+      ...(free ? [() => this.options.journal.release(this.#hold)] : []),
+      ...(this.#hasLease ? [() => this.options.lease.release(this.#hold)] : []),
     ];
     for (const end of ends) {
       await end().catch(error => {
         // The lock expires anyway.
         const { id } = this.#hold;
-        this.#logger.debug(
+        this.options.logger.debug(
           `Cannot release the lock of repair ${id}`,
           toError(error),
         );
@@ -152,7 +146,7 @@ export class RepairLock {
   }
 
   #beatLater(): void {
-    this.#cancelBeat = this.#clock.after(BEAT_MS, () => this.#beat());
+    this.#cancelBeat = this.options.clock.after(BEAT_MS, () => this.#beat());
   }
 
   /**
@@ -167,7 +161,7 @@ export class RepairLock {
 
   /** A failure is retried with the next heartbeat. */
   async #heartbeat(): Promise<void> {
-    if (this.#clock.elapsed() - this.#seenAt > OWN_MS) {
+    if (this.options.clock.elapsed() - this.#seenAt > OWN_MS) {
       const { id } = this.#hold;
       const why = `The lock of repair ${id} could not be confirmed for ${OWN_MS} ms.`;
       this.#lost.abort(new LockLostError(why));
@@ -182,7 +176,7 @@ export class RepairLock {
 
   /** A failure is retried with the next heartbeat. */
   async #renew(): Promise<void> {
-    const now = this.#clock.elapsed();
+    const now = this.options.clock.elapsed();
     const age = now - this.#renewedAt;
     if (!this.#hasLease || age <= RENEW_MS) return;
     if (age > RENEWED_MS) {
@@ -193,7 +187,7 @@ export class RepairLock {
     if (this.#isRenewing || this.signal.aborted) return;
     this.#isRenewing = true;
     try {
-      await this.#lease.renew(this.#hold);
+      await this.options.lease.renew(this.#hold);
       this.#renewedAt = now;
     } catch (error) {
       if (error instanceof LockLostError) this.#lost.abort(error);
