@@ -41,6 +41,9 @@ const fileCache = name =>
 /** It writes no declarations, because their order would change the API reports. */
 const incremental = cached(
   '--noEmit',
+  // With stripped declarations, the cache would miss every change to an internal export.
+  '--stripInternal',
+  'false',
   '--incremental',
   'true',
   '--tsBuildInfoFile',
