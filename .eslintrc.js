@@ -39,7 +39,7 @@ const ALLOWED_IMPORTS = {
   ],
 };
 
-/** The layers in each package's src/, lowest first. A layer may not import a higher one. */
+/** The layers in a package's src/ or in a folder below it, lowest first. A layer may not import a higher one. */
 const LAYERS = {
   common: [
     ['model'],
@@ -48,6 +48,26 @@ const LAYERS = {
     ['assess'],
     ['forecast', 'advise', 'repair', 'create', 'setup'],
     ['timeline', 'notices.ts', 'explainApp.ts'],
+  ],
+  'common/repair': [
+    ['facts'],
+    ['steps'],
+    ['judge'],
+    ['operations'],
+    ['plan', 'planRepair.ts'],
+    ['run', 'nextMove.ts'],
+    ['status'],
+  ],
+  'common/repair/operations': [
+    ['shared'],
+    ['pods'],
+    ['peers'],
+    ['volumes'],
+    ['snapshots'],
+    ['settings'],
+    ['restore'],
+    ['quorum'],
+    ['finish'],
   ],
   backend: [
     ['lib'],
@@ -99,6 +119,8 @@ function packageZones() {
 }
 
 function layerZones([name, layers]) {
+  const [key, ...folders] = name.split('/');
+  const root = ['.', PACKAGES[key], 'src', ...folders].join('/');
   const order = layers.map(layer => layer.join(', ')).join(' <- ');
   return layers.flatMap((layer, i) =>
     layer.flatMap(folder =>
@@ -106,8 +128,8 @@ function layerZones([name, layers]) {
         .slice(i + 1)
         .flat()
         .map(higher => ({
-          target: `./${PACKAGES[name]}/src/${folder}`,
-          from: `./${PACKAGES[name]}/src/${higher}`,
+          target: `${root}/${folder}`,
+          from: `${root}/${higher}`,
           except: LAYER_EXCEPTIONS[`${name}/${folder}`]?.[higher] ?? [],
           message: `${folder} may not import ${higher}. The layers are: ${order}.`,
         })),
@@ -132,6 +154,11 @@ const layers = [
   ...Object.entries(LAYERS).flatMap(layerZones),
   featureModelZone,
 ];
+
+/** The test of a step or an operation plans and runs it. */
+const testLayers = layers.filter(
+  ({ target }) => !String(target).includes('/src/repair/'),
+);
 
 const restrictedPaths = zones => ['error', { basePath: __dirname, zones }];
 
@@ -170,6 +197,7 @@ module.exports = {
   },
   overrides: [
     ...cyclesPerPackage,
+    { files: ['plugins/**/*.{ts,tsx}'], rules: { complexity: ['error', 25] } },
     {
       // No package imports these, so their cycles cannot lead through a package.
       files: ['{scripts,e2e-tests,bench}/**/*.{mjs,ts}'],
@@ -189,7 +217,7 @@ module.exports = {
         '**/dev/**',
         '**/setupTests.ts',
       ],
-      rules: { 'import/no-restricted-paths': restrictedPaths(layers) },
+      rules: { 'import/no-restricted-paths': restrictedPaths(testLayers) },
     },
     {
       // A test file covers all of its subject, so it may be longer.
