@@ -6,6 +6,7 @@ import {
   AppVerdict,
   BackupManifest,
   BackupsView,
+  hasTrait,
   RaftMark,
 } from '../model';
 
@@ -130,8 +131,8 @@ export function recoveryOffer(
   backups: readonly BackupManifest[],
 ): BackupsView['recovery'] {
   const { raft, statefulSet } = inputs;
+  if (!hasTrait(verdict.reason, 'data-lost')) return undefined;
   const isRecreated = verdict.reason === 'RecreatedEmpty';
-  if (!isRecreated && verdict.reason !== 'AllLost') return undefined;
   const loss = isRecreated ? raft?.lost : undefined;
   const lostAt = loss?.at ?? verdict.since ?? inputs.now;
   const newServers = (loss && raft?.servers.map(it => it.nodeId)) ?? [];

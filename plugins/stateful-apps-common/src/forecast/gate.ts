@@ -1,3 +1,4 @@
+import { reasonsWith } from '../model';
 import { AppForecast, ClusterForecastView } from '../model/clusterForecast';
 import { FORECAST_OUTCOMES } from '../model/forecast';
 import { AppVerdict } from '../model/health';
@@ -8,11 +9,9 @@ const MAX_FINDINGS = 200;
 
 /** The unknown statuses that pass without an operator. */
 const PASSING: readonly string[] = [
-  'StillLoading',
-  'Changing',
+  ...reasonsWith('awaits-facts'),
+  ...reasonsWith('facts-outdated'),
   'ViewsDisagree',
-  'ApiServerSlow',
-  'Unreadable',
   'NodeLost',
 ];
 

@@ -103,30 +103,3 @@ export const FAILURE_MODES = {
 
 /** The reason code of an app's status, stable across versions. @public */
 export type FailureMode = keyof typeof FAILURE_MODES;
-
-/**
- * Reasons that a count of voters does not reflect. Showing the failure tolerance
- * would make the app sound healthy.
- *
- * @internal
- */
-export const WITHOUT_QUORUM: readonly string[] = [
-  'RecreatedEmpty',
-  'OutdatedDataLead',
-  'ClustersMerged',
-  'WritesFailing',
-  'CertificateExpired',
-] satisfies FailureMode[];
-
-/** Reasons that only a restore resolves. @internal */
-export const DATA_LOST: readonly string[] = [
-  'AllLost',
-  'RecreatedEmpty',
-] satisfies FailureMode[];
-
-/** Reasons that have a quorum repair plan, even if its prechecks block it. @internal */
-export const REPAIRABLE_REASONS: readonly string[] = [
-  'QuorumLost',
-  'QuorumAway',
-  'AllLost',
-] satisfies FailureMode[];

@@ -20,6 +20,7 @@ export * from './outage';
 export * from './podStart';
 export * from './probe';
 export * from './raftRecord';
+export * from './reasonTraits';
 export * from './recovery';
 export * from './ref';
 export * from './repair';

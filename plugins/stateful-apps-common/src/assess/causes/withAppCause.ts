@@ -1,5 +1,5 @@
 import { listFirst } from '../../lib/format';
-import { AppVerdict, FailureMode } from '../../model';
+import { AppVerdict, FailureMode, hasTrait } from '../../model';
 import { AppCase } from '../checks/app/AppCheck';
 import { knownCertificate, renewalStep } from '../consul/certificates';
 import { seenSince } from '../contextQueries';
@@ -12,16 +12,6 @@ const EXPLANATIONS = new Set([
   'RejoinAgeExceeded',
   'SharedVolume',
 ]);
-
-/** After a data loss, the steps that protect the remaining data come first. */
-const LOSSES: readonly FailureMode[] = [
-  'AllLost',
-  'QuorumLost',
-  'RecreatedEmpty',
-];
-
-/** Enough servers run, so even a server that looks healthy can be the cause. */
-const LEADERLESS: readonly FailureMode[] = ['WritesFailing', 'NoLeader'];
 
 /** The causes that the running Consul servers reveal. */
 function serverCauses({ context, consul }: AppCase): FoundCause[] {
@@ -52,7 +42,8 @@ function explain(
     };
   }
   const all = [
-    ...(LEADERLESS.includes(reason) ? serverCauses(item) : []),
+    // Enough servers run, so even a server that looks healthy can be the cause.
+    ...(hasTrait(reason, 'election-fails') ? serverCauses(item) : []),
     ...identities.flatMap(({ verdict }) => verdict.cause ?? []),
   ].filter(({ code }) => !CAUSES[code].blocksProbes);
   const found = context.slots.flatMap(
@@ -88,7 +79,11 @@ const UNAFFECTED: readonly FailureMode[] = ['Unreadable', 'Deleting'];
 /** A verdict on the quorum outranks those on replicas, and must not hide its own cause. */
 export function withAppCause(item: AppCase, verdict: AppVerdict): AppVerdict {
   const { state, reason } = verdict;
-  if (![...LOSSES, ...LEADERLESS, 'QuorumAway'].includes(reason)) {
+  const isLoss =
+    hasTrait(reason, 'data-lost') || hasTrait(reason, 'quorum-lost');
+  const isLeaderless =
+    hasTrait(reason, 'too-few-voters') || hasTrait(reason, 'election-fails');
+  if (!isLoss && !isLeaderless) {
     const isCertain = state === 'needs-person' || UNAFFECTED.includes(reason);
     return isCertain ? verdict : blocked(item) ?? verdict;
   }
@@ -101,6 +96,7 @@ export function withAppCause(item: AppCase, verdict: AppVerdict): AppVerdict {
       ? verdict.sentence
       : `${verdict.sentence} ${listFirst(cause.names)}: ${cause.sentence}`,
     evidence: [...cause.evidence, ...verdict.evidence],
-    ...(!LOSSES.includes(reason) && { next: cause.next }),
+    // After a data loss, the steps that protect the remaining data come first.
+    ...(!isLoss && { next: cause.next }),
   };
 }

@@ -2,7 +2,12 @@ import { isHiddenByAcl, ServerView } from '../../assess/consul/serverView';
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { isLive } from '../../assess/contextQueries';
 import { locateData } from '../../assess/volumes/dataLocation';
-import { PodFacts, PodVolumeFacts, StatefulSetFacts } from '../../model';
+import {
+  hasTrait,
+  PodFacts,
+  PodVolumeFacts,
+  StatefulSetFacts,
+} from '../../model';
 
 /**
  * Whether a server has no data. A server behind ACLs still reports its peers,
@@ -67,5 +72,5 @@ export function dataVolumeOf(
  */
 export function lossSeenSince({ inputs }: AssessContext): string | undefined {
   const { reason, since } = inputs.previous?.verdict ?? {};
-  return reason === 'QuorumLost' || reason === 'AllLost' ? since : undefined;
+  return hasTrait(reason, 'quorum-lost') ? since : undefined;
 }

@@ -3,6 +3,7 @@ import { asSentence } from '../../lib/json';
 import {
   AppInputs,
   GuardResult,
+  reasonsWith,
   RepairGuard,
   RepairRisk,
   RepairRun,
@@ -89,8 +90,7 @@ export function findObstacle(
 
 /** The statuses that only another operation resolves, and that no wait for servers outlasts. */
 const NEEDS_OPERATION: readonly FailureMode[] = [
-  'QuorumLost',
-  'AllLost',
+  ...reasonsWith('quorum-lost'),
   'VolumeFull',
   'VolumeTerminating',
   'TerminatingStuck',

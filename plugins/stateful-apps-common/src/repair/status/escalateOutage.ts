@@ -3,13 +3,18 @@ import { evidence } from '../../assess/checks/check';
 import { operatorStep } from '../../assess/checks/nextStep';
 import { OverdueOutage } from '../../assess/downtime';
 import { shellCommand } from '../../lib/shell';
-import { AppVerdict, AppView, FailureMode, NextStep } from '../../model';
+import {
+  AppVerdict,
+  AppView,
+  FailureMode,
+  NextStep,
+  reasonsWith,
+} from '../../model';
 
 /** The outage is planned, or the facts about it are outdated. */
 const EXEMPT: readonly FailureMode[] = [
   'OperationRunning',
-  'Unreadable',
-  'ApiServerSlow',
+  ...reasonsWith('facts-outdated'),
 ];
 
 const FINDINGS: Record<OverdueOutage['reason'], string> = {

@@ -5,9 +5,10 @@ import { AssessContext, IdentitySlot } from '../../assess/context';
 import { isReady } from '../../assess/identityState';
 import { EXPECTED_DURATIONS } from '../../assess/thresholds';
 import {
-  DATA_LOST,
   FailureMode,
+  hasTrait,
   ProbeErrorKind,
+  reasonsWith,
   RepairAction,
   RepairRun,
   RepairStepRun,
@@ -35,19 +36,18 @@ export interface ExpectedEffects {
 
 /** The reasons that a replica passes through between two pods. */
 const RETURNING: readonly FailureMode[] = [
-  'Changing',
-  'StillLoading',
+  ...reasonsWith('awaits-facts'),
   'Forming',
   'LeaveCutShort',
   'Healing',
   'Scaling',
   'RollingUpdate',
 ];
-const LEADERLESS: readonly FailureMode[] = [
+/** The reasons that a recovery passes through until it has a leader. */
+const BEFORE_ELECTION: readonly FailureMode[] = [
   'QuorumLost',
   'QuorumAway',
-  'NoLeader',
-  'WritesFailing',
+  ...reasonsWith('election-fails'),
   'QuorumUnknown',
 ];
 /** What a working replica reports about the rest of its cluster. */
@@ -110,7 +110,7 @@ function outageReasons(
   const election = stepOf(run, 'await');
   const reasons: FailureMode[] = [];
   if (wasOpen(election, since, 0) && wasOpen(election, now)) {
-    if (isRecovery(run)) reasons.push(...LEADERLESS);
+    if (isRecovery(run)) reasons.push(...BEFORE_ELECTION);
     if (run.request.repair === 'form-cluster')
       reasons.push('BootstrapExpectUnmet');
     if (isEmpty) reasons.push('AllLost');
@@ -188,7 +188,7 @@ function rejoining(
 ): number[] | undefined {
   const hadLoss =
     inputs.raft?.lost ||
-    DATA_LOST.includes(inputs.previous?.verdict.reason ?? '') ||
+    hasTrait(inputs.previous?.verdict.reason, 'data-lost') ||
     isLossAccepted({ at: run.approvedAt }, { statefulSet: set });
   if (!isRecovery(run) && !(hadLoss && stepOf(run, 'restore-backup')))
     return undefined;

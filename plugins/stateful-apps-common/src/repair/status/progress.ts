@@ -1,7 +1,7 @@
 import { asSentence } from '../../lib/json';
 import {
   AppView,
-  DATA_LOST,
+  hasTrait,
   RepairAction,
   RepairNote,
   RepairRun,
@@ -63,7 +63,10 @@ export function describeClients(
     stepOf(run, 'release-clients')?.outcome !== 'done';
   if (isBlocked ?? isHeld) return 'Clients are blocked.';
   const unknown = 'It is unknown whether clients are served.';
-  if (['Unreadable', 'ApiServerSlow', 'ViewsDisagree'].includes(verdict.reason))
+  if (
+    hasTrait(verdict.reason, 'facts-outdated') ||
+    verdict.reason === 'ViewsDisagree'
+  )
     return unknown;
   const ready = identities.filter(
     ({ pod }) => pod?.ready && !pod.deletionAt,
@@ -89,7 +92,7 @@ export function describeClients(
   const restore = stepOf(run, 'restore-snapshot', 'restore-backup');
   const isEmpty =
     restore?.outcome !== 'done' &&
-    (DATA_LOST.includes(verdict.reason) || stepOf(run, 'restore-snapshot'));
+    (hasTrait(verdict.reason, 'data-lost') || stepOf(run, 'restore-snapshot'));
   return isEmpty ? 'Clients see an empty cluster.' : 'Clients are served.';
 }
 

@@ -8,6 +8,7 @@ import { wholeSeconds } from '../../lib/format';
 import {
   AppVerdict,
   AppView,
+  hasTrait,
   IdentityView,
   isWorse,
   OperationView,
@@ -45,9 +46,6 @@ import { suggestForStatus } from './suggestions';
 
 const join = (...sentences: Array<string | undefined>): string =>
   sentences.filter(Boolean).join(' ');
-
-/** Pagers know an outage by these reasons, although their state is `healing`. */
-const FAILING_WRITES: readonly string[] = ['QuorumAway', 'Electing'];
 
 function operationView(
   run: RepairRun,
@@ -94,7 +92,8 @@ function findFault(
       faults.every(it => it.reason !== verdict.reason) &&
       replicas.some(it => it.mode === verdict.reason));
   // Another fault may be the cause of an outage that the run could also explain.
-  const isOutage = faults.length > 0 && FAILING_WRITES.includes(verdict.reason);
+  const isOutage =
+    faults.length > 0 && hasTrait(verdict.reason, 'healing-outage');
   if (!isExpected || isOutage) return verdict;
   return faults.find(
     fault => !faults.some(it => isWorse(it.state, fault.state)),
@@ -154,7 +153,7 @@ function duringRun(
   if (
     stall &&
     fault?.state !== 'needs-person' &&
-    !FAILING_WRITES.includes(fault?.reason ?? '')
+    !hasTrait(fault?.reason, 'healing-outage')
   ) {
     verdict = {
       ...own,
@@ -216,12 +215,9 @@ function withLeftover(
   );
   const isFault =
     verdict.state === 'needs-person' ||
-    [
-      'Unreadable',
-      'ApiServerSlow',
-      'QuorumUnknown',
-      ...FAILING_WRITES,
-    ].includes(verdict.reason);
+    verdict.reason === 'QuorumUnknown' ||
+    hasTrait(verdict.reason, 'facts-outdated') ||
+    hasTrait(verdict.reason, 'healing-outage');
   // Any other fault comes first, because it would refuse the leftover's operations.
   const isCaused =
     (leftover.isCause && !verdict.next?.requests?.length) ||

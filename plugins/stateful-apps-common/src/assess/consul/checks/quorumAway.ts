@@ -2,7 +2,7 @@ import { listNames } from '../../../lib/format';
 import { shellCommand } from '../../../lib/shell';
 import {
   AppVerdict,
-  FailureMode,
+  hasTrait,
   isWorse,
   NextStep,
   worstOf,
@@ -37,12 +37,6 @@ export function isFragile({ identities }: AppCase, name: string): boolean {
     ) ?? false
   );
 }
-
-/** Transient unknown states of a starting server, which need no operator. */
-const TRANSIENT: ReadonlySet<FailureMode> = new Set<FailureMode>([
-  'Changing',
-  'StillLoading',
-]);
 
 /** A voter that is away, under the name of its replica if it has one. */
 interface MissingServer {
@@ -134,7 +128,8 @@ function recoveryStep(
   }
   const stuck = waiting.find(
     ({ verdict }) =>
-      !TRANSIENT.has(verdict.mode) && isWorse(verdict.state, 'healing'),
+      !hasTrait(verdict.mode, 'awaits-facts') &&
+      isWorse(verdict.state, 'healing'),
   );
   if (stuck) {
     const { view, verdict } = stuck;

@@ -1,5 +1,5 @@
 import { listNames, wholeSeconds } from '../../../lib/format';
-import { Evidence, FailureMode, NextStep } from '../../../model';
+import { Evidence, hasTrait, NextStep } from '../../../model';
 import { AppCase, AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
 import {
@@ -13,12 +13,6 @@ import { isAccessDenied } from '../../probeAccess';
 import { ConsulFinding } from '../assessConsul';
 import { isForming } from './formation';
 
-const LOST: ReadonlySet<FailureMode> = new Set<FailureMode>([
-  'AllLost',
-  'QuorumAway',
-  'QuorumLost',
-]);
-
 /**
  * Whether the Raft configuration was read after the last server was lost. A
  * server that leaves on shutdown stops being a voter, which an older response
@@ -31,7 +25,11 @@ export function isVoterSetConfirmed({
 }: AppCase): boolean {
   const { previous } = context.inputs;
   const reportedAt = consul?.countedBy?.probe.at;
-  if (!previous || !reportedAt || LOST.has(previous.verdict.reason))
+  if (
+    !previous ||
+    !reportedAt ||
+    hasTrait(previous.verdict.reason, 'too-few-voters')
+  )
     return true;
   return identities.every(
     ({ verdict }) => !verdict.since || wholeSeconds(reportedAt) > verdict.since,

@@ -5,12 +5,7 @@ import { acceptLossCommand } from '../../../assess/consul/checks/recreated';
 import { isLossAccepted } from '../../../assess/consul/history/raftMarks';
 import { listNames } from '../../../lib/format';
 import { shellCommand } from '../../../lib/shell';
-import {
-  AppVerdict,
-  DATA_LOST,
-  RepairRequest,
-  RepairRun,
-} from '../../../model';
+import { AppVerdict, hasTrait, RepairRequest, RepairRun } from '../../../model';
 import { AppInputs } from '../../../model/inputs';
 import { consulImage } from '../../judge/downgrade';
 import { LABEL_RESCUE } from '../../steps/objects/scratchPods';
@@ -194,7 +189,7 @@ export function emptyRebuild(
   { view: { verdict }, inputs }: Pick<Assessment, 'view' | 'inputs'>,
 ): Leftover | undefined {
   if (!isUnrestored(run)) return undefined;
-  const isLost = DATA_LOST.includes(verdict.reason) || inputs.raft?.lost;
+  const isLost = hasTrait(verdict.reason, 'data-lost') || inputs.raft?.lost;
   const isEmpty = inputs.rescuePods
     ? // An empty cluster rejects the token with which the loss would be seen.
       isLost || verdict.reason === 'AccessPrevented'
