@@ -1,4 +1,5 @@
 import { wholeSeconds } from '../lib/format';
+import { majorityOf } from '../lib/majority';
 import { FailureMode, OutageClock } from '../model';
 import { AppCase } from './checks/app/AppCheck';
 import { isLeaderless } from './consul/serverView';
@@ -34,8 +35,6 @@ interface Service {
   /** Set if nothing but an image or a peer list suggests that the replicas vote. */
   isAssumed?: boolean;
 }
-
-const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
 
 function isServing({ pod }: IdentitySlot): boolean {
   return pod !== undefined && isReady(pod) && !pod.deletionTimestamp;

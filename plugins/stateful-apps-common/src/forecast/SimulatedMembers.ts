@@ -1,4 +1,5 @@
 import { countVoters, MembersFinding } from '../assess/members/assessMembers';
+import { majorityOf } from '../lib/majority';
 import { QuorumView } from '../model';
 
 /**
@@ -38,7 +39,7 @@ export class SimulatedMembers {
   }
 
   get hasQuorum(): boolean {
-    return this.#up.size > this.#voters / 2;
+    return this.#up.size >= majorityOf(this.#voters);
   }
 
   wasHealthy(ordinal: number): boolean {

@@ -15,6 +15,7 @@ import {
 } from '../assess/replication/siblings';
 import { whyNoSuccessor } from '../assess/replication/succession';
 import { apparentQuorum, isOpaque } from '../assess/workload';
+import { majorityOf } from '../lib/majority';
 import { ForecastOutcome, VolumeView } from '../model';
 import { describeHostPaths } from './hostPaths';
 import { reportNoReturn, Simulation } from './simulation/Simulation';
@@ -59,7 +60,7 @@ function remainingServers(
     // A sibling without a ready pod has no labels to show whether it served.
     if (serving > 0 || sibling.ready.length === 0) all += sibling.replicas;
   }
-  return { left, isMajority: left > all / 2 };
+  return { left, isMajority: left >= majorityOf(all) };
 }
 
 /** Whether a minority of the replicas is known to serve: they do not vote, and no unlabeled one is the primary. */
@@ -113,7 +114,7 @@ function lostMajority({
   if (shared || assessPatroni(context) || (voters > 0 && fewestReady > 0))
     return shared;
   const quorum = apparentQuorum(set);
-  if (!quorum || replicas === 0 || fewestReady > quorum.voters / 2)
+  if (!quorum || replicas === 0 || fewestReady >= majorityOf(quorum.voters))
     return undefined;
   return `${quorum.because}. With ${fewestReady} of ${quorum.voters} ready, writes may stop.`;
 }

@@ -1,6 +1,7 @@
 import { evidence } from '../../assess/checks/check';
 import { coveringMount, hiddenMount } from '../../assess/volumes/dataLocation';
 import { isDataInferred } from '../../assess/volumes/volumeViews';
+import { majorityOf } from '../../lib/majority';
 import { DataDirectory } from '../../model';
 import {
   AdviceCase,
@@ -74,7 +75,7 @@ function hasOtherClaims({ set }: AdviceCase): boolean {
 }
 
 function consulRisk(servers: number, restartLoses: boolean): string {
-  const enough = Math.floor(servers / 2) + 1;
+  const enough = majorityOf(servers);
   const each = restartLoses
     ? 'A container restart, or the loss of a pod or its node,'
     : 'A container restart keeps the data. The loss of a pod or its node';

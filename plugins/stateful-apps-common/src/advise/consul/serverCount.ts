@@ -1,6 +1,7 @@
 import { evidence } from '../../assess/checks/check';
 import { outsideJoins } from '../../assess/consul/joinTargets';
 import { AssessContext } from '../../assess/context';
+import { majorityOf } from '../../lib/majority';
 import { execCommand, shellCommand } from '../../lib/shell';
 import { ConsulTraits } from '../../model';
 import { AdviceCheck } from '../AdviceCheck';
@@ -173,7 +174,7 @@ export const minQuorumZero: AdviceCheck = {
         )}, which the plugin does not read.`,
       };
     }
-    const wanted = Math.floor(voters / 2) + 1;
+    const wanted = majorityOf(voters);
     // If an autopilot block already sets 0, the result of adding another would
     // depend on their order.
     const operations =

@@ -1,4 +1,5 @@
 import { asSentence } from '../../lib/json';
+import { majorityOf } from '../../lib/majority';
 import { QuorumView } from '../../model';
 import { LeaderFinding } from './leader';
 import { RosterEntry } from './RosterEntry';
@@ -45,7 +46,7 @@ export function countQuorum(
 ): QuorumCount {
   const aliveVoters = voters.filter(Boolean).length;
   const unknown = voters.filter(alive => alive === undefined).length;
-  const needed = Math.floor(voters.length / 2) + 1;
+  const needed = majorityOf(voters.length);
   const view = { voters: voters.length, aliveVoters, needed, sentence: '' };
   if (aliveVoters < needed && aliveVoters + unknown >= needed) {
     const sentence = `Quorum unknown: ${unknown} of ${voters.length} voters cannot be queried.`;

@@ -1,3 +1,4 @@
+import { majorityOf } from '../../lib/majority';
 import { AssessContext, IdentitySlot } from '../context';
 import {
   isLive,
@@ -130,7 +131,7 @@ function isVouchedFor(
   const responded = views.filter(({ probe }) => probe.at > since);
   return (
     responded.some(({ probe }) => probe.raft?.state === 'Leader') ||
-    responded.length > context.slots.length / 2
+    responded.length >= majorityOf(context.slots.length)
   );
 }
 

@@ -1,5 +1,6 @@
 import { RELEASE_LABELS } from '../../kubernetes/detect/workload';
 import { matchesLabels } from '../../lib/labels';
+import { majorityOf } from '../../lib/majority';
 import {
   AppInputs,
   PersistentVolumeFacts,
@@ -217,7 +218,7 @@ export function whyNoSharedMajority(
     }));
   const voters = sizes.reduce((sum, it) => sum + it.pods, 0);
   const left = voting.reduce((sum, it) => sum + it.ready.length, ready);
-  if (left > voters / 2 || voters < 3) return undefined;
+  if (left >= majorityOf(voters) || voters < 3) return undefined;
   const counts = voting
     .map(it => `${it.name} (${it.ready.length} ready)`)
     .join(', ');

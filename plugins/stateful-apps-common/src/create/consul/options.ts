@@ -1,3 +1,4 @@
+import { majorityOf } from '../../lib/majority';
 import { ConsulOptions } from '../../model';
 import { resolveClaim } from '../buildObjects';
 import { DEFAULT_IMAGES } from '../defaultImages';
@@ -32,7 +33,7 @@ function recommended(servers: number) {
     readinessProbe: true,
     podManagementPolicy: 'Parallel',
     publishNotReadyAddresses: true,
-    minQuorum: Math.floor(servers / 2) + 1,
+    minQuorum: majorityOf(servers),
   } as const;
 }
 

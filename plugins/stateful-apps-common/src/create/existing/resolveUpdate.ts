@@ -12,6 +12,7 @@ import {
 import { markedSource } from '../../assess/findSource';
 import { didYouMean } from '../../input/text';
 import { asRecord } from '../../lib/json';
+import { majorityOf } from '../../lib/majority';
 import { shellCommand } from '../../lib/shell';
 import { cleanText } from '../../lib/text';
 import {
@@ -362,7 +363,7 @@ export function minQuorumWarnings(
 ): string[] {
   if (current.kind !== 'consul' || options.kind !== 'consul') return [];
   const { servers, minQuorum } = options;
-  const majority = Math.floor(servers / 2) + 1;
+  const majority = majorityOf(servers);
   if (servers === current.servers || [0, majority].includes(minQuorum))
     return [];
   const command = shellCommand`kubectl -n ${

@@ -5,6 +5,7 @@ import { isReady } from '../../assess/identityState';
 import { appPagePath } from '../../entities/paths';
 import { projectObject } from '../../kubernetes/projectObject';
 import { listFirst } from '../../lib/format';
+import { majorityOf } from '../../lib/majority';
 import {
   versionInTag,
   whyNewLicense,
@@ -211,7 +212,7 @@ function reuseFindings({
       },
     ];
   }
-  if (options.servers > left.length / 2) return [];
+  if (options.servers >= majorityOf(left.length)) return [];
   // Some PVCs may be from a scale-down, which never goes below three servers.
   return [
     {

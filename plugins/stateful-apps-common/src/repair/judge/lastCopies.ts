@@ -1,6 +1,7 @@
 import { keepsRaftData } from '../../assess/consul/keepsData';
 import { IdentitySlot } from '../../assess/context';
 import { listNames } from '../../lib/format';
+import { majorityOf } from '../../lib/majority';
 import { OperationCase } from '../facts/OperationCase';
 import { isUp, JudgedApp, Round } from './Round';
 
@@ -54,7 +55,7 @@ export function findLaggingCopies(
     slot =>
       isUp(subject, slot) && !keepsRaftData(context, slot, undefined, 'pod'),
   );
-  const majority = Math.floor((others.length + outside.length) / 2) + 1;
+  const majority = majorityOf(others.length + outside.length);
   const needed = releasedClaims.length > 0 ? majority : Number(isEphemeral);
   const copies =
     others.filter(isCaughtUp).length + outside.filter(it => it.isAlive).length;

@@ -6,6 +6,7 @@ import { updatesAtOnce } from '../../assess/rollout';
 import { dataClaims, describeApp } from '../../assess/volumes/copies';
 import { apparentQuorum, isOpaque } from '../../assess/workload';
 import { joinNames } from '../../forecast/wording';
+import { majorityOf } from '../../lib/majority';
 import { RepairRisk } from '../../model';
 import { OperationCase } from '../facts/OperationCase';
 import { readyCounts, Round } from './Round';
@@ -32,14 +33,14 @@ export function majorityRisk(
       !whyNoSharedMajority(subject.context, before) &&
       whyNoSharedMajority(subject.context, during);
     if (shared) return { sentence: shared, isRequired: true };
-    if (during > voters / 2 || round.isForced) continue;
+    if (during >= majorityOf(voters) || round.isForced) continue;
     const { replicas } = round;
     const isScaleDown = replicas !== undefined && replicas < set.replicas;
     // Removing replicas that never started takes no vote away.
     const removesVoters =
       isScaleDown &&
       (during < before ||
-        (replicas <= voters / 2 &&
+        (replicas < majorityOf(voters) &&
           round.stopped.some(({ pod }) => pod?.phase === 'Running')));
     const left =
       during === 0
@@ -67,7 +68,7 @@ export function majorityRisk(
       };
     }
     // Two voters cannot restart with a majority, so that is only a note.
-    if (quorum && voters > 2 && before > voters / 2) {
+    if (quorum && voters > 2 && before >= majorityOf(voters)) {
       const remedy =
         (round.isRolling &&
           updatesAtOnce(set) > 1 &&

@@ -2,6 +2,7 @@ import { reportFacts } from '../../assess/members/evidence';
 import { MemberState } from '../../assess/members/memberStates';
 import { ForecastCase } from '../../forecast/ForecastCase';
 import { listNames } from '../../lib/format';
+import { majorityOf } from '../../lib/majority';
 import { GuardResult } from '../../model';
 import { Round } from './Round';
 
@@ -25,7 +26,7 @@ export function risksMajority(
   if (states.some(it => !it.isDown && isStopped(round, it))) return true;
   const { replicas = Infinity } = round;
   if (quorum.leader || replicas >= view.set.replicas) return false;
-  return replicas <= (membership?.voters ?? states.length) / 2;
+  return replicas < majorityOf(membership?.voters ?? states.length);
 }
 
 /**

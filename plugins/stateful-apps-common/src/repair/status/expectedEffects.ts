@@ -4,6 +4,7 @@ import { isLossAccepted } from '../../assess/consul/history/raftMarks';
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { isReady } from '../../assess/identityState';
 import { EXPECTED_DURATIONS } from '../../assess/thresholds';
+import { majorityOf } from '../../lib/majority';
 import {
   FailureMode,
   hasTrait,
@@ -246,7 +247,7 @@ export function expectedEffects(
   }
   const {
     voters = view.set.replicas,
-    needed = Math.floor(voters / 2) + 1,
+    needed = majorityOf(voters),
     leader,
   } = view.quorum ?? {};
   if (stopped > voters - needed && view.verdict.state === 'healing')

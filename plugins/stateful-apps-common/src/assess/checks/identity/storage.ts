@@ -1,3 +1,4 @@
+import { majorityOf } from '../../../lib/majority';
 import { shellCommand } from '../../../lib/shell';
 import { ClaimFacts, NextStep } from '../../../model';
 import { stalledProgress } from '../../consul/checks/memberState';
@@ -217,7 +218,8 @@ export function withSnapshotOffer(
     return verdict;
   if (
     appearsToReplicate(context) &&
-    slots.filter(({ pod }) => pod && isReady(pod)).length > set.replicas / 2
+    slots.filter(({ pod }) => pod && isReady(pod)).length >=
+      majorityOf(set.replicas)
   )
     return verdict;
   const hasNoNode =
