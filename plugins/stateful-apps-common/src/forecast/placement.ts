@@ -143,18 +143,12 @@ function blockerOf(
   }
 }
 
-/** Picks a node for a replica's next pod: its present node, or else one without another replica. */
-export function findPlacement(
-  context: AssessContext,
+/** The nodes of the other replicas. */
+function takenNodes(
+  { slots }: AssessContext,
   ordinal: number,
-  { pods, closed, returned, stopped }: Occupancy,
-): Placement {
-  const { set, slots, inputs } = context;
-  if (!hasData(context, 'nodes'))
-    return { found: 'unknown', why: unknownReason(context, 'nodes') };
-  const pod = slots.find(it => it.ordinal === ordinal)?.pod;
-  if (pod?.nodeName && returned?.has(pod.nodeName))
-    return { found: 'yes', node: pod.nodeName };
+  { pods, stopped }: Occupancy,
+): string[] {
   const occupied = new Map(pods);
   for (const slot of stopped ? slots : []) {
     const node = !slot.pod?.deletionTimestamp && slot.pod?.nodeName;
@@ -162,33 +156,58 @@ export function findPlacement(
       occupied.set(slot.ordinal, node);
   }
   occupied.delete(ordinal);
-  const taken = [...occupied.values()];
+  return [...occupied.values()];
+}
 
+/** @returns `undefined` if the replica's next pod cannot run on its present node. */
+function placeAtHome(
+  context: AssessContext,
+  ordinal: number,
+  taken: string[],
+  { closed, returned, stopped }: Occupancy,
+): Placement | undefined {
+  const { set, slots } = context;
+  const pod = slots.find(it => it.ordinal === ordinal)?.pod;
+  if (pod?.nodeName && returned?.has(pod.nodeName))
+    return { found: 'yes', node: pod.nodeName };
   const home = context.nodes.get(pod?.nodeName ?? '');
-  if (home && !closed.has(home.name)) {
-    const fit = fittingNodes(context, ordinal, taken, [home]);
-    if (
-      fit.found === 'unknown' &&
-      set.placement?.unmodeled &&
-      pod?.revision !== set.status.updateRevision
-    )
-      return { found: 'unknown', why: fit.why, node: home.name };
-    // The present pod has met what is not modeled. A partition keeps its template, and returning replicas even out a skew.
-    const stays =
-      fit.found !== 'no' ||
-      (fit.obstacle.by !== 'taints' &&
-        ordinal < set.startOrdinal + set.partition) ||
-      (fit.obstacle.by === 'rule' &&
-        fit.obstacle.rule.spread &&
-        (stopped?.size ?? 0) > 1 &&
-        taken.length < set.replicas - 1);
-    if (stays) return { found: 'yes', node: home.name };
-  }
+  if (!home || closed.has(home.name)) return undefined;
+  const fit = fittingNodes(context, ordinal, taken, [home]);
+  if (
+    fit.found === 'unknown' &&
+    set.placement?.unmodeled &&
+    pod?.revision !== set.status.updateRevision
+  )
+    return { found: 'unknown', why: fit.why, node: home.name };
+  // The present pod has met what is not modeled. A partition keeps its template, and returning replicas even out a skew.
+  const stays =
+    fit.found !== 'no' ||
+    (fit.obstacle.by !== 'taints' &&
+      ordinal < set.startOrdinal + set.partition) ||
+    (fit.obstacle.by === 'rule' &&
+      fit.obstacle.rule.spread &&
+      (stopped?.size ?? 0) > 1 &&
+      taken.length < set.replicas - 1);
+  return stays ? { found: 'yes', node: home.name } : undefined;
+}
+
+/** Picks a node for a replica's next pod: its present node, or else one without another replica. */
+export function findPlacement(
+  context: AssessContext,
+  ordinal: number,
+  occupancy: Occupancy,
+): Placement {
+  const { set, inputs } = context;
+  if (!hasData(context, 'nodes'))
+    return { found: 'unknown', why: unknownReason(context, 'nodes') };
+  const taken = takenNodes(context, ordinal, occupancy);
+  const atHome = placeAtHome(context, ordinal, taken, occupancy);
+  if (atHome) return atHome;
   const fit = fittingNodes(
     context,
     ordinal,
     taken,
-    inputs.nodes.filter(it => !closed.has(it.name)),
+    inputs.nodes.filter(it => !occupancy.closed.has(it.name)),
   );
   if (fit.found === 'no')
     return {

@@ -96,6 +96,48 @@ function whyNoRole(
     : notProbedReason(context, slot);
 }
 
+/** What a member's view has whether or not its role is known. */
+function probeDetails(
+  probe: ProviderProbe | undefined,
+): Pick<MemberHealthView, 'stopBlocker' | 'problems' | 'probedAt'> {
+  const problems = probe?.report?.problems ?? [];
+  const stopBlocker = probe?.report?.stopBlocker;
+  return {
+    ...(stopBlocker && { stopBlocker }),
+    ...(problems.length > 0 && { problems }),
+    ...(probe && { probedAt: wholeSeconds(probe.at) }),
+  };
+}
+
+function stateWithoutRole(
+  context: AssessContext,
+  provider: DetectedProvider,
+  slot: IdentitySlot,
+  probe: ProviderProbe | undefined,
+): MemberState {
+  const { pod } = slot;
+  const isBlocked =
+    Boolean(provider.accessProblem ?? context.inputs.probingOff) ||
+    (probe?.errors.some(isAccessError) ?? false);
+  const isSilent =
+    probe !== undefined &&
+    !probe.report &&
+    !isBlocked &&
+    probe.errors.every(({ kind }) => kind !== 'malformed');
+  const error = whyNoRole(context, provider, slot, probe);
+  return {
+    slot,
+    probe,
+    view: { role: 'unknown', ...probeDetails(probe), error },
+    isBlocked,
+    isDown:
+      !pod ||
+      (!provider.error && !isRunning(context, slot)) ||
+      (isSilent && !isReady(pod)),
+    isAvailable: false,
+  };
+}
+
 function stateOf(
   context: AssessContext,
   provider: DetectedProvider,
@@ -103,36 +145,8 @@ function stateOf(
   leader: ProviderProbe | undefined,
 ): MemberState {
   const probe = recentProbe(context, slot);
-  const { pod } = slot;
-  const problems = probe?.report?.problems ?? [];
-  const stopBlocker = probe?.report?.stopBlocker;
-  const common = {
-    ...(stopBlocker && { stopBlocker }),
-    ...(problems.length > 0 && { problems }),
-    ...(probe && { probedAt: wholeSeconds(probe.at) }),
-  };
-  if (!probe?.report || probe.report.role === 'unknown') {
-    const isBlocked =
-      Boolean(provider.accessProblem ?? context.inputs.probingOff) ||
-      (probe?.errors.some(isAccessError) ?? false);
-    const isSilent =
-      probe !== undefined &&
-      !probe.report &&
-      !isBlocked &&
-      probe.errors.every(({ kind }) => kind !== 'malformed');
-    const error = whyNoRole(context, provider, slot, probe);
-    return {
-      slot,
-      probe,
-      view: { role: 'unknown', ...common, error },
-      isBlocked,
-      isDown:
-        !pod ||
-        (!provider.error && !isRunning(context, slot)) ||
-        (isSilent && !isReady(pod)),
-      isAvailable: false,
-    };
-  }
+  if (!probe?.report || probe.report.role === 'unknown')
+    return stateWithoutRole(context, provider, slot, probe);
   const { report } = probe;
   const { id, role, hasLeader, serving, applied } = report;
   const lag = lagOf(probe, leader, provider.lagLimit);
@@ -149,7 +163,7 @@ function stateOf(
       ...{ id, role, hasLeader, serving, applied },
       ...(typeof lag === 'number' && { lag }),
       ...(isBehind && { isBehind }),
-      ...common,
+      ...probeDetails(probe),
       ...(error && { error }),
     },
     isBlocked: false,
@@ -159,7 +173,7 @@ function stateOf(
       serving !== false &&
       lag !== 'incomparable' &&
       !isBehind &&
-      !pod?.deletionTimestamp,
+      !slot.pod?.deletionTimestamp,
   };
 }
 

@@ -208,27 +208,23 @@ function rejoining(
   });
 }
 
-/** Derives what to expect from the effects that the steps declare. */
-export function expectedEffects(
+/**
+ * The replicas that the recent actions replace or give another PVC, and how many they stop at once.
+ *
+ * @param recent - The actions that are open, or were until just now.
+ */
+function affectedReplicas(
   run: RepairRun,
-  assessment: Assessment,
   context: AssessContext,
-): ExpectedEffects {
-  const { view, inputs, replicas } = assessment;
-  const reasons = new Set<FailureMode>([
-    ...RETURNING,
-    ...outageReasons(run, assessment),
-  ]);
+  recent: RepairAction[],
+): Pick<ExpectedEffects, 'replaced' | 'swapped'> & { stopped: number } {
   const replaced = new Set<number>();
   const swapped = new Set<number>();
   const open = openActions(run, context, Infinity);
-  const recent = openActions(run, context, context.now - SETTLE_MS);
   let stopped = 0;
   for (const action of recent) {
     const isOpen = open.includes(action);
     const effects = effectsOf(action, context);
-    for (const reason of ACTION_TRAITS[action.type]?.disturbs ?? [])
-      reasons.add(reason);
     for (const it of isOpen ? effects : [])
       if (it.type === 'stops-pods')
         stopped += it.isRolling ? 1 : it.ordinals.length;
@@ -245,24 +241,6 @@ export function expectedEffects(
         swapped.add(ordinal);
     }
   }
-  const {
-    voters = view.set.replicas,
-    needed = majorityOf(voters),
-    leader,
-  } = view.quorum ?? {};
-  if (stopped > voters - needed && view.verdict.state === 'healing')
-    reasons.add('QuorumAway');
-  if (stepOf(run, 'expand-claims')?.startedAt) {
-    reasons.add('VolumeResizing');
-    if (stepOf(run, 'delete-pods')) reasons.add('VolumeResizePending');
-  }
-  // The controller cannot update a pod that predates its PVC template.
-  if (
-    run.request.repair === 'add-storage' &&
-    replicas.every(it => it.mode !== 'RolloutStuck')
-  )
-    reasons.add('RolloutStuck');
-
   // A removed server has left Raft, which ends the wait, before its pod is gone.
   const hasScaled = run.plan.steps.some(
     ({ action }, index) =>
@@ -272,6 +250,50 @@ export function expectedEffects(
   );
   for (const { role, ordinal } of context.slots)
     if (hasScaled && role === 'condemned') replaced.add(ordinal);
+  return { replaced, swapped, stopped };
+}
+
+/** The reasons that expanding or adding PVCs causes. */
+function storageReasons(
+  run: RepairRun,
+  { replicas }: Assessment,
+): FailureMode[] {
+  const reasons: FailureMode[] = [];
+  if (stepOf(run, 'expand-claims')?.startedAt) {
+    reasons.push('VolumeResizing');
+    if (stepOf(run, 'delete-pods')) reasons.push('VolumeResizePending');
+  }
+  // The controller cannot update a pod that predates its PVC template.
+  if (
+    run.request.repair === 'add-storage' &&
+    replicas.every(it => it.mode !== 'RolloutStuck')
+  )
+    reasons.push('RolloutStuck');
+  return reasons;
+}
+
+/** Derives what to expect from the effects that the steps declare. */
+export function expectedEffects(
+  run: RepairRun,
+  assessment: Assessment,
+  context: AssessContext,
+): ExpectedEffects {
+  const { view, inputs } = assessment;
+  const recent = openActions(run, context, context.now - SETTLE_MS);
+  const { replaced, swapped, stopped } = affectedReplicas(run, context, recent);
+  const reasons = new Set<FailureMode>([
+    ...RETURNING,
+    ...outageReasons(run, assessment),
+    ...storageReasons(run, assessment),
+    ...recent.flatMap(action => ACTION_TRAITS[action.type]?.disturbs ?? []),
+  ]);
+  const {
+    voters = view.set.replicas,
+    needed = majorityOf(voters),
+    leader,
+  } = view.quorum ?? {};
+  if (stopped > voters - needed && view.verdict.state === 'healing')
+    reasons.add('QuorumAway');
 
   const joining = rejoining(run, context, replaced);
   const movesLeader =
