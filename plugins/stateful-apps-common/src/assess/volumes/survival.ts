@@ -37,6 +37,14 @@ export function volumePresence(
   return isLive(context, 'persistentvolumes') ? 'gone' : 'unknown';
 }
 
+/** Whether the volume of a Lost PVC may still exist, with its data. */
+export function mayBeMisbound(
+  context: AssessContext,
+  claim: ClaimFacts,
+): boolean {
+  return claim.phase === 'Lost' && volumePresence(context, claim) !== 'gone';
+}
+
 /** The durability of a volume with a PVC. */
 export function claimSurvival(
   context: AssessContext,

@@ -14,6 +14,9 @@ const SHORTEST_FIT_SECONDS = 600;
 /** The kubelet and Prometheus each add a minute or two to the age of a sample. */
 const OUTDATED_MS = 600_000;
 
+/** How long usage can still show the size before a resize: the kubelet and Prometheus each report it up to two minutes late. */
+export const USAGE_LAG_MS = 4 * 60_000;
+
 /** Drivers round sizes up, so only a much larger file system is another disk. */
 const SHARED_DISK_FACTOR = 1.5;
 

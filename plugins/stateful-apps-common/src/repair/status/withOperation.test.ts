@@ -309,11 +309,11 @@ it('keeps a half-written restore until one covers its keys', () => {
 });
 
 it.each([
-  [1, undefined],
-  [5, 'expand-volumes'],
+  [1, []],
+  [5, ['expand-volumes']],
 ])(
-  '%d minutes after an expansion, a full volume suggests %s',
-  (minutes, repair) => {
+  '%d minutes after an expansion, a full volume suggests %j',
+  (minutes, repairs) => {
     const { inputs } = APPS['nginx on PVCs']();
     const [{ uid: podUid }] = inputs.pods;
     const [{ name: claim, actualBytes }] = inputs.claims;
@@ -336,7 +336,10 @@ it.each([
       },
     );
     const { reason, next } = status(inputs, { latest }).verdict;
-    expect([reason, next.requests?.[0].repair]).toEqual(['VolumeFull', repair]);
+    expect([reason, next.requests.map(it => it.repair)]).toEqual([
+      'VolumeFull',
+      repairs,
+    ]);
   },
 );
 

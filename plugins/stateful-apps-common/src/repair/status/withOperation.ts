@@ -24,6 +24,7 @@ import {
 import { blockedServices } from '../operations/quorum/steps/clients';
 import { currentStep } from '../steps/progress';
 import { Activity } from './activity';
+import { chooseNextStep, outranksLeftover } from './chooseNextStep';
 import { escalateOutage } from './escalateOutage';
 import {
   ExpectedEffects,
@@ -41,8 +42,6 @@ import {
   whyBlocked,
   whyOverdue,
 } from './progress';
-import { suggestResync } from './resync';
-import { suggestForStatus } from './suggestions';
 
 const join = (...sentences: Array<string | undefined>): string =>
   sentences.filter(Boolean).join(' ');
@@ -213,26 +212,11 @@ function withLeftover(
       }.`,
     leftover.sentence,
   );
-  const isFault =
-    verdict.state === 'needs-person' ||
-    verdict.reason === 'QuorumUnknown' ||
-    hasTrait(verdict.reason, 'facts-outdated') ||
-    hasTrait(verdict.reason, 'healing-outage');
-  // Any other fault comes first, because it would refuse the leftover's operations.
-  const isCaused =
-    (leftover.isCause && !verdict.next?.requests?.length) ||
-    verdict.reason === 'RolloutStuck';
   return {
     ...view,
     ...(run && { operation: operationView(run, 'unfinished') }),
-    verdict: isFault
-      ? {
-          ...verdict,
-          sentence: join(verdict.sentence, sentence),
-          ...(isCaused && {
-            next: { command: verdict.next?.command, ...leftover.next },
-          }),
-        }
+    verdict: outranksLeftover(verdict)
+      ? { ...verdict, sentence: join(verdict.sentence, sentence) }
       : {
           state: 'needs-person',
           reason: 'OperationUnfinished',
@@ -242,35 +226,42 @@ function withLeftover(
             verdict.reason === 'Healthy' ? undefined : verdict.sentence,
           ),
           ...(run?.endedAt && { since: wholeSeconds(run.endedAt) }),
-          next: leftover.next,
           evidence: [...leftover.evidence, ...verdict.evidence],
         },
   };
 }
 
-function atRest(
+/** What an operation left behind, with its run if that is known. */
+function firstLeftover(
   assessment: Assessment,
   stopped: RepairRun[],
   held: string[],
-): AppView {
-  let { view } = assessment;
-  const { verdict } = view;
-  if (verdict.reason === 'Deleting') return view;
-  const requests = [...suggestForStatus(view), ...suggestResync(assessment)];
-  if (verdict.next && requests.length > 0)
-    view = {
-      ...view,
-      verdict: { ...verdict, next: { ...verdict.next, requests } },
-    };
+): { leftover?: Leftover; run?: RepairRun } {
   for (const run of stopped) {
     const leftover = findLeftover(run, assessment);
-    if (leftover) return withLeftover(view, leftover, run);
+    if (leftover) return { leftover, run };
   }
   const leftover =
     held.length > 0
-      ? blockedClients(view.ref.namespace, held)
+      ? blockedClients(assessment.view.ref.namespace, held)
       : leftPartition(assessment) ?? leftPods(assessment.inputs);
-  return leftover ? withLeftover(view, leftover) : view;
+  return { leftover };
+}
+
+function atRest(
+  assessment: Assessment,
+  latest: RepairRun | undefined,
+  stopped: RepairRun[],
+  held: string[],
+): AppView {
+  const { view } = assessment;
+  if (view.verdict.reason === 'Deleting') return view;
+  const { leftover, run } = firstLeftover(assessment, stopped, held);
+  const status = leftover ? withLeftover(view, leftover, run) : view;
+  const next = chooseNextStep(assessment, latest, leftover);
+  return next === status.verdict.next
+    ? status
+    : { ...status, verdict: { ...status.verdict, next } };
 }
 
 /**
@@ -315,8 +306,7 @@ export function withOperation(
   const settling = isSettling && duringRun(run, assessment, { isBlocked });
   if (settling && settling.verdict.reason === 'OperationRunning')
     return settling;
-  const rested = atRest(assessment, stopped.filter(isOwn), held);
-  const status = run ? afterExpansion(rested, run, inputs.now) : rested;
+  const status = atRest(assessment, run, stopped.filter(isOwn), held);
   return wasPlanned(assessment, run)
     ? status
     : escalateOutage(status, assessment);
@@ -331,37 +321,4 @@ function wasPlanned({ inputs, overdue }: Assessment, run?: RepairRun): boolean {
       THRESHOLDS.outage &&
     isDisturbing(run, createContext(inputs))
   );
-}
-
-/** The kubelet and Prometheus each report usage up to two minutes late. */
-const USAGE_LAG_MS = 4 * 60_000;
-
-/** An expansion cannot be undone, so usage from before it suggests no further one. */
-function afterExpansion(
-  view: AppView,
-  { state, plan, endedAt = '' }: RepairRun,
-  now: string,
-): AppView {
-  const { verdict, identities } = view;
-  if (
-    state !== 'done' ||
-    !['VolumeFull', 'VolumeFilling'].includes(verdict.reason) ||
-    Date.parse(now) - Date.parse(endedAt) > USAGE_LAG_MS
-  )
-    return view;
-  const expanded = plan.steps.flatMap(({ action }) =>
-    action?.type === 'expand-claims' || action?.type === 'grow-claims'
-      ? action.claims.map(it => it.claim)
-      : [],
-  );
-  const filled = identities.flatMap(it => it.volumes).filter(it => it.fill);
-  if (
-    expanded.length === 0 ||
-    !filled.every(it => expanded.includes(it.claim?.name ?? ''))
-  )
-    return view;
-  const next = nextStep(
-    'The volumes were just expanded, and their usage is reported up to four minutes late. Wait before you expand them again.',
-  );
-  return { ...view, verdict: { ...verdict, next } };
 }

@@ -5,7 +5,6 @@ import { checkJoin, checkLeftData, checkName } from '../../consul/checks/join';
 import { checkMember } from '../../consul/checks/member';
 import { withRejoinAge } from '../../consul/checks/rejoinAge';
 import { isLive, seenSince, unknownReason } from '../../contextQueries';
-import { podDeletionWarning } from '../../deletionCost';
 import { isReady } from '../../identityState';
 import {
   checkMemberProblems,
@@ -14,7 +13,6 @@ import {
 import { checkReplication } from '../../replication/checks';
 import { evidence, firstVerdict } from '../check';
 import { checkBlockedCreation } from '../failedUpdate';
-import { operatorStep } from '../nextStep';
 import { checkPage } from './checkPage';
 import { checkContainers } from './containers';
 import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
@@ -29,6 +27,7 @@ import {
 import { checkProbeKills } from './probeKills';
 import { checkPodReady } from './readiness';
 import { ReplicaReason } from './ReplicaReason';
+import { replicaStep } from './replicaStep';
 import { checkScheduled } from './scheduling';
 import { checkSharedVolume } from './sharedVolume';
 import { checkStart } from './start';
@@ -37,7 +36,6 @@ import {
   checkClaimTerminating,
   checkMounts,
   checkVolumeTerminating,
-  withSnapshotOffer,
 } from './storage';
 import { checkVolumeSpace, withFullVolume } from './volumeSpace';
 
@@ -102,49 +100,14 @@ const BY_NODE: ReadonlySet<string> = new Set<ReplicaReason>([
   'FailedCreatePodSandBox',
 ]);
 
-/**
- * A pod that does not become ready blocks a rollout. Fixing the template does
- * not replace it, because the controller waits for it first (kubernetes#67250).
- */
-function withRollout(
-  { context, slot }: IdentityCase,
-  verdict: IdentityVerdict,
-): IdentityVerdict {
-  const { pod, name } = slot;
+/** A pod that does not become ready blocks a rollout. */
+function blocksRollout(
+  { context, slot: { pod } }: IdentityCase,
+  { mode, reason }: IdentityVerdict,
+): boolean {
   const { currentRevision, updateRevision } = context.set.status;
-  if (!pod || !BY_TEMPLATE.has(verdict.mode)) return verdict;
-  if (BY_NODE.has(verdict.reason)) return verdict;
-  const isRolledOut =
-    currentRevision === updateRevision && pod.revision === updateRevision;
-  if (isRolledOut) return verdict;
-  // Keep the next step: the pod may still be working, so find out first what it
-  // waits for.
-  if (verdict.reason === 'NotStarted') {
-    return { ...verdict, mode: 'RolloutStuck' };
-  }
-  const warning = podDeletionWarning(context, slot);
-  if (pod.revision === updateRevision) {
-    const sentence = `${warning}Roll back, or fix the pod template and then delete pod ${name}: it is not replaced automatically. Keep the other pods.`;
-    return {
-      ...verdict,
-      mode: 'RolloutStuck',
-      next: operatorStep(
-        sentence,
-        undefined,
-        warning ? undefined : { repair: 'roll-back' },
-      ),
-    };
-  }
-  const sentence = `${warning}Delete pod ${name}: the template has changed, but the StatefulSet waits for this pod before it continues.`;
-  return {
-    ...verdict,
-    mode: 'RolloutStuck',
-    next: operatorStep(
-      sentence,
-      undefined,
-      warning ? undefined : { repair: 'free-rollout' },
-    ),
-  };
+  if (!pod || !BY_TEMPLATE.has(mode) || BY_NODE.has(reason)) return false;
+  return currentRevision !== updateRevision || pod.revision !== updateRevision;
 }
 
 /** A server that is unready until it votes has its cause in Consul, and not in its probe. */
@@ -192,6 +155,18 @@ const IDENTITY_CHECKS: readonly IdentityCheck[] = [
   checkVolumeSpace,
 ];
 
+/** Traces the symptom that a check found to its cause. */
+function diagnose(
+  item: IdentityCase,
+  symptom: IdentityVerdict,
+): IdentityVerdict {
+  const explained = withCause(item, withOrderedStart(item, symptom));
+  const verdict = withFullVolume(item, explained, symptom.sentence);
+  return blocksRollout(item, verdict)
+    ? { ...verdict, mode: 'RolloutStuck' }
+    : verdict;
+}
+
 /** The replica's verdict. */
 export function assessIdentity(item: IdentityCase): IdentityVerdict {
   const first = firstVerdict(IDENTITY_CHECKS, item);
@@ -200,9 +175,6 @@ export function assessIdentity(item: IdentityCase): IdentityVerdict {
   if (found.state === 'healthy') return found;
   const { context, slot } = item;
   const since = seenSince(context, [found.reason], slot.ordinal);
-  const explained = withCause(
-    item,
-    withOrderedStart(item, withSnapshotOffer(item, { since, ...found })),
-  );
-  return withRollout(item, withFullVolume(item, explained, found.sentence));
+  const verdict = diagnose(item, { since, ...found });
+  return { ...verdict, next: replicaStep(item, verdict) };
 }

@@ -1,22 +1,20 @@
-import { majorityOf } from '../../../lib/majority';
 import { shellCommand } from '../../../lib/shell';
 import { ClaimFacts, NextStep } from '../../../model';
 import { stalledProgress } from '../../consul/checks/memberState';
 import { AssessContext } from '../../context';
 import { isLive, timeSince } from '../../contextQueries';
 import { remainingCopies } from '../../deletionCost';
-import { isReady } from '../../identityState';
-import { nodesOfVolumes } from '../../scheduler';
 import { THRESHOLDS } from '../../thresholds';
-import { dataClaims, appearsToReplicate } from '../../volumes/copies';
 import { explainClaim, rebindCommand } from '../../volumes/explainClaim';
-import { isUnavailable, restoreRequest } from '../../volumes/lostData';
 import { namedClaims } from '../../volumes/sharedVolumes';
-import { usableSnapshots, whyNeverRestored } from '../../volumes/snapshots';
-import { outlivesClaim, volumePresence } from '../../volumes/survival';
+import {
+  mayBeMisbound,
+  outlivesClaim,
+  volumePresence,
+} from '../../volumes/survival';
 import { evidence } from '../check';
 import { operatorStep } from '../nextStep';
-import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
+import { IdentityCase, IdentityCheck } from './IdentityCheck';
 import { KubernetesReason } from './ReplicaReason';
 
 /** The fix for an unbound PVC, by reason. */
@@ -34,10 +32,6 @@ const REMEDIES = new Map([
     "Delete the PVC and the pod: both are recreated empty. Only a backup can restore the volume's data.",
   ],
 ]);
-
-function mayBeMisbound(context: AssessContext, claim: ClaimFacts): boolean {
-  return claim.phase === 'Lost' && volumePresence(context, claim) !== 'gone';
-}
 
 function unboundClaimStep(
   { context, slot }: IdentityCase,
@@ -202,47 +196,3 @@ export const checkMounts: IdentityCheck = ({ context, slot }) => {
     ],
   };
 };
-
-/** Offers the snapshot of a volume that is lost, or whose node or zone is, unless other replicas still serve the data. */
-export function withSnapshotOffer(
-  { context, slot }: IdentityCase,
-  verdict: IdentityVerdict,
-): IdentityVerdict {
-  const { set, slots, claims, persistentVolumes } = context;
-  const { mode, next } = verdict;
-  if (
-    !next ||
-    !['VolumeUnavailable', 'TerminatingStuck'].includes(mode) ||
-    whyNeverRestored(set)
-  )
-    return verdict;
-  if (
-    appearsToReplicate(context) &&
-    slots.filter(({ pod }) => pod && isReady(pod)).length >=
-      majorityOf(set.replicas)
-  )
-    return verdict;
-  const hasNoNode =
-    !slot.pod?.nodeName &&
-    isLive(context, 'nodes') &&
-    nodesOfVolumes(context, slot)?.length === 0;
-  const lost = dataClaims(context, slot).filter(
-    name =>
-      isUnavailable(context, name) ||
-      (hasNoNode &&
-        !persistentVolumes.get(claims.get(name)?.volumeName ?? '')
-          ?.pinnedToNodes),
-  );
-  const snapshot = usableSnapshots(context).find(it =>
-    lost.includes(it.claim ?? ''),
-  );
-  if (!snapshot) return verdict;
-  return {
-    ...verdict,
-    next: {
-      ...next,
-      sentence: `If the volume does not return, restore VolumeSnapshot ${snapshot.name} from ${snapshot.takenAt} onto a new one. Otherwise: ${next.sentence}`,
-      requests: [restoreRequest(context, snapshot), ...(next.requests ?? [])],
-    },
-  };
-}

@@ -2,6 +2,7 @@ import { AssessContext } from '../../../assess/context';
 import { replicationEvidence } from '../../../assess/replication/description';
 import { isUnavailable } from '../../../assess/volumes/lostData';
 import { whyNeverRestored } from '../../../assess/volumes/snapshots';
+import { mayBeMisbound } from '../../../assess/volumes/survival';
 import { listFirst } from '../../../lib/format';
 import {
   LossStatement,
@@ -70,6 +71,9 @@ function notesOf(
   const kept = swaps.filter(it => it.volume);
   const note = (names: string[], sentence: (list: string) => string) =>
     names.length > 0 ? [sentence(listFirst([...new Set(names)]))] : [];
+  const misbound = targets.flatMap(({ claim }) =>
+    claim && mayBeMisbound(context, claim) ? claim : [],
+  );
   const canUndo =
     !swaps.some(it => it.attributesClass) &&
     !(isQuorum && kept.length < swaps.length) &&
@@ -87,7 +91,16 @@ function notesOf(
         `The StorageClass requires Secret ${secret} for a new volume. If it is missing, create it first as a copy of the saved volume's Secret, and keep it afterwards.`,
     ),
     ...note(
-      swaps.flatMap(it => (it.volume ? [] : it.claim)),
+      misbound.flatMap(it => it.volumeName ?? []),
+      list =>
+        `PersistentVolume ${list} may still have newer data, and the restore does not keep it for an undo. To keep that data, bind the volume to its PVC again first.`,
+    ),
+    ...note(
+      swaps.flatMap(it =>
+        it.volume || misbound.some(({ name }) => name === it.claim)
+          ? []
+          : it.claim,
+      ),
       list =>
         `PVC ${list} has no volume now, so there is none to keep for an undo.`,
     ),

@@ -1,5 +1,6 @@
 import { loadFixture } from '../../../__fixtures__';
 import { assessApp } from '../../../assess/assessApp';
+import { withSnapshots } from '../../__testUtils__/withSnapshots';
 import { planRepair } from '../../planRepair';
 import { suggestForStatus } from '../../status/suggestions';
 
@@ -58,6 +59,30 @@ describe.each([
     expect(verdict.sentence).toContain('no longer exists');
     expect(verdict.next?.sentence).toContain('Only a backup');
   });
+});
+
+it('offers a snapshot only if the volume cannot be bound again', () => {
+  const inputs = withSnapshots(lost().inputs);
+  const view = assessApp(inputs, 1);
+  expect(view.verdict.next?.sentence).toMatch(/^Do not delete the PVC/);
+  expect(suggestForStatus(view)).toEqual([]);
+
+  const gone = assessApp({ ...inputs, persistentVolumes: [] }, 1);
+  expect(suggestForStatus(gone)[0].repair).toBe('restore-volumes');
+});
+
+it('names the unbound volume that a restore leaves behind', () => {
+  const { inputs, volume } = lost();
+  inputs.pods[0].phase = 'Pending';
+  const { notes } = planRepair(withSnapshots(inputs), {
+    repair: 'restore-volumes',
+    snapshot: 'first',
+    ordinal: 0,
+  })!;
+  expect(notes?.join(' ')).toContain(
+    `PersistentVolume ${volume.name} may still have newer data`,
+  );
+  expect(notes?.join(' ')).not.toContain('has no volume');
 });
 
 describe('recreate-claim for a Lost PVC whose volume exists', () => {
