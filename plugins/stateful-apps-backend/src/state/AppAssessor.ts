@@ -31,6 +31,17 @@ const FIRST_ROUND_MS = 60_000;
 const LAGGING_MS = 15_000;
 const VIEWED_LAGGING_MS = 2_000;
 
+/** What the assessments of all clusters share. The controllers pass it on whole. */
+export interface AssessmentSources {
+  apps: AppStore;
+  lineages?: Lineages;
+  repairs: RepairLookup;
+  backups?: BackupLookup;
+  inheritance?: InheritanceLookup;
+  defaultMetadata?: ObjectMetadata;
+  clock: Clock;
+}
+
 /** Gathers the inputs of one cluster's apps, and keeps what each assessment passes to the next. */
 export class AppAssessor {
   /** A fingerprint of each app's pods and nodes at its last assessment. */
@@ -43,21 +54,14 @@ export class AppAssessor {
   >();
 
   constructor(
-    private readonly sources: {
+    private readonly sources: AssessmentSources & {
       watcher: ClusterWatcher;
-      apps: AppStore;
       history: HistoryRecorder;
-      lineages?: Lineages;
       publisher: StatusPublisher;
       prober: MemberProber;
       usage: UsageReader;
       causes?: CauseReader;
-      repairs: RepairLookup;
-      backups?: BackupLookup;
-      inheritance?: InheritanceLookup;
-      defaultMetadata?: ObjectMetadata;
       requeue(ref: AppRef): void;
-      clock: Clock;
     },
   ) {}
 

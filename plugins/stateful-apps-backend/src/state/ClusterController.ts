@@ -8,33 +8,24 @@ import {
 import {
   AppInputs,
   appUidOf,
-  ObjectMetadata,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayCluster } from '@stateful-apps/backstage-plugin-node';
 import { HistoryRecorder } from '../history/HistoryRecorder';
-import { Lineages } from '../history/Lineages';
-import { Clock } from '../lib/clock';
 import { SlicedQueue } from '../lib/SlicedQueue';
 import { CauseReader } from '../probe/CauseReader';
 import { MemberProber } from '../probe/MemberProber';
 import { UsageReader } from '../probe/UsageReader';
 import { TimelineRecorder } from '../timeline/TimelineRecorder';
 import { ClusterWatcher } from '../watch/types';
-import { AppAssessor } from './AppAssessor';
-import { AppStore } from './AppStore';
+import { AppAssessor, AssessmentSources } from './AppAssessor';
 import { AssessmentScheduler } from './AssessmentScheduler';
 import { hasEssentials } from './clusterStatus';
 import { entityRefsOf } from './entityRefsOf';
 import { goneReason } from './goneReason';
 import { Recreations } from './Recreations';
 import { SetOrigins } from './SetOrigins';
-import {
-  BackupLookup,
-  InheritanceLookup,
-  RepairLookup,
-  RunLookup,
-} from './sources';
+import { RunLookup } from './sources';
 import { StatusPublisher } from './StatusPublisher';
 import { unassessedView } from './unassessedView';
 import { withWholeCluster } from './withWholeCluster';
@@ -54,6 +45,14 @@ const SETTLING: ReadonlySet<FailureMode> = new Set<FailureMode>([
 /** Retry delay after a failed assessment, unless something changes sooner. */
 const FAILED_MS = 10_000;
 
+/** What the controllers of all clusters share. */
+export interface ControllerOptions extends AssessmentSources {
+  timeline: TimelineRecorder;
+  runs?: RunLookup;
+  recreations?: Recreations;
+  logger: LoggerService;
+}
+
 /**
  * Reassesses one cluster's apps whenever an object, a probe, volume usage or
  * freshness changes.
@@ -71,25 +70,14 @@ export class ClusterController {
   readonly #failing = new Set<string>();
 
   constructor(
-    private readonly options: {
+    private readonly options: ControllerOptions & {
       cluster: GatewayCluster;
       watcher: ClusterWatcher;
-      apps: AppStore;
       history: HistoryRecorder;
-      lineages?: Lineages;
-      timeline: TimelineRecorder;
       prober: (onProbe: (ref: AppRef, delayMs: number) => void) => MemberProber;
       usage: (onUsage: (ref: AppRef) => void) => UsageReader;
       causes?: (onCause: (ref: AppRef) => void) => CauseReader;
-      repairs: RepairLookup;
-      runs?: RunLookup;
-      recreations?: Recreations;
-      backups?: BackupLookup;
-      inheritance?: InheritanceLookup;
-      defaultMetadata?: ObjectMetadata;
-      clock: Clock;
       queue: SlicedQueue;
-      logger: LoggerService;
     },
   ) {
     this.#publisher = new StatusPublisher(options);
@@ -148,9 +136,8 @@ export class ClusterController {
 
   /** Whether every StatefulSet that was read has been assessed. */
   isSettled(): boolean {
-    for (const { uid, name, namespace = '' } of this.options.watcher.store.all(
-      'statefulsets',
-    )) {
+    const sets = this.options.watcher.store.all('statefulsets');
+    for (const { uid, name, namespace = '' } of sets) {
       const ref = { cluster: this.options.cluster.name, namespace, name };
       const isAssessed = this.options.apps.get(ref)?.statefulSet.uid === uid;
       // The cluster's status reports namespaces that are loading or failed.
@@ -212,7 +199,6 @@ export class ClusterController {
     const app = new AssessmentScheduler({
       ref,
       uid: set.uid,
-      clock: this.options.clock,
       queue: this.options.queue,
       run: () => this.#assess(app),
     });
@@ -320,7 +306,6 @@ export class ClusterController {
     app.schedule(FAILED_MS);
     const sources = {
       freshness: this.options.watcher.freshness({ namespace: ref.namespace }),
-      clock: this.options.clock,
       entityRefs: entityRefsOf(set),
     };
     return unassessedView(ref, set, sources, this.options.apps.revision);

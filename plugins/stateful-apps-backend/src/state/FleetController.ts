@@ -1,4 +1,3 @@
-import { LoggerService } from '@backstage/backend-plugin-api';
 import { ServiceUnavailableError } from '@backstage/errors';
 import {
   AppRef,
@@ -9,15 +8,13 @@ import {
 import {
   AppInputs,
   knownAsOf,
-  ObjectMetadata,
   StartupFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Gateway } from '@stateful-apps/backstage-plugin-node';
 import { HistoryRecorder } from '../history/HistoryRecorder';
 import { HistoryStore } from '../history/HistoryStore';
-import { Lineages } from '../history/Lineages';
 import { withDeadline } from '../lib/async';
-import { Clock, isoTime, systemClock } from '../lib/clock';
+import { isoTime, systemClock } from '../lib/clock';
 import { SlicedQueue } from '../lib/SlicedQueue';
 import { CauseReader } from '../probe/CauseReader';
 import { ApiServerLatency } from '../probe/ApiServerLatency';
@@ -29,20 +26,11 @@ import { Probe, ProbeTarget } from '../probe/probeTargets';
 import { shortProbe } from '../probe/shortProbe';
 import { UsageReader } from '../probe/UsageReader';
 import { ViewerTracker } from '../probe/ViewerTracker';
-import { TimelineRecorder, TimelineUpdate } from '../timeline/TimelineRecorder';
+import { TimelineUpdate } from '../timeline/TimelineRecorder';
 import { ClusterChange, FleetWatcher, WatchedCluster } from '../watch/types';
-import { AppStore } from './AppStore';
-import { ClusterController } from './ClusterController';
+import { ClusterController, ControllerOptions } from './ClusterController';
 import { clusterStatus } from './clusterStatus';
-import { Recreations } from './Recreations';
-import {
-  BackupLookup,
-  ClusterDirectory,
-  InheritanceLookup,
-  InputsSource,
-  RepairLookup,
-  RunLookup,
-} from './sources';
+import { ClusterDirectory, InputsSource, RunLookup } from './sources';
 import { findUnclaimed, snapshotsNamedAfter } from './unclaimed';
 
 /** Enough for a running probe and the next one to time out. */
@@ -60,27 +48,16 @@ export class FleetController implements ClusterDirectory, InputsSource {
   readonly #unsubscribe: Array<() => void>;
 
   constructor(
-    private readonly options: {
+    private readonly options: ControllerOptions & {
       fleet: FleetWatcher;
       gateway: Gateway;
-      apps: AppStore;
       history: HistoryStore;
-      lineages?: Lineages;
-      timeline: TimelineRecorder;
       viewers: ViewerTracker;
-      repairs: RepairLookup;
-      runs?: RunLookup;
       recoveries?: Pick<RunLookup, 'subscribe'>;
-      recreations?: Recreations;
-      backups?: BackupLookup;
-      inheritance?: InheritanceLookup;
-      defaultMetadata?: ObjectMetadata;
       providers?: readonly MemberParser[];
       faults?: readonly StartupFault[];
       /** Called with every probe that was not cancelled. */
       onProbe?: (cluster: string, probe: Probe) => void;
-      clock: Clock;
-      logger: LoggerService;
     },
   ) {
     this.#providers = options.providers ?? [];
@@ -115,15 +92,15 @@ export class FleetController implements ClusterDirectory, InputsSource {
   }
 
   claimsLeftBy(ref: AppRef): string[] {
-    const store = this.options.fleet.clusters().get(ref.cluster)
-      ?.watcher?.store;
+    const { fleet } = this.options;
+    const store = fleet.clusters().get(ref.cluster)?.watcher?.store;
     const [group] = store ? findUnclaimed(store, ref) : [];
     return group?.claims.map(({ name }) => name).sort() ?? [];
   }
 
   snapshotsLeftBy(ref: AppRef): string[] {
-    const store = this.options.fleet.clusters().get(ref.cluster)
-      ?.watcher?.store;
+    const { fleet } = this.options;
+    const store = fleet.clusters().get(ref.cluster)?.watcher?.store;
     return store ? snapshotsNamedAfter(store, ref) : [];
   }
 
@@ -263,12 +240,10 @@ export class FleetController implements ClusterDirectory, InputsSource {
     });
     const paced = new PacedGateway(gateway, latency, systemClock);
     return new ClusterController({
+      ...this.options,
       cluster,
       watcher,
-      apps: this.options.apps,
       history: new HistoryRecorder({ store: this.options.history, logger }),
-      lineages: this.options.lineages,
-      timeline: this.options.timeline,
       prober: onProbe =>
         new MemberProber({
           clock,
@@ -296,13 +271,6 @@ export class FleetController implements ClusterDirectory, InputsSource {
       usage: onUsage =>
         new UsageReader({ gateway, cluster, clock, viewers, onUsage }),
       causes: onCause => new CauseReader({ gateway, clock, logger, onCause }),
-      repairs: this.options.repairs,
-      runs: this.options.runs,
-      recreations: this.options.recreations,
-      backups: this.options.backups,
-      inheritance: this.options.inheritance,
-      defaultMetadata: this.options.defaultMetadata,
-      clock,
       queue: this.#queue,
       logger,
     });
