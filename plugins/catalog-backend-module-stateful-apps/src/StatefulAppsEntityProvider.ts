@@ -168,15 +168,16 @@ export class StatefulAppsEntityProvider implements EntityProvider {
     connection: EntityProviderConnection,
     signal: AbortSignal,
   ): Promise<void> {
-    const credentials = await this.options.auth.getOwnServiceCredentials();
-    const answer = await this.options.apps.listEntities({
+    const { auth, apps, catalog } = this.options;
+    const credentials = await auth.getOwnServiceCredentials();
+    const answer = await apps.listEntities({
       credentials,
       signal,
     });
     const components = await withoutForeignEntities(
       componentsOf(answer.items),
       answer.complete,
-      this.options.catalog,
+      catalog,
       credentials,
     );
     const entities = components.map(entity => ({

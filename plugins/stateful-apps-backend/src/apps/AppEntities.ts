@@ -75,26 +75,20 @@ export class AppEntities {
     entityRefs: readonly string[],
     credentials: BackstageCredentials,
   ): Promise<Set<string>> {
-    if (!this.options.isPolicyAsked || entityRefs.length === 0)
-      return new Set();
+    const { isPolicyAsked, auth, clock, logger } = this.options;
+    if (!isPolicyAsked || entityRefs.length === 0) return new Set();
     const find = async () => {
       const seen = await this.#seen(new Set(entityRefs), credentials);
       const unseen = new Set(entityRefs.filter(ref => !seen.has(ref)));
       if (unseen.size === 0) return unseen;
-      return this.#seen(
-        unseen,
-        await this.options.auth.getOwnServiceCredentials(),
-      );
+      return this.#seen(unseen, await auth.getOwnServiceCredentials());
     };
     try {
-      return await withDeadline(this.options.clock, LIMIT_MS, find());
+      return await withDeadline(clock, LIMIT_MS, find());
     } catch (error) {
-      this.options.logger.debug(
-        'Cannot check which entities a reader may see.',
-        {
-          error: String(error),
-        },
-      );
+      logger.debug('Cannot check which entities a reader may see.', {
+        error: String(error),
+      });
       return new Set();
     }
   }

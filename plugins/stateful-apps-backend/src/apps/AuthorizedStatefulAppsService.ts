@@ -221,11 +221,9 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     request: WatchFleetRequest,
     options: CallOptions,
   ): Promise<AsyncIterable<FleetStreamMessage>> {
-    const apps = new ReadableApps(
-      this.options.store,
-      await this.#scope(options),
-    );
-    const messages = await this.options.inner.watchFleet(
+    const { store, inner, clock } = this.options;
+    const apps = new ReadableApps(store, await this.#scope(options));
+    const messages = await inner.watchFleet(
       {
         ...request,
         readable: record => apps.mayRead(record),
@@ -234,7 +232,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
       options,
     );
     return guardFleetStream(messages, {
-      clock: this.options.clock,
+      clock,
       expiresAt: options.credentials.expiresAt,
       recheck: async () => apps.replace(await this.#scope(options)),
     });
@@ -318,7 +316,8 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
 
   /** @throws NotAllowedError if the caller may not read any app. */
   async #scope(options: CallOptions): Promise<ReaderScope> {
-    const decision = await this.options.authorizer.decide(
+    const { authorizer, owners, store } = this.options;
+    const decision = await authorizer.decide(
       statefulAppsAppReadPermission,
       options.credentials,
     );
@@ -330,11 +329,11 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     if (decision.result === AuthorizeResult.ALLOW) {
       return { whole: true, readable: () => true, mayKnow: () => true };
     }
-    await this.options.owners.load(this.options.store.records());
+    await owners.load(store.records());
     const readable: AppFilter = record =>
       this.options.matches(decision, {
         ref: record.view.ref,
-        owners: this.options.owners.of(record),
+        owners: owners.of(record),
       });
     return {
       whole: false,

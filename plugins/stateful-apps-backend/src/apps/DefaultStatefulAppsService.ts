@@ -104,14 +104,13 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     request: ListAppsRequest,
     { credentials }: CallOptions,
   ): Promise<AppListView> {
+    const { store, catalog, clock, control, entities } = this.options;
     const { entityRef, states, readable, mayKnow } = request;
-    const all = [...this.options.store.records()].filter(
-      it => readable?.(it) ?? true,
-    );
+    const all = [...store.records()].filter(it => readable?.(it) ?? true);
     // Taken before the catalog call, because the rows lack changes made during
     // it.
     const moment = {
-      revision: this.options.store.revision,
+      revision: store.revision,
       asOf: this.options.clusters.asOf(),
       ...(this.options.clusters.isLoading() && { loading: true }),
     };
@@ -126,20 +125,14 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       ...(isComplete && { clusters: clusters.statuses }),
     };
     const { records, problems } = entityRef
-      ? await selectForEntity(
-          this.options.catalog,
-          credentials,
-          entityRef,
-          among,
-        )
+      ? await selectForEntity(catalog, credentials, entityRef, among)
       : { records: all, problems: [] };
-    const now = this.options.clock.now();
+    const now = clock.now();
     const usesOwners = request.mine || request.owners || request.search;
     if (usesOwners) await this.options.owners.load(records);
-    const claims =
-      request.mine && (await this.options.control.ownerClaims(credentials));
+    const claims = request.mine && (await control.ownerClaims(credentials));
     const searched = request.search
-      ? await this.options.entities.of(records, credentials)
+      ? await entities.of(records, credentials)
       : [];
     const matching = records.filter((it, index) => {
       const owners = usesOwners ? this.options.owners.of(it) : [];
@@ -153,7 +146,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       : matching;
     const { page, nextCursor } = pageOfRows(rows, request);
     const [entityRefs] = await Promise.all([
-      this.options.entities.of(page, credentials),
+      entities.of(page, credentials),
       usesOwners || this.options.owners.load(page),
     ]);
     const owners = page.map(it => [...new Set(this.options.owners.of(it))]);
@@ -170,18 +163,19 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       counts: countStates(matching.map(({ summary }) => summary)),
       clusters: clusters.statuses,
       ...moment,
-      sentAt: isoTime(this.options.clock),
+      sentAt: isoTime(clock),
       ...(allProblems.length > 0 && { problems: allProblems }),
     };
   }
 
   async getApp(ref: AppRef, { credentials }: CallOptions): Promise<AppView> {
-    const record = this.options.apps.record(ref);
-    this.options.viewers.touch(ref);
-    const asOf = this.options.clusters.asOf(ref.cluster, ref.namespace);
+    const { apps, viewers, clusters, entities, clock } = this.options;
+    const record = apps.record(ref);
+    viewers.touch(ref);
+    const asOf = clusters.asOf(ref.cluster, ref.namespace);
     const [[entityRefs], hidden] = await Promise.all([
-      this.options.entities.of([record], credentials),
-      this.options.entities.hidden(record.view.entityRefs, credentials),
+      entities.of([record], credentials),
+      entities.hidden(record.view.entityRefs, credentials),
     ]);
     const pointedAt = record.view.entityRefs.filter(it => !hidden.has(it));
     const isSame =
@@ -192,7 +186,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       entityRefs,
       ...(!isSame && { pointedAt }),
       asOf,
-      sentAt: isoTime(this.options.clock),
+      sentAt: isoTime(clock),
     };
   }
 
@@ -215,15 +209,16 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     limit,
     cursor,
   }: TimelineRequest): Promise<TimelineView> {
+    const { timelines, apps, clusters } = this.options;
     const [at, id] = cursor ? decodeCursor(entrySchema, cursor) : [];
     const before = at && id ? { at, id } : undefined;
-    const { items, next } = await this.options.timelines.list(ref, {
+    const { items, next } = await timelines.list(ref, {
       limit,
       before,
     });
-    if (items.length === 0 && !before) this.options.apps.record(ref);
+    if (items.length === 0 && !before) apps.record(ref);
     const nextCursor = next && encodeCursor([next.at, next.id]);
-    const asOf = this.options.clusters.asOf(ref.cluster, ref.namespace);
+    const asOf = clusters.asOf(ref.cluster, ref.namespace);
     return { asOf, items, ...(nextCursor && { nextCursor }) };
   }
 
@@ -236,10 +231,11 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
   }
 
   async getServerViews(ref: AppRef): Promise<ServerViewsView> {
+    const { viewers, apps, clusters } = this.options;
     // Servers are probed more often while someone views the app.
-    this.options.viewers.touch(ref);
-    const inputs = await this.options.apps.freshInputsOf(ref);
-    const asOf = this.options.clusters.asOf(ref.cluster, ref.namespace);
+    viewers.touch(ref);
+    const inputs = await apps.freshInputsOf(ref);
+    const asOf = clusters.asOf(ref.cluster, ref.namespace);
     return { ...compareServerViews(inputs), asOf };
   }
 
@@ -276,21 +272,18 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     readable,
     mayKnow,
   }: ListEntitiesRequest): Promise<DescribedEntitiesView> {
+    const { settings, store, clusters } = this.options;
     // An empty answer would remove the components from the catalog.
-    if (this.options.settings.fault)
-      throw new ServiceUnavailableError(this.options.settings.fault);
-    const items = [...this.options.store.records()].flatMap(record => {
+    if (settings.fault) throw new ServiceUnavailableError(settings.fault);
+    const items = [...store.records()].flatMap(record => {
       const { ref } = record.view;
-      const described = describedComponent(record, this.options.settings);
+      const described = describedComponent(record, settings);
       if (!described || !(readable?.(record) ?? true)) return [];
       const createdAt = record.statefulSet.creationTimestamp;
       return [{ ref, ...described, ...(createdAt && { createdAt }) }];
     });
-    const { statuses } = visibleClusters(this.options.clusters, mayKnow);
-    const complete = isFleetComplete(
-      this.options.clusters,
-      this.options.settings,
-    );
+    const { statuses } = visibleClusters(clusters, mayKnow);
+    const complete = isFleetComplete(clusters, settings);
     return { items, complete, clusters: statuses };
   }
 
@@ -298,13 +291,14 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     { ref, after, signal }: WatchAppRequest,
     { credentials }: CallOptions,
   ): Promise<AsyncIterable<AppStreamMessage>> {
+    const { store, clock } = this.options;
     this.options.apps.record(ref);
     const close = this.options.viewers.open(ref);
     if (signal.aborted) close();
     signal.addEventListener('abort', close, { once: true });
     return streamApp({
-      store: this.options.store,
-      clock: this.options.clock,
+      store,
+      clock,
       ref,
       after,
       signal,
@@ -317,15 +311,16 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     { after, signal, readable, mayKnow }: WatchFleetRequest,
     { credentials }: CallOptions,
   ): Promise<AsyncIterable<FleetStreamMessage>> {
+    const { store, clusters, clock, entities } = this.options;
     return streamFleet({
-      store: this.options.store,
-      clusters: this.options.clusters,
-      clock: this.options.clock,
+      store,
+      clusters,
+      clock,
       after,
       signal,
       readable,
       mayKnow,
-      hidden: refs => this.options.entities.hidden(refs, credentials),
+      hidden: refs => entities.hidden(refs, credentials),
     });
   }
 
@@ -354,9 +349,10 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     { ref, previous, after, signal }: WatchLogsRequest,
     { credentials }: CallOptions,
   ): Promise<AsyncIterable<LogStreamMessage>> {
-    this.options.apps.record(ref);
+    const { apps, logs, clock } = this.options;
+    apps.record(ref);
     const reader = principalKey(credentials);
-    const log = this.options.logs.open(ref, { previous, reader, signal });
-    return streamLogs({ log, clock: this.options.clock, after, signal });
+    const log = logs.open(ref, { previous, reader, signal });
+    return streamLogs({ log, clock, after, signal });
   }
 }

@@ -265,11 +265,8 @@ export class AppAuthorizer {
     permission: AppPermission,
     credentials: BackstageCredentials,
   ): Promise<PolicyDecision> {
-    return decide(
-      { permissions: this.options.permissions, control: this.options.control },
-      permission,
-      credentials,
-    );
+    const { permissions, control } = this.options;
+    return decide({ permissions, control }, permission, credentials);
   }
 
   /** An app keeps its owners while an operation recreates its StatefulSet. */

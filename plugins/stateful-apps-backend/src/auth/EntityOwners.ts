@@ -76,7 +76,8 @@ export class EntityOwners {
   }
 
   async #load(wanted: string[]): Promise<void> {
-    const now = this.options.clock.elapsed();
+    const { clock, auth, catalog, logger } = this.options;
+    const now = clock.elapsed();
     for (const [ref, { at }] of this.#owners) {
       if (at + FORGET_MS <= now) this.#owners.delete(ref);
     }
@@ -87,8 +88,8 @@ export class EntityOwners {
     for (let start = 0; start < old.length; start += BATCH) {
       const batch = old.slice(start, start + BATCH);
       try {
-        const credentials = await this.options.auth.getOwnServiceCredentials();
-        const { items } = await this.options.catalog.getEntitiesByRefs(
+        const credentials = await auth.getOwnServiceCredentials();
+        const { items } = await catalog.getEntitiesByRefs(
           { entityRefs: batch, fields: ['kind', 'metadata', 'relations'] },
           { credentials },
         );
@@ -105,7 +106,7 @@ export class EntityOwners {
           else this.#owners.set(ref, { at: now });
         }
       } catch (error) {
-        this.options.logger.warn(
+        logger.warn(
           'Cannot read entity owners from the catalog. Until it responds, owning an entity gives no access to its apps.',
           { error: String(error) },
         );

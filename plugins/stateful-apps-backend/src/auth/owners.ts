@@ -209,12 +209,12 @@ export class AppOwners {
    * component therefore gives no ownership of objects that are older than its app.
    */
   #ownersOf(entityRefs: string[], createdAt: string | undefined): string[] {
-    return this.options.entities.of(
+    const { entities, store } = this.options;
+    return entities.of(
       entityRefs.filter(entityRef => {
-        const app = this.options.entities.describingApp(entityRef);
+        const app = entities.describingApp(entityRef);
         if (app === undefined) return true;
-        const describedAt =
-          this.options.store.get(app)?.statefulSet.creationTimestamp;
+        const describedAt = store.get(app)?.statefulSet.creationTimestamp;
         return Date.parse(describedAt ?? '') < Date.parse(createdAt ?? '');
       }),
     );

@@ -85,27 +85,25 @@ export class AuthorizedAppCreationService implements AppCreationService {
     request: object,
     call: CreationCall,
   ): Promise<CreateOptionsView> {
-    const { off } = this.options.settings;
+    const { settings, authorizer, inner } = this.options;
+    const { off } = settings;
     if (off) return { clusters: [], message: off };
     this.#requireUser(call);
     const permission = statefulAppsAppCreatePermission;
-    const decision = await this.options.authorizer.decide(
-      permission,
-      call.credentials,
-    );
+    const decision = await authorizer.decide(permission, call.credentials);
     const creatable = (cluster: string, namespace: string) =>
       this.options.matches(decision, {
         ref: { cluster, namespace, name: '' },
         owners: [],
       });
-    const view = await this.options.inner.createOptions(
+    const view = await inner.createOptions(
       { ...request, creatable, permitted: namespacesInDecision(decision) },
       call,
     );
     if (view.clusters.length > 0 || view.message) return view;
     const message = `Permission denied: your ${
       permission.name
-    } permission covers none of the clusters and namespaces in which apps can be created. Ask your Backstage administrator for access.${this.options.authorizer.hint(
+    } permission covers none of the clusters and namespaces in which apps can be created. Ask your Backstage administrator for access.${authorizer.hint(
       permission,
     )}`;
     return { ...view, message };
@@ -227,10 +225,8 @@ export class AuthorizedAppCreationService implements AppCreationService {
     call: CreationCall,
     owners: () => string[] | Promise<string[]>,
   ): Promise<void> {
-    const decision = await this.options.authorizer.decide(
-      permission,
-      call.credentials,
-    );
+    const { authorizer } = this.options;
+    const decision = await authorizer.decide(permission, call.credentials);
     const conditional = decision.result === AuthorizeResult.CONDITIONAL;
     const resource = { ref, owners: conditional ? await owners() : [] };
     if (this.options.matches(decision, resource)) return;
@@ -240,28 +236,25 @@ export class AuthorizedAppCreationService implements AppCreationService {
         ref,
       )}. Ask your Backstage administrator for the permission ${
         permission.name
-      } on this app.${this.options.authorizer.hint(permission)}${
+      } on this app.${authorizer.hint(permission)}${
         action === 'delete'
-          ? await this.options.authorizer.nameOwners(ref, call.credentials)
+          ? await authorizer.nameOwners(ref, call.credentials)
           : ''
       }`,
     );
   }
 
   async #ownersOf(ref: AppRef): Promise<string[]> {
-    const record = this.options.store.get(ref);
+    const { store, owners, settings } = this.options;
+    const record = store.get(ref);
     if (record) {
-      await this.options.owners.load([record]);
-      return this.options.owners.of(record);
+      await owners.load([record]);
+      return owners.of(record);
     }
-    const { namespaces = [] } =
-      this.options.settings.clusters.get(ref.cluster) ?? {};
+    const { namespaces = [] } = settings.clusters.get(ref.cluster) ?? {};
     // Apps cannot be created in other namespaces, so the cluster is not
     // queried.
     if (!matchesNamespace(namespaces, ref.namespace)) return [];
-    return this.options.owners.ofLeftovers(
-      ref,
-      await this.options.ownershipOfLeft(ref),
-    );
+    return owners.ofLeftovers(ref, await this.options.ownershipOfLeft(ref));
   }
 }

@@ -97,19 +97,16 @@ export class DefaultAppCreationService implements AppCreationService {
     }: { creatable?: NamespaceFilter; permitted?: string[] },
     { signal }: CreationCall,
   ): Promise<CreateOptionsView> {
-    const { targets, message } = listTargets(
-      this.options.settings,
-      this.options.fleet,
-      {
-        creatable,
-        permitted,
-      },
-    );
+    const { settings, fleet, gateway } = this.options;
+    const { targets, message } = listTargets(settings, fleet, {
+      creatable,
+      permitted,
+    });
     const clusters = await Promise.all(
       targets.map(choice =>
         describeChoices({
           ...choice,
-          gateway: this.options.gateway,
+          gateway,
           watched: this.#watched(choice.cluster),
           signal,
         }),
@@ -130,16 +127,17 @@ export class DefaultAppCreationService implements AppCreationService {
     { dryRun, ...appRequest }: UnparsedAppRequest & { dryRun: boolean },
     call: CreationCall,
   ): Promise<CreateAppResult> {
+    const { operations, gateway, crypto, clock, store } = this.options;
     const request = appRequest.read();
     const { ref } = request;
     const { signal } = call;
-    if (!dryRun && (await this.options.operations?.find(ref))) {
+    if (!dryRun && (await operations?.find(ref))) {
       const trial = await this.create({ ...appRequest, dryRun: true }, call);
       const isUnchanged = trial.changes.every(it =>
         ['unchanged', 'kept'].includes(it.change),
       );
       if (trial.outcome === 'done' && isUnchanged) return { ...trial, dryRun };
-      await this.options.operations?.requireNone(ref, signal);
+      await operations?.requireNone(ref, signal);
     }
     const attempt = async (hasShrunk: boolean): Promise<CreateAppResult> => {
       const { facts, manifests, app } = await this.#gather(
@@ -158,15 +156,15 @@ export class DefaultAppCreationService implements AppCreationService {
           notes: [],
         };
       // The preflight takes a while, and did not account for an operation that was approved meanwhile.
-      if (!dryRun && (await this.options.operations?.find(ref))) {
-        await this.options.operations?.requireNone(ref, signal);
+      if (!dryRun && (await operations?.find(ref))) {
+        await operations?.requireNone(ref, signal);
         return attempt(hasShrunk);
       }
       const isStaged = app && !dryRun && !hasShrunk && shrinksFirst(facts);
       const written = await writeApp({
-        gateway: this.options.gateway,
-        crypto: this.options.crypto,
-        clock: this.options.clock,
+        gateway,
+        crypto,
+        clock,
         ref,
         manifests: mark(isStaged ? onlyScaled(facts, app) : manifests),
         namespaceMissing: facts.namespace.state === 'missing',
@@ -178,8 +176,8 @@ export class DefaultAppCreationService implements AppCreationService {
       const result = { ...written, preflight };
       if (dryRun || written.outcome !== 'done') return result;
       const waiting = {
-        store: this.options.store,
-        clock: this.options.clock,
+        store,
+        clock,
         call,
       };
       if (isStaged)
@@ -200,11 +198,10 @@ export class DefaultAppCreationService implements AppCreationService {
     { dryRun, ...request }: DeleteAppRequest & { dryRun: boolean },
     { signal }: CreationCall,
   ): Promise<DeleteAppResult> {
+    const { operations, gateway, clock } = this.options;
     this.#requireEnabledNamespace(request.ref);
-    if (!dryRun)
-      await this.options.operations?.requireNone(request.ref, signal);
-    const gateway = this.options.gateway;
-    const now = this.options.clock.now();
+    if (!dryRun) await operations?.requireNone(request.ref, signal);
+    const now = clock.now();
     const store = this.#watched(request.ref.cluster)?.watcher?.store;
     const snapshots = store && snapshotsNamedAfter(store, request.ref);
     return this.#exclusively(request.ref, dryRun, () =>
@@ -268,16 +265,17 @@ export class DefaultAppCreationService implements AppCreationService {
     signal: AbortSignal | undefined,
     hasShrunk = false,
   ): Promise<PreparedRequest> {
-    await this.options.inputs.probeInFull?.(request.ref);
+    const { inputs, settings, gateway, store, catalog, auth } = this.options;
+    await inputs.probeInFull?.(request.ref);
     return prepareRequest(request, {
       hasShrunk,
-      observed: this.options.inputs.inputsOf(request.ref),
-      settings: this.options.settings,
-      gateway: this.options.gateway,
+      observed: inputs.inputsOf(request.ref),
+      settings,
+      gateway,
       watched: this.#watched(request.ref.cluster),
-      store: this.options.store,
-      catalog: this.options.catalog,
-      auth: this.options.auth,
+      store,
+      catalog,
+      auth,
       readable,
       signal,
     });

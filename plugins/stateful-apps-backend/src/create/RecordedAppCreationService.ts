@@ -80,13 +80,14 @@ export class RecordedAppCreationService implements AppCreationService {
     action: Pick<Action, 'type' | 'result'>,
     { credentials }: CreationCall,
   ): Promise<void> {
+    const { clock, auth, timeline } = this.options;
     const entry = describeAction({
       ...action,
-      at: isoTime(this.options.clock),
-      ...(this.options.auth.isPrincipal(credentials, 'user') && {
+      at: isoTime(clock),
+      ...(auth.isPrincipal(credentials, 'user') && {
         initiator: credentials.principal.userEntityRef,
       }),
     });
-    if (entry) await this.options.timeline.record(ref, entry);
+    if (entry) await timeline.record(ref, entry);
   }
 }

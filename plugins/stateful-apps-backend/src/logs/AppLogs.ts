@@ -44,7 +44,7 @@ export class AppLogs {
     },
   ) {
     this.#random = options.random ?? Math.random;
-    this.#unsubscribe = this.options.fleet.subscribe(it => this.#onChange(it));
+    this.#unsubscribe = options.fleet.subscribe(it => this.#onChange(it));
   }
 
   /**
@@ -88,12 +88,13 @@ export class AppLogs {
   }
 
   #start(key: string, ref: AppRef, previous: boolean): OpenLog {
+    const { gateway, clock } = this.options;
     if (this.#open.size >= MAX_OPEN) this.#evictIdle();
     const log = new AppLog({
       ref,
       previous,
-      gateway: this.options.gateway,
-      clock: this.options.clock,
+      gateway,
+      clock,
       random: this.#random,
       pods: () => this.#podsOf(ref),
     });

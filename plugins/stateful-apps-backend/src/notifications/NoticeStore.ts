@@ -69,14 +69,15 @@ export class NoticeRetention implements Prunable {
   ) {}
 
   async prune(before: string): Promise<void> {
-    const open = await this.options.store.load();
-    for (const { view, statefulSet } of this.options.apps.records()) {
+    const { store, apps, clock } = this.options;
+    const open = await store.load();
+    for (const { view, statefulSet } of apps.records()) {
       const { ref } = view;
       const uid = appUidOf(statefulSet);
       if (open.get(stringifyAppRef(ref))?.uid === uid) {
-        await this.options.store.see({ ref, uid }, isoTime(this.options.clock));
+        await store.see({ ref, uid }, isoTime(clock));
       }
     }
-    await this.options.store.prune(before);
+    await store.prune(before);
   }
 }

@@ -62,12 +62,13 @@ export class OwnerNotifier {
   ) {}
 
   async start(): Promise<void> {
-    this.#openNotices = await this.options.store.load();
-    this.#unsubscribe = this.options.apps.subscribe(change => {
+    const { store, apps } = this.options;
+    this.#openNotices = await store.load();
+    this.#unsubscribe = apps.subscribe(change => {
       if (change.type === 'changed') this.#observe(change.record);
       else this.#forget(change.ref);
     });
-    for (const record of this.options.apps.records()) this.#observe(record);
+    for (const record of apps.records()) this.#observe(record);
   }
 
   stop(): void {
@@ -120,23 +121,21 @@ export class OwnerNotifier {
   }
 
   #check(app: WatchedApp): void {
+    const { clock, delayMs, owners, apps } = this.options;
     app.cancel();
     // The app may have been removed while a notification was being sent.
     if (this.#watched.get(stringifyAppRef(app.view.ref)) !== app) return;
     if (app.isBusy) return;
     const { notice, againMs } = nextNotice({
       ...app,
-      now: isoTime(this.options.clock),
-      delayMs: this.options.delayMs,
+      now: isoTime(clock),
+      delayMs,
     });
-    if (
-      notice &&
-      !hasRecipients(this.options.owners, this.options.apps.get(app.view.ref))
-    ) {
+    if (notice && !hasRecipients(owners, apps.get(app.view.ref))) {
       this.#scheduleCheck(app, UNOWNED_MS);
       return;
     }
-    const waitMs = (app.retry?.at ?? -Infinity) - this.options.clock.elapsed();
+    const waitMs = (app.retry?.at ?? -Infinity) - clock.elapsed();
     if (notice && waitMs > 0) {
       this.#scheduleCheck(app, waitMs);
       return;
@@ -151,17 +150,18 @@ export class OwnerNotifier {
   }
 
   async #notify(app: WatchedApp, notice: Notice): Promise<void> {
+    const { clock, store } = this.options;
     const { uid, view, told: from } = app;
     const subject = { ref: view.ref, uid };
-    const at = isoTime(this.options.clock);
+    const at = isoTime(clock);
     app.isBusy = true;
     try {
       const incident =
-        from === undefined ? at : await this.options.store.incidentOf(subject);
+        from === undefined ? at : await store.incidentOf(subject);
       const change = { from, to: notice.told, at, incident };
-      const isFirst = await this.options.store.change(subject, change);
+      const isFirst = await store.change(subject, change);
       if (isFirst) await this.#send({ uid, view }, notice, change);
-      app.told = isFirst ? notice.told : await this.options.store.find(subject);
+      app.told = isFirst ? notice.told : await store.find(subject);
       this.#isFailing = false;
       app.retry = undefined;
       app.isBusy = false;
@@ -172,7 +172,7 @@ export class OwnerNotifier {
       const failures = (app.retry?.failures ?? 0) + 1;
       app.retry = {
         failures,
-        at: this.options.clock.elapsed() + retryDelayMs(failures),
+        at: clock.elapsed() + retryDelayMs(failures),
       };
       this.#check(app);
     }
@@ -184,12 +184,13 @@ export class OwnerNotifier {
     notice: Notice,
     change: Parameters<NoticeStore['change']>[1],
   ): Promise<void> {
+    const { apps, notifications, owners, store } = this.options;
     try {
-      const statefulSet = this.options.apps.get(view.ref)?.statefulSet;
+      const statefulSet = apps.get(view.ref)?.statefulSet;
       if (!statefulSet || appUidOf(statefulSet) !== uid) return;
       const to = {
-        notifications: this.options.notifications,
-        owners: this.options.owners,
+        notifications,
+        owners,
       };
       await notifyOwners(
         to,
@@ -200,7 +201,7 @@ export class OwnerNotifier {
       );
     } catch (error) {
       const subject = { ref: view.ref, uid };
-      await this.options.store.change(subject, {
+      await store.change(subject, {
         ...change,
         from: change.to,
         to: change.from,

@@ -103,8 +103,9 @@ export class CauseReader {
     inputs: AppInputs,
     view: AppView,
   ): Promise<void> {
+    const { clock, logger } = this.options;
     const { ref, pods } = inputs;
-    const isSlow = this.options.clock.elapsed() - app.since > SLOW_AFTER_MS;
+    const isSlow = clock.elapsed() - app.since > SLOW_AFTER_MS;
     let waitMs = isSlow ? SLOW_INTERVAL_MS : INTERVAL_MS;
     app.dueAt = Infinity;
     this.#readers += 1;
@@ -125,7 +126,7 @@ export class CauseReader {
         remember(app, found);
         if (found.length > 0) this.options.onCause(ref);
       } catch (error) {
-        this.options.logger.debug(
+        logger.debug(
           `Cannot read the log of ${ref.namespace}/${pod.name}: ${error}`,
         );
         if (error instanceof GatewayError && error.reason === 'forbidden') {
@@ -135,7 +136,7 @@ export class CauseReader {
       }
     }
     this.#readers -= 1;
-    app.dueAt = this.options.clock.elapsed() + waitMs;
+    app.dueAt = clock.elapsed() + waitMs;
   }
 
   async #read(

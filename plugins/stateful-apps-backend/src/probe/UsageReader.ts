@@ -217,12 +217,13 @@ export class UsageReader {
   }
 
   async #readPrometheus(source: Source): Promise<void> {
+    const { gateway, cluster, clock } = this.options;
     const stats = await this.#request(source, async signal =>
       parseVolumeStats(
-        await this.options.gateway.volumeStats?.(this.options.cluster.name, {
+        await gateway.volumeStats?.(cluster.name, {
           signal,
         }),
-        this.options.clock.now(),
+        clock.now(),
       ),
     ).catch(error => {
       source.problem = `Cannot read volume usage: ${toError(error).message}`;

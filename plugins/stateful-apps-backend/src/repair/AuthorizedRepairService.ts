@@ -124,11 +124,14 @@ export class AuthorizedRepairService implements RepairService {
     call: RepairCall,
     cursor?: string,
   ): Promise<RepairsView> {
+    const { inner, authorizer, settings } = this.options;
     await this.#requireRead(ref, call);
     if (!isTask(call)) await this.#admitService(ref, call);
-    const all = await this.options.inner.list(ref, call, cursor);
-    const { readsEarlier, present } =
-      await this.options.authorizer.readableSets(ref, call.credentials);
+    const all = await inner.list(ref, call, cursor);
+    const { readsEarlier, present } = await authorizer.readableSets(
+      ref,
+      call.credentials,
+    );
     const decisions = new Map<string, Promise<boolean>>();
     const repairs = await Promise.all(
       all.repairs
@@ -143,8 +146,7 @@ export class AuthorizedRepairService implements RepairService {
     const view = { repairs, ...(hasMore && { nextCursor: all.nextCursor }) };
     const off = await this.#denialReason(EXECUTE, ref, call);
     if (off === undefined) return view;
-    const isOffForAll =
-      repairDisabledReason(this.options.settings, ref) !== undefined;
+    const isOffForAll = repairDisabledReason(settings, ref) !== undefined;
     return { ...view, off, isOffForAll };
   }
 

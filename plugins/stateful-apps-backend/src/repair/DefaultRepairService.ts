@@ -242,17 +242,18 @@ export class DefaultRepairService implements RepairService {
     approval: RepairApproval,
     call: RepairCall,
   ): Promise<RepairPlan> {
+    const { clock, auth, repairGateway, apps } = this.options;
     const plan = await this.#planNow(ref, approval.request, call, true);
     const name = stringifyAppRef(ref);
     const refusal = refusalOf(plan);
-    requireFresh(ref, plan, approval, this.options.clock.now());
+    requireFresh(ref, plan, approval, clock.now());
     if (planIdOf(plan) !== approval.planId) {
       throw new ConflictError(
         `The plan for ${name} has changed because the app's state has changed. Review it again.${refusal} Nothing was changed.`,
       );
     }
     const forUsers =
-      !this.options.auth.isPrincipal(call.credentials, 'user') &&
+      !auth.isPrincipal(call.credentials, 'user') &&
       whyNotForServices(approval.request, plan);
     if (forUsers) throw new NotAllowedError(forUsers);
     requireConsent(ref, plan, approval);
@@ -261,12 +262,7 @@ export class DefaultRepairService implements RepairService {
         `The plan for ${name} is refused.${refusal} Nothing was changed.`,
       );
     }
-    await assertClusterAccess(
-      this.options.repairGateway,
-      ref,
-      this.options.apps.inputsOf(ref),
-      plan,
-    );
+    await assertClusterAccess(repairGateway, ref, apps.inputsOf(ref), plan);
     return plan;
   }
 
@@ -276,9 +272,10 @@ export class DefaultRepairService implements RepairService {
     call: RepairCall,
     isApproval = false,
   ): Promise<RepairPlan> {
+    const { apps, journal } = this.options;
     // Apps with a viewer are probed more often.
     this.options.viewers.touch(ref);
-    const known = await this.options.apps.freshInputsOf(ref);
+    const known = await apps.freshInputsOf(ref);
     const inputs =
       request.repair === 'restore'
         ? known
@@ -288,7 +285,7 @@ export class DefaultRepairService implements RepairService {
         ? await planWithMemory(
             {
               gateway: this.options.repairGateway,
-              journal: this.options.journal,
+              journal,
             },
             inputs,
             request,
@@ -300,7 +297,7 @@ export class DefaultRepairService implements RepairService {
     if (plan)
       return withWaysForward(checked ?? plan, request, {
         inputs,
-        view: this.options.apps.record(ref).view,
+        view: apps.record(ref).view,
       });
     throw new NotFoundError(
       request.repair === 'quorum'

@@ -76,27 +76,27 @@ export class AppAssessor {
     set: StatefulSetFacts,
     { ignoreReconnects = false } = {},
   ): AppInputs {
+    const { watcher, clock, prober, usage, defaultMetadata } = this.sources;
     const backups = this.sources.backups?.of(ref, set);
     const inputs = gatherInputs(set, {
       ref,
-      store: this.sources.watcher.store,
-      freshness: this.sources.watcher.freshness({
+      store: watcher.store,
+      freshness: watcher.freshness({
         namespace: ref.namespace,
         ignoreReconnects,
       }),
-      clock: this.sources.clock,
-      probes: this.sources.prober.probes(ref),
-      isFirstRound:
-        this.sources.clock.elapsed() < (this.#firstRounds.get(uid) ?? Infinity),
-      answeredAt: this.sources.watcher.answeredAt(),
-      probingOff: this.sources.prober.probingOff(ref),
-      apiServerSpeed: this.sources.prober.apiServerSpeed,
+      clock,
+      probes: prober.probes(ref),
+      isFirstRound: clock.elapsed() < (this.#firstRounds.get(uid) ?? Infinity),
+      answeredAt: watcher.answeredAt(),
+      probingOff: prober.probingOff(ref),
+      apiServerSpeed: prober.apiServerSpeed,
       causes: this.sources.causes?.of(ref),
-      snapshots: this.sources.watcher.snapshots(set),
-      clientsAmong: pods => this.sources.prober.clientsAmong(pods),
-      usageOf: objects => this.sources.usage.usageOf(ref, objects),
-      usageUnknown: this.sources.usage.unknown(ref),
-      isUsagePending: this.sources.usage.isPending(ref),
+      snapshots: watcher.snapshots(set),
+      clientsAmong: pods => prober.clientsAmong(pods),
+      usageOf: objects => usage.usageOf(ref, objects),
+      usageUnknown: usage.unknown(ref),
+      isUsagePending: usage.isPending(ref),
       memory: {
         ...this.sources.history.of(uid),
         lineage: this.sources.lineages?.of(ref),
@@ -105,14 +105,12 @@ export class AppAssessor {
         ...(backups && { backups }),
       },
       previous: this.sources.publisher.previous(ref),
-      defaultMetadata: this.sources.defaultMetadata,
+      defaultMetadata,
       entityRefs: entityRefsOf(set),
     });
     return (
-      this.sources.inheritance?.complete(
-        inputs,
-        this.sources.watcher.store,
-        () => this.sources.requeue(ref),
+      this.sources.inheritance?.complete(inputs, watcher.store, () =>
+        this.sources.requeue(ref),
       ) ?? inputs
     );
   }
@@ -171,14 +169,14 @@ export class AppAssessor {
     set: StatefulSetFacts,
     pods: PodFacts[],
   ): void {
+    const { prober, watcher } = this.sources;
     const { ref, uid } = app;
-    this.sources.prober.setTargets(ref, probeTargets(ref, set, pods));
+    prober.setTargets(ref, probeTargets(ref, set, pods));
     // An app without an endpoint is never probed, so it needs no fingerprint.
     if (!(set.app.candidate ?? set.app).endpoint) return;
-    const fingerprint = fingerprintOf(pods, this.sources.watcher.store);
+    const fingerprint = fingerprintOf(pods, watcher.store);
     const last = this.#fingerprints.get(uid);
     this.#fingerprints.set(uid, fingerprint);
-    if (last !== undefined && last !== fingerprint)
-      this.sources.prober.speedUp(ref);
+    if (last !== undefined && last !== fingerprint) prober.speedUp(ref);
   }
 }

@@ -50,23 +50,24 @@ export class AppLookup {
    * whether the app exists.
    */
   record(ref: AppRef): AppRecord {
-    const record = this.options.store.get(ref);
+    const { store, clusters } = this.options;
+    const record = store.get(ref);
     if (record) return record;
     const name = stringifyAppRef(ref);
-    const status = this.options.clusters.status(ref.cluster, ref.namespace);
+    const status = clusters.status(ref.cluster, ref.namespace);
     if (!status) {
-      const [problem] = this.options.clusters.problems();
+      const [problem] = clusters.problems();
       if (problem) {
         throw new ServiceUnavailableError(`Cannot read ${name}: ${problem}`);
       }
-      if (this.options.clusters.isLoading()) {
+      if (clusters.isLoading()) {
         throw new ServiceUnavailableError(
           `${name} is not known yet because clusters are still loading. Try again in a moment.`,
         );
       }
       throw new NotFoundError(
         `There is no cluster ${ref.cluster}. ${
-          this.options.clusters.statuses().length > 0
+          clusters.statuses().length > 0
             ? 'The fleet page lists the watched clusters that you can access.'
             : 'No cluster is watched. Check kubernetes.clusterLocatorMethods, and statefulApps.watch.clusters if it is set.'
         }`,
@@ -79,7 +80,7 @@ export class AppLookup {
         }`,
       );
     }
-    if (this.options.clusters.isPending(ref)) {
+    if (clusters.isPending(ref)) {
       throw new ServiceUnavailableError(
         `${name} is still loading. Try again in a moment.`,
       );
@@ -91,11 +92,8 @@ export class AppLookup {
             .join(', ')}${names.length > MAX_CLAIMS ? ' and more' : ''}.`
         : '';
     const advice =
-      remaining('PVCs', this.options.clusters.claimsLeftBy?.(ref)) +
-        remaining(
-          'VolumeSnapshots',
-          this.options.clusters.snapshotsLeftBy?.(ref),
-        ) ||
+      remaining('PVCs', clusters.claimsLeftBy?.(ref)) +
+        remaining('VolumeSnapshots', clusters.snapshotsLeftBy?.(ref)) ||
       ` Check the name with kubectl get statefulsets -n ${ref.namespace}.`;
     throw new NotFoundError(
       `There is no StatefulSet ${ref.name} in namespace ${ref.namespace} of cluster ${ref.cluster}.${advice}`,

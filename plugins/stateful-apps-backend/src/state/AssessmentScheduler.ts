@@ -52,14 +52,15 @@ export class AssessmentScheduler {
   }
 
   #schedule(delayMs: number): void {
+    const { clock, queue } = this.options;
     if (this.#ended) return;
-    const now = this.options.clock.elapsed();
+    const now = clock.elapsed();
     const at = Math.max(now + delayMs, this.#lastRun + GAP_MS);
     if (this.#due && this.#due.at <= at) return;
     this.#due?.cancel();
-    const cancel = this.options.clock.after(at - now, () => {
+    const cancel = clock.after(at - now, () => {
       this.#isQueued = true;
-      this.options.queue.add(this.#turn, this.#isUrgent);
+      queue.add(this.#turn, this.#isUrgent);
     });
     this.#due = { at, cancel };
   }

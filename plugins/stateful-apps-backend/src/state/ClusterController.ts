@@ -136,10 +136,11 @@ export class ClusterController {
 
   /** Whether every StatefulSet that was read has been assessed. */
   isSettled(): boolean {
-    const sets = this.options.watcher.store.all('statefulsets');
+    const { watcher, cluster, apps } = this.options;
+    const sets = watcher.store.all('statefulsets');
     for (const { uid, name, namespace = '' } of sets) {
-      const ref = { cluster: this.options.cluster.name, namespace, name };
-      const isAssessed = this.options.apps.get(ref)?.statefulSet.uid === uid;
+      const ref = { cluster: cluster.name, namespace, name };
+      const isAssessed = apps.get(ref)?.statefulSet.uid === uid;
       // The cluster's status reports namespaces that are loading or failed.
       if (!isAssessed && this.#hasEssentials(namespace)) return false;
     }
@@ -183,6 +184,7 @@ export class ClusterController {
     set: StatefulSetFacts,
     schedule = (app: AssessmentScheduler) => app.schedule(),
   ): void {
+    const { cluster, queue, history } = this.options;
     const known = this.#tracked.get(set.uid);
     if (known) {
       schedule(known);
@@ -191,7 +193,7 @@ export class ClusterController {
     // Until pods are loaded, a view would report them as missing.
     if (!this.#hasEssentials(set.namespace)) return;
     const ref: AppRef = {
-      cluster: this.options.cluster.name,
+      cluster: cluster.name,
       namespace: set.namespace ?? '',
       name: set.name,
     };
@@ -199,12 +201,12 @@ export class ClusterController {
     const app = new AssessmentScheduler({
       ref,
       uid: set.uid,
-      queue: this.options.queue,
+      queue,
       run: () => this.#assess(app),
     });
     this.#tracked.set(set.uid, app);
     this.#trackedByName.set(stringifyAppRef(ref), app);
-    this.options.history.open(
+    history.open(
       ref,
       set.uid,
       () => app.schedule(),
@@ -227,6 +229,7 @@ export class ClusterController {
   }
 
   #untrack(uid: string, reason?: string): void {
+    const { history, apps, inheritance, watcher } = this.options;
     this.#origins.forget(uid);
     const app = this.#tracked.get(uid);
     if (!app) return;
@@ -234,17 +237,17 @@ export class ClusterController {
     this.#tracked.delete(uid);
     this.#assessor.forget(uid);
     this.#failing.delete(uid);
-    this.options.history.close(uid);
+    history.close(uid);
     // A recreated StatefulSet of the same name may have replaced this one.
     const { ref } = app;
     const key = stringifyAppRef(ref);
     if (this.#trackedByName.get(key) !== app) return;
     this.#trackedByName.delete(key);
-    this.#requeueSiblings(this.options.apps.get(ref)?.view);
-    this.options.inheritance?.forget(ref);
+    this.#requeueSiblings(apps.get(ref)?.view);
+    inheritance?.forget(ref);
     this.#publisher.remove(
       ref,
-      reason ?? goneReason(this.options.watcher, ref),
+      reason ?? goneReason(watcher, ref),
       reason ? undefined : uid,
       () => {
         this.prober.forget(ref);
@@ -294,20 +297,18 @@ export class ClusterController {
     set: StatefulSetFacts,
     error: Error,
   ): AppView {
+    const { logger, watcher, apps } = this.options;
     const { ref, uid } = app;
     if (!this.#failing.has(uid)) {
       this.#failing.add(uid);
       const name = stringifyAppRef(ref);
-      this.options.logger.error(
-        `StatefulSet ${name} could not be assessed.`,
-        error,
-      );
+      logger.error(`StatefulSet ${name} could not be assessed.`, error);
     }
     app.schedule(FAILED_MS);
     const sources = {
-      freshness: this.options.watcher.freshness({ namespace: ref.namespace }),
+      freshness: watcher.freshness({ namespace: ref.namespace }),
       entityRefs: entityRefsOf(set),
     };
-    return unassessedView(ref, set, sources, this.options.apps.revision);
+    return unassessedView(ref, set, sources, apps.revision);
   }
 }

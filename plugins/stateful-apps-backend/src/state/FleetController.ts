@@ -63,9 +63,9 @@ export class FleetController implements ClusterDirectory, InputsSource {
     this.#providers = options.providers ?? [];
     this.#queue = new SlicedQueue(options.clock);
     this.#unsubscribe = [
-      this.options.fleet.subscribe(it => this.#onChange(it)),
-      this.options.timeline.subscribe(update => this.#onTimeline(update)),
-      ...[this.options.backups, this.options.runs, options.recoveries].flatMap(
+      options.fleet.subscribe(it => this.#onChange(it)),
+      options.timeline.subscribe(update => this.#onTimeline(update)),
+      ...[options.backups, options.runs, options.recoveries].flatMap(
         source =>
           source?.subscribe(ref =>
             this.#controllers.get(ref.cluster)?.requeue(ref),
@@ -109,9 +109,9 @@ export class FleetController implements ClusterDirectory, InputsSource {
   }
 
   isLoading(cluster?: string): boolean {
-    if (!this.options.fleet.listed())
-      return this.options.fleet.problem() === undefined;
-    return [...this.options.fleet.clusters()].some(([name, watched]) => {
+    const { fleet } = this.options;
+    if (!fleet.listed()) return fleet.problem() === undefined;
+    return [...fleet.clusters()].some(([name, watched]) => {
       if (cluster !== undefined && cluster !== name) return false;
       const { state } = clusterStatus(watched);
       // A failed cluster will not deliver more apps.
@@ -142,11 +142,12 @@ export class FleetController implements ClusterDirectory, InputsSource {
   }
 
   asOf(cluster?: string, namespace?: string): string {
-    const now = isoTime(this.options.clock);
+    const { clock, fleet } = this.options;
+    const now = isoTime(clock);
     const watched =
       cluster === undefined
-        ? [...this.options.fleet.clusters().values()]
-        : [this.options.fleet.clusters().get(cluster)];
+        ? [...fleet.clusters().values()]
+        : [fleet.clusters().get(cluster)];
     return watched
       .map(it => {
         const watcher = it?.watcher;
@@ -226,10 +227,8 @@ export class FleetController implements ClusterDirectory, InputsSource {
     cluster,
     watcher,
   }: WatchedCluster): ClusterController | undefined {
+    const { gateway, clock, viewers, history } = this.options;
     if (!watcher) return undefined;
-    const gateway = this.options.gateway;
-    const clock = this.options.clock;
-    const viewers = this.options.viewers;
     const logger = this.options.logger.child({ cluster: cluster.name });
     // The timeouts of requests run on real time, so latency is measured on it.
     const latency = new ApiServerLatency({
@@ -243,7 +242,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
       ...this.options,
       cluster,
       watcher,
-      history: new HistoryRecorder({ store: this.options.history, logger }),
+      history: new HistoryRecorder({ store: history, logger }),
       prober: onProbe =>
         new MemberProber({
           clock,

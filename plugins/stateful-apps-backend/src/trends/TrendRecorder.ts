@@ -68,7 +68,7 @@ export class TrendRecorder {
 
   /** Samples every app once per slot, and on each change so that no short state is missed. */
   start(clusters: Pick<ClusterDirectory, 'asOf'>): void {
-    const clock = this.options.clock;
+    const { clock, apps } = this.options;
     const startedAt = clock.elapsed();
     let savedAt = startedAt;
     const sample = (view: AppView) => {
@@ -81,7 +81,7 @@ export class TrendRecorder {
     };
     const tick = () => {
       this.#cancelTick = clock.after(SLOT_MS - (clock.now() % SLOT_MS), tick);
-      for (const { view } of this.options.apps.records()) sample(view);
+      for (const { view } of apps.records()) sample(view);
       for (const [key, { hour }] of this.#buffer) {
         if (hour < hourOf(clock.now()) - 1) this.#buffer.delete(key);
       }
@@ -89,7 +89,7 @@ export class TrendRecorder {
       savedAt = clock.elapsed();
       void this.#save();
     };
-    this.#unsubscribe = this.options.apps.subscribe(change => {
+    this.#unsubscribe = apps.subscribe(change => {
       if (change.type === 'changed') sample(change.record.view);
       else this.#readings.delete(stringifyAppRef(change.ref));
     });

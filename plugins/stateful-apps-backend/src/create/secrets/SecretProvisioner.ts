@@ -173,13 +173,14 @@ export class SecretProvisioner {
     values: SecretValues,
     before: KubeObject | undefined,
   ): Promise<SecretResult> {
+    const { cluster, gateway, dryRun } = this.options;
     const built = secretObject(need, values);
     const secret = before
       ? { ...built, metadata: { ...built.metadata, uid: before.metadata.uid } }
       : createOnly(built);
-    const ref = gatewayRef(this.options.cluster, secretRef(need));
-    const after = await this.options.gateway
-      .applyObject(ref, secret, { dryRun: this.options.dryRun })
+    const ref = gatewayRef(cluster, secretRef(need));
+    const after = await gateway
+      .applyObject(ref, secret, { dryRun })
       .catch(error => {
         throw hideValues(error, values);
       });
@@ -188,18 +189,17 @@ export class SecretProvisioner {
     const diff = diffObject(before, after);
     return {
       change: { object: secretRef(need), change, diff },
-      notes: this.options.dryRun ? [] : describeExpiry(need, values),
+      notes: dryRun ? [] : describeExpiry(need, values),
     };
   }
 
   async #read(need: SecretNeed): Promise<ExistingSecret | undefined> {
+    const { gateway, cluster, app } = this.options;
     const ref = secretRef(need);
-    const raw = await this.options.gateway.getObject(
-      gatewayRef(this.options.cluster, ref),
-    );
+    const raw = await gateway.getObject(gatewayRef(cluster, ref));
     if (raw === undefined) return undefined;
     const object = readKubeObject(raw);
-    requireManaged(ref, object, this.options.app);
+    requireManaged(ref, object, app);
     const read = readSecretValues(need.purpose, object);
     if ('missing' in read) {
       throw this.#unusable(need, `it has no key ${read.missing}`);

@@ -129,9 +129,10 @@ export class ClusterLease {
 
   /** @throws LockLostError if another holder has taken the Lease. */
   async renew(hold: RepairHold): Promise<void> {
+    const { clock, gateway, ref } = this.options;
     const { resourceVersion } = await this.check(hold);
-    const { renewTime } = heldSpec(hold, this.options.clock.now()) as any;
-    await this.options.gateway.patchObject(leaseRef(this.options.ref), {
+    const { renewTime } = heldSpec(hold, clock.now()) as any;
+    await gateway.patchObject(leaseRef(ref), {
       metadata: { resourceVersion },
       spec: { renewTime },
     });
@@ -164,11 +165,12 @@ export class ClusterLease {
 
   /** A database that was restored from a dump has forgotten the end of a run, and all later runs. */
   async #requireCurrent({ id }: RepairHold, ended: string): Promise<void> {
+    const { journal, ref } = this.options;
     const [endedId, approvedAt] = ended.split(' ');
     if (endedId !== id) {
       // A run that this journal knows came earlier, whatever the clocks say.
-      if (await this.options.journal.find(this.options.ref, endedId)) return;
-      const run = await this.options.journal.find(this.options.ref, id);
+      if (await journal.find(ref, endedId)) return;
+      const run = await journal.find(ref, id);
       if (!run || !(Date.parse(approvedAt) > Date.parse(run.approvedAt)))
         return;
     }
@@ -188,21 +190,22 @@ export class ClusterLease {
     seen: LeaseState,
     signal: AbortSignal,
   ): Promise<void> {
+    const { journal, ref, clock } = this.options;
     const { holder } = seen;
     if (!holder || holder === id) return;
     // This database allows one running repair per app, so a holder that it
     // knows has ended.
-    if (await this.options.journal.find(this.options.ref, holder)) return;
-    const since = this.options.clock.elapsed();
-    while (this.options.clock.elapsed() - since < LEASE_SECONDS * 1000) {
-      await sleep(this.options.clock, POLL_INTERVAL_MS, signal);
+    if (await journal.find(ref, holder)) return;
+    const since = clock.elapsed();
+    while (clock.elapsed() - since < LEASE_SECONDS * 1000) {
+      await sleep(clock, POLL_INTERVAL_MS, signal);
       signal.throwIfAborted();
       const now = await this.#read();
       if (!now?.holder) return;
       if (now.resourceVersion !== seen.resourceVersion) {
         throw new Error(
           `Another Backstage instance is repairing ${stringifyAppRef(
-            this.options.ref,
+            ref,
           )} and holds Lease ${this.#name()}. Follow the repair in that instance.`,
         );
       }
@@ -210,18 +213,19 @@ export class ClusterLease {
   }
 
   async #write(hold: RepairHold, lease: LeaseState | undefined): Promise<void> {
+    const { clock, gateway } = this.options;
     const ref = leaseRef(this.options.ref);
-    const spec = heldSpec(hold, this.options.clock.now());
+    const spec = heldSpec(hold, clock.now());
     if (lease) {
       const { resourceVersion } = lease;
-      await this.options.gateway.patchObject(ref, {
+      await gateway.patchObject(ref, {
         metadata: { resourceVersion },
         spec,
       });
       return;
     }
     const { namespace, name } = ref;
-    await this.options.gateway.createObject(ref, {
+    await gateway.createObject(ref, {
       apiVersion: 'coordination.k8s.io/v1',
       kind: 'Lease',
       metadata: { namespace, name },

@@ -91,13 +91,14 @@ export class RepairLock {
    * repairing the app.
    */
   async check(): Promise<void> {
+    const { lease, clock } = this.options;
     if (!this.#hasLease) {
-      this.#hold = await this.options.lease.take(this.#hold, this.signal);
+      this.#hold = await lease.take(this.#hold, this.signal);
       this.#hasLease = true;
-      this.#renewedAt = this.options.clock.elapsed();
+      this.#renewedAt = clock.elapsed();
     }
     await this.confirm();
-    await this.options.lease.check(this.#hold);
+    await lease.check(this.#hold);
   }
 
   /** @throws LockLostError */
@@ -127,20 +128,18 @@ export class RepairLock {
    * holder in the journal.
    */
   async end({ free }: { free: boolean }): Promise<void> {
+    const { journal, lease, logger } = this.options;
     this.#isEnded = true;
     this.#cancelBeat();
     const ends = [
-      ...(free ? [() => this.options.journal.release(this.#hold)] : []),
-      ...(this.#hasLease ? [() => this.options.lease.release(this.#hold)] : []),
+      ...(free ? [() => journal.release(this.#hold)] : []),
+      ...(this.#hasLease ? [() => lease.release(this.#hold)] : []),
     ];
     for (const end of ends) {
       await end().catch(error => {
         // The lock expires anyway.
         const { id } = this.#hold;
-        this.options.logger.debug(
-          `Cannot release the lock of repair ${id}`,
-          toError(error),
-        );
+        logger.debug(`Cannot release the lock of repair ${id}`, toError(error));
       });
     }
   }
