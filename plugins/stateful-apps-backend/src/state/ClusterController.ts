@@ -184,7 +184,7 @@ export class ClusterController {
     set: StatefulSetFacts,
     schedule = (app: AssessmentScheduler) => app.schedule(),
   ): void {
-    const { cluster, queue, history } = this.options;
+    const { cluster, clock, queue, history } = this.options;
     const known = this.#tracked.get(set.uid);
     if (known) {
       schedule(known);
@@ -201,6 +201,7 @@ export class ClusterController {
     const app = new AssessmentScheduler({
       ref,
       uid: set.uid,
+      clock,
       queue,
       run: () => this.#assess(app),
     });
@@ -297,7 +298,7 @@ export class ClusterController {
     set: StatefulSetFacts,
     error: Error,
   ): AppView {
-    const { logger, watcher, apps } = this.options;
+    const { logger, watcher, clock, apps } = this.options;
     const { ref, uid } = app;
     if (!this.#failing.has(uid)) {
       this.#failing.add(uid);
@@ -307,6 +308,7 @@ export class ClusterController {
     app.schedule(FAILED_MS);
     const sources = {
       freshness: watcher.freshness({ namespace: ref.namespace }),
+      clock,
       entityRefs: entityRefsOf(set),
     };
     return unassessedView(ref, set, sources, apps.revision);
