@@ -7,9 +7,11 @@ import { say } from '../lib/say.mjs';
 import { addInstaller } from '../packing/addInstaller.mjs';
 import { packInstaller } from '../packing/packInstaller.mjs';
 import { publishedPackages } from '../packing/publishedPackages.mjs';
+import { replaceSpecLink } from '../packing/replaceSpecLink.mjs';
 import { restoreManifest } from '../packing/restoreManifest.mjs';
 
 const target = join(root, 'dist-packages');
+const backend = join(root, 'plugins/stateful-apps-backend');
 
 function yarn(args, cwd = root) {
   const failure = `"yarn ${args.join(' ')}" failed in ${cwd}`;
@@ -35,6 +37,7 @@ export async function packAll() {
   say('building the packages');
   await yarn(['backstage-cli', 'repo', 'build']);
   rmSync(target, { recursive: true, force: true });
+  process.once('exit', replaceSpecLink(backend));
   for (const { manifest, folder, file } of packages) {
     say(`packing ${manifest.name}`);
     await yarn(['pack', '--out', join(target, file)], folder);

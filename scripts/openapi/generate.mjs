@@ -1,17 +1,15 @@
-// Generates the types of the HTTP API from the backend's openapi.yaml.
+// Generates the complete OpenAPI document, and from it the types of the HTTP API.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import openapiTS, { astToString } from 'openapi-typescript';
-import { parse } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { root } from '../lib/paths.mjs';
+import { withModelSchemas } from './modelSchemas.mjs';
 
-const SPEC = 'plugins/stateful-apps-backend/src/schema/openapi.yaml';
-
-export const OUTPUT = join(
-  root,
-  'plugins/stateful-apps-common/src/api/generated/openapi.ts',
-);
+const ROUTES = 'plugins/stateful-apps-backend/src/schema/routes.yaml';
+const SPEC = 'plugins/stateful-apps-backend/src/schema/generated/openapi.yaml';
+const TYPES = 'plugins/stateful-apps-common/src/api/generated/openapi.ts';
 
 /** The bodies whose type is not the -common type with the name of their schema. */
 const BODY_TYPES = {
@@ -23,6 +21,9 @@ const BODY_TYPES = {
   DeletionChoices: "Omit<model.DeleteAppRequest, 'ref'>",
 };
 
+/** Quotes `yes` and `no`, which parsers of YAML 1.1 would read as booleans. */
+const YAML_OPTIONS = { compat: 'yaml-1.1', aliasDuplicateObjects: false };
+
 const BODY_SCHEMA =
   /(?<="[a-z]+\/[a-z-]+": )components\["schemas"\]\["(\w+)"\]/g;
 
@@ -32,9 +33,13 @@ function bodyType(schema, name) {
   return BODY_TYPES[name] ?? `Conforming<model.${name}, ${schema}>`;
 }
 
-/** Returns the content that the generated file must have. */
-export async function generate() {
-  const spec = parse(readFileSync(join(root, SPEC), 'utf8'));
+function specFile(spec) {
+  return `# Generated from routes.yaml and the types in -common's model folder.
+# Do not edit. Run \`yarn openapi:generate\`.
+${stringify(spec, YAML_OPTIONS)}`;
+}
+
+async function typesFile(spec) {
   const ast = await openapiTS(spec, { emptyObjectsUnknown: true });
   const types = astToString(ast, { formatOptions: { removeComments: true } })
     // Drop the placeholders for unused methods and parameter kinds.
@@ -50,6 +55,14 @@ import type { Conforming, SentAppStreamMessage } from '../bodyTypes';
 ${types}`;
 }
 
+/** Returns the content that each generated file must have. */
+export async function generate() {
+  const spec = parse(readFileSync(join(root, ROUTES), 'utf8'));
+  spec.components.schemas = withModelSchemas(spec);
+  return { [SPEC]: specFile(spec), [TYPES]: await typesFile(spec) };
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  writeFileSync(OUTPUT, await generate());
+  for (const [file, content] of Object.entries(await generate()))
+    writeFileSync(join(root, file), content);
 }

@@ -12,7 +12,7 @@ export function createSchemaRouter(): express.Router {
       await readFile(
         resolvePackagePath(
           '@stateful-apps/backstage-plugin-backend',
-          'src/schema/openapi.yaml',
+          'src/schema/generated/openapi.yaml',
         ),
         'utf8',
       ),

@@ -88,7 +88,7 @@ export interface Rehearsal {
   /** The user who requested it. Absent for scheduled rehearsals. */
   startedBy?: string;
   finishedAt?: string;
-  /** How long Consul took to restore the snapshot. */
+  /** How long Consul took to restore the snapshot. @remarks `type: number, minimum: 0` */
   restoreMs?: number;
   /** Records in the scratch pod after the restore. */
   counts?: SnapshotCounts;
@@ -109,6 +109,7 @@ export interface BackupView extends BackupManifest {
 
 /** One attempt to take a backup. @public */
 export interface BackupRun {
+  /** @remarks `format: uuid` */
   id: string;
   trigger: BackupTrigger;
   state: 'running' | 'succeeded' | 'failed';

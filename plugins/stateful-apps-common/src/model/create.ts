@@ -213,7 +213,10 @@ export interface CreateAppResult {
    * checked because the namespace does not exist yet.
    */
   notes: string[];
-  /** The object that failed, the cause, and how to continue or clean up. */
+  /**
+   * The object that failed, the cause, and how to continue or clean up.
+   * @remarks `$ref: WriteFailure`
+   */
   failure?: { object: ObjectRef; message: string; next: string };
 }
 
@@ -235,6 +238,7 @@ export interface DeleteAppResult {
   followUp?: string[];
   /** Deleted and kept objects, always including PVCs and Secrets. */
   changes: ObjectChange[];
+  /** @remarks `$ref: WriteFailure` */
   failure?: { object: ObjectRef; message: string; next: string };
 }
 
@@ -301,7 +305,7 @@ export interface ConsulVotersView {
 /** A catalog component that is described on its StatefulSet. @public */
 export interface DescribedEntity {
   ref: AppRef;
-  /** `component:namespace/name`, in lower case. */
+  /** `component:namespace/name`, in lower case. @remarks `example: component:default/web` */
   entityRef: string;
   description: EntityDescription;
   /**
@@ -317,6 +321,8 @@ export interface DescribedEntitiesView {
   /**
    * Whether `items` is complete. Only then does a missing entity mean that it
    * was deleted.
+   * False if a cluster with app creation enabled is not listed or not fully
+   * read, an app was just discovered, or the caller cannot read every app.
    */
   complete: boolean;
   /** Entities may be missing for a cluster that is not fully readable. */

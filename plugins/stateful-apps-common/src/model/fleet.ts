@@ -13,13 +13,13 @@ import { Survival } from './volumeView';
  * @public
  */
 export interface AppSummary {
-  /** `cluster/namespace/name`, read by `parseAppId`. */
+  /** `cluster/namespace/name`, read by `parseAppId`. @remarks `pattern: '^.+/[^/]+/[^/]+$'` */
   id: string;
   kind: AppKindName;
-  /** As in {@link AppView}. */
+  /** The ID of the member health provider of an app of kind `other`, such as etcd. */
   provider?: string;
   state: HealthState;
-  /** As in {@link AppVerdict}. */
+  /** As in {@link AppVerdict}. @remarks `$ref: Checked` */
   checked?: AppVerdict['checked'];
   /**
    * The status message. Absent if the app is healthy, all replicas are ready,
@@ -35,9 +35,14 @@ export interface AppSummary {
   storage: Survival;
   /** The `usedPercent` of the fullest PVC. Absent if no PVC is measured. */
   usedPercent?: number;
-  /** One letter for the state of each replica; see `decodeIdentityStates`. */
+  /**
+   * One letter for the state of each replica: h healthy, e healing, u unknown,
+   * p needs-person. Ordinals count up from 0. After a gap, the ordinal precedes
+   * its letter: `hh7p` means 0, 1 and 7. See `decodeIdentityStates`.
+   * @remarks `pattern: '^(\d{0,10}[heup])*$', example: hhe`
+   */
   identities: string;
-  /** As in {@link AppView}. Absent if there are none. */
+  /** As in {@link AppView}. Absent if there are none. @remarks `minItems: 1` */
   entityRefs?: string[];
   /** Entity references. Absent if there are none, and in the stream. */
   owners?: string[];
@@ -48,9 +53,12 @@ export interface AppSummary {
   changedAt?: string;
   /** Absent unless backups are enabled for the app. */
   backup?: BackupStatus;
-  /** When the app's newest usable VolumeSnapshot was taken. */
+  /** When the app's newest usable VolumeSnapshot was taken. @remarks `type: string` */
   snapshotAt?: string;
-  /** As in {@link AppView}. */
+  /**
+   * Some data has one copy, or none that outlives its pod, and no snapshot or
+   * backup from the last 30 days.
+   */
   hasSingleCopy?: true;
   /** Set if it is unknown whether the data has a second copy. */
   hasUnknownCopies?: true;
@@ -58,7 +66,10 @@ export interface AppSummary {
   hasBackupTool?: true;
   /** As in {@link AppView}. */
   copies?: number;
-  /** Since when the status has held. Absent if the app is healthy, or if that is unknown. */
+  /**
+   * Since when the status has held. Absent if the app is healthy, or if that is unknown.
+   * @remarks `type: string`
+   */
   since?: string;
   /** Only in a list with `details=true` or `entityRef=`. */
   details?: {

@@ -56,7 +56,7 @@ export const FORECAST_OUTCOMES = {
   'data-lost': 'Data is lost and does not return automatically.',
 } as const;
 
-/** @public */
+/** From best to worst. @public */
 export type ForecastOutcome = keyof typeof FORECAST_OUTCOMES;
 
 /** Something that blocks a step of a scenario. @public */
@@ -86,6 +86,7 @@ export interface ForecastStep {
   /**
    * The typical range of its duration, in seconds. Absent if it is immediate or
    * unknown.
+   * @remarks `items: { type: number, minimum: 0 }`
    */
   seconds?: [from: number, to: number];
   /** The quorum after the step. Absent if unknown, and for apps without one. */
@@ -96,6 +97,7 @@ export interface ForecastStep {
   writes?: 'yes' | 'no' | 'unknown';
   /** What would be lost permanently, one sentence each. */
   lost: string[];
+  /** What blocks the step, and how to unblock it. */
   blockers: ForecastBlocker[];
 }
 
@@ -104,7 +106,7 @@ export interface Forecast {
   outcome: ForecastOutcome;
   /** A summary of the result. */
   sentence: string;
-  /** The reason code that the app would then have. Absent if unknown. */
+  /** The reason code that the app would then have. Absent if unknown. @remarks `type: string` */
   verdict?: FailureMode;
   /** With `interrupted`: set if other replicas serve throughout. */
   staysAvailable?: true;

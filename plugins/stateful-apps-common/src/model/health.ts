@@ -48,7 +48,7 @@ export interface Evidence {
    * remembered value.
    */
   field: string;
-  /** The value as text, cut to 200 characters. */
+  /** The value as text, cut to 200 characters. @remarks `maxLength: 200` */
   value: string;
   /**
    * When the value was read or reported, ISO 8601 in whole seconds. Absent if
@@ -76,6 +76,7 @@ export interface NextStep {
   /**
    * When it is usually finished, ISO 8601 in whole seconds. Absent if unknown,
    * or if it waits for an operator.
+   * @remarks `format: date-time`
    */
   by?: string;
   /** The operations that perform the step, best first. Each has its own plan and prechecks. */

@@ -7,6 +7,7 @@ export interface LogEntry {
   /**
    * ISO 8601 in UTC with nanoseconds, by the clock of the pod's node. The
    * length is fixed, so timestamps sort as strings.
+   * @remarks `pattern: '^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}Z$'`
    */
   time: string;
   pod: string;
@@ -14,9 +15,10 @@ export interface LogEntry {
   /**
    * The line without terminal sequences and control characters, truncated to
    * 4096 characters with `…`. For a note: why the container stopped, if known.
+   * @remarks `maxLength: 4096`
    */
   text: string;
-  /** Absent for a log line. */
+  /** Marks a container start or exit. Absent for a log line. */
   note?: 'started' | 'ended';
 }
 

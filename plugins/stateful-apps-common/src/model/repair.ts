@@ -140,11 +140,12 @@ export interface LossStatement {
  * @public
  */
 export interface RepairWait {
-  /** When the last precheck is expected to pass, ISO 8601. */
+  /** When the last precheck is expected to pass, ISO 8601. @remarks `format: date-time` */
   until: string;
   /** The reason for the wait. */
   sentence: string;
   strategy?: RepairStrategy;
+  /** @remarks `type: object, required: [ sentence, atLeast ]` */
   loss?: LossStatement;
   /** They have no commands, which are not safe to run during the wait. */
   steps: Pick<RepairStep, 'sentence' | 'isPointOfNoReturn'>[];
@@ -197,9 +198,9 @@ export interface RepairPlan {
   leftOut?: string[];
   /** For `update`: the objects that change, with their diffs. */
   changes?: ObjectChange[];
-  /** For `update` without any settings: the current ones. */
+  /** For `update` without any settings: the current ones. @remarks `type: object` */
   settings?: AppOptions;
-  /** The backup that a restore uses. */
+  /** The backup that a restore uses. @remarks `$ref: PlannedBackup` */
   backup?: Pick<
     BackupView,
     | 'id'

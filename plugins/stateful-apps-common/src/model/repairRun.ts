@@ -42,6 +42,7 @@ export interface RepairNote {
    * - `retrying`: an attempt did not finish the step, and is repeated.
    * - `obstacle`: while this is its last note, the step cannot continue without an operator.
    * - `pods-lost`: pods were deleted while their StatefulSet was recreated.
+   * @remarks `type: string`
    */
   code?:
     | 'peers-staged'
@@ -66,7 +67,10 @@ export interface RepairNote {
   version?: string;
   /** The ID of the backup that the step took. */
   backup?: string;
-  /** With `restore-sent`: the highest Raft index that the cluster was known to have committed. */
+  /**
+   * With `restore-sent`: the highest Raft index that the cluster was known to have committed.
+   * @remarks `type: integer`
+   */
   index?: number;
   /** The volume that `restore-volumes` gives a PVC, and its reclaim policy before the restore. */
   incoming?: { claim: string; volume: string; policy: string };
@@ -88,6 +92,7 @@ export interface RepairStepRun {
 
 /** An approved repair, as stored in the journal. @public */
 export interface RepairRun {
+  /** @remarks `format: uuid` */
   id: string;
   ref: AppRef;
   /** UID of the StatefulSet. */
@@ -173,9 +178,10 @@ export interface RepairsView {
 
 /** A file that a repair saved before it changed anything. @public */
 export interface RepairBackup {
+  /** @remarks `maxLength: 300` */
   name: string;
   bytes: number;
-  /** Hexadecimal. */
+  /** Hexadecimal. @remarks `pattern: '^[0-9a-f]{64}$'` */
   sha256: string;
 }
 

@@ -175,6 +175,7 @@ export type FreshnessState =
 
 /** @public */
 export interface ResourceFreshness {
+  /** @remarks `type: string` */
   resource: ResourceName;
   state: FreshnessState;
   /** When it entered this state, ISO 8601. */

@@ -26,16 +26,20 @@ export interface RestoreWarning {
   message: string;
   /** The number of records concerned. */
   count: number;
-  /** The first of these records. Absent if the caller may not see names. */
+  /**
+   * The first of these records. Absent if the caller may not see names.
+   * @remarks `maxItems: 100`
+   */
   names?: string[];
 }
 
 /** What a restore does to the records of one type. @public */
 export interface RecordChanges {
-  /** As in `SnapshotCounts`, such as `tokens` or `services`. */
+  /** As in `SnapshotCounts`, such as `tokens` or `services`. @remarks `example: tokens` */
   type: string;
   /** The type's name for display. */
   title: string;
+  /** @remarks `$ref: ChangeTotals` */
   totals: { added: number; changed: number; removed: number };
   /**
    * The first records of each kind of change that have a name. Never holds a
@@ -48,7 +52,10 @@ export interface RecordChanges {
 export interface RestoreChanges {
   /** The most dangerous first. */
   warnings: RestoreWarning[];
-  /** Without the locked keys that a restore of selected keys leaves alone. */
+  /**
+   * Without the locked keys that a restore of selected keys leaves alone.
+   * @remarks `$ref: ChangeTotals`
+   */
   keys: { added: number; changed: number; removed: number };
   /** The types besides keys that differ. Empty for a restore of selected keys. */
   records: RecordChanges[];

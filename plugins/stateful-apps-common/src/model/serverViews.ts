@@ -89,9 +89,12 @@ export interface ServerDifference {
  * @public
  */
 export interface ServerViews {
-  /** Sorted by ordinal. Empty if the app is not Consul. */
+  /** Sorted by ordinal. Empty if the app is not Consul. @remarks `maxItems: 50` */
   servers: ServerAnswers[];
-  /** Names of all servers that any of them knows, and of the client agents that they see differently. */
+  /**
+   * Names of all servers that any of them knows, and of the client agents that they see differently.
+   * @remarks `maxItems: 50`
+   */
   members: string[];
   /** The number of client agents on which all servers agree. */
   otherClients: number;

@@ -52,7 +52,9 @@ export interface SnapshotView {
   claim: string;
   ordinal: number;
   state: 'ready' | 'pending' | 'deleting';
+  /** @remarks `type: string` */
   takenAt?: string;
+  /** @remarks `type: number` */
   bytes?: number;
   error?: string;
   /** Absent if another tool took it. */
@@ -66,13 +68,13 @@ export interface SnapshotView {
 
 /** @public */
 export interface SnapshotsView {
-  /** Newest first. */
+  /** Newest first. Of the snapshots without a set, only the newest 100. */
   items: SnapshotView[];
   /** How many older ones are not listed. None of them belongs to a set. */
   omitted?: number;
   /** What is missing for snapshots of this app. */
   unavailable?: string;
-  /** When the newest ready snapshot of this app was taken. */
+  /** When the newest ready snapshot of this app was taken. @remarks `type: string` */
   newestAt?: string;
   /** Set for apps that are not restored from snapshots: why, and what to use instead. */
   notRestored?: string;

@@ -51,7 +51,7 @@ export interface TimelineEntry {
 export interface TimelineView {
   /** When the data was current, ISO 8601. */
   asOf: string;
-  /** Newest first. */
+  /** Newest first. @remarks `maxItems: 200` */
   items: TimelineEntry[];
   /** Pass this as `cursor=` to get older entries. Absent on the last page. */
   nextCursor?: string;

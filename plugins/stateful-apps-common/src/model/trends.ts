@@ -12,7 +12,9 @@ export const TREND_RANGE_MS: Readonly<Record<TrendRange, number>> = {
 
 /** A period in which an app or a replica was observed in one state. @public */
 export interface StateSpan {
+  /** @remarks `format: date-time` */
   from: string;
+  /** @remarks `format: date-time` */
   to: string;
   state: HealthState;
   /** Set if the replica was the Raft leader. */
@@ -23,7 +25,7 @@ export interface StateSpan {
 export interface StateLane {
   /** Absent in the lane of the app itself. */
   ordinal?: number;
-  /** Oldest first. Time that no span covers was not observed. */
+  /** Oldest first. Time that no span covers was not observed. @remarks `maxItems: 200` */
   spans: StateSpan[];
 }
 
@@ -47,7 +49,7 @@ export interface TrendSeries {
 
 /** The lines of one chart. @public */
 export interface TrendMetric {
-  /** The five series with the highest peaks, sorted by name. */
+  /** The five series with the highest peaks, sorted by name. @remarks `maxItems: 5` */
   series: TrendSeries[];
   /** The number of series that have samples in the range, including those not returned. */
   total: number;
@@ -56,7 +58,7 @@ export interface TrendMetric {
 /** Response of `GET /apps/{cluster}/{namespace}/{name}/trends`. @public */
 export interface TrendsView {
   range: TrendRange;
-  /** The start of the range, rounded down to a whole step. */
+  /** The start of the range, rounded down to a whole step. @remarks `format: date-time` */
   from: string;
   /** The end of the range: when the response was built. */
   asOf: string;

@@ -86,8 +86,10 @@ export interface MemberView {
 export interface PageView {
   /** The requested path. Default: `/`. */
   path?: string;
+  /** @remarks `type: integer` */
   status?: number;
   title?: string;
+  /** @remarks `pattern: '^[0-9a-f]{64}$'` */
   sha256?: string;
   bytes?: number;
   /**

@@ -1,4 +1,4 @@
-// Generated from plugins/stateful-apps-backend/src/schema/openapi.yaml.
+// Generated from plugins/stateful-apps-backend/src/schema/generated/openapi.yaml.
 // Do not edit. Run `yarn openapi:generate`.
 /* eslint-disable */
 import type { SentAppView } from '../../assess/sentView';
@@ -377,24 +377,10 @@ export interface components {
         AppKindName: "consul" | "web" | "other";
         HealthState: "healthy" | "healing" | "unknown" | "needs-person";
         Checked: "pods" | "members";
-        Survival: "survives-pod" | "dies-with-node" | "dies-with-pod" | "dies-with-container" | "not-data" | "unknown";
         AppRef: {
             cluster: string;
             namespace: string;
             name: string;
-        };
-        Evidence: {
-            object: string;
-            field: string;
-            value: string;
-            at?: components["schemas"]["Instant"];
-        };
-        NextStep: {
-            sentence: string;
-            since?: components["schemas"]["Instant"];
-            by?: components["schemas"]["Instant"];
-            command?: string;
-            requests?: components["schemas"]["RepairRequest"][];
         };
         Verdict: {
             state: components["schemas"]["HealthState"];
@@ -408,57 +394,6 @@ export interface components {
                 reason: string;
             };
             evidence: components["schemas"]["Evidence"][];
-        };
-        ResourceFreshness: {
-            resource: string;
-            state: "loading" | "live" | "partial" | "stale" | "forbidden" | "failed";
-            since: components["schemas"]["Instant"];
-            message?: string;
-            missingVerb?: "list" | "watch";
-        };
-        ClusterStatusView: {
-            name: string;
-            title?: string;
-            state: "live" | "partial" | "stale" | "failed" | "loading";
-            isLimited?: boolean;
-            configProblems?: string[];
-            message?: string;
-            notLive: components["schemas"]["ResourceFreshness"][];
-        };
-        AccessView: {
-            permissions: string[];
-            ownersFrom?: "namespace" | "kubernetes-id";
-            whyUnowned?: string;
-            isCreator?: boolean;
-        };
-        AppSummary: {
-            owners?: string[];
-            id: string;
-            kind: components["schemas"]["AppKindName"];
-            provider?: string;
-            state: components["schemas"]["HealthState"];
-            checked?: components["schemas"]["Checked"];
-            sentence?: string;
-            canLose?: components["schemas"]["Count"];
-            storage: components["schemas"]["Survival"];
-            copies?: components["schemas"]["Count"];
-            since?: string;
-            details?: {
-                reason: string;
-                replicas: components["schemas"]["Count"];
-                readyReplicas: components["schemas"]["Count"];
-                images: string[];
-                recommendations: string[];
-            };
-            hasSingleCopy?: boolean;
-            hasUnknownCopies?: boolean;
-            hasBackupTool?: boolean;
-            snapshotAt?: string;
-            usedPercent?: components["schemas"]["Count"];
-            identities: string;
-            entityRefs?: string[];
-            backup?: components["schemas"]["BackupStatus"];
-            changedAt?: components["schemas"]["Instant"];
         };
         AppListView: {
             items: components["schemas"]["AppSummary"][];
@@ -491,33 +426,9 @@ export interface components {
             revision?: "current" | "update" | "other";
             containers: string[];
         };
-        PlaceView: {
-            node: string;
-            zone?: string;
-            nodeReady?: "True" | "False" | "Unknown";
-        };
         DnsView: {
             resolvable: "no" | "unknown";
             why?: string;
-        };
-        SnapshotsView: {
-            items: {
-                name: string;
-                claim: string;
-                ordinal: number;
-                state: "ready" | "pending" | "deleting";
-                takenAt?: string;
-                bytes?: number;
-                error?: string;
-                set?: string;
-                scheduledSet?: string;
-                deletionPolicy?: string;
-                isForeign?: boolean;
-            }[];
-            omitted?: components["schemas"]["Count"];
-            unavailable?: string;
-            newestAt?: string;
-            notRestored?: string;
         };
         ClaimView: {
             name?: string;
@@ -573,34 +484,6 @@ export interface components {
             lastContactMs?: number;
             build?: string;
             seenAliveBy?: components["schemas"]["Count"][];
-            error?: string;
-            probedAt?: components["schemas"]["Instant"];
-        };
-        PageView: {
-            path?: string;
-            status?: number;
-            title?: string;
-            sha256?: string;
-            bytes?: components["schemas"]["Count"];
-            sibling?: "same" | "different";
-            sameAs?: components["schemas"]["Count"][];
-            error?: string;
-            probedAt?: components["schemas"]["Instant"];
-        };
-        MemberHealthView: {
-            id?: string;
-            role: "leader" | "follower" | "learner" | "electing" | "unknown";
-            stopBlocker?: string;
-            hasLeader?: boolean;
-            serving?: boolean;
-            applied?: components["schemas"]["Count"];
-            lag?: components["schemas"]["Count"];
-            isBehind?: boolean;
-            problems?: {
-                severity: "warning" | "critical";
-                message: string;
-                fix?: string;
-            }[];
             error?: string;
             probedAt?: components["schemas"]["Instant"];
         };
@@ -679,19 +562,6 @@ export interface components {
                 sentence: string;
             };
         };
-        QuorumView: {
-            leader?: string;
-            voters?: components["schemas"]["Count"];
-            aliveVoters?: components["schemas"]["Count"];
-            needed?: components["schemas"]["Count"];
-            canLose?: components["schemas"]["Count"];
-            sentence: string;
-        };
-        DetectedSetting: {
-            name: string;
-            value: string;
-            source: "args" | "config" | "env" | "ports" | "image" | "default" | "server" | "annotation";
-        };
         AppView: {
             ref: components["schemas"]["AppRef"];
             kind: components["schemas"]["AppKindName"];
@@ -755,53 +625,7 @@ export interface components {
                 low: components["schemas"]["Count"];
             };
         };
-        ActivityView: {
-            nextCursor?: string;
-            items: {
-                id: string;
-                ref: components["schemas"]["AppRef"];
-                repair: string;
-                title: string;
-                state: "running" | "done" | "stopped" | "needs-person";
-                why?: string;
-                approvedBy: string;
-                reason: string;
-                approvedAt: string;
-                endedAt?: string;
-            }[];
-        };
         AdviceReason: "ManagedBySource" | "VolumeLost" | "CertificateExpires" | "RecoveryBlocked" | "NoPersistence" | "SharedVolume" | "LeaderProbeKillsSurvivors" | "ProbeOnWrongPort" | "ReadinessBlocksStart" | "NoBootstrapExpect" | "BootstrapExpectUnlikeReplicas" | "JoinsOtherNamespace" | "CannotRejoin" | "EvenServers" | "NotKeptApart" | "LeaveCannotWork" | "DoesNotLeave" | "LeaveCutShort" | "NoDisruptionBudget" | "DisruptionBudgetBlocks" | "NoReadinessProbe" | "ReadyBeforeVoting" | "RetentionDeletesData" | "MinQuorumZero" | "NoBackup" | "SingleCopy" | "VolumeSizeDrift" | "ServiceNotHeadless" | "NoIndexPage" | "SamePage";
-        AdviceItem: {
-            reason: components["schemas"]["AdviceReason"];
-            severity: "high" | "medium" | "low";
-            sentence: string;
-            risk: string;
-            remedy: string;
-            evidence: components["schemas"]["Evidence"][];
-            where: string;
-            patch?: {
-                type: "strategic" | "json" | "create";
-                object: components["schemas"]["ObjectRef"];
-                yaml: string;
-                remakes: boolean;
-            };
-            commands?: string[];
-            requests?: components["schemas"]["RepairRequest"][];
-            isDismissed?: boolean;
-        };
-        AdviceView: {
-            items: components["schemas"]["AdviceItem"][];
-            annotationError?: string;
-            notChecked: {
-                reason: components["schemas"]["AdviceReason"];
-                why: string;
-            }[];
-            source?: {
-                tool: "Argo CD" | "Flux" | "Helm" | "Operator";
-                name: string;
-            };
-            asOf: components["schemas"]["Instant"];
-        };
         ForecastQuestion: {
             type: "lose-pods" | "delete-pods";
             ordinals: components["schemas"]["Count"][];
@@ -845,144 +669,6 @@ export interface components {
             cursor?: string;
             accept?: string[];
         };
-        ClusterForecastView: {
-            outcome: components["schemas"]["ForecastOutcome"];
-            counts: {
-                unaffected: components["schemas"]["Count"];
-                continues: components["schemas"]["Count"];
-                interrupted: components["schemas"]["Count"];
-                reduced: components["schemas"]["Count"];
-                "at-risk": components["schemas"]["Count"];
-                blocked: components["schemas"]["Count"];
-                unknown: components["schemas"]["Count"];
-                "quorum-lost": components["schemas"]["Count"];
-                "data-lost": components["schemas"]["Count"];
-            };
-            unhealthy: components["schemas"]["Count"];
-            total: components["schemas"]["Count"];
-            items: components["schemas"]["AppForecast"][];
-            gate?: {
-                decision: "proceed" | "wait" | "stop";
-                findings: string[];
-            };
-            nextCursor?: string;
-            partial: boolean;
-            problems: string[];
-            notCovered: string;
-            asOf: string;
-        };
-        AppForecast: {
-            id: string;
-            owners: string[];
-            state: components["schemas"]["HealthState"];
-            outcome: components["schemas"]["ForecastOutcome"];
-            sentence: string;
-            staysAvailable?: boolean;
-            staysDown?: boolean;
-            details?: string;
-        };
-        NodesView: {
-            items: components["schemas"]["NodeSummary"][];
-            partial: boolean;
-            problems: string[];
-            notCovered: string;
-            asOf: string;
-        };
-        NodeSummary: {
-            name: string;
-            zone?: string;
-            condition?: "NotReady" | "SchedulingDisabled";
-            drain: components["schemas"]["ForecastOutcome"];
-            replicas: {
-                app: string;
-                name: string;
-                role?: "leader" | "primary";
-            }[];
-        };
-        ForecastOutcome: "unaffected" | "continues" | "interrupted" | "reduced" | "at-risk" | "blocked" | "unknown" | "quorum-lost" | "data-lost";
-        ForecastStep: {
-            identities: string[];
-            sentence: string;
-            seconds?: number[];
-            quorum?: components["schemas"]["QuorumView"];
-            writes?: "yes" | "no" | "unknown";
-            lost: string[];
-            blockers: {
-                reason: "DisruptionBudget" | "AntiAffinity" | "PinnedVolume" | "NoNode" | "NodeLost" | "EmptyDir" | "OrderedReady" | "NotReady" | "OnDelete" | "Partition";
-                object: string;
-                sentence: string;
-            }[];
-        };
-        Forecast: {
-            outcome: components["schemas"]["ForecastOutcome"];
-            sentence: string;
-            verdict?: string;
-            steps: components["schemas"]["ForecastStep"][];
-            staysDown?: boolean;
-            summary?: string;
-            staysAvailable?: boolean;
-            notKnown: string[];
-        };
-        ForecastView: components["schemas"]["Forecast"] & {
-            notChecked?: string[];
-            question: components["schemas"]["ForecastQuestion"];
-            asOf: components["schemas"]["Instant"];
-        };
-        RecoveryCheckView: {
-            check?: {
-                checkedAt: components["schemas"]["Instant"];
-                scenarios: {
-                    scenario: "majority-lost" | "all-lost" | "restore-volumes";
-                    outcome: "passed" | "blocked" | "not-checked";
-                    obstacle?: string;
-                    notChecked: string[];
-                    isUnanswered?: boolean;
-                }[];
-                podRejection?: string;
-            };
-            skipped?: string;
-            asOf: components["schemas"]["Instant"];
-        };
-        DrainOrderView: {
-            sentence: string;
-            nodes: {
-                node: string;
-                zone?: string;
-                identities: string[];
-                leads: boolean;
-                forecast: components["schemas"]["Forecast"];
-            }[];
-            otherNodes?: number;
-            asOf: components["schemas"]["Instant"];
-        };
-        GossipSight: {
-            name: string;
-            status: "alive" | "leaving" | "left" | "failed" | "unknown" | "absent";
-            address?: string;
-        };
-        ServerAnswers: {
-            ordinal: components["schemas"]["Count"];
-            name: string;
-            at?: components["schemas"]["Instant"];
-            members?: components["schemas"]["GossipSight"][];
-            state?: "leader" | "follower" | "candidate" | "shutdown" | "unknown";
-            leader?: string;
-            term?: components["schemas"]["Count"];
-            lastIndex?: components["schemas"]["Count"];
-            lastTerm?: components["schemas"]["Count"];
-            peers?: {
-                name: string;
-                voter?: boolean;
-            }[];
-        };
-        ServerDifference: {
-            reason: "TwoLeaders" | "ViewsDisagree" | "LeaderUnheard" | "Empty" | "VoterUnseen" | "OtherPeers" | "OtherTerm" | "LogBehind" | "KnownElsewhere" | "SeenDifferently";
-            servers: components["schemas"]["Count"][];
-            fields: ("members" | "state" | "leader" | "term" | "log" | "peers")[];
-            member?: string;
-            sentence: string;
-            explanation: string;
-        };
         LeftoverClaimsView: {
             items: {
                 ref: components["schemas"]["AppRef"];
@@ -1000,7 +686,6 @@ export interface components {
             }[];
             problems: string[];
         };
-        RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "DataKept" | "OthersHaveData" | "PrimaryKept" | "QuorumKept" | "DisruptionAllowed" | "CanStart" | "VersionStep" | "BackupCompatible" | "EnoughMemory" | "FederationKept" | "Admitted";
         RepairRequest: {
             repair: "quorum" | "free-rollout" | "restart" | "roll-back" | "form-cluster" | "finish";
         } | {
@@ -1054,82 +739,6 @@ export interface components {
             prefix?: string;
             safetyBackup?: "skip";
         };
-        RepairPlan: {
-            guards: {
-                guard: components["schemas"]["RepairGuard"];
-                outcome: "pass" | "fail" | "unknown";
-                sentence: string;
-                evidence: components["schemas"]["Evidence"][];
-                command?: string;
-                next?: components["schemas"]["RepairRequest"][];
-                isUnchanged?: boolean;
-                passesAt?: string;
-            }[];
-            refusedBy?: components["schemas"]["RepairGuard"];
-            risks?: {
-                code: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "VoterNotRemoved" | "ReplicasMayDiffer" | "ClaimManaged";
-                sentence: string;
-                isRequired?: boolean;
-                rejections?: string[];
-            }[];
-            notes?: string[];
-            notChecked?: string[];
-            wait?: {
-                until: components["schemas"]["Instant"];
-                sentence: string;
-                strategy?: "restart-in-place" | "save-and-rebuild";
-                loss?: Record<string, unknown>;
-                steps: {
-                    sentence: string;
-                    isPointOfNoReturn?: boolean;
-                }[];
-            };
-            strategy?: "restart-in-place" | "save-and-rebuild";
-            why?: string;
-            survivors: {
-                name: string;
-                nodeId: string;
-                lastTerm: components["schemas"]["Count"];
-                lastIndex: components["schemas"]["Count"];
-            }[];
-            loss?: {
-                sentence: string;
-                atLeast: components["schemas"]["Count"];
-                replicas?: string[];
-                hasOtherCopy?: boolean;
-                highest?: Record<string, unknown>;
-                isForeignBackup?: boolean;
-                isSurvivorStale?: boolean;
-                openServices?: string[];
-            };
-            steps: {
-                sentence: string;
-                commands: string[];
-                expects: string;
-                isPointOfNoReturn?: boolean;
-                action?: Record<string, unknown>;
-            }[];
-            changes?: components["schemas"]["ObjectChange"][];
-            settings?: Record<string, unknown>;
-            untouched: string[];
-            revision?: string;
-            finishes?: {
-                id: string;
-                request: components["schemas"]["RepairRequest"];
-            };
-            snapshotName?: string;
-            followUp?: string[];
-            nextOrdinal?: number;
-            leftOut?: string[];
-            backup?: Record<string, unknown>;
-            madeAt: components["schemas"]["Instant"];
-            expiresAt: components["schemas"]["Instant"];
-        };
-        RepairPlanView: components["schemas"]["RepairPlan"] & {
-            id: string;
-            asOf: components["schemas"]["Instant"];
-            missingAccess?: string;
-        };
         RepairApproval: {
             id?: string;
             request: components["schemas"]["RepairRequest"];
@@ -1142,295 +751,16 @@ export interface components {
             acceptsForeignBackup?: boolean;
             reason: string;
         };
-        BackupTrigger: "manual" | "schedule" | "after-repair" | "quorum-lost" | "safety" | "upload";
-        SnapshotCounts: {
-            [key: string]: components["schemas"]["Count"];
-        };
-        BackupStatus: {
-            state: "ok" | "failed" | "overdue" | "none";
-            lastAt?: components["schemas"]["Instant"];
-            missingData?: {
-                reason: "KeysDropped" | "Recreated";
-                since: components["schemas"]["Instant"];
-                message: string;
-                backupId?: string;
-            };
-        };
-        Rehearsal: {
-            id: string;
-            backupId: string;
-            state: "running" | "passed" | "failed";
-            startedAt: components["schemas"]["Instant"];
-            startedBy?: string;
-            finishedAt?: components["schemas"]["Instant"];
-            restoreMs?: number;
-            counts?: components["schemas"]["SnapshotCounts"];
-            error?: string;
-        };
-        BackupView: {
-            format: 1;
-            id: string;
-            app: components["schemas"]["AppRef"];
-            setUid: string;
-            owners: string[];
-            trigger: components["schemas"]["BackupTrigger"];
-            createdBy?: string;
-            createdAt: components["schemas"]["Instant"];
-            verifiedAt: components["schemas"]["Instant"];
-            consul: {
-                index: components["schemas"]["Count"];
-                term: components["schemas"]["Count"];
-                version?: string;
-                edition?: "community" | "enterprise";
-                datacenter?: string;
-                acl?: boolean;
-                nodeIds?: string[];
-            };
-            snapshot: {
-                bytes: components["schemas"]["Count"];
-                sha256: string;
-                stateBytes?: components["schemas"]["Count"];
-            };
-            file: {
-                bytes: components["schemas"]["Count"];
-                sha256: string;
-                recipient: string;
-            };
-            counts?: components["schemas"]["SnapshotCounts"];
-            afterLossAt?: components["schemas"]["Instant"];
-            uploadedAt?: components["schemas"]["Instant"];
-            beforeDrop?: {
-                id: string;
-                createdAt: components["schemas"]["Instant"];
-                keys: components["schemas"]["Count"];
-            };
-            rehearsal?: components["schemas"]["Rehearsal"];
-            isForeign?: boolean;
-        };
-        BackupRun: {
-            id: string;
-            trigger: components["schemas"]["BackupTrigger"];
-            state: "running" | "succeeded" | "failed";
-            startedAt: components["schemas"]["Instant"];
-            finishedAt?: components["schemas"]["Instant"];
-            backupId?: string;
-            bytes?: components["schemas"]["Count"];
-            error?: string;
-        };
-        BackupsView: {
-            items: components["schemas"]["BackupView"][];
-            runs: components["schemas"]["BackupRun"][];
-            status: components["schemas"]["BackupStatus"];
-            disabled?: string;
-            schedule?: {
-                text: string;
-                source: "annotation" | "config";
-                nextAt?: components["schemas"]["Instant"];
-                error?: string;
-            };
-            warnings: string[];
-            denied: {
-                create?: string;
-                upload?: string;
-                download?: string;
-                restore?: string;
-                rehearse?: string;
-            };
-            recovery?: {
-                backupId: string;
-                lostAt: components["schemas"]["Instant"];
-                message: string;
-            };
-        };
-        KeyChange: {
-            key: string;
-            change: "added" | "changed" | "removed";
-            values?: {
-                backup?: string;
-                live?: string;
-                isTruncated?: boolean;
-            };
-        };
-        BackupDiff: {
-            backupId: string;
-            asOf: components["schemas"]["Instant"];
-            totals: {
-                added: components["schemas"]["Count"];
-                changed: components["schemas"]["Count"];
-                removed: components["schemas"]["Count"];
-                unchanged: components["schemas"]["Count"];
-            };
-            items: components["schemas"]["KeyChange"][];
-            isTruncated: boolean;
-            counts: {
-                backup: components["schemas"]["SnapshotCounts"];
-                live: components["schemas"]["SnapshotCounts"];
-            };
-            changes?: components["schemas"]["RestoreChanges"];
-        };
         ChangeTotals: {
             added: components["schemas"]["Count"];
             changed: components["schemas"]["Count"];
             removed: components["schemas"]["Count"];
         };
-        RestoreChanges: {
-            warnings: {
-                code: "vault" | "access-returns" | "access-ends" | "services-vanish" | "locks-change" | "auth-methods" | "held-keys" | "prefix-siblings";
-                message: string;
-                count: components["schemas"]["Count"];
-                names?: string[];
-            }[];
-            keys: components["schemas"]["ChangeTotals"];
-            records: {
-                type: string;
-                title: string;
-                totals: components["schemas"]["ChangeTotals"];
-                items?: {
-                    name: string;
-                    change: "added" | "changed" | "removed";
-                }[];
-            }[];
-            areNamesHidden?: boolean;
-        };
-        RepairBackupsView: {
-            backups: {
-                name: string;
-                bytes: number;
-                sha256: string;
-            }[];
-            off?: string;
-        };
-        RepairRun: {
-            id: string;
-            ref: components["schemas"]["AppRef"];
-            setUid: string;
-            request: components["schemas"]["RepairRequest"];
-            plan: components["schemas"]["RepairPlan"];
-            state: "running" | "done" | "stopped" | "needs-person";
-            why?: string;
-            steps: {
-                startedAt?: components["schemas"]["Instant"];
-                endedAt?: components["schemas"]["Instant"];
-                outcome?: "done" | "failed" | "unfinished";
-                notes: {
-                    at: components["schemas"]["Instant"];
-                    text: string;
-                    output?: string;
-                    code?: string;
-                    backup?: string;
-                    version?: string;
-                    index?: number;
-                    incoming?: {
-                        claim: string;
-                        volume: string;
-                        policy: string;
-                    };
-                    isLoss?: boolean;
-                }[];
-            }[];
-            approvedBy: string;
-            reason: string;
-            approvedAt: components["schemas"]["Instant"];
-            endedAt?: components["schemas"]["Instant"];
-            isCancelled: boolean;
-            safetyBackup?: string;
-            isSafetyBackupFailed?: boolean;
-            next?: components["schemas"]["RepairRequest"][];
-            isBackupRefused?: boolean;
-            changes?: components["schemas"]["RestoreChanges"];
-        };
         Bytes: string;
-        RepairsView: {
-            repairs: components["schemas"]["RepairRun"][];
-            nextCursor?: string;
-            off?: string;
-            isOffForAll?: boolean;
-        };
-        ServerViewsView: {
-            servers: components["schemas"]["ServerAnswers"][];
-            members: string[];
-            otherClients: number;
-            comparedWith?: {
-                name: string;
-                leads: boolean;
-            };
-            differences: components["schemas"]["ServerDifference"][];
-            notTold: {
-                servers: string[];
-                why: string;
-            }[];
-            asOf: components["schemas"]["Instant"];
-        };
         HistoryView: {
             items: (components["schemas"]["ReplacementView"] & {
                 ordinal: components["schemas"]["Count"];
             })[];
-        };
-        TimelineEntry: {
-            at: components["schemas"]["Instant"];
-            lane: "verdict" | "identity" | "member" | "claim" | "cluster" | "action";
-            ordinal?: components["schemas"]["Count"];
-            reason: string;
-            sentence: string;
-            state?: components["schemas"]["HealthState"];
-            was?: components["schemas"]["HealthState"];
-            initiator?: string;
-            evidence: components["schemas"]["Evidence"][];
-        };
-        TimelineView: {
-            asOf: components["schemas"]["Instant"];
-            items: components["schemas"]["TimelineEntry"][];
-            nextCursor?: string;
-        };
-        SetupStatus: "passed" | "warning" | "failed" | "not-tested" | "skipped";
-        SetupCheck: {
-            id: string;
-            title: string;
-            status: components["schemas"]["SetupStatus"];
-            message: string;
-            fix?: string;
-            commands?: string[];
-        };
-        SetupView: {
-            asOf: components["schemas"]["Instant"];
-            status: components["schemas"]["SetupStatus"];
-            checks: components["schemas"]["SetupCheck"][];
-            clusters: {
-                name: string;
-                checks: components["schemas"]["SetupCheck"][];
-            }[];
-        };
-        TrendsView: {
-            range: "1h" | "24h" | "7d";
-            from: components["schemas"]["Instant"];
-            asOf: components["schemas"]["Instant"];
-            stepMs: components["schemas"]["Count"];
-            lanes: {
-                ordinal?: components["schemas"]["Count"];
-                spans: {
-                    from: components["schemas"]["Instant"];
-                    to: components["schemas"]["Instant"];
-                    state: components["schemas"]["HealthState"];
-                    isLeader?: boolean;
-                }[];
-            }[];
-            events: {
-                at: components["schemas"]["Instant"];
-                type: "replacement" | "repair" | "backup" | "backup-failed";
-                ordinal?: components["schemas"]["Count"];
-                message?: string;
-            }[];
-            replicationLag: components["schemas"]["TrendMetric"];
-            writeRate: components["schemas"]["TrendMetric"];
-            volumeUsage: components["schemas"]["TrendMetric"];
-            backupSize: components["schemas"]["TrendMetric"];
-        };
-        TrendMetric: {
-            series: {
-                name: string;
-                values: (number | null)[];
-            }[];
-            total: components["schemas"]["Count"];
         };
         Heartbeat: {
             type: "heartbeat";
@@ -1452,24 +782,6 @@ export interface components {
             revision: components["schemas"]["Count"];
             reason: string;
         } | components["schemas"]["StreamError"];
-        LogEntry: {
-            time: string;
-            pod: string;
-            container: string;
-            text: string;
-            note?: "started" | "ended";
-        };
-        LogSourceView: {
-            pod: string;
-            container: string;
-            state: "opening" | "open" | "ended" | "failed";
-            message?: string;
-        };
-        LogsView: {
-            revision: components["schemas"]["Count"];
-            sources: components["schemas"]["LogSourceView"][];
-            entries: components["schemas"]["LogEntry"][];
-        };
         LogStreamMessage: {
             type: "entries";
             revision: components["schemas"]["Count"];
@@ -1618,16 +930,6 @@ export interface components {
             lifecycle?: string;
             tags?: string[];
         };
-        DescribedEntitiesView: {
-            items: {
-                ref: components["schemas"]["AppRef"];
-                entityRef: string;
-                description: components["schemas"]["EntityDescription"];
-                createdAt?: string;
-            }[];
-            complete: boolean;
-            clusters: components["schemas"]["ClusterStatusView"][];
-        };
         CreateAppRequest: {
             ref: components["schemas"]["AppRef"];
             entityRef?: string;
@@ -1638,43 +940,669 @@ export interface components {
             entity?: components["schemas"]["EntityDescription"];
             options: components["schemas"]["ConsulOptions"] | components["schemas"]["NginxOptions"];
         };
+        WriteFailure: {
+            object: components["schemas"]["ObjectRef"];
+            message: string;
+            next: string;
+        };
+        DeletionChoices: {
+            deleteClaims: boolean;
+            deleteSecrets: boolean;
+        };
+        RepairAction: Record<string, unknown>;
+        RaftMark: Record<string, unknown>;
+        PlannedBackup: Record<string, unknown>;
+        DescribedEntitiesView: {
+            items: components["schemas"]["DescribedEntity"][];
+            complete: boolean;
+            clusters: components["schemas"]["ClusterStatusView"][];
+        };
+        DescribedEntity: {
+            ref: components["schemas"]["AppRef"];
+            entityRef: string;
+            description: components["schemas"]["EntityDescription"];
+            createdAt?: components["schemas"]["Instant"];
+        };
+        ClusterStatusView: {
+            name: string;
+            title?: string;
+            state: "live" | "partial" | "stale" | "failed" | "loading";
+            message?: string;
+            notLive: components["schemas"]["ResourceFreshness"][];
+            configProblems?: string[];
+            isLimited?: boolean;
+        };
+        ResourceFreshness: {
+            resource: string;
+            state: components["schemas"]["FreshnessState"];
+            since: components["schemas"]["Instant"];
+            message?: string;
+            missingVerb?: "list" | "watch";
+        };
+        FreshnessState: "loading" | "live" | "partial" | "stale" | "forbidden" | "failed";
+        TimelineView: {
+            asOf: components["schemas"]["Instant"];
+            items: components["schemas"]["TimelineEntry"][];
+            nextCursor?: string;
+        };
+        TimelineEntry: {
+            at: components["schemas"]["Instant"];
+            lane: components["schemas"]["TimelineLane"];
+            ordinal?: components["schemas"]["Count"];
+            reason: string;
+            sentence: string;
+            state?: components["schemas"]["HealthState"];
+            was?: components["schemas"]["HealthState"];
+            initiator?: string;
+            evidence: components["schemas"]["Evidence"][];
+        };
+        TimelineLane: "verdict" | "identity" | "member" | "claim" | "cluster" | "action";
+        Evidence: {
+            object: string;
+            field: string;
+            value: string;
+            at?: components["schemas"]["Instant"];
+        };
+        TrendsView: {
+            range: components["schemas"]["TrendRange"];
+            from: string;
+            asOf: components["schemas"]["Instant"];
+            stepMs: components["schemas"]["Count"];
+            lanes: components["schemas"]["StateLane"][];
+            events: components["schemas"]["TrendEvent"][];
+            replicationLag: components["schemas"]["TrendMetric"];
+            writeRate: components["schemas"]["TrendMetric"];
+            volumeUsage: components["schemas"]["TrendMetric"];
+            backupSize: components["schemas"]["TrendMetric"];
+        };
+        TrendRange: "1h" | "24h" | "7d";
+        StateLane: {
+            ordinal?: components["schemas"]["Count"];
+            spans: components["schemas"]["StateSpan"][];
+        };
+        StateSpan: {
+            from: string;
+            to: string;
+            state: components["schemas"]["HealthState"];
+            isLeader?: true;
+        };
+        TrendEvent: {
+            at: components["schemas"]["Instant"];
+            type: "replacement" | "repair" | "backup" | "backup-failed";
+            ordinal?: components["schemas"]["Count"];
+            message?: string;
+        };
+        TrendMetric: {
+            series: components["schemas"]["TrendSeries"][];
+            total: components["schemas"]["Count"];
+        };
+        TrendSeries: {
+            name: string;
+            values: (number | null)[];
+        };
+        AdviceView: {
+            items: components["schemas"]["AdviceItem"][];
+            notChecked: {
+                reason: components["schemas"]["AdviceReason"];
+                why: string;
+            }[];
+            source?: components["schemas"]["AdviceSource"];
+            annotationError?: string;
+            asOf: components["schemas"]["Instant"];
+        };
+        AdviceItem: {
+            reason: components["schemas"]["AdviceReason"];
+            severity: components["schemas"]["AdviceSeverity"];
+            sentence: string;
+            risk: string;
+            remedy: string;
+            evidence: components["schemas"]["Evidence"][];
+            where: string;
+            patch?: components["schemas"]["AdvicePatch"];
+            commands?: string[];
+            requests?: components["schemas"]["RepairRequest"][];
+            isDismissed?: true;
+        };
+        AdviceSeverity: "high" | "medium" | "low";
+        AdvicePatch: {
+            type: "strategic" | "json" | "create";
+            object: components["schemas"]["ObjectRef"];
+            yaml: string;
+            remakes: boolean;
+        };
         ObjectRef: {
             apiVersion: string;
             kind: string;
             namespace?: string;
             name: string;
         };
-        PreflightReport: {
-            findings: {
-                check: "cluster" | "namespace" | "rights" | "names" | "entity" | "change" | "image" | "nodes" | "storage" | "secrets" | "admission" | "backups";
-                level: "pass" | "warning" | "unknown" | "refusal";
-                page?: string;
-                sentence: string;
-                next?: string;
+        AdviceSource: {
+            tool: "Argo CD" | "Flux" | "Helm" | "Operator";
+            name: string;
+            isInferred?: true;
+        };
+        ServerViewsView: {
+            servers: components["schemas"]["ServerAnswers"][];
+            members: string[];
+            otherClients: components["schemas"]["Count"];
+            comparedWith?: {
+                name: string;
+                leads: boolean;
+            };
+            differences: components["schemas"]["ServerDifference"][];
+            notTold: {
+                servers: string[];
+                why: string;
             }[];
-            allowed: boolean;
+            asOf: components["schemas"]["Instant"];
+        };
+        ServerAnswers: {
+            ordinal: components["schemas"]["Count"];
+            name: string;
+            at?: components["schemas"]["Instant"];
+            members?: components["schemas"]["GossipSight"][];
+            state?: "leader" | "follower" | "candidate" | "shutdown" | "unknown";
+            leader?: string;
+            term?: components["schemas"]["Count"];
+            lastIndex?: components["schemas"]["Count"];
+            lastTerm?: components["schemas"]["Count"];
+            peers?: components["schemas"]["RaftPeerView"][];
+        };
+        GossipSight: {
+            name: string;
+            status: "alive" | "leaving" | "left" | "failed" | "unknown" | "absent";
+            address?: string;
+        };
+        RaftPeerView: {
+            name: string;
+            voter?: boolean;
+        };
+        ServerDifference: {
+            reason: components["schemas"]["ServerDifferenceReason"];
+            servers: components["schemas"]["Count"][];
+            fields: components["schemas"]["ServerViewField"][];
+            member?: string;
+            sentence: string;
+            explanation: string;
+        };
+        ServerDifferenceReason: "TwoLeaders" | "ViewsDisagree" | "LeaderUnheard" | "Empty" | "VoterUnseen" | "OtherPeers" | "OtherTerm" | "LogBehind" | "KnownElsewhere" | "SeenDifferently";
+        ServerViewField: "members" | "state" | "leader" | "term" | "log" | "peers";
+        RepairPlanView: {
+            guards: components["schemas"]["GuardResult"][];
+            refusedBy?: components["schemas"]["RepairGuard"];
+            notChecked?: string[];
+            risks?: components["schemas"]["RepairRisk"][];
+            notes?: string[];
+            followUp?: string[];
+            wait?: components["schemas"]["RepairWait"];
+            strategy?: components["schemas"]["RepairStrategy"];
+            why?: string;
+            survivors: components["schemas"]["SurvivorView"][];
+            loss?: components["schemas"]["LossStatement"];
+            steps: components["schemas"]["RepairStep"][];
+            untouched: string[];
+            revision?: string;
+            nextOrdinal?: components["schemas"]["Count"];
+            snapshotName?: string;
+            finishes?: {
+                id: string;
+                request: components["schemas"]["RepairRequest"];
+            };
+            leftOut?: string[];
+            changes?: components["schemas"]["ObjectChange"][];
+            settings?: Record<string, unknown>;
+            backup?: components["schemas"]["PlannedBackup"];
+            madeAt: components["schemas"]["Instant"];
+            expiresAt: components["schemas"]["Instant"];
+            id: string;
+            asOf: components["schemas"]["Instant"];
+            missingAccess?: string;
+        };
+        GuardResult: {
+            guard: components["schemas"]["RepairGuard"];
+            outcome: "pass" | "fail" | "unknown";
+            sentence: string;
+            evidence: components["schemas"]["Evidence"][];
+            command?: string;
+            passesAt?: components["schemas"]["Instant"];
+            isUnchanged?: boolean;
+            next?: components["schemas"]["RepairRequest"][];
+        };
+        RepairGuard: "QuorumLost" | "NoWayBack" | "LostServersFenced" | "BestSurvivor" | "NobodyElseActs" | "CanFormAgain" | "Applies" | "HasLeader" | "GoneForGood" | "DataKept" | "OthersHaveData" | "PrimaryKept" | "QuorumKept" | "DisruptionAllowed" | "CanStart" | "VersionStep" | "BackupCompatible" | "EnoughMemory" | "FederationKept" | "Admitted";
+        RepairRisk: {
+            code: components["schemas"]["RepairRiskCode"];
+            sentence: string;
+            isRequired?: true;
+            rejections?: string[];
+        };
+        RepairRiskCode: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "VoterNotRemoved" | "ReplicasMayDiffer" | "ClaimManaged";
+        RepairWait: {
+            until: string;
+            sentence: string;
+            strategy?: components["schemas"]["RepairStrategy"];
+            loss?: Record<string, unknown>;
+            steps: {
+                sentence: string;
+                isPointOfNoReturn?: boolean;
+            }[];
+        };
+        RepairStrategy: "restart-in-place" | "save-and-rebuild";
+        SurvivorView: {
+            name: string;
+            nodeId: string;
+            lastTerm: components["schemas"]["Count"];
+            lastIndex: components["schemas"]["Count"];
+        };
+        LossStatement: {
+            sentence: string;
+            atLeast: components["schemas"]["Count"];
+            replicas?: string[];
+            hasOtherCopy?: boolean;
+            highest?: components["schemas"]["RaftMark"];
+            isSurvivorStale?: boolean;
+            openServices?: string[];
+            isForeignBackup?: boolean;
+        };
+        RepairStep: {
+            sentence: string;
+            commands: string[];
+            expects: string;
+            isPointOfNoReturn?: boolean;
+            action?: components["schemas"]["RepairAction"];
         };
         ObjectChange: {
             object: components["schemas"]["ObjectRef"];
             change: "created" | "changed" | "unchanged" | "deleted" | "kept";
             diff: string[];
         };
-        WriteFailure: {
-            object: components["schemas"]["ObjectRef"];
+        RepairsView: {
+            repairs: components["schemas"]["RepairRun"][];
+            nextCursor?: string;
+            off?: string;
+            isOffForAll?: boolean;
+        };
+        RepairRun: {
+            id: string;
+            ref: components["schemas"]["AppRef"];
+            setUid: string;
+            request: components["schemas"]["RepairRequest"];
+            plan: components["schemas"]["RepairPlan"];
+            state: components["schemas"]["RepairState"];
+            why?: string;
+            steps: components["schemas"]["RepairStepRun"][];
+            approvedBy: string;
+            reason: string;
+            approvedAt: components["schemas"]["Instant"];
+            endedAt?: components["schemas"]["Instant"];
+            isCancelled: boolean;
+            safetyBackup?: string;
+            isSafetyBackupFailed?: true;
+            isBackupRefused?: true;
+            changes?: components["schemas"]["RestoreChanges"];
+            next?: components["schemas"]["RepairRequest"][];
+        };
+        RepairPlan: {
+            guards: components["schemas"]["GuardResult"][];
+            refusedBy?: components["schemas"]["RepairGuard"];
+            notChecked?: string[];
+            risks?: components["schemas"]["RepairRisk"][];
+            notes?: string[];
+            followUp?: string[];
+            wait?: components["schemas"]["RepairWait"];
+            strategy?: components["schemas"]["RepairStrategy"];
+            why?: string;
+            survivors: components["schemas"]["SurvivorView"][];
+            loss?: components["schemas"]["LossStatement"];
+            steps: components["schemas"]["RepairStep"][];
+            untouched: string[];
+            revision?: string;
+            nextOrdinal?: components["schemas"]["Count"];
+            snapshotName?: string;
+            finishes?: {
+                id: string;
+                request: components["schemas"]["RepairRequest"];
+            };
+            leftOut?: string[];
+            changes?: components["schemas"]["ObjectChange"][];
+            settings?: Record<string, unknown>;
+            backup?: components["schemas"]["PlannedBackup"];
+            madeAt: components["schemas"]["Instant"];
+            expiresAt: components["schemas"]["Instant"];
+        };
+        RepairState: "running" | "done" | "stopped" | "needs-person";
+        RepairStepRun: {
+            startedAt?: components["schemas"]["Instant"];
+            endedAt?: components["schemas"]["Instant"];
+            outcome?: "done" | "failed" | "unfinished";
+            notes: components["schemas"]["RepairNote"][];
+        };
+        RepairNote: {
+            at: components["schemas"]["Instant"];
+            text: string;
+            output?: string;
+            code?: string;
+            isLoss?: true;
+            version?: string;
+            backup?: string;
+            index?: number;
+            incoming?: {
+                claim: string;
+                volume: string;
+                policy: string;
+            };
+        };
+        RestoreChanges: {
+            warnings: components["schemas"]["RestoreWarning"][];
+            keys: components["schemas"]["ChangeTotals"];
+            records: components["schemas"]["RecordChanges"][];
+            areNamesHidden?: true;
+        };
+        RestoreWarning: {
+            code: "vault" | "access-returns" | "access-ends" | "services-vanish" | "locks-change" | "auth-methods" | "held-keys" | "prefix-siblings";
             message: string;
-            next: string;
+            count: components["schemas"]["Count"];
+            names?: string[];
         };
-        CreateAppResult: {
-            dryRun: boolean;
-            outcome: "done" | "refused" | "failed";
-            preflight: components["schemas"]["PreflightReport"];
-            changes: components["schemas"]["ObjectChange"][];
-            notes: string[];
-            failure?: components["schemas"]["WriteFailure"];
+        RecordChanges: {
+            type: string;
+            title: string;
+            totals: components["schemas"]["ChangeTotals"];
+            items?: {
+                name: string;
+                change: "added" | "changed" | "removed";
+            }[];
         };
-        DeletionChoices: {
-            deleteClaims: boolean;
-            deleteSecrets: boolean;
+        RepairBackupsView: {
+            backups: components["schemas"]["RepairBackup"][];
+            off?: string;
+        };
+        RepairBackup: {
+            name: string;
+            bytes: components["schemas"]["Count"];
+            sha256: string;
+        };
+        BackupsView: {
+            items: components["schemas"]["BackupView"][];
+            runs: components["schemas"]["BackupRun"][];
+            status: components["schemas"]["BackupStatus"];
+            disabled?: string;
+            schedule?: {
+                text: string;
+                source: "annotation" | "config";
+                nextAt?: components["schemas"]["Instant"];
+                error?: string;
+            };
+            warnings: string[];
+            denied: {
+                create?: string;
+                upload?: string;
+                download?: string;
+                restore?: string;
+                rehearse?: string;
+            };
+            recovery?: {
+                backupId: string;
+                lostAt: components["schemas"]["Instant"];
+                message: string;
+            };
+        };
+        BackupView: {
+            format: 1;
+            id: string;
+            app: components["schemas"]["AppRef"];
+            setUid: string;
+            owners: string[];
+            trigger: components["schemas"]["BackupTrigger"];
+            createdBy?: string;
+            createdAt: components["schemas"]["Instant"];
+            uploadedAt?: components["schemas"]["Instant"];
+            verifiedAt: components["schemas"]["Instant"];
+            consul: {
+                index: components["schemas"]["Count"];
+                term: components["schemas"]["Count"];
+                version?: string;
+                edition?: "community" | "enterprise";
+                datacenter?: string;
+                acl?: boolean;
+                nodeIds?: string[];
+            };
+            snapshot: {
+                bytes: components["schemas"]["Count"];
+                sha256: string;
+                stateBytes?: components["schemas"]["Count"];
+            };
+            file: {
+                bytes: components["schemas"]["Count"];
+                sha256: string;
+                recipient: string;
+            };
+            counts?: components["schemas"]["SnapshotCounts"];
+            afterLossAt?: components["schemas"]["Instant"];
+            beforeDrop?: {
+                id: string;
+                createdAt: components["schemas"]["Instant"];
+                keys: components["schemas"]["Count"];
+            };
+            rehearsal?: components["schemas"]["Rehearsal"];
+            isForeign?: boolean;
+        };
+        BackupTrigger: "manual" | "schedule" | "after-repair" | "quorum-lost" | "safety" | "upload";
+        SnapshotCounts: {
+            [key: string]: components["schemas"]["Count"];
+        };
+        Rehearsal: {
+            id: string;
+            backupId: string;
+            state: "running" | "passed" | "failed";
+            startedAt: components["schemas"]["Instant"];
+            startedBy?: string;
+            finishedAt?: components["schemas"]["Instant"];
+            restoreMs?: number;
+            counts?: components["schemas"]["SnapshotCounts"];
+            error?: string;
+        };
+        BackupRun: {
+            id: string;
+            trigger: components["schemas"]["BackupTrigger"];
+            state: "running" | "succeeded" | "failed";
+            startedAt: components["schemas"]["Instant"];
+            finishedAt?: components["schemas"]["Instant"];
+            backupId?: string;
+            bytes?: components["schemas"]["Count"];
+            error?: string;
+        };
+        BackupStatus: {
+            state: "ok" | "failed" | "overdue" | "none";
+            lastAt?: components["schemas"]["Instant"];
+            missingData?: {
+                reason: "KeysDropped" | "Recreated";
+                since: components["schemas"]["Instant"];
+                message: string;
+                backupId?: string;
+            };
+        };
+        BackupDiff: {
+            backupId: string;
+            asOf: components["schemas"]["Instant"];
+            totals: {
+                added: components["schemas"]["Count"];
+                changed: components["schemas"]["Count"];
+                removed: components["schemas"]["Count"];
+                unchanged: components["schemas"]["Count"];
+            };
+            items: components["schemas"]["KeyChange"][];
+            isTruncated: boolean;
+            counts: {
+                backup: components["schemas"]["SnapshotCounts"];
+                live: components["schemas"]["SnapshotCounts"];
+            };
+            changes?: components["schemas"]["RestoreChanges"];
+        };
+        KeyChange: {
+            key: string;
+            change: "added" | "changed" | "removed";
+            values?: {
+                backup?: string;
+                live?: string;
+                isTruncated?: boolean;
+            };
+        };
+        ClusterForecastView: {
+            partial: boolean;
+            problems: string[];
+            notCovered: string;
+            asOf: components["schemas"]["Instant"];
+            outcome: components["schemas"]["ForecastOutcome"];
+            counts: {
+                unaffected: components["schemas"]["Count"];
+                continues: components["schemas"]["Count"];
+                interrupted: components["schemas"]["Count"];
+                reduced: components["schemas"]["Count"];
+                "at-risk": components["schemas"]["Count"];
+                blocked: components["schemas"]["Count"];
+                unknown: components["schemas"]["Count"];
+                "quorum-lost": components["schemas"]["Count"];
+                "data-lost": components["schemas"]["Count"];
+            };
+            unhealthy: components["schemas"]["Count"];
+            total: components["schemas"]["Count"];
+            items: components["schemas"]["AppForecast"][];
+            nextCursor?: string;
+            gate?: {
+                decision: "proceed" | "wait" | "stop";
+                findings: string[];
+            };
+        };
+        ForecastOutcome: "unaffected" | "continues" | "interrupted" | "reduced" | "at-risk" | "blocked" | "unknown" | "quorum-lost" | "data-lost";
+        AppForecast: {
+            outcome: components["schemas"]["ForecastOutcome"];
+            sentence: string;
+            staysAvailable?: true;
+            staysDown?: true;
+            details?: string;
+            id: string;
+            owners: string[];
+            state: components["schemas"]["HealthState"];
+        };
+        NodesView: {
+            partial: boolean;
+            problems: string[];
+            notCovered: string;
+            asOf: components["schemas"]["Instant"];
+            items: components["schemas"]["NodeSummary"][];
+        };
+        NodeSummary: {
+            name: string;
+            zone?: string;
+            condition?: "NotReady" | "SchedulingDisabled";
+            replicas: {
+                app: string;
+                name: string;
+                role?: "leader" | "primary";
+            }[];
+            drain: components["schemas"]["ForecastOutcome"];
+        };
+        ForecastView: {
+            outcome: components["schemas"]["ForecastOutcome"];
+            sentence: string;
+            verdict?: string;
+            staysAvailable?: true;
+            staysDown?: true;
+            summary?: string;
+            steps: components["schemas"]["ForecastStep"][];
+            notKnown: string[];
+            question: components["schemas"]["ForecastQuestion"];
+            notChecked?: string[];
+            asOf: components["schemas"]["Instant"];
+        };
+        ForecastStep: {
+            identities: string[];
+            sentence: string;
+            seconds?: number[];
+            quorum?: components["schemas"]["QuorumView"];
+            writes?: "yes" | "no" | "unknown";
+            lost: string[];
+            blockers: components["schemas"]["ForecastBlocker"][];
+        };
+        QuorumView: {
+            leader?: string;
+            voters?: components["schemas"]["Count"];
+            aliveVoters?: components["schemas"]["Count"];
+            needed?: components["schemas"]["Count"];
+            canLose?: components["schemas"]["Count"];
+            sentence: string;
+        };
+        ForecastBlocker: {
+            reason: "DisruptionBudget" | "AntiAffinity" | "PinnedVolume" | "NoNode" | "NodeLost" | "EmptyDir" | "OrderedReady" | "NotReady" | "OnDelete" | "Partition";
+            object: string;
+            sentence: string;
+        };
+        DrainOrderView: {
+            sentence: string;
+            nodes: components["schemas"]["DrainStep"][];
+            otherNodes?: components["schemas"]["Count"];
+            asOf: components["schemas"]["Instant"];
+        };
+        DrainStep: {
+            node: string;
+            zone?: string;
+            identities: string[];
+            leads: boolean;
+            forecast: components["schemas"]["Forecast"];
+        };
+        Forecast: {
+            outcome: components["schemas"]["ForecastOutcome"];
+            sentence: string;
+            verdict?: string;
+            staysAvailable?: true;
+            staysDown?: true;
+            summary?: string;
+            steps: components["schemas"]["ForecastStep"][];
+            notKnown: string[];
+        };
+        RecoveryCheckView: {
+            check?: components["schemas"]["RecoveryCheck"];
+            skipped?: string;
+            asOf: components["schemas"]["Instant"];
+        };
+        RecoveryCheck: {
+            checkedAt: components["schemas"]["Instant"];
+            scenarios: components["schemas"]["RecoveryResult"][];
+            podRejection?: string;
+        };
+        RecoveryResult: {
+            scenario: components["schemas"]["RecoveryScenario"];
+            outcome: "passed" | "blocked" | "not-checked";
+            obstacle?: string;
+            notChecked: string[];
+            isUnanswered?: true;
+        };
+        RecoveryScenario: "majority-lost" | "all-lost" | "restore-volumes";
+        LogsView: {
+            revision: components["schemas"]["Count"];
+            sources: components["schemas"]["LogSourceView"][];
+            entries: components["schemas"]["LogEntry"][];
+        };
+        LogSourceView: {
+            pod: string;
+            container: string;
+            state: "opening" | "open" | "ended" | "failed";
+            message?: string;
+        };
+        LogEntry: {
+            time: string;
+            pod: string;
+            container: string;
+            text: string;
+            note?: "started" | "ended";
+        };
+        ConsulMembersView: {
+            text: string;
+            pod: string;
+        };
+        ConsulVotersView: {
+            voters: string[];
+            pod: string;
         };
         DeleteAppResult: {
             dryRun: boolean;
@@ -1684,33 +1612,184 @@ export interface components {
             changes: components["schemas"]["ObjectChange"][];
             failure?: components["schemas"]["WriteFailure"];
         };
-        CreateOptionsView: {
-            clusters: {
-                name: string;
-                title?: string;
-                namespaces: {
-                    name: string;
-                    exists?: boolean;
-                }[];
-                namespacePatterns?: string[];
-                schedulableNodes?: number;
-                storageClasses?: {
-                    name: string;
-                    isDefault: boolean;
-                    provisioner: string;
-                    bindingMode: "Immediate" | "WaitForFirstConsumer";
-                    reclaimPolicy: string;
-                }[];
+        ActivityView: {
+            items: {
+                repair: string;
+                title: string;
+                id: string;
+                ref: components["schemas"]["AppRef"];
+                state: components["schemas"]["RepairState"];
+                why?: string;
+                approvedBy: string;
+                reason: string;
+                approvedAt: components["schemas"]["Instant"];
+                endedAt?: components["schemas"]["Instant"];
             }[];
+            nextCursor?: string;
+        };
+        AccessView: {
+            permissions: string[];
+            ownersFrom?: "namespace" | "kubernetes-id";
+            isCreator?: true;
+            whyUnowned?: string;
+        };
+        SetupView: {
+            asOf: components["schemas"]["Instant"];
+            status: components["schemas"]["SetupStatus"];
+            checks: components["schemas"]["SetupCheck"][];
+            clusters: components["schemas"]["ClusterSetupView"][];
+        };
+        SetupStatus: "passed" | "warning" | "failed" | "not-tested" | "skipped";
+        SetupCheck: {
+            id: string;
+            title: string;
+            status: components["schemas"]["SetupStatus"];
+            message: string;
+            fix?: string;
+            commands?: string[];
+        };
+        ClusterSetupView: {
+            name: string;
+            checks: components["schemas"]["SetupCheck"][];
+        };
+        CreateOptionsView: {
+            clusters: components["schemas"]["ClusterChoice"][];
             message?: string;
         };
-        ConsulMembersView: {
-            text: string;
-            pod: string;
+        ClusterChoice: {
+            name: string;
+            title?: string;
+            namespaces: components["schemas"]["NamespaceChoice"][];
+            namespacePatterns?: string[];
+            schedulableNodes?: components["schemas"]["Count"];
+            storageClasses?: components["schemas"]["StorageClassChoice"][];
         };
-        ConsulVotersView: {
-            voters: string[];
-            pod: string;
+        NamespaceChoice: {
+            name: string;
+            exists?: boolean;
+        };
+        StorageClassChoice: {
+            name: string;
+            isDefault: boolean;
+            provisioner: string;
+            bindingMode: "Immediate" | "WaitForFirstConsumer";
+            reclaimPolicy: string;
+        };
+        PreflightReport: {
+            findings: components["schemas"]["PreflightFinding"][];
+            allowed: boolean;
+        };
+        PreflightFinding: {
+            check: components["schemas"]["PreflightCheckName"];
+            level: "pass" | "warning" | "unknown" | "refusal";
+            sentence: string;
+            next?: string;
+            page?: string;
+        };
+        PreflightCheckName: "cluster" | "namespace" | "rights" | "names" | "entity" | "change" | "image" | "nodes" | "storage" | "secrets" | "admission" | "backups";
+        CreateAppResult: {
+            dryRun: boolean;
+            outcome: "done" | "refused" | "failed";
+            preflight: components["schemas"]["PreflightReport"];
+            changes: components["schemas"]["ObjectChange"][];
+            notes: string[];
+            failure?: components["schemas"]["WriteFailure"];
+        };
+        NextStep: {
+            sentence: string;
+            since?: components["schemas"]["Instant"];
+            command?: string;
+            by?: string;
+            requests?: components["schemas"]["RepairRequest"][];
+        };
+        AppSummary: {
+            id: string;
+            kind: components["schemas"]["AppKindName"];
+            provider?: string;
+            state: components["schemas"]["HealthState"];
+            checked?: components["schemas"]["Checked"];
+            sentence?: string;
+            canLose?: components["schemas"]["Count"];
+            storage: components["schemas"]["Survival"];
+            usedPercent?: components["schemas"]["Count"];
+            identities: string;
+            entityRefs?: string[];
+            owners?: string[];
+            changedAt?: components["schemas"]["Instant"];
+            backup?: components["schemas"]["BackupStatus"];
+            snapshotAt?: string;
+            hasSingleCopy?: true;
+            hasUnknownCopies?: true;
+            hasBackupTool?: true;
+            copies?: components["schemas"]["Count"];
+            since?: string;
+            details?: {
+                reason: string;
+                replicas: components["schemas"]["Count"];
+                readyReplicas: components["schemas"]["Count"];
+                images: string[];
+                recommendations: string[];
+            };
+        };
+        Survival: "survives-pod" | "dies-with-node" | "dies-with-pod" | "dies-with-container" | "not-data" | "unknown";
+        PlaceView: {
+            node: string;
+            zone?: string;
+            nodeReady?: "True" | "False" | "Unknown";
+        };
+        PageView: {
+            path?: string;
+            status?: number;
+            title?: string;
+            sha256?: string;
+            bytes?: components["schemas"]["Count"];
+            sibling?: "same" | "different";
+            sameAs?: components["schemas"]["Count"][];
+            error?: string;
+            probedAt?: components["schemas"]["Instant"];
+        };
+        MemberHealthView: {
+            id?: string;
+            role: "leader" | "follower" | "learner" | "electing" | "unknown";
+            hasLeader?: boolean;
+            serving?: boolean;
+            stopBlocker?: string;
+            applied?: components["schemas"]["Count"];
+            lag?: components["schemas"]["Count"];
+            isBehind?: boolean;
+            problems?: components["schemas"]["MemberProblem"][];
+            error?: string;
+            probedAt?: components["schemas"]["Instant"];
+        };
+        MemberProblem: {
+            severity: "warning" | "critical";
+            message: string;
+            fix?: string;
+        };
+        SnapshotsView: {
+            items: components["schemas"]["SnapshotView"][];
+            omitted?: components["schemas"]["Count"];
+            unavailable?: string;
+            newestAt?: string;
+            notRestored?: string;
+        };
+        SnapshotView: {
+            name: string;
+            claim: string;
+            ordinal: components["schemas"]["Count"];
+            state: "ready" | "pending" | "deleting";
+            takenAt?: string;
+            bytes?: number;
+            error?: string;
+            set?: string;
+            scheduledSet?: string;
+            deletionPolicy?: string;
+            isForeign?: true;
+        };
+        DetectedSetting: {
+            name: string;
+            value: string;
+            source: "args" | "config" | "env" | "ports" | "image" | "default" | "server" | "annotation";
         };
     };
     responses: {

@@ -1,0 +1,7373 @@
+# Generated from routes.yaml and the types in -common's model folder.
+# Do not edit. Run `yarn openapi:generate`.
+openapi: 3.1.0
+info:
+  title: stateful-apps
+  version: "1"
+  license:
+    name: Apache-2.0
+    url: https://www.apache.org/licenses/LICENSE-2.0.html
+  description: "The live state of StatefulSets: replicas, volumes and members.
+    Timestamps are ISO 8601 and sizes are bytes. Unknown fields are omitted.
+    Every request requires the credentials of a Backstage user or service and,
+    unless stated otherwise, the permission stateful-apps.app.read."
+servers:
+  - url: /
+security:
+  - JWT: []
+paths:
+  /apps:
+    get:
+      operationId: ListApps
+      summary: Apps of all clusters, by default worst first, then by name
+      parameters:
+        - $ref: "#/components/parameters/clusters"
+        - $ref: "#/components/parameters/namespaces"
+        - $ref: "#/components/parameters/kinds"
+        - $ref: "#/components/parameters/states"
+        - name: search
+          in: query
+          allowReserved: true
+          description: Text to find in the name, namespace, cluster or status message.
+            Case-insensitive.
+          schema:
+            type: string
+            maxLength: 100
+        - name: entityRef
+          in: query
+          allowReserved: true
+          description: Only the apps that this entity's annotations select. The entity is
+            read with the caller's permissions.
+          example: component:default/consul
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 400
+        - name: dataAtRisk
+          in: query
+          allowReserved: true
+          description: If true, only apps whose data is lost with a container, pod or
+            node, or whose storage is unknown.
+          schema:
+            type: boolean
+            default: false
+        - name: owner
+          in: query
+          allowReserved: true
+          description: Only apps of these owners, as entity references or names.
+          schema:
+            type: array
+            maxItems: 50
+            items:
+              type: string
+              minLength: 1
+              maxLength: 400
+        - name: mine
+          in: query
+          allowReserved: true
+          description: If true, only apps that the caller owns.
+          schema:
+            type: boolean
+            default: false
+        - name: node
+          in: query
+          allowReserved: true
+          description: Only apps with a pod on one of these nodes.
+          schema:
+            type: array
+            maxItems: 50
+            items:
+              type: string
+              maxLength: 253
+              format: dns-subdomain
+        - name: singleCopy
+          in: query
+          allowReserved: true
+          description: If true, only apps with hasSingleCopy.
+          schema:
+            type: boolean
+            default: false
+        - name: unknownCopies
+          in: query
+          allowReserved: true
+          description: If true, only apps with hasUnknownCopies.
+          schema:
+            type: boolean
+            default: false
+        - name: recommendation
+          in: query
+          allowReserved: true
+          description: Only apps with one of these recommendations.
+          schema:
+            type: array
+            items:
+              $ref: "#/components/schemas/AdviceReason"
+        - name: details
+          in: query
+          allowReserved: true
+          description: If true, each row has `details`.
+          schema:
+            type: boolean
+            default: false
+        - name: noRecentBackup
+          in: query
+          allowReserved: true
+          description: If true, only apps that hold data and have no known backup from the
+            last 25 hours, or whose latest backup failed or is overdue.
+          schema:
+            type: boolean
+            default: false
+        - name: sort
+          in: query
+          allowReserved: true
+          description: Ascending order puts first the worst state, the lowest or unknown
+            canLose, the least durable storage, a missing or the oldest backup,
+            and the latest change. Ties are sorted by name, namespace and
+            cluster.
+          schema:
+            enum:
+              - state
+              - name
+              - cluster
+              - namespace
+              - kind
+              - replicas
+              - canLose
+              - storage
+              - usage
+              - backup
+              - changed
+            default: state
+        - name: order
+          in: query
+          allowReserved: true
+          schema:
+            enum:
+              - asc
+              - desc
+            default: asc
+        - name: limit
+          in: query
+          allowReserved: true
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 200
+            default: 50
+        - name: cursor
+          in: query
+          allowReserved: true
+          description: The nextCursor of the previous page.
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 2000
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AppListView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+  /entities:
+    get:
+      operationId: ListEntities
+      summary: Catalog components for the apps that this plugin created
+      responses:
+        "200":
+          description: The components of the apps that the caller may read
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DescribedEntitiesView"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+  /events:
+    get:
+      operationId: WatchFleet
+      summary: Changes of the rows of GET /apps, as server-sent events
+      parameters:
+        - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: Unnamed events. The data is a FleetStreamMessage as JSON, and the
+            ID is the revision. A heartbeat follows 10 s without a message. Rows
+            that changed in the two minutes before `after` may be repeated.
+          content:
+            text/event-stream:
+              schema:
+                $ref: "#/components/schemas/FleetStreamMessage"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "429":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: GetApp
+      summary: One app
+      parameters:
+        - name: If-None-Match
+          in: header
+          schema:
+            type: string
+      responses:
+        "200":
+          description: The current view
+          headers:
+            ETag:
+              description: Covers the revision and the entities. Responses with the same ETag
+                differ only in their timestamps.
+              schema:
+                type: string
+            Stateful-Apps-As-Of:
+              description: Timestamp of the data. Also sent with 304.
+              schema:
+                type: string
+                format: date-time
+            Stateful-Apps-Sent-At:
+              description: Timestamp of the response, by the same clock. Also sent with 304.
+              schema:
+                type: string
+                format: date-time
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AppView"
+        "304":
+          description: Only the timestamps have changed
+          headers:
+            ETag:
+              schema:
+                type: string
+            Stateful-Apps-As-Of:
+              schema:
+                type: string
+                format: date-time
+            Stateful-Apps-Sent-At:
+              schema:
+                type: string
+                format: date-time
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/events:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: WatchApp
+      summary: The views of one app as they change, as server-sent events
+      parameters:
+        - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: Unnamed events. The data is an AppStreamMessage as JSON, and the ID
+            is the revision. The current view comes first unless its revision is
+            `after`. A slow reader skips views.
+          content:
+            text/event-stream:
+              schema:
+                $ref: "#/components/schemas/AppStreamMessage"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "429":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/history:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: GetHistory
+      summary: The app's pod replacements, newest first, at most 200
+      responses:
+        "200":
+          description: The history
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HistoryView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/timeline:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: GetTimeline
+      summary: The app's timeline, newest first, also after the app is deleted
+      description: The `timeline` field of the app's view increases with each entry.
+        Request the timeline again when it changes.
+      parameters:
+        - name: limit
+          in: query
+          allowReserved: true
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 200
+            default: 50
+        - name: cursor
+          in: query
+          allowReserved: true
+          description: The nextCursor of the previous page.
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 200
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TimelineView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/trends:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: GetTrends
+      summary: State, leadership, replication lag, write rate, volume usage and backup
+        size over time
+      description: Reads recorded samples. It does not query the cluster.
+      parameters:
+        - name: range
+          in: query
+          allowReserved: true
+          schema:
+            enum:
+              - 1h
+              - 24h
+              - 7d
+            default: 1h
+      responses:
+        "200":
+          description: The samples in the range
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TrendsView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/advice:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: GetAdvice
+      summary: Recommendations for the app, most severe first
+      responses:
+        "200":
+          description: The recommendations
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AdviceView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/server-views:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: GetServerViews
+      summary: Each Consul server's view of Raft and gossip
+      responses:
+        "200":
+          description: The views; empty if the app is not Consul
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ServerViewsView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/repair-plan:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: GetRepairPlan
+      summary: The plan for a repair, maintenance operation or restore
+      description: Read-only. A refused plan names the failed precheck and has no
+        steps. A quorum repair that admission refuses keeps steps to run
+        manually. The parameters are the fields of RepairRequest; each operation
+        accepts only its own.
+      parameters:
+        - name: repair
+          in: query
+          allowReserved: true
+          schema:
+            default: quorum
+            enum:
+              - quorum
+              - remove-peer
+              - force-leave
+              - restart-pod
+              - refresh-volume
+              - release-pod
+              - recreate-claim
+              - free-rollout
+              - restart
+              - scale
+              - roll-back
+              - expand-volumes
+              - add-storage
+              - rescue-claim
+              - delete-claim
+              - snapshot-volumes
+              - delete-snapshot
+              - restore-volumes
+              - update
+              - upgrade
+              - renew-certificate
+              - form-cluster
+              - finish
+              - restore
+        - name: backup
+          in: query
+          allowReserved: true
+          description: For restore, the ID of the backup.
+          schema:
+            type: string
+            maxLength: 100
+        - name: key
+          in: query
+          allowReserved: true
+          description: For restore, a key to restore alone. Repeat it for more keys.
+          schema:
+            type: array
+            maxItems: 100
+            items:
+              type: string
+        - name: prefix
+          in: query
+          allowReserved: true
+          description: For restore, restores only the keys with this prefix.
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 2048
+        - name: safetyBackup
+          in: query
+          allowReserved: true
+          description: For restore, `skip` omits the safety backup.
+          schema:
+            enum:
+              - skip
+        - name: nodeId
+          in: query
+          allowReserved: true
+          description: For remove-peer, the node ID of the server to remove.
+          schema:
+            type: string
+            format: uuid
+        - name: member
+          in: query
+          allowReserved: true
+          description: For force-leave, the name of the member to remove.
+          schema:
+            type: string
+            maxLength: 253
+        - name: ordinal
+          in: query
+          allowReserved: true
+          description: For operations on one pod or PVC, its ordinal.
+          schema:
+            $ref: "#/components/schemas/Count"
+        - name: replicas
+          in: query
+          allowReserved: true
+          description: For scale, the target number of replicas.
+          schema:
+            type: integer
+            minimum: 0
+            maximum: 100
+        - name: size
+          in: query
+          allowReserved: true
+          description: For expand-volumes and add-storage, the size of each PVC, such as
+            2Gi.
+          schema:
+            type: string
+            maxLength: 64
+        - name: template
+          in: query
+          allowReserved: true
+          description: For expand-volumes, the PVC template. Required if there are several.
+          schema:
+            type: string
+            maxLength: 253
+        - name: storageClass
+          in: query
+          allowReserved: true
+          description: For add-storage. The default is the cluster's default StorageClass.
+          schema:
+            type: string
+            maxLength: 253
+        - name: image
+          in: query
+          allowReserved: true
+          description: For upgrade, the Consul image.
+          schema:
+            type: string
+            maxLength: 512
+        - name: settings
+          in: query
+          allowReserved: true
+          description: For update, the settings that change, as JSON. Use POST for pages.
+          schema:
+            type: string
+        - name: name
+          in: query
+          allowReserved: true
+          description: For snapshot-volumes, the name of the set. The default is today's
+            date.
+          schema:
+            type: string
+            maxLength: 253
+        - name: snapshot
+          in: query
+          allowReserved: true
+          description: For restore-volumes and delete-snapshot, the name of a set or a
+            VolumeSnapshot.
+          schema:
+            type: string
+            maxLength: 253
+        - name: claim
+          in: query
+          allowReserved: true
+          description: For rescue-claim and delete-claim, the name of the PVC.
+          schema:
+            type: string
+            maxLength: 253
+      responses:
+        "200":
+          description: The prechecks and, if all pass, the steps
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RepairPlanView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+    post:
+      operationId: PostRepairPlan
+      summary: The same plan, for a request that is too large for a URL
+      description: Read-only. The body can have at most 1 MiB.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RepairRequest"
+      responses:
+        "200":
+          description: The prechecks and, if all pass, the steps
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RepairPlanView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/repairs:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: ListRepairs
+      summary: The app's repairs, newest first, 20 per page
+      description: For users only.
+      parameters:
+        - name: cursor
+          in: query
+          allowReserved: true
+          description: The nextCursor of the previous page.
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 200
+      responses:
+        "200":
+          description: The repairs, and the reason if the caller cannot start one
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RepairsView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+    post:
+      operationId: StartRepair
+      summary: Approves a plan and starts the repair
+      description: "For users only. Requires stateful-apps.repair.execute. Responds
+        without waiting; poll the repair to follow it. Responds with 409 if the
+        plan has changed or another repair of the StatefulSet is running;
+        error.repair identifies that repair. If the response is lost, repeat the
+        approval with the same id: no second repair starts."
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RepairApproval"
+      responses:
+        "202":
+          description: The repair that this approval started, now or when it was first sent
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RepairRun"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "409":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/repairs/{id}:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/repairId"
+    get:
+      operationId: GetRepair
+      summary: One repair and its progress
+      description: For users only.
+      responses:
+        "200":
+          description: The repair
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RepairRun"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/repairs/{id}/backups:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/repairId"
+    get:
+      operationId: ListRepairBackups
+      summary: The files that a repair saved before it changed anything
+      description: For users only. Kept for at least a week.
+      responses:
+        "200":
+          description: The files, and the reason if the caller cannot download them
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RepairBackupsView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/repairs/{id}/backups/{file}:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/repairId"
+      - name: file
+        in: path
+        required: true
+        description: A name from the list of the repair's backups.
+        schema:
+          type: string
+          maxLength: 300
+        example: consul-0-data.tar.gz
+    get:
+      operationId: ReadRepairBackup
+      summary: Downloads a file that a repair saved before it changed anything
+      description: For users only. Requires stateful-apps.snapshot.download. The file
+        is decrypted and contains all of the server's data. Kept for at least a
+        week.
+      responses:
+        "200":
+          description: A gzipped tar archive
+          content:
+            application/octet-stream:
+              schema:
+                $ref: "#/components/schemas/Bytes"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/repairs/{id}/cancel:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/repairId"
+    post:
+      operationId: CancelRepair
+      summary: Cancels a repair before its next step
+      description: For users only. Requires stateful-apps.repair.execute. A repair
+        that is past the point of no return continues.
+      responses:
+        "202":
+          description: The repair, which may still finish its current step
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RepairRun"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/backups:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: ListBackups
+      summary: The app's backups, recent runs and schedule
+      description: Requires stateful-apps.app.read. Lists a foreign backup only to
+        users with stateful-apps.snapshot.download on its source. If backups are
+        disabled for the app, `disabled` gives the reason.
+      parameters:
+        - name: deleted
+          in: query
+          allowReserved: true
+          description: If true, `items` has the backups of deleted apps that the caller
+            can restore here.
+          schema:
+            type: boolean
+            default: false
+      responses:
+        "200":
+          description: Verified backups, newest first
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BackupsView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+    post:
+      operationId: CreateBackup
+      summary: Starts a backup
+      description: For users only. Requires stateful-apps.backup.create. A backup that
+        fails is a run with the state `failed`, not an error response.
+      parameters:
+        - name: wait
+          in: query
+          allowReserved: true
+          description: Responds when the run has ended.
+          schema:
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      responses:
+        "202":
+          description: The run
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BackupRun"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "409":
+          $ref: "#/components/responses/Error"
+        "429":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/backups/runs/{runId}:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+      - name: runId
+        in: path
+        required: true
+        schema:
+          type: string
+          format: uuid
+    get:
+      operationId: GetBackupRun
+      summary: One attempt to take a backup
+      description: Requires stateful-apps.app.read.
+      responses:
+        "200":
+          description: The run
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BackupRun"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/backups/upload:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    post:
+      operationId: UploadBackup
+      summary: Stores a file from `consul snapshot save` as a backup
+      description: For users only. Requires stateful-apps.backup.create. The size
+        limit is `statefulApps.backups.maxSnapshotMiB`.
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              $ref: "#/components/schemas/Bytes"
+      responses:
+        "201":
+          description: The verified backup
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BackupView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "413":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/backups/{id}/download:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/backupId"
+    get:
+      operationId: DownloadBackup
+      summary: The decrypted snapshot
+      description: For users only. Requires stateful-apps.snapshot.download. The file
+        contains every key, value and ACL token. If the stored file turns out to
+        be damaged, the connection closes before Content-Length is reached.
+      responses:
+        "200":
+          description: A file for `consul snapshot restore`
+          content:
+            application/octet-stream:
+              schema:
+                $ref: "#/components/schemas/Bytes"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "409":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/backups/{id}/diff:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/backupId"
+    get:
+      operationId: GetBackupDiff
+      summary: What a restore would add, change or remove
+      description: For users only. Requires stateful-apps.app.read, and a leader.
+        Records besides keys are named only to users who may restore or
+        download.
+      parameters:
+        - name: prefix
+          in: query
+          allowReserved: true
+          description: Compares only the keys with this prefix.
+          schema:
+            type: string
+            maxLength: 2048
+        - name: key
+          in: query
+          allowReserved: true
+          description: Compares only this key. Repeat it for more keys.
+          schema:
+            type: array
+            maxItems: 100
+            items:
+              type: string
+        - name: values
+          in: query
+          allowReserved: true
+          description: Includes values. Requires stateful-apps.snapshot.download.
+          schema:
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      responses:
+        "200":
+          description: The differences from the live keys
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BackupDiff"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "409":
+          $ref: "#/components/responses/Error"
+        "429":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/backups/{id}/rehearsals:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/backupId"
+    post:
+      operationId: RehearseBackup
+      summary: Restores a backup into a scratch pod, as a test
+      description: For users only. Requires stateful-apps.backup.rehearse, and repairs
+        enabled for the namespace. The list of backups shows the result.
+      responses:
+        "202":
+          description: The rehearsal
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Rehearsal"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "409":
+          $ref: "#/components/responses/Error"
+  /forecast:
+    post:
+      operationId: GetClusterForecast
+      summary: Forecasts a node scenario for every app of a cluster
+      description: Read-only. Covers the apps on which the caller has
+        stateful-apps.app.read.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ClusterForecastRequest"
+      responses:
+        "200":
+          description: The outcomes, worst first
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClusterForecastView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "413":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /nodes:
+    get:
+      operationId: ListNodes
+      summary: Lists a cluster's nodes with their replicas and the outcome of a drain
+      description: Covers the apps on which the caller has stateful-apps.app.read.
+      parameters:
+        - name: cluster
+          in: query
+          required: true
+          allowReserved: true
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 253
+      responses:
+        "200":
+          description: The nodes by zone
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NodesView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/forecast:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    post:
+      operationId: GetForecast
+      summary: Forecasts the effect of a failure or change
+      description: Read-only. Requires stateful-apps.app.read.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ForecastQuestion"
+      responses:
+        "200":
+          description: The expected steps and outcome
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ForecastView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "413":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/drain-order:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: GetDrainOrder
+      summary: The order in which to drain the app's nodes
+      responses:
+        "200":
+          description: The nodes, in drain order
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DrainOrderView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/recovery-check:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: GetRecoveryCheck
+      summary: The last check of whether the app's recovery would work
+      description: For users only. Sends no request to the cluster.
+      responses:
+        "200":
+          description: The last result
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecoveryCheckView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+    post:
+      operationId: CheckRecovery
+      summary: Checks now whether the app's recovery would work
+      description: For users only. Sends dry runs, and changes nothing.
+      responses:
+        "200":
+          description: The last result
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecoveryCheckView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/logs:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: GetLogs
+      summary: The latest log lines of all of the app's containers, sorted by time
+      description: Requires stateful-apps.diagnostics.read, and permission.enabled set
+        to true. Logs can contain secrets.
+      parameters:
+        - $ref: "#/components/parameters/previous"
+      responses:
+        "200":
+          description: The logs
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LogsView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "429":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/logs/events:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: WatchLogs
+      summary: The logs of the app's containers, as server-sent events
+      description: Requires stateful-apps.diagnostics.read, and permission.enabled set
+        to true. New containers are added automatically.
+      parameters:
+        - $ref: "#/components/parameters/previous"
+        - name: after
+          in: query
+          allowReserved: true
+          description: The last revision that the client received. If omitted, all
+            buffered lines are sent.
+          schema:
+            type: integer
+            minimum: 0
+      responses:
+        "200":
+          description: Unnamed events. The data is a LogStreamMessage as JSON, and the ID
+            is the revision. A slow reader gets the number of skipped lines.
+          content:
+            text/event-stream:
+              schema:
+                $ref: "#/components/schemas/LogStreamMessage"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "429":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/consul-members:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: GetConsulMembers
+      summary: The output of `consul members` in a ready pod of an app that this
+        plugin created
+      description: For users only. Requires stateful-apps.app.create and
+        stateful-apps.app.read.
+      responses:
+        "200":
+          description: The table
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ConsulMembersView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/consul-voters:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    get:
+      operationId: GetConsulVoters
+      summary: The Raft voters, read in a ready pod of an app that this plugin created
+      description: For users only. Requires stateful-apps.app.create and
+        stateful-apps.app.read. Also works with ACLs, because the pod has a
+        token.
+      responses:
+        "200":
+          description: The voters
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ConsulVotersView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /apps/{cluster}/{namespace}/{name}/deletion:
+    parameters:
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/name"
+    post:
+      operationId: DeleteApp
+      summary: Deletes an app that this plugin created
+      description: For users only. Requires stateful-apps.app.delete. The StatefulSet
+        is deleted first, and its pods terminate gracefully. Objects that do not
+        belong to the app are never deleted.
+      parameters:
+        - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeletionChoices"
+      responses:
+        "200":
+          description: The deleted and kept objects, or the failure that stopped the
+            deletion
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeleteAppResult"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "404":
+          $ref: "#/components/responses/Error"
+        "409":
+          $ref: "#/components/responses/Error"
+        "503":
+          $ref: "#/components/responses/Error"
+  /leftover-claims:
+    get:
+      operationId: ListLeftoverClaims
+      summary: The PVCs of deleted StatefulSets that no pod mounts, and their
+        VolumeSnapshots
+      description: Lists only apps that the caller could read. The name of a
+        StatefulSet is inferred from the names and labels of its PVCs.
+      parameters:
+        - name: cluster
+          in: query
+          allowReserved: true
+          schema:
+            type: string
+            maxLength: 253
+        - name: namespace
+          in: query
+          allowReserved: true
+          schema:
+            type: string
+            maxLength: 253
+        - name: name
+          in: query
+          allowReserved: true
+          schema:
+            type: string
+            maxLength: 253
+      responses:
+        "200":
+          description: The PVCs, by StatefulSet
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LeftoverClaimsView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+  /activity:
+    get:
+      operationId: ListActivity
+      summary: The running and past operations of all apps, newest first
+      description: Lists only the runs that the caller can read on each app's page.
+      parameters:
+        - name: cluster
+          in: query
+          allowReserved: true
+          schema:
+            type: string
+            maxLength: 253
+        - name: limit
+          in: query
+          allowReserved: true
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 200
+            default: 50
+        - name: cursor
+          in: query
+          allowReserved: true
+          schema:
+            type: string
+            maxLength: 400
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ActivityView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+  /access:
+    get:
+      operationId: GetAccess
+      summary: The caller's permissions, after the policy and statefulApps.access
+      parameters:
+        - name: app
+          in: query
+          allowReserved: true
+          description: cluster/namespace/name of an app, which requires
+            stateful-apps.app.read. Without it, only permissions that have no
+            condition are listed.
+          schema:
+            type: string
+      responses:
+        "200":
+          description: The permissions
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccessView"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+  /setup/check:
+    post:
+      operationId: CheckSetup
+      summary: Tests the gateway, credentials, RBAC, pods, database and backup store
+      description: Requires stateful-apps.setup.check and stateful-apps.app.read, both
+        without conditions. Changes nothing in a cluster, and takes at most 50
+        seconds. Overlapping requests share one run. A failed check is reported
+        in the result, not as an error response.
+      responses:
+        "200":
+          description: The result of each check
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SetupView"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+  /create/options:
+    get:
+      operationId: GetCreateOptions
+      summary: The clusters, namespaces and StorageClasses available for a new app
+      description: For users only. Requires stateful-apps.app.create.
+      responses:
+        "200":
+          description: The choices, or why there are none
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CreateOptionsView"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+  /create/preflight:
+    post:
+      operationId: PreflightApp
+      summary: Checks whether an app can be created, without changing anything
+      description: For users only. Requires stateful-apps.app.create.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CreateAppRequest"
+      responses:
+        "200":
+          description: All findings
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PreflightReport"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "413":
+          $ref: "#/components/responses/Error"
+  /create:
+    post:
+      operationId: CreateApp
+      summary: Creates an app, or updates one that this plugin created
+      description: For users only. Requires stateful-apps.app.create. Repeating a
+        request changes nothing. A failed preflight or write is reported in the
+        result, not as an error response.
+      parameters:
+        - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CreateAppRequest"
+      responses:
+        "200":
+          description: The change to each object
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CreateAppResult"
+        "400":
+          $ref: "#/components/responses/Error"
+        "401":
+          $ref: "#/components/responses/Error"
+        "403":
+          $ref: "#/components/responses/Error"
+        "409":
+          $ref: "#/components/responses/Error"
+        "413":
+          $ref: "#/components/responses/Error"
+components:
+  securitySchemes:
+    JWT:
+      type: http
+      scheme: bearer
+      bearerFormat: JWT
+  parameters:
+    cluster:
+      name: cluster
+      in: path
+      required: true
+      description: The cluster's name in the Kubernetes plugin.
+      schema:
+        type: string
+        minLength: 1
+        maxLength: 253
+    namespace:
+      name: namespace
+      in: path
+      required: true
+      schema:
+        type: string
+        maxLength: 63
+        format: dns-label
+    name:
+      name: name
+      in: path
+      required: true
+      description: Name of the StatefulSet.
+      schema:
+        type: string
+        maxLength: 253
+        format: dns-subdomain
+    repairId:
+      name: id
+      in: path
+      required: true
+      schema:
+        type: string
+        format: uuid
+    backupId:
+      name: id
+      in: path
+      required: true
+      schema:
+        type: string
+        pattern: ^[\w-]{1,64}$
+    previous:
+      name: previous
+      in: query
+      allowReserved: true
+      description: Reads the logs from before each container's last restart.
+      schema:
+        enum:
+          - "true"
+          - "false"
+        default: "false"
+    dryRun:
+      name: dryRun
+      in: query
+      allowReserved: true
+      description: Runs a server-side dry run, which changes nothing.
+      schema:
+        enum:
+          - "true"
+          - "false"
+        default: "false"
+    after:
+      name: after
+      in: query
+      allowReserved: true
+      description: The last revision that the client received.
+      schema:
+        type: integer
+        minimum: 0
+    clusters:
+      name: cluster
+      in: query
+      allowReserved: true
+      description: Repeatable, as are namespace, kind and state.
+      schema:
+        type: array
+        maxItems: 50
+        items:
+          type: string
+    namespaces:
+      name: namespace
+      in: query
+      allowReserved: true
+      schema:
+        type: array
+        maxItems: 50
+        items:
+          type: string
+    kinds:
+      name: kind
+      in: query
+      allowReserved: true
+      schema:
+        type: array
+        items:
+          $ref: "#/components/schemas/AppKindName"
+    states:
+      name: state
+      in: query
+      allowReserved: true
+      schema:
+        type: array
+        items:
+          $ref: "#/components/schemas/HealthState"
+  responses:
+    Error:
+      description: The problem, its cause and the fix
+      content:
+        application/json:
+          schema:
+            $ref: "#/components/schemas/Error"
+  schemas:
+    Error:
+      type: object
+      required:
+        - error
+        - response
+      properties:
+        error:
+          type: object
+          required:
+            - name
+            - message
+          properties:
+            name:
+              type: string
+            message:
+              type: string
+            repair:
+              description: The running repair that blocks a new one.
+              type: object
+              additionalProperties: false
+              required:
+                - id
+                - approvedBy
+                - approvedAt
+                - page
+              properties:
+                id:
+                  type: string
+                  format: uuid
+                approvedBy:
+                  type: string
+                approvedAt:
+                  $ref: "#/components/schemas/Instant"
+                page:
+                  description: Path of the repair's page in the Backstage app.
+                  type: string
+        request:
+          type: object
+          properties:
+            method:
+              type: string
+            url:
+              type: string
+        response:
+          type: object
+          required:
+            - statusCode
+          properties:
+            statusCode:
+              type: integer
+    Instant:
+      type: string
+      format: date-time
+    Count:
+      type: integer
+      minimum: 0
+    AppKindName:
+      enum:
+        - consul
+        - web
+        - other
+    HealthState:
+      description: From best to worst.
+      enum:
+        - healthy
+        - healing
+        - unknown
+        - needs-person
+    Checked:
+      description: What the status rests on. With `pods`, the app itself is not
+        queried, and the state `healthy` is shown as Pods ready. Omitted for the
+        kinds `consul` and `web`, which are always queried.
+      enum:
+        - pods
+        - members
+    AppRef:
+      type: object
+      additionalProperties: false
+      required:
+        - cluster
+        - namespace
+        - name
+      properties:
+        cluster:
+          type: string
+        namespace:
+          type: string
+        name:
+          type: string
+    Verdict:
+      type: object
+      additionalProperties: false
+      required:
+        - state
+        - reason
+        - sentence
+        - evidence
+      properties:
+        state:
+          $ref: "#/components/schemas/HealthState"
+        checked:
+          $ref: "#/components/schemas/Checked"
+        reason:
+          type: string
+          pattern: ^[A-Z][A-Za-z]*$
+        sentence:
+          type: string
+        since:
+          $ref: "#/components/schemas/Instant"
+        next:
+          $ref: "#/components/schemas/NextStep"
+        escalatedFrom:
+          description: Set if only the duration of an outage requires action. It is the
+            status without that rule, by which a waiting caller decides.
+          type: object
+          additionalProperties: false
+          required:
+            - state
+            - reason
+          properties:
+            state:
+              $ref: "#/components/schemas/HealthState"
+            reason:
+              type: string
+              pattern: ^[A-Z][A-Za-z]*$
+        evidence:
+          type: array
+          items:
+            $ref: "#/components/schemas/Evidence"
+    AppListView:
+      type: object
+      additionalProperties: false
+      required:
+        - items
+        - total
+        - counts
+        - clusters
+        - revision
+        - asOf
+        - sentAt
+      properties:
+        items:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/AppSummary"
+        total:
+          $ref: "#/components/schemas/Count"
+        counts:
+          description: Number of apps by state, with all filters applied except state.
+          type: object
+          additionalProperties: false
+          required:
+            - healthy
+            - healing
+            - unknown
+            - needs-person
+          properties:
+            healthy:
+              $ref: "#/components/schemas/Count"
+            healing:
+              $ref: "#/components/schemas/Count"
+            unknown:
+              $ref: "#/components/schemas/Count"
+            needs-person:
+              $ref: "#/components/schemas/Count"
+        clusters:
+          type: array
+          items:
+            $ref: "#/components/schemas/ClusterStatusView"
+        nextCursor:
+          type: string
+        revision:
+          $ref: "#/components/schemas/Count"
+        asOf:
+          $ref: "#/components/schemas/Instant"
+        sentAt:
+          $ref: "#/components/schemas/Instant"
+        loading:
+          description: Set during the first read of the clusters, when apps may be missing.
+          type: boolean
+        problems:
+          type: array
+          items:
+            type: string
+    PodView:
+      type: object
+      additionalProperties: false
+      required:
+        - uid
+        - phase
+        - ready
+        - restarts
+        - containers
+      properties:
+        uid:
+          type: string
+        phase:
+          type: string
+        reason:
+          type: string
+        message:
+          type: string
+        ready:
+          type: boolean
+        restarts:
+          $ref: "#/components/schemas/Count"
+        image:
+          type: string
+        createdAt:
+          $ref: "#/components/schemas/Instant"
+        deletionAt:
+          $ref: "#/components/schemas/Instant"
+        ip:
+          type: string
+        revision:
+          description: Omitted if the StatefulSet has only one revision.
+          enum:
+            - current
+            - update
+            - other
+        containers:
+          type: array
+          items:
+            type: string
+    DnsView:
+      type: object
+      additionalProperties: false
+      required:
+        - resolvable
+      properties:
+        resolvable:
+          enum:
+            - "no"
+            - unknown
+        why:
+          type: string
+    ClaimView:
+      type: object
+      additionalProperties: false
+      required:
+        - phase
+      properties:
+        name:
+          description: Omitted if it is the volume's name, a dash and the pod's name.
+          type: string
+        uid:
+          type: string
+        phase:
+          enum:
+            - Pending
+            - Bound
+            - Lost
+            - Unknown
+            - Missing
+        replacedIn:
+          description: For a volume that a restore has replaced, the set whose restore
+            brings it back.
+          type: string
+        why:
+          type: string
+        comesWithPod:
+          description: The PVC is missing, which is expected, because Kubernetes creates
+            it with the next pod.
+          type: boolean
+        requestedBytes:
+          description: Omitted if it equals actualBytes.
+          allOf:
+            - $ref: "#/components/schemas/Count"
+        actualBytes:
+          $ref: "#/components/schemas/Count"
+        resize:
+          description: Omitted unless requestedBytes exceeds actualBytes.
+          type: object
+          required:
+            - state
+            - sentence
+          properties:
+            state:
+              enum:
+                - in-progress
+                - needs-restart
+                - failed
+            sentence:
+              type: string
+        templateBytes:
+          description: The size in volumeClaimTemplates, if the PVC differs.
+          allOf:
+            - $ref: "#/components/schemas/Count"
+        storageClass:
+          type: string
+        accessModes:
+          type: array
+          items:
+            type: string
+        reclaimPolicy:
+          type: string
+        volume:
+          type: string
+        pinnedTo:
+          type: array
+          items:
+            type: string
+        deletionAt:
+          $ref: "#/components/schemas/Instant"
+        createdAt:
+          description: For a leftover PVC, when it was created.
+          allOf:
+            - $ref: "#/components/schemas/Instant"
+    VolumeView:
+      description: If no volume covers the app's data directory, that directory
+        appears with the source `container` and has only name, source and
+        survival.
+      type: object
+      additionalProperties: false
+      required:
+        - name
+        - source
+        - survival
+      properties:
+        name:
+          type: string
+        mountPath:
+          type: string
+        source:
+          type: string
+        survival:
+          $ref: "#/components/schemas/Survival"
+        sentence:
+          type: string
+        claim:
+          $ref: "#/components/schemas/ClaimView"
+        usedBytes:
+          $ref: "#/components/schemas/Count"
+        capacityBytes:
+          $ref: "#/components/schemas/Count"
+        inodesUsed:
+          $ref: "#/components/schemas/Count"
+        inodes:
+          $ref: "#/components/schemas/Count"
+        usedPercent:
+          $ref: "#/components/schemas/Count"
+        sharedDisk:
+          description: The figures are those of a disk much larger than the PVC.
+          type: boolean
+        fill:
+          enum:
+            - full
+            - filling
+        fullInSeconds:
+          $ref: "#/components/schemas/Count"
+        holdsData:
+          type: boolean
+        content:
+          description: Without holdsData, whether the volume is scratch space or may hold
+            data.
+          enum:
+            - scratch
+            - maybe-data
+        isGuess:
+          description: Set if holdsData or content is inferred from names and mount paths.
+          type: boolean
+    MemberView:
+      type: object
+      additionalProperties: false
+      required:
+        - role
+        - gossip
+      properties:
+        name:
+          description: Omitted if it equals the replica's name.
+          type: string
+        address:
+          description: Omitted if it equals the pod's IP.
+          type: string
+        nodeId:
+          type: string
+        role:
+          enum:
+            - server
+            - client
+        gossip:
+          enum:
+            - alive
+            - leaving
+            - left
+            - failed
+            - unknown
+        raft:
+          enum:
+            - leader
+            - follower
+            - candidate
+            - none
+            - unknown
+        voter:
+          type: boolean
+        lastIndex:
+          $ref: "#/components/schemas/Count"
+        lastTerm:
+          $ref: "#/components/schemas/Count"
+        lastContactMs:
+          type: number
+          minimum: 0
+        build:
+          type: string
+        seenAliveBy:
+          type: array
+          items:
+            $ref: "#/components/schemas/Count"
+        error:
+          type: string
+        probedAt:
+          $ref: "#/components/schemas/Instant"
+    ReplacementView:
+      type: object
+      required:
+        - at
+        - fromUid
+        - claim
+        - nodeId
+      properties:
+        at:
+          $ref: "#/components/schemas/Instant"
+        fromUid:
+          type: string
+        toUid:
+          description: Omitted in a replica's view if it is the current pod.
+          type: string
+        claim:
+          enum:
+            - same
+            - new
+            - none
+            - unknown
+        nodeId:
+          enum:
+            - same
+            - new
+            - unknown
+    IdentityView:
+      type: object
+      additionalProperties: false
+      required:
+        - ordinal
+        - name
+        - state
+        - reason
+        - sentence
+        - volumes
+      properties:
+        ordinal:
+          $ref: "#/components/schemas/Count"
+        name:
+          type: string
+        state:
+          $ref: "#/components/schemas/HealthState"
+        reason:
+          type: string
+          pattern: ^[A-Z][A-Za-z]*$
+        sentence:
+          type: string
+        since:
+          $ref: "#/components/schemas/Instant"
+        next:
+          $ref: "#/components/schemas/NextStep"
+        role:
+          description: Omitted for a regular replica.
+          enum:
+            - condemned
+        pod:
+          $ref: "#/components/schemas/PodView"
+        place:
+          $ref: "#/components/schemas/PlaceView"
+        dns:
+          description: Omitted if the DNS name resolves.
+          allOf:
+            - $ref: "#/components/schemas/DnsView"
+        appRole:
+          description: The role that the pod's labels or Patroni's annotation show.
+          type: object
+          additionalProperties: false
+          required:
+            - name
+          properties:
+            name:
+              type: string
+            isPrimary:
+              type: boolean
+            timeline:
+              type: integer
+            lagBytes:
+              type: integer
+        probeOutput:
+          description: Only for callers who may read the app's logs.
+          type: string
+        waitsFor:
+          type: string
+        turn:
+          description: Position among the pods that the rollout has yet to update. The pod
+            at 1 is next.
+          type: object
+          additionalProperties: false
+          required:
+            - at
+            - of
+          properties:
+            at:
+              type: integer
+              minimum: 1
+            of:
+              type: integer
+              minimum: 1
+        volumes:
+          type: array
+          items:
+            $ref: "#/components/schemas/VolumeView"
+        member:
+          $ref: "#/components/schemas/MemberView"
+        page:
+          $ref: "#/components/schemas/PageView"
+        health:
+          $ref: "#/components/schemas/MemberHealthView"
+        replaced:
+          $ref: "#/components/schemas/ReplacementView"
+    SetView:
+      type: object
+      additionalProperties: false
+      required:
+        - replicas
+        - readyReplicas
+        - startOrdinal
+        - service
+        - serviceHeadless
+      properties:
+        replicas:
+          $ref: "#/components/schemas/Count"
+        readyReplicas:
+          $ref: "#/components/schemas/Count"
+        startOrdinal:
+          $ref: "#/components/schemas/Count"
+        isCreated:
+          description: The plugin created the app, and so can change and delete it.
+          type: boolean
+        address:
+          description: The Service through which clients reach the app.
+          type: object
+          additionalProperties: false
+          required:
+            - service
+            - scheme
+            - port
+          properties:
+            service:
+              type: string
+            scheme:
+              enum:
+                - http
+                - https
+            port:
+              type: integer
+            isHeadless:
+              type: boolean
+        podManagementPolicy:
+          description: Omitted for the default, OrderedReady.
+          enum:
+            - Parallel
+        updateStrategy:
+          description: Omitted for the default, RollingUpdate.
+          enum:
+            - OnDelete
+        partition:
+          $ref: "#/components/schemas/Count"
+        claimRetention:
+          description: persistentVolumeClaimRetentionPolicy. Absent if both fields are the
+            default, Retain.
+          type: object
+          additionalProperties: false
+          required:
+            - whenDeleted
+            - whenScaled
+          properties:
+            whenDeleted:
+              enum:
+                - Retain
+                - Delete
+            whenScaled:
+              enum:
+                - Retain
+                - Delete
+        currentRevision:
+          type: string
+        updateRevision:
+          description: Omitted if it equals currentRevision.
+          type: string
+        rollout:
+          type: string
+        service:
+          type: string
+        unknownStrategy:
+          description: An update strategy that the plugin does not support.
+          type: string
+        source:
+          description: The tool that manages the StatefulSet.
+          type: object
+          additionalProperties: false
+          required:
+            - tool
+            - name
+          properties:
+            tool:
+              enum:
+                - Argo CD
+                - Flux
+                - Helm
+                - Operator
+            name:
+              type: string
+            isInferred:
+              type: boolean
+        serviceHeadless:
+          enum:
+            - "yes"
+            - "no"
+            - missing
+            - unknown
+        budgets:
+          description: PodDisruptionBudgets. Omitted if empty.
+          type: array
+          minItems: 1
+          items:
+            type: object
+            additionalProperties: false
+            required:
+              - name
+              - disruptionsAllowed
+            properties:
+              name:
+                type: string
+              disruptionsAllowed:
+                $ref: "#/components/schemas/Count"
+        apart:
+          description: Whether one node failure can take down several pods. Omitted for a
+            single pod, or if it is unknown what spreads the pods.
+          type: object
+          additionalProperties: false
+          required:
+            - verdict
+            - sentence
+          properties:
+            verdict:
+              enum:
+                - kept
+                - by-chance
+                - shared
+            sentence:
+              type: string
+    AppView:
+      type: object
+      additionalProperties: false
+      required:
+        - ref
+        - kind
+        - revision
+        - asOf
+        - sentAt
+        - verdict
+        - set
+        - identities
+      properties:
+        ref:
+          $ref: "#/components/schemas/AppRef"
+        kind:
+          $ref: "#/components/schemas/AppKindName"
+        provider:
+          description: The ID of the member health provider of an app of kind `other`,
+            such as etcd.
+          type: string
+        revision:
+          type: integer
+          minimum: 1
+        asOf:
+          $ref: "#/components/schemas/Instant"
+        sentAt:
+          $ref: "#/components/schemas/Instant"
+        verdict:
+          $ref: "#/components/schemas/Verdict"
+        set:
+          $ref: "#/components/schemas/SetView"
+        quorum:
+          $ref: "#/components/schemas/QuorumView"
+        operation:
+          description: The run that is in progress or has left something behind.
+          type: object
+          additionalProperties: false
+          required:
+            - id
+            - repair
+            - state
+            - step
+            - steps
+          properties:
+            id:
+              type: string
+            repair:
+              type: string
+            state:
+              enum:
+                - running
+                - unfinished
+            step:
+              type: integer
+            steps:
+              type: integer
+        siblings:
+          description: StatefulSets that share a client Service, a PDB or a peer list with
+            the app.
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required:
+              - name
+              - readyPods
+            properties:
+              name:
+                type: string
+              readyPods:
+                type: integer
+              isReadable:
+                type: boolean
+        certificateExpiresAt:
+          $ref: "#/components/schemas/Instant"
+        identities:
+          type: array
+          items:
+            $ref: "#/components/schemas/IdentityView"
+        otherMembers:
+          description: Members that match no replica. Omitted if empty.
+          type: array
+          minItems: 1
+          items:
+            $ref: "#/components/schemas/MemberView"
+        hasSingleCopy:
+          description: Some data has one copy, or none that outlives its pod, and no
+            snapshot or backup from the last 30 days.
+          type: boolean
+        hasUnknownCopies:
+          description: It is unknown whether the data has a second copy.
+          type: boolean
+        hasBackupTool:
+          description: The annotation stateful-apps.io/snapshots, or its default, names a
+            backup tool.
+          type: boolean
+        snapshots:
+          $ref: "#/components/schemas/SnapshotsView"
+        description:
+          description: How the replicas of an app that the plugin does not query relate.
+            An absent fact is unknown.
+          type: object
+          additionalProperties: false
+          required:
+            - members
+          properties:
+            members:
+              $ref: "#/components/schemas/Count"
+            votes:
+              type: object
+              required:
+                - value
+                - source
+              properties:
+                value:
+                  type: boolean
+                source:
+                  enum:
+                    - app
+                    - annotation
+                    - config
+                    - image
+                    - template
+            data:
+              type: object
+              required:
+                - value
+                - source
+              properties:
+                value:
+                  enum:
+                    - all
+                    - part
+                    - own
+                    - none
+                source:
+                  enum:
+                    - app
+                    - annotation
+                    - config
+                    - image
+                    - template
+            volumes:
+              type: object
+              required:
+                - value
+                - source
+              properties:
+                value:
+                  type: array
+                  items:
+                    type: string
+                source:
+                  enum:
+                    - app
+                    - annotation
+                    - config
+                    - image
+                    - template
+        leftoverClaims:
+          description: PVCs of ordinals that no longer exist, and those that a restore set
+            aside. Omitted if empty.
+          type: array
+          minItems: 1
+          items:
+            $ref: "#/components/schemas/ClaimView"
+        settings:
+          description: Omitted if empty.
+          type: array
+          minItems: 1
+          items:
+            $ref: "#/components/schemas/DetectedSetting"
+        notLive:
+          description: Resources whose data is not live, with the reason. Omitted if empty.
+          type: array
+          minItems: 1
+          items:
+            $ref: "#/components/schemas/ResourceFreshness"
+        probingOff:
+          type: string
+        usageUnknown:
+          type: string
+        entityRefs:
+          description: Entities whose annotations select the app, and entities that the
+            StatefulSet is linked to, if the caller can read them in the
+            catalog. Streams have only the linked entities, whether or not they
+            exist. Omitted if empty.
+          type: array
+          minItems: 1
+          items:
+            type: string
+        pointedAt:
+          description: Entities that the StatefulSet is linked to, whether or not they
+            exist. Only their owners are notified of changes. Omitted if equal
+            to entityRefs.
+          type: array
+          items:
+            type: string
+        timeline:
+          description: Sequence number of the newest timeline entry.
+          type: integer
+          minimum: 0
+        backup:
+          $ref: "#/components/schemas/BackupStatus"
+        adviceReasons:
+          type: array
+          items:
+            $ref: "#/components/schemas/AdviceReason"
+        copies:
+          description: On how many separate disks the ready replicas keep the data, if on
+            several.
+          type: integer
+        keptStorage:
+          $ref: "#/components/schemas/Survival"
+        hasOneRevision:
+          description: There is no revision to roll back to.
+          type: boolean
+        advice:
+          description: Number of recommendations by severity.
+          type: object
+          additionalProperties: false
+          required:
+            - high
+            - medium
+            - low
+          properties:
+            high:
+              $ref: "#/components/schemas/Count"
+            medium:
+              $ref: "#/components/schemas/Count"
+            low:
+              $ref: "#/components/schemas/Count"
+    AdviceReason:
+      description: The code of a recommendation, stable across versions.
+      enum:
+        - ManagedBySource
+        - VolumeLost
+        - CertificateExpires
+        - RecoveryBlocked
+        - NoPersistence
+        - SharedVolume
+        - LeaderProbeKillsSurvivors
+        - ProbeOnWrongPort
+        - ReadinessBlocksStart
+        - NoBootstrapExpect
+        - BootstrapExpectUnlikeReplicas
+        - JoinsOtherNamespace
+        - CannotRejoin
+        - EvenServers
+        - NotKeptApart
+        - LeaveCannotWork
+        - DoesNotLeave
+        - LeaveCutShort
+        - NoDisruptionBudget
+        - DisruptionBudgetBlocks
+        - NoReadinessProbe
+        - ReadyBeforeVoting
+        - RetentionDeletesData
+        - MinQuorumZero
+        - NoBackup
+        - SingleCopy
+        - VolumeSizeDrift
+        - ServiceNotHeadless
+        - NoIndexPage
+        - SamePage
+    ForecastQuestion:
+      oneOf:
+        - type: object
+          description: Several pods stop at once. With lose-pods they crash or are
+            force-deleted; with delete-pods they terminate gracefully.
+          additionalProperties: false
+          required:
+            - type
+            - ordinals
+          properties:
+            type:
+              enum:
+                - lose-pods
+                - delete-pods
+            ordinals:
+              type: array
+              minItems: 1
+              maxItems: 100
+              items:
+                $ref: "#/components/schemas/Count"
+        - type: object
+          description: A node is lost permanently, or drained with kubectl drain.
+          additionalProperties: false
+          required:
+            - type
+            - node
+          properties:
+            type:
+              enum:
+                - lose-node
+                - drain-node
+            node:
+              type: string
+              maxLength: 253
+              format: dns-subdomain
+        - type: object
+          additionalProperties: false
+          required:
+            - type
+            - replicas
+          properties:
+            type:
+              const: scale
+            replicas:
+              type: integer
+              minimum: 0
+              maximum: 100
+        - type: object
+          description: All pods are replaced, as kubectl rollout restart does.
+          additionalProperties: false
+          required:
+            - type
+          properties:
+            type:
+              const: roll-out
+        - type: object
+          additionalProperties: false
+          required:
+            - type
+          properties:
+            type:
+              const: replace-nodes
+            nodeSelector:
+              $ref: "#/components/schemas/NodeSelector"
+        - type: object
+          additionalProperties: false
+          required:
+            - type
+            - zone
+          properties:
+            type:
+              const: zone-outage
+            zone:
+              type: string
+              minLength: 1
+              maxLength: 63
+    NodeSelector:
+      description: A label selector as for kubectl -l, or a map of labels.
+      oneOf:
+        - type: string
+        - type: object
+          additionalProperties:
+            type: string
+    ClusterForecastRequest:
+      oneOf:
+        - type: object
+          additionalProperties: false
+          required:
+            - cluster
+            - type
+            - node
+          properties:
+            type:
+              enum:
+                - lose-node
+                - drain-node
+            node:
+              type: string
+              maxLength: 253
+              format: dns-subdomain
+            cluster:
+              type: string
+              minLength: 1
+              maxLength: 253
+            limit:
+              type: integer
+              minimum: 1
+              maximum: 200
+            cursor:
+              type: string
+              minLength: 1
+              maxLength: 2000
+            accept:
+              type: array
+              maxItems: 200
+              items:
+                type: string
+                maxLength: 600
+        - type: object
+          additionalProperties: false
+          required:
+            - cluster
+            - type
+          properties:
+            type:
+              const: replace-nodes
+            nodeSelector:
+              $ref: "#/components/schemas/NodeSelector"
+            cluster:
+              type: string
+              minLength: 1
+              maxLength: 253
+            limit:
+              type: integer
+              minimum: 1
+              maximum: 200
+            cursor:
+              type: string
+              minLength: 1
+              maxLength: 2000
+            accept:
+              type: array
+              maxItems: 200
+              items:
+                type: string
+                maxLength: 600
+        - type: object
+          additionalProperties: false
+          required:
+            - cluster
+            - type
+            - zone
+          properties:
+            type:
+              const: zone-outage
+            zone:
+              type: string
+              minLength: 1
+              maxLength: 63
+            cluster:
+              type: string
+              minLength: 1
+              maxLength: 253
+            limit:
+              type: integer
+              minimum: 1
+              maximum: 200
+            cursor:
+              type: string
+              minLength: 1
+              maxLength: 2000
+            accept:
+              type: array
+              maxItems: 200
+              items:
+                type: string
+                maxLength: 600
+    LeftoverClaimsView:
+      type: object
+      additionalProperties: false
+      required:
+        - items
+        - problems
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required:
+              - ref
+              - claims
+              - warning
+              - command
+            properties:
+              ref:
+                $ref: "#/components/schemas/AppRef"
+              claims:
+                type: array
+                items:
+                  allOf:
+                    - $ref: "#/components/schemas/ClaimView"
+                    - type: object
+                      required:
+                        - name
+                      properties:
+                        name:
+                          type: string
+              snapshots:
+                description: The newest 100 VolumeSnapshots, newest first.
+                type: array
+                items:
+                  type: object
+                  additionalProperties: false
+                  required:
+                    - name
+                    - claim
+                  properties:
+                    name:
+                      type: string
+                    claim:
+                      type: string
+                    takenAt:
+                      type: string
+                    bytes:
+                      type: number
+              warning:
+                description: What deleting the PVCs destroys.
+                type: string
+              command:
+                description: Deletes the PVCs or, if there are none, the listed snapshots.
+                type: string
+        problems:
+          description: Why the list may be incomplete.
+          type: array
+          items:
+            type: string
+    RepairRequest:
+      description: A repair, maintenance operation or restore.
+      oneOf:
+        - type: object
+          description: "`quorum` recovers from quorum loss with the surviving servers,
+            which new servers then join. `free-rollout` unblocks a rollout that
+            a broken pod holds up. `restart` replaces all pods. `roll-back`
+            returns to the previous revision. `form-cluster` corrects
+            `bootstrap-expect` for empty servers. `finish` completes a stopped
+            run, and removes what it left."
+          additionalProperties: false
+          required:
+            - repair
+          properties:
+            repair:
+              enum:
+                - quorum
+                - free-rollout
+                - restart
+                - roll-back
+                - form-cluster
+                - finish
+        - type: object
+          description: Changes settings of an app that the plugin created.
+          additionalProperties: false
+          required:
+            - repair
+            - settings
+          properties:
+            repair:
+              const: update
+            settings:
+              description: A JSON merge patch of the create action's input.
+              type: object
+              additionalProperties: true
+        - type: object
+          description: Moves Consul to another image.
+          additionalProperties: false
+          required:
+            - repair
+            - image
+          properties:
+            repair:
+              const: upgrade
+            image:
+              type: string
+              maxLength: 512
+        - type: object
+          description: Reissues and reloads the server certificate of a Consul that the
+            plugin created.
+          additionalProperties: false
+          required:
+            - repair
+          properties:
+            repair:
+              const: renew-certificate
+        - type: object
+          description: Removes a stale Raft peer.
+          additionalProperties: false
+          required:
+            - repair
+            - nodeId
+          properties:
+            repair:
+              const: remove-peer
+            nodeId:
+              type: string
+              format: uuid
+        - type: object
+          description: Removes a failed member from gossip.
+          additionalProperties: false
+          required:
+            - repair
+            - member
+          properties:
+            repair:
+              const: force-leave
+            member:
+              type: string
+              maxLength: 253
+        - type: object
+          description: "`restart-pod` replaces one pod. `refresh-volume` deletes one
+            server's data and resyncs it on an empty PVC. `release-pod`
+            force-deletes a pod on a lost node. `recreate-claim` recreates a
+            lost PVC."
+          additionalProperties: false
+          required:
+            - repair
+            - ordinal
+          properties:
+            repair:
+              enum:
+                - restart-pod
+                - refresh-volume
+                - release-pod
+                - recreate-claim
+            ordinal:
+              $ref: "#/components/schemas/Count"
+        - type: object
+          additionalProperties: false
+          required:
+            - repair
+            - replicas
+          properties:
+            repair:
+              const: scale
+            replicas:
+              type: integer
+              minimum: 0
+              maximum: 100
+        - type: object
+          description: Grows the PVCs of all replicas.
+          additionalProperties: false
+          required:
+            - repair
+            - size
+          properties:
+            repair:
+              const: expand-volumes
+            size:
+              type: string
+              maxLength: 64
+            template:
+              type: string
+              maxLength: 253
+        - type: object
+          description: Moves a running Consul onto PVCs.
+          additionalProperties: false
+          required:
+            - repair
+            - size
+          properties:
+            repair:
+              const: add-storage
+            size:
+              type: string
+              maxLength: 64
+            storageClass:
+              type: string
+              maxLength: 253
+        - type: object
+          description: "`rescue-claim` keeps the data of a PVC that was deleted under its
+            pod. `delete-claim` deletes a leftover PVC."
+          additionalProperties: false
+          required:
+            - repair
+            - claim
+          properties:
+            repair:
+              enum:
+                - rescue-claim
+                - delete-claim
+            claim:
+              type: string
+              maxLength: 253
+        - type: object
+          description: Takes a VolumeSnapshot of each PVC of all replicas, or of one.
+          additionalProperties: false
+          required:
+            - repair
+          properties:
+            repair:
+              const: snapshot-volumes
+            ordinal:
+              $ref: "#/components/schemas/Count"
+            name:
+              type: string
+              maxLength: 253
+        - type: object
+          description: Deletes a set or a VolumeSnapshot that this plugin took.
+          additionalProperties: false
+          required:
+            - repair
+            - snapshot
+          properties:
+            repair:
+              const: delete-snapshot
+            snapshot:
+              type: string
+              maxLength: 253
+        - type: object
+          description: Restores a set or a VolumeSnapshot in place, and keeps the replaced
+            volumes.
+          additionalProperties: false
+          required:
+            - repair
+            - snapshot
+          properties:
+            repair:
+              const: restore-volumes
+            snapshot:
+              type: string
+              maxLength: 253
+            ordinal:
+              $ref: "#/components/schemas/Count"
+        - type: object
+          description: Restores a whole backup, or only `keys`, or only the keys under
+            `prefix`. A selected key that the backup lacks is deleted.
+          additionalProperties: false
+          required:
+            - repair
+            - backup
+          properties:
+            repair:
+              const: restore
+            backup:
+              type: string
+              maxLength: 100
+            keys:
+              type: array
+              minItems: 1
+              maxItems: 100
+              items:
+                type: string
+                minLength: 1
+                maxLength: 2048
+            prefix:
+              type: string
+              minLength: 1
+              maxLength: 2048
+            safetyBackup:
+              description: Restores without a safety backup, so the restore cannot be undone.
+              const: skip
+    RepairApproval:
+      type: object
+      additionalProperties: false
+      required:
+        - request
+        - planId
+        - expiresAt
+        - name
+        - reason
+      properties:
+        id:
+          description: ID of the new repair. Generated if omitted. Repeating an approval
+            with the same ID returns the same repair.
+          type: string
+          format: uuid
+        request:
+          $ref: "#/components/schemas/RepairRequest"
+        planId:
+          description: ID of the reviewed plan. No other plan is run.
+          type: string
+        expiresAt:
+          description: Expiry of the reviewed plan; request the plan again after this
+            time. A value beyond a plan's maximum lifetime is refused.
+          type: string
+          format: date-time
+        name:
+          description: Name of the StatefulSet, typed by the approver.
+          type: string
+          maxLength: 253
+        acceptsLoss:
+          description: Must be true if the plan has a `loss`, or a risk with `isLoss`.
+          type: boolean
+        acceptsStaleSurvivor:
+          description: Accepts that a later leader wrote entries that no surviving server
+            has. Required if the plan has loss.isSurvivorStale.
+          type: boolean
+        acceptsRisks:
+          description: The codes of all of the plan's risks. Optional unless a risk has
+            isRequired.
+          type: array
+          maxItems: 32
+          items:
+            type: string
+            maxLength: 64
+        acceptsForeignBackup:
+          description: Confirms a backup of another app or owner. Required if the plan has
+            loss.isForeignBackup.
+          type: boolean
+        reason:
+          type: string
+          minLength: 1
+          maxLength: 500
+    ChangeTotals:
+      type: object
+      additionalProperties: false
+      required:
+        - added
+        - changed
+        - removed
+      properties:
+        added:
+          $ref: "#/components/schemas/Count"
+        changed:
+          $ref: "#/components/schemas/Count"
+        removed:
+          $ref: "#/components/schemas/Count"
+    Bytes:
+      type: string
+      format: binary
+    HistoryView:
+      type: object
+      additionalProperties: false
+      required:
+        - items
+      properties:
+        items:
+          type: array
+          maxItems: 200
+          items:
+            allOf:
+              - $ref: "#/components/schemas/ReplacementView"
+              - type: object
+                required:
+                  - ordinal
+                  - toUid
+                properties:
+                  ordinal:
+                    $ref: "#/components/schemas/Count"
+    Heartbeat:
+      description: Nothing has changed.
+      type: object
+      additionalProperties: false
+      required:
+        - type
+        - revision
+        - asOf
+        - sentAt
+      properties:
+        type:
+          const: heartbeat
+        revision:
+          $ref: "#/components/schemas/Count"
+        asOf:
+          $ref: "#/components/schemas/Instant"
+        sentAt:
+          $ref: "#/components/schemas/Instant"
+    StreamError:
+      description: The stream ends with this error.
+      type: object
+      additionalProperties: false
+      required:
+        - type
+        - revision
+        - message
+      properties:
+        type:
+          const: error
+        revision:
+          $ref: "#/components/schemas/Count"
+        message:
+          type: string
+    AppStreamMessage:
+      oneOf:
+        - type: object
+          additionalProperties: false
+          required:
+            - type
+            - revision
+            - view
+          properties:
+            type:
+              const: view
+            revision:
+              $ref: "#/components/schemas/Count"
+            view:
+              $ref: "#/components/schemas/AppView"
+        - $ref: "#/components/schemas/Heartbeat"
+        - description: The StatefulSet was deleted; the stream ends.
+          type: object
+          additionalProperties: false
+          required:
+            - type
+            - revision
+            - reason
+          properties:
+            type:
+              const: gone
+            revision:
+              $ref: "#/components/schemas/Count"
+            reason:
+              type: string
+        - $ref: "#/components/schemas/StreamError"
+    LogStreamMessage:
+      oneOf:
+        - type: object
+          additionalProperties: false
+          required:
+            - type
+            - revision
+            - entries
+          properties:
+            type:
+              const: entries
+            revision:
+              $ref: "#/components/schemas/Count"
+            entries:
+              description: Roughly sorted by time. Lines from a container that was unreachable
+                may arrive later.
+              type: array
+              items:
+                $ref: "#/components/schemas/LogEntry"
+            leftOut:
+              description: Number of earlier entries that were skipped because the client read
+                too slowly.
+              type: integer
+              minimum: 1
+            sources:
+              description: All sources, sent when one changes.
+              type: array
+              items:
+                $ref: "#/components/schemas/LogSourceView"
+        - description: No new lines.
+          type: object
+          additionalProperties: false
+          required:
+            - type
+            - revision
+          properties:
+            type:
+              const: heartbeat
+            revision:
+              $ref: "#/components/schemas/Count"
+        - description: Request the logs again.
+          type: object
+          additionalProperties: false
+          required:
+            - type
+            - revision
+            - reason
+          properties:
+            type:
+              const: resync
+            revision:
+              $ref: "#/components/schemas/Count"
+            reason:
+              type: string
+        - description: The StatefulSet was deleted; the stream ends.
+          type: object
+          additionalProperties: false
+          required:
+            - type
+            - revision
+            - reason
+          properties:
+            type:
+              const: gone
+            revision:
+              $ref: "#/components/schemas/Count"
+            reason:
+              type: string
+        - $ref: "#/components/schemas/StreamError"
+    FleetStreamMessage:
+      oneOf:
+        - type: object
+          additionalProperties: false
+          required:
+            - type
+            - revision
+            - asOf
+            - sentAt
+            - changed
+            - removed
+          properties:
+            type:
+              const: changes
+            revision:
+              $ref: "#/components/schemas/Count"
+            asOf:
+              $ref: "#/components/schemas/Instant"
+            sentAt:
+              $ref: "#/components/schemas/Instant"
+            changed:
+              type: array
+              items:
+                $ref: "#/components/schemas/AppSummary"
+            removed:
+              type: array
+              items:
+                $ref: "#/components/schemas/AppRef"
+            clusters:
+              type: array
+              items:
+                $ref: "#/components/schemas/ClusterStatusView"
+            problems:
+              type: array
+              items:
+                type: string
+        - $ref: "#/components/schemas/Heartbeat"
+        - description: Request the list again.
+          type: object
+          additionalProperties: false
+          required:
+            - type
+            - revision
+            - reason
+          properties:
+            type:
+              const: resync
+            revision:
+              $ref: "#/components/schemas/Count"
+            reason:
+              type: string
+        - $ref: "#/components/schemas/StreamError"
+    ResourceAmounts:
+      description: Kubernetes quantities.
+      type: object
+      additionalProperties: false
+      properties:
+        cpu:
+          type: string
+          maxLength: 64
+        memory:
+          type: string
+          maxLength: 64
+    ResourceOptions:
+      type: object
+      additionalProperties: false
+      properties:
+        requests:
+          $ref: "#/components/schemas/ResourceAmounts"
+        limits:
+          $ref: "#/components/schemas/ResourceAmounts"
+    NoPersistence:
+      type: object
+      additionalProperties: false
+      required:
+        - type
+      properties:
+        type:
+          const: none
+    EmptyDirPersistence:
+      type: object
+      additionalProperties: false
+      required:
+        - type
+      properties:
+        type:
+          const: emptyDir
+    ClaimPersistence:
+      type: object
+      additionalProperties: false
+      required:
+        - type
+        - size
+        - accessMode
+      properties:
+        type:
+          const: claim
+        storageClass:
+          description: Defaults to the cluster's default StorageClass.
+          type: string
+          maxLength: 253
+          format: dns-subdomain
+        size:
+          type: string
+          maxLength: 64
+          example: 1Gi
+        accessMode:
+          enum:
+            - ReadWriteOnce
+            - ReadWriteOncePod
+            - ReadWriteMany
+    ConsulOptions:
+      type: object
+      additionalProperties: false
+      required:
+        - kind
+        - preset
+        - servers
+        - image
+        - persistence
+        - antiAffinity
+        - leave
+        - gossipEncryption
+        - tls
+        - acls
+        - resources
+        - readinessProbe
+        - podManagementPolicy
+        - publishNotReadyAddresses
+        - minQuorum
+      properties:
+        kind:
+          const: consul
+        preset:
+          enum:
+            - course
+            - recommended
+        servers:
+          enum:
+            - 1
+            - 3
+            - 5
+            - 7
+            - 9
+        backupSchedule:
+          type: string
+          maxLength: 200
+        imagePullSecrets:
+          type: array
+          maxItems: 16
+          items:
+            type: string
+        datacenter:
+          type: string
+        extraConfig:
+          type: object
+          additionalProperties: true
+        labels:
+          type: object
+          additionalProperties:
+            type: string
+        podAnnotations:
+          type: object
+          additionalProperties:
+            type: string
+        nodeSelector:
+          type: object
+          additionalProperties:
+            type: string
+        tolerations:
+          type: array
+          items:
+            type: object
+            properties:
+              key:
+                type: string
+              operator:
+                enum:
+                  - Equal
+                  - Exists
+              value:
+                type: string
+              effect:
+                enum:
+                  - NoSchedule
+                  - PreferNoSchedule
+                  - NoExecute
+              tolerationSeconds:
+                type: integer
+        priorityClassName:
+          type: string
+        gossipSecret:
+          type: string
+        podSecurity:
+          type: string
+          enum:
+            - restricted
+            - arbitrary-uid
+        image:
+          type: string
+          minLength: 1
+          maxLength: 512
+        persistence:
+          oneOf:
+            - $ref: "#/components/schemas/NoPersistence"
+            - $ref: "#/components/schemas/EmptyDirPersistence"
+            - $ref: "#/components/schemas/ClaimPersistence"
+        antiAffinity:
+          type: object
+          additionalProperties: false
+          required:
+            - type
+            - topologyKey
+          properties:
+            type:
+              enum:
+                - required
+                - preferred
+                - "off"
+            topologyKey:
+              type: string
+              maxLength: 317
+        leave:
+          type: object
+          additionalProperties: false
+          required:
+            - enabled
+            - gracePeriodSeconds
+          properties:
+            enabled:
+              type: boolean
+            gracePeriodSeconds:
+              type: integer
+              minimum: 1
+              maximum: 600
+        gossipEncryption:
+          type: boolean
+        tls:
+          type: boolean
+        acls:
+          type: boolean
+        resources:
+          $ref: "#/components/schemas/ResourceOptions"
+        readinessProbe:
+          type: boolean
+        podManagementPolicy:
+          enum:
+            - OrderedReady
+            - Parallel
+        publishNotReadyAddresses:
+          type: boolean
+        minQuorum:
+          type: integer
+          minimum: 0
+          maximum: 9
+    HtmlOptions:
+      oneOf:
+        - type: object
+          additionalProperties: false
+          required:
+            - source
+          properties:
+            source:
+              const: generated
+        - type: object
+          additionalProperties: false
+          required:
+            - source
+            - pages
+          properties:
+            source:
+              const: inline
+            pages:
+              description: Pages by ordinal.
+              type: object
+              additionalProperties:
+                type: string
+        - type: object
+          additionalProperties: false
+          required:
+            - source
+            - repository
+            - image
+          properties:
+            source:
+              const: git
+            repository:
+              type: string
+              maxLength: 512
+            ref:
+              type: string
+              maxLength: 255
+            image:
+              type: string
+              minLength: 1
+              maxLength: 512
+    NginxOptions:
+      type: object
+      additionalProperties: false
+      required:
+        - kind
+        - replicas
+        - image
+        - html
+        - volume
+        - resources
+      properties:
+        podSecurity:
+          type: string
+          enum:
+            - restricted
+            - arbitrary-uid
+        kind:
+          const: nginx
+        imagePullSecrets:
+          type: array
+          maxItems: 16
+          items:
+            type: string
+        labels:
+          type: object
+          additionalProperties:
+            type: string
+        podAnnotations:
+          type: object
+          additionalProperties:
+            type: string
+        nodeSelector:
+          type: object
+          additionalProperties:
+            type: string
+        tolerations:
+          type: array
+          items:
+            type: object
+            properties:
+              key:
+                type: string
+              operator:
+                enum:
+                  - Equal
+                  - Exists
+              value:
+                type: string
+              effect:
+                enum:
+                  - NoSchedule
+                  - PreferNoSchedule
+                  - NoExecute
+              tolerationSeconds:
+                type: integer
+        priorityClassName:
+          type: string
+        replicas:
+          type: integer
+          minimum: 1
+          maximum: 50
+        image:
+          type: string
+          minLength: 1
+          maxLength: 512
+        html:
+          $ref: "#/components/schemas/HtmlOptions"
+        volume:
+          oneOf:
+            - $ref: "#/components/schemas/EmptyDirPersistence"
+            - $ref: "#/components/schemas/ClaimPersistence"
+        resources:
+          $ref: "#/components/schemas/ResourceOptions"
+    EntityDescription:
+      description: Catalog fields for a component that has no catalog-info.yaml.
+      type: object
+      additionalProperties: false
+      required:
+        - owner
+      properties:
+        owner:
+          type: string
+        title:
+          type: string
+          minLength: 1
+          maxLength: 100
+        description:
+          type: string
+          minLength: 1
+          maxLength: 500
+        system:
+          type: string
+        lifecycle:
+          type: string
+        tags:
+          type: array
+          items:
+            type: string
+    CreateAppRequest:
+      description: At most 1 MiB.
+      type: object
+      additionalProperties: false
+      required:
+        - ref
+        - options
+      properties:
+        ref:
+          $ref: "#/components/schemas/AppRef"
+        entityRef:
+          description: The catalog entity to link the StatefulSet to.
+          type: string
+          example: component:default/web
+        expectedOwner:
+          description: The owner of the app if the catalog does not have entityRef yet.
+          type: string
+        ifExists:
+          description: What to do if the StatefulSet exists. The default is `update`.
+          enum:
+            - update
+            - refuse
+        taskId:
+          description: With `refuse`, a retry with the same ID may continue the app that
+            it created.
+          type: string
+          maxLength: 128
+        defaultedImages:
+          description: The images that the caller did not choose. If they have the
+            built-in default, an existing app keeps its own, and a new app gets
+            those of `statefulApps.create.defaultImages`.
+          type: array
+          items:
+            enum:
+              - app
+              - git
+        entity:
+          $ref: "#/components/schemas/EntityDescription"
+        options:
+          oneOf:
+            - $ref: "#/components/schemas/ConsulOptions"
+            - $ref: "#/components/schemas/NginxOptions"
+    WriteFailure:
+      description: The object that failed, the cause, and how to continue or clean up.
+      type: object
+      additionalProperties: false
+      required:
+        - object
+        - message
+        - next
+      properties:
+        object:
+          $ref: "#/components/schemas/ObjectRef"
+        message:
+          type: string
+        next:
+          type: string
+    DeletionChoices:
+      type: object
+      additionalProperties: false
+      required:
+        - deleteClaims
+        - deleteSecrets
+      properties:
+        deleteClaims:
+          description: Also deletes the PVCs, and with them the data on their volumes.
+          type: boolean
+        deleteSecrets:
+          type: boolean
+    RepairAction:
+      description: The step in the form that the plugin runs.
+      type: object
+      required:
+        - type
+    RaftMark:
+      type: object
+      required:
+        - lastTerm
+        - lastIndex
+        - nodeId
+        - ordinal
+        - at
+    PlannedBackup:
+      description: The main fields of a backup's manifest.
+      type: object
+      required:
+        - id
+        - app
+        - createdAt
+        - consul
+        - trigger
+    DescribedEntitiesView:
+      description: Response of `GET /entities`.
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/DescribedEntity"
+        complete:
+          description: Whether `items` is complete. Only then does a missing entity mean
+            that it was deleted. False if a cluster with app creation enabled is
+            not listed or not fully read, an app was just discovered, or the
+            caller cannot read every app.
+          type: boolean
+        clusters:
+          description: Entities may be missing for a cluster that is not fully readable.
+          type: array
+          items:
+            $ref: "#/components/schemas/ClusterStatusView"
+      required:
+        - items
+        - complete
+        - clusters
+      additionalProperties: false
+    DescribedEntity:
+      description: A catalog component that is described on its StatefulSet.
+      type: object
+      properties:
+        ref:
+          $ref: "#/components/schemas/AppRef"
+        entityRef:
+          description: "`component:namespace/name`, in lower case."
+          type: string
+          example: component:default/web
+        description:
+          $ref: "#/components/schemas/EntityDescription"
+        createdAt:
+          description: When the StatefulSet was created, ISO 8601. If several describe one
+            component, the oldest wins.
+          $ref: "#/components/schemas/Instant"
+      required:
+        - ref
+        - entityRef
+        - description
+      additionalProperties: false
+    ClusterStatusView:
+      description: The connection status of one cluster.
+      type: object
+      properties:
+        name:
+          type: string
+        title:
+          type: string
+        state:
+          type: string
+          enum:
+            - live
+            - partial
+            - stale
+            - failed
+            - loading
+        message:
+          description: Why, and what to do next, unless live.
+          type: string
+        notLive:
+          type: array
+          items:
+            $ref: "#/components/schemas/ResourceFreshness"
+        configProblems:
+          description: Mistakes in `statefulApps` that may affect this cluster. Absent if
+            there are none.
+          type: array
+          items:
+            type: string
+        isLimited:
+          description: Set if only some of the cluster's namespaces are watched.
+          type: boolean
+      required:
+        - name
+        - state
+        - notLive
+      additionalProperties: false
+    ResourceFreshness:
+      type: object
+      properties:
+        resource:
+          type: string
+        state:
+          $ref: "#/components/schemas/FreshnessState"
+        since:
+          description: When it entered this state, ISO 8601.
+          $ref: "#/components/schemas/Instant"
+        message:
+          description: The cause and the fix. Absent when live.
+          type: string
+        missingVerb:
+          description: The verb that is missing when forbidden.
+          type: string
+          enum:
+            - list
+            - watch
+      required:
+        - resource
+        - state
+        - since
+      additionalProperties: false
+    FreshnessState:
+      description: |-
+        How current the data of one resource in one cluster is.
+
+        - `loading`: the first list has not finished.
+        - `live`: listed, and the watch is open and proven alive.
+        - `partial`: live, but unreadable objects are omitted.
+        - `stale`: the watch is reconnecting, and the last known data is shown.
+        - `forbidden`: the credential has no permission to list or watch it.
+        - `failed`: it could never be read.
+      type: string
+      enum:
+        - loading
+        - live
+        - partial
+        - stale
+        - forbidden
+        - failed
+    TimelineView:
+      description: Response of `GET /apps/{cluster}/{namespace}/{name}/timeline`.
+      type: object
+      properties:
+        asOf:
+          description: When the data was current, ISO 8601.
+          $ref: "#/components/schemas/Instant"
+        items:
+          description: Newest first.
+          type: array
+          items:
+            $ref: "#/components/schemas/TimelineEntry"
+          maxItems: 200
+        nextCursor:
+          description: Pass this as `cursor=` to get older entries. Absent on the last page.
+          type: string
+      required:
+        - asOf
+        - items
+      additionalProperties: false
+    TimelineEntry:
+      description: One thing that happened to an app.
+      type: object
+      properties:
+        at:
+          description: When it was first seen, ISO 8601.
+          $ref: "#/components/schemas/Instant"
+        lane:
+          $ref: "#/components/schemas/TimelineLane"
+        ordinal:
+          description: The replica that it concerns. Absent unless it concerns exactly one.
+          $ref: "#/components/schemas/Count"
+        reason:
+          description: Reason code in PascalCase, stable across versions. A status entry
+            uses the status's reason code.
+          type: string
+        sentence:
+          description: The message, in English.
+          type: string
+        state:
+          description: "Status entries: the new state."
+          $ref: "#/components/schemas/HealthState"
+        was:
+          description: "Status entries: the previous state, which equals `state` if only
+            the reason changed. Absent in the first entry."
+          $ref: "#/components/schemas/HealthState"
+        initiator:
+          description: "Action entries: entity reference of the user who requested it."
+          type: string
+        evidence:
+          description: Where it was read.
+          type: array
+          items:
+            $ref: "#/components/schemas/Evidence"
+      required:
+        - at
+        - lane
+        - reason
+        - sentence
+        - evidence
+      additionalProperties: false
+    TimelineLane:
+      description: |-
+        The subject of a timeline entry.
+
+        - `verdict`: the status of the app.
+        - `identity`: the pod of one replica.
+        - `member`: a Consul server, the leader or the voters.
+        - `claim`: a PVC.
+        - `cluster`: the StatefulSet, and the nodes that its pods run on.
+        - `action`: something that a user did through this plugin.
+      type: string
+      enum:
+        - verdict
+        - identity
+        - member
+        - claim
+        - cluster
+        - action
+    Evidence:
+      description: One fact that supports a status, with enough detail to look it up.
+      type: object
+      properties:
+        object:
+          description: "`Kind/name` of the Kubernetes object, or `Consul/<server>` for a
+            member's own response."
+          type: string
+        field:
+          description: The field's path in that object, the queried endpoint, or the name
+            of a remembered value.
+          type: string
+        value:
+          description: The value as text, cut to 200 characters.
+          type: string
+          maxLength: 200
+        at:
+          description: When the value was read or reported, ISO 8601 in whole seconds.
+            Absent if it equals the view's `asOf`.
+          $ref: "#/components/schemas/Instant"
+      required:
+        - object
+        - field
+        - value
+      additionalProperties: false
+    TrendsView:
+      description: Response of `GET /apps/{cluster}/{namespace}/{name}/trends`.
+      type: object
+      properties:
+        range:
+          $ref: "#/components/schemas/TrendRange"
+        from:
+          description: The start of the range, rounded down to a whole step.
+          type: string
+          format: date-time
+        asOf:
+          description: "The end of the range: when the response was built."
+          $ref: "#/components/schemas/Instant"
+        stepMs:
+          description: The time between two values of a series.
+          $ref: "#/components/schemas/Count"
+        lanes:
+          description: The app's lane, then one lane for each replica that was observed in
+            the range.
+          type: array
+          items:
+            $ref: "#/components/schemas/StateLane"
+        events:
+          description: Oldest first. Each step has at most one backup and one failed backup.
+          type: array
+          items:
+            $ref: "#/components/schemas/TrendEvent"
+        replicationLag:
+          description: Raft log entries that each server is behind the leader.
+          $ref: "#/components/schemas/TrendMetric"
+        writeRate:
+          description: Raft log entries committed per second.
+          $ref: "#/components/schemas/TrendMetric"
+        volumeUsage:
+          description: Bytes used on each volume.
+          $ref: "#/components/schemas/TrendMetric"
+        backupSize:
+          description: Bytes of the successful backups.
+          $ref: "#/components/schemas/TrendMetric"
+      required:
+        - range
+        - from
+        - asOf
+        - stepMs
+        - lanes
+        - events
+        - replicationLag
+        - writeRate
+        - volumeUsage
+        - backupSize
+      additionalProperties: false
+    TrendRange:
+      description: The time ranges of the history and the trend charts.
+      type: string
+      enum:
+        - 1h
+        - 24h
+        - 7d
+    StateLane:
+      description: The states of an app or a replica over time.
+      type: object
+      properties:
+        ordinal:
+          description: Absent in the lane of the app itself.
+          $ref: "#/components/schemas/Count"
+        spans:
+          description: Oldest first. Time that no span covers was not observed.
+          type: array
+          items:
+            $ref: "#/components/schemas/StateSpan"
+          maxItems: 200
+      required:
+        - spans
+      additionalProperties: false
+    StateSpan:
+      description: A period in which an app or a replica was observed in one state.
+      type: object
+      properties:
+        from:
+          type: string
+          format: date-time
+        to:
+          type: string
+          format: date-time
+        state:
+          $ref: "#/components/schemas/HealthState"
+        isLeader:
+          description: Set if the replica was the Raft leader.
+          type: boolean
+          const: true
+      required:
+        - from
+        - to
+        - state
+      additionalProperties: false
+    TrendEvent:
+      description: A pod replacement, the start or end of a repair, or a backup.
+      type: object
+      properties:
+        at:
+          $ref: "#/components/schemas/Instant"
+        type:
+          type: string
+          enum:
+            - replacement
+            - repair
+            - backup
+            - backup-failed
+        ordinal:
+          description: The replica whose pod was replaced.
+          $ref: "#/components/schemas/Count"
+        message:
+          description: The timeline's message for a replacement or a repair.
+          type: string
+      required:
+        - at
+        - type
+      additionalProperties: false
+    TrendMetric:
+      description: The lines of one chart.
+      type: object
+      properties:
+        series:
+          description: The five series with the highest peaks, sorted by name.
+          type: array
+          items:
+            $ref: "#/components/schemas/TrendSeries"
+          maxItems: 5
+        total:
+          description: The number of series that have samples in the range, including
+            those not returned.
+          $ref: "#/components/schemas/Count"
+      required:
+        - series
+        - total
+      additionalProperties: false
+    TrendSeries:
+      description: One line of a chart.
+      type: object
+      properties:
+        name:
+          description: The name of the pod, the volume or the app.
+          type: string
+        values:
+          description: The highest sample in each step, starting at `from`. `null` if
+            there is no sample.
+          type: array
+          items:
+            type:
+              - number
+              - "null"
+      required:
+        - name
+        - values
+      additionalProperties: false
+    AdviceView:
+      description: Response of `GET /apps/{cluster}/{namespace}/{name}/advice`.
+      type: object
+      properties:
+        items:
+          description: Highest severity first.
+          type: array
+          items:
+            $ref: "#/components/schemas/AdviceItem"
+        notChecked:
+          description: Skipped checks, each with its reason. A skipped check has not passed.
+          type: array
+          items:
+            type: object
+            properties:
+              reason:
+                $ref: "#/components/schemas/AdviceReason"
+              why:
+                type: string
+            required:
+              - reason
+              - why
+            additionalProperties: false
+        source:
+          description: Absent if no marker of a managing tool was found.
+          $ref: "#/components/schemas/AdviceSource"
+        annotationError:
+          description: Names the unknown codes in
+            `stateful-apps.io/dismissed-recommendations`.
+          type: string
+        asOf:
+          description: When the data was current, ISO 8601.
+          $ref: "#/components/schemas/Instant"
+      required:
+        - asOf
+        - items
+        - notChecked
+      additionalProperties: false
+    AdviceItem:
+      description: "A recommendation: one risk in an app's setup, and its fix."
+      type: object
+      properties:
+        reason:
+          $ref: "#/components/schemas/AdviceReason"
+        severity:
+          $ref: "#/components/schemas/AdviceSeverity"
+        sentence:
+          description: What was found.
+          type: string
+        risk:
+          description: What can go wrong.
+          type: string
+        remedy:
+          description: The fix, and its effect on the running app.
+          type: string
+        evidence:
+          type: array
+          items:
+            $ref: "#/components/schemas/Evidence"
+        where:
+          description: "Where to make the change: in the object, or in the source that
+            manages it."
+          type: string
+        patch:
+          description: Absent if the exact change cannot be determined; `remedy` then
+            describes what to look for.
+          $ref: "#/components/schemas/AdvicePatch"
+        commands:
+          description: Shell commands that apply the fix. Run each only if the previous
+            command succeeded. They expect the patch's YAML in `advice.yaml`.
+          type: array
+          items:
+            type: string
+        requests:
+          description: The operations that apply the fix, best first.
+          type: array
+          items:
+            $ref: "#/components/schemas/RepairRequest"
+        isDismissed:
+          description: Set if `stateful-apps.io/dismissed-recommendations` names its code.
+          type: boolean
+          const: true
+      required:
+        - reason
+        - severity
+        - sentence
+        - risk
+        - remedy
+        - evidence
+        - where
+      additionalProperties: false
+    AdviceSeverity:
+      description: How much is at risk if a recommendation is not applied.
+      type: string
+      enum:
+        - high
+        - medium
+        - low
+    AdvicePatch:
+      description: A change that an operator can apply with kubectl.
+      type: object
+      properties:
+        type:
+          description: >-
+            - `strategic` and `json`: the value for `kubectl patch --type`.
+
+            - `create`: a new object, or a `List` of that object and its
+            dependencies.
+          type: string
+          enum:
+            - strategic
+            - json
+            - create
+        object:
+          description: The object that is patched or created.
+          $ref: "#/components/schemas/ObjectRef"
+        yaml:
+          type: string
+        remakes:
+          description: Whether Kubernetes rejects the change for the existing object,
+            which must then be recreated.
+          type: boolean
+      required:
+        - type
+        - object
+        - yaml
+        - remakes
+      additionalProperties: false
+    ObjectRef:
+      type: object
+      properties:
+        apiVersion:
+          type: string
+        kind:
+          type: string
+        namespace:
+          type: string
+        name:
+          type: string
+      required:
+        - apiVersion
+        - kind
+        - name
+      additionalProperties: false
+    AdviceSource:
+      description: The tool that manages the app's objects. Changes belong in its source.
+      type: object
+      properties:
+        tool:
+          description: "`Operator` is any controller that sets a controlling
+            `ownerReference`."
+          type: string
+          enum:
+            - Argo CD
+            - Flux
+            - Helm
+            - Operator
+        name:
+          description: Its Application, Kustomization, HelmRelease or release, or the
+            owner as `Kind/name`.
+          type: string
+        isInferred:
+          description: Set if the only marker is a label that other tools can set too.
+          type: boolean
+          const: true
+      required:
+        - tool
+        - name
+      additionalProperties: false
+    ServerViewsView:
+      description: Response of `GET /apps/{cluster}/{namespace}/{name}/server-views`.
+      type: object
+      properties:
+        servers:
+          description: Sorted by ordinal. Empty if the app is not Consul.
+          type: array
+          items:
+            $ref: "#/components/schemas/ServerAnswers"
+          maxItems: 50
+        members:
+          description: Names of all servers that any of them knows, and of the client
+            agents that they see differently.
+          type: array
+          items:
+            type: string
+          maxItems: 50
+        otherClients:
+          description: The number of client agents on which all servers agree.
+          $ref: "#/components/schemas/Count"
+        comparedWith:
+          description: The server whose Raft state is the baseline. Absent if fewer than
+            two servers responded.
+          type: object
+          properties:
+            name:
+              type: string
+            leads:
+              type: boolean
+          required:
+            - name
+            - leads
+          additionalProperties: false
+        differences:
+          type: array
+          items:
+            $ref: "#/components/schemas/ServerDifference"
+        notTold:
+          description: The servers with missing responses, and the reason.
+          type: array
+          items:
+            type: object
+            properties:
+              servers:
+                type: array
+                items:
+                  type: string
+              why:
+                type: string
+            required:
+              - servers
+              - why
+            additionalProperties: false
+        asOf:
+          description: When the data was current, ISO 8601.
+          $ref: "#/components/schemas/Instant"
+      required:
+        - asOf
+        - differences
+        - members
+        - notTold
+        - otherClients
+        - servers
+      additionalProperties: false
+    ServerAnswers:
+      description: What one Consul server reports from its local state. Unreported
+        fields are absent, and `ServerViews.notTold` has the reason.
+      type: object
+      properties:
+        ordinal:
+          $ref: "#/components/schemas/Count"
+        name:
+          description: Name of its pod.
+          type: string
+        at:
+          description: When it responded, in whole seconds. Absent without a usable
+            response.
+          $ref: "#/components/schemas/Instant"
+        members:
+          description: One entry for each of `ServerViews.members`.
+          type: array
+          items:
+            $ref: "#/components/schemas/GossipSight"
+        state:
+          type: string
+          enum:
+            - leader
+            - follower
+            - candidate
+            - shutdown
+            - unknown
+        leader:
+          description: Name of the leader that it reports; `''` for none.
+          type: string
+        term:
+          $ref: "#/components/schemas/Count"
+        lastIndex:
+          description: Index and term of the last entry of its log.
+          $ref: "#/components/schemas/Count"
+        lastTerm:
+          $ref: "#/components/schemas/Count"
+        peers:
+          description: Its Raft configuration.
+          type: array
+          items:
+            $ref: "#/components/schemas/RaftPeerView"
+      required:
+        - ordinal
+        - name
+      additionalProperties: false
+    GossipSight:
+      description: The state of one gossip member, as one server reports it.
+      type: object
+      properties:
+        name:
+          type: string
+        status:
+          description: "`absent`: the server does not know it."
+          type: string
+          enum:
+            - alive
+            - leaving
+            - left
+            - failed
+            - unknown
+            - absent
+        address:
+          description: The address that the server reports, if the member's pod now has
+            another address. The status then refers to an earlier pod.
+          type: string
+      required:
+        - name
+        - status
+      additionalProperties: false
+    RaftPeerView:
+      description: A server in a Raft configuration.
+      type: object
+      properties:
+        name:
+          description: The node name, or the address if no server knows the name.
+          type: string
+        voter:
+          description: Absent if the server reports only addresses.
+          type: boolean
+      required:
+        - name
+      additionalProperties: false
+    ServerDifference:
+      type: object
+      properties:
+        reason:
+          $ref: "#/components/schemas/ServerDifferenceReason"
+        servers:
+          description: Ordinals of the servers that differ.
+          type: array
+          items:
+            $ref: "#/components/schemas/Count"
+        fields:
+          description: The fields that differ.
+          type: array
+          items:
+            $ref: "#/components/schemas/ServerViewField"
+        member:
+          description: The member that the servers disagree about, for a gossip difference.
+          type: string
+        sentence:
+          description: What differs.
+          type: string
+        explanation:
+          description: What the difference means, and when it is normal.
+          type: string
+      required:
+        - reason
+        - servers
+        - fields
+        - sentence
+        - explanation
+      additionalProperties: false
+    ServerDifferenceReason:
+      description: The ways in which servers can disagree, most severe first.
+      type: string
+      enum:
+        - TwoLeaders
+        - ViewsDisagree
+        - LeaderUnheard
+        - Empty
+        - VoterUnseen
+        - OtherPeers
+        - OtherTerm
+        - LogBehind
+        - KnownElsewhere
+        - SeenDifferently
+    ServerViewField:
+      description: A field in which the responses of servers are compared.
+      type: string
+      enum:
+        - members
+        - state
+        - leader
+        - term
+        - log
+        - peers
+    RepairPlanView:
+      description: Response of `GET /apps/{cluster}/{namespace}/{name}/repair-plan`.
+      type: object
+      properties:
+        guards:
+          description: The applicable prechecks, in order.
+          type: array
+          items:
+            $ref: "#/components/schemas/GuardResult"
+        refusedBy:
+          description: "The first precheck that did not pass. The plan then has no steps,
+            unless it is a quorum repair that admission refuses: that keeps
+            steps to run manually."
+          $ref: "#/components/schemas/RepairGuard"
+        notChecked:
+          description: What the prechecks could not verify, one sentence each. It does not
+            refuse the plan.
+          type: array
+          items:
+            type: string
+        risks:
+          description: What the approver accepts with `acceptsRisks`. Absent if there are
+            none.
+          type: array
+          items:
+            $ref: "#/components/schemas/RepairRisk"
+        notes:
+          description: Expected effects that need no consent, such as downtime and cleared
+            scratch space.
+          type: array
+          items:
+            type: string
+        followUp:
+          description: What to do afterwards in the tool that deploys the app, in order.
+            The result repeats it.
+          type: array
+          items:
+            type: string
+        wait:
+          description: Set if the plan is refused only because time is missing.
+          $ref: "#/components/schemas/RepairWait"
+        strategy:
+          $ref: "#/components/schemas/RepairStrategy"
+        why:
+          description: Why this strategy or operation applies.
+          type: string
+        survivors:
+          description: The most up-to-date server first.
+          type: array
+          items:
+            $ref: "#/components/schemas/SurvivorView"
+        loss:
+          $ref: "#/components/schemas/LossStatement"
+        steps:
+          type: array
+          items:
+            $ref: "#/components/schemas/RepairStep"
+        untouched:
+          description: What the repair does not change.
+          type: array
+          items:
+            type: string
+        revision:
+          description: "`status.updateRevision` of the StatefulSet. Another revision
+            invalidates the plan."
+          type: string
+        nextOrdinal:
+          description: "If the plan adds replicas: the ordinal of the first."
+          $ref: "#/components/schemas/Count"
+        snapshotName:
+          description: "For `snapshot-volumes`: the name of the new set."
+          type: string
+        finishes:
+          description: "For `finish`: the stopped run whose steps it continues."
+          type: object
+          properties:
+            id:
+              type: string
+            request:
+              $ref: "#/components/schemas/RepairRequest"
+          required:
+            - id
+            - request
+          additionalProperties: false
+        leftOut:
+          description: Raft IDs of the excluded servers. The repair stops if one returns.
+          type: array
+          items:
+            type: string
+        changes:
+          description: "For `update`: the objects that change, with their diffs."
+          type: array
+          items:
+            $ref: "#/components/schemas/ObjectChange"
+        settings:
+          description: "For `update` without any settings: the current ones."
+          type: object
+        backup:
+          description: The backup that a restore uses.
+          $ref: "#/components/schemas/PlannedBackup"
+        madeAt:
+          $ref: "#/components/schemas/Instant"
+        expiresAt:
+          description: When the plan expires, because its names, addresses and IDs may
+            have changed.
+          $ref: "#/components/schemas/Instant"
+        id:
+          description: A hash of the actions, their targets and the accepted loss. It does
+            not depend on wording.
+          type: string
+        asOf:
+          description: When the data was current, ISO 8601.
+          $ref: "#/components/schemas/Instant"
+        missingAccess:
+          description: The permissions that the caller or the repair ServiceAccount lacks,
+            and how to grant them. An approval is refused; the commands still
+            apply.
+          type: string
+      required:
+        - asOf
+        - expiresAt
+        - guards
+        - id
+        - madeAt
+        - steps
+        - survivors
+        - untouched
+      additionalProperties: false
+    GuardResult:
+      description: The result of one precheck.
+      type: object
+      properties:
+        guard:
+          $ref: "#/components/schemas/RepairGuard"
+        outcome:
+          type: string
+          enum:
+            - pass
+            - fail
+            - unknown
+        sentence:
+          description: What was found and, unless it passed, how to fix it.
+          type: string
+        evidence:
+          type: array
+          items:
+            $ref: "#/components/schemas/Evidence"
+        command:
+          description: A shell command that checks or resolves it.
+          type: string
+        passesAt:
+          description: When it is expected to pass, ISO 8601. Set if only time is missing.
+          $ref: "#/components/schemas/Instant"
+        isUnchanged:
+          description: Set if it fails only because the app is already as requested.
+          type: boolean
+        next:
+          description: Operations that resolve a failed precheck, or that apply instead.
+          type: array
+          items:
+            $ref: "#/components/schemas/RepairRequest"
+      required:
+        - guard
+        - outcome
+        - sentence
+        - evidence
+      additionalProperties: false
+    RepairGuard:
+      type: string
+      enum:
+        - QuorumLost
+        - NoWayBack
+        - LostServersFenced
+        - BestSurvivor
+        - NobodyElseActs
+        - CanFormAgain
+        - Applies
+        - HasLeader
+        - GoneForGood
+        - DataKept
+        - OthersHaveData
+        - PrimaryKept
+        - QuorumKept
+        - DisruptionAllowed
+        - CanStart
+        - VersionStep
+        - BackupCompatible
+        - EnoughMemory
+        - FederationKept
+        - Admitted
+    RepairRisk:
+      description: Harm that the prechecks can neither confirm nor rule out.
+      type: object
+      properties:
+        code:
+          $ref: "#/components/schemas/RepairRiskCode"
+        sentence:
+          type: string
+        isRequired:
+          description: Set if even an approval without the field `acceptsRisks` is refused.
+          type: boolean
+          const: true
+        rejections:
+          description: "For `WriteMayBeRejected`: the API server's messages, without
+            object names. Accepting the risk covers only these."
+          type: array
+          items:
+            type: string
+      required:
+        - code
+        - sentence
+      additionalProperties: false
+    RepairRiskCode:
+      description: The code of a risk, stable across versions.
+      type: string
+      enum:
+        - EmptyDirCleared
+        - ContainerDataLost
+        - HostPathDataLeft
+        - MajorityRemoved
+        - EmptyReplica
+        - UnpacedRollout
+        - PendingRevision
+        - FieldManaged
+        - Autoscaled
+        - GossipKeyUnverified
+        - LowMemory
+        - ConsulDowngrade
+        - PartialRestore
+        - RestoredFilesChanged
+        - DisruptionBudgetExceeded
+        - OrderedStart
+        - AttributesClassDiffers
+        - BrokenReplication
+        - MemoryDataLost
+        - ManualFailover
+        - ShardRemoved
+        - SharedClaim
+        - LicenseUnverified
+        - WriteMayBeRejected
+        - MemoryReduced
+        - EditOverwritten
+        - NoNodeFits
+        - VoterNotRemoved
+        - ReplicasMayDiffer
+        - ClaimManaged
+    RepairWait:
+      description: What a refused plan is expected to become once its prechecks have
+        had the time that they need. It cannot be approved, and the final plan
+        can differ.
+      type: object
+      properties:
+        until:
+          description: When the last precheck is expected to pass, ISO 8601.
+          type: string
+          format: date-time
+        sentence:
+          description: The reason for the wait.
+          type: string
+        strategy:
+          $ref: "#/components/schemas/RepairStrategy"
+        loss:
+          type: object
+          required:
+            - sentence
+            - atLeast
+        steps:
+          description: They have no commands, which are not safe to run during the wait.
+          type: array
+          items:
+            type: object
+            properties:
+              sentence:
+                description: What the step does.
+                type: string
+              isPointOfNoReturn:
+                description: The repair cannot be cancelled or rolled back once this step
+                  starts.
+                type: boolean
+            required:
+              - sentence
+            additionalProperties: false
+      required:
+        - until
+        - sentence
+        - steps
+      additionalProperties: false
+    RepairStrategy:
+      description: >-
+        How a lost quorum is recovered.
+
+
+        - `restart-in-place`: the data is on a volume that survives a container
+        restart. The surviving servers are recovered with `peers.json`.
+
+        - `save-and-rebuild`: the data is in the container. It is saved first,
+        and restored into a new cluster.
+      type: string
+      enum:
+        - restart-in-place
+        - save-and-rebuild
+    SurvivorView:
+      description: A surviving server whose data is kept.
+      type: object
+      properties:
+        name:
+          type: string
+        nodeId:
+          type: string
+        lastTerm:
+          $ref: "#/components/schemas/Count"
+        lastIndex:
+          $ref: "#/components/schemas/Count"
+      required:
+        - name
+        - nodeId
+        - lastTerm
+        - lastIndex
+      additionalProperties: false
+    LossStatement:
+      description: The data that a repair loses.
+      type: object
+      properties:
+        sentence:
+          type: string
+        atLeast:
+          description: A lower bound on the observed Raft entries that no surviving server
+            has.
+          $ref: "#/components/schemas/Count"
+        replicas:
+          description: "Maintenance operations: the replicas that the loss concerns, by
+            pod name."
+          type: array
+          items:
+            type: string
+        hasOtherCopy:
+          description: "Maintenance operations: whether other servers have a copy of the
+            lost data."
+          type: boolean
+        highest:
+          description: The most up-to-date log ever observed.
+          $ref: "#/components/schemas/RaftMark"
+        isSurvivorStale:
+          description: "Set if a later leader wrote entries that no surviving server has:
+            a later term was observed than that of the best survivor's last
+            entry. The approver accepts that separately."
+          type: boolean
+        openServices:
+          description: Names of the Services that cannot be blocked during a rebuild, so
+            writes through them are lost. Empty if no Service is known. Absent
+            if client traffic is blocked, or need not be.
+          type: array
+          items:
+            type: string
+        isForeignBackup:
+          description: Set if a restore uses a backup of another app or owner. The
+            approver confirms that separately.
+          type: boolean
+      required:
+        - sentence
+        - atLeast
+      additionalProperties: false
+    RepairStep:
+      description: One step of a repair.
+      type: object
+      properties:
+        sentence:
+          description: What the step does.
+          type: string
+        commands:
+          description: Shell commands that perform the step, ready to run.
+          type: array
+          items:
+            type: string
+        expects:
+          description: The expected result, to confirm before the next step.
+          type: string
+        isPointOfNoReturn:
+          description: The repair cannot be cancelled or rolled back once this step starts.
+          type: boolean
+        action:
+          description: The step as the plugin executes it. Absent if it must be run
+            manually.
+          $ref: "#/components/schemas/RepairAction"
+      required:
+        - sentence
+        - commands
+        - expects
+      additionalProperties: false
+    ObjectChange:
+      description: What happened, or in a dry run would happen, to one object.
+      type: object
+      properties:
+        object:
+          $ref: "#/components/schemas/ObjectRef"
+        change:
+          type: string
+          enum:
+            - created
+            - changed
+            - unchanged
+            - deleted
+            - kept
+        diff:
+          description: "A YAML diff: each line begins with `+`, `-` or a space. It never
+            contains the values of Secrets."
+          type: array
+          items:
+            type: string
+      required:
+        - object
+        - change
+        - diff
+      additionalProperties: false
+    RepairsView:
+      description: Response of `GET /apps/{cluster}/{namespace}/{name}/repairs`.
+      type: object
+      properties:
+        repairs:
+          description: Newest first.
+          type: array
+          items:
+            $ref: "#/components/schemas/RepairRun"
+        nextCursor:
+          description: Pass this as `cursor=` to get older repairs. Absent on the last page.
+          type: string
+        "off":
+          description: Why the caller cannot start a repair, and how to fix that. Absent
+            if the caller can.
+          type: string
+        isOffForAll:
+          description: Whether repairs of this app are disabled for everyone. Absent
+            without `off`.
+          type: boolean
+      required:
+        - repairs
+      additionalProperties: false
+    RepairRun:
+      description: An approved repair, as stored in the journal.
+      type: object
+      properties:
+        id:
+          type: string
+          format: uuid
+        ref:
+          $ref: "#/components/schemas/AppRef"
+        setUid:
+          description: UID of the StatefulSet.
+          type: string
+        request:
+          $ref: "#/components/schemas/RepairRequest"
+        plan:
+          description: The plan as it was approved.
+          $ref: "#/components/schemas/RepairPlan"
+        state:
+          $ref: "#/components/schemas/RepairState"
+        why:
+          description: How the repair ended, or what it is waiting for.
+          type: string
+        steps:
+          description: One for each step of the plan.
+          type: array
+          items:
+            $ref: "#/components/schemas/RepairStepRun"
+        approvedBy:
+          description: Entity ref of the user who approved it.
+          type: string
+        reason:
+          type: string
+        approvedAt:
+          $ref: "#/components/schemas/Instant"
+        endedAt:
+          $ref: "#/components/schemas/Instant"
+        isCancelled:
+          description: Whether cancellation was requested. It takes effect before the next
+            step.
+          type: boolean
+        safetyBackup:
+          description: ID of the backup that a restore took first. To undo the restore,
+            repeat its request with this backup.
+          type: string
+        isSafetyBackupFailed:
+          description: Set if a restore stopped because its safety backup failed.
+          type: boolean
+          const: true
+        isBackupRefused:
+          description: Set if a restore stopped because the backup failed verification or
+            Consul refused it.
+          type: boolean
+          const: true
+        changes:
+          description: What a restore changes, as compared just before its first write.
+          $ref: "#/components/schemas/RestoreChanges"
+        next:
+          description: "For an app's latest run, if it ended early: the operations that
+            finish it, roll it back or try it again."
+          type: array
+          items:
+            $ref: "#/components/schemas/RepairRequest"
+      required:
+        - id
+        - ref
+        - setUid
+        - request
+        - plan
+        - state
+        - steps
+        - approvedBy
+        - reason
+        - approvedAt
+        - isCancelled
+      additionalProperties: false
+    RepairPlan:
+      description: The prechecks and steps of a repair. Creating a plan changes nothing.
+      type: object
+      properties:
+        guards:
+          description: The applicable prechecks, in order.
+          type: array
+          items:
+            $ref: "#/components/schemas/GuardResult"
+        refusedBy:
+          description: "The first precheck that did not pass. The plan then has no steps,
+            unless it is a quorum repair that admission refuses: that keeps
+            steps to run manually."
+          $ref: "#/components/schemas/RepairGuard"
+        notChecked:
+          description: What the prechecks could not verify, one sentence each. It does not
+            refuse the plan.
+          type: array
+          items:
+            type: string
+        risks:
+          description: What the approver accepts with `acceptsRisks`. Absent if there are
+            none.
+          type: array
+          items:
+            $ref: "#/components/schemas/RepairRisk"
+        notes:
+          description: Expected effects that need no consent, such as downtime and cleared
+            scratch space.
+          type: array
+          items:
+            type: string
+        followUp:
+          description: What to do afterwards in the tool that deploys the app, in order.
+            The result repeats it.
+          type: array
+          items:
+            type: string
+        wait:
+          description: Set if the plan is refused only because time is missing.
+          $ref: "#/components/schemas/RepairWait"
+        strategy:
+          $ref: "#/components/schemas/RepairStrategy"
+        why:
+          description: Why this strategy or operation applies.
+          type: string
+        survivors:
+          description: The most up-to-date server first.
+          type: array
+          items:
+            $ref: "#/components/schemas/SurvivorView"
+        loss:
+          $ref: "#/components/schemas/LossStatement"
+        steps:
+          type: array
+          items:
+            $ref: "#/components/schemas/RepairStep"
+        untouched:
+          description: What the repair does not change.
+          type: array
+          items:
+            type: string
+        revision:
+          description: "`status.updateRevision` of the StatefulSet. Another revision
+            invalidates the plan."
+          type: string
+        nextOrdinal:
+          description: "If the plan adds replicas: the ordinal of the first."
+          $ref: "#/components/schemas/Count"
+        snapshotName:
+          description: "For `snapshot-volumes`: the name of the new set."
+          type: string
+        finishes:
+          description: "For `finish`: the stopped run whose steps it continues."
+          type: object
+          properties:
+            id:
+              type: string
+            request:
+              $ref: "#/components/schemas/RepairRequest"
+          required:
+            - id
+            - request
+          additionalProperties: false
+        leftOut:
+          description: Raft IDs of the excluded servers. The repair stops if one returns.
+          type: array
+          items:
+            type: string
+        changes:
+          description: "For `update`: the objects that change, with their diffs."
+          type: array
+          items:
+            $ref: "#/components/schemas/ObjectChange"
+        settings:
+          description: "For `update` without any settings: the current ones."
+          type: object
+        backup:
+          description: The backup that a restore uses.
+          $ref: "#/components/schemas/PlannedBackup"
+        madeAt:
+          $ref: "#/components/schemas/Instant"
+        expiresAt:
+          description: When the plan expires, because its names, addresses and IDs may
+            have changed.
+          $ref: "#/components/schemas/Instant"
+      required:
+        - guards
+        - survivors
+        - steps
+        - untouched
+        - madeAt
+        - expiresAt
+      additionalProperties: false
+    RepairState:
+      description: >-
+        The state of a repair.
+
+
+        - `running`: a backend is executing it, or will resume it shortly.
+
+        - `done`: the plan is complete. `why` lists anything that was not
+        verified, with the commands to verify it.
+
+        - `stopped`: it failed or was cancelled early. A quorum repair is rolled
+        back; for a maintenance operation, `why` lists the changes that remain.
+
+        - `needs-person`: an operator must continue; `why` names the step.
+      type: string
+      enum:
+        - running
+        - done
+        - stopped
+        - needs-person
+    RepairStepRun:
+      description: The progress of one step.
+      type: object
+      properties:
+        startedAt:
+          description: When the intent was journaled, before anything was changed. ISO 8601.
+          $ref: "#/components/schemas/Instant"
+        endedAt:
+          $ref: "#/components/schemas/Instant"
+        outcome:
+          description: "`unfinished`: the repair continues, and the last note describes
+            what an operator must finish."
+          type: string
+          enum:
+            - done
+            - failed
+            - unfinished
+        notes:
+          description: Oldest first.
+          type: array
+          items:
+            $ref: "#/components/schemas/RepairNote"
+      required:
+        - notes
+      additionalProperties: false
+    RepairNote:
+      description: An observation or action recorded during a step.
+      type: object
+      properties:
+        at:
+          $ref: "#/components/schemas/Instant"
+        text:
+          description: For display only; the wording may change.
+          type: string
+        output:
+          description: What a container printed. Only callers who may read the app's logs
+            get it.
+          type: string
+        code:
+          description: >-
+            Set on notes that later decisions depend on.
+
+
+            - `peers-staged`: every surviving server has the same `peers.json`.
+
+            - `peers-unstaged`: no server read its `peers.json`, and removal has
+            begun.
+
+            - `restore-verified`: every server has the restored data.
+
+            - `interrupted`: the backend crashed or lost its lock during the
+            step.
+
+            - `safety-backup-taken`, `safety-backup-failed`: the result of the
+            backup before a restore.
+
+            - `restore-compared`: the backup was compared with the cluster just
+            before the restore.
+
+            - `keys-held`: a restore of selected keys left locked keys alone.
+
+            - `clients-unknown`: after a restore into new servers, client agents
+            may lack a server.
+
+            - `token-rejected`: Consul no longer accepts the `repairToken` after
+            a restore.
+
+            - `restore-sent`: a backup is about to be sent to Consul.
+
+            - `restore-abandoned`: the restore did not take effect and is not
+            retried.
+
+            - `backup-refused`: the backup failed verification, or Consul
+            refused it.
+
+            - `retrying`: an attempt did not finish the step, and is repeated.
+
+            - `obstacle`: while this is its last note, the step cannot continue
+            without an operator.
+
+            - `pods-lost`: pods were deleted while their StatefulSet was
+            recreated.
+          type: string
+        isLoss:
+          description: Set if the note describes data that the step loses.
+          type: boolean
+          const: true
+        version:
+          description: The Consul version that the image of an upgrade reported.
+          type: string
+        backup:
+          description: The ID of the backup that the step took.
+          type: string
+        index:
+          description: "With `restore-sent`: the highest Raft index that the cluster was
+            known to have committed."
+          type: integer
+        incoming:
+          description: The volume that `restore-volumes` gives a PVC, and its reclaim
+            policy before the restore.
+          type: object
+          properties:
+            claim:
+              type: string
+            volume:
+              type: string
+            policy:
+              type: string
+          required:
+            - claim
+            - volume
+            - policy
+          additionalProperties: false
+      required:
+        - at
+        - text
+      additionalProperties: false
+    RestoreChanges:
+      description: What a restore changes in Consul's state.
+      type: object
+      properties:
+        warnings:
+          description: The most dangerous first.
+          type: array
+          items:
+            $ref: "#/components/schemas/RestoreWarning"
+        keys:
+          description: Without the locked keys that a restore of selected keys leaves alone.
+          $ref: "#/components/schemas/ChangeTotals"
+        records:
+          description: The types besides keys that differ. Empty for a restore of selected
+            keys.
+          type: array
+          items:
+            $ref: "#/components/schemas/RecordChanges"
+        areNamesHidden:
+          description: Set if the caller may neither restore nor download the backup, and
+            so gets only counts.
+          type: boolean
+          const: true
+      required:
+        - warnings
+        - keys
+        - records
+      additionalProperties: false
+    RestoreWarning:
+      description: >-
+        A consequence of a restore that needs attention.
+
+
+        - `vault`: Vault stores its data in the keys that are restored.
+
+        - `access-returns`: deleted or changed tokens, policies, roles, auth
+        methods or binding rules come back.
+
+        - `access-ends`: such records are deleted.
+
+        - `services-vanish`: service instances leave the catalog.
+
+        - `locks-change`: keys get another lock holder, or none.
+
+        - `auth-methods`: components that log in only at startup need a restart.
+
+        - `held-keys`: a restore of selected keys leaves these locked keys
+        alone.
+
+        - `prefix-siblings`: the prefix also matches keys outside the folder of
+        that name.
+      type: object
+      properties:
+        code:
+          type: string
+          enum:
+            - vault
+            - access-returns
+            - access-ends
+            - services-vanish
+            - locks-change
+            - auth-methods
+            - held-keys
+            - prefix-siblings
+        message:
+          description: The consequence and what to do. It names no record.
+          type: string
+        count:
+          description: The number of records concerned.
+          $ref: "#/components/schemas/Count"
+        names:
+          description: The first of these records. Absent if the caller may not see names.
+          type: array
+          items:
+            type: string
+          maxItems: 100
+      required:
+        - code
+        - message
+        - count
+      additionalProperties: false
+    RecordChanges:
+      description: What a restore does to the records of one type.
+      type: object
+      properties:
+        type:
+          description: As in `SnapshotCounts`, such as `tokens` or `services`.
+          type: string
+          example: tokens
+        title:
+          description: The type's name for display.
+          type: string
+        totals:
+          $ref: "#/components/schemas/ChangeTotals"
+        items:
+          description: The first records of each kind of change that have a name. Never
+            holds a secret. Absent if the caller may not see names.
+          type: array
+          items:
+            type: object
+            properties:
+              name:
+                type: string
+              change:
+                type: string
+                enum:
+                  - added
+                  - changed
+                  - removed
+            required:
+              - name
+              - change
+            additionalProperties: false
+      required:
+        - type
+        - title
+        - totals
+      additionalProperties: false
+    RepairBackupsView:
+      description: Response of `GET
+        /apps/{cluster}/{namespace}/{name}/repairs/{id}/backups`.
+      type: object
+      properties:
+        backups:
+          description: Sorted by name. Kept for a week, or for as long as the repair needs
+            an operator.
+          type: array
+          items:
+            $ref: "#/components/schemas/RepairBackup"
+        "off":
+          description: Why the caller cannot download them, and how to fix that. Absent if
+            the caller can.
+          type: string
+      required:
+        - backups
+      additionalProperties: false
+    RepairBackup:
+      description: A file that a repair saved before it changed anything.
+      type: object
+      properties:
+        name:
+          type: string
+          maxLength: 300
+        bytes:
+          $ref: "#/components/schemas/Count"
+        sha256:
+          description: Hexadecimal.
+          type: string
+          pattern: ^[0-9a-f]{64}$
+      required:
+        - name
+        - bytes
+        - sha256
+      additionalProperties: false
+    BackupsView:
+      description: Response of `GET /apps/{cluster}/{namespace}/{name}/backups`.
+      type: object
+      properties:
+        items:
+          description: Newest first.
+          type: array
+          items:
+            $ref: "#/components/schemas/BackupView"
+        runs:
+          description: Recent attempts, newest first.
+          type: array
+          items:
+            $ref: "#/components/schemas/BackupRun"
+        status:
+          $ref: "#/components/schemas/BackupStatus"
+        disabled:
+          description: Why backups are disabled for this app. Absent if they are enabled.
+          type: string
+        schedule:
+          type: object
+          properties:
+            text:
+              description: The cron expression or interval, as configured.
+              type: string
+            source:
+              type: string
+              enum:
+                - annotation
+                - config
+            nextAt:
+              $ref: "#/components/schemas/Instant"
+            error:
+              description: Why the schedule is invalid.
+              type: string
+          required:
+            - text
+            - source
+          additionalProperties: false
+        warnings:
+          description: Problems that put backups at risk, such as a directory that backend
+            replicas do not share.
+          type: array
+          items:
+            type: string
+        denied:
+          description: For each operation that the caller cannot perform, the reason.
+          type: object
+          properties:
+            create:
+              type: string
+            upload:
+              type: string
+            download:
+              type: string
+            restore:
+              type: string
+            rehearse:
+              type: string
+          additionalProperties: false
+        recovery:
+          description: Set while the app has lost its data and a backup from before the
+            loss exists.
+          type: object
+          properties:
+            backupId:
+              type: string
+            lostAt:
+              description: When the loss was detected. Writes between the backup and this
+                timestamp are lost.
+              $ref: "#/components/schemas/Instant"
+            message:
+              description: How much a restore of that backup does not bring back.
+              type: string
+          required:
+            - backupId
+            - lostAt
+            - message
+          additionalProperties: false
+      required:
+        - items
+        - runs
+        - status
+        - warnings
+        - denied
+      additionalProperties: false
+    BackupView:
+      description: A verified backup, as the API lists it.
+      type: object
+      properties:
+        format:
+          description: Version of the manifest and of the file layout in the store.
+          type: number
+          const: 1
+        id:
+          description: Unique in the store, and safe in URLs and file names.
+          type: string
+        app:
+          $ref: "#/components/schemas/AppRef"
+        setUid:
+          description: UID of the StatefulSet. A recreated StatefulSet has another UID.
+          type: string
+        owners:
+          description: Entity references of the app's owners when the backup was taken.
+          type: array
+          items:
+            type: string
+        trigger:
+          $ref: "#/components/schemas/BackupTrigger"
+        createdBy:
+          description: The user who requested it. Absent for automatic backups.
+          type: string
+        createdAt:
+          description: When the snapshot was taken. Order backups by this, because a
+            restore changes the Raft index.
+          $ref: "#/components/schemas/Instant"
+        uploadedAt:
+          description: When an upload arrived, if its snapshot states its own time. For an
+            upload without this field, `createdAt` is the time of the upload,
+            and the age of the data is unknown.
+          $ref: "#/components/schemas/Instant"
+        verifiedAt:
+          description: When the stored file was read back and verified.
+          $ref: "#/components/schemas/Instant"
+        consul:
+          type: object
+          properties:
+            index:
+              description: Raft index and term of the snapshot.
+              $ref: "#/components/schemas/Count"
+            term:
+              $ref: "#/components/schemas/Count"
+            version:
+              description: The snapshot does not contain these three, so an upload has none of
+                them.
+              type: string
+            edition:
+              type: string
+              enum:
+                - community
+                - enterprise
+            datacenter:
+              type: string
+            acl:
+              description: Whether the cluster had ACLs enabled. Absent if unknown.
+              type: boolean
+            nodeIds:
+              description: Raft node IDs of the servers, which tell a new cluster from the one
+                before it.
+              type: array
+              items:
+                type: string
+          required:
+            - index
+            - term
+          additionalProperties: false
+        snapshot:
+          description: The snapshot as Consul wrote it.
+          type: object
+          properties:
+            bytes:
+              $ref: "#/components/schemas/Count"
+            sha256:
+              type: string
+            stateBytes:
+              description: The size of the unpacked state. Absent in backups from 0.3.0 and
+                earlier.
+              $ref: "#/components/schemas/Count"
+          required:
+            - bytes
+            - sha256
+          additionalProperties: false
+        file:
+          description: The stored file, and the age recipient (public key) that it is
+            encrypted to.
+          type: object
+          properties:
+            bytes:
+              $ref: "#/components/schemas/Count"
+            sha256:
+              type: string
+            recipient:
+              type: string
+          required:
+            - bytes
+            - sha256
+            - recipient
+          additionalProperties: false
+        counts:
+          description: Absent if the records could not be counted.
+          $ref: "#/components/schemas/SnapshotCounts"
+        afterLossAt:
+          description: When the cluster was found to have lost its data, if the backup was
+            taken after that loss and before a restore. Such a backup is not
+            offered to recover from the loss, and never displaces a backup from
+            before it.
+          $ref: "#/components/schemas/Instant"
+        beforeDrop:
+          description: "Set on the first backup after a sharp drop in keys: the last
+            backup from before the drop."
+          type: object
+          properties:
+            id:
+              type: string
+            createdAt:
+              $ref: "#/components/schemas/Instant"
+            keys:
+              $ref: "#/components/schemas/Count"
+          required:
+            - id
+            - createdAt
+            - keys
+          additionalProperties: false
+        rehearsal:
+          description: The latest rehearsal of this backup.
+          $ref: "#/components/schemas/Rehearsal"
+        isForeign:
+          description: Set if the backup is of an earlier StatefulSet with another owner.
+            Using it requires the download permission on its source, and
+            confirmation.
+          type: boolean
+      additionalProperties: false
+      required:
+        - app
+        - consul
+        - createdAt
+        - file
+        - format
+        - id
+        - owners
+        - setUid
+        - snapshot
+        - trigger
+        - verifiedAt
+    BackupTrigger:
+      description: >-
+        Why a backup was taken.
+
+
+        - `quorum-lost`: from a surviving server, without a leader. It can lack
+        the last writes.
+
+        - `safety`: just before a restore, so that the restore can be undone.
+
+        - `upload`: a file from `consul snapshot save` that a user uploaded.
+      type: string
+      enum:
+        - manual
+        - schedule
+        - after-repair
+        - quorum-lost
+        - safety
+        - upload
+    SnapshotCounts:
+      description: Number of records in a snapshot by type, such as `keys`, `tokens`,
+        `policies` and `configEntries`.
+      type: object
+      additionalProperties:
+        $ref: "#/components/schemas/Count"
+    Rehearsal:
+      description: A trial restore of a backup into a scratch pod.
+      type: object
+      properties:
+        id:
+          type: string
+        backupId:
+          type: string
+        state:
+          type: string
+          enum:
+            - running
+            - passed
+            - failed
+        startedAt:
+          $ref: "#/components/schemas/Instant"
+        startedBy:
+          description: The user who requested it. Absent for scheduled rehearsals.
+          type: string
+        finishedAt:
+          $ref: "#/components/schemas/Instant"
+        restoreMs:
+          description: How long Consul took to restore the snapshot.
+          type: number
+          minimum: 0
+        counts:
+          description: Records in the scratch pod after the restore.
+          $ref: "#/components/schemas/SnapshotCounts"
+        error:
+          description: Why it failed.
+          type: string
+      required:
+        - id
+        - backupId
+        - state
+        - startedAt
+      additionalProperties: false
+    BackupRun:
+      description: One attempt to take a backup.
+      type: object
+      properties:
+        id:
+          type: string
+          format: uuid
+        trigger:
+          $ref: "#/components/schemas/BackupTrigger"
+        state:
+          type: string
+          enum:
+            - running
+            - succeeded
+            - failed
+        startedAt:
+          $ref: "#/components/schemas/Instant"
+        finishedAt:
+          $ref: "#/components/schemas/Instant"
+        backupId:
+          description: Set once it has succeeded.
+          type: string
+        bytes:
+          $ref: "#/components/schemas/Count"
+        error:
+          description: The problem, its cause and the fix.
+          type: string
+      required:
+        - id
+        - trigger
+        - state
+        - startedAt
+      additionalProperties: false
+    BackupStatus:
+      description: The state of an app's backups, for the status line, the card and
+        the fleet page.
+      type: object
+      properties:
+        state:
+          description: "`failed`: the latest attempt failed. `overdue`: a scheduled backup
+            is missing. `none`: no backup yet."
+          type: string
+          enum:
+            - ok
+            - failed
+            - overdue
+            - none
+        lastAt:
+          description: When the newest verified backup was taken.
+          $ref: "#/components/schemas/Instant"
+        missingData:
+          description: Set while an earlier backup holds data that the cluster lacks.
+          type: object
+          properties:
+            reason:
+              description: >-
+                - `KeysDropped`: a backup has far fewer keys than the backup
+                before it.
+
+                - `Recreated`: the StatefulSet was recreated without its data.
+              type: string
+              enum:
+                - KeysDropped
+                - Recreated
+            since:
+              description: When the drop was found, or the StatefulSet was created.
+              $ref: "#/components/schemas/Instant"
+            message:
+              type: string
+            backupId:
+              description: The backup that holds the data. For `Recreated`, only in the list
+                of backups, if the caller may use that backup.
+              type: string
+          required:
+            - reason
+            - since
+            - message
+          additionalProperties: false
+      required:
+        - state
+      additionalProperties: false
+    BackupDiff:
+      description: "Response of `GET
+        /apps/{cluster}/{namespace}/{name}/backups/{id}/diff`: the effect of a
+        restore on the live cluster."
+      type: object
+      properties:
+        backupId:
+          type: string
+        asOf:
+          description: When the live keys were read.
+          $ref: "#/components/schemas/Instant"
+        totals:
+          type: object
+          properties:
+            added:
+              $ref: "#/components/schemas/Count"
+            changed:
+              $ref: "#/components/schemas/Count"
+            removed:
+              $ref: "#/components/schemas/Count"
+            unchanged:
+              $ref: "#/components/schemas/Count"
+          required:
+            - added
+            - changed
+            - removed
+            - unchanged
+          additionalProperties: false
+        items:
+          description: Sorted by key, and cut at a limit. `totals` counts all keys.
+          type: array
+          items:
+            $ref: "#/components/schemas/KeyChange"
+        isTruncated:
+          type: boolean
+        counts:
+          description: Records of every type in the backup and in the live cluster.
+          type: object
+          properties:
+            backup:
+              $ref: "#/components/schemas/SnapshotCounts"
+            live:
+              $ref: "#/components/schemas/SnapshotCounts"
+          required:
+            - backup
+            - live
+          additionalProperties: false
+        changes:
+          description: Warnings, and the changes to records besides keys.
+          $ref: "#/components/schemas/RestoreChanges"
+      required:
+        - backupId
+        - asOf
+        - totals
+        - items
+        - isTruncated
+        - counts
+      additionalProperties: false
+    KeyChange:
+      description: One key that a restore would add, change or remove.
+      type: object
+      properties:
+        key:
+          type: string
+        change:
+          type: string
+          enum:
+            - added
+            - changed
+            - removed
+        values:
+          description: Base64, and cut at a limit. Only on request, with the download
+            permission.
+          type: object
+          properties:
+            backup:
+              type: string
+            live:
+              type: string
+            isTruncated:
+              type: boolean
+          additionalProperties: false
+      required:
+        - key
+        - change
+      additionalProperties: false
+    ClusterForecastView:
+      description: Response of `POST /forecast`.
+      type: object
+      properties:
+        partial:
+          description: Whether StatefulSets may be missing, or their data may be outdated.
+          type: boolean
+        problems:
+          description: Why the answer is partial, one sentence each.
+          type: array
+          items:
+            type: string
+        notCovered:
+          description: What no answer covers.
+          type: string
+        asOf:
+          description: When the data was current, ISO 8601.
+          $ref: "#/components/schemas/Instant"
+        outcome:
+          description: The worst outcome of any app. At best `unknown` if the cluster's
+            data is outdated.
+          $ref: "#/components/schemas/ForecastOutcome"
+        counts:
+          description: The number of apps by outcome, across all pages.
+          type: object
+          properties:
+            unaffected:
+              $ref: "#/components/schemas/Count"
+            continues:
+              $ref: "#/components/schemas/Count"
+            interrupted:
+              $ref: "#/components/schemas/Count"
+            reduced:
+              $ref: "#/components/schemas/Count"
+            at-risk:
+              $ref: "#/components/schemas/Count"
+            blocked:
+              $ref: "#/components/schemas/Count"
+            unknown:
+              $ref: "#/components/schemas/Count"
+            quorum-lost:
+              $ref: "#/components/schemas/Count"
+            data-lost:
+              $ref: "#/components/schemas/Count"
+          required:
+            - unaffected
+            - continues
+            - interrupted
+            - reduced
+            - at-risk
+            - blocked
+            - unknown
+            - quorum-lost
+            - data-lost
+          additionalProperties: false
+        unhealthy:
+          description: The number of affected apps that are not healthy now.
+          $ref: "#/components/schemas/Count"
+        total:
+          $ref: "#/components/schemas/Count"
+        items:
+          description: Worst first.
+          type: array
+          items:
+            $ref: "#/components/schemas/AppForecast"
+        nextCursor:
+          type: string
+        gate:
+          description: Whether a pipeline may go ahead, should ask again, or requires an
+            operator. It covers all pages.
+          type: object
+          properties:
+            decision:
+              type: string
+              enum:
+                - proceed
+                - wait
+                - stop
+            findings:
+              type: array
+              items:
+                type: string
+          required:
+            - decision
+            - findings
+          additionalProperties: false
+      required:
+        - asOf
+        - counts
+        - items
+        - notCovered
+        - outcome
+        - partial
+        - problems
+        - total
+        - unhealthy
+      additionalProperties: false
+    ForecastOutcome:
+      description: From best to worst.
+      type: string
+      enum:
+        - unaffected
+        - continues
+        - interrupted
+        - reduced
+        - at-risk
+        - blocked
+        - unknown
+        - quorum-lost
+        - data-lost
+    AppForecast:
+      description: One app in the forecast for a cluster.
+      type: object
+      properties:
+        outcome:
+          $ref: "#/components/schemas/ForecastOutcome"
+        sentence:
+          description: A summary of the result.
+          type: string
+        staysAvailable:
+          description: "With `interrupted`: set if other replicas serve throughout."
+          type: boolean
+          const: true
+        staysDown:
+          description: Set if the outcome is `reduced`, and no replica is left to serve.
+          type: boolean
+          const: true
+        details:
+          description: The whole answer, if `sentence` is its summary.
+          type: string
+        id:
+          description: "`cluster/namespace/name`."
+          type: string
+        owners:
+          description: Entity references. Empty if the app has no owner.
+          type: array
+          items:
+            type: string
+        state:
+          description: The app's state now.
+          $ref: "#/components/schemas/HealthState"
+      required:
+        - id
+        - outcome
+        - owners
+        - sentence
+        - state
+      additionalProperties: false
+    NodesView:
+      description: Response of `GET /nodes`.
+      type: object
+      properties:
+        partial:
+          description: Whether StatefulSets may be missing, or their data may be outdated.
+          type: boolean
+        problems:
+          description: Why the answer is partial, one sentence each.
+          type: array
+          items:
+            type: string
+        notCovered:
+          description: What no answer covers.
+          type: string
+        asOf:
+          description: When the data was current, ISO 8601.
+          $ref: "#/components/schemas/Instant"
+        items:
+          description: By zone, then by name.
+          type: array
+          items:
+            $ref: "#/components/schemas/NodeSummary"
+      required:
+        - asOf
+        - items
+        - notCovered
+        - partial
+        - problems
+      additionalProperties: false
+    NodeSummary:
+      description: A node with the replicas that it runs.
+      type: object
+      properties:
+        name:
+          type: string
+        zone:
+          type: string
+        condition:
+          description: Absent if the node is ready and schedulable.
+          type: string
+          enum:
+            - NotReady
+            - SchedulingDisabled
+        replicas:
+          type: array
+          items:
+            type: object
+            properties:
+              app:
+                description: "`cluster/namespace/name` of its app."
+                type: string
+              name:
+                type: string
+              role:
+                type: string
+                enum:
+                  - leader
+                  - primary
+            required:
+              - app
+              - name
+            additionalProperties: false
+        drain:
+          description: The worst outcome of draining it.
+          $ref: "#/components/schemas/ForecastOutcome"
+      required:
+        - name
+        - replicas
+        - drain
+      additionalProperties: false
+    ForecastView:
+      description: Response of `POST /apps/{cluster}/{namespace}/{name}/forecast`.
+      type: object
+      properties:
+        outcome:
+          $ref: "#/components/schemas/ForecastOutcome"
+        sentence:
+          description: A summary of the result.
+          type: string
+        verdict:
+          description: The reason code that the app would then have. Absent if unknown.
+          type: string
+        staysAvailable:
+          description: "With `interrupted`: set if other replicas serve throughout."
+          type: boolean
+          const: true
+        staysDown:
+          description: Set if the outcome is `reduced`, and no replica is left to serve.
+          type: boolean
+          const: true
+        summary:
+          description: At most three sentences of a longer `sentence`.
+          type: string
+        steps:
+          description: In chronological order. Empty if nothing happens.
+          type: array
+          items:
+            $ref: "#/components/schemas/ForecastStep"
+        notKnown:
+          description: What is unknown, one sentence each. The steps assume the worst case.
+          type: array
+          items:
+            type: string
+        question:
+          $ref: "#/components/schemas/ForecastQuestion"
+        notChecked:
+          description: What the forecast takes for granted, one sentence each.
+          type: array
+          items:
+            type: string
+        asOf:
+          description: When the data was current, ISO 8601.
+          $ref: "#/components/schemas/Instant"
+      required:
+        - asOf
+        - notKnown
+        - outcome
+        - question
+        - sentence
+        - steps
+      additionalProperties: false
+    ForecastStep:
+      description: One step of a scenario, and the state of the app after it.
+      type: object
+      properties:
+        identities:
+          description: Names of the affected replicas.
+          type: array
+          items:
+            type: string
+        sentence:
+          type: string
+        seconds:
+          description: The typical range of its duration, in seconds. Absent if it is
+            immediate or unknown.
+          type: array
+          minItems: 2
+          items:
+            type: number
+            minimum: 0
+          maxItems: 2
+        quorum:
+          description: The quorum after the step. Absent if unknown, and for apps without
+            one.
+          $ref: "#/components/schemas/QuorumView"
+        writes:
+          description: Whether writes continue during the step. Absent for apps without a
+            quorum.
+          type: string
+          enum:
+            - "yes"
+            - "no"
+            - unknown
+        lost:
+          description: What would be lost permanently, one sentence each.
+          type: array
+          items:
+            type: string
+        blockers:
+          description: What blocks the step, and how to unblock it.
+          type: array
+          items:
+            $ref: "#/components/schemas/ForecastBlocker"
+      required:
+        - identities
+        - sentence
+        - lost
+        - blockers
+      additionalProperties: false
+    QuorumView:
+      description: The quorum of a Consul cluster, or of an app with a member health
+        provider.
+      type: object
+      properties:
+        leader:
+          description: Name of the leader as the servers agree on it. Absent if there is
+            none.
+          type: string
+        voters:
+          description: The number of voters in the Raft configuration. This and the next
+            two fields are absent if unknown.
+          $ref: "#/components/schemas/Count"
+        aliveVoters:
+          description: Voters that are alive and follow the leader, if there is a leader.
+          $ref: "#/components/schemas/Count"
+        needed:
+          description: Voters that must be alive for writes.
+          $ref: "#/components/schemas/Count"
+        canLose:
+          description: How many more server failures are tolerated before writes stop.
+            Absent if unknown.
+          $ref: "#/components/schemas/Count"
+        sentence:
+          description: For example "Can tolerate 1 more server failure."
+          type: string
+      required:
+        - sentence
+      additionalProperties: false
+    ForecastBlocker:
+      description: Something that blocks a step of a scenario.
+      type: object
+      properties:
+        reason:
+          type: string
+          enum:
+            - DisruptionBudget
+            - AntiAffinity
+            - PinnedVolume
+            - NoNode
+            - NodeLost
+            - EmptyDir
+            - OrderedReady
+            - NotReady
+            - OnDelete
+            - Partition
+        object:
+          description: "`Kind/name` of the blocking object."
+          type: string
+        sentence:
+          description: What is blocked, and how to unblock it.
+          type: string
+      required:
+        - reason
+        - object
+        - sentence
+      additionalProperties: false
+    DrainOrderView:
+      description: Response of `GET /apps/{cluster}/{namespace}/{name}/drain-order`.
+      type: object
+      properties:
+        sentence:
+          description: What to watch for during the drains.
+          type: string
+        nodes:
+          description: The nodes that run pods of the app, in drain order.
+          type: array
+          items:
+            $ref: "#/components/schemas/DrainStep"
+        otherNodes:
+          description: The number of other nodes, which can be drained at any time. Absent
+            without permission to list nodes.
+          $ref: "#/components/schemas/Count"
+        asOf:
+          description: When the data was current, ISO 8601.
+          $ref: "#/components/schemas/Instant"
+      required:
+        - asOf
+        - nodes
+        - sentence
+      additionalProperties: false
+    DrainStep:
+      description: One node to drain, with what that would do to the app.
+      type: object
+      properties:
+        node:
+          type: string
+        zone:
+          type: string
+        identities:
+          description: Names of the replicas on the node.
+          type: array
+          items:
+            type: string
+        leads:
+          description: Whether the leader is among them.
+          type: boolean
+        forecast:
+          $ref: "#/components/schemas/Forecast"
+      required:
+        - node
+        - identities
+        - leads
+        - forecast
+      additionalProperties: false
+    Forecast:
+      description: The predicted result of a scenario, based on the current state.
+      type: object
+      properties:
+        outcome:
+          $ref: "#/components/schemas/ForecastOutcome"
+        sentence:
+          description: A summary of the result.
+          type: string
+        verdict:
+          description: The reason code that the app would then have. Absent if unknown.
+          type: string
+        staysAvailable:
+          description: "With `interrupted`: set if other replicas serve throughout."
+          type: boolean
+          const: true
+        staysDown:
+          description: Set if the outcome is `reduced`, and no replica is left to serve.
+          type: boolean
+          const: true
+        summary:
+          description: At most three sentences of a longer `sentence`.
+          type: string
+        steps:
+          description: In chronological order. Empty if nothing happens.
+          type: array
+          items:
+            $ref: "#/components/schemas/ForecastStep"
+        notKnown:
+          description: What is unknown, one sentence each. The steps assume the worst case.
+          type: array
+          items:
+            type: string
+      required:
+        - outcome
+        - sentence
+        - steps
+        - notKnown
+      additionalProperties: false
+    RecoveryCheckView:
+      description: Response of `/apps/{cluster}/{namespace}/{name}/recovery-check`.
+      type: object
+      properties:
+        check:
+          description: The last run. Absent if there was none.
+          $ref: "#/components/schemas/RecoveryCheck"
+        skipped:
+          description: Why the check cannot run now.
+          type: string
+        asOf:
+          description: ISO 8601.
+          $ref: "#/components/schemas/Instant"
+      required:
+        - asOf
+      additionalProperties: false
+    RecoveryCheck:
+      description: One run of the recovery check.
+      type: object
+      properties:
+        checkedAt:
+          description: ISO 8601.
+          $ref: "#/components/schemas/Instant"
+        scenarios:
+          type: array
+          items:
+            $ref: "#/components/schemas/RecoveryResult"
+        podRejection:
+          description: The API server's message, if it rejected a replica's next pod in a
+            dry run.
+          type: string
+      required:
+        - checkedAt
+        - scenarios
+      additionalProperties: false
+    RecoveryResult:
+      description: Whether one recovery would be refused.
+      type: object
+      properties:
+        scenario:
+          $ref: "#/components/schemas/RecoveryScenario"
+        outcome:
+          description: "`passed` means only that no obstacle was found."
+          type: string
+          enum:
+            - passed
+            - blocked
+            - not-checked
+        obstacle:
+          description: The cause and its fix. With `not-checked`, a rule that may block
+            the recovery.
+          type: string
+        notChecked:
+          description: What the check left out, one sentence each.
+          type: array
+          items:
+            type: string
+        isUnanswered:
+          description: Set if the cluster did not answer every request.
+          type: boolean
+          const: true
+      required:
+        - scenario
+        - outcome
+        - notChecked
+      additionalProperties: false
+    RecoveryScenario:
+      description: |-
+        A recovery that is checked while the app is healthy.
+
+        - `majority-lost`: the quorum repair of a Consul cluster.
+        - `all-lost`: a new Consul cluster, and the restore of a backup into it.
+        - `restore-volumes`: the restore of the app's volume snapshots.
+      type: string
+      enum:
+        - majority-lost
+        - all-lost
+        - restore-volumes
+    LogsView:
+      description: "Response of `GET /apps/{cluster}/{namespace}/{name}/logs`: the
+        latest lines of all containers, sorted by time."
+      type: object
+      properties:
+        revision:
+          description: Pass this as `after` to continue with the stream.
+          $ref: "#/components/schemas/Count"
+        sources:
+          type: array
+          items:
+            $ref: "#/components/schemas/LogSourceView"
+        entries:
+          type: array
+          items:
+            $ref: "#/components/schemas/LogEntry"
+      required:
+        - revision
+        - sources
+        - entries
+      additionalProperties: false
+    LogSourceView:
+      description: A container whose log is read.
+      type: object
+      properties:
+        pod:
+          type: string
+        container:
+          type: string
+        state:
+          type: string
+          enum:
+            - opening
+            - open
+            - ended
+            - failed
+        message:
+          description: "With `failed`: why the log cannot be read, and how to fix that."
+          type: string
+      required:
+        - pod
+        - container
+        - state
+      additionalProperties: false
+    LogEntry:
+      description: One log line of a container, or a note that the container started
+        or stopped.
+      type: object
+      properties:
+        time:
+          description: ISO 8601 in UTC with nanoseconds, by the clock of the pod's node.
+            The length is fixed, so timestamps sort as strings.
+          type: string
+          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}Z$
+        pod:
+          type: string
+        container:
+          type: string
+        text:
+          description: "The line without terminal sequences and control characters,
+            truncated to 4096 characters with `…`. For a note: why the container
+            stopped, if known."
+          type: string
+          maxLength: 4096
+        note:
+          description: Marks a container start or exit. Absent for a log line.
+          type: string
+          enum:
+            - started
+            - ended
+      required:
+        - time
+        - pod
+        - container
+        - text
+      additionalProperties: false
+    ConsulMembersView:
+      description: Response of `GET /apps/{cluster}/{namespace}/{name}/consul-members`.
+      type: object
+      properties:
+        text:
+          description: What `consul members` prints in one of the pods.
+          type: string
+        pod:
+          description: The pod in which the command ran.
+          type: string
+      required:
+        - text
+        - pod
+      additionalProperties: false
+    ConsulVotersView:
+      description: Response of `GET /apps/{cluster}/{namespace}/{name}/consul-voters`.
+      type: object
+      properties:
+        voters:
+          description: Names of the voters, from `consul operator raft list-peers` in one
+            of the pods. Consul reports a voter without a name as `(unknown)`.
+          type: array
+          items:
+            type: string
+        pod:
+          description: The pod in which the command ran.
+          type: string
+      required:
+        - voters
+        - pod
+      additionalProperties: false
+    DeleteAppResult:
+      type: object
+      properties:
+        dryRun:
+          type: boolean
+        outcome:
+          type: string
+          enum:
+            - done
+            - failed
+        loss:
+          description: Which data the deletion destroys. Absent if it destroys none.
+          type: string
+        followUp:
+          description: What to do afterwards in the tool that deploys the app, in order.
+          type: array
+          items:
+            type: string
+        changes:
+          description: Deleted and kept objects, always including PVCs and Secrets.
+          type: array
+          items:
+            $ref: "#/components/schemas/ObjectChange"
+        failure:
+          $ref: "#/components/schemas/WriteFailure"
+      required:
+        - dryRun
+        - outcome
+        - changes
+      additionalProperties: false
+    ActivityView:
+      description: "Response of `GET /activity`: the operations of all apps."
+      type: object
+      properties:
+        items:
+          description: Newest first.
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            properties:
+              repair:
+                description: The operation's name in the API.
+                type: string
+              title:
+                description: The request as a phrase, such as "Scale to 5 replicas".
+                type: string
+              id:
+                type: string
+                format: uuid
+              ref:
+                $ref: "#/components/schemas/AppRef"
+              state:
+                $ref: "#/components/schemas/RepairState"
+              why:
+                description: How the repair ended, or what it is waiting for.
+                type: string
+              approvedBy:
+                description: Entity ref of the user who approved it.
+                type: string
+              reason:
+                type: string
+              approvedAt:
+                $ref: "#/components/schemas/Instant"
+              endedAt:
+                $ref: "#/components/schemas/Instant"
+            required:
+              - approvedAt
+              - approvedBy
+              - id
+              - reason
+              - ref
+              - repair
+              - state
+              - title
+        nextCursor:
+          description: Pass this as `cursor=` to get older operations. Absent on the last
+            page.
+          type: string
+      required:
+        - items
+      additionalProperties: false
+    AccessView:
+      description: Response of `GET /access`.
+      type: object
+      properties:
+        permissions:
+          description: The names of the caller's permissions on the app or, without an
+            app, on all apps.
+          type: array
+          items:
+            type: string
+        ownersFrom:
+          description: Where the app's owners come from, if its StatefulSet names none
+            itself.
+          type: string
+          enum:
+            - namespace
+            - kubernetes-id
+        isCreator:
+          description: Set if the caller created the app, and so may change it without the
+            permission to delete it.
+          type: boolean
+          const: true
+        whyUnowned:
+          description: Why the app has no owner, as a clause. Absent if it has one.
+          type: string
+      required:
+        - permissions
+      additionalProperties: false
+    SetupView:
+      description: The result of one run of the setup check.
+      type: object
+      properties:
+        asOf:
+          description: When the run started, ISO 8601.
+          $ref: "#/components/schemas/Instant"
+        status:
+          description: "The worst status of all checks: `failed`, `not-tested`, `warning`
+            or `passed`."
+          $ref: "#/components/schemas/SetupStatus"
+        checks:
+          description: The checks that belong to no cluster.
+          type: array
+          items:
+            $ref: "#/components/schemas/SetupCheck"
+        clusters:
+          description: Worst first.
+          type: array
+          items:
+            $ref: "#/components/schemas/ClusterSetupView"
+      required:
+        - asOf
+        - status
+        - checks
+        - clusters
+      additionalProperties: false
+    SetupStatus:
+      description: >-
+        The result of one setup check.
+
+
+        - `passed`: tested, and it works.
+
+        - `warning`: tested, and it works with a limit or a risk.
+
+        - `failed`: tested, and it does not work.
+
+        - `not-tested`: it applies, but could not be tested, so the result is
+        unknown.
+
+        - `skipped`: it does not apply to this configuration.
+      type: string
+      enum:
+        - passed
+        - warning
+        - failed
+        - not-tested
+        - skipped
+    SetupCheck:
+      description: One check of the installation.
+      type: object
+      properties:
+        id:
+          description: Unique within its list, such as `database` or `repair-rbac`.
+          type: string
+        title:
+          type: string
+        status:
+          $ref: "#/components/schemas/SetupStatus"
+        message:
+          description: What was found. An error from the gateway or the store includes its
+            fix.
+          type: string
+        fix:
+          type: string
+        commands:
+          description: Shell commands for the fix, to run in order against the check's
+            cluster.
+          type: array
+          items:
+            type: string
+      required:
+        - id
+        - title
+        - status
+        - message
+      additionalProperties: false
+    ClusterSetupView:
+      description: The checks of one cluster.
+      type: object
+      properties:
+        name:
+          type: string
+        checks:
+          type: array
+          items:
+            $ref: "#/components/schemas/SetupCheck"
+      required:
+        - name
+        - checks
+      additionalProperties: false
+    CreateOptionsView:
+      description: Response of `GET /create/options`.
+      type: object
+      properties:
+        clusters:
+          type: array
+          items:
+            $ref: "#/components/schemas/ClusterChoice"
+        message:
+          description: Why no cluster is available, and how to fix that. Absent if
+            `clusters` is not empty.
+          type: string
+      required:
+        - clusters
+      additionalProperties: false
+    ClusterChoice:
+      description: A cluster in which the caller may create apps.
+      type: object
+      properties:
+        name:
+          type: string
+        title:
+          type: string
+        namespaces:
+          type: array
+          items:
+            $ref: "#/components/schemas/NamespaceChoice"
+        namespacePatterns:
+          description: Patterns such as `team-*`. Any matching namespace can be entered.
+            Absent if there are none.
+          type: array
+          items:
+            type: string
+        schedulableNodes:
+          description: The number of schedulable nodes. Absent without permission to list
+            nodes.
+          $ref: "#/components/schemas/Count"
+        storageClasses:
+          description: Absent without permission to list StorageClasses.
+          type: array
+          items:
+            $ref: "#/components/schemas/StorageClassChoice"
+      required:
+        - name
+        - namespaces
+      additionalProperties: false
+    NamespaceChoice:
+      description: A namespace that the caller can select.
+      type: object
+      properties:
+        name:
+          type: string
+        exists:
+          description: "`false` if it is created with the app. Absent if unknown."
+          type: boolean
+      required:
+        - name
+      additionalProperties: false
+    StorageClassChoice:
+      description: A StorageClass that the caller can select.
+      type: object
+      properties:
+        name:
+          type: string
+        isDefault:
+          type: boolean
+        provisioner:
+          type: string
+        bindingMode:
+          type: string
+          enum:
+            - Immediate
+            - WaitForFirstConsumer
+        reclaimPolicy:
+          type: string
+      required:
+        - name
+        - isDefault
+        - provisioner
+        - bindingMode
+        - reclaimPolicy
+      additionalProperties: false
+    PreflightReport:
+      type: object
+      properties:
+        findings:
+          type: array
+          items:
+            $ref: "#/components/schemas/PreflightFinding"
+        allowed:
+          description: No finding is a refusal.
+          type: boolean
+      required:
+        - findings
+        - allowed
+      additionalProperties: false
+    PreflightFinding:
+      type: object
+      properties:
+        check:
+          $ref: "#/components/schemas/PreflightCheckName"
+        level:
+          description: A `refusal` prevents all writes. `unknown` means that the check
+            could not run.
+          type: string
+          enum:
+            - pass
+            - warning
+            - unknown
+            - refusal
+        sentence:
+          description: What was found, on which object.
+          type: string
+        next:
+          description: How to fix it. Absent if no action is needed.
+          type: string
+        page:
+          description: The page of the existing app, from the root of Backstage.
+          type: string
+      required:
+        - check
+        - level
+        - sentence
+      additionalProperties: false
+    PreflightCheckName:
+      description: The preflight checks, in the order in which they are reported.
+      type: string
+      enum:
+        - cluster
+        - namespace
+        - rights
+        - names
+        - entity
+        - change
+        - image
+        - nodes
+        - storage
+        - secrets
+        - admission
+        - backups
+    CreateAppResult:
+      type: object
+      properties:
+        dryRun:
+          type: boolean
+        outcome:
+          description: >-
+            - `done`: all objects match the request.
+
+            - `refused`: the preflight failed; nothing was written.
+
+            - `failed`: a write was rejected; `changes` lists what exists so
+            far.
+          type: string
+          enum:
+            - done
+            - refused
+            - failed
+        preflight:
+          $ref: "#/components/schemas/PreflightReport"
+        changes:
+          description: In the order in which they are written.
+          type: array
+          items:
+            $ref: "#/components/schemas/ObjectChange"
+        notes:
+          description: Additional notes, one sentence each. For example, only the schema
+            was checked because the namespace does not exist yet.
+          type: array
+          items:
+            type: string
+        failure:
+          description: The object that failed, the cause, and how to continue or clean up.
+          $ref: "#/components/schemas/WriteFailure"
+      required:
+        - dryRun
+        - outcome
+        - preflight
+        - changes
+        - notes
+      additionalProperties: false
+    NextStep:
+      description: What the cluster or an operator is expected to do next, and when.
+        Timestamps derive from observed events, not from the time of the
+        assessment.
+      type: object
+      properties:
+        sentence:
+          description: "One English sentence: what the app is waiting for, or what an
+            operator must do."
+          type: string
+        since:
+          description: When it started, ISO 8601 in whole seconds. Absent if unknown.
+          $ref: "#/components/schemas/Instant"
+        command:
+          description: A shell command that performs the step or shows details.
+          type: string
+        by:
+          description: When it is usually finished, ISO 8601 in whole seconds. Absent if
+            unknown, or if it waits for an operator.
+          type: string
+          format: date-time
+        requests:
+          description: The operations that perform the step, best first. Each has its own
+            plan and prechecks.
+          type: array
+          items:
+            $ref: "#/components/schemas/RepairRequest"
+      required:
+        - sentence
+      additionalProperties: false
+    AppSummary:
+      description: One row of the fleet page and of the overview card. The enclosing
+        list or message reports how current it is. As JSON, a healthy app with
+        three servers takes about 170 bytes, and 45 more with an entity.
+      type: object
+      properties:
+        id:
+          description: "`cluster/namespace/name`, read by `parseAppId`."
+          type: string
+          pattern: ^.+/[^/]+/[^/]+$
+        kind:
+          $ref: "#/components/schemas/AppKindName"
+        provider:
+          description: The ID of the member health provider of an app of kind `other`,
+            such as etcd.
+          type: string
+        state:
+          $ref: "#/components/schemas/HealthState"
+        checked:
+          description: As in `AppVerdict`.
+          $ref: "#/components/schemas/Checked"
+        sentence:
+          description: The status message. Absent if the app is healthy, all replicas are
+            ready, and the message adds nothing to `canLose`.
+          type: string
+        canLose:
+          description: How many more server failures are tolerated before writes stop.
+            Absent if unknown, or if the app has no quorum.
+          $ref: "#/components/schemas/Count"
+        storage:
+          description: The durability of the least durable volume that holds data.
+          $ref: "#/components/schemas/Survival"
+        usedPercent:
+          description: The `usedPercent` of the fullest PVC. Absent if no PVC is measured.
+          $ref: "#/components/schemas/Count"
+        identities:
+          description: "One letter for the state of each replica: h healthy, e healing, u
+            unknown, p needs-person. Ordinals count up from 0. After a gap, the
+            ordinal precedes its letter: `hh7p` means 0, 1 and 7. See
+            `decodeIdentityStates`."
+          type: string
+          pattern: ^(\d{0,10}[heup])*$
+          example: hhe
+        entityRefs:
+          description: As in `AppView`. Absent if there are none.
+          type: array
+          items:
+            type: string
+          minItems: 1
+        owners:
+          description: Entity references. Absent if there are none, and in the stream.
+          type: array
+          items:
+            type: string
+        changedAt:
+          description: When the state last changed, in whole seconds. Absent until a
+            change is observed.
+          $ref: "#/components/schemas/Instant"
+        backup:
+          description: Absent unless backups are enabled for the app.
+          $ref: "#/components/schemas/BackupStatus"
+        snapshotAt:
+          description: When the app's newest usable VolumeSnapshot was taken.
+          type: string
+        hasSingleCopy:
+          description: Some data has one copy, or none that outlives its pod, and no
+            snapshot or backup from the last 30 days.
+          type: boolean
+          const: true
+        hasUnknownCopies:
+          description: Set if it is unknown whether the data has a second copy.
+          type: boolean
+          const: true
+        hasBackupTool:
+          description: Set if `stateful-apps.io/snapshots` or its default names a backup
+            tool.
+          type: boolean
+          const: true
+        copies:
+          description: As in `AppView`.
+          $ref: "#/components/schemas/Count"
+        since:
+          description: Since when the status has held. Absent if the app is healthy, or if
+            that is unknown.
+          type: string
+        details:
+          description: Only in a list with `details=true` or `entityRef=`.
+          type: object
+          properties:
+            reason:
+              type: string
+            replicas:
+              $ref: "#/components/schemas/Count"
+            readyReplicas:
+              $ref: "#/components/schemas/Count"
+            images:
+              type: array
+              items:
+                type: string
+            recommendations:
+              type: array
+              items:
+                type: string
+          required:
+            - reason
+            - replicas
+            - readyReplicas
+            - images
+            - recommendations
+          additionalProperties: false
+      required:
+        - id
+        - kind
+        - state
+        - storage
+        - identities
+      additionalProperties: false
+    Survival:
+      description: Which failures the data on a volume survives.
+      type: string
+      enum:
+        - survives-pod
+        - dies-with-node
+        - dies-with-pod
+        - dies-with-container
+        - not-data
+        - unknown
+    PlaceView:
+      type: object
+      properties:
+        node:
+          type: string
+        zone:
+          type: string
+        nodeReady:
+          description: The node's Ready condition. Absent without permission to list nodes.
+          type: string
+          enum:
+            - "True"
+            - "False"
+            - Unknown
+      required:
+        - node
+      additionalProperties: false
+    PageView:
+      type: object
+      properties:
+        path:
+          description: "The requested path. Default: `/`."
+          type: string
+        status:
+          type: integer
+        title:
+          type: string
+        sha256:
+          type: string
+          pattern: ^[0-9a-f]{64}$
+        bytes:
+          $ref: "#/components/schemas/Count"
+        sibling:
+          description: How the page compares with those of the other replicas. Absent if
+            there is nothing to compare.
+          type: string
+          enum:
+            - same
+            - different
+        sameAs:
+          description: Ordinals that serve the same content.
+          type: array
+          items:
+            $ref: "#/components/schemas/Count"
+        error:
+          type: string
+        probedAt:
+          $ref: "#/components/schemas/Instant"
+      additionalProperties: false
+    MemberHealthView:
+      description: The health of a replica's member, in an app that has a provider.
+      type: object
+      properties:
+        id:
+          description: "The member's ID, as `members` lists it: letters, digits and
+            `._:[]-`."
+          type: string
+        role:
+          description: "`electing` is a member that has no role until it finds a leader,
+            and implies `hasLeader: false`. `unknown` counts as no response."
+          type: string
+          enum:
+            - leader
+            - follower
+            - learner
+            - electing
+            - unknown
+        hasLeader:
+          description: Whether the member knows a leader. It is healthy only if this is
+            `true`.
+          type: boolean
+        serving:
+          description: Whether its own health check passes. It is healthy only if this is
+            `true`.
+          type: boolean
+        stopBlocker:
+          description: Why this member must not be stopped now, in full sentences. It does
+            not affect the status.
+          type: string
+        applied:
+          description: The index of the last log entry that it has applied.
+          $ref: "#/components/schemas/Count"
+        lag:
+          description: Log entries that it is behind the leader, approximately.
+          $ref: "#/components/schemas/Count"
+        isBehind:
+          description: Set if `lag` exceeds the provider's limit.
+          type: boolean
+        problems:
+          description: Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/MemberProblem"
+        error:
+          description: Why some of its fields are unknown.
+          type: string
+        probedAt:
+          description: When it was last queried, in whole seconds.
+          $ref: "#/components/schemas/Instant"
+      additionalProperties: false
+      required:
+        - role
+    MemberProblem:
+      description: Something that a member reports about itself or its cluster.
+      type: object
+      properties:
+        severity:
+          description: '`critical` makes the status "Action required". A `warning` is only
+            shown.'
+          type: string
+          enum:
+            - warning
+            - critical
+        message:
+          description: What is wrong and what it causes, in full sentences.
+          type: string
+        fix:
+          description: What the operator must do, in full sentences.
+          type: string
+      required:
+        - severity
+        - message
+      additionalProperties: false
+    SnapshotsView:
+      type: object
+      properties:
+        items:
+          description: Newest first. Of the snapshots without a set, only the newest 100.
+          type: array
+          items:
+            $ref: "#/components/schemas/SnapshotView"
+        omitted:
+          description: How many older ones are not listed. None of them belongs to a set.
+          $ref: "#/components/schemas/Count"
+        unavailable:
+          description: What is missing for snapshots of this app.
+          type: string
+        newestAt:
+          description: When the newest ready snapshot of this app was taken.
+          type: string
+        notRestored:
+          description: "Set for apps that are not restored from snapshots: why, and what
+            to use instead."
+          type: string
+      required:
+        - items
+      additionalProperties: false
+    SnapshotView:
+      description: One VolumeSnapshot. It is crash-consistent, and not a verified backup.
+      type: object
+      properties:
+        name:
+          type: string
+        claim:
+          type: string
+        ordinal:
+          $ref: "#/components/schemas/Count"
+        state:
+          type: string
+          enum:
+            - ready
+            - pending
+            - deleting
+        takenAt:
+          type: string
+        bytes:
+          type: number
+        error:
+          type: string
+        set:
+          description: Absent if another tool took it.
+          type: string
+        scheduledSet:
+          description: The name of its set, if snapscheduler took it.
+          type: string
+        deletionPolicy:
+          type: string
+        isForeign:
+          description: Set if it is from an earlier app of the same name, and not known to
+            have the same owner.
+          type: boolean
+          const: true
+      required:
+        - name
+        - claim
+        - ordinal
+        - state
+      additionalProperties: false
+    DetectedSetting:
+      description: One setting of an app, and where it was read.
+      type: object
+      properties:
+        name:
+          description: The app's own name for the setting, for example `data-dir`.
+          type: string
+        value:
+          description: The value as text. Keys and tokens are shown only as `set`.
+          type: string
+        source:
+          description: Where it was read. `config` is inline configuration in the pod
+            template, `ports` is the container's ports, and `server` is what the
+            running servers report.
+          type: string
+          enum:
+            - args
+            - config
+            - env
+            - ports
+            - image
+            - default
+            - server
+            - annotation
+      required:
+        - name
+        - value
+        - source
+      additionalProperties: false
