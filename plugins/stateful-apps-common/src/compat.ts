@@ -443,10 +443,10 @@ export {
 export { whyNoConsent } from './repair/plan/consent';
 export {
   canGoWithoutToken,
-  CONSUL_RIGHTS,
   consulRightsOf,
   usesAcls,
 } from './repair/steps/aclPermissions';
+export { CONSUL_RIGHTS } from './repair/steps/definitions/permissions';
 export { nodesToHear } from './repair/facts/gatherRepairFacts';
 /** @internal */
 export { RECOVERY_GUIDE_URL } from './repair/facts/recoveryGuide';

@@ -269,7 +269,7 @@ export {
   statefulAppsSetupCheckPermission,
   statefulAppsSnapshotDownloadPermission,
 } from './permissions';
-export type { ConsulRight } from './repair/steps/aclPermissions';
+export type { ConsulRight } from './repair/steps/definitions/permissions';
 export type { AppDescription, DescriptionSource } from './model/replication';
 export type { NodeRequirement, PlacementFacts } from './model/scheduling';
 export type { ImageDefaults } from './model/workload';

@@ -74,7 +74,11 @@ export { findMisplacedKeys } from './input/misplacedKeys';
 /** @internal */
 export { requireNamespaceList } from './input/namespaces';
 /** @internal */
-export { isAdmissionOutage, isDeniedBy } from './kubernetes/admission';
+export {
+  isAdmissionOutage,
+  isDeniedBy,
+  isQuotaExceeded,
+} from './kubernetes/admission';
 /** @internal */
 export { annotateCommand } from './kubernetes/annotateCommand';
 /** @internal */
@@ -144,6 +148,8 @@ export { canRun } from './repair/run/awaitNext';
 /** @internal */
 export { titleOfRun } from './repair/run/describeRun';
 /** @internal */
+export { VOLUME_ACCESS } from './repair/steps/definitions/permissions';
+/** @internal */
 export { type KnownApp } from './repair/steps/objects/ownMetadata';
 /** @internal */
 export {
@@ -168,6 +174,8 @@ export {
 /** @internal */
 export { canStopWaiting, stepOf } from './repair/steps/progress';
 /** @internal */
+export { rbacOf } from './repair/steps/STEPS';
+/** @internal */
 export { handOver } from './repair/steps/writes/handOver';
 /** @internal */
 export {
@@ -178,9 +186,24 @@ export {
 export { needsQuotas } from './repair/steps/writes/quotas';
 /** @internal */
 export {
-  mergePatchOf,
+  acceptedLossPatch,
+  expansionPatch,
+  finalizersPatch,
+  patchOf,
+  type PatchRequest,
+  pauseRolloutsPatch,
+  selectorPatch,
+  specPatch,
+  strategyPatch,
+  type VolumeChange,
+  volumePatch,
+  wakePatch,
+} from './repair/steps/writes/requests';
+/** @internal */
+export {
   type RawSet,
   type RawTemplate,
+  replicaClaimManifests,
   replicaPod,
   templateOfRevision,
   changedSpec,

@@ -3,7 +3,10 @@ import {
   DryRunRequest,
   DryRunResult,
 } from '@stateful-apps/backstage-plugin-common';
-import { parseQuantity } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  isQuotaExceeded,
+  parseQuantity,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   REPAIR_RESOURCES,
@@ -169,7 +172,7 @@ export async function serveDryRun(
     }
     const result = await sendDryRun(client, collection, write);
     if (verb !== 'create' || result.containers) return result;
-    if (result.error?.message.includes('exceeded quota'))
+    if (result.error && isQuotaExceeded(result.error.message))
       return (await read().catch(() => false))
         ? { ...result, isNameTaken: true }
         : result;

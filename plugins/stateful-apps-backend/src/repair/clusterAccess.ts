@@ -1,7 +1,6 @@
 import { ConflictError } from '@backstage/errors';
 import {
   AppRef,
-  RepairAction,
   RepairPlan,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
@@ -11,7 +10,9 @@ import {
   cleanText,
   consulRightsOf,
   grantFix,
+  rbacOf,
   usesAcls,
+  VOLUME_ACCESS,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
@@ -23,21 +24,6 @@ import {
 import { currentServers } from './actions/servers';
 import { checkRebuildPath } from './actions/verifyCopy';
 
-/**
- * Exec over WebSocket is a `get`, and newer API servers also require `create`.
- */
-const EXEC = ['get pods/exec', 'create pods/exec'];
-
-/** Cluster-wide, and granted only by `docs/rbac/volumes.yaml`. */
-const VOLUMES = ['get persistentvolumes', 'patch persistentvolumes'];
-
-/** What the gateway reads to check that a snapshot belongs to the app. */
-const OWNER_CHECK = [
-  'get statefulsets',
-  'get persistentvolumeclaims',
-  'get volumesnapshots',
-];
-
 const ALWAYS_REQUIRED = [
   'get pods',
   'get leases',
@@ -45,83 +31,14 @@ const ALWAYS_REQUIRED = [
   'patch leases',
 ];
 
-const RIGHTS: Record<RepairAction['type'], readonly string[]> = {
-  'save-data': EXEC,
-  'save-snapshot': EXEC,
-  'recover-peers': EXEC,
-  'prove-copy': [...EXEC, 'create pods', 'delete pods', 'get pods/proxy'],
-  'hold-clients': ['patch services'],
-  'release-clients': ['patch services'],
-  'delete-pods': ['delete pods'],
-  'restore-snapshot': [...EXEC, 'get pods/proxy'],
-  'mend-catalog': ['get pods/proxy', 'update pods/proxy'],
-  'reconnect-clients': ['get pods/proxy', 'update pods/proxy'],
-  'remove-rescue': ['delete pods'],
-  'remove-peer': EXEC,
-  'force-leave': EXEC,
-  'transfer-leader': EXEC,
-  'delete-claim': ['delete persistentvolumeclaims'],
-  'change-set': [
-    'get statefulsets',
-    'patch statefulsets',
-    'get controllerrevisions',
-  ],
-  'check-restore': [...EXEC, 'get pods/proxy'],
-  'safety-backup': [],
-  'restore-backup': [...EXEC, 'get pods/proxy', 'update pods/proxy'],
-  'restore-keys': [...EXEC, 'get pods/proxy', 'update pods/proxy'],
-  'release-locks': ['update pods/proxy'],
-  'reconcile-nodes': [...EXEC, 'get pods/proxy', 'update pods/proxy'],
-  'verify-restore': EXEC,
-  'accept-loss': ['patch statefulsets'],
-  'expand-claims': ['patch persistentvolumeclaims'],
-  // An older role cannot patch PVCs, and must still scale an app whose data fits.
-  'grow-claims': [],
-  'take-backup': [],
-  'check-image': ['get statefulsets', 'get pods', 'create pods', 'delete pods'],
-  'prove-image': [...EXEC, 'get statefulsets', 'create pods', 'delete pods'],
-  'apply-settings': [],
-  'add-pages': [],
-  'renew-certificate': [],
-  'reload-certificate': EXEC,
-  'create-claims': [
-    'get persistentvolumeclaims',
-    'create persistentvolumeclaims',
-    'delete persistentvolumeclaims',
-  ],
-  'recreate-set': [
-    'get statefulsets',
-    'create statefulsets',
-    'patch statefulsets',
-    'delete statefulsets',
-  ],
-  'set-strategy': ['get statefulsets', 'patch statefulsets'],
-  'reserve-volume': VOLUMES,
-  'restore-reclaim': [...VOLUMES, 'get persistentvolumeclaims'],
-  'take-snapshots': [...OWNER_CHECK, 'create volumesnapshots'],
-  'delete-snapshots': [...OWNER_CHECK, 'delete volumesnapshots'],
-  'stage-volumes': [...OWNER_CHECK, 'create persistentvolumeclaims'],
-  'reserve-volumes': [...VOLUMES, 'delete persistentvolumeclaims'],
-  'swap-volumes': ['patch persistentvolumeclaims', 'delete pods'],
-  'settle-volumes': [...VOLUMES, 'patch statefulsets'],
-  await: [],
-  verify: [...EXEC, 'get pods/proxy'],
-};
-
 /**
  * The RBAC permissions that a plan needs, each as a verb and a resource.
  * `docs/rbac/repair.yaml` and `volumes.yaml` grant all of them.
  */
 export function requiredClusterAccess({
   steps,
-}: {
-  steps: ReadonlyArray<{ action?: Pick<RepairAction, 'type'> }>;
-}): string[] {
-  const rights = steps.flatMap(({ action }) =>
-    action
-      ? RIGHTS['isRequired' in action ? 'expand-claims' : action.type]
-      : [],
-  );
+}: Pick<RepairPlan, 'steps'>): string[] {
+  const rights = steps.flatMap(({ action }) => (action ? rbacOf(action) : []));
   return [...new Set([...ALWAYS_REQUIRED, ...rights])];
 }
 
@@ -182,8 +99,8 @@ export async function findForbidden(
   const missing = answers.flat();
   if (missing.length === 0) return undefined;
   const all = missing.map(({ right }) => right);
-  const inCluster = all.filter(right => VOLUMES.includes(right));
-  const inNamespace = all.filter(right => !VOLUMES.includes(right));
+  const inCluster = all.filter(right => VOLUME_ACCESS.includes(right));
+  const inNamespace = all.filter(right => !VOLUME_ACCESS.includes(right));
   const reason = missing.find(it => it.reason)?.reason;
   const detail = reason ? ` (${cleanText(reason, MAX_MESSAGE_LENGTH)})` : '';
   const denied = (rights: string[]) =>

@@ -39,6 +39,11 @@ export function isPolicyDenial(message: string): boolean {
   return DENIAL.test(message);
 }
 
+/** Whether a ResourceQuota has rejected the write. */
+export function isQuotaExceeded(message: string): boolean {
+  return message.includes('exceeded quota');
+}
+
 /** The fix for a policy that rejects the dry run of a controller's write, but not the controller. */
 export const NAME_THE_POLICY =
   'If the rule concerns only who sends the request, an administrator can add it to statefulApps.senderOnlyPolicies.';

@@ -5,13 +5,16 @@ import {
   awaitsHandBack,
   BorrowedField,
   ManagedMeta,
-  pausePatch,
+  patchOf,
+  PatchRequest,
+  pauseRolloutsPatch,
   projectObject,
   recordManagers,
   returnField,
+  selectorPatch,
+  strategyPatch,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { RepairObjectRef } from '@stateful-apps/backstage-plugin-node';
-import { requireInputs } from '../volumes/objects';
+import { requireInputs, sendPatch } from '../volumes/objects';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { objectRef } from './pods';
 import { PINNED_RETRY_MS, retryFor } from './retryFor';
@@ -24,12 +27,9 @@ interface Managed {
   };
 }
 
-function patch(
-  { gateway, signal }: ActionContext,
-  ref: RepairObjectRef,
-  body: object,
-): Promise<Managed> {
-  return gateway.patchObject(ref, body, { signal }) as Promise<Managed>;
+/** The repair role may patch Services but not get them. An empty patch returns the object. */
+function readService(context: ActionContext, name: string): Promise<Managed> {
+  return sendPatch(context, patchOf('services', name, {}));
 }
 
 /**
@@ -39,7 +39,7 @@ function patch(
  */
 async function handBack(
   context: ActionContext,
-  ref: RepairObjectRef,
+  { resource, name }: Pick<PatchRequest, 'resource' | 'name'>,
   { metadata }: Managed,
   field: BorrowedField,
   isRestored: boolean,
@@ -51,14 +51,10 @@ async function handBack(
   if (!managedFields && keys.length === 0) return;
   const { uid, resourceVersion } = metadata;
   const annotations = Object.fromEntries(keys.map(key => [key, null]));
-  await patch(context, ref, {
-    metadata: {
-      uid,
-      resourceVersion,
-      annotations,
-      ...(managedFields && { managedFields }),
-    },
+  const patch = patchOf(resource, name, {
+    metadata: { annotations, ...(managedFields && { managedFields }) },
   });
+  await sendPatch(context, patch, { uid, resourceVersion });
 }
 
 /** Pauses Kubernetes' rollouts, or resumes them once all pods have the newest revision. */
@@ -89,18 +85,12 @@ export const setStrategy: ActionHandler<'set-strategy'> = (
     );
     const pin = { uid, resourceVersion: found.metadata.resourceVersion };
     if (saved) {
-      const { metadata, spec } = pausePatch(saved);
-      if (!isChosen)
-        await patch(context, ref, {
-          metadata: {
-            ...pin,
-            annotations: { ...metadata.annotations, ...annotations },
-          },
-          spec,
-        });
+      const pause = pauseRolloutsPatch(name, saved, annotations);
+      if (!isChosen) await sendPatch(context, pause, pin);
       return `StatefulSet ${name} has the update strategy OnDelete.`;
     }
 
+    const resume = strategyPatch(name, strategy, annotations);
     const isOurs = isPaused || set.fieldManagers?.strategy === 'plugin';
     if (isOurs && !isRestored) {
       const { observedGeneration = 0, updateRevision } = set.status;
@@ -111,12 +101,9 @@ export const setStrategy: ActionHandler<'set-strategy'> = (
         throw new Error(
           `Not all pods of ${name} have its newest pod template, so rollouts stay paused.`,
         );
-      found = await patch(context, ref, {
-        metadata: { ...pin, annotations },
-        spec: { updateStrategy: strategy },
-      });
+      found = await sendPatch<Managed>(context, resume, pin);
     }
-    await handBack(context, ref, found, 'updateStrategy', !isChosen);
+    await handBack(context, resume, found, 'updateStrategy', !isChosen);
     return `StatefulSet ${name} has the update strategy ${
       found.spec.updateStrategy?.type
     }${isChosen ? ', as its source has set' : ' again'}.`;
@@ -128,18 +115,13 @@ export const blockClients: ActionHandler<'hold-clients'> = async (
   context,
 ) => {
   for (const name of services) {
-    const ref = objectRef(context, 'services', name);
-    // The repair role may patch Services but not get them. An empty patch returns the object.
-    const { metadata, spec } = await patch(context, ref, {});
+    const { metadata, spec } = await readService(context, name);
     const annotations = recordManagers(
       metadata,
       'selector',
       Boolean(spec.selector?.[LABEL_HELD]),
     );
-    await patch(context, ref, {
-      ...(Object.keys(annotations).length > 0 && { metadata: { annotations } }),
-      spec: { selector: { [LABEL_HELD]: 'true' } },
-    });
+    await sendPatch(context, selectorPatch(name, true, annotations));
   }
   return `Blocked client traffic through Service ${services.join(' and ')}.`;
 };
@@ -150,11 +132,7 @@ export async function blockAgain(
   context: ActionContext,
 ): Promise<void> {
   for (const name of services) {
-    const { spec } = await patch(
-      context,
-      objectRef(context, 'services', name),
-      {},
-    );
+    const { spec } = await readService(context, name);
     if (spec.selector?.[LABEL_HELD]) continue;
     await context.note(
       `Something else unblocked Service ${name} before the data was back, so clients were let in. Any writes of theirs before the restore are lost.`,
@@ -169,12 +147,10 @@ export const unblockClients: ActionHandler<'release-clients'> = async (
   context,
 ) => {
   for (const name of services) {
-    const ref = objectRef(context, 'services', name);
-    const service = await patch(context, ref, {
-      spec: { selector: { [LABEL_HELD]: null } },
-    });
+    const patch = selectorPatch(name, false);
+    const service = await sendPatch<Managed>(context, patch);
     // The data is back and the clients are served, so this must not fail the repair.
-    await handBack(context, ref, service, 'selector', true).catch(error =>
+    await handBack(context, patch, service, 'selector', true).catch(error =>
       context.note(
         `The selector of Service ${name} was not returned to its field managers, so a server-side apply that changes it may report a conflict: ${error.message}`,
       ),

@@ -1,11 +1,13 @@
 import {
   changedSpec,
-  mergePatchOf,
+  patchOf,
   RESTARTED_AT,
   returnTemplate,
+  specPatch,
   templateOfRevision,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { sendPatch } from '../volumes/objects';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { objectRef } from './pods';
 import { PINNED_RETRY_MS, retryFor } from './retryFor';
@@ -15,14 +17,9 @@ export const changeSet: ActionHandler<'change-set'> = async (
   { setUid: uid, change, isPaced },
   context,
 ) => {
-  const { gateway, run, signal } = context;
-  const { name } = run.ref;
-  const patch = (spec: object, resourceVersion?: string) =>
-    gateway.patchObject(
-      objectRef(context, 'statefulsets', name),
-      { metadata: { uid, resourceVersion }, spec },
-      { signal },
-    );
+  const { name } = context.run.ref;
+  const patch = (spec: object) =>
+    sendPatch(context, patchOf('statefulsets', name, { spec }), { uid });
   const readSet = async () => {
     const set = await read(context, 'statefulsets', name);
     if (!isPaced || set.spec.updateStrategy?.type === 'OnDelete') return set;
@@ -52,9 +49,10 @@ export const changeSet: ActionHandler<'change-set'> = async (
     throw new Error(`Revision ${change.revision} has no pod template.`);
   await retryFor(context, PINNED_RETRY_MS, async () => {
     const { metadata, spec } = await readSet();
-    await patch(
-      mergePatchOf(spec, changedSpec(spec, change, restored)),
-      metadata.resourceVersion,
+    await sendPatch(
+      context,
+      specPatch(name, spec, changedSpec(spec, change, restored)),
+      { uid, resourceVersion: metadata.resourceVersion },
     );
   });
   if ('image' in change)
@@ -67,16 +65,13 @@ export const changeSet: ActionHandler<'change-set'> = async (
 
 /** Without this, the next server-side apply after a rollback would report a conflict. */
 async function handBackTemplate(context: ActionContext): Promise<void> {
-  const { gateway, run, signal } = context;
-  const { metadata } = await read(context, 'statefulsets', run.ref.name);
+  const { name } = context.run.ref;
+  const { metadata } = await read(context, 'statefulsets', name);
   const managedFields = returnTemplate(metadata, RESTARTED_AT);
   if (!managedFields) return;
   const { uid, resourceVersion } = metadata;
-  await gateway.patchObject(
-    objectRef(context, 'statefulsets', run.ref.name),
-    { metadata: { uid, resourceVersion, managedFields } },
-    { signal },
-  );
+  const patch = patchOf('statefulsets', name, { metadata: { managedFields } });
+  await sendPatch(context, patch, { uid, resourceVersion });
 }
 
 async function read(

@@ -53,17 +53,14 @@ export const transferLeader: ActionHandler<'transfer-leader'> = async (
   const nodeId = await retryFor(context, ANSWER_MS, async () =>
     nodeIdIn(context, toPod),
   );
+  const command = { command: 'transfer-leader', nodeId } as const;
   // The leader reaches a replaced server only once Raft has its new address.
-  const failure = await retryFor(context, 2 * ANSWER_MS, () =>
-    runOperatorCommand(context, server, {
-      command: 'transfer-leader',
-      nodeId,
-    }).catch((error: Error) => {
-      if (error.message.includes('cannot find peer')) throw error;
-      return error;
-    }),
+  await retryFor(
+    context,
+    2 * ANSWER_MS,
+    () => runOperatorCommand(context, server, command),
+    { only: error => error.message.includes('cannot find peer') },
   );
-  if (failure) throw failure;
   return `${server.pod} transferred leadership to ${toPod}.`;
 };
 

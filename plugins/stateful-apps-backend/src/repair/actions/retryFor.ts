@@ -13,6 +13,12 @@ const PAUSE_MS = 1_000;
 /** The limit for a patch that is pinned to the version that was read, which status updates change often. */
 export const PINNED_RETRY_MS = 15_000;
 
+interface RetryOptions {
+  pauseMs?: number;
+  /** Selects the errors to retry. Default: all. */
+  only?: (error: Error) => boolean;
+}
+
 /**
  * Retries until `limitMs` has passed, then throws the last error. Consul's
  * refusal of snapshots after a peer change is waited out, whatever the limit.
@@ -21,7 +27,7 @@ export async function retryFor<T>(
   { clock, signal, note }: ActionContext,
   limitMs: number,
   attempt: () => Promise<T>,
-  pauseMs = PAUSE_MS,
+  { pauseMs = PAUSE_MS, only }: RetryOptions = {},
 ): Promise<T> {
   const since = clock.elapsed();
   let refusedAt: number | undefined;
@@ -31,6 +37,7 @@ export async function retryFor<T>(
     } catch (error) {
       signal.throwIfAborted();
       if (error instanceof LockLostError) throw error;
+      if (only && !only(error as Error)) throw error;
       // A size limit refuses every attempt.
       if (error instanceof GatewayError && error.reason === 'too-large')
         throw error;

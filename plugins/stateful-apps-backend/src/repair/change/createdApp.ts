@@ -79,7 +79,7 @@ export const reloadCertificate: ActionHandler<'reload-certificate'> = async (
           command: 'reload-certificate',
           line,
         }),
-      SYNC_PAUSE_MS,
+      { pauseMs: SYNC_PAUSE_MS },
     );
     await retryFor(context, RELOAD_MS, async () => {
       const target = targets().find(it => it.pod === pod);

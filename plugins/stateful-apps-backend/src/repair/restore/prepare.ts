@@ -89,7 +89,7 @@ async function checkMemory(
     context,
     acceptsLowMemory(context.run) ? COLLECTION_MS : 0,
     () => requireMemory(context, currentServers(context), memoryBytes),
-    METRICS_MS,
+    { pauseMs: METRICS_MS },
   );
   await context.note(result);
 }

@@ -3,12 +3,15 @@ import {
   ANNOTATION_ACCEPTED_LOSS,
   KeySelection,
 } from '@stateful-apps/backstage-plugin-common';
-import { compareRestored } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  acceptedLossPatch,
+  compareRestored,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError, NO_TOKEN } from '@stateful-apps/backstage-plugin-node';
 import { isoTime } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { UnfinishedError } from '../actions/errors';
-import { objectRef } from '../actions/pods';
+import { sendPatch } from '../volumes/objects';
 import {
   digestLive,
   errorSentence,
@@ -125,7 +128,7 @@ export const acceptLoss: ActionHandler<'accept-loss'> = async (
   { setUid },
   context,
 ) => {
-  const { gateway, inputs, run, clock, signal } = context;
+  const { inputs, run, clock } = context;
   const lostAt = inputs()?.raft?.lost?.at;
   if (lostAt === undefined) return 'The app has no data loss status.';
   const { afterLossAt, createdAt = '', counts } = run.plan.backup ?? {};
@@ -141,11 +144,7 @@ export const acceptLoss: ActionHandler<'accept-loss'> = async (
       `A data loss was detected at ${lostAt}, after the restore began. Check the data before you acknowledge that loss.`,
     );
   }
-  const annotations = { [ANNOTATION_ACCEPTED_LOSS]: isoTime(clock) };
-  await gateway.patchObject(
-    objectRef(context, 'statefulsets', run.ref.name),
-    { metadata: { uid: setUid, annotations } },
-    { signal },
-  );
+  const patch = acceptedLossPatch(run.ref.name, isoTime(clock));
+  await sendPatch(context, patch, { uid: setUid });
   return `The StatefulSet has the annotation ${ANNOTATION_ACCEPTED_LOSS}, so the data loss status is cleared.`;
 };

@@ -1,12 +1,20 @@
 import {
   claimForVolume,
   NewClaim,
+  VolumeChange,
+  volumePatch,
   VolumeSpec,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from '../actions/ActionContext';
 import { objectRef } from '../actions/pods';
-import { appObjectRef, ObjectMeta, readClaim, readObject } from './objects';
+import {
+  appObjectRef,
+  ObjectMeta,
+  readClaim,
+  readObject,
+  sendPatch,
+} from './objects';
 
 // Each function that changes a binding makes one attempt, and throws until the
 // cluster has reached the state that it describes.
@@ -39,20 +47,14 @@ async function patchVolume(
   context: ActionContext,
   name: string,
   { metadata: { resourceVersion } }: VolumeObject,
-  spec: {
-    persistentVolumeReclaimPolicy: string;
-    claimRef?: { name?: string; uid: null; resourceVersion: null };
-  },
+  change: VolumeChange & { policy: string },
 ): Promise<void> {
-  const ref = (spec.claimRef?.name ? appObjectRef : objectRef)(
+  const refOf = change.claim ? appObjectRef : objectRef;
+  await sendPatch(
     context,
-    'persistentvolumes',
-    name,
-  );
-  await context.gateway.patchObject(
-    ref,
-    { metadata: { resourceVersion }, spec },
-    { signal: context.signal },
+    volumePatch(name, change),
+    { resourceVersion },
+    refOf,
   );
 }
 
@@ -62,9 +64,7 @@ export async function retain(
 ): Promise<void> {
   const volume = await readVolume(context, name);
   if (volume.spec.persistentVolumeReclaimPolicy === 'Retain') return;
-  await patchVolume(context, name, volume, {
-    persistentVolumeReclaimPolicy: 'Retain',
-  });
+  await patchVolume(context, name, volume, { policy: 'Retain' });
 }
 
 /**
@@ -102,14 +102,9 @@ export async function reserve(
   if (isRetained && !isHeld && (uid || status?.phase === 'Available')) return;
   if (!isRetained || isHeld) {
     await patchVolume(context, volume, found, {
-      persistentVolumeReclaimPolicy: 'Retain',
-      ...(isHeld && {
-        claimRef: {
-          ...(isRenamed && { name: claim }),
-          uid: null,
-          resourceVersion: null,
-        },
-      }),
+      policy: 'Retain',
+      isReserved: isHeld,
+      ...(isRenamed && { claim }),
     });
   }
   throw new Error(`PersistentVolume ${volume} did not become Available.`);
@@ -133,9 +128,7 @@ export async function setPolicyIfBound(
       `PVC ${claim} is being deleted again, or is not bound to ${volume}. Keep the reclaim policy Retain until that is resolved.`,
     );
   }
-  await patchVolume(context, volume, found, {
-    persistentVolumeReclaimPolicy: policy,
-  });
+  await patchVolume(context, volume, found, { policy });
 }
 
 /** Creates a PVC that can bind only to this volume. */

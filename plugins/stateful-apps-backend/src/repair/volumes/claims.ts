@@ -1,5 +1,6 @@
 import {
   ANNOTATION_PREPARED_FOR,
+  expansionPatch,
   preparedClaim,
   shellCommand,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -8,24 +9,16 @@ import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { ActionUndoneError, isOutcomeUnknown } from '../actions/errors';
 import { deleteIfExists, objectRef } from '../actions/pods';
 import { LockLostError } from '../journal/RepairJournal';
-import { readClaim, requireInputs } from './objects';
+import { readClaim, requireInputs, sendPatch } from './objects';
 
 /** Raises the storage requests. The next step waits for the volumes. */
 export const expandClaims: ActionHandler<'expand-claims'> = async (
   { claims, size },
   context,
 ) => {
-  const { gateway, signal, note } = context;
   for (const { claim, claimUid: uid } of claims) {
-    await gateway.patchObject(
-      objectRef(context, 'persistentvolumeclaims', claim),
-      {
-        metadata: { uid },
-        spec: { resources: { requests: { storage: size } } },
-      },
-      { signal },
-    );
-    await note(`PVC ${claim} requests ${size}.`);
+    await sendPatch(context, expansionPatch(claim, size), { uid });
+    await context.note(`PVC ${claim} requests ${size}.`);
   }
   return `All PVCs request ${size}.`;
 };

@@ -1,4 +1,5 @@
 import {
+  expansionPatch,
   parseQuantity,
   stepOf,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -10,9 +11,8 @@ import {
   isOutcomeUnknown,
   UnfinishedError,
 } from '../actions/errors';
-import { objectRef } from '../actions/pods';
 import { UnconfirmedError } from '../journal/RepairJournal';
-import { requireInputs } from './objects';
+import { requireInputs, sendPatch } from './objects';
 
 /** Covers a new pod's scheduling, and the kubelet's search for larger volumes about every 90 s. */
 const GROW_MS = 5 * 60_000;
@@ -23,7 +23,7 @@ export const growClaims: ActionHandler<'grow-claims'> = async (
   { claims },
   context,
 ) => {
-  const { gateway, signal, clock, run } = context;
+  const { signal, clock, run } = context;
   const { claims: watched } = requireInputs(context);
   const deleted = run.plan.steps.flatMap(({ action }) =>
     action?.type === 'delete-claim' ? action.claimUid : [],
@@ -42,14 +42,7 @@ export const growClaims: ActionHandler<'grow-claims'> = async (
     pending.push(claim);
     if (!found || (found.requestedBytes ?? 0) >= bytes) continue;
     try {
-      await gateway.patchObject(
-        objectRef(context, 'persistentvolumeclaims', claim),
-        {
-          metadata: { uid: found.uid },
-          spec: { resources: { requests: { storage: size } } },
-        },
-        { signal },
-      );
+      await sendPatch(context, expansionPatch(claim, size), { uid: found.uid });
     } catch (error) {
       if (
         !(error instanceof GatewayError) ||

@@ -1,4 +1,7 @@
-import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  AppInputs,
+  PatchRequest,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   RepairObjectRef,
   RepairResource,
@@ -26,6 +29,26 @@ export function appObjectRef(
   name: string,
 ): RepairObjectRef {
   return { ...objectRef(context, resource, name), app: context.run.ref.name };
+}
+
+/**
+ * Sends a patch, and returns the changed object.
+ *
+ * @param pin - The patch fails unless the object still has these values.
+ * @param refOf - `appObjectRef` for a patch that the gateway allows only within one volume of the app.
+ */
+export async function sendPatch<T = unknown>(
+  context: ActionContext,
+  { resource, name, body }: PatchRequest,
+  pin?: { uid?: string; resourceVersion?: string },
+  refOf: typeof appObjectRef = objectRef,
+): Promise<T> {
+  const { gateway, signal } = context;
+  const ref = refOf(context, resource, name);
+  const patch = pin
+    ? { ...body, metadata: { ...body.metadata, ...pin } }
+    : body;
+  return (await gateway.patchObject(ref, patch, { signal })) as T;
 }
 
 /** Reads an object from the API server, which can be ahead of the watch. */

@@ -1,6 +1,8 @@
 import { RepairAction } from '@stateful-apps/backstage-plugin-common';
 import {
   ANNOTATION_RECREATION,
+  isQuotaExceeded,
+  patchOf,
   recreatedManifest,
   SetManifest,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -16,7 +18,7 @@ import {
 } from '../actions/errors';
 import { deleteIfExists, objectRef } from '../actions/pods';
 import { LockLostError, UnconfirmedError } from '../journal/RepairJournal';
-import { ObjectMeta, readObject, requireInputs } from './objects';
+import { ObjectMeta, readObject, requireInputs, sendPatch } from './objects';
 
 type Action = Extract<RepairAction, { type: 'recreate-set' }>;
 type FoundSet = SetManifest & { metadata: ObjectMeta };
@@ -174,7 +176,7 @@ async function create(
     } catch (error) {
       // A quota counts the deleted StatefulSet for a moment longer.
       const { message } = error as Error;
-      if (message.includes('exceeded quota')) throw new ObstacleError(message);
+      if (isQuotaExceeded(message)) throw new ObstacleError(message);
       if (!isConflict(error)) throw error;
       throw new UnconfirmedError('The StatefulSet exists already.');
     }
@@ -197,18 +199,16 @@ async function restoreFieldOwners(
   { metadata: { name, uid } }: FoundSet,
   before: FoundSet,
 ): Promise<void> {
-  const { gateway, signal, note } = context;
   const { managedFields } = before.metadata;
   if (!managedFields?.length) return;
   try {
-    await gateway.patchObject(
-      objectRef(context, 'statefulsets', name),
-      { metadata: { uid, managedFields } },
-      { signal },
-    );
+    const patch = patchOf('statefulsets', name, {
+      metadata: { managedFields },
+    });
+    await sendPatch(context, patch, { uid });
   } catch (error) {
     if (mustRetry(error, context)) throw error;
-    await note(
+    await context.note(
       `The field managers were not restored, so a server-side apply may report conflicts: ${
         (error as Error).message
       }`,

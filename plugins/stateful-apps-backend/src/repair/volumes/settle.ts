@@ -3,19 +3,30 @@ import {
   BINDING_ONLY,
   isForwardOnly,
   NewClaim,
+  patchOf,
+  PatchRequest,
   restoredMetadata,
-  SNAPSHOT_KEYS,
+  wakePatch,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { isObstacle, isOutcomeUnknown } from '../actions/errors';
-import { deleteIfExists, objectRef } from '../actions/pods';
+import { deleteIfExists } from '../actions/pods';
 import { readVolume, rebind, reserve, setPolicyIfBound } from './binding';
 import { keepTrying } from './keepTrying';
-import { appObjectRef, readClaim, readObject } from './objects';
+import { appObjectRef, readClaim, readObject, sendPatch } from './objects';
 import { incomingOf } from './prepareSwap';
 import { removeStagingPod } from './stageVolumes';
-import { isNotFound, oldClaim, patchClaim, setFinalizer } from './swap';
+import { isNotFound, oldClaim, setFinalizer } from './swap';
+
+async function patchClaim(
+  context: ActionContext,
+  name: string,
+  body: PatchRequest['body'],
+): Promise<void> {
+  const patch = patchOf('persistentvolumeclaims', name, body);
+  await sendPatch(context, patch, undefined, appObjectRef);
+}
 
 /**
  * The replica's PVC is created here if the StatefulSet has not done so, because
@@ -35,12 +46,14 @@ async function bindIncoming(
   const claim = restoredMetadata(context.inputs(), swap, template);
   const { labels } = claim;
   await rebind(context, incomingOf(context, swap)!, claim);
-  if (!manifest) await patchClaim(context, name, { labels });
+  if (!manifest) await patchClaim(context, name, { metadata: { labels } });
   else if (set)
     await patchClaim(context, name, {
-      labels,
-      annotations: manifest.annotations,
-      managedFields: BINDING_ONLY,
+      metadata: {
+        labels,
+        annotations: manifest.annotations,
+        managedFields: BINDING_ONLY,
+      },
     });
 }
 
@@ -51,11 +64,9 @@ async function reapplyAttributes(
 ): Promise<string> {
   if (!attributesClass) return '';
   try {
-    await context.gateway.patchObject(
-      appObjectRef(context, 'persistentvolumeclaims', claim),
-      { spec: { volumeAttributesClassName: attributesClass } },
-      { signal: context.signal },
-    );
+    await patchClaim(context, claim, {
+      spec: { volumeAttributesClassName: attributesClass },
+    });
     return '';
   } catch (error) {
     if (!(error instanceof GatewayError) || isOutcomeUnknown(error))
@@ -100,18 +111,11 @@ async function revert(context: ActionContext, swap: VolumeSwap): Promise<void> {
 
 /** Ends the controller's backoff, which grew while the PVCs were Terminating. */
 async function wakeController(context: ActionContext): Promise<void> {
-  const { gateway, run, signal } = context;
-  const annotations = { [SNAPSHOT_KEYS.restored]: run.id };
-  await gateway
-    .patchObject(
-      objectRef(context, 'statefulsets', run.ref.name),
-      { metadata: { annotations } },
-      { signal },
-    )
-    .catch(error => {
-      // If a rule rejects the patch, the pods only start later.
-      if (!isNotFound(error) && !isObstacle(error)) throw error;
-    });
+  const { ref, id } = context.run;
+  await sendPatch(context, wakePatch(ref.name, id)).catch(error => {
+    // If a rule rejects the patch, the pods only start later.
+    if (!isNotFound(error) && !isObstacle(error)) throw error;
+  });
 }
 
 /** `deleted` means that something else deleted the PVC, which did not get the incoming volume. */

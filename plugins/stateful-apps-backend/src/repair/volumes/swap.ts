@@ -1,6 +1,7 @@
 import { VolumeSwap } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
+  finalizersPatch,
   handOverOrder,
   needsFinalizer,
   podsOfSwap,
@@ -13,7 +14,13 @@ import { ActionUndoneError } from '../actions/errors';
 import { deleteIfExists, readPod } from '../actions/pods';
 import { readVolume } from './binding';
 import { keepTrying } from './keepTrying';
-import { appObjectRef, ObjectMeta, readClaim, readObject } from './objects';
+import {
+  appObjectRef,
+  ObjectMeta,
+  readClaim,
+  readObject,
+  sendPatch,
+} from './objects';
 import { handOver, incomingOf } from './prepareSwap';
 
 const CLAIMS = 'persistentvolumeclaims';
@@ -27,18 +34,6 @@ export async function oldClaim(
   return metadata?.uid === claimUid ? metadata : undefined;
 }
 
-export async function patchClaim(
-  context: ActionContext,
-  name: string,
-  metadata: object,
-): Promise<void> {
-  await context.gateway.patchObject(
-    appObjectRef(context, CLAIMS, name),
-    { metadata },
-    { signal: context.signal },
-  );
-}
-
 export async function setFinalizer(
   context: ActionContext,
   swap: VolumeSwap,
@@ -49,12 +44,13 @@ export async function setFinalizer(
   const { finalizers = [], resourceVersion } = found;
   const { finalizer } = SNAPSHOT_KEYS;
   if (finalizers.includes(finalizer) === isSet) return;
-  await patchClaim(context, swap.claim, {
-    resourceVersion,
-    finalizers: isSet
+  const patch = finalizersPatch(
+    swap.claim,
+    isSet
       ? [...finalizers, finalizer]
       : finalizers.filter(it => it !== finalizer),
-  });
+  );
+  await sendPatch(context, patch, { resourceVersion }, appObjectRef);
 }
 
 /** Another actor may have changed a volume while no backend ran. Deleting the PVC would then lose or empty it. */

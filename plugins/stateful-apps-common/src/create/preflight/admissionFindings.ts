@@ -1,6 +1,7 @@
 import {
   isAdmissionOutage,
   isPolicyDenial,
+  isQuotaExceeded,
   NAME_THE_POLICY,
 } from '../../kubernetes/admission';
 import { AppOptions, PreflightFinding } from '../../model';
@@ -18,7 +19,6 @@ const UID_RANGE_ANNOTATION = 'openshift.io/sa.scc.uid-range';
 
 const POD_SECURITY = /violates? PodSecurity/;
 const OPENSHIFT_SCC = /security context constraint/;
-const QUOTA_EXCEEDED = /exceeded quota/;
 
 const USE_RESTRICTED =
   'Set `podSecurity` to `restricted` ("Pod security" in the form), or choose another namespace.';
@@ -59,7 +59,7 @@ export function fixForPolicy(kind: string, isNewApp: boolean): string {
 }
 
 function fixFor(facts: PreflightFacts, kind: string, message: string): string {
-  if (QUOTA_EXCEEDED.test(message))
+  if (isQuotaExceeded(message))
     return 'Request fewer `resources` or less storage, raise the ResourceQuota, or choose another namespace.';
   if (OPENSHIFT_SCC.test(message)) return USE_ARBITRARY_UID;
   if (POD_SECURITY.test(message)) return USE_RESTRICTED;
@@ -83,7 +83,7 @@ function podFindings(
   const { ref, options } = facts.request;
   if (pod.outcome === 'rejected') {
     // A replaced pod frees its share of the quota first; the dry run does not.
-    const mayFit = QUOTA_EXCEEDED.test(pod.message) && addsNoPod(facts);
+    const mayFit = isQuotaExceeded(pod.message) && addsNoPod(facts);
     return [
       finding(
         mayFit ? 'warning' : 'refusal',

@@ -3,8 +3,8 @@ import { AssessContext } from '../../assess/context';
 import { findSource, sourceOfClaim } from '../../assess/findSource';
 import { AdviceSource, GuardResult, RepairRisk, RepairStep } from '../../model';
 import { missingPause, PauseCase, resumeTasks } from '../facts/sourcePause';
+import { declaredWrites } from '../steps/STEPS';
 import { DeclaredWrite } from '../steps/writes/PlannedWrite';
-import { declaredWrites } from '../steps/writes/stepWrites';
 
 /** What follows from writing objects that a source applies. */
 export interface SourceJudgement {

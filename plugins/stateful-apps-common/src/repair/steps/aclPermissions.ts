@@ -1,21 +1,10 @@
 import { completedSet } from '../../assess/createContext';
 import { AppInputs, RepairAction, RepairPlan } from '../../model';
-import { ACTION_TRAITS } from './actionTraits';
-
-/** The Consul ACL permissions that a repair can require. @public */
-export const CONSUL_RIGHTS = [
-  'operator:write',
-  'key:read',
-  'key:write',
-  'node:read',
-  'node:write',
-] as const;
-
-/** @public */
-export type ConsulRight = (typeof CONSUL_RIGHTS)[number];
+import { ConsulRight } from './definitions/permissions';
+import { STEPS } from './STEPS';
 
 function rightsOf({ type }: RepairAction): readonly ConsulRight[] {
-  return ACTION_TRAITS[type]?.acl ?? [];
+  return STEPS[type]?.acl ?? [];
 }
 
 /**
@@ -45,7 +34,7 @@ export function canGoWithoutToken({
     ({ action }) =>
       !action ||
       rightsOf(action).length === 0 ||
-      ACTION_TRAITS[action.type]?.isDeferrable,
+      STEPS[action.type]?.isDeferrable,
   );
 }
 

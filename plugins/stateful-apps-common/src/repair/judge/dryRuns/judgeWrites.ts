@@ -4,6 +4,7 @@ import {
   isAdmissionOutage,
   isDeniedBy,
   isPolicyDenial,
+  isQuotaExceeded,
   NAME_THE_POLICY,
 } from '../../../kubernetes/admission';
 import { listFirst } from '../../../lib/format';
@@ -117,7 +118,7 @@ function fixOf({ write, result }: Answer): string {
   const { message = '' } = result.error ?? {};
   const exemption = "ask the cluster's administrator for an exemption";
   if (isAdmissionOutage(message)) return 'Try again once that has recovered.';
-  if (message.includes('exceeded quota'))
+  if (isQuotaExceeded(message))
     return 'Raise the quota, or free a share of it.';
   if (isReplicaPod(write))
     return `The pod template must meet the rule. If it cannot, or if changing it would replace the last copy of the data, ${exemption}.`;

@@ -2,13 +2,17 @@ import { createForecastCase } from '../../../forecast/ForecastCase';
 import { AppInputs, RepairAction, RepairRun, RepairStep } from '../../../model';
 import { recreatedManifest } from '../../steps/objects/manifests';
 import { isForwardOnly } from '../../steps/progress';
-import { creationOf, PlannedWrite } from '../../steps/writes/PlannedWrite';
+import { stepWrites } from '../../steps/STEPS';
+import {
+  creationOf,
+  DRY_RUN_ID,
+  PlannedWrite,
+} from '../../steps/writes/PlannedWrite';
 import {
   changedSpec,
   RawSet,
   RawTemplate,
 } from '../../steps/writes/setChanges';
-import { DRY_RUN_ID, stepWrites } from '../../steps/writes/stepWrites';
 import { roundsOf } from '../Round';
 import { controllerWrites } from './controllerWrites';
 

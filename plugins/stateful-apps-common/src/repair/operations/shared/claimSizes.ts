@@ -8,6 +8,7 @@ import { shellCommand } from '../../../lib/shell';
 import { StatefulSetFacts } from '../../../model/facts';
 import { GuardResult, RepairStep } from '../../../model/repair';
 import { OperationCase } from '../../facts/OperationCase';
+import { expansionPatch, patchCommand } from '../../steps/writes/requests';
 import { storageGuard } from './claimGuards';
 
 /** A PVC that its template makes smaller than its predecessor or its peers. */
@@ -104,11 +105,8 @@ export function growClaimsSteps(
         claims.map(it => `${it.claim} to ${it.size}`),
       )}, because the PVC template is smaller than the app's volumes.`,
       commands: claims.map(({ claim, size }) => {
-        const patch = JSON.stringify({
-          spec: { resources: { requests: { storage: size } } },
-        });
         const state = shellCommand`kubectl -n ${namespace} get pvc ${claim} -o ${'jsonpath={.status.phase}{.metadata.deletionTimestamp}'}`;
-        const expand = shellCommand`kubectl -n ${namespace} patch pvc ${claim} --type=merge -p ${patch}`;
+        const expand = patchCommand(expansionPatch(claim, size), namespace);
         return `until [ "$(${state})" = Bound ]; do sleep 2; done; ${expand}`;
       }),
       expects: 'Each volume has that size within about two minutes.',

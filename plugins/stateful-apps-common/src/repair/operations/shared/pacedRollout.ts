@@ -7,7 +7,7 @@ import { StatefulSetFacts } from '../../../model/facts';
 import { OperationCase } from '../../facts/OperationCase';
 import { SharedCheck } from '../../judge/judgePlan';
 import { isUp } from '../../judge/Round';
-import { pausePatch } from '../../steps/writes/setChanges';
+import { patchCommand, pauseRolloutsPatch } from '../../steps/writes/requests';
 import { transferLeadershipSteps } from './leadershipTransfer';
 import { awaitHealthyStep, deletePodsStep } from './steps';
 import { setStrategySteps, usualStrategy } from './storageSteps';
@@ -112,9 +112,7 @@ export function pauseSteps(set: StatefulSetFacts): RepairStep[] {
     sentence:
       'Set the update strategy OnDelete, so that Kubernetes replaces no pod on its own.',
     commands: [
-      shellCommand`kubectl -n ${set.namespace} patch statefulset ${
-        set.name
-      } --type=merge -p ${JSON.stringify(pausePatch(saved))}`,
+      patchCommand(pauseRolloutsPatch(set.name, saved), set.namespace),
     ],
     expects: 'No pod restarts.',
     action: { type: 'set-strategy', strategy: { type: 'OnDelete' }, saved },

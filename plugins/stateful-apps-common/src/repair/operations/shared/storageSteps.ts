@@ -16,6 +16,7 @@ import {
 import { OperationCase } from '../../facts/OperationCase';
 import { Survivor } from '../../facts/RepairFacts';
 import { claimTemplateOf, preparedClaim } from '../../steps/objects/manifests';
+import { patchCommand, strategyPatch } from '../../steps/writes/requests';
 import { awaitHealthyStep, deletePodsStep, saveSnapshotStep } from './steps';
 
 /** A stored backup if the app has scheduled ones, and otherwise a repair backup. */
@@ -216,9 +217,8 @@ export function setStrategySteps(set: StatefulSetFacts): RepairStep[] {
   const strategy = usualStrategy(set);
   const isKept = strategy.type === 'OnDelete';
   if (isKept && !isStrategyBorrowed(set)) return [];
-  const patch = JSON.stringify({
-    metadata: { annotations: { [ANNOTATION_UPDATE_STRATEGY]: null } },
-    spec: { updateStrategy: strategy },
+  const patch = strategyPatch(set.name, strategy, {
+    [ANNOTATION_UPDATE_STRATEGY]: null,
   });
   return [
     {
@@ -230,7 +230,7 @@ export function setStrategySteps(set: StatefulSetFacts): RepairStep[] {
               : ''
           }.`,
       commands: [
-        shellCommand`kubectl -n ${set.namespace} patch statefulset ${set.name} --type=merge -p ${patch} --field-manager=stateful-apps`,
+        `${patchCommand(patch, set.namespace)} --field-manager=stateful-apps`,
       ],
       expects: 'No pod restarts.',
       action: { type: 'set-strategy', strategy },

@@ -15,17 +15,16 @@ import {
   NewClaim,
   restoredMetadata,
 } from '../../steps/objects/swapClaims';
+import { VolumeChange, volumePatch } from '../../steps/writes/requests';
 import { withAppResources } from './staging';
-
-const RETAIN = { persistentVolumeReclaimPolicy: 'Retain' };
 
 /** The incoming volume has no name until it is provisioned, so the commands keep it in a variable. */
 const incoming = (index: number): string => `"\${volume${index}:?}"`;
 
-function patchVolume(volume: string, spec: object): string {
-  return `kubectl patch pv ${volume} --type=merge -p ${quote(
-    JSON.stringify({ spec }),
-  )}`;
+/** @param volume - Already quoted, because it can be a shell variable. */
+function patchVolume(volume: string, change: VolumeChange): string {
+  const patch = JSON.stringify(volumePatch(volume, change).body);
+  return `kubectl patch pv ${volume} --type=merge -p ${quote(patch)}`;
 }
 
 function awaitPhase(volume: string, phase: string): string {
@@ -35,9 +34,7 @@ function awaitPhase(volume: string, phase: string): string {
 function reserve(volume: string, name: string): string[] {
   return [
     awaitPhase(volume, 'Released'),
-    patchVolume(volume, {
-      claimRef: { name, uid: null, resourceVersion: null },
-    }),
+    patchVolume(volume, { isReserved: true, claim: name }),
     awaitPhase(volume, 'Available'),
   ];
 }
@@ -230,7 +227,7 @@ export function swapSteps(
         [
           patchVolume(
             `${swap.volume && quote(swap.volume)} ${incoming(index)}`.trim(),
-            RETAIN,
+            { policy: 'Retain' },
           ),
           ...(swap.claimUid ? handOver(kubectl, swap, index) : []),
         ].join(' && '),
@@ -267,9 +264,7 @@ export function swapSteps(
             ? [
                 createCommand(keptClaim(context.inputs, swap)),
                 awaitPhase(quote(swap.volume), 'Bound'),
-                patchVolume(quote(swap.volume), {
-                  persistentVolumeReclaimPolicy: swap.policy,
-                }),
+                patchVolume(quote(swap.volume), { policy: swap.policy }),
               ]
             : []),
           `kubectl patch pv ${incoming(

@@ -14,6 +14,7 @@ import {
   OperationResult,
   Planner,
 } from '../../facts/OperationCase';
+import { expansionPatch, patchCommand } from '../../steps/writes/requests';
 import {
   blockingSnapshotNotes,
   storageGuard,
@@ -134,17 +135,13 @@ function classGuard(subject: OperationCase, claims: ClaimFacts[]): GuardResult {
 function expandSteps(claims: ClaimFacts[], size: string): RepairStep[] {
   const [{ namespace }] = claims;
   const names = claims.map(({ name }) => name);
-  const patch = JSON.stringify({
-    spec: { resources: { requests: { storage: size } } },
-  });
+  const patches = names.map(name => expansionPatch(name, size));
   return [
     {
       sentence: `Request ${size} for PVC ${listNames(
         names,
       )}. A volume cannot be shrunk again.`,
-      commands: [
-        shellCommand`kubectl -n ${namespace} patch pvc ${names} --type=merge -p ${patch}`,
-      ],
+      commands: [patchCommand(patches, namespace)],
       expects: 'Each PVC is patched.',
       action: {
         type: 'expand-claims',

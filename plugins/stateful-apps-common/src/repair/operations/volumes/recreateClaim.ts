@@ -3,7 +3,7 @@ import {
   isLive,
   unknownReason,
 } from '../../../assess/contextQueries';
-import { volumePresence } from '../../../assess/volumes/survival';
+import { mayBeMisbound } from '../../../assess/volumes/survival';
 import {
   failedGuard,
   OperationCase,
@@ -58,7 +58,6 @@ function planRecreateClaim(
     );
   }
   const isConsul = view.kind === 'consul';
-  const isOnOldVolume = claim && volumePresence(context, claim) !== 'gone';
   const gone = isConsul
     ? `The data on PVC ${claimName} is already gone. The other servers have a copy.`
     : `The data on PVC ${claimName} is already gone, and can be restored only from a backup.`;
@@ -88,9 +87,10 @@ function planRecreateClaim(
       ? `Kubernetes recreates PVC ${claimName} only when pod ${pod.name} is recreated.`
       : `Kubernetes recreates PVC ${claimName} once it is deleted, and ${pod.name} starts on it.`,
     loss: {
-      sentence: isOnOldVolume
-        ? `PVC ${claimName} starts empty. Its data may remain on PersistentVolume ${claim.volumeName}, which is not changed.`
-        : gone,
+      sentence:
+        claim && mayBeMisbound(context, claim)
+          ? `PVC ${claimName} starts empty. Its data may remain on PersistentVolume ${claim.volumeName}, which is not changed.`
+          : gone,
       atLeast: 0,
       replicas: [pod.name],
       hasOtherCopy: isConsul,

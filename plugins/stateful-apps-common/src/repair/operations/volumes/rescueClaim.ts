@@ -13,6 +13,7 @@ import {
   Planner,
 } from '../../facts/OperationCase';
 import { noOtherActorGuard } from '../../judge/guards';
+import { patchCommand, volumePatch } from '../../steps/writes/requests';
 import {
   claimOf,
   mountedGuard,
@@ -26,11 +27,6 @@ import { awaitHealthyStep, deletePodsStep } from '../shared/steps';
 interface Rescue {
   claim: ClaimFacts;
   volume: PersistentVolumeFacts;
-}
-
-function patchVolumeCommand(volume: string, spec: object): string {
-  const patch = JSON.stringify({ spec });
-  return shellCommand`kubectl patch pv ${volume} --type=merge -p ${patch}`;
 }
 
 /** @returns the volume, or why the pod's next PVC would not bind to it. */
@@ -54,9 +50,7 @@ function rescueOf(
       subject,
       'fail',
       `${why} Do not delete pod ${pod.name} yet. Keep the volume with the command. ${next}`,
-      patchVolumeCommand(volumeName, {
-        persistentVolumeReclaimPolicy: 'Retain',
-      }),
+      patchCommand(volumePatch(volumeName, { policy: 'Retain' })),
     );
   if (volume.deletionTimestamp) {
     return storageGuard(
@@ -89,10 +83,9 @@ function reserveStep({ claim, volume }: Rescue): RepairStep {
   return {
     sentence: `Set the reclaim policy of PersistentVolume ${volume.name} to Retain, and reserve it for the next PVC ${claim.name}.`,
     commands: [
-      patchVolumeCommand(volume.name, {
-        persistentVolumeReclaimPolicy: 'Retain',
-        claimRef: { uid: null, resourceVersion: null },
-      }),
+      patchCommand(
+        volumePatch(volume.name, { policy: 'Retain', isReserved: true }),
+      ),
       shellCommand`kubectl wait pv/${
         volume.name
       } ${'--for=jsonpath={.status.phase}=Available'} --timeout=1m`,
@@ -132,9 +125,7 @@ function restoreStep(rescue: Rescue): RepairStep[] {
   const { claim, volume } = rescue;
   const { reclaimPolicy: policy = 'Retain' } = volume;
   if (policy === 'Retain') return [];
-  const patch = patchVolumeCommand(volume.name, {
-    persistentVolumeReclaimPolicy: policy,
-  });
+  const patch = patchCommand(volumePatch(volume.name, { policy }));
   return [
     {
       sentence: `Set the reclaim policy of PersistentVolume ${volume.name} back to ${policy}.`,

@@ -43,6 +43,43 @@ export interface PlannedWrite extends DeclaredWrite {
   }>;
 }
 
+/** A write that the repair credential cannot dry-run. */
+export type UntriedWrite = DeclaredWrite & { isUntried: true };
+
+/** Stands for the ID of a run, which exists only after the approval. */
+export const DRY_RUN_ID = 'dry-run';
+
+/** Stands for the name of a PersistentVolume that has yet to be provisioned. */
+export const NEW_VOLUME = '(new)';
+
+export function untriedPatch(
+  resource: DeclaredWrite['request']['resource'],
+  name: string,
+  inSource?: string,
+): UntriedWrite {
+  return {
+    request: { verb: 'patch', resource, name },
+    inSource,
+    isUntried: true,
+  };
+}
+
+/**
+ * A write of a retry, a rollback or a cleanup, or one whose object is not known yet.
+ * It is not dry-run, and the step's other writes state what matters to a source.
+ */
+export function incidental(
+  verb: DryRunRequest['verb'],
+  resource: DryRunRequest['resource'],
+  name: string,
+): UntriedWrite {
+  return {
+    request: { verb, resource, name },
+    toleratedBy: 'all',
+    isUntried: true,
+  };
+}
+
 /** The API server's answers to the writes of a plan. */
 export interface DryRuns {
   answers: Array<{ write: PlannedWrite; result: DryRunResult }>;

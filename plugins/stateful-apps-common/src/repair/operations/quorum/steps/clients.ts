@@ -1,10 +1,10 @@
 import { LABEL_HELD } from '../../../../annotations';
-import { quote } from '../../../../lib/shell';
 import { RepairStep, ServiceFacts, StatefulSetFacts } from '../../../../model';
 import { AppInputs } from '../../../../model/inputs';
 import { RepairRun } from '../../../../model/repairRun';
 import { RepairFacts } from '../../../facts/RepairFacts';
 import { stepOf } from '../../../steps/progress';
+import { patchCommand, selectorPatch } from '../../../steps/writes/requests';
 
 /**
  * The Services in `retry-join`, through which the servers find each other.
@@ -123,19 +123,14 @@ export function selectorSteps(
 ): RepairStep[] {
   if (services.length === 0) return [];
   const holds = type === 'hold-clients';
-  const selector = { [LABEL_HELD]: holds ? 'true' : null };
-  const patch = quote(JSON.stringify({ spec: { selector } }));
   const names = services.join(' and ');
   return [
     {
       sentence: holds
         ? `Block client traffic: Service ${names} selects no pods until the data is restored.`
         : `Unblock client traffic to Service ${names}.`,
-      commands: services.map(
-        name =>
-          `kubectl -n ${quote(set.namespace ?? '')} patch service ${quote(
-            name,
-          )} --type=merge -p ${patch}`,
+      commands: services.map(name =>
+        patchCommand(selectorPatch(name, holds), set.namespace),
       ),
       expects: holds
         ? 'The Service has no endpoints. Also stop clients that connect directly to a pod: their writes before the restore are lost.'

@@ -1,0 +1,16 @@
+import type { StepsWith } from './STEPS';
+
+/**
+ * Repeats the steps with `change: 'none'`, so that the browser need not load the
+ * definitions and their manifests. The compiler keeps both equal.
+ */
+export const CHANGES_NOTHING: Record<StepsWith<'none'>, true> = {
+  'save-snapshot': true,
+  'remove-rescue': true,
+  'check-restore': true,
+  'safety-backup': true,
+  'take-backup': true,
+  'check-image': true,
+  'prove-image': true,
+  await: true,
+};
