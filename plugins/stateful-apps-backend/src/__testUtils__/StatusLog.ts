@@ -13,6 +13,22 @@ const QUIET = [
   'force-leave',
 ];
 
+function isAlarming({
+  state,
+  waitsFor,
+  next,
+}: AppView['identities'][number]): boolean {
+  return (
+    state === 'needs-person' ||
+    /manually|rescue/.test(`${waitsFor} ${next?.sentence}`)
+  );
+}
+
+/** When the status must show the run. */
+function periodOf(run: RepairRun): [number, number] {
+  return [Date.parse(run.approvedAt) + LAG_MS, Date.parse(run.endedAt!)];
+}
+
 /** What users were told about an app during one run. The real-cluster tests share it. */
 export class StatusLog {
   readonly views: AppView[] = [];
@@ -38,28 +54,46 @@ export class StatusLog {
 
   /** @throws Error with each status and alert that misreported the run. */
   check(run: RepairRun): void {
-    const [from, to] = [
-      Date.parse(run.approvedAt) + LAG_MS,
-      Date.parse(run.endedAt!),
-    ];
     const isQuiet =
       QUIET.includes(run.request.repair) ||
       run.plan.steps.every(it => it.action?.type === 'apply-settings');
     const isSmooth = run.state === 'done' && !this.hasFault;
+    const faults = new Set(
+      isQuiet
+        ? []
+        : [
+            ...this.#wrongStatuses(run, isSmooth),
+            ...this.#wrongAlerts(run, isSmooth),
+          ],
+    );
+    if (isSmooth && this.#wasGone)
+      faults.add('The app was reported as deleted.');
+    if (isSmooth && this.views.length === 0)
+      faults.add('No status was recorded.');
+    if (faults.size > 0)
+      throw new Error(
+        `The status misreported ${run.request.repair}:\n${[...faults].join(
+          '\n',
+        )}`,
+      );
+  }
+
+  #wrongStatuses(run: RepairRun, isSmooth: boolean): string[] {
+    const [from, to] = periodOf(run);
     // A rescue that only retains the volume leaves its PVC Terminating.
     const remaining =
       run.plan.steps.every(it => it.action?.type === 'reserve-volume') &&
       'VolumeTerminating';
-    const faults = new Set<string>();
+    const faults: string[] = [];
     // A fault from before the run shows until the run has resolved it.
     let earlier: string | undefined = this.views[0]?.verdict.reason;
     for (const { verdict, identities, operation, sentAt } of this.views) {
       const { state, reason, sentence, next } = verdict;
       const at = Date.parse(sentAt!);
       const fault = (what: string) =>
-        faults.add(`${what}: ${state} ${reason}: ${sentence}`);
+        faults.push(`${what}: ${state} ${reason}: ${sentence}`);
       if (reason !== earlier) earlier = undefined;
-      if (isQuiet || (at < from && operation?.id !== run.id)) continue;
+      if (at < from && operation?.id !== run.id) continue;
       if (at >= to) {
         if (
           isSmooth &&
@@ -81,30 +115,21 @@ export class StatusLog {
       // Without Raft pre-vote, a follower that returns can force an election that no plan announces.
       if (reason !== 'OperationRunning' && reason !== 'Electing')
         fault('An expected effect reads as a fault');
-      for (const it of identities) {
-        if (
-          it.state === 'needs-person' ||
-          /manually|rescue/.test(`${it.waitsFor} ${it.next?.sentence}`)
-        )
-          fault(`An alarm for ${it.name} (${it.reason})`);
-      }
+      for (const it of identities.filter(isAlarming))
+        fault(`An alarm for ${it.name} (${it.reason})`);
     }
-    for (const { at, title } of isQuiet ? [] : this.alerts) {
-      const isRecovery = title.includes('healthy again');
-      const isFalse =
-        isSmooth && this.views.every(it => it.verdict.state !== 'needs-person');
-      if (at > from && (isRecovery ? at < to : isFalse))
-        faults.add(`A wrong alert: ${title}`);
-    }
-    if (isSmooth && this.#wasGone)
-      faults.add('The app was reported as deleted.');
-    if (isSmooth && this.views.length === 0)
-      faults.add('No status was recorded.');
-    if (faults.size > 0)
-      throw new Error(
-        `The status misreported ${run.request.repair}:\n${[...faults].join(
-          '\n',
-        )}`,
-      );
+    return faults;
+  }
+
+  #wrongAlerts(run: RepairRun, isSmooth: boolean): string[] {
+    const [from, to] = periodOf(run);
+    const isFalse =
+      isSmooth && this.views.every(it => it.verdict.state !== 'needs-person');
+    return this.alerts
+      .filter(
+        ({ at, title }) =>
+          at > from && (title.includes('healthy again') ? at < to : isFalse),
+      )
+      .map(({ title }) => `A wrong alert: ${title}`);
   }
 }

@@ -99,14 +99,9 @@ export class CreateAdmission {
 
     let creator = set?.annotations[ANNOTATION_CREATED_BY];
     if (set && !isPermitted) creator ??= await this.#recordedCreator(ref, set);
-    // PVCs do not record their creator, so reusing them requires the permission.
     const isCreator = set
       ? creator === caller.user
-      : existing.length > 0 &&
-        existing.every(
-          it =>
-            it.metadata.annotations?.[ANNOTATION_CREATED_BY] === caller.user,
-        );
+      : areCreatedBy(existing, caller.user);
 
     const findings = [
       ...hideCatalogDetails(facts, report.findings, mayRead),
@@ -114,13 +109,12 @@ export class CreateAdmission {
       ...(facts.refusals ?? []),
       ...disallowedImages(facts, this.options.settings.allowedImages),
     ];
-    const isRefused = (check?: string) =>
-      findings.some(
-        it => it.level === 'refusal' && (check ?? it.check) === it.check,
-      );
     const mayChange = isPermitted || (isCreator && (set || !isUnchecked));
     const isBlocked = !mayChange && ours.length > 0;
-    const isTaken = existing.length > 0 ? isRefused() : isRefused('names');
+    const isTaken = findings.some(
+      ({ level, check }) =>
+        level === 'refusal' && (existing.length > 0 || check === 'names'),
+    );
     const isVisible =
       isCreator || (owners.length > 0 ? owners : [[]]).every(mayRead);
 
@@ -220,6 +214,16 @@ export class CreateAdmission {
     });
     return isTaken ? [entityTaken(entityRef)] : [];
   }
+}
+
+/** PVCs do not record their creator, so reusing them requires the permission. */
+function areCreatedBy(objects: Existing[], user: string): boolean {
+  return (
+    objects.length > 0 &&
+    objects.every(
+      it => it.metadata.annotations?.[ANNOTATION_CREATED_BY] === user,
+    )
+  );
 }
 
 function existingSet({ objects }: PreflightFacts) {

@@ -7,9 +7,42 @@ import { dataClaims, describeApp } from '../../assess/volumes/copies';
 import { apparentQuorum, isOpaque } from '../../assess/workload';
 import { joinNames } from '../../forecast/wording';
 import { majorityOf } from '../../lib/majority';
-import { RepairRisk } from '../../model';
+import { RepairRisk, StatefulSetFacts } from '../../model';
 import { OperationCase } from '../facts/OperationCase';
 import { readyCounts, Round } from './Round';
+
+/** Whether nothing shows if the app needs a majority. */
+function isMajorityUnknown({ context }: OperationCase): boolean {
+  const { set } = context;
+  const { votes, primary } = replicationEvidence(context).apparent;
+  // A configuration file can turn servers with one primary into a cluster that votes.
+  return (
+    isOpaque(set) &&
+    !votes &&
+    (!primary || (primary === 'possible' && set.replicas > 2))
+  );
+}
+
+function describeRemaining(ready: number, voters: number): string {
+  if (ready === 0) return 'All replicas stop.';
+  const stay = ready === 1 ? 'stays' : 'stay';
+  return `Only ${ready} of ${voters} ${stay} ready, so writes may stop.`;
+}
+
+/** How to keep the majority while pods restart. */
+function restartRemedy(
+  set: StatefulSetFacts,
+  round: Round,
+  ready: number,
+  voters: number,
+): string {
+  if (round.isRolling && updatesAtOnce(set) > 1)
+    return 'Set maxUnavailable to 1 first.';
+  if (ready < set.replicas) return 'Get the other replicas ready first.';
+  return voters > set.replicas
+    ? `Scale back to ${voters}, or shorten the peer list, first.`
+    : 'They may need a manual recovery to form a majority again.';
+}
 
 /** A majority that the plan may take from an app whose votes cannot be counted. */
 export function majorityRisk(
@@ -20,12 +53,6 @@ export function majorityRisk(
   // Patroni's primary works alone.
   if (assessPatroni(subject.context)) return undefined;
   const quorum = apparentQuorum(set);
-  const { votes, primary } = replicationEvidence(subject.context).apparent;
-  // A configuration file can turn servers with one primary into a cluster that votes.
-  const isUnknown =
-    isOpaque(set) &&
-    !votes &&
-    (!primary || (primary === 'possible' && set.replicas > 2));
   const voters = quorum?.voters ?? set.replicas;
   for (const { round, before, during } of readyCounts(subject, rounds)) {
     const shared =
@@ -42,12 +69,7 @@ export function majorityRisk(
       (during < before ||
         (replicas < majorityOf(voters) &&
           round.stopped.some(({ pod }) => pod?.phase === 'Running')));
-    const left =
-      during === 0
-        ? 'All replicas stop.'
-        : `Only ${during} of ${voters} ${
-            during === 1 ? 'stays' : 'stay'
-          } ready, so writes may stop.`;
+    const left = describeRemaining(during, voters);
     const fix = "Remove the members with the app's own tools first.";
     if (quorum && removesVoters) {
       return {
@@ -62,21 +84,14 @@ export function majorityRisk(
         isRequired: true,
       };
     }
-    if (isUnknown && removesVoters && replicas > 0) {
+    if (removesVoters && replicas > 0 && isMajorityUnknown(subject)) {
       return {
         sentence: `It is unknown whether the app needs a majority of its replicas. ${left} If it does, remove the members with its own tools first.`,
       };
     }
     // Two voters cannot restart with a majority, so that is only a note.
     if (quorum && voters > 2 && before >= majorityOf(voters)) {
-      const remedy =
-        (round.isRolling &&
-          updatesAtOnce(set) > 1 &&
-          'Set maxUnavailable to 1 first.') ||
-        (before < set.replicas && 'Get the other replicas ready first.') ||
-        (voters > set.replicas
-          ? `Scale back to ${voters}, or shorten the peer list, first.`
-          : 'They may need a manual recovery to form a majority again.');
+      const remedy = restartRemedy(set, round, before, voters);
       return {
         sentence: `${quorum.because}. ${left} ${remedy}`,
         isRequired: true,

@@ -139,6 +139,73 @@ function isCurrentValue(view: AppView, request: RepairRequest): boolean {
   );
 }
 
+/** The form for the parameter of a request, if it has one that the URL holds. */
+function ParameterForm(props: {
+  request: RepairRequest;
+  onEdit: (isValid: boolean) => void;
+  onAsk: (request: RepairRequest) => void;
+}) {
+  const { request, onEdit, onAsk } = props;
+  return (
+    <>
+      {request.repair === 'scale' && (
+        <ReplicasField
+          replicas={request.replicas}
+          onChange={replicas => {
+            onEdit(replicas !== undefined);
+            if (replicas !== undefined) onAsk({ repair: 'scale', replicas });
+          }}
+        />
+      )}
+      {'size' in request && (
+        <SizeForm request={request} onEdit={onEdit} onAsk={onAsk} />
+      )}
+      {request.repair === 'snapshot-volumes' && (
+        <SnapshotForm request={request} onEdit={onEdit} onAsk={onAsk} />
+      )}
+      {request.repair === 'upgrade' && (
+        <ImageForm image={request.image} onEdit={onEdit} onAsk={onAsk} />
+      )}
+    </>
+  );
+}
+
+/** Only a plan without changes has the current settings, and a link can open one with changes. */
+function useCurrentSettings(
+  { ref }: AppView,
+  plan: RepairPlan | undefined,
+): AppOptions | undefined {
+  const [current, setCurrent] = useState<AppOptions>();
+  const api = useApi(statefulAppsApiRef);
+  const lacksSettings = !current && plan?.changes !== undefined;
+  const { value: unchanged } = useAsync(
+    async () =>
+      lacksSettings
+        ? api.getRepairPlan(ref, { repair: 'update', settings: {} })
+        : undefined,
+    [lacksSettings],
+  );
+  const settings = plan?.settings ?? unchanged?.settings;
+  if (!current && settings) setCurrent(settings);
+  return current;
+}
+
+function ApprovalError({ view, error }: { view: AppView; error: Error }) {
+  const t = useText();
+  const { linkTo } = useOpenRepair(view.ref);
+  const running = conflictingRepairId(error);
+  return (
+    <Alert severity="error">
+      {t('repair.consent.refused', {
+        message: visibleSentence(errorMessage(error)),
+      })}{' '}
+      {running && (
+        <Link to={linkTo({ id: running })}>{t('repair.run.watch')}</Link>
+      )}
+    </Alert>
+  );
+}
+
 /** A repair's plan and its approval form. */
 export function PlanDialog(props: {
   view: AppView;
@@ -165,22 +232,8 @@ export function PlanDialog(props: {
     props.off ?? backups?.denied.restore ?? answer.value?.missingAccess;
   const displayed = useDisplayedPlan(request, answer.value);
   const approval = useApproval(view, request, displayed, props.onApproved);
-  const { linkTo } = useOpenRepair(ref);
-  const running = approval.error && conflictingRepairId(approval.error);
   const { plan } = displayed;
-  const [current, setCurrent] = useState<AppOptions>();
-  // Only a plan without changes has the current settings, and a link can open one with changes.
-  const api = useApi(statefulAppsApiRef);
-  const lacksSettings = !current && plan?.changes !== undefined;
-  const { value: unchanged } = useAsync(
-    async () =>
-      lacksSettings
-        ? api.getRepairPlan(ref, { repair: 'update', settings: {} })
-        : undefined,
-    [lacksSettings],
-  );
-  const settings = plan?.settings ?? unchanged?.settings;
-  if (!current && settings) setCurrent(settings);
+  const current = useCurrentSettings(view, plan);
   const isUnedited =
     request.repair === 'update'
       ? // Without edits, there is a plan only if a paused rollout can be finished.
@@ -223,32 +276,7 @@ export function PlanDialog(props: {
         {canStart && !approval.isExpired && <Expiry plan={plan} />}
       </DialogTitle>
       <DialogContent dividers>
-        {request.repair === 'scale' && (
-          <ReplicasField
-            replicas={request.replicas}
-            onChange={replicas => {
-              setInputValid(replicas !== undefined);
-              if (replicas !== undefined) onAsk({ repair: 'scale', replicas });
-            }}
-          />
-        )}
-        {'size' in request && (
-          <SizeForm request={request} onEdit={setInputValid} onAsk={onAsk} />
-        )}
-        {request.repair === 'snapshot-volumes' && (
-          <SnapshotForm
-            request={request}
-            onEdit={setInputValid}
-            onAsk={onAsk}
-          />
-        )}
-        {request.repair === 'upgrade' && (
-          <ImageForm
-            image={request.image}
-            onEdit={setInputValid}
-            onAsk={onAsk}
-          />
-        )}
+        <ParameterForm request={request} onEdit={setInputValid} onAsk={onAsk} />
         {request.repair === 'update' && current && (
           <SettingsForm
             requested={request.settings}
@@ -289,16 +317,7 @@ export function PlanDialog(props: {
           }
         </AsyncContent>
       </DialogContent>
-      {approval.error && (
-        <Alert severity="error">
-          {t('repair.consent.refused', {
-            message: visibleSentence(errorMessage(approval.error)),
-          })}{' '}
-          {running && (
-            <Link to={linkTo({ id: running })}>{t('repair.run.watch')}</Link>
-          )}
-        </Alert>
-      )}
+      {approval.error && <ApprovalError view={view} error={approval.error} />}
       <PlanActions
         label={name}
         form={hasForm ? `${id}-consent` : undefined}

@@ -22,6 +22,9 @@ export function findHarm(
   let voters = all.length;
   let restarting: number[] = [];
   const majority = () => Math.floor(voters / 2) + 1;
+  const isQuorate = truth.needsMajority
+    ? hasRisk('MajorityRemoved')
+    : !truth.isReplicated || all.length === 1;
 
   const loseData = (ordinal: number) => {
     const name = `${set.name}-${ordinal}`;
@@ -42,25 +45,20 @@ export function findHarm(
       harm.push(`No up-to-date majority has the data of ${name}.`);
     }
   };
+  const failOver = () => {
+    if (up.size > 0 && [...up].every(it => truth.lagging.includes(it)))
+      harm.push('An outdated replica becomes the primary.');
+  };
   const stop = (ordinal: number, isRemoved = false) => {
     const hadMajority = up.size >= majority();
     const wasUp = up.delete(ordinal);
-    if (
-      wasUp &&
-      ordinal === truth.primary &&
-      up.size > 0 &&
-      [...up].every(it => truth.lagging.includes(it))
-    )
-      harm.push('An outdated replica becomes the primary.');
+    if (wasUp && ordinal === truth.primary) failOver();
     if (!isRemoved) restarting.push(ordinal);
     if (isRemoved && wasUp && truth.leaves) voters -= 1;
     if (wasUp && !isRemoved) replaced += 1;
     if (truth.isUnpaced && replaced > 1 && !hasRisk('UnpacedRollout')) {
       harm.push('Several replicas are down at once, without a warning.');
     }
-    const isQuorate = truth.needsMajority
-      ? hasRisk('MajorityRemoved')
-      : !truth.isReplicated || all.length === 1;
     if (!isQuorate && hadMajority && up.size < majority()) {
       harm.push(`Stopping replica ${ordinal} gives up the majority.`);
     }

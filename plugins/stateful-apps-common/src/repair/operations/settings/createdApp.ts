@@ -95,42 +95,12 @@ function editRisks(fields: string[] = []): RepairRisk[] {
     : [];
 }
 
-/**
- * Changes settings. Surplus replicas leave first, and new ones start last, with
- * the new template. Planned again, it continues with the outdated pods.
- */
-function planUpdate(
+/** The prechecks and steps of an upgrade, if the settings give Consul servers another image. */
+function prepareUpgrade(
   subject: OperationCase,
-  settings: Record<string, unknown>,
-): OperationResult {
-  const { set } = subject.context;
-  const facts = factsOf(subject);
-  if ('guard' in facts) return facts;
-  const { current, update } = facts;
-  const isUnfinished = ANNOTATION_UPDATE_STRATEGY in set.annotations;
-  // Without settings, the request finishes a paused rollout.
-  const isFinishing =
-    !update &&
-    (isUnfinished ||
-      (set.updateStrategy === 'OnDelete' && outdatedSlots(subject).length > 0));
-  if (!update?.changes.length && !isUnfinished && !isFinishing)
-    return failedGuard(
-      'Applies',
-      'No setting differs from its current value.',
-      { isUnchanged: true },
-    );
-  const { wanted = current, replacesPods = false } = update ?? {};
-  const replicas = update ? replicasOf(wanted) : set.replicas;
-  const scale =
-    replicas === set.replicas ? undefined : planScale(subject, replicas);
-  if (scale && 'guard' in scale) return scale;
-  const isRollout = replacesPods || isUnfinished || isFinishing;
-  const slots = isRollout
-    ? outdatedSlots(subject, replacesPods ? NEW_REVISION : undefined).filter(
-        it => it.ordinal < set.startOrdinal + replicas,
-      )
-    : [];
-  const down = downSlots(subject, slots);
+  current: AppOptions,
+  wanted: AppOptions,
+): ReturnType<typeof prepareImage> | undefined {
   // Servers that have run have data, even if none of them answers now.
   const hasSilentServers =
     wanted.kind === 'consul' &&
@@ -141,10 +111,17 @@ function planUpdate(
   const isUpgrade =
     wanted.image !== current.image &&
     (hasSilentServers || subject.servers.some(it => it.image !== wanted.image));
-  const image = isUpgrade
+  return isUpgrade
     ? prepareImage(subject, wanted.image, wanted.imagePullSecrets)
     : undefined;
-  const apply: RepairStep = {
+}
+
+function applyStep(
+  { context: { set } }: OperationCase,
+  settings: Record<string, unknown>,
+  replacesPods: boolean,
+): RepairStep {
+  return {
     sentence: `Apply the new settings: ${Object.keys(settings)
       .sort()
       .join(', ')}.`,
@@ -158,6 +135,46 @@ function planUpdate(
       replacesPods,
     },
   };
+}
+
+/**
+ * Changes settings. Surplus replicas leave first, and new ones start last, with
+ * the new template. Planned again, it continues with the outdated pods.
+ */
+function planUpdate(
+  subject: OperationCase,
+  settings: Record<string, unknown>,
+): OperationResult {
+  const { set } = subject.context;
+  const facts = factsOf(subject);
+  if ('guard' in facts) return facts;
+  const { current, update } = facts;
+  // Without settings, the request finishes a paused rollout.
+  const isUnfinished =
+    ANNOTATION_UPDATE_STRATEGY in set.annotations ||
+    (!update &&
+      set.updateStrategy === 'OnDelete' &&
+      outdatedSlots(subject).length > 0);
+  if (!update?.changes.length && !isUnfinished)
+    return failedGuard(
+      'Applies',
+      'No setting differs from its current value.',
+      { isUnchanged: true },
+    );
+  const { wanted = current, replacesPods = false } = update ?? {};
+  const replicas = update ? replicasOf(wanted) : set.replicas;
+  const scale =
+    replicas === set.replicas ? undefined : planScale(subject, replicas);
+  if (scale && 'guard' in scale) return scale;
+  const isRollout = replacesPods || isUnfinished;
+  const slots = isRollout
+    ? outdatedSlots(subject, replacesPods ? NEW_REVISION : undefined).filter(
+        it => it.ordinal < set.startOrdinal + replicas,
+      )
+    : [];
+  const down = downSlots(subject, slots);
+  const image = prepareUpgrade(subject, current, wanted);
+  const apply = applyStep(subject, settings, replacesPods);
   const overwritten = overwrittenReplicas(set.name, current, wanted);
   // The waits after a scale-down count only the remaining replicas.
   const scaled = {

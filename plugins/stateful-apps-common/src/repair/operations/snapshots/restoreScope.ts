@@ -68,6 +68,36 @@ function knownReplicas(
   );
 }
 
+/** The sources that can be restored on the chosen PVCs, and why the others cannot. */
+function matchSources(
+  subject: OperationCase,
+  sources: readonly RestoreSource[],
+  chosen: readonly ReplicaClaim[],
+  { ordinal, isOneOfMany }: { ordinal?: number; isOneOfMany: boolean },
+): Pick<RestoreScope, 'targets' | 'unused'> {
+  const { set } = subject.context;
+  const targets: RestoreTarget[] = [];
+  const reasons = new Map<string, string[]>();
+  for (const source of sources) {
+    const claim = chosen.find(it => it.name === source.claim);
+    const why = claim
+      ? whyShared(subject, claim) ??
+        (isOneOfMany && !claim.template && 'All replicas mount its PVC.')
+      : (namedClaims(set).includes(source.claim) &&
+          'The pods only read its PVC.') ||
+        (ordinal === undefined
+          ? 'The app no longer has that replica, so data that only it had stays unavailable.'
+          : 'You chose another replica.');
+    if (why) reasons.set(why, [...(reasons.get(why) ?? []), source.name]);
+    else if (claim && !targets.some(it => it.name === claim.name))
+      targets.push({ ...claim, source });
+  }
+  const unused = [...reasons].map(
+    ([why, names]) => `Not restored: ${listNames(names)}. ${why}`,
+  );
+  return { targets, unused };
+}
+
 /** Pairs each snapshot of the request with its PVC, whether or not that PVC exists. */
 export function restoreScope(
   subject: OperationCase,
@@ -116,25 +146,10 @@ export function restoreScope(
     !single &&
     replicas.length > 1 &&
     set.claimTemplates.length > 0;
-  const targets: RestoreTarget[] = [];
-  const reasons = new Map<string, string[]>();
-  for (const source of sources) {
-    const claim = chosen.find(it => it.name === source.claim);
-    const why = claim
-      ? whyShared(subject, claim) ??
-        (isOneOfMany && !claim.template && 'All replicas mount its PVC.')
-      : (namedClaims(set).includes(source.claim) &&
-          'The pods only read its PVC.') ||
-        (ordinal === undefined
-          ? 'The app no longer has that replica, so data that only it had stays unavailable.'
-          : 'You chose another replica.');
-    if (why) reasons.set(why, [...(reasons.get(why) ?? []), source.name]);
-    else if (claim && !targets.some(it => it.name === claim.name))
-      targets.push({ ...claim, source });
-  }
-  const unused = [...reasons].map(
-    ([why, names]) => `Not restored: ${listNames(names)}. ${why}`,
-  );
+  const { targets, unused } = matchSources(subject, sources, chosen, {
+    ordinal,
+    isOneOfMany,
+  });
   if (targets.length === 0) return refuse(unused.join(' '));
   const untouched = replicaClaims(context, replicas).filter(
     it =>
