@@ -36,6 +36,7 @@ import { clockServiceRef } from '../lib/clock';
 import { openFileDatabase } from './openFileDatabase';
 import { startChain } from './startChain';
 import { StatusWatch } from './StatusWatch';
+import { assertWritesDeclared } from './undeclaredWrites';
 
 const TURN_MS = 100;
 
@@ -353,5 +354,6 @@ export class BackupDriver extends PracticeClusterStage {
     await this.cluster.close();
     await this.#database.close();
     await rm(this.directory, { recursive: true, force: true });
+    assertWritesDeclared();
   }
 }

@@ -25,6 +25,7 @@ import { openFileDatabase } from './openFileDatabase';
 import { OutputRecorder } from './OutputRecorder';
 import { BACKUP_KEY, startChain } from './startChain';
 import { StatusWatch } from './StatusWatch';
+import { assertWritesDeclared } from './undeclaredWrites';
 
 /** How far the cluster's clock advances between pauses for real I/O. */
 const TURN_MS = 50;
@@ -385,5 +386,6 @@ export class RepairDriver extends PracticeClusterStage {
     await this.#chain?.stop();
     await this.#cluster.close();
     await this.#database.close();
+    assertWritesDeclared();
   }
 }

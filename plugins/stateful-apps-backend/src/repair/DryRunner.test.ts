@@ -1,4 +1,5 @@
 import {
+  ANNOTATION_FIELD_MANAGERS,
   planRepair,
   whyNotAdmitted,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -298,4 +299,22 @@ it('asks once in 30 s for an open plan, and again at its approval', async () => 
   await clock.advance(30_000);
   await plan(false);
   expect(asked()).toBe(3);
+});
+
+it('dry-runs the annotation that records the managers of a borrowed field', async () => {
+  const { cluster, inputs, runner } = open(WEB);
+  const fieldsV1 = { 'f:spec': { 'f:updateStrategy': { 'f:type': {} } } };
+  const set = await cluster.getObject({ resource: 'statefulsets' });
+  set.metadata.managedFields = [{ manager: 'helm', fieldsV1 }];
+  cluster.getObject = async () => set;
+  const steps = [
+    { action: { type: 'set-strategy', saved: { type: 'RollingUpdate' } } },
+    { action: { type: 'hold-clients', services: ['clients'] } },
+  ];
+  await runner.ask(inputs, { steps });
+  expect(
+    cluster.sent.flatMap(
+      it => it.body.metadata?.annotations[ANNOTATION_FIELD_MANAGERS] ?? [],
+    ),
+  ).toEqual([JSON.stringify(set.metadata.managedFields), '[]']);
 });

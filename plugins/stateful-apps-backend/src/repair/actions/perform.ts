@@ -37,7 +37,8 @@ import { saveData, saveSnapshot } from './saveData';
 import { verify } from './verify';
 import { verifyCopy } from './verifyCopy';
 
-const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
+/** Exhaustive, so that a new action does not compile without its executor. */
+export const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   'save-data': saveData,
   'save-snapshot': saveSnapshot,
   'recover-peers': recoverPeers,

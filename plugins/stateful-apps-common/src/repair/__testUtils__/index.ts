@@ -1,3 +1,4 @@
+export { isDeclared } from './isDeclared';
 export * from './approvedRun';
 export * from './quorumLostInputs';
 export * from './runOf';

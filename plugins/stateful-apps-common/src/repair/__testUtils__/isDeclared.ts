@@ -1,0 +1,18 @@
+import { createContext } from '../../assess/createContext';
+import { AppInputs, RepairStep } from '../../model';
+import { declaredWrites } from '../steps/STEPS';
+import { NEW_VOLUME } from '../steps/writes/PlannedWrite';
+
+/** Whether one of the steps declares a write. An eviction counts as a deletion. */
+export function isDeclared(
+  inputs: AppInputs,
+  steps: readonly RepairStep[],
+  sent: { verb: string; resource: string; name: string },
+): boolean {
+  return declaredWrites(createContext(inputs), steps).some(
+    ({ request: { verb, resource, name } }) =>
+      (verb === 'evict' ? 'delete' : verb) === sent.verb &&
+      resource === sent.resource &&
+      [sent.name, NEW_VOLUME].includes(name),
+  );
+}
