@@ -74,7 +74,11 @@ export async function readRestoreFacts(
   const check = async (api: ConsulApi, snapshotToken?: string) => {
     const hasAcls = await readHasAcls(api);
     if (typeof hasAcls !== 'boolean') {
-      return failed(`Consul's API does not respond: ${reasonOf(hasAcls)}`);
+      return {
+        ...failed(`Consul's API does not respond: ${reasonOf(hasAcls)}`),
+        // By this code, the backend distinguishes an outage from missing access.
+        stdout: 'no-response',
+      };
     }
     if (!hasAcls) return succeed();
     if (!snapshotToken) {

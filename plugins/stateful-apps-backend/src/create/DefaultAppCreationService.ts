@@ -53,6 +53,7 @@ import { listTargets } from './listTargets';
 import { PreparedRequest, prepareRequest } from './preflight/prepareRequest';
 import { RunningOperations } from './RunningOperations';
 import { CreateSettings } from './settings';
+import { OutdatedFailure } from './write/errors';
 import {
   afterShrinking,
   freeRollout,
@@ -60,7 +61,6 @@ import {
   RolloutRepairs,
 } from './write/rollout';
 import { writeApp } from './write/writeApp';
-import { changedSinceMessage } from './write/writeObject';
 
 /** Each server that becomes available changes the StatefulSet's status once. */
 const MAX_ATTEMPTS = 3;
@@ -345,9 +345,7 @@ async function repeatIfOutdated(
   attemptsLeft = MAX_ATTEMPTS,
 ): Promise<CreateAppResult> {
   const first = await attempt();
-  const { failure } = first;
-  const isOutdated =
-    failure && failure.message === changedSinceMessage(failure.object);
+  const isOutdated = first.failure instanceof OutdatedFailure;
   if (!isOutdated || attemptsLeft === 1) return first;
   const next = await repeatIfOutdated(attempt, attemptsLeft - 1);
   // A refusal would claim that nothing was written.

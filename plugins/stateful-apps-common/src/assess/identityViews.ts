@@ -81,6 +81,12 @@ function whyNoNames(context: AssessContext): string | undefined {
   return undefined;
 }
 
+const NO_RECORD = {
+  'no-pod': 'It has no pod.',
+  'not-ready': 'Its pod is not ready.',
+  'no-endpoint': 'The Service has no endpoint for the pod.',
+};
+
 /**
  * Why no endpoint publishes the name. Only ready endpoints do, unless
  * `publishNotReadyAddresses` is set.
@@ -88,18 +94,18 @@ function whyNoNames(context: AssessContext): string | undefined {
 function whyNoRecord(
   context: AssessContext,
   slot: IdentitySlot,
-): string | undefined {
-  if (!slot.pod) return 'It has no pod.';
+): keyof typeof NO_RECORD | undefined {
+  if (!slot.pod) return 'no-pod';
   const publishAll = context.inputs.service?.publishNotReadyAddresses === true;
   if (!context.inputs.service?.headless)
     return whyNoEndpoint(context, slot.pod);
   for (const slice of context.inputs.endpointSlices) {
     for (const endpoint of slice.endpoints) {
       if (endpoint.hostname !== slot.name) continue;
-      return endpoint.ready || publishAll ? undefined : 'Its pod is not ready.';
+      return endpoint.ready || publishAll ? undefined : 'not-ready';
     }
   }
-  return 'The Service has no endpoint for the pod.';
+  return 'no-endpoint';
 }
 
 /**
@@ -109,15 +115,27 @@ function whyNoRecord(
 function whyNoEndpoint(
   { inputs: { service } }: AssessContext,
   pod: PodFacts,
-): string | undefined {
+): keyof typeof NO_RECORD | undefined {
   const { podIP, labels, deletionTimestamp } = pod;
   if (!podIP || !matchesLabels({ matchLabels: service?.selector }, labels)) {
-    return 'The Service has no endpoint for the pod.';
+    return 'no-endpoint';
   }
   return (isReady(pod) && !deletionTimestamp) ||
     service?.publishNotReadyAddresses
     ? undefined
-    : 'Its pod is not ready.';
+    : 'not-ready';
+}
+
+/** Whether a replica's DNS name is missing only because its pod is not ready. */
+export function resolvesOnceReady(
+  context: AssessContext,
+  slot: IdentitySlot,
+): boolean {
+  return (
+    Boolean(context.set.serviceName) &&
+    !whyNoNames(context) &&
+    whyNoRecord(context, slot) === 'not-ready'
+  );
 }
 
 /** Whether a replica's DNS name resolves, and why not. */
@@ -140,7 +158,9 @@ export function dnsView(context: AssessContext, slot: IdentitySlot): DnsView {
     return { resolvable: 'unknown', why };
   }
   const noRecord = whyNoRecord(context, slot);
-  return noRecord ? { resolvable: 'no', why: noRecord } : { resolvable: 'yes' };
+  return noRecord
+    ? { resolvable: 'no', why: NO_RECORD[noRecord] }
+    : { resolvable: 'yes' };
 }
 
 export function placeView(

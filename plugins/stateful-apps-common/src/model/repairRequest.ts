@@ -147,6 +147,8 @@ export interface OperationDefinition {
   isConsulOnly?: true;
   /** Whether an installed RBAC role may predate it, so its plan reports missing access. */
   needsNewerRole?: true;
+  /** Whether a run that succeeded never affects the app's status. */
+  isQuiet?: true;
   /**
    * What a caller requires besides `repair.execute`.
    *
@@ -285,6 +287,7 @@ export const OPERATIONS: Readonly<Record<OperationKind, OperationDefinition>> =
       phrase: 'take volume snapshots {name}',
       optional: ['ordinal', 'name'],
       needsNewerRole: true,
+      isQuiet: true,
       permissions: [],
       facts: ['claimUsers'],
       transitions: 'snapshot',
@@ -293,6 +296,7 @@ export const OPERATIONS: Readonly<Record<OperationKind, OperationDefinition>> =
       phrase: 'delete the snapshot {snapshot}',
       required: 'snapshot',
       needsNewerRole: true,
+      isQuiet: true,
       permissions: [],
       facts: [],
       transitions: 'snapshot',

@@ -22,6 +22,9 @@ export class WriteProblem extends Error {
   }
 }
 
+/** The preflight checked an older version of the object. */
+export class OutdatedProblem extends WriteProblem {}
+
 /**
  * The object at which a creation or deletion stopped, the cause and the fix.
  */
@@ -29,6 +32,15 @@ export interface WriteFailure {
   object: ObjectRef;
   message: string;
   next: string;
+}
+
+/** A failure that a new preflight can resolve. It is a class, because a further field would appear in the API. */
+export class OutdatedFailure implements WriteFailure {
+  constructor(
+    readonly object: ObjectRef,
+    readonly message: string,
+    readonly next: string,
+  ) {}
 }
 
 /**
@@ -45,11 +57,10 @@ export function explainFailure(
   isNewApp?: boolean,
 ): WriteFailure {
   if (error instanceof WriteProblem) {
-    return {
-      object: error.object,
-      message: error.message,
-      next: `${error.next} ${retryHint}`,
-    };
+    const next = `${error.next} ${retryHint}`;
+    return error instanceof OutdatedProblem
+      ? new OutdatedFailure(error.object, error.message, next)
+      : { object: error.object, message: error.message, next };
   }
   if (error instanceof GatewayError) {
     const next =

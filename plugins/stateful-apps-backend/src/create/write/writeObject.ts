@@ -1,7 +1,6 @@
 import {
   KubernetesObject,
   ObjectChange,
-  ObjectRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   diffObject,
@@ -12,7 +11,7 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
-import { WriteProblem } from './errors';
+import { OutdatedProblem } from './errors';
 import {
   desiredObject,
   gatewayRef,
@@ -122,15 +121,11 @@ function changedSince(
     return error;
   }
   const ref = objectRef(object);
-  return new WriteProblem(
+  return new OutdatedProblem(
     ref,
-    changedSinceMessage(ref),
+    `${nameObject(
+      ref,
+    )} has changed since the preflight. One of its pods may have gone down.`,
     'The object was not modified.',
   );
-}
-
-/** The failure of a write whose preflight checked an older version. */
-export function changedSinceMessage(ref: ObjectRef): string {
-  const name = nameObject(ref);
-  return `${name} has changed since the preflight. One of its pods may have gone down.`;
 }

@@ -9,6 +9,9 @@ import { currentServer } from './servers';
 
 const MAX_MESSAGE_LENGTH = 600;
 
+/** Consul did not respond, so it is unknown whether a restore would work. */
+export class NoResponseError extends Error {}
+
 /**
  * The server that runs in `pod` now, addressed with the `snapshotToken`: a new
  * cluster knows no other token until the restore.
@@ -103,7 +106,9 @@ async function readFacts(
   );
   if (exitCode === 0) return JSON.parse(stdout);
   const reason = cleanText(stderr.trim(), MAX_MESSAGE_LENGTH);
-  throw new Error(
-    `A snapshot cannot be restored through ${server.pod}. ${reason}`,
-  );
+  const message = `A snapshot cannot be restored through ${server.pod}. ${reason}`;
+  // Gateways up to 0.5.0 send no code.
+  const isSilent =
+    stdout === 'no-response' || reason.includes('does not respond');
+  throw isSilent ? new NoResponseError(message) : new Error(message);
 }

@@ -4,7 +4,10 @@ import {
   RepairState,
   RepairStepRun,
 } from '@stateful-apps/backstage-plugin-common';
-import { isForwardOnly } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  isForwardOnly,
+  OPERATIONS,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
 import { appColumns } from '../../lib/database/queries';
 import { OpenRepair, RepairHold, RepairJournal } from './RepairJournal';
@@ -77,13 +80,11 @@ export class DatabaseRepairJournal implements RepairJournal {
       this.#knex<RepairRow>(REPAIRS)
         .where(appColumns(ref))
         .whereNot(quiet =>
-          quiet
-            .where({ state: 'done' })
-            .where(kind =>
-              kind
-                .where('request', 'like', '%"snapshot-volumes"%')
-                .orWhere('request', 'like', '%"delete-snapshot"%'),
-            ),
+          quiet.where({ state: 'done' }).where(kind => {
+            for (const [name, { isQuiet }] of Object.entries(OPERATIONS)) {
+              if (isQuiet) kind.orWhere('request', 'like', `%"${name}"%`);
+            }
+          }),
         )
         .orderBy('approved_at', 'desc')
         .limit(100),

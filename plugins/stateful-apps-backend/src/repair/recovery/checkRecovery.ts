@@ -14,7 +14,7 @@ import {
   GatewayError,
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
-import { checkRestorePath } from '../actions/restorePath';
+import { checkRestorePath, NoResponseError } from '../actions/restorePath';
 import { currentServers } from '../actions/servers';
 import { findForbidden, findMissingAclPermission } from '../clusterAccess';
 import { DryRunner } from '../DryRunner';
@@ -93,7 +93,7 @@ async function findMissingAccess(
 function accessAfter(error: unknown): RecoveryTrial['access'] {
   const { name, message } = toError(error);
   // `checkRestorePath` reports its findings as plain errors.
-  if (name === 'Error' && !message.includes('does not respond'))
+  if (name === 'Error' && !(error instanceof NoResponseError))
     return { missing: message };
   return classifyAdmission(message) === 'rejected' &&
     !isAdmissionOutage(message)

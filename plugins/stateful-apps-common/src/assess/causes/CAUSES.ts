@@ -13,6 +13,8 @@ export interface Cause {
   mode?: FailureMode;
   /** The status also names the volume with the replica's data. */
   namesVolume?: true;
+  /** The server cannot read its own data, so it needs another server's. */
+  isDataUnreadable?: true;
   /** Harmless in a running container, so it only explains an exit. */
   isExitOnly?: true;
   /**
@@ -24,7 +26,7 @@ export interface Cause {
   blocksProbes?: true;
 }
 
-export const RESYNC =
+const RESYNC =
   'If the other servers have a leader, run the operation refresh-volume: it deletes the data of this server and resyncs it. Otherwise, copy the data directory before you change anything. To recover from another server or a backup, see "If a server cannot read its data" in dist-packages/docs/backup-restore.md.';
 
 const TABLE = {
@@ -40,6 +42,7 @@ const TABLE = {
       /WAL is corrupt|unsealed segment is not at tail|wal-meta\.db: (?:invalid database|checksum error|version mismatch|file size too small)/,
     cause: 'The write-ahead log raft/wal in the data directory is corrupt.',
     remedy: RESYNC,
+    isDataUnreadable: true,
     kinds: ['consul'],
     isExitOnly: true,
   },
@@ -48,6 +51,7 @@ const TABLE = {
       /Failed to start Raft: .*(?:invalid database|checksum error|version mismatch|file size too small)/,
     cause: 'The file raft/raft.db in the data directory is corrupt.',
     remedy: RESYNC,
+    isDataUnreadable: true,
     kinds: ['consul'],
     isExitOnly: true,
   },
@@ -57,6 +61,7 @@ const TABLE = {
     cause:
       'The file raft/raft.db or raft/wal/wal-meta.db in the data directory is corrupt.',
     remedy: RESYNC,
+    isDataUnreadable: true,
     kinds: ['consul'],
     isExitOnly: true,
   },
@@ -146,6 +151,7 @@ const TABLE = {
     cause:
       'Consul cannot load any snapshot in raft/snapshots in the data directory.',
     remedy: RESYNC,
+    isDataUnreadable: true,
     kinds: ['consul'],
     isExitOnly: true,
   },

@@ -6,7 +6,7 @@ import { AssessContext, IdentitySlot } from '../context';
 import { serverContainer, timeSince } from '../contextQueries';
 import { EXPECTED_DURATIONS } from '../thresholds';
 import { identityVolumes, locateData } from '../volumes/dataLocation';
-import { CAUSE_CODES, CauseCode, CAUSES, matchCause, RESYNC } from './CAUSES';
+import { CAUSE_CODES, CauseCode, CAUSES, matchCause } from './CAUSES';
 import { causesInProbes } from './sightings';
 
 /** The cause of a replica's failure. */
@@ -176,9 +176,9 @@ export function describeCause(
   found: readonly FoundCause[],
 ): { sentence: string; next: NextStep } {
   const [{ code, command }] = found;
-  const { cause, remedy, namesVolume } = CAUSES[code];
+  const { cause, remedy, namesVolume, isDataUnreadable } = CAUSES[code];
   const canResync =
-    remedy === RESYNC &&
+    isDataUnreadable &&
     found.length === 1 &&
     context.set.claimTemplates.length > 0 &&
     [...context.inputs.probes.values()].some(

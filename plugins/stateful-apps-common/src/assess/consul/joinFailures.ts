@@ -3,7 +3,7 @@ import { evidence } from '../checks/check';
 import { AssessContext } from '../context';
 import { serverContainer, timeSince } from '../contextQueries';
 import { isReady } from '../identityState';
-import { dnsView } from '../identityViews';
+import { dnsView, resolvesOnceReady } from '../identityViews';
 import { THRESHOLDS } from '../thresholds';
 import { ConsulFinding } from './assessConsul';
 import { joinFix, JoinTarget, joinTargets } from './joinTargets';
@@ -178,13 +178,14 @@ function whyUseless(
       fix: joinFix(context),
     };
   }
-  const names = slots
-    .filter(it => it !== own.slot && it.pod && (!pod || it.name === pod))
-    .map(it => dnsView(context, it));
+  const targets = slots.filter(
+    it => it !== own.slot && it.pod && (!pod || it.name === pod),
+  );
+  const names = targets.map(it => dnsView(context, it));
   if (names.length === 0 || names.some(it => it.resolvable !== 'no'))
     return undefined;
   const { why } = names[0];
-  return why === 'Its pod is not ready.'
+  return resolvesOnceReady(context, targets[0])
     ? {
         sentence: `retry-join names ${address}, which does not resolve: Service ${set.serviceName} publishes only ready pods, and the servers are not ready.`,
         fix: `Set publishNotReadyAddresses: true on Service ${set.serviceName}.`,

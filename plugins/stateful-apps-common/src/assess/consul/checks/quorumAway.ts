@@ -7,7 +7,7 @@ import {
   NextStep,
   worstOf,
 } from '../../../model';
-import { CAUSES, RESYNC } from '../../causes/CAUSES';
+import { CAUSES } from '../../causes/CAUSES';
 import { AppCase } from '../../checks/app/AppCheck';
 import { latestStep } from '../../checks/app/identities';
 import { operatorStep } from '../../checks/nextStep';
@@ -174,7 +174,7 @@ export function quorumAway(
   const their = away.length === 1 ? 'its' : 'their';
   const have = away.length === 1 ? 'has' : 'have';
   const isUnreadable = item.identities.some(
-    ({ verdict: { cause } }) => cause && CAUSES[cause.code].remedy === RESYNC,
+    ({ verdict: { cause } }) => cause && CAUSES[cause.code].isDataUnreadable,
   );
   let data = `still ${have} ${their} data and can return`;
   if (servers.some(({ name }) => isFragile(item, name))) {

@@ -73,8 +73,8 @@ function selectClaims(
       );
 }
 
-/** Begins the note that the result repeats. */
-const SET_SIZE = 'Set the size of PVC';
+/** Plans up to 0.5.0 have no `reminders`, only notes that begin like this. */
+const RELEASED_REMINDER = 'Set the size of PVC';
 
 /** A StorageClass can allow expansion although nothing performs it, and the request cannot be lowered again. */
 function driverGuard(
@@ -132,7 +132,11 @@ function classGuard(subject: OperationCase, claims: ClaimFacts[]): GuardResult {
   return storageGuard(subject, 'pass', `${classes} allows expansion.`, command);
 }
 
-function expandSteps(claims: ClaimFacts[], size: string): RepairStep[] {
+function expandSteps(
+  claims: ClaimFacts[],
+  size: string,
+  reminders: string[],
+): RepairStep[] {
   const [{ namespace }] = claims;
   const names = claims.map(({ name }) => name);
   const patches = names.map(name => expansionPatch(name, size));
@@ -147,6 +151,7 @@ function expandSteps(claims: ClaimFacts[], size: string): RepairStep[] {
         type: 'expand-claims',
         claims: claims.map(({ name, uid }) => ({ claim: name, claimUid: uid })),
         size,
+        ...(reminders.length > 0 && { reminders }),
       },
     },
     {
@@ -171,7 +176,7 @@ function manifestNotes(
       return [];
     const where =
       source && !source.isInferred ? describeSource(source) : 'its manifest';
-    return `${SET_SIZE} ${name} to ${size} in ${where} too. Otherwise the next sync or apply fails, because a PVC cannot shrink.`;
+    return `Set the size of PVC ${name} to ${size} in ${where} too. Otherwise the next sync or apply fails, because a PVC cannot shrink.`;
   });
 }
 
@@ -239,6 +244,7 @@ function planExpandVolumes(
   const sync = source
     ? ' Do not change only the size in the source of the StatefulSet: the sync would fail, and forcing it can delete the pods. Follow dist-packages/docs/helm-gitops.md#grow-a-disk.'
     : '';
+  const reminders = manifestNotes(subject, smaller, size);
   const byClass = classGuard(subject, smaller);
   return {
     guards: [
@@ -249,17 +255,14 @@ function planExpandVolumes(
         ? ` The PVC template is immutable, so a PVC that is recreated without an operation gets the old size.${sync}`
         : ''
     }`,
-    notes: [
-      ...manifestNotes(subject, smaller, size),
-      ...blockingSnapshotNotes(subject, smaller, 'expand'),
-    ],
+    notes: [...reminders, ...blockingSnapshotNotes(subject, smaller, 'expand')],
     untouched: [
       'the StatefulSet and its pods',
       ...(skipped.length > 0
         ? [`PVC ${listNames(skipped)}, which is not bound or is being deleted`]
         : []),
     ],
-    steps: () => expandSteps(smaller, size),
+    steps: () => expandSteps(smaller, size, reminders),
   };
 }
 
@@ -267,17 +270,15 @@ export const expandVolumesPlanner: Planner<'expand-volumes'> = {
   activity: 'Expanding the volumes',
   plan: planExpandVolumes,
   result: ({ plan }, { size }) => {
-    const claims = plan.steps.flatMap(({ action }) =>
-      action?.type === 'expand-claims'
-        ? action.claims.map(({ claim }) => claim)
-        : [],
+    const [expansion] = plan.steps.flatMap(({ action }) =>
+      action?.type === 'expand-claims' ? [action] : [],
     );
-    return claims.length > 0
-      ? [
-          `Expanded PVC ${listFirst(claims)} to ${size}.`,
-          ...(plan.notes ?? []).filter(it => it.startsWith(SET_SIZE)),
-        ].join(' ')
-      : `The expansion to ${size} has finished.`;
+    if (!expansion) return `The expansion to ${size} has finished.`;
+    const claims = listFirst(expansion.claims.map(it => it.claim));
+    const reminders =
+      expansion.reminders ??
+      (plan.notes ?? []).filter(it => it.startsWith(RELEASED_REMINDER));
+    return [`Expanded PVC ${claims} to ${size}.`, ...reminders].join(' ');
   },
 };
 
