@@ -236,7 +236,7 @@ it('asks about the pod of the new template, and about its larger share of a quot
   };
   const [{ name: pod, uid: podUid }] = inputs.pods;
   const actions = [
-    { type: 'apply-settings' },
+    { type: 'apply-settings', settings: {} },
     { type: 'delete-pods', pods: [{ pod, podUid }] },
   ];
   const plan = { steps: actions.map(action => ({ action })) };

@@ -3,7 +3,7 @@ import { AppInputs, RepairStep } from '../../model';
 import { declaredWrites } from '../steps/STEPS';
 import { NEW_VOLUME } from '../steps/writes/PlannedWrite';
 
-/** Whether one of the steps declares a write. An eviction counts as a deletion. */
+/** Whether one of the steps declares a write. An eviction counts as a deletion. @public */
 export function isDeclared(
   inputs: AppInputs,
   steps: readonly RepairStep[],
