@@ -11,7 +11,8 @@ import {
 } from '../../kubernetes/project/separation';
 import { asRecord } from '../../lib/json';
 import { GuardResult, RepairAction, StatefulSetFacts } from '../../model';
-import { effectsOf, NEW_REVISION } from '../steps/effects';
+import { NEW_REVISION } from '../steps/effects';
+import { effectsOf } from '../steps/STEPS';
 
 /** The effects of a plan between two waits for a healthy app. They count as simultaneous. */
 export interface Round {

@@ -1,6 +1,6 @@
 import { RepairMove, RepairRun } from '../../model';
-import { ACTION_TRAITS } from '../steps/actionTraits';
 import { startedChanges } from '../steps/progress';
+import { STEPS } from '../steps/STEPS';
 import { describeLeftovers, requireOperator } from './instructions';
 import { describePause } from './paced';
 
@@ -19,7 +19,7 @@ export function isAborting({ steps }: RepairRun, step: number): boolean {
 export function abortEarly(run: RepairRun, why: string): RepairMove {
   const { plan, steps } = run;
   for (const [index, { action }] of plan.steps.entries()) {
-    const back = action && ACTION_TRAITS[action.type]?.rollback;
+    const back = action && STEPS[action.type]?.rollback;
     if (!back || !steps[index].startedAt) continue;
     const step = plan.steps.findIndex(it => it.action?.type === back);
     if (steps[step]?.outcome === 'failed')

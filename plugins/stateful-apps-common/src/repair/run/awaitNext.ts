@@ -1,7 +1,7 @@
 import { AppInputs, RepairCondition, RepairMove, RepairRun } from '../../model';
 import { OPERATIONS } from '../../model/repairRequest';
-import { ACTION_TRAITS } from '../steps/actionTraits';
 import { dueSince, hasTimedOut } from '../steps/progress';
+import { STEPS } from '../steps/STEPS';
 import { Condition } from './Condition';
 import { leaderCondition, readyCondition, votersCondition } from './conditions';
 import { pendingEffect } from './effects';
@@ -97,7 +97,7 @@ export function canRun({ request: { repair }, plan }: RepairRun): boolean {
     plan.steps.every(
       ({ action }) =>
         !action ||
-        (action.type in ACTION_TRAITS &&
+        (action.type in STEPS &&
           (action.type !== 'await' || action.until in CONDITIONS)),
     )
   );

@@ -1,5 +1,5 @@
 import { AppInputs, ConsulProbe, RepairAction, RepairRun } from '../../model';
-import { isObserved } from '../steps/actionTraits';
+import { isObserved } from '../steps/STEPS';
 
 function consulProbes({ probes }: AppInputs): ConsulProbe[] {
   return [...probes.values()].flatMap(probe =>

@@ -14,9 +14,9 @@ import {
   RepairRun,
   RepairStepRun,
 } from '../../model';
-import { ACTION_TRAITS } from '../steps/actionTraits';
-import { Effect, effectsOf } from '../steps/effects';
+import { Effect } from '../steps/effects';
 import { isRecovery, stepOf } from '../steps/progress';
+import { effectsOf, STEPS } from '../steps/STEPS';
 
 /** How much later than the runner another backend replica can see the result of a step. */
 export const SETTLE_MS = 15_000;
@@ -76,7 +76,7 @@ export function isDisturbing(
   return plan.steps.some(
     ({ action }) =>
       action &&
-      (ACTION_TRAITS[action.type]?.disturbs ||
+      (STEPS[action.type]?.disturbs ||
         effectsOf(action, context).some(
           it => 'ordinals' in it || it.type === 'recovers',
         )),
@@ -285,7 +285,7 @@ export function expectedEffects(
     ...RETURNING,
     ...outageReasons(run, assessment),
     ...storageReasons(run, assessment),
-    ...recent.flatMap(action => ACTION_TRAITS[action.type]?.disturbs ?? []),
+    ...recent.flatMap(action => STEPS[action.type]?.disturbs ?? []),
   ]);
   const {
     voters = view.set.replicas,

@@ -8,13 +8,13 @@ import {
 } from '../../model';
 import { PLANNERS } from '../plan/planners';
 import { isAborting } from '../run/abort';
-import { ACTION_TRAITS } from '../steps/actionTraits';
 import {
   currentStep,
   dueSince,
   isForwardOnly,
   stepOf,
 } from '../steps/progress';
+import { STEPS } from '../steps/STEPS';
 
 /** What a run is doing, as the start of a sentence. */
 export function activityOf({ request: { repair } }: RepairRun): string {
@@ -97,7 +97,7 @@ export function describeClients(
 }
 
 function minutesFor(action: RepairAction | undefined): number {
-  if (action && ACTION_TRAITS[action.type]?.isTransfer) return 20;
+  if (action && STEPS[action.type]?.isTransfer) return 20;
   // One such wait can cover the rollout of every pod.
   return action?.type === 'await' &&
     ['ready', 'expanded'].includes(action.until)
