@@ -3,11 +3,12 @@ import { createContext } from '../../assess/createContext';
 import { appUidOf } from '../../lib/appUid';
 import { AppInputs, RepairMove, RepairRun, RestoreRequest } from '../../model';
 import { planRestore } from '../operations/restore/planRestore';
-import { hasTimedOut, isForwardOnly } from '../steps/progress';
+import { hasTimedOut, isForwardOnly, timeTried } from '../steps/progress';
 import { awaitNext } from './awaitNext';
 import { describeOomKills, describeResult } from './describeRestore';
+import { awaitApp, failureOf, isCancelledInTime } from './interruptions';
 
-/** How long a restore waits for an app that is not visible, or for an unknown precheck. */
+/** How long a restore waits for an unknown precheck. */
 const WAIT_MS = 10 * 60_000;
 /** How long a step without an outcome is retried. A transfer that is under way has its own deadline. */
 const RETRY_MS = 30 * 60_000;
@@ -15,16 +16,16 @@ const RETRY_MS = 30 * 60_000;
 /**
  * The next move of a restore; see `nextMove`. The prechecks run again before
  * each step up to the point of no return. After it, the restore only goes forward.
+ *
+ * @param step - The step that is due, or -1 after the last one.
  */
 export function nextRestoreMove(
   run: RepairRun,
   request: RestoreRequest,
+  step: number,
   inputs: AppInputs | undefined,
   workedMs: number,
 ): RepairMove {
-  const step = run.steps.findIndex(
-    ({ outcome }) => !outcome || outcome === 'failed',
-  );
   if (step < 0) {
     const isVerified = run.plan.steps.some(
       ({ action }, index) =>
@@ -34,7 +35,7 @@ export function nextRestoreMove(
     const state = isVerified ? 'done' : 'needs-person';
     return { move: 'end', state, why: describeResult(run, inputs) };
   }
-  const { startedAt, outcome, notes } = run.steps[step];
+  const { startedAt, notes } = run.steps[step];
   const lastNote = notes.at(-1)?.text ?? '';
   const hasBegun = isForwardOnly(run);
   const fail = (cause: string): RepairMove => ({
@@ -47,15 +48,10 @@ export function nextRestoreMove(
     ].join(' '),
   });
 
-  if (outcome === 'failed') return fail(lastNote || 'A step failed.');
-  if (run.isCancelled && !hasBegun) return fail('The restore was cancelled.');
-  if (!inputs) {
-    return workedMs <= WAIT_MS
-      ? { move: 'wait', step, why: 'The app is not visible at the moment.' }
-      : fail(
-          'The app has not been visible for ten minutes: its StatefulSet was deleted, or its cluster is unreachable.',
-        );
-  }
+  const failure = failureOf(run.steps[step]);
+  if (failure) return fail(failure);
+  if (isCancelledInTime(run)) return fail('The restore was cancelled.');
+  if (!inputs) return awaitApp(step, workedMs, fail);
   if (appUidOf(inputs.statefulSet) !== run.setUid) {
     return fail('The StatefulSet was deleted and recreated.');
   }
@@ -74,8 +70,7 @@ export function nextRestoreMove(
         : { move: 'wait', step, why: blocker.why };
     }
   }
-  const ageMs = Date.parse(inputs.now) - Date.parse(startedAt ?? inputs.now);
-  return Math.min(ageMs, workedMs) <= RETRY_MS
+  return timeTried(run.steps[step], inputs, workedMs) <= RETRY_MS
     ? { move: 'do', step }
     : fail(`The outcome of step ${step + 1} is unknown. ${lastNote}`.trim());
 }

@@ -11,10 +11,11 @@ import { createOperationCase } from '../facts/OperationCase';
 import { judgePlan } from '../judge/judgePlan';
 import { unreadGuard } from '../operations/shared/claimGuards';
 import { findSwapBlocker } from '../operations/snapshots/swapBlockers';
-import { hasTimedOut, isForwardOnly } from '../steps/progress';
+import { hasTimedOut, isForwardOnly, timeTried } from '../steps/progress';
 import { abortHalfway, isAborting } from './abort';
 import { awaitNext } from './awaitNext';
 import { requireOperator } from './instructions';
+import { failureOf, isCancelledInTime } from './interruptions';
 
 /** A cloud driver can take this long to copy a large volume. */
 const STEP_MS = 30 * 60_000;
@@ -46,21 +47,17 @@ function whyNotSwap(
   return refusal?.sentence;
 }
 
-/** Why a started step cannot succeed. Time in which no backend worked on it does not count. */
-function failureOf(
-  { startedAt, outcome, notes }: RepairStepRun,
+/** Why a started step cannot succeed. */
+function whyHopeless(
+  progress: RepairStepRun,
   inputs: AppInputs | undefined,
   workedMs: number,
 ): string | undefined {
-  const last = notes.at(-1)?.text ?? 'A step failed.';
+  const failure = failureOf(progress);
   // The API server's messages have no full stop.
-  if (outcome === 'failed') return last.replace(/\.?$/, '.');
-  if (!startedAt) return undefined;
-  const age = inputs
-    ? Date.parse(inputs.now) - Date.parse(startedAt)
-    : Infinity;
-  return Math.min(age, workedMs) > STEP_MS
-    ? `The step timed out. ${last}`
+  if (failure) return failure.replace(/\.?$/, '.');
+  return timeTried(progress, inputs, workedMs) > STEP_MS
+    ? `The step timed out. ${progress.notes.at(-1)?.text ?? 'A step failed.'}`
     : undefined;
 }
 
@@ -82,7 +79,7 @@ function stop(
       state: 'stopped',
       why: `${why} ${settling.notes.at(-1)?.text}`,
     };
-  const failure = failureOf(settling, inputs, workedMs);
+  const failure = whyHopeless(settling, inputs, workedMs);
   return failure
     ? {
         move: 'end',
@@ -151,22 +148,19 @@ export function snapshotMove(
   if (action?.type === 'await') {
     return inputs && awaitRestored(run, step, inputs, workedMs);
   }
-  const failure = failureOf(run.steps[step], inputs, workedMs);
+  const failure = whyHopeless(run.steps[step], inputs, workedMs);
   if (isForwardOnly(run))
     return failure ? requireOperator(run, step, failure) : { move: 'do', step };
   const why =
     (isAborting(run, step) && (run.why ?? 'The restore was stopped.')) ||
-    (run.isCancelled && 'The operation was cancelled.') ||
+    (isCancelledInTime(run) && 'The operation was cancelled.') ||
     failure;
   if (why) return stop(run, why, inputs, workedMs);
   const obstacle =
     (action?.type === 'swap-volumes' && whyNotSwap(run, action, inputs)) ||
     inputs?.writeRefusal;
   if (!obstacle) return { move: 'do', step };
-  const isLasting = inputs
-    ? hasTimedOut(run, step, inputs, OBSTACLE_MS, workedMs)
-    : workedMs > OBSTACLE_MS;
-  return isLasting
+  return hasTimedOut(run, step, inputs, OBSTACLE_MS, workedMs)
     ? stop(run, obstacle, inputs, workedMs)
     : {
         move: 'wait',

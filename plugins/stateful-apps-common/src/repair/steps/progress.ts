@@ -5,7 +5,6 @@ import {
   RepairStepRun,
   ServerPin,
 } from '../../model';
-import { RepairAction } from '../../model/repairAction';
 import { ACTION_TRAITS } from './actionTraits';
 import { describePinChange, findChangedPin } from './pins';
 
@@ -25,17 +24,35 @@ export function dueSince({ steps, approvedAt }: RepairRun, step: number) {
 }
 
 /**
- * Whether a step has been due for longer than its limit. Time in which no
- * backend worked on the repair does not count.
+ * The time that counts towards a timeout: only that in which a backend worked on
+ * the run. An invisible app has no clock, so all of `workedMs` counts.
  */
+function workedSince(
+  since: number,
+  inputs: AppInputs | undefined,
+  workedMs: number,
+): number {
+  return inputs ? Math.min(Date.parse(inputs.now) - since, workedMs) : workedMs;
+}
+
+/** Whether a step has been due for longer than its limit. */
 export function hasTimedOut(
   run: RepairRun,
   step: number,
-  { now }: AppInputs,
+  inputs: AppInputs | undefined,
   limit: number,
   workedMs: number,
 ): boolean {
-  return Math.min(Date.parse(now) - dueSince(run, step), workedMs) > limit;
+  return workedSince(dueSince(run, step), inputs, workedMs) > limit;
+}
+
+/** How long a step's action has been tried, in milliseconds. */
+export function timeTried(
+  { startedAt }: RepairStepRun,
+  inputs: AppInputs | undefined,
+  workedMs: number,
+): number {
+  return startedAt ? workedSince(Date.parse(startedAt), inputs, workedMs) : 0;
 }
 
 /**

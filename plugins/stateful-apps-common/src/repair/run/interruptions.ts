@@ -1,0 +1,32 @@
+import { RepairMove, RepairRun, RepairStepRun } from '../../model';
+import { isForwardOnly } from '../steps/progress';
+
+/** How long a run waits for an app that is not visible. */
+const INVISIBLE_MS = 10 * 60_000;
+
+/** After the point of no return, stopping halfway would lose data. */
+export function isCancelledInTime(run: RepairRun): boolean {
+  return run.isCancelled && !isForwardOnly(run);
+}
+
+/** Why a step has failed, if it has. */
+export function failureOf({
+  outcome,
+  notes,
+}: RepairStepRun): string | undefined {
+  if (outcome !== 'failed') return undefined;
+  return notes.at(-1)?.text || 'A step failed.';
+}
+
+/** The move of a step that cannot run while the app is not visible. */
+export function awaitApp(
+  step: number,
+  workedMs: number,
+  fail: (why: string) => RepairMove,
+): RepairMove {
+  return workedMs <= INVISIBLE_MS
+    ? { move: 'wait', step, why: 'The app is not visible at the moment.' }
+    : fail(
+        'The app has not been visible for ten minutes: its StatefulSet was deleted, or its cluster is unreachable.',
+      );
+}

@@ -1,0 +1,159 @@
+import { AppInputs, RepairMove, RepairRun } from '../../model';
+import {
+  hasTimedOut,
+  isForwardOnly,
+  isUntouched,
+  mayHaveLeader,
+  startedChanges,
+  timeTried,
+} from '../steps/progress';
+import { abortEarly, abortHalfway, isAborting, undoAndAbort } from './abort';
+import { awaitNext } from './awaitNext';
+import { checkPlanDrift } from './checkBasis';
+import { isReverted } from './effects';
+import { pendingSuccessor } from './failover';
+import { requireOperator } from './instructions';
+import { awaitApp, failureOf, isCancelledInTime } from './interruptions';
+import { isBeforeRecreation } from './recreationMove';
+import { whoReturned } from './whoReturned';
+
+/** The time limit of an action. After it, the outcome counts as unknown. */
+const ACTION_MS = 10 * 60_000;
+/** How long a repair waits for an unknown precheck to become known. */
+const BASIS_MS = 2 * 60_000;
+
+/** The step that is due, of a run whose app is visible. */
+interface DueStep {
+  run: RepairRun;
+  step: number;
+  inputs: AppInputs;
+  workedMs: number;
+}
+
+function isMaintenance(run: RepairRun): boolean {
+  return run.request.repair !== 'quorum';
+}
+
+/** A maintenance operation's changes are not rolled back. */
+function isHalfDone(run: RepairRun): boolean {
+  return isMaintenance(run) && startedChanges(run).length > 0;
+}
+
+function canGoBack(run: RepairRun): boolean {
+  return !isForwardOnly(run) && !isHalfDone(run);
+}
+
+/** The executor may have crashed after journaling the point of no return, before it changed anything. */
+function isOnlyJournaled({ run, step, inputs }: DueStep): boolean {
+  return (
+    !isMaintenance(run) && isForwardOnly(run) && isUntouched(run, step, inputs)
+  );
+}
+
+/** Ends the run, after reverting what can still be reverted. */
+function giveUp(due: DueStep, why: string): RepairMove {
+  const { run, step, inputs, workedMs } = due;
+  if (isOnlyJournaled(due)) {
+    const triedMs = timeTried(run.steps[step], inputs, workedMs);
+    return undoAndAbort(run, step, why, triedMs > 2 * ACTION_MS);
+  }
+  if (isHalfDone(run) && isBeforeRecreation(run)) return abortHalfway(run, why);
+  return canGoBack(run)
+    ? abortEarly(run, why)
+    : requireOperator(run, step, why, inputs);
+}
+
+/** A failed action ends the run, unless it may have led to a leader anyway. */
+function afterFailedAction(due: DueStep, why: string): RepairMove {
+  const { run, step, inputs } = due;
+  const found =
+    isForwardOnly(run) &&
+    !isOnlyJournaled(due) &&
+    mayHaveLeader(run, step, inputs);
+  return found ? { move: 'pass', step, found } : giveUp(due, why);
+}
+
+/** Waits or gives up if the plan does not apply at the moment. */
+function recheckPlan(due: DueStep): RepairMove | undefined {
+  const { run, step, inputs, workedMs } = due;
+  const {
+    stop,
+    isObstacle = Boolean(inputs.writeRefusal),
+    wait = inputs.writeRefusal ?? pendingSuccessor(run, step, inputs),
+  } = checkPlanDrift(run, step, inputs);
+  if (stop) return giveUp(due, stop);
+  if (!wait) return undefined;
+  // A pod that the operation just replaced needs time to become healthy.
+  const limitMs = isHalfDone(run) ? ACTION_MS : BASIS_MS;
+  return hasTimedOut(run, step, inputs, limitMs, workedMs)
+    ? giveUp(due, wait)
+    : { move: 'wait', step, why: wait, ...(isObstacle && { isObstacle }) };
+}
+
+function visibleMove(due: DueStep): RepairMove {
+  const { run, step, inputs, workedMs } = due;
+  const { action } = run.plan.steps[step];
+  const progress = run.steps[step];
+  const returned = isForwardOnly(run) && whoReturned(run, inputs);
+  if (returned) return giveUp(due, returned);
+  const failure = failureOf(progress);
+  if (failure) return afterFailedAction(due, failure);
+  if (isMaintenance(run) && isReverted(run, inputs, workedMs))
+    return abortHalfway(
+      run,
+      'Something else has reverted the pod template, such as a GitOps sync.',
+    );
+  if (!action) return giveUp(due, 'The next step must be run manually.');
+  if (!isForwardOnly(run) || isOnlyJournaled(due) || isMaintenance(run)) {
+    const held = recheckPlan(due);
+    if (held) return held;
+  }
+  if (action.type === 'await' || action.type === 'verify') {
+    const next = awaitNext(run, step, inputs, workedMs);
+    if (typeof next === 'string') return giveUp(due, next);
+    if (next.move !== 'do') return next;
+  }
+  // The verify step may have spent as long waiting for voters first.
+  const longestMs = action.type === 'verify' ? 2 * ACTION_MS : ACTION_MS;
+  if (timeTried(progress, inputs, workedMs) <= longestMs)
+    return { move: 'do', step };
+  const lastNote = progress.notes.at(-1)?.text ?? '';
+  return afterFailedAction(
+    due,
+    `The outcome of the last step is unknown. ${lastNote}`.trim(),
+  );
+}
+
+/** Without inputs, it is unknown how far the point of no return got. */
+function invisibleMove(
+  run: RepairRun,
+  step: number,
+  workedMs: number,
+): RepairMove {
+  const failure = failureOf(run.steps[step]);
+  if (!canGoBack(run))
+    return awaitApp(step, workedMs, why =>
+      requireOperator(run, step, failure ?? why),
+    );
+  return failure
+    ? abortEarly(run, failure)
+    : awaitApp(step, workedMs, why => abortEarly(run, why));
+}
+
+/** The move of a step that has no rules of its own; see `nextMove`. */
+export function stepMove(
+  run: RepairRun,
+  step: number,
+  inputs: AppInputs | undefined,
+  workedMs: number,
+): RepairMove {
+  if (isAborting(run, step))
+    return abortEarly(run, run.why ?? 'The repair was stopped.');
+  if (isCancelledInTime(run)) {
+    const why = 'The repair was cancelled.';
+    return isHalfDone(run) ? abortHalfway(run, why) : abortEarly(run, why);
+  }
+  return inputs
+    ? visibleMove({ run, step, inputs, workedMs })
+    : invisibleMove(run, step, workedMs);
+}
