@@ -65,6 +65,7 @@ export function describeFailure(
     return {
       state: 'forbidden',
       missingVerb: failure.verb,
+      ...(grant === 'read' && !namespace && { isClusterWide: true }),
       message: `${failure.message}. The plugin requires ${
         failure.verb
       } on ${resource} ${place}. ${grantFix(grant, { cluster, namespace })}.`,

@@ -187,6 +187,7 @@ describe('faults between us and the API server', () => {
     await rig.becomes('persistentvolumeclaims', 'forbidden');
     expect(rig.freshness('persistentvolumeclaims')).toMatchObject({
       missingVerb: 'list',
+      isClusterWide: true,
       message: expect.stringMatching(
         /claims are forbidden for this user.*list on persistentvolumeclaims in all namespaces.*--read-all/,
       ),

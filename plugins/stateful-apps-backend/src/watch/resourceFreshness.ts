@@ -58,6 +58,7 @@ export function resourceFreshness(
         ? describeUnreadable(resource, unreadable)
         : worst.message,
     missingVerb: worst.missingVerb,
+    ...(worst.isClusterWide && { isClusterWide: true }),
     ...(unreadable.length > 0 && { unreadable }),
   };
 }

@@ -230,6 +230,7 @@ export interface ReflectorState {
   since: number;
   message?: string;
   missingVerb?: 'list' | 'watch';
+  isClusterWide?: true;
   /** Whether the API server does not serve the resource. */
   isAbsent?: true;
   /** The skipped objects, if `partial`. */

@@ -184,6 +184,8 @@ export interface ResourceFreshness {
   message?: string;
   /** The verb that is missing when forbidden. */
   missingVerb?: 'list' | 'watch';
+  /** Set if the fix is to grant the read role in all namespaces. */
+  isClusterWide?: true;
 }
 
 /** The facts of each watched resource. @public */

@@ -3934,6 +3934,10 @@ components:
           enum:
             - list
             - watch
+        isClusterWide:
+          description: Set if the fix is to grant the read role in all namespaces.
+          type: boolean
+          const: true
       required:
         - resource
         - state

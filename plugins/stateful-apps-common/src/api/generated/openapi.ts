@@ -978,6 +978,7 @@ export interface components {
             since: components["schemas"]["Instant"];
             message?: string;
             missingVerb?: "list" | "watch";
+            isClusterWide?: true;
         };
         FreshnessState: "loading" | "live" | "partial" | "stale" | "forbidden" | "failed";
         TimelineView: {

@@ -5,6 +5,7 @@ import {
   AdviceSource,
   AppInputs,
   GuardResult,
+  LossStatement,
   OperationKind,
   RepairGuard,
   RepairPlan,
@@ -28,12 +29,19 @@ export interface OperationCase extends ForecastCase {
   servers: readonly Survivor[];
 }
 
+/** The loss that an operation describes itself. */
+export interface StatedLoss extends LossStatement {
+  /** The PVCs that the sentence covers. The judge adds any others that the steps lose. */
+  claims?: string[];
+}
+
 /** The plan of a maintenance operation. */
 export interface OperationPlan
   extends Pick<
     RepairPlan,
-    'loss' | 'untouched' | 'notes' | 'risks' | 'finishes' | 'snapshotName'
+    'untouched' | 'notes' | 'risks' | 'finishes' | 'snapshotName'
   > {
+  loss?: StatedLoss;
   /** Set if no majority or PDB is left to keep, so that only the start of its pods is judged. */
   isRecovery?: true;
   /** Only its own prechecks. `judgePlan` derives the others from the steps. */

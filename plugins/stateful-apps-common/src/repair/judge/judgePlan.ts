@@ -7,7 +7,7 @@ import {
   RepairStep,
 } from '../../model';
 import { showPodsCommand } from '../facts/commands';
-import { failedGuard, OperationCase } from '../facts/OperationCase';
+import { failedGuard, OperationCase, StatedLoss } from '../facts/OperationCase';
 import { checkRecoveryStart, checkStart } from './canStart';
 import { checkCopies } from './copies';
 import { checkDataKept } from './dataKept';
@@ -79,7 +79,7 @@ function checkStrategy(
 export function judgePlan(
   subject: OperationCase,
   steps: readonly RepairStep[],
-  stated?: LossStatement,
+  stated?: StatedLoss,
   checks = SHARED_CHECKS,
 ): Judgement {
   const rounds = roundsOf(

@@ -4,7 +4,7 @@ import { outlivesClaim } from '../../assess/volumes/survival';
 import { describeLostEdits } from '../../forecast/replicaFacts';
 import { listNames } from '../../lib/format';
 import { LossStatement } from '../../model';
-import { OperationCase } from '../facts/OperationCase';
+import { OperationCase, StatedLoss } from '../facts/OperationCase';
 import { Round } from './Round';
 
 /** The PVCs that the plan deletes, or lets Kubernetes delete. */
@@ -20,6 +20,11 @@ function lostClaims({ context }: OperationCase, round: Round): string[] {
   ];
 }
 
+/** The API's statement has no list of PVCs. */
+function withoutClaims({ claims: _, ...loss }: StatedLoss): LossStatement {
+  return loss;
+}
+
 /**
  * Everything that a plan's steps lose.
  *
@@ -28,13 +33,12 @@ function lostClaims({ context }: OperationCase, round: Round): string[] {
 export function lossOf(
   subject: OperationCase,
   rounds: readonly Round[],
-  stated: LossStatement | undefined,
+  stated: StatedLoss | undefined,
 ): LossStatement | undefined {
   const { context, identities, view } = subject;
-  const named = new Set(stated?.sentence.split(/[\s,]+|\.(?:\s|$)/));
   const claims = [
     ...new Set(rounds.flatMap(round => lostClaims(subject, round))),
-  ].filter(name => !named.has(name));
+  ].filter(name => !stated?.claims?.includes(name));
   const stopped = rounds.flatMap(round => round.stopped);
   const kept = rounds.flatMap(round => round.keptClaims);
   const edits = describeLostEdits(
@@ -48,7 +52,7 @@ export function lossOf(
           ),
       ),
   );
-  if (claims.length === 0 && !edits) return stated;
+  if (claims.length === 0 && !edits) return stated && withoutClaims(stated);
   // Raft replicates only the data directory, not the server's other PVCs.
   const replicated = context.slots.flatMap(slot => {
     const { isCertain, volume } = locateData(context, slot);

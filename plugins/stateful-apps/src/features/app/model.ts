@@ -46,7 +46,7 @@ export function noticesModel(
   });
   const { ref, probingOff } = view;
   // A cluster that is read as a whole must not shrink to this app's namespace.
-  const isClusterWide = denials.some(it => it.message?.includes(READ_ALL));
+  const isClusterWide = denials.some(it => it.isClusterWide);
   const command =
     ref && connectCommand(ref, ...(isClusterWide ? [READ_ALL] : []));
   const fixesProbes =

@@ -90,13 +90,18 @@ function finishSwap(subject: OperationCase, run: RepairRun): OperationResult {
       return notBound(subject, claim, volume);
   }
   const isForward = isForwardOnly(run);
+  const { loss } = run.plan;
+  // A restore has stated the loss of the PVCs without a volume to keep, and an earlier finish that of all.
+  const claims = swaps
+    .filter(it => !it.volume || run.plan.finishes)
+    .map(it => it.claim);
   return {
     ...finishing(run),
     guards: [noOtherActorGuard(subject)],
     why: isForward
       ? 'The restore stopped while it replaced the volumes.'
       : 'The restore stopped before it replaced a volume. Its reservations are reverted, so that you can plan it again.',
-    ...(isForward && { loss: run.plan.loss }),
+    ...(isForward && loss && { loss: { ...loss, claims } }),
     untouched: ['the snapshots', 'the data on the earlier volumes'],
     steps: () =>
       isForward

@@ -98,6 +98,7 @@ function planDeleteClaim(
       sentence: [fate, lastCopy, snapshotWarning(context, claim)]
         .filter(Boolean)
         .join(' '),
+      claims: [name],
       atLeast: 0,
       replicas: isFormer
         ? []

@@ -91,6 +91,7 @@ function planRecreateClaim(
         claim && mayBeMisbound(context, claim)
           ? `PVC ${claimName} starts empty. Its data may remain on PersistentVolume ${claim.volumeName}, which is not changed.`
           : gone,
+      claims: [claimName],
       atLeast: 0,
       replicas: [pod.name],
       hasOtherCopy: isConsul,

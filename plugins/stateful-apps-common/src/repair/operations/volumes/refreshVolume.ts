@@ -61,6 +61,7 @@ function planRefreshVolume(
     why: `${pod.name} restarts on an empty volume and resyncs from the other servers.`,
     loss: {
       sentence: `All data on PVC ${claim.name} is deleted. The other servers have a full copy.`,
+      claims: [claim.name],
       atLeast: 0,
       replicas: [pod.name],
       hasOtherCopy: true,
