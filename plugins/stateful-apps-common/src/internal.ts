@@ -16,6 +16,8 @@ export { fittingNodes } from './assess/scheduler';
 /** @internal */
 export { detailsOf } from './assess/summarizeApp';
 /** @internal */
+export { USAGE_LAG_MS } from './assess/volumes/usage';
+/** @internal */
 export { changes as recordChanges } from './backups/diff';
 /** @internal */
 export * from './compat';

@@ -1,5 +1,6 @@
 import {
   ClaimFacts,
+  USAGE_LAG_MS,
   VolumeUsageFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 
@@ -9,10 +10,8 @@ export type UsageSample = Omit<VolumeUsageFacts, 'podUid' | 'volume'>;
 const WINDOW_MS = 6 * 3_600_000;
 /** Keeps a window at 72 points per PVC. */
 const STEP_MS = 300_000;
-/** How long the kubelet and Prometheus may still report the size before a resize. */
-const LAG_MS = 240_000;
 /** An operation expands a new PVC within five minutes. */
-const NEW_CLAIM_MS = 300_000 + LAG_MS;
+const NEW_CLAIM_MS = 300_000 + USAGE_LAG_MS;
 
 type Point = [time: number, usedBytes: number];
 
@@ -24,8 +23,8 @@ export class UsageSamples {
   #claim?: Pick<ClaimFacts, 'uid' | 'actualBytes'>;
   /** Since when the volume has been the same, as far as is known. */
   #since = -Infinity;
-  /** The capacity before the last resize, and when to stop ignoring it. */
-  #before?: { capacityBytes: number; until: number };
+  /** The largest capacity that counts as the size before a resize, and when to stop ignoring it. */
+  #before = { capacityBytes: 0, until: -Infinity };
   #points: Point[] = [];
   #latest?: UsageSample;
 
@@ -33,9 +32,8 @@ export class UsageSamples {
     if (claim) this.#follow(claim, now);
     const time = Date.parse(sample.at);
     const isBeforeResize =
-      (this.#before?.capacityBytes === sample.capacityBytes &&
-        now < this.#before.until) ||
-      (claim && hasInitialSize(sample, claim, now));
+      sample.capacityBytes <= this.#before.capacityBytes &&
+      now < this.#before.until;
     if (isBeforeResize || time < Date.parse(claim?.creationTimestamp ?? '')) {
       return;
     }
@@ -72,26 +70,21 @@ export class UsageSamples {
     const { uid, actualBytes, creationTimestamp = '' } = claim;
     const isResized = uid === this.#claim?.uid;
     this.#since = isResized ? now : Date.parse(creationTimestamp) || -Infinity;
+    // A new PVC may be expanded before its first sample, so only the mismatch in size shows that a sample is older.
     this.#before =
       isResized && this.#latest
-        ? { capacityBytes: this.#latest.capacityBytes, until: now + LAG_MS }
-        : undefined;
+        ? {
+            capacityBytes: this.#latest.capacityBytes,
+            until: now + USAGE_LAG_MS,
+          }
+        : {
+            capacityBytes: (actualBytes ?? 0) / 2,
+            until: Date.parse(creationTimestamp) + NEW_CLAIM_MS,
+          };
     this.#claim = { uid, actualBytes };
     this.#points = [];
     this.#latest = undefined;
   }
-}
-
-/** A new PVC may be expanded before its first sample, so only the mismatch in size shows that the sample is older. */
-function hasInitialSize(
-  { capacityBytes }: UsageSample,
-  { actualBytes = 0, creationTimestamp = '' }: ClaimFacts,
-  now: number,
-): boolean {
-  return (
-    capacityBytes <= actualBytes / 2 &&
-    now - Date.parse(creationTimestamp) < NEW_CLAIM_MS
-  );
 }
 
 /**
