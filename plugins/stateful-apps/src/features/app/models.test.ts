@@ -168,3 +168,13 @@ it("folds an operation's events into its row, except for an alarm", () => {
   ]);
   expect(rows[0].folds).toBe(1);
 });
+
+it('keeps a cluster that is read as a whole in the fix for a denial', () => {
+  const ref = { cluster: 'prod', namespace: 'shop', name: 'db' };
+  const commandOf = (isClusterWide?: true) => {
+    const notLive = [{ resource: 'pods', state: 'forbidden', isClusterWide }];
+    return noticesModel({ ref, notLive }, t)[0].command;
+  };
+  expect(commandOf(true)).toContain('--read-all');
+  expect(commandOf()).not.toContain('--read-all');
+});
