@@ -21,14 +21,14 @@ export interface Played {
 
 /**
  * Plays a scenario on a stage whose app is healthy, and records what is seen.
- * `onLook` gets each observation as it is taken.
+ * `onLook` gets each observation as it is taken, and the scenario waits for it.
  *
  * @public
  */
 export async function runScenario(
   scenario: Scenario,
   stage: ClusterStage,
-  onLook: (look: Look) => void = () => {},
+  onLook: (look: Look) => unknown = () => {},
 ): Promise<Played> {
   const cast = await findCast(stage);
   const written = await stage.ask(cast.get('leader')!, `/v1/kv/${KEY}`, 'here');
@@ -50,12 +50,12 @@ export async function runScenario(
   const from = stage.now();
   let last = await takeLook(stage, cast, from);
   const recorder = new Recorder(scenario.name, last);
-  onLook(last);
+  await onLook(last);
   const look = async () => {
     await stage.pass(LOOK_EVERY_MS);
     last = await takeLook(stage, cast, from);
     recorder.note(last);
-    onLook(last);
+    await onLook(last);
   };
   await playSteps(scenario.steps, {
     ...play,

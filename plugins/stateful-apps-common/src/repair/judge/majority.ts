@@ -1,5 +1,6 @@
 import { whatIsChecked } from '../../assess/checked';
 import { evidence } from '../../assess/checks/check';
+import { isLive } from '../../assess/contextQueries';
 import { admits } from '../../assess/placement';
 import { isDataInferred } from '../../assess/volumes/volumeViews';
 import { answerQuestion, runQuestion } from '../../forecast/forecast';
@@ -173,6 +174,38 @@ function withoutEarlierDenial(subject: ForecastCase): ForecastCase {
   return { ...subject, context: { ...context, inputs } };
 }
 
+/**
+ * Passes the scale-up that empty servers wait for. They have no Raft
+ * configuration to forecast, and neither a quorum nor data to lose.
+ */
+function bootstrapGuard(
+  app: ForecastCase,
+  replicas: number,
+): GuardResult | undefined {
+  const { context, consul, view } = app;
+  const { reason, next } = view.verdict;
+  // The status asks for it only if no leftover PVC or outside server can bring other data.
+  const isAskedFor =
+    reason === 'BootstrapExpectUnmet' &&
+    next?.requests?.some(
+      it => it.repair === 'scale' && it.replicas === replicas,
+    );
+  const isAllKnown =
+    consul?.views.length === context.slots.length &&
+    (context.set.claimTemplates.length === 0 ||
+      isLive(context, 'persistentvolumeclaims'));
+  if (!isAskedFor || !isAllKnown || context.inputs.recovery?.podRejection)
+    return undefined;
+  const { steps } = runQuestion(app, { type: 'scale', replicas }, false);
+  if (steps.some(it => it.blockers.length > 0)) return undefined;
+  return {
+    guard: 'QuorumKept',
+    outcome: 'pass',
+    sentence: `All servers are empty, so there is no quorum to lose. They form a cluster once ${replicas} are running.`,
+    evidence: view.verdict.evidence,
+  };
+}
+
 function checkRound(
   subject: OperationCase,
   round: Round,
@@ -187,7 +220,9 @@ function checkRound(
     : { ...current, members: undefined };
   if (replicas !== undefined) {
     const question = { type: 'scale', replicas } as const;
-    const guard = forecastGuard(app, question);
+    const guard =
+      (stopped.length === 0 && bootstrapGuard(app, replicas)) ||
+      forecastGuard(app, question);
     // Only the members show that a removed replica's data has another copy.
     const isRetried =
       guard.outcome !== 'pass' &&

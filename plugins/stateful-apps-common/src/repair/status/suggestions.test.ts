@@ -2,9 +2,11 @@ import fc from 'fast-check';
 import { FIXTURE_NAMES, loadFixture } from '../../__fixtures__';
 import { budget, chartApp, PEERS } from '../../__testUtils__/chartApp';
 import { assessWithClock } from '../../assess/assessApp';
+import { approvedRun } from '../__testUtils__/approvedRun';
 import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
 import { APPS, HAZARDS } from '../judge/__testUtils__/hazards';
+import { nextMove } from '../nextMove';
 import { offerRepairs } from '../plan/offerRepairs';
 import { offerVolumeOperations } from '../plan/offerVolumeOperations';
 import { planRepair } from '../planRepair';
@@ -51,6 +53,72 @@ function deadEnds(inputs, hasSecondFault = false) {
     ].flatMap(it => follow(it, [])),
   ];
 }
+
+it.each(FIXTURE_NAMES)(
+  'each button of %s passes, waits or asks for a confirmation',
+  name => {
+    for (const inputs of [
+      loadFixture(name),
+      withSnapshots(loadFixture(name)),
+    ]) {
+      const refused = (statusOf(inputs).verdict.next?.requests ?? [])
+        .flatMap(request => planRepair(inputs, request).guards)
+        .filter(
+          it =>
+            it.outcome !== 'pass' &&
+            !it.passesAt &&
+            !CONFIRMATIONS.includes(it.guard),
+        );
+      expect(refused).toEqual([]);
+    }
+  },
+);
+
+describe('scaling empty servers that wait for more', () => {
+  const refusal = (change, replicas = 3) => {
+    const inputs = loadFixture('consul-bootstrap-expect-unmet');
+    change(inputs);
+    return planRepair(inputs, { repair: 'scale', replicas }).refusedBy;
+  };
+
+  it('passes only up to bootstrap-expect', () => {
+    expect([1, 3, 6].map(replicas => refusal(() => {}, replicas))).toEqual([
+      'QuorumKept',
+      undefined,
+      'QuorumKept',
+    ]);
+  });
+
+  it('starts, and then waits for the cluster', () => {
+    const inputs = loadFixture('consul-bootstrap-expect-unmet');
+    const request = { repair: 'scale', replicas: 3 };
+    const run = approvedRun(planRepair(inputs, request), {
+      request,
+      setUid: inputs.statefulSet.uid,
+    });
+    expect(nextMove(run, inputs, 0)).toMatchObject({ move: 'do', step: 0 });
+    inputs.statefulSet.replicas = 3;
+    const started = { startedAt: inputs.now, notes: [] };
+    run.steps = [{ ...started, endedAt: inputs.now, outcome: 'done' }, started];
+    expect(nextMove(run, inputs, 0)).toMatchObject({ move: 'wait', step: 1 });
+  });
+
+  it('is refused while a server may have data', () => {
+    expect(refusal(({ probes, pods }) => probes.delete(pods[0].uid))).toBe(
+      'QuorumKept',
+    );
+  });
+
+  it('is refused onto a leftover PVC', () => {
+    const { statefulSet, claims } = loadFixture('web-two-identities');
+    expect(
+      refusal(inputs => {
+        inputs.statefulSet.claimTemplates = statefulSet.claimTemplates;
+        inputs.claims = [{ ...claims[0], name: 'www-wait-2' }];
+      }),
+    ).toBe('QuorumKept');
+  });
+});
 
 describe('a suggested plan passes, waits, or leads to one that does', () => {
   it.each(FIXTURE_NAMES)('in %s', name => {

@@ -54,7 +54,7 @@ describe.each(['expand-claims', 'grow-claims'])('after the step %s', type => {
       );
       const { reason, next } = status(inputs, { latest }).verdict;
       expect(reason).toBe('VolumeFull');
-      expect(next.requests?.[0].repair).toBe(repair);
+      expect(next.requests[0]?.repair).toBe(repair);
     },
   );
 });

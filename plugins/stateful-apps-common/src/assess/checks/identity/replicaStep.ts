@@ -55,6 +55,15 @@ function snapshotToRestore({
   return usableSnapshots(context).find(it => lost.includes(it.claim ?? ''));
 }
 
+/** Without a default StorageClass, a restore can still use another one. */
+function lacksStorageClass({ context }: IdentityCase, reason: string): boolean {
+  return (
+    reason === 'StorageClassMissing' ||
+    (reason === 'NoDefaultStorageClass' &&
+      context.inputs.storageClasses.length === 0)
+  );
+}
+
 /** Chooses a replica's next step once its diagnosis is final. The default is the advice that came with the diagnosis. */
 export function replicaStep(
   item: IdentityCase,
@@ -67,6 +76,12 @@ export function replicaStep(
     mode === 'VolumeUnavailable' || mode === 'TerminatingStuck';
   const snapshot = mayLackVolume && snapshotToRestore(item);
   if (!next || !snapshot) return next;
+  // A restore needs that StorageClass too, so its plan would be refused.
+  if (lacksStorageClass(item, reason))
+    return {
+      ...next,
+      sentence: `${next.sentence} The new volume starts empty. To get the data back, restore VolumeSnapshot ${snapshot.name} from ${snapshot.takenAt}.`,
+    };
   return {
     ...next,
     sentence: `If the volume does not return, restore VolumeSnapshot ${snapshot.name} from ${snapshot.takenAt} onto a new one. Otherwise: ${next.sentence}`,
