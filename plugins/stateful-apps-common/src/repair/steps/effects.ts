@@ -44,5 +44,3 @@ export function ordinalsOf(
     pins.some(({ pod }) => pod === name) ? [ordinal] : [],
   );
 }
-
-export { effectsOf } from './STEPS';

@@ -5,14 +5,13 @@ import {
   RepairStepRun,
   ServerPin,
 } from '../../model';
-import { ACTION_TRAITS } from './actionTraits';
+import { CHANGES_NOTHING } from './changesNothing';
 import { describePinChange, findChangedPin } from './pins';
 
 /** The sentences of the started steps that change something. */
 export function startedChanges({ plan, steps }: RepairRun): string[] {
   return plan.steps.flatMap(({ action, sentence }, index) =>
-    steps[index].startedAt &&
-    (!action || ACTION_TRAITS[action.type]?.change !== 'none')
+    steps[index].startedAt && (!action || !(action.type in CHANGES_NOTHING))
       ? [sentence]
       : [],
   );

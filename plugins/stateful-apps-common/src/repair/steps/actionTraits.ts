@@ -1,1 +1,0 @@
-export { isObserved, STEPS as ACTION_TRAITS } from './STEPS';
