@@ -4,12 +4,12 @@ import { evidence } from '../../../assess/checks/check';
 import { acceptLossCommand } from '../../../assess/consul/checks/recreated';
 import { isLossAccepted } from '../../../assess/consul/history/raftMarks';
 import { listNames } from '../../../lib/format';
-import { shellCommand } from '../../../lib/shell';
 import { AppVerdict, hasTrait, RepairRequest, RepairRun } from '../../../model';
 import { AppInputs } from '../../../model/inputs';
 import { consulImage } from '../../judge/downgrade';
 import { LABEL_RESCUE } from '../../steps/objects/scratchPods';
 import { isRecovery, isUnrestored, stepOf } from '../../steps/progress';
+import { patchCommand, selectorPatch } from '../../steps/writes/requests';
 import { awaitsHandBack, hasLeftPartition } from '../shared/storageSteps';
 
 /** A change that a run left behind, and the way to finish or revert it. */
@@ -303,14 +303,14 @@ export function blockedClients(
   namespace: string,
   services: string[],
 ): Leftover {
-  const patch = JSON.stringify({ spec: { selector: { [LABEL_HELD]: null } } });
+  const patches = services.map(name => selectorPatch(name, false));
   return {
     sentence: `Clients are still blocked: Service ${listNames(
       services,
     )} selects no pods.`,
     next: {
       sentence: 'Check that the data is back, then unblock the clients.',
-      command: shellCommand`kubectl -n ${namespace} patch service ${services} --type=merge -p ${patch}`,
+      command: patchCommand(patches, namespace),
       requests: FINISH,
     },
     evidence: services.map(name =>
