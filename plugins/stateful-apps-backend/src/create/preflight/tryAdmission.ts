@@ -9,6 +9,9 @@ import {
   AdmissionResult,
   classifyAdmission,
   isDeniedBy,
+  RawSet,
+  replicaClaimManifests,
+  replicaPod,
   StandingObject,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
@@ -88,50 +91,34 @@ export async function tryAdmission(
   return { statefulSet, pod, claim, labels, annotations };
 }
 
-/** A pod as the StatefulSet controller would create it. */
+/** The first replica's pod. */
 function podOf(set: StatefulSet, hasServiceAccount: boolean): object {
-  const { name, namespace } = set.metadata;
-  const { template, volumeClaimTemplates = [] } = set.spec!;
-  const { serviceAccountName, volumes = [], ...spec } = template.spec!;
-  const claims = volumeClaimTemplates.map(({ metadata }) => ({
-    name: metadata?.name,
-    persistentVolumeClaim: { claimName: `${metadata?.name}-${name}-0` },
-  }));
-  const owner = { apiVersion: 'apps/v1', kind: 'StatefulSet', name };
-  return {
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: {
-      ...template.metadata,
-      namespace,
-      generateName: `${name}-`,
-      ownerReferences: [{ ...owner, uid: PLACEHOLDER_UID, controller: true }],
-    },
-    spec: {
-      ...spec,
-      // Admission rejects a pod whose ServiceAccount does not exist yet.
-      ...(hasServiceAccount && { serviceAccountName }),
-      volumes: [...claims, ...volumes],
-    },
-  };
+  const stored = asStored(set);
+  const pod = replicaPod(stored, stored.spec.template, 0, undefined);
+  // Admission rejects a pod whose ServiceAccount does not exist yet.
+  if (!hasServiceAccount) delete pod.spec.serviceAccountName;
+  return withGeneratedName(pod, set);
 }
 
-/** A PVC as the StatefulSet controller would create it. A created app has at most one template. */
-function claimOf({ metadata: set, spec }: StatefulSet): object | undefined {
-  const template = spec?.volumeClaimTemplates?.[0];
-  if (!template) return undefined;
-  const { name, labels, annotations } = template.metadata ?? {};
-  return {
-    apiVersion: 'v1',
-    kind: 'PersistentVolumeClaim',
-    metadata: {
-      namespace: set.namespace,
-      generateName: `${name}-${set.name}-`,
-      labels: { ...labels, ...spec?.selector.matchLabels },
-      annotations,
-    },
-    spec: template.spec,
-  };
+/** The first replica's PVC. A created app has at most one template. */
+function claimOf(set: StatefulSet): object | undefined {
+  const [claim] = replicaClaimManifests(
+    asStored(set),
+    `${set.metadata.name}-0`,
+  );
+  return claim && withGeneratedName(claim, set);
+}
+
+function asStored({ metadata, spec }: StatefulSet): RawSet {
+  return { metadata: { ...metadata, uid: PLACEHOLDER_UID }, spec } as RawSet;
+}
+
+/** The first replica's object may exist already, which would fail the dry run. */
+function withGeneratedName(object: object, set: StatefulSet): object {
+  const { name, ...metadata } = (object as KubeObject).metadata;
+  const { namespace } = set.metadata;
+  const generateName = name.replace(/0$/, '');
+  return { ...object, metadata: { ...metadata, namespace, generateName } };
 }
 
 function hasUid(object: unknown): boolean {
