@@ -1,6 +1,7 @@
 import { conditionOf } from '../../assess/volumes/explainResize';
 import { parseQuantity } from '../../kubernetes/parseQuantity';
 import { listNames } from '../../lib/format';
+import { ClaimFacts } from '../../model';
 import { resizeFailure } from '../operations/volumes/expandVolumes';
 import { Condition } from './Condition';
 
