@@ -173,8 +173,6 @@ export type RepairAction =
       type: 'expand-claims';
       claims: Array<{ claim: string; claimUid: string }>;
       size: string;
-      /** The plan's notes that the result repeats. */
-      reminders?: string[];
     }
   | {
       type: 'grow-claims';

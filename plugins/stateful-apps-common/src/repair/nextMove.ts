@@ -1,5 +1,6 @@
 import { AppInputs, RepairMove, RepairRun } from '../model';
 import { resumeTasks } from './facts/sourcePause';
+import { isStrategyBorrowed } from './operations/shared/storageSteps';
 import { describeResult } from './run/describeResult';
 import { requireOperator } from './run/instructions';
 import { nextRestoreMove } from './run/nextRestoreMove';
@@ -71,9 +72,10 @@ function remainingTasks(
   inputs: AppInputs | undefined,
 ): string[] {
   if (state === 'done' && run.plan.followUp) return run.plan.followUp;
+  if (!inputs || isStrategyBorrowed(inputs.statefulSet)) return [];
   const isSettled =
     state === 'done' || (!isRecovery(run) && startedChanges(run).length === 0);
-  return inputs && isSettled
+  return isSettled
     ? resumeTasks({ set: inputs.statefulSet, now: Date.parse(inputs.now) })
     : [];
 }

@@ -94,7 +94,9 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
     };
     return { ...plan, wait };
   }
-  const { followUp } = judgeSource(facts.context, steps);
+  const followUp = facts.source
+    ? judgeSource(facts.context, steps).followUp
+    : [];
   const notes =
     strategy === 'save-and-rebuild' ? correctExpect(facts.context).notes : [];
   return {

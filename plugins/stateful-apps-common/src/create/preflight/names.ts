@@ -1,4 +1,4 @@
-import { changeThere } from '../../advise/source';
+import { changeThere, describeSource } from '../../advise/source';
 import { markedSource } from '../../assess/findSource';
 import { listFirst } from '../../lib/format';
 import { asRecord } from '../../lib/json';
@@ -27,18 +27,26 @@ function problemsOf(
     object.kind === 'StatefulSet' ? findSetProblems(request, found) : [];
   // The dry run's error would repeat the known problems.
   if (known.length > 0 || !tried || 'after' in tried) return known;
-  const source =
-    tried.refused === 'conflict' &&
-    markedSource(asRecord(asRecord(found)?.metadata) ?? {});
-  if (source)
+  const source = markedSource(asRecord(asRecord(found)?.metadata) ?? {});
+  // The API server says `using` of a manager that has edited a field instead of applying it.
+  const [, manager] =
+    /conflicts? with "([^"]*)"(?! using)/.exec(tried.message) ?? [];
+  if (source && manager) {
+    const fields = tried.message.match(/(?<=[:-] )\.\S+/g)?.join(', ');
     return [
       {
-        sentence: `The source of ${nameObject(
+        sentence: `${manager} applies ${fields ?? 'a field'} of ${nameObject(
           object,
-        )} sets a field that would change.`,
-        next: changeThere(source),
+        )}.`,
+        next:
+          fields === '.spec.replicas'
+            ? `Use the operation scale, or change the count in ${describeSource(
+                source,
+              )}.`
+            : changeThere(source),
       },
     ];
+  }
   return [
     {
       sentence: `${nameObject(

@@ -39,11 +39,13 @@ export interface StatedLoss extends LossStatement {
 export interface OperationPlan
   extends Pick<
     RepairPlan,
-    'untouched' | 'notes' | 'risks' | 'finishes' | 'snapshotName'
+    'untouched' | 'notes' | 'risks' | 'finishes' | 'snapshotName' | 'followUp'
   > {
   loss?: StatedLoss;
   /** Set if no majority or PDB is left to keep, so that only the start of its pods is judged. */
   isRecovery?: true;
+  /** Set if it completes an earlier run's change of the StatefulSet: what the source must get. It continues a sentence that names the source. */
+  earlierInSource?: string[];
   /** Only its own prechecks. `judgePlan` derives the others from the steps. */
   guards: GuardResult[];
   /** The purpose of the operation. */

@@ -1,5 +1,6 @@
 import { loadFixture } from '../../__fixtures__';
 import { advise } from '../../advise/advise';
+import { createContext } from '../../assess/createContext';
 import { annotatedBy } from '../../lib/__testUtils__/annotatedBy';
 import { approvedRun } from '../__testUtils__';
 import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
@@ -7,6 +8,7 @@ import { withSnapshots } from '../__testUtils__/withSnapshots';
 import { nextMove } from '../nextMove';
 import { unacceptedRisks } from '../plan/consent';
 import { planRepair } from '../planRepair';
+import { judgeSource } from './judgeSource';
 
 const FLUX = {
   labels: {
@@ -86,6 +88,17 @@ describe('a change to a StatefulSet that a source applies', () => {
     expect(resultOf(inputs, SCALE)).toContain(followUp.join(' '));
   });
 
+  it('counts for the plan that completes it', () => {
+    const inputs = under(FLUX, loadFixture('consul-persistent-healthy'));
+    inputs.statefulSet.annotations['stateful-apps.io/update-strategy'] = '{}';
+    const request = { repair: 'add-storage', size: '1Gi' };
+    expect(planRepair(inputs, request).refusedBy).toBe('NobodyElseActs');
+    expect(resultOf(paused(inputs, request), request)).toMatch(
+      /copy the PVC template.*flux resume/,
+    );
+    expect(resultOf(inputs, request, true)).not.toContain('flux resume');
+  });
+
   it('repeats the task for Helm, which has no sync', () => {
     expect(resultOf(under(HELM), SCALE)).toMatch(
       /In Helm’s release apps, set the replica count to 1\.[^`]*$/,
@@ -137,6 +150,17 @@ describe('a plan that leaves the objects of the source alone', () => {
     expect(JSON.stringify(plan)).not.toMatch(/ClaimManaged|does not conflict/);
   });
 
+  it('restarts an app on which an upgrade left its partition', () => {
+    const inputs = under(FLUX);
+    Object.assign(inputs.statefulSet, {
+      partition: 2,
+      fieldManagers: { strategy: 'plugin' },
+    });
+    expect(planRepair(inputs, { repair: 'restart' }).steps[0].action.type).toBe(
+      'set-strategy',
+    );
+  });
+
   it('unblocks a rollout', () => {
     const inputs = under(FLUX);
     Object.assign(inputs.pods[1], {
@@ -171,6 +195,20 @@ describe('a PVC that a source applies', () => {
     expect(resultOf(withClaimIn(marks), RESTORE)).toContain(
       'remove volumeName',
     );
+  });
+
+  it('has the risk when it is lost, and returns with its saved labels', () => {
+    const swap = {
+      pod: 'web-0',
+      claim: 'home',
+      claimUid: '',
+      ...FLUX,
+      manifest: {},
+    };
+    const steps = [{ action: { type: 'swap-volumes', swaps: [swap] } }];
+    expect(judgeSource(createContext(web()), steps).risks).toMatchObject([
+      { code: 'ClaimManaged', isRequired: true },
+    ]);
   });
 
   it('stops no caller under Helm, which deletes no PVC', () => {

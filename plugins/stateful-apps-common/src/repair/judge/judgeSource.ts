@@ -1,10 +1,14 @@
 import { describeSource } from '../../advise/source';
 import { AssessContext } from '../../assess/context';
-import { findSource, sourceOfClaim } from '../../assess/findSource';
+import {
+  findSource,
+  markedSource,
+  sourceOfClaim,
+} from '../../assess/findSource';
 import { AdviceSource, GuardResult, RepairRisk, RepairStep } from '../../model';
 import { missingPause, PauseCase, resumeTasks } from '../facts/sourcePause';
 import { declaredWrites } from '../steps/STEPS';
-import { DeclaredWrite } from '../steps/writes/PlannedWrite';
+import { DeclaredWrite, untriedPatch } from '../steps/writes/PlannedWrite';
 
 /** What follows from writing objects that a source applies. */
 export interface SourceJudgement {
@@ -69,10 +73,15 @@ function judgeApplied(
   };
 }
 
-/** Judges the writes that a plan's steps declare. */
+/**
+ * Judges the writes that a plan's steps declare.
+ *
+ * @param earlierInSource - The changes of a stopped run that the plan completes. They count like its own.
+ */
 export function judgeSource(
   context: AssessContext,
   steps: readonly RepairStep[],
+  earlierInSource: readonly string[] = [],
 ): SourceJudgement {
   const { set, claims } = context;
   const ofSet = findSource(set)?.source;
@@ -81,14 +90,16 @@ export function judgeSource(
     if (verb === 'create' || write.standsInFor) return undefined;
     if (WITH_SET.includes(resource)) return ofSet;
     const claim = isClaim(write) ? claims.get(name) : undefined;
-    return claim && sourceOfClaim(set, claim);
+    return (
+      (claim && sourceOfClaim(set, claim)) ?? markedSource(write.metadata ?? {})
+    );
   };
-  // Runs plan again at every move, so do not build the writes of an app without a source.
-  const hasSource =
-    ofSet ?? [...claims.values()].some(it => sourceOfClaim(set, it));
+  const earlier = earlierInSource.map(it =>
+    untriedPatch('statefulsets', set.name, it),
+  );
   const judged = judgeApplied(
     context,
-    declaredWrites(context, hasSource ? steps : []).flatMap(write => {
+    [...earlier, ...declaredWrites(context, steps)].flatMap(write => {
       const source = sourceOf(write);
       return source ? { ...write, source } : [];
     }),

@@ -116,10 +116,12 @@ export function planOperation(
           found.loss,
           checksFor(subject, found.steps(), checks),
         );
-  const { refusal, followUp, ...ofSource } = judgeSource(
+  const { refusal, ...ofSource } = judgeSource(
     subject.context,
     steps,
+    found.earlierInSource,
   );
+  const followUp = [...(found.followUp ?? []), ...ofSource.followUp];
   const plan = planWith([...withPause(found.guards, refusal), ...guards]);
   if (plan.refusedBy) return plan;
   risks.push(...(found.risks ?? []), ...ofSource.risks);

@@ -9,6 +9,7 @@ import {
 } from '../../facts/OperationCase';
 import { noOtherActorGuard } from '../../judge/guards';
 import { currentStep, isForwardOnly, stepOf } from '../../steps/progress';
+import { declaredWrites } from '../../steps/STEPS';
 import { knownLosses } from '../quorum/dataLoss';
 import { blockedServices, selectorSteps } from '../quorum/steps/clients';
 import { removeRescueStep } from '../quorum/steps/strategies';
@@ -40,6 +41,10 @@ function finishRebuild(
   return {
     ...finishing(run),
     isRecovery: true,
+    earlierInSource: declaredWrites(
+      subject.context,
+      stepsOfType(run, 'change-set'),
+    ).flatMap(it => it.inSource ?? []),
     guards: [noOtherActorGuard(subject)],
     why: `The quorum repair of ${run.approvedAt} saved the data of ${survivors[0]?.name}, and stopped before it had restored that data.`,
     loss: {

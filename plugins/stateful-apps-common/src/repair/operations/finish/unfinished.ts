@@ -10,7 +10,8 @@ import { consulImage } from '../../judge/downgrade';
 import { LABEL_RESCUE } from '../../steps/objects/scratchPods';
 import { isRecovery, isUnrestored, stepOf } from '../../steps/progress';
 import { patchCommand, selectorPatch } from '../../steps/writes/requests';
-import { awaitsHandBack, hasLeftPartition } from '../shared/storageSteps';
+import { hasLeftPartition } from '../../steps/writes/setChanges';
+import { awaitsHandBack } from '../shared/storageSteps';
 
 /** A change that a run left behind, and the way to finish or revert it. */
 export type Leftover = Required<
@@ -114,7 +115,9 @@ export function pausedRollout(
     next:
       isBroken && canRollBack
         ? {
-            sentence: `${keep}Roll back, or correct the change.`,
+            sentence: `${keep}Roll back, or correct the change${
+              view.set.source ? ' in the source' : ''
+            }.`,
             requests: back,
           }
         : {

@@ -12,6 +12,7 @@ import {
   Planner,
 } from '../../facts/OperationCase';
 import { hasLeaderGuard, noOtherActorGuard } from '../../judge/guards';
+import { hasLeftPartition } from '../../steps/writes/setChanges';
 import {
   transferLeadershipSteps,
   warnOfElection,
@@ -22,11 +23,7 @@ import {
   changeSetStep,
   deletePodsStep,
 } from '../shared/steps';
-import {
-  hasLeftPartition,
-  isStrategyBorrowed,
-  setStrategySteps,
-} from '../shared/storageSteps';
+import { isStrategyBorrowed, setStrategySteps } from '../shared/storageSteps';
 import { podToReplace } from '../shared/targets';
 
 /**

@@ -13,6 +13,7 @@ import {
 } from '../../facts/OperationCase';
 import { consulImage } from '../../judge/downgrade';
 import { noOtherActorGuard } from '../../judge/guards';
+import { hasLeftPartition } from '../../steps/writes/setChanges';
 import {
   transferLeadershipSteps,
   warnOfElection,
@@ -26,7 +27,6 @@ import {
 import {
   backupStep,
   awaitsHandBack,
-  hasLeftPartition,
   isStrategyBorrowed,
   setStrategySteps,
 } from '../shared/storageSteps';

@@ -186,6 +186,9 @@ function planUpdate(
   };
   return {
     notes: facts.warnings,
+    ...(isUnfinished && {
+      earlierInSource: ['also make the change of the stopped operation.'],
+    }),
     risks: [...(image?.risks ?? []), ...editRisks(update?.overwritten)],
     guards: [
       ...(scale?.guards.filter(it => it.guard === 'Applies') ?? []),

@@ -17,6 +17,7 @@ import { OperationCase } from '../../facts/OperationCase';
 import { Survivor } from '../../facts/RepairFacts';
 import { claimTemplateOf, preparedClaim } from '../../steps/objects/manifests';
 import { patchCommand, strategyPatch } from '../../steps/writes/requests';
+import { hasLeftPartition } from '../../steps/writes/setChanges';
 import { awaitHealthyStep, deletePodsStep, saveSnapshotStep } from './steps';
 
 /** A stored backup if the app has scheduled ones, and otherwise a repair backup. */
@@ -66,19 +67,6 @@ export function createClaimsStep(
       ...(isBoundLater && { isBoundLater }),
     },
   };
-}
-
-/** Whether a partition holds rollouts only because an operation of 0.3.0 or earlier took it from the source. */
-export function hasLeftPartition({
-  partition,
-  fieldManagers,
-  annotations,
-}: StatefulSetFacts): boolean {
-  return (
-    partition > 0 &&
-    fieldManagers?.strategy === 'plugin' &&
-    !(ANNOTATION_UPDATE_STRATEGY in annotations)
-  );
 }
 
 /** Whether an operation restored the source's strategy, and ended before the source had the field again. @internal */

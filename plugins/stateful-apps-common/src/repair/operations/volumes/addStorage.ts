@@ -21,6 +21,7 @@ import {
   Planner,
 } from '../../facts/OperationCase';
 import { hasLeaderGuard, noOtherActorGuard } from '../../judge/guards';
+import { OR_EMPTIED } from '../../steps/writes/inSource';
 import { storageGuard, unreadGuard } from '../shared/claimGuards';
 import {
   awaitVotersStep,
@@ -215,6 +216,9 @@ function planRemainingPods(
       noOtherActorGuard(subject, { expectsRollout: true }),
     ],
     why: `${set.name} has the PVC template ${volume} already, so its size and StorageClass apply. ${ONE_AT_A_TIME}`,
+    earlierInSource: [
+      `copy the PVC template ${volume} and its mount from the live StatefulSet, unless they are there. ${OR_EMPTIED}`,
+    ],
     untouched: ['the PVC template', 'the servers that have their PVC'],
     steps: () => [
       ...(pods.length > 0 ? [backupStep(subject, server)] : []),

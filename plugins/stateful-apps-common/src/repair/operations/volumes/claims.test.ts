@@ -61,7 +61,7 @@ describe('expand-volumes', () => {
 
   it('says to change the source of a PVC that has its own manifest', () => {
     const inputs = web();
-    expect(planRepair(inputs, EXPAND)!.notes ?? []).toEqual([]);
+    expect(planRepair(inputs, EXPAND)!.followUp ?? []).toEqual([]);
     const [claim] = inputs.claims;
     claim.labels = { 'kustomize.toolkit.fluxcd.io/name': 'shop' };
     Object.assign(inputs.statefulSet, {
@@ -72,8 +72,10 @@ describe('expand-volumes', () => {
     });
     const plan = planRepair(inputs, EXPAND)!;
     const note = /PVC www-web-0 to 2Gi in Flux’s source shop/;
-    expect(plan.notes![0]).toMatch(note);
-    expect(expandVolumesPlanner.result({ plan }, EXPAND)).toMatch(note);
+    expect(plan.followUp![0]).toMatch(note);
+    expect(nextMove(runAfter(inputs, EXPAND, 2), inputs).why).toMatch(note);
+    const stored = { ...plan, followUp: undefined, notes: plan.followUp };
+    expect(expandVolumesPlanner.result({ plan: stored }, EXPAND)).toMatch(note);
   });
 
   it('patches only the smaller PVCs, even on a broken app under GitOps', () => {

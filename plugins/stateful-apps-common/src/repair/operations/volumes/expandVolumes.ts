@@ -73,7 +73,7 @@ function selectClaims(
       );
 }
 
-/** Plans up to 0.5.0 have no `reminders`, only notes that begin like this. */
+/** Plans up to 0.5.0 have no `followUp`, only notes that begin like this. */
 const RELEASED_REMINDER = 'Set the size of PVC';
 
 /** A StorageClass can allow expansion although nothing performs it, and the request cannot be lowered again. */
@@ -132,11 +132,7 @@ function classGuard(subject: OperationCase, claims: ClaimFacts[]): GuardResult {
   return storageGuard(subject, 'pass', `${classes} allows expansion.`, command);
 }
 
-function expandSteps(
-  claims: ClaimFacts[],
-  size: string,
-  reminders: string[],
-): RepairStep[] {
+function expandSteps(claims: ClaimFacts[], size: string): RepairStep[] {
   const [{ namespace }] = claims;
   const names = claims.map(({ name }) => name);
   const patches = names.map(name => expansionPatch(name, size));
@@ -151,7 +147,6 @@ function expandSteps(
         type: 'expand-claims',
         claims: claims.map(({ name, uid }) => ({ claim: name, claimUid: uid })),
         size,
-        ...(reminders.length > 0 && { reminders }),
       },
     },
     {
@@ -164,7 +159,7 @@ function expandSteps(
 }
 
 /** A PVC that the pod template names has a manifest of its own, and Kubernetes rejects its old size afterwards. */
-function manifestNotes(
+function manifestTasks(
   { context: { set } }: OperationCase,
   claims: ClaimFacts[],
   size: string,
@@ -244,7 +239,6 @@ function planExpandVolumes(
   const sync = source
     ? ' Do not change only the size in the source of the StatefulSet: the sync would fail, and forcing it can delete the pods. Follow dist-packages/docs/helm-gitops.md#grow-a-disk.'
     : '';
-  const reminders = manifestNotes(subject, smaller, size);
   const byClass = classGuard(subject, smaller);
   return {
     guards: [
@@ -255,14 +249,15 @@ function planExpandVolumes(
         ? ` The PVC template is immutable, so a PVC that is recreated without an operation gets the old size.${sync}`
         : ''
     }`,
-    notes: [...reminders, ...blockingSnapshotNotes(subject, smaller, 'expand')],
+    followUp: manifestTasks(subject, smaller, size),
+    notes: blockingSnapshotNotes(subject, smaller, 'expand'),
     untouched: [
       'the StatefulSet and its pods',
       ...(skipped.length > 0
         ? [`PVC ${listNames(skipped)}, which is not bound or is being deleted`]
         : []),
     ],
-    steps: () => expandSteps(smaller, size, reminders),
+    steps: () => expandSteps(smaller, size),
   };
 }
 
@@ -275,9 +270,9 @@ export const expandVolumesPlanner: Planner<'expand-volumes'> = {
     );
     if (!expansion) return `The expansion to ${size} has finished.`;
     const claims = listFirst(expansion.claims.map(it => it.claim));
-    const reminders =
-      expansion.reminders ??
-      (plan.notes ?? []).filter(it => it.startsWith(RELEASED_REMINDER));
+    const reminders = (plan.notes ?? []).filter(it =>
+      it.startsWith(RELEASED_REMINDER),
+    );
     return [`Expanded PVC ${claims} to ${size}.`, ...reminders].join(' ');
   },
 };

@@ -22,7 +22,7 @@ import {
   specPatch,
   strategyPatch,
 } from '../writes/requests';
-import { replicaPod } from '../writes/setChanges';
+import { hasLeftPartition, replicaPod } from '../writes/setChanges';
 import {
   EffectsOf,
   none,
@@ -103,7 +103,13 @@ const strategyWrites: WritesOf<'set-strategy'> = (
     updateStrategy === 'OnDelete',
   );
   if (saved)
-    return [patchSet(subject, pauseRolloutsPatch(name, saved, managers))];
+    return [
+      {
+        ...patchSet(subject, pauseRolloutsPatch(name, saved, managers)),
+        // This plugin holds the strategy already, and the plan only returns it.
+        ...(hasLeftPartition(context.set) && { toleratedBy: 'all' }),
+      },
+    ];
   return [
     {
       ...patchSet(subject, strategyPatch(name, strategy, managers)),

@@ -7,11 +7,13 @@ import {
 } from '../../../model';
 import { Effect, ordinalsOf } from '../effects';
 import { keptClaim, restoredClaim } from '../objects/swapClaims';
+import { rebindingInSource } from '../writes/inSource';
 import {
   creationOf,
   incidental,
   NEW_VOLUME,
   PlannedWrite,
+  untriedPatch,
   UntriedWrite,
 } from '../writes/PlannedWrite';
 import { claimGrowth } from '../writes/quotas';
@@ -118,7 +120,12 @@ const swapWrites: WritesOf<'swap-volumes'> = ({ swaps }, { context }) =>
     writes.push(
       ...podsOfSwap(swap).map(it => incidental('delete', 'pods', it)),
     );
-    if (!swap.claimUid) return [...writes, ...freeIncoming(swap)];
+    if (!swap.claimUid)
+      return [
+        { ...untriedPatch(resource, swap.claim), ...rebindingInSource(swap) },
+        ...writes,
+        ...freeIncoming(swap),
+      ];
     if (needsFinalizer(swaps)) {
       // The prechecks refuse a PVC that has any other finalizer.
       const finalizers = [
@@ -128,12 +135,7 @@ const swapWrites: WritesOf<'swap-volumes'> = ({ swaps }, { context }) =>
       writes.push({ request: finalizersPatch(swap.claim, finalizers) });
     }
     return [
-      {
-        ...deleteClaim(swap.claim),
-        precaution:
-          'If its manifest sets volumeName, a selector or a data source, deploy nothing until you have removed that field after the restore. Pause any sync first.',
-        inSource: `remove volumeName, the selector and the data source from PVC ${swap.claim}, if it has any. It is now bound to another volume.`,
-      },
+      { ...deleteClaim(swap.claim), ...rebindingInSource(swap) },
       ...writes,
     ];
   });

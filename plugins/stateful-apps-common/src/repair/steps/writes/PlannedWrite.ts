@@ -1,5 +1,10 @@
 import { isPolicyDenial } from '../../../kubernetes/admission';
-import { DryRunRequest, DryRunResult, QuotaFacts } from '../../../model';
+import {
+  DryRunRequest,
+  DryRunResult,
+  ObjectMetadata,
+  QuotaFacts,
+} from '../../../model';
 
 /** A write that a step declares, and what it means for a source that applies its object. */
 export interface DeclaredWrite {
@@ -14,6 +19,8 @@ export interface DeclaredWrite {
   inSource?: string;
   /** For a PVC: what to do before, or instead of, the write. */
   precaution?: string;
+  /** For a PVC that may be lost: the saved metadata with which it returns. */
+  metadata?: Partial<ObjectMetadata>;
 }
 
 /** A write that a plan causes, and that can be dry-run. */

@@ -1,10 +1,17 @@
 import { AssessContext } from '../../../assess/context';
 import { listNames } from '../../../lib/format';
-import { AddedStorage, RepairAction, UpdateStrategy } from '../../../model';
+import {
+  AddedStorage,
+  RepairAction,
+  UpdateStrategy,
+  VolumeSwap,
+} from '../../../model';
 import { claimTemplateOf } from '../objects/manifests';
 import { DeclaredWrite } from './PlannedWrite';
 
 const OR_REVERTED = 'Otherwise the next deployment can revert the change.';
+export const OR_EMPTIED =
+  'Otherwise the next deployment fails, and a forced one restarts the servers without their data.';
 
 /** What a `change-set` step means for the source of the StatefulSet. */
 export function changeInSource(
@@ -17,7 +24,13 @@ export function changeInSource(
   if ('image' in change) return task(`set the image ${change.image}`);
   if ('revision' in change) return task('revert the pod template too');
   if ('bootstrapExpect' in change)
-    return task(`set bootstrap-expect to ${change.bootstrapExpect}`);
+    return task(
+      `set bootstrap-expect to ${change.bootstrapExpect}${
+        set.app.consul?.waitsForVote
+          ? ', also where the startup probe has the number of servers'
+          : ''
+      }`,
+    );
   // A manifest with an autoscaler omits the replica count.
   return inputs.autoscalers?.length ?? set.fieldManagers?.isAutoscaled
     ? {}
@@ -49,6 +62,20 @@ export function storageInSource(storage: AddedStorage): string {
       ? `Mount ${volume} at ${mount.path} in container ${mount.container}.`
       : `Remove the pod volume ${volume}.`,
     ...(fsGroup === undefined ? [] : [`Set fsGroup to ${fsGroup}.`]),
-    'Otherwise the next deployment fails, and a forced one restarts the servers without their data.',
+    OR_EMPTIED,
   ].join(' ');
+}
+
+/** What it means for the source of a PVC that the PVC gets another volume. */
+export function rebindingInSource({
+  claim,
+  labels,
+  manifest,
+}: VolumeSwap): Omit<DeclaredWrite, 'request'> {
+  return {
+    metadata: manifest && { labels, annotations: manifest.annotations },
+    precaution:
+      'If its manifest sets volumeName, a selector or a data source, deploy nothing until you have removed that field after the restore. Pause any sync first.',
+    inSource: `remove volumeName, the selector and the data source from PVC ${claim}, if it has any. Then resume the sync, if you paused it.`,
+  };
 }

@@ -2,7 +2,7 @@ import { ANNOTATION_UPDATE_STRATEGY } from '../../../annotations';
 import { RESTARTED_AT } from '../../../kubernetes/project/templateHash';
 import { asRecord } from '../../../lib/json';
 import { withServerCount } from '../../../members/consul/serverCount';
-import { RepairAction, UpdateStrategy } from '../../../model';
+import { RepairAction, StatefulSetFacts, UpdateStrategy } from '../../../model';
 import { SetManifest } from '../objects/manifests';
 
 type Json = Record<string, unknown>;
@@ -161,4 +161,17 @@ export function pausePatch(saved: UpdateStrategy): {
     },
     spec: { updateStrategy: { type: 'OnDelete', rollingUpdate: null } },
   };
+}
+
+/** Whether a partition holds rollouts only because an operation of 0.3.0 or earlier took it from the source. */
+export function hasLeftPartition({
+  partition,
+  fieldManagers,
+  annotations,
+}: StatefulSetFacts): boolean {
+  return (
+    partition > 0 &&
+    fieldManagers?.strategy === 'plugin' &&
+    !(ANNOTATION_UPDATE_STRATEGY in annotations)
+  );
 }
