@@ -19,7 +19,11 @@ function changed(inputs: AppInputs, change: (it: AppInputs) => void) {
 
 function created(): AppInputs {
   const current = { kind: 'consul', servers: 3, tls: true, image: 'consul' };
-  const update = { wanted: current, replacesPods: true, changes: [{}] };
+  const update = {
+    wanted: current,
+    replacesPods: true,
+    changes: [{ object: { kind: 'StatefulSet' } }],
+  };
   return { ...consul(), change: { current, update } } as AppInputs;
 }
 
