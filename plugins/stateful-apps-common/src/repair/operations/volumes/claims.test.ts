@@ -76,6 +76,10 @@ describe('expand-volumes', () => {
     expect(nextMove(runAfter(inputs, EXPAND, 2), inputs).why).toMatch(note);
     const stored = { ...plan, followUp: undefined, notes: plan.followUp };
     expect(expandVolumesPlanner.result({ plan: stored }, EXPAND)).toMatch(note);
+    claim.labels = {};
+    expect(planRepair(inputs, EXPAND)!.followUp![0]).toContain(
+      'in its manifest',
+    );
   });
 
   it('patches only the smaller PVCs, even on a broken app under GitOps', () => {

@@ -196,11 +196,11 @@ export const STATEFUL_SET_STEPS = {
     rbac: [],
     effects: ({ replacesPods }) =>
       replacesPods ? [{ type: 'sets-template', revision: NEW_REVISION }] : [],
-    writes: ({ settings }, { context: { set, inputs } }) => [
+    writes: ({ settings }, { context: { set } }) => [
       untriedPatch('statefulsets', set.name, settingsInSource(settings)),
-      ...(inputs.change?.update?.changes ?? [])
-        .filter(({ object }) => object.kind === 'ConfigMap')
-        .map(({ object }) => untriedPatch('configmaps', object.name)),
+      ...('html' in settings
+        ? [untriedPatch('configmaps', `${set.name}-html`)]
+        : []),
     ],
   },
   'add-pages': {
