@@ -94,7 +94,10 @@ export async function nginxVolumesChanged(synced: SyncedApp): Promise<void> {
   await synced.step({ repair: 'restart' });
   await synced.step({ repair: 'snapshot-volumes', name: 'first' });
   await app.step('a file is deleted', () => app.sh(0, `rm ${FILE}`));
-  await synced.step({ repair: 'restore-volumes', snapshot: 'first' });
+  await synced.step(
+    { repair: 'restore-volumes', snapshot: 'first' },
+    { acceptsRisks: ['DisruptionBudgetExceeded'] },
+  );
   await synced.step({ repair: 'delete-snapshot', snapshot: 'first' });
   await synced.step({ repair: 'expand-volumes', size: '200Mi' });
   await app.step('the manual grows the PVC template', async () => {
