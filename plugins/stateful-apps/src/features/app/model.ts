@@ -46,7 +46,10 @@ export function noticesModel(
   });
   const { ref, probingOff } = view;
   // A cluster that is read as a whole must not shrink to this app's namespace.
-  const isClusterWide = denials.some(it => it.isClusterWide);
+  // Backends up to 0.5.0 report that only in their message.
+  const isClusterWide = denials.some(
+    it => it.isClusterWide ?? it.message?.includes(READ_ALL),
+  );
   const command =
     ref && connectCommand(ref, ...(isClusterWide ? [READ_ALL] : []));
   const fixesProbes =
