@@ -5,7 +5,7 @@ import { resolve } from 'path';
 import { parse } from 'yaml';
 
 const spec = parse(
-  readFileSync(resolve(__dirname, '../schema/openapi.yaml'), 'utf8'),
+  readFileSync(resolve(__dirname, '../schema/generated/openapi.yaml'), 'utf8'),
 );
 
 const ajv = new Ajv2020({
