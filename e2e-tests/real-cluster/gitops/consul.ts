@@ -143,3 +143,29 @@ export async function consulRebuilt(synced: SyncedApp): Promise<void> {
     },
   );
 }
+
+/** A rendered Consul loses all servers after its source has removed one, so `bootstrap-expect` is too high. */
+export async function consulFormed(synced: SyncedApp): Promise<void> {
+  const { app } = synced;
+  await deployConsul(synced, { persistence: { type: 'none' } });
+  await app.step('all servers are lost', async () => {
+    synced.set.spec.replicas = 2;
+    await synced.sync();
+    await app.kubectl('delete', 'pods', '-l=app=app', '--force');
+    synced.checkData = async () =>
+      assert.match(await app.sh(0, 'consul kv put after a'), /Success/);
+  });
+  await synced.step(
+    { repair: 'form-cluster' },
+    {
+      needsPause: true,
+      advice: /set bootstrap-expect to (\d+), also where the startup probe/,
+      follow(count) {
+        const text = JSON.stringify(synced.pod.containers);
+        synced.pod.containers = JSON.parse(
+          text.replace(/(?<=bootstrap-expect=|alive\\" -lt )3/g, count),
+        );
+      },
+    },
+  );
+}

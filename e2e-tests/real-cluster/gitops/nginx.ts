@@ -71,6 +71,7 @@ export async function nginxChanged(synced: SyncedApp): Promise<void> {
   }
   await app.step("the manual releases an earlier update's fields", async () => {
     const applied = structuredClone(synced.set);
+    delete applied.spec.volumeClaimTemplates;
     applied.spec.revisionHistoryLimit = 7;
     await app.run.kubectl.run(
       ['apply', '--server-side', '--field-manager=stateful-apps', '-f-'],

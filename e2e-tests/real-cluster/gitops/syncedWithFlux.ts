@@ -7,7 +7,12 @@ import { Skip } from '../Report';
 import { Run } from '../Run';
 import { shell } from '../shell';
 import { claimInGit } from './claimInGit';
-import { consulChanged, consulMaintained, consulRebuilt } from './consul';
+import {
+  consulChanged,
+  consulFormed,
+  consulMaintained,
+  consulRebuilt,
+} from './consul';
 import { nginxChanged, nginxVolumesChanged } from './nginx';
 import { SyncedApp } from './SyncedApp';
 
@@ -38,6 +43,7 @@ export async function syncedWithFlux(run: Run): Promise<void> {
     'snapshots-flux': synced(nginxVolumesChanged),
     'flux-rebuilt': synced(consulRebuilt),
     'snapshots-git-pvc': synced(claimInGit),
+    'flux-formed': synced(consulFormed),
     'flux-nginx': synced(nginxChanged),
   });
 }
