@@ -96,9 +96,9 @@ function finishSwap(subject: OperationCase, run: RepairRun): OperationResult {
   }
   const isForward = isForwardOnly(run);
   const { loss } = run.plan;
-  // A restore has stated the loss of the PVCs without a volume to keep, and an earlier finish that of all.
+  // The stopped run has reserved these volumes, so their data is kept. An earlier finish has stated the loss of the others.
   const claims = swaps
-    .filter(it => !it.volume || run.plan.finishes)
+    .filter(it => it.volume || run.plan.finishes)
     .map(it => it.claim);
   return {
     ...finishing(run),
