@@ -1,3 +1,4 @@
+import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { LifetimeStage } from './LifetimeStage';
 
 const HTML = '/usr/share/nginx/html';
@@ -53,19 +54,35 @@ export class Ledger {
     );
   }
 
-  /** A restore that did not finish may have left either state. */
-  restore(takenAt: number, isDone: boolean, ordinals?: number[]): void {
+  /**
+   * A restore that did not finish may have left either state. It counts from the
+   * run's end, because an automatic backup can follow before the owner has seen that.
+   */
+  restore(
+    takenAt: number,
+    { state, endedAt }: RepairRun,
+    ordinals?: number[],
+  ): void {
+    const isDone = state === 'done';
     const { due = [] } = this.#history.findLast(it => it.at < takenAt) ?? {};
     const isCovered = ({ ordinal }: { ordinal: number }) =>
       ordinals?.includes(ordinal) ?? true;
-    this.#set([
-      ...this.#due.filter(it => !isCovered(it)),
-      ...due.filter(it => isCovered(it) && (isDone || this.#due.includes(it))),
-    ]);
+    this.#set(
+      [
+        ...this.#due.filter(it => !isCovered(it)),
+        ...due.filter(
+          it => isCovered(it) && (isDone || this.#due.includes(it)),
+        ),
+      ],
+      Date.parse(endedAt!) - 1,
+    );
   }
 
-  #set(due: Array<{ key: string; ordinal: number }>): void {
+  #set(
+    due: Array<{ key: string; ordinal: number }>,
+    at = this.stage.now(),
+  ): void {
     this.#due = due;
-    this.#history.push({ at: this.stage.now(), due });
+    this.#history.push({ at, due });
   }
 }

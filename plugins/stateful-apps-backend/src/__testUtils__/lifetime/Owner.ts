@@ -179,11 +179,10 @@ export class Owner {
   }
 
   #account(run: RepairRun): void {
-    const { request, plan, state, approvedAt } = run;
-    const isDone = state === 'done';
+    const { request, plan, approvedAt } = run;
     this.runs.push(run);
     if (plan.backup)
-      this.ledger.restore(Date.parse(plan.backup.createdAt), isDone);
+      this.ledger.restore(Date.parse(plan.backup.createdAt), run);
     for (const { action } of plan.steps) {
       if (action?.type === 'take-snapshots')
         for (const { metadata } of action.manifests)
@@ -196,7 +195,7 @@ export class Owner {
         this.#sets.set(kept, Date.parse(approvedAt));
       this.ledger.restore(
         takenAt,
-        isDone,
+        run,
         action.swaps.map(it => ordinalOf(it.pod)),
       );
     }
