@@ -11,6 +11,16 @@ import { OperationCase } from '../../facts/OperationCase';
 import { expansionPatch, patchCommand } from '../../steps/writes/requests';
 import { storageGuard } from './claimGuards';
 
+/** PersistentVolume sources for which Kubernetes has no resizer. */
+export const FIXED_SOURCES = new Set([
+  'nfs',
+  'hostPath',
+  'local',
+  'iscsi',
+  'fc',
+  'cephfs',
+]);
+
 /** A PVC that its template makes smaller than its predecessor or its peers. */
 export interface UndersizedClaim {
   claim: string;
@@ -152,13 +162,3 @@ export function planClaimSizes(
     steps: growClaimsSteps(undersized, context.set, undersized.some(overflows)),
   };
 }
-
-/** PersistentVolume sources for which Kubernetes has no resizer. */
-export const FIXED_SOURCES = new Set([
-  'nfs',
-  'hostPath',
-  'local',
-  'iscsi',
-  'fc',
-  'cephfs',
-]);
