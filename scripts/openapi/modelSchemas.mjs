@@ -66,6 +66,8 @@ function withoutLinks(text) {
 function convertType(schema, field) {
   const { $ref, type, properties, additionalProperties, items, anyOf } = schema;
   if ($ref) return reference($ref.replace('#/definitions/', ''));
+  // Client generators reject a Boolean constant.
+  if (type === 'boolean') return { type };
   if ('const' in schema || schema.enum) return schema;
   if (type === 'number') return reference('Count');
   if (type === 'string' && TIMESTAMP_FIELD.test(field))

@@ -3937,7 +3937,6 @@ components:
         isClusterWide:
           description: Set if the fix is to grant the read role in all namespaces.
           type: boolean
-          const: true
       required:
         - resource
         - state
@@ -4154,7 +4153,6 @@ components:
         isLeader:
           description: Set if the replica was the Raft leader.
           type: boolean
-          const: true
       required:
         - from
         - to
@@ -4301,7 +4299,6 @@ components:
         isDismissed:
           description: Set if `stateful-apps.io/dismissed-recommendations` names its code.
           type: boolean
-          const: true
       required:
         - reason
         - severity
@@ -4384,7 +4381,6 @@ components:
         isInferred:
           description: Set if the only marker is a label that other tools can set too.
           type: boolean
-          const: true
       required:
         - tool
         - name
@@ -4792,7 +4788,6 @@ components:
         isRequired:
           description: Set if even an approval without the field `acceptsRisks` is refused.
           type: boolean
-          const: true
         rejections:
           description: "For `WriteMayBeRejected`: the API server's messages, without
             object names. Accepting the risk covers only these."
@@ -5075,12 +5070,10 @@ components:
         isSafetyBackupFailed:
           description: Set if a restore stopped because its safety backup failed.
           type: boolean
-          const: true
         isBackupRefused:
           description: Set if a restore stopped because the backup failed verification or
             Consul refused it.
           type: boolean
-          const: true
         changes:
           description: What a restore changes, as compared just before its first write.
           $ref: "#/components/schemas/RestoreChanges"
@@ -5323,7 +5316,6 @@ components:
         isLoss:
           description: Set if the note describes data that the step loses.
           type: boolean
-          const: true
         version:
           description: The Consul version that the image of an upgrade reported.
           type: string
@@ -5376,7 +5368,6 @@ components:
           description: Set if the caller may neither restore nor download the backup, and
             so gets only counts.
           type: boolean
-          const: true
       required:
         - warnings
         - keys
@@ -6093,11 +6084,9 @@ components:
         staysAvailable:
           description: "With `interrupted`: set if other replicas serve throughout."
           type: boolean
-          const: true
         staysDown:
           description: Set if the outcome is `reduced`, and no replica is left to serve.
           type: boolean
-          const: true
         details:
           description: The whole answer, if `sentence` is its summary.
           type: string
@@ -6205,11 +6194,9 @@ components:
         staysAvailable:
           description: "With `interrupted`: set if other replicas serve throughout."
           type: boolean
-          const: true
         staysDown:
           description: Set if the outcome is `reduced`, and no replica is left to serve.
           type: boolean
-          const: true
         summary:
           description: At most three sentences of a longer `sentence`.
           type: string
@@ -6409,11 +6396,9 @@ components:
         staysAvailable:
           description: "With `interrupted`: set if other replicas serve throughout."
           type: boolean
-          const: true
         staysDown:
           description: Set if the outcome is `reduced`, and no replica is left to serve.
           type: boolean
-          const: true
         summary:
           description: At most three sentences of a longer `sentence`.
           type: string
@@ -6493,7 +6478,6 @@ components:
         isUnanswered:
           description: Set if the cluster did not answer every request.
           type: boolean
-          const: true
       required:
         - scenario
         - outcome
@@ -6721,7 +6705,6 @@ components:
           description: Set if the caller created the app, and so may change it without the
             permission to delete it.
           type: boolean
-          const: true
         whyUnowned:
           description: Why the app has no owner, as a clause. Absent if it has one.
           type: string
@@ -7099,16 +7082,13 @@ components:
           description: Some data has one copy, or none that outlives its pod, and no
             snapshot or backup from the last 30 days.
           type: boolean
-          const: true
         hasUnknownCopies:
           description: Set if it is unknown whether the data has a second copy.
           type: boolean
-          const: true
         hasBackupTool:
           description: Set if `stateful-apps.io/snapshots` or its default names a backup
             tool.
           type: boolean
-          const: true
         copies:
           description: As in `AppView`.
           $ref: "#/components/schemas/Count"
@@ -7339,7 +7319,6 @@ components:
           description: Set if it is from an earlier app of the same name, and not known to
             have the same owner.
           type: boolean
-          const: true
       required:
         - name
         - claim

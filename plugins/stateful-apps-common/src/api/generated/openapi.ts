@@ -978,7 +978,7 @@ export interface components {
             since: components["schemas"]["Instant"];
             message?: string;
             missingVerb?: "list" | "watch";
-            isClusterWide?: true;
+            isClusterWide?: boolean;
         };
         FreshnessState: "loading" | "live" | "partial" | "stale" | "forbidden" | "failed";
         TimelineView: {
@@ -1025,7 +1025,7 @@ export interface components {
             from: string;
             to: string;
             state: components["schemas"]["HealthState"];
-            isLeader?: true;
+            isLeader?: boolean;
         };
         TrendEvent: {
             at: components["schemas"]["Instant"];
@@ -1062,7 +1062,7 @@ export interface components {
             patch?: components["schemas"]["AdvicePatch"];
             commands?: string[];
             requests?: components["schemas"]["RepairRequest"][];
-            isDismissed?: true;
+            isDismissed?: boolean;
         };
         AdviceSeverity: "high" | "medium" | "low";
         AdvicePatch: {
@@ -1080,7 +1080,7 @@ export interface components {
         AdviceSource: {
             tool: "Argo CD" | "Flux" | "Helm" | "Operator";
             name: string;
-            isInferred?: true;
+            isInferred?: boolean;
         };
         ServerViewsView: {
             servers: components["schemas"]["ServerAnswers"][];
@@ -1173,7 +1173,7 @@ export interface components {
         RepairRisk: {
             code: components["schemas"]["RepairRiskCode"];
             sentence: string;
-            isRequired?: true;
+            isRequired?: boolean;
             rejections?: string[];
         };
         RepairRiskCode: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "VoterNotRemoved" | "ReplicasMayDiffer" | "ClaimManaged";
@@ -1237,8 +1237,8 @@ export interface components {
             endedAt?: components["schemas"]["Instant"];
             isCancelled: boolean;
             safetyBackup?: string;
-            isSafetyBackupFailed?: true;
-            isBackupRefused?: true;
+            isSafetyBackupFailed?: boolean;
+            isBackupRefused?: boolean;
             changes?: components["schemas"]["RestoreChanges"];
             next?: components["schemas"]["RepairRequest"][];
         };
@@ -1282,7 +1282,7 @@ export interface components {
             text: string;
             output?: string;
             code?: string;
-            isLoss?: true;
+            isLoss?: boolean;
             version?: string;
             backup?: string;
             index?: number;
@@ -1296,7 +1296,7 @@ export interface components {
             warnings: components["schemas"]["RestoreWarning"][];
             keys: components["schemas"]["ChangeTotals"];
             records: components["schemas"]["RecordChanges"][];
-            areNamesHidden?: true;
+            areNamesHidden?: boolean;
         };
         RestoreWarning: {
             code: "vault" | "access-returns" | "access-ends" | "services-vanish" | "locks-change" | "auth-methods" | "held-keys" | "prefix-siblings";
@@ -1478,8 +1478,8 @@ export interface components {
         AppForecast: {
             outcome: components["schemas"]["ForecastOutcome"];
             sentence: string;
-            staysAvailable?: true;
-            staysDown?: true;
+            staysAvailable?: boolean;
+            staysDown?: boolean;
             details?: string;
             id: string;
             owners: string[];
@@ -1507,8 +1507,8 @@ export interface components {
             outcome: components["schemas"]["ForecastOutcome"];
             sentence: string;
             verdict?: string;
-            staysAvailable?: true;
-            staysDown?: true;
+            staysAvailable?: boolean;
+            staysDown?: boolean;
             summary?: string;
             steps: components["schemas"]["ForecastStep"][];
             notKnown: string[];
@@ -1555,8 +1555,8 @@ export interface components {
             outcome: components["schemas"]["ForecastOutcome"];
             sentence: string;
             verdict?: string;
-            staysAvailable?: true;
-            staysDown?: true;
+            staysAvailable?: boolean;
+            staysDown?: boolean;
             summary?: string;
             steps: components["schemas"]["ForecastStep"][];
             notKnown: string[];
@@ -1576,7 +1576,7 @@ export interface components {
             outcome: "passed" | "blocked" | "not-checked";
             obstacle?: string;
             notChecked: string[];
-            isUnanswered?: true;
+            isUnanswered?: boolean;
         };
         RecoveryScenario: "majority-lost" | "all-lost" | "restore-volumes";
         LogsView: {
@@ -1631,7 +1631,7 @@ export interface components {
         AccessView: {
             permissions: string[];
             ownersFrom?: "namespace" | "kubernetes-id";
-            isCreator?: true;
+            isCreator?: boolean;
             whyUnowned?: string;
         };
         SetupView: {
@@ -1719,9 +1719,9 @@ export interface components {
             changedAt?: components["schemas"]["Instant"];
             backup?: components["schemas"]["BackupStatus"];
             snapshotAt?: string;
-            hasSingleCopy?: true;
-            hasUnknownCopies?: true;
-            hasBackupTool?: true;
+            hasSingleCopy?: boolean;
+            hasUnknownCopies?: boolean;
+            hasBackupTool?: boolean;
             copies?: components["schemas"]["Count"];
             since?: string;
             details?: {
@@ -1785,7 +1785,7 @@ export interface components {
             set?: string;
             scheduledSet?: string;
             deletionPolicy?: string;
-            isForeign?: true;
+            isForeign?: boolean;
         };
         DetectedSetting: {
             name: string;
