@@ -20,6 +20,7 @@ import useAsync from 'react-use/esm/useAsync';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { errorMessage } from '../../api/errors';
 import { statefulAppsApiRef } from '../../api/StatefulAppsApi';
+import { InlineCode } from '../../components/InlineCode';
 import { useText } from '../../hooks/useText';
 import { visibleSentence } from '../../model/text';
 import { FollowUp } from './PlanRisks';
@@ -137,9 +138,10 @@ export function DeleteDialog(props: {
       {heading}
       <DialogContent dividers>
         {error && (
-          <Alert severity="error">{visibleSentence(errorMessage(error))}</Alert>
+          <Alert severity="error">
+            <InlineCode text={visibleSentence(errorMessage(error))} />
+          </Alert>
         )}
-        <FollowUp tasks={preview?.followUp} />
         {preview && (
           <Alert severity={preview.loss ? 'warning' : 'info'}>
             {preview.loss ?? t('repair.deletion.noLoss')}
@@ -167,6 +169,7 @@ export function DeleteDialog(props: {
             }
           />
         </FormGroup>
+        <FollowUp tasks={preview?.followUp} />
         {dryRun.loading && (
           <LinearProgress aria-label={t('repair.deletion.loading')} />
         )}

@@ -6,6 +6,7 @@ import Alert from '@material-ui/lab/Alert';
 import AlertTitle from '@material-ui/lab/AlertTitle';
 import { RepairPlanView } from '@stateful-apps/backstage-plugin-common';
 import { useId } from 'react';
+import { InlineCode } from '../../components/InlineCode';
 import { useText } from '../../hooks/useText';
 import { visibleSentence } from '../../model/text';
 import { risksToAccept } from './model/plan';
@@ -35,7 +36,9 @@ export function FollowUp({ tasks = [] }: { tasks?: string[] }) {
       <AlertTitle>{t('repair.followUp')}</AlertTitle>
       <ul className={classes.list}>
         {tasks.map(task => (
-          <li key={task}>{visibleSentence(task)}</li>
+          <li key={task}>
+            <InlineCode text={visibleSentence(task)} />
+          </li>
         ))}
       </ul>
     </Alert>
