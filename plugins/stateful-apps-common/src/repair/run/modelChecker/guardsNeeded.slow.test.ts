@@ -99,10 +99,10 @@ function mockUnlessMissing(name: typeof mockMissing, path: string) {
 }
 
 jest.mock('../whoReturned', () =>
-  mockUnlessMissing('whoReturned', '../transitions/whoReturned'),
+  mockUnlessMissing('whoReturned', '../whoReturned'),
 );
 jest.mock('../leadsWithoutData', () =>
-  mockUnlessMissing('leadsWithoutData', '../transitions/leadsWithoutData'),
+  mockUnlessMissing('leadsWithoutData', '../leadsWithoutData'),
 );
 
 afterEach(() => {
