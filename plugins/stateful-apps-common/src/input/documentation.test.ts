@@ -33,3 +33,17 @@ describe('the config samples of the manual', () => {
     expect(findConfigProblems(config)).toEqual([]);
   });
 });
+
+const readPage = page => readFileSync(join(DOCS, page), 'utf8');
+
+it('warns of what a downgrade deletes or changes, before its first step', () => {
+  const [warnings] = readPage('upgrade.md')
+    .split('## Downgrade the plugins')[1]
+    .split('\n1. ');
+  expect(warnings).toMatch(/Warning:.*service tokens.*retention\.last/);
+  expect(warnings).toMatch(/Warning:.*`-datacenter`/);
+});
+
+it("leaves the confirmation of a pause to the plan, which knows the source's name", () => {
+  expect(readPage('helm-gitops.md')).not.toContain('source-paused=');
+});
