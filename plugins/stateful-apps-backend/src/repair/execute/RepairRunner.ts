@@ -71,15 +71,15 @@ export class RepairRunner {
    */
   async run(): Promise<void> {
     const { clock } = this.#tools;
-    let isOver = false;
-    while (!isOver && !this.#signal.aborted) {
+    while (!this.#signal.aborted) {
       try {
-        isOver = await this.#next();
+        // A heartbeat after the run's own end loses the lock, which is no fault.
+        if (await this.#next()) return;
       } catch (error) {
         if (error instanceof LockLostError) throw error;
         if (!this.#signal.aborted) await this.#reportWaitReason(toError(error));
       }
-      if (!isOver) await sleep(clock, PAUSE_MS, this.#signal);
+      await sleep(clock, PAUSE_MS, this.#signal);
     }
     this.#lock.signal.throwIfAborted();
   }
