@@ -1,4 +1,4 @@
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { countPlaywright } from '../checks/counts.mjs';
@@ -18,6 +18,7 @@ const CONFIG = {
   kubernetes: { serviceLocatorMethod: { type: 'multiTenant' } },
   catalog: {
     providers: {
+      statefulAppsTemplates: { names: readdirSync(join(root, 'templates')) },
       statefulApps: {
         schedule: { frequency: { seconds: 5 }, timeout: { seconds: 30 } },
       },
@@ -28,11 +29,6 @@ const CONFIG = {
         type: 'file',
         target: '../../examples/org.yaml',
         rules: [{ allow: ['User', 'Group'] }],
-      },
-      {
-        type: 'file',
-        target: '../../templates/*/template.yaml',
-        rules: [{ allow: ['Template'] }],
       },
     ],
   },

@@ -1,15 +1,8 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import {
-  cpSync,
-  mkdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { parse } from 'yaml';
-import { root } from '../lib/paths.mjs';
 import { dynamicFolder } from '../packing/packDynamic.mjs';
 import { testInBrowser } from './browser.mjs';
 
@@ -101,11 +94,10 @@ export async function testDynamic(backstage) {
     await backstage.yarn('workspace', 'app', 'build');
 
     await unpackPlugins(backstage);
-    cpSync(join(root, 'templates'), at('templates'), { recursive: true });
     return await testInBrowser(backstage, 'dynamicPlugins', 'tab.test');
   } finally {
     for (const [file, text] of originals) writeFileSync(file, text);
-    for (const path of [PLUGINS, LOADER, 'templates']) {
+    for (const path of [PLUGINS, LOADER]) {
       rmSync(at(path), { recursive: true, force: true });
     }
   }

@@ -1,5 +1,6 @@
 import {
   copyFileSync,
+  cpSync,
   mkdirSync,
   mkdtempSync,
   realpathSync,
@@ -133,6 +134,10 @@ export async function packDynamic(packages) {
     const failure = `${manifest.name} could not be bundled`;
     await runQuietly('yarn', args, { cwd: folder, env }, failure);
     restoreManifest(folder);
+    if (manifest.backstage.pluginId === 'catalog') {
+      const target = join(work, 'package', 'templates');
+      cpSync(join(root, 'templates'), target, { recursive: true });
+    }
     const archive = file.replace(/\.tgz$/, `-dynamic-${manifest.version}.tgz`);
     plugins.push({
       package: `https://plugins.example.com/${archive}`,

@@ -1,7 +1,10 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { LoggerService } from '@backstage/backend-plugin-api';
+import {
+  LoggerService,
+  resolvePackagePath,
+} from '@backstage/backend-plugin-api';
 import {
   ANNOTATION_LOCATION,
   ANNOTATION_ORIGIN_LOCATION,
@@ -57,9 +60,14 @@ export class TemplateProvider implements EntityProvider {
 
   async #read(name: string): Promise<Entity> {
     const { cwd, owner } = this.options;
-    const path = FOLDERS.map(it =>
-      resolve(cwd, it, name, 'template.yaml'),
-    ).find(it => existsSync(it));
+    // The dynamic plugin has the templates, because its host's image cannot.
+    const bundled = resolvePackagePath(
+      '@stateful-apps/backstage-plugin-catalog-backend-module',
+      'templates',
+    );
+    const path = [...FOLDERS, bundled]
+      .map(it => resolve(cwd, it, name, 'template.yaml'))
+      .find(it => existsSync(it));
     if (!path)
       throw new Error(
         `templates/${name}/template.yaml does not exist. Copy the folder templates into the image.`,
