@@ -48,6 +48,14 @@ describe.each(['3', '4'])('Patroni %s', version => {
     });
   });
 
+  it('shows data only while the pod is ready', () => {
+    const inputs = app();
+    const data = () => observe(inputs, 10).at(-1).identities[1].data;
+    expect(data()).toBe('present');
+    inputs.pods[1].ready = false;
+    expect(data()).toBeUndefined();
+  });
+
   it('reports blocked replication, and keeps the primary', () => {
     const inputs = blocked();
     expect(last(inputs, 10)).toMatchObject({

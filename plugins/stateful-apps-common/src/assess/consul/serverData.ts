@@ -7,7 +7,7 @@ import { hasDivergedLog } from './history/raftMarks';
 import { QuorumFinding } from './quorum';
 import { RosterEntry } from './RosterEntry';
 import { ServerStatus } from './serverStatus';
-import { isHiddenByAcl, ServerView } from './serverView';
+import { isHiddenByAcl, logEndOf, ServerView } from './serverView';
 
 /** Whether a server has no Raft configuration, peers or log. */
 export function isEmpty(view: ServerView): boolean {
@@ -23,14 +23,11 @@ export function isEmpty(view: ServerView): boolean {
 /** Whether a log may not continue the recorded one. A new cluster has a log before its election reveals the loss. */
 function isUnrelated(
   record: RaftRecord | undefined,
-  { probe }: ServerView,
+  view: ServerView,
 ): boolean {
-  const { nodeId, raft } = probe;
+  const { nodeId, raft } = view.probe;
   if (!record || !nodeId || !raft) return false;
-  return hasDivergedLog(record, [{ nodeId }], {
-    lastIndex: raft.lastLogIndex ?? 0,
-    lastTerm: raft.lastLogTerm ?? 0,
-  });
+  return hasDivergedLog(record, [{ nodeId }], logEndOf(view));
 }
 
 /** What each responding server has, by replica ordinal. A silent server proves nothing. */

@@ -130,3 +130,14 @@ export function missingAccess(
     what => needed[what] && given?.[what] === 'no',
   );
 }
+
+/** The last entry of a server's log; 0 if it has none. */
+export function logEndOf({ probe: { raft } }: ServerView): {
+  lastTerm: number;
+  lastIndex: number;
+} {
+  return {
+    lastTerm: raft?.lastLogTerm ?? 0,
+    lastIndex: raft?.lastLogIndex ?? 0,
+  };
+}

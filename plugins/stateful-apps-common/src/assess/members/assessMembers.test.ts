@@ -18,6 +18,15 @@ function after(seconds: number, inputs: AppInputs): AppView {
 const listing = (...ids: string[]) => ({ members: ids.map(id => ({ id })) });
 
 describe('an app with a member health provider', () => {
+  it('shows data only for a member that has applied a log entry', () => {
+    const { identities } = assess([{ applied: 0 }]);
+    expect(identities.map(it => it.data)).toEqual([
+      undefined,
+      'present',
+      'present',
+    ]);
+  });
+
   it('shows roles, lag and failure tolerance', () => {
     const view = assess([{ applied: 490 }]);
     expect(view.verdict.sentence).toBe(

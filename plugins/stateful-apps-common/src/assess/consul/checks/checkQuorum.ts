@@ -9,11 +9,11 @@ import { ConsulFinding } from '../assessConsul';
 import { formingAdvice } from '../bootstrapExpect';
 import { leaderFacts, voterFacts } from '../evidence';
 import { findFormerServer, hasDivergedLog } from '../history/raftMarks';
-import { ServerView } from '../serverView';
+import { logEndOf, ServerView } from '../serverView';
 import { describeBackups } from './describeBackups';
 import { isFragile, quorumAway } from './quorumAway';
 import { isVoterSetConfirmed, unreachableServers } from './quorumConfirmation';
-import { bestSurvivor, logEndOf, silentSurvivors } from './survivors';
+import { bestSurvivor, silentSurvivors } from './survivors';
 
 /**
  * Evidence for a lost quorum: the dead voters, and the leader that each server

@@ -8,18 +8,7 @@ import {
   hasDivergedLog,
   mostUpToDate,
 } from '../history/raftMarks';
-import { ServerView } from '../serverView';
-
-/** The last entry of a server's log; 0 if it has none. */
-export function logEndOf({ probe: { raft } }: ServerView): {
-  lastTerm: number;
-  lastIndex: number;
-} {
-  return {
-    lastTerm: raft?.lastLogTerm ?? 0,
-    lastIndex: raft?.lastLogIndex ?? 0,
-  };
-}
+import { logEndOf, ServerView } from '../serverView';
 
 /**
  * Whether a non-voter has the cluster's data. It was in Raft once, or it has
