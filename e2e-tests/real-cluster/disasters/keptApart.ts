@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import { barePod } from '../cluster/compliant';
 import { eventually } from '../settle';
 import {
@@ -139,10 +140,10 @@ export async function keptApart(app: OwnedApp): Promise<void> {
   });
 }
 
-/** A replica's new pod gets a node that cannot mount its restored volume. */
+/** A replica's new pod gets a node that cannot mount its restored or rescued volume. */
 export async function misplaced(app: OwnedApp): Promise<void> {
   await saved(app, chart({ replicas: 1 }));
-  await app.step('the restore has the pod scheduled again', async () => {
+  const assertRescheduled = async (request: RepairRequest): Promise<void> => {
     const home = await app.kubectl(
       'get',
       'pod/db-0',
@@ -161,12 +162,20 @@ export async function misplaced(app: OwnedApp): Promise<void> {
     );
     await app.apply([blocker]);
     const [notes] = await Promise.all([
-      app.operate(RESTORE),
+      app.operate(request),
       bind(app, 'db-0', nodeName).then(() =>
         app.kubectl('delete', 'pod/blocker', '--now'),
       ),
     ]);
     assert.match(notes, /Deleting pod db-0, which cannot start/);
     await assertHas(app, 'saved');
+  };
+  await app.step('the restore has the pod scheduled again', () =>
+    assertRescheduled(RESTORE),
+  );
+  await app.step('the rescue has the pod scheduled again', async () => {
+    const claim = 'data-db-0';
+    await app.kubectl('delete', `pvc/${claim}`, '--wait=false');
+    await assertRescheduled({ repair: 'rescue-claim', claim });
   });
 }

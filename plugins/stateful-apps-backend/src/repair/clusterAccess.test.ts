@@ -23,6 +23,7 @@ const TYPES = [
   'set-strategy',
   'reserve-volume',
   'restore-reclaim',
+  'reschedule-pod',
   'take-snapshots',
   'delete-snapshots',
   'await',

@@ -107,6 +107,8 @@ export interface UpdateStrategy {
  * - `reserve-volume`: sets a PersistentVolume to `Retain`, and reserves it for the
  *   next PVC with this name. `restore-reclaim` sets the policy back once that PVC
  *   is bound to it.
+ * - `reschedule-pod`: deletes the pod if it is Pending on a node that cannot mount
+ *   one of these PersistentVolumes.
  * - `check-image`: pulls the image in a temporary pod. With `withConfig`, it
  *   also starts Consul there with the servers' configuration.
  * - `prove-image`: starts a scratch pod on the image, checks the step from these
@@ -237,6 +239,7 @@ export type RepairAction =
       claimUid: string;
     }
   | { type: 'restore-reclaim'; volume: string; claim: string; policy: string }
+  | { type: 'reschedule-pod'; pod: string; volumes: string[] }
   | {
       type: 'take-snapshots';
       manifests: Array<{ metadata: { name: string } }>;

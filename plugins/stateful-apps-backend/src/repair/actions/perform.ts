@@ -17,7 +17,11 @@ import { createClaims, expandClaims } from '../volumes/claims';
 import { growClaims } from '../volumes/growClaims';
 import { reserveVolumes } from '../volumes/prepareSwap';
 import { recreateSet } from '../volumes/recreateSet';
-import { reserveVolume, restoreReclaim } from '../volumes/rescue';
+import {
+  reschedulePod,
+  reserveVolume,
+  restoreReclaim,
+} from '../volumes/rescue';
 import { settleVolumes } from '../volumes/settle';
 import { deleteSnapshots, takeSnapshots } from '../volumes/snapshots';
 import { stageVolumes } from '../volumes/stageVolumes';
@@ -77,6 +81,7 @@ export const ACTIONS: { [T in RepairAction['type']]: ActionHandler<T> } = {
   'set-strategy': setStrategy,
   'reserve-volume': reserveVolume,
   'restore-reclaim': restoreReclaim,
+  'reschedule-pod': reschedulePod,
   'take-snapshots': takeSnapshots,
   'delete-snapshots': deleteSnapshots,
   'stage-volumes': stageVolumes,

@@ -15,12 +15,15 @@ const BINDING_MS = 3_000;
  * Deletes each pod that can never start, because its node cannot mount its volume.
  * The scheduler skips that check if a PVC binds to a reserved volume just as the
  * node is chosen. Call this once the PVCs are bound: the next pod then gets the right node.
+ *
+ * @returns whether a pod was deleted.
  */
 export async function rescheduleIfMisplaced(
   context: ActionContext,
   mounts: ReadonlyArray<{ pod: string; volume: string }>,
-): Promise<void> {
+): Promise<boolean> {
   let hasWaited = false;
+  let hasDeleted = false;
   for (const { pod: name, volume } of mounts) {
     const facts = projectObject(
       'persistentvolumes',
@@ -38,5 +41,7 @@ export async function rescheduleIfMisplaced(
       `Deleting pod ${name}, which cannot start: PersistentVolume ${volume} cannot be mounted on ${pod.nodeName}.`,
     );
     await deleteIfExists(context, { resource: 'pods', name }, { uid: pod.uid });
+    hasDeleted = true;
   }
+  return hasDeleted;
 }

@@ -1,6 +1,7 @@
 import { ActionHandler } from '../actions/ActionContext';
 import { retryFor } from '../actions/retryFor';
 import { reserve, setPolicyIfBound } from './binding';
+import { rescheduleIfMisplaced } from './rescheduleIfMisplaced';
 
 /** Covers the volume controller's own updates, which fail a pinned patch. */
 const SETTLE_MS = 45_000;
@@ -24,4 +25,15 @@ export const restoreReclaim: ActionHandler<'restore-reclaim'> = async (
     setPolicyIfBound(context, volume, claim, policy),
   );
   return `PersistentVolume ${volume} has the reclaim policy ${policy} again.`;
+};
+
+export const reschedulePod: ActionHandler<'reschedule-pod'> = async (
+  { pod, volumes },
+  context,
+) => {
+  const mounts = volumes.map(volume => ({ pod, volume }));
+  const isDeleted = await retryFor(context, SETTLE_MS, () =>
+    rescheduleIfMisplaced(context, mounts),
+  );
+  return isDeleted ? `Deleted pod ${pod}.` : `Kept pod ${pod}.`;
 };

@@ -181,13 +181,14 @@ describe('rescue-claim', () => {
     return { inputs, claim, volume };
   }
 
-  it('reserves the volume before the pod goes, and restores its policy last', () => {
+  it('reserves the volume before the pod goes, and restores its policy afterwards', () => {
     const plan = planRepair(terminating().inputs, RESCUE)!;
     expect(typesOf(plan)).toEqual([
       'reserve-volume',
       'delete-pods',
       'await',
       'restore-reclaim',
+      'reschedule-pod',
       'await',
     ]);
     expect(plan.steps[1].commands[0]).toMatch(

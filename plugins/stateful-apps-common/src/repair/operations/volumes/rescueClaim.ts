@@ -141,6 +141,31 @@ function restoreStep(rescue: Rescue): RepairStep[] {
   ];
 }
 
+/** The scheduler can overlook the node affinity of a reserved volume. */
+function rescheduleStep(
+  namespace: string,
+  pod: string,
+  rescues: Rescue[],
+): RepairStep[] {
+  const volumes = rescues.flatMap(({ volume }) =>
+    volume.nodeAffinity || volume.pinnedToNodes || volume.pinnedToZones
+      ? volume.name
+      : [],
+  );
+  if (volumes.length === 0) return [];
+  return [
+    {
+      sentence: `Delete the new pod ${pod} if its node cannot mount the volume.`,
+      commands: [
+        shellCommand`kubectl -n ${namespace} get events --field-selector ${`involvedObject.name=${pod},reason=FailedMount`}`,
+      ],
+      expects:
+        'No new event. If the pod stays Pending with "NodeAffinity check failed", delete the pod and keep its PVCs.',
+      action: { type: 'reschedule-pod', pod, volumes },
+    },
+  ];
+}
+
 /**
  * Moves the volume of a terminating PVC to the PVC that replaces it. That takes
  * a new pod, so the pod's other terminating PVCs are rescued with it.
@@ -207,6 +232,7 @@ function planRescueClaim(
         action: { type: 'await', until: 'rebound' },
       },
       ...rescues.flatMap(restoreStep),
+      ...rescheduleStep(context.set.namespace, pod.name, rescues),
       awaitHealthyStep(subject, {
         pod: servers.find(it => it.ordinal !== ordinal)?.name,
       }),

@@ -115,6 +115,13 @@ export const VOLUME_STEPS = {
       },
     ],
   },
+  'reschedule-pod': {
+    change: 'confirmed',
+    rbac: ['get persistentvolumes', 'get pods', 'delete pods'],
+    // A pod on the wrong node has never started.
+    effects: none,
+    writes: ({ pod }) => [incidental('delete', 'pods', pod)],
+  },
   'take-snapshots': {
     change: 'confirmed',
     isTransfer: true,
