@@ -52,7 +52,7 @@ describe.each(['3', '4'])('Patroni %s', version => {
     const inputs = app();
     const data = () => observe(inputs, 10).at(-1).identities[1].data;
     expect(data()).toBe('present');
-    inputs.pods[1].ready = false;
+    inputs.pods[1].conditions = [];
     expect(data()).toBeUndefined();
   });
 
