@@ -232,7 +232,7 @@ function planRescueClaim(
         action: { type: 'await', until: 'rebound' },
       },
       ...rescues.flatMap(restoreStep),
-      ...rescheduleStep(context.set.namespace, pod.name, rescues),
+      ...rescheduleStep(context.inputs.ref.namespace, pod.name, rescues),
       awaitHealthyStep(subject, {
         pod: servers.find(it => it.ordinal !== ordinal)?.name,
       }),
