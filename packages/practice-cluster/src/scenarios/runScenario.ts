@@ -11,6 +11,11 @@ import { ClusterStage, StageForecast } from './Stage';
 const LOOK_EVERY_MS = 500;
 /** How long to wait for the final status, because a busy host responds late. */
 const SETTLE_MS = 60_000;
+/**
+ * How long to wait for a replacement to rejoin gossip. It syncs with one random
+ * member every 30 s, so two replacements can miss the survivor many times.
+ */
+const REJOIN_MS = 240_000;
 
 /** What came of a scenario. @public */
 export interface Played {
@@ -62,9 +67,12 @@ export async function runScenario(
     look,
     onTold: (subject, text) => recorder.add(subject, text, stage.now() - from),
   });
-  const end = stage.now() + SETTLE_MS;
+  const end = stage.now();
   do await look();
-  while (!hasSettled(scenario, last) && stage.now() < end);
+  while (
+    (!hasSettled(scenario, last) && stage.now() < end + SETTLE_MS) ||
+    (isRejoining(recorder.recording) && stage.now() < end + REJOIN_MS)
+  );
   return { recording: recorder.recording, ...(forecast && { forecast }) };
 }
 
@@ -79,6 +87,16 @@ function hasSettled({ tells, otherwise }: Scenario, { view }: Look): boolean {
   return ends.length > 0
     ? ends.some(end => end.reason === reason)
     : reason !== 'Changing';
+}
+
+/** Whether a server responds while gossip still lists it as failed or left. */
+function isRejoining({ tracks }: Recording): boolean {
+  const latest = (subject: string) => tracks[subject]?.at(-1)?.value ?? '';
+  return ROLES.some(
+    role =>
+      latest(`server ${role}`) !== 'silent' &&
+      ['failed', 'left'].includes(latest(`member ${role}`)),
+  );
 }
 
 async function findNodes(
