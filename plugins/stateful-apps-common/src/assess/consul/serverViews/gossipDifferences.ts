@@ -27,7 +27,7 @@ export const findKnownElsewhere: DifferenceCheck = ({ views, sights }) =>
           ...addresses,
         ])}, which is no longer its address.`,
         explanation:
-          'That address belonged to its previous pod. A server that returns with its data is recognized within seconds. An empty server gets its name back after half a minute.',
+          'That address belonged to its previous pod. Gossip usually accepts the new address in about a minute. It can take several minutes if two servers were replaced together.',
       },
     ];
   });
