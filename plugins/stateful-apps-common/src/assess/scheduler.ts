@@ -1,5 +1,6 @@
 import {
   canMount,
+  hasNodeAffinity,
   matchesNode,
   meetsRequirement,
 } from '../kubernetes/nodeTerms';
@@ -68,7 +69,7 @@ export function nodesOfVolumes(
   slot: IdentitySlot,
 ): NodeFacts[] | undefined {
   const volumes = boundVolumes(context, slot).flatMap(it =>
-    it?.nodeAffinity ?? it?.pinnedToNodes ?? it?.pinnedToZones ? it : [],
+    it && hasNodeAffinity(it) ? it : [],
   );
   return volumes.length > 0
     ? context.inputs.nodes.filter(

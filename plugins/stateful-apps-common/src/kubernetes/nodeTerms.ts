@@ -60,6 +60,13 @@ export function matchesNode(
   );
 }
 
+/** Whether a volume limits the nodes that can mount it. */
+export function hasNodeAffinity(volume: PersistentVolumeFacts): boolean {
+  return Boolean(
+    volume.nodeAffinity ?? volume.pinnedToNodes ?? volume.pinnedToZones,
+  );
+}
+
 /** Whether a volume's node affinity allows a node. */
 export function canMount(
   { nodeAffinity, pinnedToNodes, pinnedToZones }: PersistentVolumeFacts,

@@ -1,3 +1,4 @@
+import { hasNodeAffinity } from '../../../kubernetes/nodeTerms';
 import { listNames } from '../../../lib/format';
 import { shellCommand } from '../../../lib/shell';
 import {
@@ -148,9 +149,7 @@ function rescheduleStep(
   rescues: Rescue[],
 ): RepairStep[] {
   const volumes = rescues.flatMap(({ volume }) =>
-    volume.nodeAffinity || volume.pinnedToNodes || volume.pinnedToZones
-      ? volume.name
-      : [],
+    hasNodeAffinity(volume) ? volume.name : [],
   );
   if (volumes.length === 0) return [];
   return [
