@@ -12,6 +12,7 @@ const RELEASES = {
   f9bda465: ['export', 'config', 'reason', 'script', 'metric'],
   '0f6091ba': ['export', 'config', 'reason', 'script', 'metric'],
   ea66afcb: ['export', 'config', 'reason', 'script', 'metric'],
+  '78c6d437': ['export', 'config', 'reason', 'script', 'metric'],
 };
 
 /** `readSurface` of a released commit: one `subject: words` per line. Do not edit these files. */

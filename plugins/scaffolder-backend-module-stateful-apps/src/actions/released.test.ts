@@ -1,5 +1,6 @@
 import fifth from './__fixtures__/releasedActions-0f6091ba.json';
 import first from './__fixtures__/releasedActions-5f86ef7.json';
+import seventh from './__fixtures__/releasedActions-78c6d437.json';
 import third from './__fixtures__/releasedActions-e308f2c3.json';
 import sixth from './__fixtures__/releasedActions-ea66afcb.json';
 import fourth from './__fixtures__/releasedActions-f9bda465.json';
@@ -28,7 +29,7 @@ const actions = Object.fromEntries(
 
 // Each fixture was written from a released commit. Do not edit them.
 it.each(
-  [first, second, third, fourth, fifth, sixth].flatMap(released =>
+  [first, second, third, fourth, fifth, sixth, seventh].flatMap(released =>
     Object.entries(released),
   ),
 )(

@@ -10,6 +10,7 @@ import { recordRoutes } from '../__testUtils__/recordRoutes';
 import { startChain } from '../__testUtils__/startChain';
 import fifth from './__fixtures__/surface-0f6091ba.json';
 import first from './__fixtures__/surface-5f86ef7.json';
+import seventh from './__fixtures__/surface-78c6d437.json';
 import third from './__fixtures__/surface-e308f2c3.json';
 import sixth from './__fixtures__/surface-ea66afcb.json';
 import fourth from './__fixtures__/surface-f9bda465.json';
@@ -83,6 +84,7 @@ describe.each([
   ['f9bda465', fourth],
   ['0f6091ba', fifth],
   ['ea66afcb', sixth],
+  ['78c6d437', seventh],
 ])('the backend keeps what %s released', (_, released) => {
   it.each(['routes', 'gatewayRoutes', 'permissions', 'permissionRules'])(
     '%s',
