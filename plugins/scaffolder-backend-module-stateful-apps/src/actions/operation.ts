@@ -20,7 +20,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput, reasonShape } from '../lib/input';
-import { runRepair } from '../lib/runRepair';
+import { runLossless } from '../lib/operations/runLossless';
 import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
@@ -190,7 +190,7 @@ export function createOperationAction({
         logger,
         signal,
       };
-      const run = await runRepair({ ref }, request, reason, {
+      const run = await runLossless({ ref }, request, reason, {
         ...context,
 
         onChange: () => ctx.output('changed', true),

@@ -4,7 +4,7 @@ import {
 } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { awaitVoters } from '../lib/awaitRepair';
+import { awaitVoters } from '../lib/operations/awaitVoters';
 import { appRefShape, parseInput, reasonShape } from '../lib/input';
 import { logMembers } from '../lib/log';
 import { Clock } from '../lib/wait';

@@ -6,9 +6,9 @@ import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { callApps } from '../lib/errors';
 import { appRefShape, parseInput, reasonShape } from '../lib/input';
-import { stalePeerIds } from '../lib/repair';
 import { requireConsul } from '../lib/requireConsul';
-import { runRepair } from '../lib/runRepair';
+import { stalePeerIds } from '../lib/operations/awaitVoters';
+import { runLossless } from '../lib/operations/runLossless';
 import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
@@ -87,7 +87,7 @@ export function createRemovePeerAction({
       const removed: string[] = [];
       for (const peerId of nodeId ? [nodeId] : stalePeerIds(view)) {
         const request = { repair: 'remove-peer', nodeId: peerId } as const;
-        if (await runRepair(view, request, reason, context))
+        if (await runLossless(view, request, reason, context))
           removed.push(peerId);
       }
       if (removed.length > 0) {

@@ -11,11 +11,12 @@ import {
   escapeMarkdown,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
-import { awaitApproval } from '../lib/awaitRepair';
 import { callApps } from '../lib/errors';
-import { followRepair } from '../lib/followRepair';
 import { appRefShape, parseInput } from '../lib/input';
-import { logPlan, plannedRepair, repairPath, requireDone } from '../lib/repair';
+import { awaitApproval } from '../lib/operations/awaitApproval';
+import { logPlan, awaitPlan } from '../lib/operations/awaitPlan';
+import { followRun, requireDone } from '../lib/operations/followRun';
+import { repairPath } from '../lib/operations/links';
 import { requireConsul } from '../lib/requireConsul';
 import { prepareOrResume, runOnce } from '../lib/runOnce';
 import { Clock } from '../lib/wait';
@@ -116,7 +117,7 @@ export function createRepairConsulAction({
                 .map(({ id }) => id),
           );
 
-          const { plan, refusal } = await plannedRepair(
+          const { plan, refusal } = await awaitPlan(
             view,
             QUORUM,
             context,
@@ -166,7 +167,7 @@ export function createRepairConsulAction({
         deadline: clock.now() + timeoutSeconds * 1_000,
       });
       logger.info(`Approved by ${approvedBy}:`);
-      const run = await followRepair(ref, id, context);
+      const run = await followRun(ref, id, context);
       ctx.output('repairId', id);
       ctx.output('report', describeRun(run));
       requireDone(run);

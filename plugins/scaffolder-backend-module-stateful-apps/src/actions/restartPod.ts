@@ -5,7 +5,7 @@ import {
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput, reasonShape } from '../lib/input';
-import { runRepair } from '../lib/runRepair';
+import { runLossless } from '../lib/operations/runLossless';
 import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
@@ -67,7 +67,7 @@ export function createRestartPodAction({
       const { logger, signal } = ctx;
       const credentials = await ctx.getInitiatorCredentials();
       const appId = stringifyAppRef(ref);
-      const run = await runRepair(
+      const run = await runLossless(
         { ref },
         { repair: 'restart-pod', ordinal },
         reason,

@@ -7,7 +7,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { callApps } from './errors';
-import { RepairContext } from './repair';
+import { RepairContext } from './operations/context';
 
 /** The backend's largest page. */
 const MAX_APPS = 200;

@@ -2,7 +2,7 @@ import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput } from '../../lib/input';
-import { readProgress } from '../../lib/repair';
+import { readProgress } from '../../lib/operations/context';
 import { prepareOrResume, runOnce } from '../../lib/runOnce';
 import { Clock } from '../../lib/wait';
 import { ActionDependencies } from '../ActionDependencies';

@@ -13,17 +13,13 @@ import {
   describeRun,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
-import { awaitApproval } from '../../lib/awaitRepair';
 import { callApps, explainError } from '../../lib/errors';
-import { followRepair } from '../../lib/followRepair';
 import { appRefShape, parseInput } from '../../lib/input';
-import {
-  logPlan,
-  plannedRepair,
-  RepairContext,
-  repairPath,
-  requireDone,
-} from '../../lib/repair';
+import { awaitApproval } from '../../lib/operations/awaitApproval';
+import { logPlan, awaitPlan } from '../../lib/operations/awaitPlan';
+import { RepairContext } from '../../lib/operations/context';
+import { followRun, requireDone } from '../../lib/operations/followRun';
+import { repairPath } from '../../lib/operations/links';
 import { prepareOrResume, runOnce } from '../../lib/runOnce';
 import { Clock } from '../../lib/wait';
 import { ActionDependencies } from '../ActionDependencies';
@@ -182,7 +178,7 @@ export function createRestoreAction({
         deadline: clock.now() + timeoutSeconds * 1_000,
       });
       logger.info(`Approved by ${approved.approvedBy}:`);
-      const run = await followRepair(ref, approved.id, context);
+      const run = await followRun(ref, approved.id, context);
       ctx.output('repairId', run.id);
       ctx.output('safetyBackupId', run.safetyBackup);
       ctx.output('report', describeRun(run));
@@ -203,7 +199,7 @@ async function logRestorePlan(
   if (isOffForAll) {
     throw new Error(`${unchanged}: a restore requires repairs. ${off}`);
   }
-  const { plan, refusal } = await plannedRepair(view, request, context);
+  const { plan, refusal } = await awaitPlan(view, request, context);
   logPlan(view.ref, request, plan, context.logger);
   if (refusal) {
     throw new Error(`${unchanged}: a precheck failed. ${refusal.sentence}`);

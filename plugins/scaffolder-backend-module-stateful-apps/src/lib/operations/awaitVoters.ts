@@ -3,54 +3,23 @@ import { JsonObject } from '@backstage/types';
 import {
   AppRef,
   AppView,
-  RepairRequest,
-  RepairRun,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { describeProgress } from '@stateful-apps/backstage-plugin-common/internal';
-import { callApps } from './errors';
-import { ProgressLog } from './progress';
-import { readProgress, RepairContext, stalePeerIds } from './repair';
-import { requireConsul } from './requireConsul';
-import { runRepair } from './runRepair';
-import { pollUntil } from './wait';
+import {
+  describeProgress,
+  offerRepairs,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { callApps } from '../errors';
+import { ProgressLog } from '../progress';
+import { requireConsul } from '../requireConsul';
+import { pollUntil } from '../wait';
+import { RepairContext } from './context';
+import { runLossless } from './runLossless';
 
-const APPROVAL_POLL_MS = 3_000;
-
-/**
- * Waits until a user has approved a matching repair on the app's page.
- *
- * @param before - IDs of the repairs that had ended when the task began.
- * @throws Error on timeout.
- */
-export async function awaitApproval(
-  { ref }: Pick<AppView, 'ref'>,
-  before: readonly string[],
-  options: RepairContext & {
-    deadline: number;
-    matches: (request: RepairRequest) => boolean;
-  },
-): Promise<RepairRun> {
-  const { apps, clock, matches } = options;
-  const since = clock.now();
-  const counts = ({ id, state, endedAt }: RepairRun) =>
-    state === 'running' ||
-    (!before.includes(id) &&
-      // A retried task ignores the repair that failed in its previous attempt.
-      (state === 'done' || Date.parse(endedAt ?? '') >= since));
-  const approved = await pollUntil(
-    async () => {
-      const { repairs } = await callApps(
-        'Cannot check whether the repair was approved',
-        () => readProgress(options, it => apps.getRepairs(ref, it)),
-      );
-      return repairs.find(run => matches(run.request) && counts(run));
-    },
-    { ...options, intervalMs: APPROVAL_POLL_MS },
-  );
-  if (approved) return approved;
-  throw new Error(
-    'The repair was not approved in time. Nothing was changed. Run the task again when an approver is available.',
+/** Node IDs of the Raft peers that match no current server. */
+export function stalePeerIds(view: AppView): string[] {
+  return offerRepairs(view).flatMap(request =>
+    request.repair === 'remove-peer' ? [request.nodeId] : [],
   );
 }
 
@@ -100,7 +69,7 @@ export async function awaitVoters(
         last.verdict.reason === 'GhostPeer' ? stalePeerIds(last) : [];
       for (const nodeId of stalePeers.filter(it => !removed.includes(it))) {
         const request = { repair: 'remove-peer', nodeId } as const;
-        await runRepair(last, request, reason, context);
+        await runLossless(last, request, reason, context);
         removed.push(nodeId);
       }
       return undefined;

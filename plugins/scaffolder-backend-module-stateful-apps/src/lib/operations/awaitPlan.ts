@@ -1,9 +1,4 @@
-import {
-  AuthService,
-  BackstageCredentials,
-  LoggerService,
-} from '@backstage/backend-plugin-api';
-import { parseEntityRef } from '@backstage/catalog-model';
+import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   AppRef,
   AppView,
@@ -11,78 +6,11 @@ import {
   RepairPlan,
   RepairPlanView,
   RepairRequest,
-  RepairRun,
-  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  appLink,
-  entityPaths,
-  nameRepair,
-  offerRepairs,
-} from '@stateful-apps/backstage-plugin-common/internal';
-import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
-import { callApps, isSignInExpired } from './errors';
-import { Clock, pollUntil } from './wait';
-
-/**
- * What a step needs to plan and follow repairs on behalf of the task's user.
- */
-export interface RepairContext {
-  apps: StatefulAppsService;
-  credentials: BackstageCredentials;
-  auth?: AuthService;
-  clock: Clock;
-  logger: LoggerService;
-  signal?: AbortSignal;
-}
-
-/** Web servers refuse long queries, but never see the fragment. */
-const MAX_QUERY = 2000;
-
-/**
- * The page on which an operator reviews and approves a plan: the entity's tab,
- * or the app's own page if it has no entity.
- */
-export function repairPath(
-  { ref, entityRefs }: Pick<AppView, 'ref' | 'entityRefs'>,
-  request: RepairRequest,
-): string {
-  const query = new URLSearchParams();
-  const tabPath =
-    entityRefs[0] && entityPaths(parseEntityRef(entityRefs[0])).tabPath;
-  for (const [name, value] of Object.entries(request)) {
-    // Each of `keys` is its own parameter, because a key can contain commas.
-    if (Array.isArray(value)) value.forEach(key => query.append('key', key));
-    else
-      query.set(
-        name,
-        typeof value === 'object' ? JSON.stringify(value) : String(value),
-      );
-  }
-  const settings = query.get('settings');
-  if (!settings || `${query}`.length <= MAX_QUERY)
-    return appLink(ref, tabPath, query);
-  query.delete('settings');
-  return `${appLink(ref, tabPath, query)}#${new URLSearchParams({ settings })}`;
-}
-
-/** Node IDs of the Raft peers that match no current server. */
-export function stalePeerIds(view: AppView): string[] {
-  return offerRepairs(view).flatMap(request =>
-    request.repair === 'remove-peer' ? [request.nodeId] : [],
-  );
-}
-
-/** @throws Error with the reason, unless the repair completed. */
-export function requireDone({ ref, state, why }: RepairRun): void {
-  if (state === 'done') return;
-  const app = stringifyAppRef(ref);
-  throw new Error(
-    state === 'needs-person'
-      ? `The repair of ${app} stopped and requires manual action: ${why}`
-      : `The repair of ${app} stopped early: ${why}`,
-  );
-}
+import { nameRepair } from '@stateful-apps/backstage-plugin-common/internal';
+import { callApps } from '../errors';
+import { pollUntil } from '../wait';
+import { RepairContext } from './context';
 
 const INTERVAL_MS = 5_000;
 /**
@@ -122,7 +50,7 @@ async function refusalOf(
  * @param patienceMs - how long to wait; 0 returns the first plan.
  * @returns the plan, and the precheck that blocks it, if any.
  */
-export async function plannedRepair(
+export async function awaitPlan(
   { ref }: AppView,
   request: RepairRequest,
   context: RepairContext,
@@ -199,18 +127,4 @@ export function logPlan(
   for (const note of notes) logger.info(note);
   if (loss) logger.info(`Data loss: ${loss.sentence}`);
   else if (risks.length + notes.length === 0) logger.info('No data is lost.');
-}
-
-/** Reads the progress of what the user has started, also after their token has expired. Never use it for anything else. */
-export function readProgress<T>(
-  { auth, credentials, signal }: RepairContext,
-  read: (options: {
-    credentials: BackstageCredentials;
-    signal?: AbortSignal;
-  }) => Promise<T>,
-): Promise<T> {
-  return read({ credentials, signal }).catch(async error => {
-    if (!auth || !isSignInExpired(error)) throw error;
-    return read({ credentials: await auth.getOwnServiceCredentials(), signal });
-  });
 }

@@ -13,16 +13,12 @@ import {
   REPAIR_RISKS,
   unacceptedRisks,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { callApps } from './errors';
-import { followRepair } from './followRepair';
-import {
-  logPlan,
-  readProgress,
-  RepairContext,
-  repairPath,
-  requireDone,
-} from './repair';
-import { runOnce } from './runOnce';
+import { callApps } from '../errors';
+import { logPlan } from './awaitPlan';
+import { readProgress, RepairContext } from './context';
+import { followRun, requireDone } from './followRun';
+import { repairPath } from './links';
+import { runOnce } from '../runOnce';
 
 interface TaskContext extends RepairContext {
   ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun'>;
@@ -44,7 +40,7 @@ interface TaskContext extends RepairContext {
  * @throws Error if the repair is refused, does not complete, or would lose
  * data, which only an operator can accept on the app's page.
  */
-export async function runRepair(
+export async function runLossless(
   { ref }: Pick<AppView, 'ref'>,
   request: RepairRequest,
   reason: string,
@@ -110,7 +106,7 @@ export async function runRepair(
   logger.info(
     "Cancelling this task does not stop the operation. To stop it, use the app's tab.",
   );
-  const run = await followRepair(ref, id, context);
+  const run = await followRun(ref, id, context);
   requireDone(run);
   return run;
 }

@@ -1,9 +1,13 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  RepairRun,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
 import { withoutStoredOutput } from '@stateful-apps/backstage-plugin-common/internal';
-import { callApps } from './errors';
-import { readProgress, RepairContext } from './repair';
-import { pollUntil } from './wait';
+import { callApps } from '../errors';
+import { readProgress, RepairContext } from './context';
+import { pollUntil } from '../wait';
 
 /** Logs each step of a repair once when it starts, and then its new notes. */
 class RunLog {
@@ -45,7 +49,7 @@ const LONGEST_MS = 2 * 3_600_000;
  *
  * @throws Error if reading fails permanently, or the repair does not end.
  */
-export async function followRepair(
+export async function followRun(
   ref: AppRef,
   id: string,
   context: RepairContext,
@@ -74,5 +78,16 @@ export async function followRepair(
   if (ended) return ended;
   throw new Error(
     `Repair ${id} has not finished and may still be running. Check the app's tab.`,
+  );
+}
+
+/** @throws Error with the reason, unless the repair completed. */
+export function requireDone({ ref, state, why }: RepairRun): void {
+  if (state === 'done') return;
+  const app = stringifyAppRef(ref);
+  throw new Error(
+    state === 'needs-person'
+      ? `The repair of ${app} stopped and requires manual action: ${why}`
+      : `The repair of ${app} stopped early: ${why}`,
   );
 }

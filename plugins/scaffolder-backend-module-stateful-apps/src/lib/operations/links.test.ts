@@ -1,4 +1,4 @@
-import { repairPath } from './repair';
+import { repairPath } from './links';
 
 it.each([
   ['search', 1],
