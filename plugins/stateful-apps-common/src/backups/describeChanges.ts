@@ -44,6 +44,7 @@ function describeType({
     });
 }
 
-function counted(count: number, names: string[]): string {
+/** A count, with the names that the caller may see. */
+export function counted(count: number, names: string[]): string {
   return names.length > 0 ? `${count} (${listSome(names, count)})` : `${count}`;
 }

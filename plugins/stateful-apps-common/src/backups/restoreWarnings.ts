@@ -26,6 +26,9 @@ const ACCESS_TYPES = new Map([
 export const AUTH_METHOD_ADVICE =
   "After the restore, restart everything that logged in through an auth method since the backup: with the Helm chart, the connect injector, the gateways and the pods with sidecars. If the backup is from another installation, first rerun the server-acl-init Job, because the restored auth methods trust that installation's Kubernetes cluster.";
 
+export const VAULT_DELETED =
+  "The backup lacks Vault's data, so that data is deleted.";
+
 /** The consequences of a restore that need attention, the most dangerous first. */
 export function restoreWarnings(comparison: Comparison): RestoreWarning[] {
   const warnings = comparison.selection
@@ -55,9 +58,7 @@ function vault({ backup, live, selection = {} }: Comparison): RestoreWarning {
   return warning(
     'vault',
     `Vault stores its data here. Stop all Vault servers before the restore. Afterwards, start Vault and unseal it with the keys that were valid at the time of the backup.${
-      isDeleted
-        ? " The backup lacks Vault's data, so that data is deleted."
-        : ''
+      isDeleted ? ` ${VAULT_DELETED}` : ''
     }`,
     paths,
   );

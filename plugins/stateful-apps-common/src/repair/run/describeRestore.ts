@@ -1,4 +1,8 @@
-import { AUTH_METHOD_ADVICE } from '../../backups/restoreWarnings';
+import { counted } from '../../backups/describeChanges';
+import {
+  AUTH_METHOD_ADVICE,
+  VAULT_DELETED,
+} from '../../backups/restoreWarnings';
 import { AppInputs, RepairNote, RepairRun, RestoreWarning } from '../../model';
 import { oomKilledSince } from '../operations/restore/memory';
 import { unfinishedWork } from '../steps/progress';
@@ -20,6 +24,33 @@ const REVIEWS: ByWarning = {
   'services-vanish':
     'Service instances that are newer than the backup left the catalog. Register those without an agent again.',
 };
+
+/** Heads the records that a warning named. Its own message is advice for the time before the restore. */
+const EFFECTS: Record<RestoreWarning['code'], string> = {
+  vault: 'Vault paths that now need the unseal keys of the time of the backup',
+  'access-returns': 'ACL records that returned or were reverted',
+  'access-ends': 'ACL records that were deleted',
+  'services-vanish': 'Service instances that were deregistered',
+  'locks-change':
+    'Locks that changed hands or were freed, which deleted the keys of ended sessions with the behavior "delete"',
+  'auth-methods': 'Auth methods whose newer logins ended',
+  'held-keys': 'Locked keys that were not restored',
+  'prefix-siblings': 'Other folders and keys that the prefix matched',
+};
+
+/** What a completed restore's warnings turned into, and the tasks that follow. */
+export function describeEffects({ changes }: RepairRun): string[] {
+  return (changes?.warnings ?? []).flatMap(
+    ({ code, message, count, names = [] }) => {
+      // A newer backend may have stored a code that this release lacks.
+      const effect = message.includes(VAULT_DELETED)
+        ? "Vault's data that the backup lacked was deleted. Affected"
+        : EFFECTS[code] ?? `${message} Affected`;
+      const task = WORK[code] ?? REVIEWS[code];
+      return [`${effect}: ${counted(count, names)}.`, ...(task ? [task] : [])];
+    },
+  );
+}
 
 /** The result of a restore whose steps have all ended. It says "verified" only if it asks nothing of an operator. */
 export function describeResult(

@@ -1,6 +1,6 @@
 import { whatIsChecked } from '../../assess/checked';
 import { createContext } from '../../assess/createContext';
-import { describeChanges } from '../../backups/describeChanges';
+import { listNames } from '../../lib/format';
 import {
   AppInputs,
   RepairRequest,
@@ -10,7 +10,9 @@ import {
 import { Planner } from '../facts/OperationCase';
 import { endsWithRun } from '../judge/notes';
 import { knownLosses } from '../operations/quorum/dataLoss';
+import { describePastLoss } from '../operations/restore/restoreLoss';
 import { PLANNERS } from '../plan/planners';
+import { describeEffects } from './describeRestore';
 
 const UNREPLICATED = 'that only the lost servers had are lost.';
 
@@ -41,24 +43,48 @@ export function describeResult(
     : result;
 }
 
+/** The part of the accepted loss that a completed run's result omits. */
+function remainingLoss(run: RepairRun): string[] {
+  const { request, why = '' } = run;
+  const { loss } = run.plan;
+  if (!loss) return [];
+  if (request.repair === 'restore')
+    return [describePastLoss(run, request) ?? loss.sentence];
+  // The results of these operations name the emptied volume.
+  if (
+    loss.hasOtherCopy &&
+    ['refresh-volume', 'recreate-claim'].includes(request.repair)
+  )
+    return [];
+  if (!why.includes(UNREPLICATED)) return [loss.sentence];
+  const { isSurvivorStale, openServices: open } = loss;
+  const through = open?.length ? ` to Service ${listNames(open)}` : '';
+  return [
+    isSurvivorStale &&
+      'An unknown number of writes from a later leader were lost.',
+    open &&
+      `Client traffic${through} was not blocked, so any writes between the start of the new cluster and the restore were lost.`,
+  ].flatMap(it => it || []);
+}
+
 /**
  * The losses, warnings and tasks of a completed run that its result does not
  * state. Earlier releases stored shorter results, and kept tasks in a plan's
  * notes and risks.
  */
 export function caveatsOfRun(run: RepairRun): string[] {
-  const { why = '', changes } = run;
-  const { loss, risks = [], notes = [], followUp = [] } = run.plan;
+  const { why = '' } = run;
+  const { risks = [], notes = [], followUp = [] } = run.plan;
   if (run.state !== 'done') return [];
-  const isLossStated =
-    why.includes(UNREPLICATED) && !loss?.isSurvivorStale && !loss?.openServices;
   const sentences = [
-    ...(loss && !isLossStated ? [loss.sentence] : []),
+    ...remainingLoss(run),
     ...knownLosses(run),
-    ...(changes ? describeChanges(changes).warnings : []),
+    ...describeEffects(run),
     // `FieldManaged` has the same task as `followUp`.
     ...risks
       .filter(it => it.code !== 'FieldManaged' || followUp.length === 0)
+      // The result of a restore says whether memory ran out.
+      .filter(it => it.code !== 'LowMemory' || run.request.repair !== 'restore')
       .map(it => it.sentence),
     ...notes.filter(it => !endsWithRun(it)),
     ...followUp,

@@ -1,28 +1,23 @@
 import { formingAdvice } from '../../../assess/consul/bootstrapExpect';
 import { isLive, unknownReason } from '../../../assess/contextQueries';
 import { describeBackupTime } from '../../../backups/backupTime';
-import { AUTH_METHOD_ADVICE } from '../../../backups/restoreWarnings';
 import {
   createForecastCase,
   ForecastCase,
 } from '../../../forecast/ForecastCase';
 import {
   AppInputs,
-  ConsulProbe,
   FailureMode,
   GuardResult,
-  LossStatement,
   RepairPlan,
   RestoreRequest,
-  stringifyAppRef,
 } from '../../../model';
 import { showPodsCommand } from '../../facts/commands';
 import { planWithoutSteps } from '../../judge/planWithoutSteps';
 import { checkCompatibility } from './checkCompatibility';
-import { checkFederation, describeFederation } from './checkFederation';
-import { describeSelection, isPartial, restoreSteps } from './restoreSteps';
-
-type Backup = NonNullable<RepairPlan['backup']>;
+import { checkFederation } from './checkFederation';
+import { describeLoss } from './restoreLoss';
+import { isPartial, restoreSteps } from './restoreSteps';
 
 /** With these statuses, waiting for a leader would time out or hide newer data. */
 const NO_LEADER_COMING: Partial<Record<FailureMode, string>> = {
@@ -142,73 +137,4 @@ function checkTarget({ context, view, consul }: ForecastCase): GuardResult {
       ? `${leader} is the leader.`
       : 'There is no leader yet. The restore waits for one.',
   );
-}
-
-function describeLoss(
-  request: RestoreRequest,
-  backup: Backup,
-  servers: ConsulProbe[],
-): LossStatement {
-  const sentences = [
-    `The restore replaces ${describeSelection(
-      request,
-    )} with the state of ${describeBackupTime(backup)}.`,
-    ...(isPartial(request)
-      ? [
-          describeSiblings(request),
-          'A selected key that the backup lacks is deleted.',
-          'Keys that are held as locks are left alone.',
-          'Keys are written in batches, so clients can see a partial result.',
-        ]
-      : [
-          'Keys, ACL tokens, policies and config entries that were written since then are deleted or reverted.',
-          'Revoked tokens work again, newer services leave the catalog, and newer locks are lost.',
-          ...describeDifferences(backup, servers[0]),
-          describeFederation(backup, servers),
-          Boolean(backup.counts?.authMethods) && AUTH_METHOD_ADVICE,
-        ]),
-    backup.trigger === 'quorum-lost' &&
-      'The backup was taken without a leader and can lack the last writes.',
-    backup.afterLossAt !== undefined &&
-      `The backup was taken after the data loss of ${backup.afterLossAt} and lacks the lost data.`,
-    backup.isForeign &&
-      `The backup belongs to another app or owner: ${stringifyAppRef(
-        backup.app,
-      )}.`,
-    request.safetyBackup === 'skip'
-      ? 'No safety backup is taken: you cannot undo this restore.'
-      : 'A safety backup lets you undo the restore, except for writes that arrive between that backup and the restore.',
-  ];
-  return {
-    sentence: sentences.filter(Boolean).join(' '),
-    atLeast: 0,
-    ...(backup.isForeign && { isForeignBackup: true }),
-  };
-}
-
-function describeSiblings({ prefix }: RestoreRequest): string | undefined {
-  return prefix === undefined || prefix.endsWith('/')
-    ? undefined
-    : `The prefix does not end with "/", so it matches not only "${prefix}/" but also names such as "${prefix}2/".`;
-}
-
-function describeDifferences(
-  { consul }: Backup,
-  server: ConsulProbe | undefined,
-): string[] {
-  const { datacenter, config } = server ?? {};
-  const sentences: string[] = [];
-  if (config?.acl) {
-    sentences.push(
-      consul.acl === false
-        ? 'The backup has no ACL tokens, so every token except a configured `initial_management` token stops working.'
-        : 'A token that is not in the backup stops working, except a configured `initial_management` token.',
-    );
-  }
-  if (consul.datacenter && datacenter && consul.datacenter !== datacenter) {
-    sentences.push(
-      `The backup is from datacenter ${consul.datacenter}, but this cluster is ${datacenter}.`,
-    );
-  }
-  return sentences;
 }

@@ -1,0 +1,96 @@
+import { loadFixture } from '../../__fixtures__';
+import { VAULT_DELETED } from '../../backups/restoreWarnings';
+import { approvedRun, quorumLostInputs } from '../__testUtils__';
+import { nextMove } from '../nextMove';
+import { planRestore } from '../operations/restore/planRestore';
+import { planRepair } from '../planRepair';
+import { caveatsOfRun } from './describeResult';
+
+const AT = '2026-11-22T10:00:00Z';
+const healthy = loadFixture('consul-persistent-healthy');
+
+function completed(plan, more = {}) {
+  const run = approvedRun(plan, more);
+  run.steps = run.steps.map(it => ({ ...it, startedAt: AT, outcome: 'done' }));
+  return { ...run, state: 'done', why: nextMove(run, undefined).why };
+}
+
+function restored({ selection = {}, backup = {}, warnings = [] }) {
+  const request = { repair: 'restore', backup: 'b1', ...selection };
+  const plan = planRestore(healthy, request, {
+    id: 'b1',
+    app: healthy.ref,
+    createdAt: AT,
+    trigger: 'schedule',
+    consul: { index: 40, term: 2, version: '1.22.5' },
+    ...backup,
+  });
+  return completed(plan, { request, changes: { warnings, records: [] } });
+}
+
+describe('the caveats of a restore', () => {
+  it.each([
+    [{}, 'all data'],
+    [{ keys: ['a$&b'] }, 'the key "a$&b"'],
+    [{ prefix: 'shop' }, 'all keys that start with "shop"'],
+  ])('state the loss of %j once, in the past tense', (selection, what) => {
+    expect(caveatsOfRun(restored({ selection }))).toEqual([
+      `The restore replaced ${what} with the state of ${AT}, so any later changes were lost.`,
+    ]);
+  });
+
+  it.each([
+    [{ backup: { afterLossAt: AT } }, 'lacks the lost data'],
+    [{ backup: { trigger: 'quorum-lost' } }, 'can lack the last writes'],
+    [{ backup: { isForeign: true } }, 'another app or owner'],
+    [{ selection: { safetyBackup: 'skip' } }, 'No safety backup was taken'],
+    [
+      { warnings: [{ code: 'vault', message: VAULT_DELETED, count: 1 }] },
+      'was deleted',
+    ],
+    [{ warnings: [{ code: 'new', message: 'Act.', count: 1 }] }, 'Act.'],
+  ])('keep what is special about %j', (facts, text) => {
+    expect(caveatsOfRun(restored(facts)).join()).toContain(text);
+  });
+
+  it('name the affected records, and a task only if the result lacks it', () => {
+    const run = restored({
+      warnings: [
+        {
+          code: 'access-ends',
+          message: 'It ends.',
+          count: 1,
+          names: ['token ci'],
+        },
+      ],
+    });
+    expect(caveatsOfRun(run).slice(1)).toEqual([
+      'ACL records that were deleted: 1 (token ci).',
+    ]);
+    expect(caveatsOfRun({ ...run, why: 'Restored.' })[2]).toContain('Recreate');
+  });
+
+  it('keep the side effects that no comparison rules out', () => {
+    expect(caveatsOfRun({ ...restored({}), changes: undefined })[0]).toContain(
+      'newer locks were lost',
+    );
+  });
+});
+
+it('adds only the further losses to the result of a quorum repair', () => {
+  const plan = planRepair(quorumLostInputs());
+  Object.assign(plan.loss, { isSurvivorStale: true, openServices: ['ui'] });
+  expect(caveatsOfRun(completed(plan))).toEqual([
+    'An unknown number of writes from a later leader were lost.',
+    expect.stringMatching(
+      /^Client traffic to Service ui was not blocked.*lost\.$/,
+    ),
+  ]);
+});
+
+it('does not repeat that a resync deleted the data', () => {
+  const request = { repair: 'refresh-volume', ordinal: 1 };
+  const run = completed(planRepair(healthy, request), { request });
+  expect(run.plan.loss.sentence).toContain('is deleted');
+  expect(caveatsOfRun(run).join()).not.toContain('is deleted');
+});
