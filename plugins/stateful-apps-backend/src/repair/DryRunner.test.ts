@@ -318,3 +318,15 @@ it('dry-runs the annotation that records the managers of a borrowed field', asyn
     ),
   ).toEqual([JSON.stringify(set.metadata.managedFields), '[]']);
 });
+
+it('mentions the untried writes of a rollback only in the passed precheck', async () => {
+  const { guards, notChecked = [] } = await open(
+    'consul-no-volume',
+    ADD_STORAGE,
+  ).plan();
+  expect(notChecked.join()).not.toContain('deletion of PVC');
+  expect(guards.find(it => it.guard === 'Admitted')).toMatchObject({
+    outcome: 'pass',
+    sentence: expect.stringContaining('rollback: the deletion of PVC'),
+  });
+});

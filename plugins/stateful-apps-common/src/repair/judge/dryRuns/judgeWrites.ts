@@ -64,6 +64,20 @@ function isCleanup({ isLater, request }: PlannedWrite): boolean {
   );
 }
 
+/** Among the plan's own gaps, a rollback's deletion would read as one of its steps. */
+function isUntriedRollback({ write }: Answer): boolean {
+  return Boolean(write.isLater && write.isRollback);
+}
+
+function describeRollback(answers: readonly Answer[]): string {
+  const writes = answers
+    .filter(isUntriedRollback)
+    .map(it => describeWrite(it.write));
+  return writes.length > 0
+    ? ` Not checked, and needed only for a rollback: ${listFirst(writes)}.`
+    : '';
+}
+
 /** A policy can tell a controller from the dry run's sender, so it may admit the real write. */
 function mayBeAdmitted(answer: Answer): boolean {
   return Boolean(
@@ -238,7 +252,9 @@ export function judgeWrites(
     )}`;
     return { risks: [], notChecked: [sentence] };
   }
-  const answers = all.filter(it => !isCleanup(it.write));
+  const answers = all.filter(
+    it => !isCleanup(it.write) && !isUntriedRollback(it),
+  );
   const isRecovery = Boolean(plan.strategy ?? plan.isTrial);
   const doubts = new Map<Answer, string>();
   const rejected: Answer[] = [];
@@ -296,7 +312,11 @@ export function judgeWrites(
     const command = shellCommand`kubectl -n ${ref.namespace} describe resourcequota ${quota.name}`;
     guard = { ...base, outcome: 'fail', sentence: quota.sentence, command };
   } else if (admitted > 0 && !warning) {
-    const sentence = `The API server admitted ${admitted} of ${answers.length} writes in a dry run, and none that the operation needs is known to be rejected.`;
+    const sentence = `The API server admitted ${admitted} of ${
+      answers.length
+    } writes in a dry run, and none that the operation needs is known to be rejected.${describeRollback(
+      all,
+    )}`;
     guard = { ...base, outcome: 'pass', sentence };
   }
   const mayAdmitOthers =

@@ -45,7 +45,11 @@ const createClaims: WritesOf<'create-claims'> = (action, { context }) =>
         hasDefaults: true,
         growth: claimGrowth(context, claim),
       },
-      { request: deletionOf(CLAIMS, each.claim), isLater: true },
+      {
+        request: deletionOf(CLAIMS, each.claim),
+        isLater: true,
+        isRollback: true,
+      },
     ];
   });
 

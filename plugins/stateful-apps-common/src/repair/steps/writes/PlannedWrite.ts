@@ -36,6 +36,8 @@ export interface PlannedWrite extends DeclaredWrite {
   ifRejected?: string;
   /** Set if the object does not exist until an earlier step has created it. */
   isLater?: true;
+  /** Set if only a rollback sends it. */
+  isRollback?: true;
   /** Set if an earlier step may create the pod's ServiceAccount. */
   createsAccount?: true;
   /** How many such objects each take the quota of a predecessor that is deleted first. */
