@@ -65,7 +65,9 @@ export default async function serve(args) {
     databaseFolder: join(folder, 'database'),
     clusters,
   });
-  const backend = startBackend({ configFile, watch: false });
+  // As under `npm start`, so that the tests see what a new user sees.
+  const quiet = !process.env.E2E_VERBOSE;
+  const backend = startBackend({ configFile, watch: false, quiet });
   const ended = whileRunning({ ...programs, 'The backend': backend });
   try {
     await waitUntilReady(urls, backend, ended);

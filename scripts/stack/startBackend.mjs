@@ -3,7 +3,7 @@ import { startChild } from '../lib/children.mjs';
 import { root } from '../lib/paths.mjs';
 import { showOutput } from '../lib/showOutput.mjs';
 import { typeScriptArguments } from '../lib/typeScriptArguments.mjs';
-import { isRoutine } from './isRoutine.mjs';
+import { createRoutineFilter } from './isRoutine.mjs';
 
 /** The last line of a failed backend startup, or of an uncaught exception. */
 const CRASH = /Backend startup failed|^Node\.js v\d+\.\d+\.\d+$/;
@@ -34,7 +34,7 @@ function whenGone(pid, callback) {
 /**
  * Starts the backend. With `watch`, it restarts on code changes, and the child
  * survives a backend crash and emits `crash`. With `quiet`, it prints only
- * warnings and errors.
+ * warnings and errors. `LOG_LEVEL` would also filter the logs of scaffolder tasks.
  */
 export function startBackend({ configFile, watch, quiet = false }) {
   const config = [
@@ -46,7 +46,6 @@ export function startBackend({ configFile, watch, quiet = false }) {
   const options = {
     cwd: join(root, 'packages', 'backend'),
     env: {
-      ...(quiet && { LOG_LEVEL: 'warn' }),
       ...process.env,
       NODE_ENV: 'development',
     },
@@ -63,13 +62,14 @@ export function startBackend({ configFile, watch, quiet = false }) {
         options,
       );
   const crash = () => child.emit('crash');
+  const isRoutine = createRoutineFilter();
   let watcher;
-  showOutput(child, 'backend', line => {
+  showOutput(child, 'backend', (line, isStderr) => {
     const [, pid] = ANNOUNCED.exec(line) ?? [];
     if (pid || RESTARTING.test(line)) clearInterval(watcher);
     if (pid) watcher = whenGone(Number(pid), crash);
     if (CRASH.test(line)) crash();
-    return !pid && !(quiet && isRoutine(line));
+    return !pid && !(quiet && isRoutine(line, isStderr));
   });
   return child;
 }

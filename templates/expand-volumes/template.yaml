@@ -50,5 +50,7 @@ spec:
         reason: ${{ parameters.reason }}
   output:
     text:
+      - title: Result
+        content: ${{ steps.expand.output.summary }}
       - title: Report
         content: ${{ steps.expand.output.report }}

@@ -3,7 +3,7 @@ kind: Template
 metadata:
   name: restore-consul-cluster
   title: Restore a Consul backup
-  description: Restores a backup, or only the keys under a prefix, after an operator has approved the plan
+  description: Restores a backup, or only the keys under a prefix, after you have approved the plan
   tags: [stateful, consul, kubernetes]
 spec:
   owner: maintainers
@@ -19,16 +19,15 @@ spec:
           title: App
           type: object
           ui:field: StatefulAppPicker
-          ui:options: { kind: consul }
+          ui:options: { kind: consul, operation: restore }
           properties:
             cluster: { title: Cluster, type: string }
             namespace: { title: Namespace, type: string }
             name: { title: Name, type: string }
         backup:
-          title: Backup ID
-          description: >-
-            Optional. The Backups section of the app's tab lists the IDs.
-            Default: the last backup before a data loss, otherwise the newest.
+          title: Backup
+          description: 'Default: the last backup before a data loss, otherwise the newest.'
+          ui:field: StatefulAppBackupPicker
           type: string
           maxLength: 200
         prefix:
@@ -37,9 +36,27 @@ spec:
             Optional. Restores only the keys with this prefix, such as config/.
             Default: the whole backup, which also replaces tokens and policies.
           type: string
+          pattern: '^$|[^\s/]'
+          errorMessage: Type a key prefix such as config/, or leave it empty to restore everything.
+    - title: Plan
+      properties:
+        # Only a label for the review page. The consent travels in the task's secrets.
+        approval:
+          title: Approval
+          type: string
+          readOnly: true
+          default: later
+          enum: [given, incomplete, later, none]
+          enumNames:
+            - Given. Create starts the operation.
+            - Incomplete
+            - Not given. The task waits for an approval on the app's tab.
+            - There is no plan to approve.
+          ui:field: StatefulAppPlanReview
+          ui:options: { operation: restore }
   steps:
     - id: restore
-      name: Restore the backup; the log has the link to approve the plan
+      name: Restore the backup. Without a valid consent, wait for approval on the app's tab
       action: stateful-apps:consul:restore
       input:
         cluster: ${{ parameters.app.cluster }}
@@ -48,15 +65,20 @@ spec:
         backup: ${{ parameters.backup }}
         prefix: ${{ parameters.prefix }}
     - id: health
-      name: Check the cluster
+      name: Wait for a leader, and check the cluster
       action: stateful-apps:consul:health
       input:
         cluster: ${{ parameters.app.cluster }}
         namespace: ${{ parameters.app.namespace }}
         name: ${{ parameters.app.name }}
+        waitSeconds: 300
+        earlierResult: ${{ steps.restore.output.summary }}
   output:
     text:
+      - title: Result
+        content: |
+          ${{ steps.restore.output.summary }}
+
+          ${{ steps.health.output.report }}
       - title: Report
         content: ${{ steps.restore.output.report }}
-      - title: Status
-        content: ${{ steps.health.output.report }}

@@ -18,7 +18,11 @@ export { detailsOf } from './assess/summarizeApp';
 /** @internal */
 export { USAGE_LAG_MS } from './assess/volumes/usage';
 /** @internal */
+export { isDataQueried } from './assess/checked';
+/** @internal */
 export { changes as recordChanges } from './backups/diff';
+/** @internal */
+export { withGracePeriod } from './backups/gracePeriod';
 /** @internal */
 export * from './compat';
 /** @internal */
@@ -38,6 +42,10 @@ export {
   convertSettings,
   isBlank,
 } from './create/input/convertInput';
+/** @internal */
+export { checkPages } from './create/input/checkPages';
+/** @internal */
+export { checkSize } from './create/input/checkPodSettings';
 /** @internal */
 export { enableGitLfs } from './create/nginx/htmlContainer';
 /** @internal */
@@ -130,6 +138,18 @@ export { reopenedServices } from './repair/operations/quorum/steps/clients';
 export { checkPodOf } from './repair/operations/settings/upgrade';
 /** @internal */
 export { withAppResources } from './repair/operations/snapshots/staging';
+/** @internal */
+export { backupToRestore, defaultBackup } from './backups/defaultBackup';
+/** @internal */
+export {
+  awaitedForService,
+  cleanPrefix,
+  CONSENT_SECRET,
+  isRootPrefix,
+  neededRecovery,
+  restoreRequest,
+  type FormConsent,
+} from './repair/plan/templates';
 /** @internal */
 export { typedConsent, unacceptedRisks } from './repair/plan/consent';
 /** @internal */

@@ -56,4 +56,22 @@ export const formFieldExtensions = [
         ),
     },
   }),
+  FormFieldBlueprint.make({
+    name: 'backup-picker',
+    params: {
+      field: () =>
+        import('./features/scaffolder/recovery/fields').then(
+          module => module.backupField,
+        ),
+    },
+  }),
+  FormFieldBlueprint.make({
+    name: 'plan-review',
+    params: {
+      field: () =>
+        import('./features/scaffolder/recovery/fields').then(
+          module => module.planField,
+        ),
+    },
+  }),
 ];

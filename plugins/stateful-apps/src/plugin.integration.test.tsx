@@ -102,6 +102,8 @@ describe('the plugin', () => {
 
   it.each([
     ['cluster-namespace-picker', 'ClusterNamespacePicker'],
+    ['backup-picker', 'StatefulAppBackupPicker'],
+    ['plan-review', 'StatefulAppPlanReview'],
     ['stateful-app-picker', 'StatefulAppPicker'],
     ['owner-picker', 'StatefulAppOwnerPicker'],
     ['storage-class-picker', 'StorageClassPicker'],

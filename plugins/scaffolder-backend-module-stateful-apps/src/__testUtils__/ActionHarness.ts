@@ -18,6 +18,8 @@ export class ActionHarness {
   readonly lines: string[] = [];
   /** As the scaffolder receives them. One message can have several lines. */
   readonly messages: string[] = [];
+  /** The messages that a backend with `LOG_LEVEL=warn` keeps. */
+  readonly warnings: string[] = [];
   readonly outputs: Record<string, unknown> = {};
   /** Checkpoints that a recovered task keeps from its previous run. */
   readonly checkpoints = new Map<string, JsonValue>();
@@ -84,6 +86,7 @@ export class ActionHarness {
     for (const level of ['info', 'warn', 'error'] as const) {
       context.logger[level] = message => {
         this.messages.push(message);
+        if (level !== 'info') this.warnings.push(message);
         this.lines.push(...message.split('\n'));
       };
     }

@@ -3,17 +3,26 @@ import {
   TemplateExample,
 } from '@backstage/plugin-scaffolder-node';
 import {
+  AppRef,
+  AppView,
   HEALTH_STATES,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  awaitedForService,
   escapeMarkdown,
   isWorse,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { callApps } from '../lib/errors';
 import { appRefShape, parseInput } from '../lib/input';
+import { RepairContext } from '../lib/operations/context';
+import {
+  earlierResultShape,
+  watchActionRequired,
+} from '../lib/operations/result';
 import { requireConsul } from '../lib/requireConsul';
+import { Clock, pollUntil } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
 
@@ -50,6 +59,22 @@ const inputSchema = z
           ', ',
         )}. Default: no state fails the task`,
       ),
+    waitSeconds: z
+      .number()
+      .int()
+      .min(1)
+      .max(3600)
+      .optional()
+      .describe(
+        'Waits up to this long for a leader and a known state, and fails without them or on Action required. 1 to 3600. Default: no wait',
+      ),
+    failOnMissingData: z
+      .boolean()
+      .optional()
+      .describe(
+        'Fails the task if the StatefulSet was recreated empty, and a backup has its former data. Default: false',
+      ),
+    ...earlierResultShape,
   })
   .strict();
 
@@ -75,7 +100,10 @@ const outputSchema = z.object({
  * `stateful-apps:consul:health`: reports the current status of a Consul
  * cluster.
  */
-export function createConsulHealthAction({ apps }: ActionDependencies) {
+export function createConsulHealthAction({
+  apps,
+  clock,
+}: ActionDependencies & { clock: Clock }) {
   return createTemplateAction({
     id: 'stateful-apps:consul:health',
     description:
@@ -84,13 +112,25 @@ export function createConsulHealthAction({ apps }: ActionDependencies) {
     supportsDryRun: true,
     schema: { input: () => inputSchema, output: () => outputSchema },
     async handler(ctx) {
-      const { failWhenWorseThan, ...ref } = parseInput(inputSchema, ctx.input);
+      const {
+        failWhenWorseThan,
+        waitSeconds,
+        failOnMissingData,
+        earlierResult: _,
+        ...ref
+      } = parseInput(inputSchema, ctx.input);
       const credentials = await ctx.getInitiatorCredentials();
       const appId = stringifyAppRef(ref);
-      const view = await callApps(`Cannot read the status of ${appId}`, () =>
-        apps.getApp(ref, { credentials, signal: ctx.signal }),
-      );
-      requireConsul(view);
+      const { logger, signal } = ctx;
+      const context = { apps, clock, credentials, logger, signal };
+      // A dry run has repaired nothing, so there is no result to wait for.
+      const view =
+        waitSeconds && !ctx.isDryRun
+          ? await awaitService(ref, waitSeconds, context)
+          : await readConsul(ref, context);
+      const warning = failOnMissingData
+        ? await checkData(view, context)
+        : undefined;
       const { verdict, quorum } = view;
       ctx.logger.info(`${appId} is ${verdict.state}: ${verdict.sentence}`);
       if (quorum) {
@@ -102,7 +142,10 @@ export function createConsulHealthAction({ apps }: ActionDependencies) {
       ctx.output('state', verdict.state);
       ctx.output('reason', verdict.reason);
       ctx.output('sentence', verdict.sentence);
-      ctx.output('report', escapeMarkdown(verdict.sentence));
+      ctx.output(
+        'report',
+        escapeMarkdown([verdict.sentence, warning].filter(Boolean).join(' ')),
+      );
       ctx.output('canLose', quorum?.canLose);
       ctx.output('leader', quorum?.leader);
       if (failWhenWorseThan && isWorse(verdict.state, failWhenWorseThan)) {
@@ -112,4 +155,68 @@ export function createConsulHealthAction({ apps }: ActionDependencies) {
       }
     },
   });
+}
+
+async function readConsul(
+  ref: AppRef,
+  { apps, credentials, signal }: RepairContext,
+): Promise<AppView> {
+  const view = await callApps(
+    `Cannot read the status of ${stringifyAppRef(ref)}`,
+    () => apps.getApp(ref, { credentials, signal }),
+  );
+  requireConsul(view);
+  return view;
+}
+
+/** @throws Error if action is required, or the cluster does not serve in time. */
+async function awaitService(
+  ref: AppRef,
+  seconds: number,
+  context: RepairContext,
+): Promise<AppView> {
+  const { clock, logger } = context;
+  const appId = stringifyAppRef(ref);
+  const isStuck = watchActionRequired();
+  let awaited: string | undefined;
+  const served = await pollUntil(
+    async () => {
+      const view = await readConsul(ref, context);
+      const { verdict } = view;
+      if (isStuck(view, clock.now()))
+        throw new Error(`Action required for ${appId}. ${verdict.sentence}`);
+      const next =
+        verdict.state === 'needs-person'
+          ? 'a status other than Action required'
+          : awaitedForService(view);
+      if (next && next !== awaited)
+        logger.warn(`${appId}: waiting for ${next}. ${verdict.sentence}`);
+      awaited = next;
+      return awaited ? undefined : view;
+    },
+    { ...context, intervalMs: 1_000, deadline: clock.now() + seconds * 1_000 },
+  );
+  if (served) return served;
+  throw new Error(
+    `${appId}: waited ${seconds} seconds for ${awaited}, without success. Select Retry to wait again.`,
+  );
+}
+
+/**
+ * @returns a warning if many keys are gone, which can be intended.
+ * @throws Error if the StatefulSet was recreated empty.
+ */
+async function checkData(
+  view: AppView,
+  { apps, credentials, signal }: RepairContext,
+): Promise<string | undefined> {
+  // The list is newer than the app's status, but not every user may read it.
+  const listed = await apps.backups
+    ?.list(view.ref, { credentials, signal })
+    .catch(() => undefined);
+  const missing = listed?.status.missingData ?? view.backup?.missingData;
+  if (missing?.reason !== 'Recreated') return missing?.message;
+  throw new Error(
+    `${missing.message} Restore a backup, or accept the loss under Backups on the app's tab.`,
+  );
 }

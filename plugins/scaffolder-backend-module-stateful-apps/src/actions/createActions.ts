@@ -14,6 +14,7 @@ import { createRemovePeerAction } from './removePeer';
 import { createRepairConsulAction } from './repairConsul';
 import { createRestartPodAction } from './restartPod';
 import { createWaitReadyAction } from './waitReady';
+import { withFailureReport } from './withFailureReport';
 import { createHabits } from './withHabits';
 
 /** Every action of the module. */
@@ -28,15 +29,15 @@ export function createActions(
     createNginxAction(dependencies),
     createConsulAction(dependencies),
     createWaitReadyAction(dependencies),
-    createConsulHealthAction(dependencies),
+    withFailureReport(createConsulHealthAction(dependencies), dependencies),
     createDeleteAction(dependencies),
-    createRepairConsulAction(dependencies),
-    createRejoinAction(dependencies),
+    withFailureReport(createRepairConsulAction(dependencies), dependencies),
+    withFailureReport(createRejoinAction(dependencies), dependencies),
     createRemovePeerAction(dependencies),
     createRestartPodAction(dependencies),
-    createOperationAction(dependencies),
+    withFailureReport(createOperationAction(dependencies), dependencies),
     createBackupAction(dependencies),
-    createRestoreAction(dependencies),
+    withFailureReport(createRestoreAction(dependencies), dependencies),
     createRehearseAction(dependencies),
   ].map(createHabits(dependencies));
 }

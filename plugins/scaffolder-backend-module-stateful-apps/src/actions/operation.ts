@@ -20,6 +20,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput, reasonShape } from '../lib/input';
+import { summarize, summaryShape } from '../lib/operations/result';
 import { runLossless } from '../lib/operations/runLossless';
 import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
@@ -106,6 +107,7 @@ const outputSchema = z.object({
     .string()
     .optional()
     .describe("ID of the operation on the app's tab; absent in a dry run"),
+  ...summaryShape,
   report: z.string().describe('What was done, in Markdown'),
 });
 
@@ -200,12 +202,11 @@ export function createOperationAction({
       ctx.output('appId', appId);
       ctx.output('repairId', run?.id);
       ctx.output('snapshotName', run?.plan.snapshotName);
-      ctx.output(
-        'report',
-        run
-          ? describeRun(run)
-          : `${ctx.isDryRun ? 'This was a dry run. ' : ''}Nothing was changed.`,
-      );
+      const unchanged = `${
+        ctx.isDryRun ? 'This was a dry run. ' : ''
+      }Nothing was changed.`;
+      ctx.output('summary', summarize(ref, run ?? unchanged, appUrl));
+      ctx.output('report', run ? describeRun(run) : unchanged);
     },
   });
 }

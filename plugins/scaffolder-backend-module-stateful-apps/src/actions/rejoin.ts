@@ -7,6 +7,7 @@ import { z } from 'zod/v3';
 import { awaitVoters } from '../lib/operations/awaitVoters';
 import { appRefShape, parseInput, reasonShape } from '../lib/input';
 import { logMembers } from '../lib/log';
+import { earlierResultShape } from '../lib/operations/result';
 import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
@@ -35,6 +36,13 @@ const inputSchema = z
       .max(3600)
       .default(600)
       .describe('How long to wait in total, 10 to 3600 seconds. Default: 600'),
+    failOnActionRequired: z
+      .boolean()
+      .optional()
+      .describe(
+        'Stops waiting once the status has been Action required for 30 seconds. Default: false',
+      ),
+    ...earlierResultShape,
     ...reasonShape,
   })
   .strict();
@@ -63,7 +71,13 @@ export function createRejoinAction({
     schema: { input: () => inputSchema, output: () => outputSchema },
     async handler(ctx) {
       const input = parseInput(inputSchema, ctx.input);
-      const { timeoutSeconds, reason, ...ref } = input;
+      const {
+        timeoutSeconds,
+        reason,
+        failOnActionRequired,
+        earlierResult: _,
+        ...ref
+      } = input;
       const { logger, signal } = ctx;
       const appId = stringifyAppRef(ref);
       if (ctx.isDryRun) {
@@ -86,6 +100,7 @@ export function createRejoinAction({
       const { view, removed } = await awaitVoters(ref, reason, {
         ...context,
         deadline,
+        failOnActionRequired,
       });
       logger.info(`All servers are voters. ${view.quorum?.sentence ?? ''}`);
       ctx.output('appId', appId);

@@ -13,12 +13,13 @@ import {
 import { z } from 'zod/v3';
 import { callApps } from '../lib/errors';
 import { appRefShape, parseInput } from '../lib/input';
-import { awaitApproval } from '../lib/operations/awaitApproval';
+import { awaitApproval, findApproval } from '../lib/operations/awaitApproval';
 import { logPlan, awaitPlan } from '../lib/operations/awaitPlan';
 import { followRun, requireDone } from '../lib/operations/followRun';
 import { repairPath } from '../lib/operations/links';
+import { summarize, summaryShape } from '../lib/operations/result';
 import { requireConsul } from '../lib/requireConsul';
-import { prepareOrResume, runOnce } from '../lib/runOnce';
+import { prepareOrResume } from '../lib/runOnce';
 import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
 import { createExample } from './createExample';
@@ -62,6 +63,7 @@ const outputSchema = z.object({
     .string()
     .optional()
     .describe("ID of the repair on the app's tab; absent if no repair ran"),
+  ...summaryShape,
   report: z.string().describe('What was done and what was lost, as Markdown'),
 });
 
@@ -82,7 +84,7 @@ export function createRepairConsulAction({
   return createTemplateAction({
     id: 'stateful-apps:consul:repair',
     description:
-      "Plans the recovery of a Consul cluster from quorum loss, waits until an operator approves the plan on the app's tab, and follows the repair until it finishes. Changes nothing if quorum is not lost",
+      "Plans the recovery of a Consul cluster from quorum loss, and follows the repair once a user has approved it, in the form or on the app's tab. Changes nothing if quorum is not lost",
     examples: repairConsulExamples,
     supportsDryRun: true,
     schema: { input: () => inputSchema, output: () => outputSchema },
@@ -92,8 +94,11 @@ export function createRepairConsulAction({
       const { logger, signal } = ctx;
       const appId = stringifyAppRef(ref);
       const credentials = await ctx.getInitiatorCredentials();
-      const context = { apps, auth, clock, credentials, logger, signal };
+      const context = { apps, auth, clock, credentials, ctx, logger, signal };
       ctx.output('appId', appId);
+      const find = () =>
+        findApproval(ref, QUORUM, `repair.${appId}.before`, context);
+      let runId: string | undefined;
       const earlier = await prepareOrResume(
         ctx,
         `repair.${appId}.prepared`,
@@ -103,20 +108,13 @@ export function createRepairConsulAction({
           );
           requireConsul(view);
 
-          const { repairs, off, isOffForAll } = await callApps(
-            `The repairs of ${appId} could not be listed`,
-            () => apps.getRepairs(ref, { credentials, signal }),
-          );
-          // Checkpointed, so that a recovered task still recognizes a new approval.
-          const before = await runOnce(
-            ctx,
-            `repair.${appId}.before`,
-            async () =>
-              repairs
-                .filter(({ state }) => state !== 'running')
-                .map(({ id }) => id),
-          );
-
+          const found = await find();
+          runId = found.runId;
+          if (runId) return found.before;
+          const { off, isOffForAll } = found.repairs;
+          const page = `${appUrl}${repairPath(view, QUORUM)}`;
+          if (view.verdict.state !== 'healthy')
+            logger.warn(`The plan and its prechecks: ${page}`);
           const { plan, refusal } = await awaitPlan(
             view,
             QUORUM,
@@ -124,53 +122,61 @@ export function createRepairConsulAction({
             // If no user can approve the plan, do not wait for pending prechecks.
             isOffForAll ? 0 : undefined,
           );
-          // During a rebuild, an empty cluster has a leader, so the task follows that repair.
-          const isRepairing = repairs.some(
-            it => it.state === 'running' && it.request.repair === 'quorum',
-          );
-          if (
-            !isRepairing &&
-            refusal?.guard === 'QuorumLost' &&
-            refusal.outcome === 'fail'
-          ) {
+          if (refusal) {
+            // A repair that was approved during the wait makes the prechecks fail.
+            ({ runId } = await find());
+            if (runId) return found.before;
+          }
+          if (refusal?.guard === 'QuorumLost' && refusal.outcome === 'fail') {
             logger.info(`No quorum repair is needed. ${refusal.sentence}`);
             ctx.output('repaired', false);
             ctx.output('report', escapeMarkdown(refusal.sentence));
+            ctx.output(
+              'summary',
+              summarize(
+                ref,
+                `No quorum repair ran. ${refusal.sentence}`,
+                appUrl,
+              ),
+            );
             return undefined;
           }
           logPlan(ref, QUORUM, plan, logger);
-          const page = `${appUrl}${repairPath(view, QUORUM)}`;
           if (isOffForAll) {
             throw new Error(
               `${appId} was not changed: no user can approve the repair. ${off} The plan: ${page}`,
             );
           }
-          if (refusal && !isRepairing) {
+          if (refusal) {
             throw new Error(
               `${appId} was not changed: a precheck blocks the repair. ${refusal.sentence}`,
             );
           }
-          if (ctx.isDryRun) {
-            logger.info('Dry run: nothing is repaired.');
-            ctx.output('changed', true);
-            return undefined;
-          }
+          if (ctx.isDryRun) return found.before;
           if (off) logger.warn(`You cannot approve it yourself. ${off}`);
-          logger.info(`Review and approve the plan: ${page}`);
-          return before;
+          logger.warn(
+            `Waiting for a user to review and approve the plan: ${page}`,
+          );
+          return found.before;
         },
       );
       if (!earlier) return;
-      const { id, approvedBy } = await awaitApproval({ ref }, earlier, {
+      if (ctx.isDryRun) {
+        logger.info('Dry run: nothing is repaired.');
+        ctx.output('summary', 'Dry run: nothing was repaired.');
+        ctx.output('changed', true);
+        return;
+      }
+      runId ??= await awaitApproval(ref, QUORUM, earlier, {
         ...context,
-        matches: ({ repair }) => repair === 'quorum',
-        deadline: clock.now() + timeoutSeconds * 1_000,
+        timeoutSeconds,
       });
-      logger.info(`Approved by ${approvedBy}:`);
-      const run = await followRun(ref, id, context);
-      ctx.output('repairId', id);
+      const run = await followRun(ref, runId, context);
+      logger.info(`Approved by ${run.approvedBy}.`);
+      ctx.output('repairId', runId);
       ctx.output('report', describeRun(run));
       requireDone(run);
+      ctx.output('summary', summarize(ref, run, appUrl));
       ctx.output('repaired', true);
       logger.info(`${appId} is repaired. ${run.why ?? ''}`);
     },

@@ -1,52 +1,234 @@
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import {
+  loadFixture,
+  quorumLostInputs,
+} from '@stateful-apps/backstage-plugin-common/testUtils';
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { parse } from 'yaml';
-import { ActionHarness } from '../__testUtils__/ActionHarness';
+import { backendError } from '../__testUtils__/backendError';
+import { createHealthyHarness } from '../__testUtils__/createHealthyHarness';
 import { fixtureView } from '../__testUtils__/fixtureView';
+import { renderTemplateValues } from '../__testUtils__/renderTemplateValues';
 
-const { spec } = parse(
-  readFileSync(
-    resolve(
-      __dirname,
-      '../../../../templates/repair-consul-cluster/template.yaml',
-    ),
-    'utf8',
-  ),
-);
+const app = { cluster: 'practice', namespace: 'course', name: 'consul' };
+const LINK =
+  '[Open practice/course/consul](<https://backstage.example.com/stateful-apps/practice/course/consul>)';
+const healthy = fixtureView('consul-healthy');
+const withStatus = (state, reason, more = {}) => ({
+  ...healthy,
+  verdict: {
+    state,
+    reason,
+    sentence: 'See [a](b).',
+    next: { sentence: 'Run `a_b`.' },
+    evidence: [],
+  },
+  ...more,
+});
 
-const FILLED_IN = new Map([
-  ['parameters.app.cluster', 'practice'],
-  ['parameters.app.namespace', 'course'],
-  ['parameters.app.name', 'consul'],
-]);
+let rig;
+let repairs;
 
-function renderTemplateValues(value: string): string {
-  return value.replace(/\$\{\{ (\S+) \}\}/g, (_, path) => {
-    const filled = FILLED_IN.get(path);
-    if (!filled) throw new Error(`The form does not ask for ${path}.`);
-    return filled;
-  });
+beforeEach(() => {
+  rig = createHealthyHarness('consul');
+  rig.onSleep = undefined;
+  ({ repairs } = rig.apps);
+});
+
+/** Runs a shipped template, and returns the first text of its output. */
+async function run(name, consent, more = {}) {
+  const path = `../../../../templates/${name}-consul-cluster/template.yaml`;
+  const { spec } = parse(readFileSync(resolve(__dirname, path), 'utf8'));
+  const values = {
+    parameters: { app, backup: 'chosen', approval: 'given' },
+    steps: {},
+  };
+  const at = key => key.split('.').reduce((it, part) => it[part], values);
+  const secrets = {
+    statefulAppsConsent:
+      typeof consent === 'object' ? JSON.stringify(consent) : consent,
+  };
+  for (const { id, action, input } of spec.steps) {
+    await rig.run(action, renderTemplateValues(input, at), {
+      secrets,
+      ...more,
+    });
+    values.steps[id] = { output: { ...rig.outputs } };
+  }
+  return renderTemplateValues(spec.output.text, at)[0].content;
 }
 
-describe('the template Repair a Consul cluster', () => {
-  it('passes valid input to its actions, and shows their output', async () => {
-    const rig = new ActionHarness();
-    rig.apps.views = [fixtureView('consul-healthy')];
-    rig.apps.repairs.inputs = [loadFixture('consul-healthy')];
-    rig.apps.members = { pod: 'consul-0', text: 'Node  Address\n' };
-    const given = new Set<string>();
-    for (const { id, action, input } of spec.steps) {
-      const values = Object.entries<string>(input).map(([name, value]) => [
-        name,
-        renderTemplateValues(value),
-      ]);
-      await rig.run(action, Object.fromEntries(values));
-      for (const name of Object.keys(rig.outputs)) {
-        given.add(`steps.${id}.output.${name}`);
-      }
-    }
-    const shown = JSON.stringify(spec.output).matchAll(/steps[\w.]+/g);
-    for (const [path] of shown) expect(given).toContain(path);
+describe.each([
+  ['repair', { repair: 'quorum' }],
+  ['restore', { repair: 'restore', backup: 'chosen' }],
+])('the %s template', (name, request) => {
+  const approval = {
+    id: '0b9f3c1e-52a7-4d60-8e14-7c2d9a6b5f30',
+    request,
+    planId: 'read',
+    expiresAt: '2026-11-22T10:12:31Z',
+    name: 'consul',
+    acceptsLoss: true,
+    reason: 'typed-in-the-form',
+  };
+  const consent = { app, approval };
+  const changed = change => ({ app, approval: { ...approval, ...change } });
+
+  beforeEach(() => {
+    repairs.inputs = [quorumLostInputs()];
+  });
+
+  it('sends the consent unchanged as its user, and opens with the result, the loss and a link', async () => {
+    const result = await run(name, consent);
+    expect(repairs.approvals).toEqual([approval]);
+    expect(
+      rig.apps.calls.find(it => it.name === 'approveRepair').user,
+    ).toMatchObject({ userEntityRef: 'user:default/anna' });
+    expect(result).toMatch(/^All steps are done\..*lost/s);
+    expect(result).toContain(LINK);
+    expect(rig.log).not.toContain('approve the plan');
+  });
+
+  it.each([
+    ['nothing but the parameter', undefined],
+    ['a blank', ''],
+    ['another cluster', { approval, app: { ...app, cluster: 'prod' } }],
+    ['another namespace', { approval, app: { ...app, namespace: 'shop' } }],
+    ['another name', { approval, app: { ...app, name: 'other' } }],
+    [
+      'another backup',
+      changed({ request: { repair: 'restore', backup: 'other' } }),
+    ],
+    ['another prefix', changed({ request: { ...request, prefix: 'a/' } })],
+    [
+      'no safety backup',
+      changed({ request: { ...request, safetyBackup: 'skip' } }),
+    ],
+    ['a changed plan', changed({ planId: 'former' })],
+    ['no ID', changed({ id: undefined })],
+    ['an unknown field', changed({ 'typed-in-the-form': true })],
+    ['a string for a boolean', changed({ acceptsLoss: 'true' })],
+    ['broken JSON', '{typed-in-the-form'],
+    ['null', 'null'],
+  ])('starts nothing with %s, and waits for the tab', async (_, given) => {
+    await expect(run(name, given)).rejects.toThrow('not approved in time');
+    expect(repairs.runs).toEqual([]);
+    expect(rig.warnings.join()).toMatch(/approve the plan: https:/);
+    expect(rig.log).not.toContain('typed-in');
+  });
+
+  it('waits for another approver if its user lacks the permission', async () => {
+    const approve = jest
+      .spyOn(rig.apps, 'approveRepair')
+      .mockRejectedValue(await backendError(403, 'You may not.'));
+    rig.onSleep = () =>
+      repairs.runs.length ||
+      repairs.approve({ ...approval, reason: 'On the tab' });
+    await run(name, consent);
+    expect(approve).toHaveBeenCalledTimes(1);
+    expect(repairs.runs).toMatchObject([{ reason: 'On the tab' }]);
+    expect(rig.log).toContain('not accepted: You may not.');
+  });
+
+  it('sends the same consent again while the backend restarts', async () => {
+    jest
+      .spyOn(rig.apps, 'approveRepair')
+      .mockRejectedValueOnce(await backendError(503, 'Starting.'));
+    await run(name, consent);
+    expect(repairs.approvals).toEqual([approval]);
+  });
+
+  it('sends nothing in a dry run', async () => {
+    await run(name, consent, { isDryRun: true });
+    expect(repairs.runs).toEqual([]);
+  });
+
+  it('does not take the old run of a used consent for its own', async () => {
+    await run(name, consent);
+    rig.checkpoints.clear();
+    jest.spyOn(rig.apps, 'approveRepair').mockResolvedValue(repairs.runs[0]);
+    await expect(run(name, consent)).rejects.toThrow('not approved in time');
+  });
+
+  it('states the loss of a run that stopped, and a retry waits', async () => {
+    repairs.end = { state: 'needs-person', why: 'A node left.' };
+    await expect(run(name, consent)).rejects.toThrow(
+      /A node left\..*lost.*\[Open/s,
+    );
+    await expect(run(name, consent)).rejects.toThrow('not approved in time');
+    expect(repairs.runs).toHaveLength(1);
+  });
+
+  it.each([
+    ['Action required', withStatus('needs-person', 'RecreatedEmpty'), 60],
+    [
+      'a server that cannot start',
+      withStatus('needs-person', 'NoNodeFits', {
+        quorum: { ...healthy.quorum, voters: 2 },
+      }),
+      60,
+    ],
+    ['an unknown state', withStatus('unknown', 'Unreachable'), 330],
+    [
+      'no leader',
+      withStatus('healing', 'NoLeader', { quorum: undefined }),
+      630,
+    ],
+  ])(
+    'fails for %s with the whole result, and a retry follows the same run',
+    async (_, view, seconds) => {
+      rig.apps.views = [view];
+      const { message } = await run(name, consent).catch(error => error);
+      for (const part of [
+        'See \\[a\\](b).',
+        'Run `a_b`.',
+        'All steps are done.',
+        LINK,
+      ])
+        expect(message.split(part)).toHaveLength(2);
+      expect(rig.now).toBeLessThan(seconds * 1_000);
+      rig.apps.views = [healthy];
+      expect(await run(name, undefined)).toMatch(/^All steps are done/);
+      expect(repairs.runs).toHaveLength(1);
+    },
+  );
+
+  it('outlasts a status that lags behind the run', async () => {
+    rig.apps.views = [
+      ...Array(8).fill(withStatus('needs-person', 'RecreatedEmpty')),
+      healthy,
+    ];
+    expect(await run(name, consent)).toContain(healthy.verdict.sentence);
+  });
+});
+
+describe('the repair template without a consent', () => {
+  it('warns with the link before it waits for a precheck', async () => {
+    rig.apps.views = [fixtureView('consul-quorum-lost-survivor-has-data')];
+    repairs.inputs = [loadFixture('consul-quorum-lost-survivor-has-data')];
+    await expect(run('repair')).rejects.toThrow('a precheck blocks');
+    expect(rig.warnings[0]).toMatch(/^[^\n]*https:\S+repair=quorum/);
+  });
+
+  it('gives a healthy cluster no advice and no warning', async () => {
+    rig.apps.members = undefined;
+    expect(await run('repair')).toMatch(/^No quorum repair ran/);
+    expect(rig.log).not.toContain('force-leave');
+    expect(rig.warnings).toEqual([]);
+  });
+
+  it('fails after the loss of all data', async () => {
+    rig.apps.views = [withStatus('needs-person', 'RecreatedEmpty')];
+    await expect(run('repair')).rejects.toThrow(/^Action required/);
+  });
+
+  it('fails for a StatefulSet that was recreated empty, and only mentions dropped keys', async () => {
+    const { status } = rig.apps.backups.view;
+    status.missingData = { reason: 'Recreated', message: 'It is empty.' };
+    await expect(run('repair')).rejects.toThrow(
+      'It is empty. Restore a backup',
+    );
+    status.missingData = { reason: 'KeysDropped', message: 'Keys fell.' };
+    expect(await run('repair')).toContain('Keys fell.');
   });
 });

@@ -92,7 +92,7 @@ describe('stateful-apps:wait-ready', () => {
 
   it("falls back to the backend's view of the members if the command cannot run", async () => {
     rig.apps.members = undefined;
-    rig.apps.views = [healthy];
+    rig.apps.views = [{ ...healthy, set: { ...healthy.set, isCreated: true } }];
     await rig.run(WAIT, input);
     // The command is retried for a while, because the cluster may still be
     // forming.
@@ -209,6 +209,38 @@ describe('stateful-apps:wait-ready', () => {
       /not become ready in time. consul-headless-2 is not yet scheduled: .* Its status: Healthy/,
     );
     expect(rig.now).toBe(60_000);
+  });
+
+  it.each([true, undefined])(
+    'warns once of Action required, keeps waiting, and links an app with isCreated: %s',
+    async isCreated => {
+      const stuck = without(2);
+      stuck.set.isCreated = isCreated;
+      Object.assign(stuck.verdict, {
+        state: 'needs-person',
+        sentence: 'The image does not exist.',
+      });
+      rig.apps.views = [stuck];
+      const { message } = await rig.run(WAIT, input).catch(error => error);
+      const warnings = rig.lines.filter(it => it.startsWith('Action required'));
+      expect(warnings).toHaveLength(1);
+      expect(rig.now).toBe(600_000);
+      for (const text of [message, ...warnings]) {
+        expect(text).toContain('The image does not exist.');
+        expect(text).toContain(
+          'https://backstage.example.com/stateful-apps/practice/course/consul',
+        );
+        expect(text.includes('Change settings')).toBe(Boolean(isCreated));
+      }
+    },
+  );
+
+  it('escapes the status for Markdown', async () => {
+    rig.apps.views = [
+      { ...healthy, verdict: { ...healthy.verdict, sentence: '[a](b)' } },
+    ];
+    await rig.run(WAIT, input);
+    expect(rig.outputs.report).toBe('\\[a\\](b)');
   });
 
   it('stops when the task is cancelled', async () => {

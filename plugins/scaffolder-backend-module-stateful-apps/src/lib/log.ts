@@ -112,6 +112,9 @@ export async function logMembers(
   const members = answer?.members;
   const text = members ? members.text.trimEnd() : formatMembers(view);
   if (members) logger.info(`consul members, in ${members.pod}:`);
+  // The backend runs the command only in apps that it created.
+  else if (!view.set.isCreated)
+    logger.info('The members as the backend last saw them:');
   else {
     logger.warn(
       `consul members could not be run: ${failure} The members as the backend last saw them:`,

@@ -5,6 +5,12 @@ import {
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { lazy, Suspense } from 'react';
 import {
+  backupSchema,
+  planSchema,
+  validateBackup,
+  validateConsent,
+} from '../features/scaffolder/recovery/definitions';
+import {
   appSchema,
   pagesSchema,
   placeSchema,
@@ -49,6 +55,16 @@ const LazyStorageClassPicker = lazy(() =>
 const LazyIdentityPagesPicker = lazy(() =>
   import('../features/scaffolder/IdentityPagesPicker').then(module => ({
     default: module.IdentityPagesPicker,
+  })),
+);
+const LazyBackupPicker = lazy(() =>
+  import('../features/scaffolder/recovery/BackupPicker').then(module => ({
+    default: module.BackupPicker,
+  })),
+);
+const LazyPlanReview = lazy(() =>
+  import('../features/scaffolder/recovery/PlanReview').then(module => ({
+    default: module.PlanReview,
   })),
 );
 const LazyPreflightReview = lazy(() =>
@@ -154,5 +170,39 @@ export const StatefulAppOwnerPickerFieldExtension: FieldExtensionComponent<
         <LazyOwnerPicker {...props} />
       </Suspense>
     ),
+  }),
+);
+
+/** The field StatefulAppBackupPicker; put it into `ScaffolderFieldExtensions`. @public */
+export const StatefulAppBackupPickerFieldExtension: FieldExtensionComponent<
+  string,
+  {}
+> = statefulAppsPlugin.provide(
+  createScaffolderFieldExtension({
+    name: 'StatefulAppBackupPicker',
+    component: props => (
+      <Suspense fallback={null}>
+        <LazyBackupPicker {...props} />
+      </Suspense>
+    ),
+    validation: validateBackup,
+    schema: backupSchema.schema,
+  }),
+);
+
+/** The field StatefulAppPlanReview; put it into `ScaffolderFieldExtensions`. @public */
+export const StatefulAppPlanReviewFieldExtension: FieldExtensionComponent<
+  string,
+  {}
+> = statefulAppsPlugin.provide(
+  createScaffolderFieldExtension({
+    name: 'StatefulAppPlanReview',
+    component: props => (
+      <Suspense fallback={null}>
+        <LazyPlanReview {...props} />
+      </Suspense>
+    ),
+    validation: validateConsent,
+    schema: planSchema.schema,
   }),
 );

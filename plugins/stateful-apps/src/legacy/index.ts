@@ -10,8 +10,10 @@ export {
   ClusterNamespacePickerFieldExtension,
   IdentityPagesPickerFieldExtension,
   PreflightReviewFieldExtension,
+  StatefulAppBackupPickerFieldExtension,
   StatefulAppOwnerPickerFieldExtension,
   StatefulAppPickerFieldExtension,
+  StatefulAppPlanReviewFieldExtension,
   StorageClassPickerFieldExtension,
 } from './formFields';
 export {

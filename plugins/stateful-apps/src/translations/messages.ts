@@ -15,6 +15,7 @@ import { fleetMessages } from './fleet';
 import { nodesMessages, whatIfMessages } from './forecast';
 import { logsMessages } from './logs';
 import { placesMessages } from './placement';
+import { recoveryFormMessages } from './recoveryForm';
 import { repairMessages } from './repair';
 import { serverViewsMessages } from './serverViews';
 import { timelineMessages } from './timeline';
@@ -138,6 +139,7 @@ export const messages = {
   diagnosis: diagnosisMessages,
   fleet: fleetMessages,
   logs: logsMessages,
+  recoveryForm: recoveryFormMessages,
   repair: repairMessages,
   serverViews: serverViewsMessages,
   setup: setupMessages,

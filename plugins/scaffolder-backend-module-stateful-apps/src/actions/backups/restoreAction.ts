@@ -3,23 +3,29 @@ import {
   AppRef,
   AppView,
   BackupsView,
-  RepairRequest,
   RepairsView,
   RestoreRequest,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  backupToRestore,
   describeChanges,
   describeRun,
+  isRootPrefix,
+  restoreRequest,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
-import { callApps, explainError } from '../../lib/errors';
+import { explainError } from '../../lib/errors';
 import { appRefShape, parseInput } from '../../lib/input';
-import { awaitApproval } from '../../lib/operations/awaitApproval';
+import {
+  awaitApproval,
+  findApproval,
+} from '../../lib/operations/awaitApproval';
 import { logPlan, awaitPlan } from '../../lib/operations/awaitPlan';
 import { RepairContext } from '../../lib/operations/context';
 import { followRun, requireDone } from '../../lib/operations/followRun';
 import { repairPath } from '../../lib/operations/links';
+import { summarize, summaryShape } from '../../lib/operations/result';
 import { prepareOrResume, runOnce } from '../../lib/runOnce';
 import { Clock } from '../../lib/wait';
 import { ActionDependencies } from '../ActionDependencies';
@@ -47,7 +53,7 @@ const inputSchema = z
       .string()
       .trim()
       .refine(
-        prefix => !/^\/+$/.test(prefix),
+        prefix => !isRootPrefix(prefix),
         'must name a prefix, such as config/; omit it to restore everything',
       )
       .optional()
@@ -73,14 +79,14 @@ const outputSchema = z.object({
     .string()
     .optional()
     .describe('ID of the backup that undoes the restore, if one was taken'),
+  ...summaryShape,
   report: z.string().describe('What was done and what was lost, as Markdown'),
 });
 
-/** A recreated StatefulSet has no recovery offer, and its newest backup may be of the empty cluster. */
-function backupToRestore(ref: AppRef, backups: BackupsView): string {
-  const id = defaultBackupId(ref, backups);
-  const lostAt = backups.items.find(it => it.id === id)?.afterLossAt;
-  if (backups.recovery || lostAt === undefined) return id;
+/** @throws Error if no backup is safe to restore without being named. */
+function requireBackup(ref: AppRef, backups: BackupsView): string {
+  const { lostAt } = backupToRestore(backups);
+  if (lostAt === undefined) return defaultBackupId(ref, backups);
   throw new Error(
     `The newest backup of ${stringifyAppRef(
       ref,
@@ -102,17 +108,18 @@ export function createRestoreAction({
   return createTemplateAction({
     id: 'stateful-apps:consul:restore',
     description:
-      "Plans the restore of a Consul backup or of selected keys, waits until an operator approves the plan on the app's tab, and follows the restore until it finishes",
+      "Plans the restore of a Consul backup or of selected keys, and follows the restore once a user has approved it, in the form or on the app's tab",
     examples: restoreExamples,
     supportsDryRun: true,
     schema: { input: () => inputSchema, output: () => outputSchema },
     async handler(ctx) {
       const input = parseInput(consistentInput, ctx.input);
-      const { backup, keys, prefix: typed, timeoutSeconds, ...ref } = input;
+      const { backup, keys, prefix, timeoutSeconds, ...ref } = input;
       const { logger, signal } = ctx;
       const appId = stringifyAppRef(ref);
       const credentials = await ctx.getInitiatorCredentials();
-      const context = { apps, auth, clock, credentials, logger, signal };
+      const context = { apps, auth, clock, credentials, ctx, logger, signal };
+      let runId: string | undefined;
       const prepared = await prepareOrResume(
         ctx,
         `restore.${appId}.prepared`,
@@ -122,43 +129,28 @@ export function createRestoreAction({
           const chosen =
             backup ||
             (await runOnce(ctx, `restore.${appId}.backup`, async () =>
-              backupToRestore(ref, backups),
+              requireBackup(ref, backups),
             ));
-          // No Consul key starts with a slash, and `consul kv` drops it too.
-          const prefix = typed?.replace(/^\/+/, '');
-          const request: RestoreRequest = {
-            repair: 'restore',
-            backup: chosen,
-            ...(keys && { keys: [...new Set(keys)] }),
-            ...(prefix && { prefix }),
-          };
-
-          const repairs = await callApps(
-            `The repairs of ${appId} could not be listed`,
-            () => apps.getRepairs(ref, { credentials, signal }),
-          );
-          const before = await runOnce(
-            ctx,
+          const request = restoreRequest(chosen, { keys, prefix });
+          const found = await findApproval(
+            ref,
+            request,
             `restore.${appId}.before`,
-            async () =>
-              repairs.repairs
-                .filter(({ state }) => state !== 'running')
-                .map(({ id }) => id),
+            context,
           );
-          const isApproved = repairs.repairs.some(
-            ({ id, state, request: other }) =>
-              isSameRestore(request, other) &&
-              !before.includes(id) &&
-              (state === 'running' || state === 'done'),
-          );
-          if (!isApproved || ctx.isDryRun) {
+          const { repairs, before } = found;
+          runId = found.runId;
+          if (!runId || ctx.isDryRun) {
+            const page = `${appUrl}${repairPath(view, request)}`;
+            logger.warn(`The plan and its prechecks: ${page}`);
             await logRestorePlan(view, request, repairs, context);
             if (ctx.isDryRun) return { request, before };
             const denied = repairs.off ?? backups.denied.restore;
             if (denied)
               logger.warn(`You cannot approve it yourself. ${denied}`);
-            const page = `${appUrl}${repairPath(view, request)}`;
-            logger.info(`Review the changes and approve the plan: ${page}`);
+            logger.warn(
+              `Waiting for a user to review the changes and approve the plan: ${page}`,
+            );
           }
           return { request, before };
         },
@@ -169,20 +161,21 @@ export function createRestoreAction({
       if (ctx.isDryRun) {
         logger.info('Dry run: nothing is restored.');
         ctx.output('report', 'Dry run: nothing was restored.');
+        ctx.output('summary', 'Dry run: nothing was restored.');
         ctx.output('changed', true);
         return;
       }
-      const approved = await awaitApproval({ ref }, prepared.before, {
+      runId ??= await awaitApproval(ref, prepared.request, prepared.before, {
         ...context,
-        matches: other => isSameRestore(prepared.request, other),
-        deadline: clock.now() + timeoutSeconds * 1_000,
+        timeoutSeconds,
       });
-      logger.info(`Approved by ${approved.approvedBy}:`);
-      const run = await followRun(ref, approved.id, context);
+      const run = await followRun(ref, runId, context);
+      logger.info(`Approved by ${run.approvedBy}.`);
       ctx.output('repairId', run.id);
       ctx.output('safetyBackupId', run.safetyBackup);
       ctx.output('report', describeRun(run));
       requireDone(run);
+      ctx.output('summary', summarize(ref, run, appUrl));
       logger.info(`Backup ${backupId} is restored. ${run.why ?? ''}`);
     },
   });
@@ -239,11 +232,4 @@ async function logChanges(
       )}`,
     );
   }
-}
-
-/** The approver may skip the safety backup, but must restore the same keys from the same backup. */
-function isSameRestore(wanted: RestoreRequest, other: RepairRequest): boolean {
-  const scope = ({ backup, prefix, keys = [] }: RestoreRequest) =>
-    JSON.stringify([backup, prefix, [...keys].sort()]);
-  return other.repair === 'restore' && scope(other) === scope(wanted);
 }

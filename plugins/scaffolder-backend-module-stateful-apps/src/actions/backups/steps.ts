@@ -7,6 +7,7 @@ import {
   BackupsView,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { defaultBackup } from '@stateful-apps/backstage-plugin-common/internal';
 import { BackupsService } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod/v3';
 import { callApps } from '../../lib/errors';
@@ -73,20 +74,9 @@ export async function loadBackups(
   return { view, service, backups };
 }
 
-/**
- * The backup that a step uses if its input names none: the recovery backup
- * after a loss, otherwise the newest snapshot of the app's own data. Safety
- * backups and uploads are skipped, because they hold replaced or older data.
- *
- * @throws Error if there is no such backup.
- */
+/** @throws Error if the app has no default backup. */
 export function defaultBackupId(ref: AppRef, backups: BackupsView): string {
-  const id =
-    backups.recovery?.backupId ??
-    backups.items.find(
-      ({ trigger, isForeign }) =>
-        !isForeign && trigger !== 'safety' && trigger !== 'upload',
-    )?.id;
+  const id = defaultBackup(backups);
   if (id) return id;
   throw new Error(
     `${stringifyAppRef(

@@ -72,7 +72,7 @@ export async function awaitPlan(
         const { wait } = plan;
         const until = wait ? ` until about ${wait.until}` : '';
         const { sentence } = wait ?? refusal;
-        logger.info(`Waiting for a precheck${until}: ${sentence}`);
+        logger.warn(`Waiting for a precheck${until}: ${sentence}`);
       }
       loggedGuard = guard;
       return undefined;

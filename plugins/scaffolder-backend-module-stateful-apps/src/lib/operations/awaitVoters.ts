@@ -1,5 +1,3 @@
-import { ActionContext } from '@backstage/plugin-scaffolder-node';
-import { JsonObject } from '@backstage/types';
 import {
   AppRef,
   AppView,
@@ -13,7 +11,8 @@ import { callApps } from '../errors';
 import { ProgressLog } from '../progress';
 import { requireConsul } from '../requireConsul';
 import { pollUntil } from '../wait';
-import { RepairContext } from './context';
+import { TaskContext } from './context';
+import { watchActionRequired } from './result';
 import { runLossless } from './runLossless';
 
 /** Node IDs of the Raft peers that match no current server. */
@@ -43,19 +42,17 @@ function allVote(view: AppView): boolean {
  * Waits until all servers of a Consul cluster are voters. Removes stale peers
  * once the status reports that Consul does not remove them itself.
  *
- * @throws Error on timeout, with the app's status.
+ * @throws Error on timeout or for `failOnActionRequired`, with the app's status.
  */
 export async function awaitVoters(
   ref: AppRef,
   reason: string,
-  context: RepairContext & {
-    ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun'>;
-    deadline: number;
-  },
+  context: TaskContext & { deadline: number; failOnActionRequired?: boolean },
 ): Promise<{ view: AppView; removed: string[] }> {
   const { apps, clock, credentials, deadline, logger, signal } = context;
   const log = new ProgressLog(logger);
   const removed: string[] = [];
+  const isStuck = watchActionRequired();
   let last: AppView | undefined;
   const view = await pollUntil(
     async () => {
@@ -72,11 +69,15 @@ export async function awaitVoters(
         await runLossless(last, request, reason, context);
         removed.push(nodeId);
       }
-      return undefined;
+      return context.failOnActionRequired &&
+        stalePeers.length === 0 &&
+        isStuck(last, clock.now())
+        ? last
+        : undefined;
     },
     { clock, deadline, signal, logger, intervalMs: VOTERS_POLL_MS },
   );
-  if (view) return { view, removed };
+  if (view && allVote(view)) return { view, removed };
   throw new Error(
     `Not all servers of ${stringifyAppRef(ref)} are voters yet. ${
       last?.verdict.sentence ?? ''

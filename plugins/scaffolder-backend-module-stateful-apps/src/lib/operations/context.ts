@@ -3,6 +3,8 @@ import {
   BackstageCredentials,
   LoggerService,
 } from '@backstage/backend-plugin-api';
+import { ActionContext } from '@backstage/plugin-scaffolder-node';
+import { JsonObject } from '@backstage/types';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { isSignInExpired } from '../errors';
 import { Clock } from '../wait';
@@ -17,6 +19,11 @@ export interface RepairContext {
   clock: Clock;
   logger: LoggerService;
   signal?: AbortSignal;
+}
+
+/** What a step needs to start a run at most once. */
+export interface TaskContext extends RepairContext {
+  ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun' | 'secrets'>;
 }
 
 /** Reads the progress of what the user has started, also after their token has expired. Never use it for anything else. */

@@ -4,7 +4,10 @@ import {
   RepairRun,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { withoutStoredOutput } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  lossOfRun,
+  withoutStoredOutput,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { callApps } from '../errors';
 import { readProgress, RepairContext } from './context';
 import { pollUntil } from '../wait';
@@ -81,13 +84,16 @@ export async function followRun(
   );
 }
 
-/** @throws Error with the reason, unless the repair completed. */
-export function requireDone({ ref, state, why }: RepairRun): void {
+/** @throws Error with the reason and the data loss, unless the repair completed. */
+export function requireDone(run: RepairRun): void {
+  const { ref, state, why, plan } = run;
   if (state === 'done') return;
-  const app = stringifyAppRef(ref);
-  throw new Error(
+  const end =
     state === 'needs-person'
-      ? `The repair of ${app} stopped and requires manual action: ${why}`
-      : `The repair of ${app} stopped early: ${why}`,
+      ? 'stopped and requires manual action'
+      : 'stopped early';
+  const loss = plan.loss ? `\n\n${lossOfRun(run)}` : '';
+  throw new Error(
+    `The repair of ${stringifyAppRef(ref)} ${end}: ${why}${loss}`,
   );
 }

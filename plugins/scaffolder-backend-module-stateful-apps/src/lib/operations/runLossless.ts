@@ -1,5 +1,3 @@
-import { ActionContext } from '@backstage/plugin-scaffolder-node';
-import { JsonObject } from '@backstage/types';
 import {
   AppRef,
   AppView,
@@ -15,13 +13,12 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { callApps } from '../errors';
 import { logPlan } from './awaitPlan';
-import { readProgress, RepairContext } from './context';
+import { readProgress, TaskContext } from './context';
 import { followRun, requireDone } from './followRun';
 import { repairPath } from './links';
 import { runOnce } from '../runOnce';
 
-interface TaskContext extends RepairContext {
-  ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun'>;
+interface LosslessContext extends TaskContext {
   /** The codes of the risks that the template accepts. */
   acceptsRisks?: string[];
   appUrl?: string;
@@ -44,7 +41,7 @@ export async function runLossless(
   { ref }: Pick<AppView, 'ref'>,
   request: RepairRequest,
   reason: string,
-  context: TaskContext,
+  context: LosslessContext,
 ): Promise<RepairRun | undefined> {
   const { apps, credentials, ctx, logger, signal } = context;
   const appId = stringifyAppRef(ref);
@@ -144,7 +141,7 @@ async function beginOnce(
   key: string,
   begin: () => Promise<{ id?: string }>,
   ref: AppRef,
-  context: TaskContext,
+  context: LosslessContext,
 ): Promise<string | undefined> {
   const { apps, ctx } = context;
   let isNew = false;

@@ -4,7 +4,6 @@ import {
   BackupView,
   Rehearsal,
 } from '@stateful-apps/backstage-plugin-common';
-import { isAgeUnknown } from '@stateful-apps/backstage-plugin-common/internal';
 import { useState } from 'react';
 import { SmallTable } from '../../components/SmallTable';
 import { TextButton } from '../../components/TextButton';
@@ -15,6 +14,7 @@ import { useText } from '../../hooks/useText';
 import { Tone } from '../../model/appearance';
 import { formatBytes, formatTime } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
+import { cautionsOf } from './model';
 import { BackupActions } from './useBackupActions';
 import { useBackupStyles } from './useBackupStyles';
 
@@ -88,7 +88,7 @@ export function BackupTable(props: {
       <Origin
         key="origin"
         backup={backup}
-        isBeforeDrop={items.some(it => it.beforeDrop?.id === backup.id)}
+        cautions={cautionsOf(backup, items, t)}
       />,
       <span key="size" className={classes.nowrap}>
         {formatBytes(backup.snapshot.bytes)}
@@ -156,19 +156,12 @@ export function BackupTable(props: {
   );
 }
 
-function Origin(props: { backup: BackupView; isBeforeDrop: boolean }) {
-  const { backup, isBeforeDrop } = props;
+function Origin(props: { backup: BackupView; cautions: string[] }) {
+  const { backup, cautions } = props;
   const classes = useStyles();
   const shared = useBackupStyles();
   const tones = useToneStyles();
   const t = useText();
-  const cautions = [
-    backup.isForeign && t('backups.table.foreign'),
-    backup.afterLossAt && t('backups.table.afterLoss'),
-    backup.trigger === 'quorum-lost' && t('backups.table.withoutLeader'),
-    isAgeUnknown(backup) && t('backups.table.ageUnknown'),
-    isBeforeDrop && t('backups.table.beforeDrop'),
-  ];
   return (
     <div className={classes.detail}>
       {backup.uploadedAt
@@ -179,14 +172,11 @@ function Origin(props: { backup: BackupView; isBeforeDrop: boolean }) {
           <UserLink user={backup.createdBy} />
         </div>
       )}
-      {cautions.map(
-        caution =>
-          caution && (
-            <div key={caution} className={tones.warn}>
-              {caution}
-            </div>
-          ),
-      )}
+      {cautions.map(caution => (
+        <div key={caution} className={tones.warn}>
+          {caution}
+        </div>
+      ))}
     </div>
   );
 }

@@ -14,6 +14,7 @@ import {
   BackupView,
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
+import { cleanPrefix } from '@stateful-apps/backstage-plugin-common/internal';
 import { useId, useState } from 'react';
 import useDebounce from 'react-use/esm/useDebounce';
 import { AsyncContent } from '../../components/AsyncContent';
@@ -21,7 +22,7 @@ import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { repairName } from '../repair/model/repairName';
 import { KeyChanges } from './KeyChanges';
-import { cleanPrefix, fitsOneRestore } from './model';
+import { fitsOneRestore } from './model';
 import { useBackupDiff } from './useBackups';
 import { useBackupStyles } from './useBackupStyles';
 

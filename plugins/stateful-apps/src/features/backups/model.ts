@@ -6,6 +6,7 @@ import {
   RepairRun,
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
+import { isAgeUnknown } from '@stateful-apps/backstage-plugin-common/internal';
 import { repairQuery } from '../../api/repairQuery';
 import { Tone } from '../../model/appearance';
 import { formatAge } from '../../model/format';
@@ -23,7 +24,11 @@ const STATUS_TONES: Record<BackupStatus['state'], Tone> = {
   failed: 'bad',
 };
 
-export function statusTone({ state, missingData }: BackupStatus): Tone {
+export function statusTone(
+  { state, missingData, graceEndsAt }: BackupStatus,
+  now: number,
+): Tone {
+  if (graceEndsAt && now < Date.parse(graceEndsAt)) return 'quiet';
   return state === 'ok' && missingData ? 'warn' : STATUS_TONES[state];
 }
 
@@ -63,9 +68,20 @@ export function longestGapMs(runs: BackupRun[], now: number): number {
   return Math.max(...times.slice(1).map((time, at) => time - times[at]));
 }
 
-/** Drops surrounding spaces and leading slashes, which no Consul key has. */
-export function cleanPrefix(typed: string): string {
-  return typed.trim().replace(/^\/+/, '');
+/** What a user must know about a backup before restoring it. */
+export function cautionsOf(
+  backup: BackupView,
+  all: BackupView[],
+  t: Translate,
+): string[] {
+  return [
+    backup.isForeign && t('backups.table.foreign'),
+    backup.afterLossAt && t('backups.table.afterLoss'),
+    backup.trigger === 'quorum-lost' && t('backups.table.withoutLeader'),
+    isAgeUnknown(backup) && t('backups.table.ageUnknown'),
+    all.some(it => it.beforeDrop?.id === backup.id) &&
+      t('backups.table.beforeDrop'),
+  ].flatMap(it => it || []);
 }
 
 /** Whether one restore can name all of these keys. */

@@ -2,7 +2,6 @@ import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { CodeSnippet, Link } from '@backstage/core-components';
 import { useApiHolder } from '@backstage/core-plugin-api';
 import { routeResolutionApiRef } from '@backstage/frontend-plugin-api';
-import { catalogApiRef } from '@backstage/plugin-catalog-react';
 import Typography from '@material-ui/core/Typography';
 import {
   ANNOTATION_ENTITY,
@@ -15,17 +14,13 @@ import {
   findAnnotationErrors,
   shellCommand,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import useAsync from 'react-use/esm/useAsync';
 import { useSnippetStyles } from '../../components/Copy';
 import { StateMessage } from '../../components/StateMessage';
 import { useAccess } from '../../hooks/useAccess';
+import { useTemplateLink } from '../../hooks/useTemplateLink';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
-import {
-  createAppRouteRef,
-  rootRouteRef,
-  templateRouteRef,
-} from '../../routes';
+import { createAppRouteRef, rootRouteRef } from '../../routes';
 import { entityAnnotations, namesStatefulSet } from './model';
 
 /**
@@ -44,28 +39,6 @@ function useCreateLink(): string | undefined {
 function useFleetLink(): string | undefined {
   const routes = useApiHolder().get(routeResolutionApiRef);
   return routes?.resolve(rootRouteRef)?.();
-}
-
-const NAMESPACE = 'default';
-
-/**
- * The URL of a template's form, if the catalog has the template. Always
- * `undefined` in the old frontend system.
- */
-function useTemplateLink(templateName: string): string | undefined {
-  const apis = useApiHolder();
-  const catalogApi = apis.get(catalogApiRef);
-  const { value: template } = useAsync(
-    async () =>
-      catalogApi?.getEntityByRef({
-        kind: 'template',
-        namespace: NAMESPACE,
-        name: templateName,
-      }),
-    [catalogApi, templateName],
-  );
-  const route = apis.get(routeResolutionApiRef)?.resolve(templateRouteRef);
-  return template && route?.({ namespace: NAMESPACE, templateName });
 }
 
 /** Replaces the empty states if an annotation has an error, because no lookup could succeed. */

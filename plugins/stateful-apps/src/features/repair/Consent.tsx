@@ -13,22 +13,25 @@ import { Approval, ConsentDraft } from './useApproval';
 /** The backend's limit. */
 const MAX_REASON = 500;
 
-/** The approval form: accept the data loss, type the name and give a reason. */
-export function Consent(props: {
-  /** The form's ID, for its submit button. */
-  id: string;
+interface ConsentProps {
   plan: Pick<RepairPlanView, 'id' | 'loss' | 'survivors'>;
   /** The name to type, if the plan requires that. */
   setName?: string;
   draft: ConsentDraft;
   onChange: (draft: ConsentDraft) => void;
-  onApprove: () => void;
-  /** Whether a form above it may have pushed it out of view. */
-  scrollsIntoView: boolean;
-}) {
-  const { plan, setName, draft, onChange, scrollsIntoView } = props;
-  const t = useText();
-  const id = useId();
+}
+
+/** The approval form of the tab. */
+export function Consent(
+  props: ConsentProps & {
+    /** The form's ID, for its submit button. */
+    id: string;
+    onApprove: () => void;
+    /** Whether a form above it may have pushed it out of view. */
+    scrollsIntoView: boolean;
+  },
+) {
+  const { scrollsIntoView } = props;
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => {
     if (scrollsIntoView) form.current?.scrollIntoView?.({ block: 'nearest' });
@@ -39,6 +42,22 @@ export function Consent(props: {
   };
   return (
     <form ref={form} id={props.id} onSubmit={onSubmit} autoComplete="off">
+      <ConsentFields {...props} />
+    </form>
+  );
+}
+
+/** Accept the data loss, type the name and give a reason. */
+export function ConsentFields({
+  plan,
+  setName,
+  draft,
+  onChange,
+}: ConsentProps) {
+  const t = useText();
+  const id = useId();
+  return (
+    <>
       {plan.loss && (
         <Acceptance
           label={t('repair.consent.loss')}
@@ -68,6 +87,7 @@ export function Consent(props: {
       {setName && (
         <TextField
           id={`${id}-name`}
+          autoComplete="off"
           fullWidth
           margin="dense"
           variant="outlined"
@@ -79,6 +99,7 @@ export function Consent(props: {
       )}
       <TextField
         id={`${id}-reason`}
+        autoComplete="off"
         fullWidth
         margin="dense"
         variant="outlined"
@@ -88,7 +109,7 @@ export function Consent(props: {
         value={draft.reason}
         onChange={event => onChange({ ...draft, reason: event.target.value })}
       />
-    </form>
+    </>
   );
 }
 

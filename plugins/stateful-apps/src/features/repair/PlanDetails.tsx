@@ -18,7 +18,7 @@ import { GuideLinks } from '../manual/GuideLinks';
 import { GuardEntry } from './GuardEntry';
 import { RepairModel, repairModel } from './model/plan';
 import { PlanRisks } from './PlanRisks';
-import { Approval } from './useApproval';
+import { ConsentState } from './useApproval';
 
 const useStepEntryStyles = makeStyles(
   theme => ({
@@ -118,7 +118,7 @@ export function PlanDetails(props: {
   /** Whether the plan has no loss to describe and needs no consent. */
   isHarmless: boolean;
   /** Omitted if the plan cannot be approved. */
-  approval?: Approval;
+  approval?: ConsentState;
   /** Shown below the possible data loss. */
   children?: ReactNode;
 }) {

@@ -1,11 +1,12 @@
 import { useApi } from '@backstage/core-plugin-api';
 import {
   AppView,
+  RepairApproval,
   RepairRequest,
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { typedConsent } from '@stateful-apps/backstage-plugin-common/internal';
-import { useContext, useRef, useState } from 'react';
+import { useContext, useMemo, useState } from 'react';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api';
 import { ServerClock, useNow } from '../../hooks/useNow';
@@ -23,28 +24,32 @@ function randomUuid(): string {
 }
 
 /** The state of a plan's approval form. */
-export interface Approval {
+export interface ConsentState {
   asks: ReturnType<typeof typedConsent>;
   draft: ConsentDraft;
   setDraft: (draft: ConsentDraft) => void;
   /** The missing input as one sentence, or empty. */
   missing: string;
   isExpired: boolean;
+  /** Set once nothing is missing, until the plan expires. */
+  given?: RepairApproval & { id: string };
+}
+
+/** An approval form that starts the repair. */
+export interface Approval extends ConsentState {
   isSending: boolean;
   /** Why the backend did not start the repair. */
   error?: Error;
   approve: () => void;
 }
 
-/** Collects the approval of a plan, and starts the repair. */
-export function useApproval(
+/** Collects the approval of a plan. */
+export function useConsent(
   { ref }: AppView,
   request: RepairRequest,
   { plan }: DisplayedPlan,
-  onApproved: (run: RepairRun) => void,
-): Approval {
+): ConsentState {
   const t = useText();
-  const api = useApi(statefulAppsApiRef);
   const ahead = useContext(ServerClock);
   const [typed, setDraft] = useState<ConsentDraft>({ name: '', reason: '' });
   const asks = plan ? typedConsent(request, plan) : 'name';
@@ -63,43 +68,44 @@ export function useApproval(
   const missing = plan?.wait
     ? t('repair.wait.form')
     : (plan && missingConsent(plan, ref.name, draft, t)) ?? '';
-  const attempt = useRef({ planId: '', id: '' });
-  const [{ error, loading }, approve] = useAsyncFn(async () => {
-    if (!plan || missing || isExpired) return;
-    const { name, reason, acceptsLossOf, acceptsStaleOf } = draft;
-    // Reuse the ID for the same plan, so that a retry after a lost response
-    // starts no second repair.
-    if (attempt.current.planId !== plan.id) {
-      attempt.current = { planId: plan.id, id: randomUuid() };
-    }
-    const run = await api.approveRepair(ref, {
-      id: attempt.current.id,
-      request,
-      planId: plan.id,
-      expiresAt: plan.expiresAt,
-      name: name.trim(),
-      acceptsLoss: !plan.loss || acceptsLossOf === plan.id,
-      ...(plan.loss?.isSurvivorStale && {
-        acceptsStaleSurvivor: acceptsStaleOf === plan.id,
-      }),
-      ...(plan.loss?.isForeignBackup && {
-        acceptsForeignBackup: draft.acceptsForeignOf === plan.id,
-      }),
-      ...(plan.risks && { acceptsRisks: plan.risks.map(({ code }) => code) }),
-      reason: reason.trim(),
-    });
-    onApproved(run);
-  }, [api, ref, request, plan, missing, isExpired, draft, onApproved]);
-  return {
-    asks,
-    draft: typed,
-    setDraft,
-    missing,
-    isExpired,
-    isSending: loading,
-    error,
-    approve,
+  // One ID per plan, so that a retry after a lost response starts no second repair.
+  const planId = plan?.id;
+  const id = useMemo(() => planId && randomUuid(), [planId]);
+  const state = { asks, draft: typed, setDraft, missing, isExpired };
+  if (!plan || !id || missing || isExpired) return state;
+  const given = {
+    id,
+    request,
+    planId: plan.id,
+    expiresAt: plan.expiresAt,
+    name: draft.name.trim(),
+    acceptsLoss: !plan.loss || draft.acceptsLossOf === plan.id,
+    ...(plan.loss?.isSurvivorStale && {
+      acceptsStaleSurvivor: draft.acceptsStaleOf === plan.id,
+    }),
+    ...(plan.loss?.isForeignBackup && {
+      acceptsForeignBackup: draft.acceptsForeignOf === plan.id,
+    }),
+    ...(plan.risks && { acceptsRisks: plan.risks.map(({ code }) => code) }),
+    reason: draft.reason.trim(),
   };
+  return { ...state, given };
+}
+
+/** Collects the approval of a plan, and starts the repair. */
+export function useApproval(
+  view: AppView,
+  request: RepairRequest,
+  displayed: DisplayedPlan,
+  onApproved: (run: RepairRun) => void,
+): Approval {
+  const api = useApi(statefulAppsApiRef);
+  const consent = useConsent(view, request, displayed);
+  const { given } = consent;
+  const [{ error, loading }, approve] = useAsyncFn(async () => {
+    if (given) onApproved(await api.approveRepair(view.ref, given));
+  }, [api, view.ref, given, onApproved]);
+  return { ...consent, isSending: loading, error, approve };
 }
 
 /** The input that the user must give to approve a plan. */

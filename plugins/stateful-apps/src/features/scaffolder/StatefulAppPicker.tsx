@@ -10,48 +10,48 @@ import { ChoiceSelect } from '../../components/ChoiceSelect';
 import { useKnownApps } from '../../hooks/useKnownApps';
 import { useText } from '../../hooks/useText';
 import { appAppearance } from '../../model/appearance';
-import { summarySentence, visibleText } from '../../model/text';
+import { visibleText } from '../../model/text';
+import { ChosenApp, readApp } from './recovery/ChosenApp';
 
 /** Picks one of the apps that the user may see, listed worst first. */
 export function StatefulAppPicker(
-  props: FieldExtensionComponentProps<Partial<AppRef>, { kind?: AppKindName }>,
+  props: FieldExtensionComponentProps<
+    Partial<AppRef>,
+    { kind?: AppKindName; operation?: 'quorum' | 'restore' }
+  >,
 ) {
-  const { formData = {}, idSchema, onChange, required, uiSchema } = props;
-  const kind = uiSchema['ui:options']?.kind;
+  const { formData, idSchema, onChange, required, uiSchema } = props;
+  const { kind, operation } = uiSchema['ui:options'] ?? {};
   const t = useText();
   const { list, error } = useKnownApps(kind);
-  const { cluster, namespace, name } = formData;
-  const id =
-    cluster && namespace && name
-      ? stringifyAppRef({ cluster, namespace, name })
-      : undefined;
+  const app = readApp(formData);
+  const id = app && stringifyAppRef(app);
   const items = list?.items ?? [];
   const chosen = items.find(item => item.id === id);
   const isNone = list?.items.length === 0;
   return (
-    <ChoiceSelect
-      id={`${idSchema.$id}_app`}
-      label={t('create.app.title')}
-      // A select cannot show a value that is not among its options.
-      value={chosen && id}
-      choices={items.map(item => ({
-        value: item.id,
-        label: t('create.app.choice', {
-          ...parseAppId(item.id),
-          state: appAppearance(item, t).word,
-        }),
-      }))}
-      help={
-        chosen
-          ? visibleText(summarySentence(chosen, t))
-          : t(isNone ? 'create.app.none' : 'create.app.help')
-      }
-      isRequired={required}
-      error={
-        error &&
-        t('create.app.failed', { message: visibleText(errorMessage(error)) })
-      }
-      onChange={next => onChange(parseAppId(next))}
-    />
+    <>
+      <ChoiceSelect
+        id={`${idSchema.$id}_app`}
+        label={t('create.app.title')}
+        // A select cannot show a value that is not among its options.
+        value={chosen && id}
+        choices={items.map(item => ({
+          value: item.id,
+          label: t('create.app.choice', {
+            ...parseAppId(item.id),
+            state: appAppearance(item, t).word,
+          }),
+        }))}
+        help={t(isNone ? 'create.app.none' : 'create.app.help')}
+        isRequired={required}
+        error={
+          error &&
+          t('create.app.failed', { message: visibleText(errorMessage(error)) })
+        }
+        onChange={next => onChange(parseAppId(next))}
+      />
+      {app && <ChosenApp app={app} operation={operation} />}
+    </>
   );
 }

@@ -175,9 +175,11 @@ describe('the scaffolder fields', () => {
           name: 'course/consul on practice: Healthy',
         }),
       );
-      expect(
-        screen.getByText('Tolerates 1 server failure.'),
-      ).toBeInTheDocument();
+      expect(await screen.findByRole('status')).toHaveTextContent(/^Healthy/);
+      expect(screen.getByRole('link')).toHaveAttribute(
+        'href',
+        '/stateful-apps/practice/course/consul',
+      );
       const { ref } = consulView(3);
       expect(data().app).toEqual(ref);
       expect(backend.listsAsked[0].get('kind')).toBe('consul');
@@ -203,7 +205,7 @@ describe('the scaffolder fields', () => {
         />,
       );
 
-    it('explains each StorageClass, with the default first', async () => {
+    it('explains the chosen StorageClass, with the default first', async () => {
       offer([east]);
       const { container } = await show('east');
       const choices = await screen.findAllByRole('radio');
@@ -217,14 +219,17 @@ describe('the scaffolder fields', () => {
         accessMode: 'ReadWriteOnce',
       });
       const slow = screen.getByRole('radio', {
-        name: /StorageClass slow .* provisioned first.*keeps the data/,
+        name: /StorageClass slow$/,
       });
       await userEvent.click(slow);
+      expect(slow).toHaveAccessibleName(/provisioned first.*keeps the data/);
       expect(data().storage.storageClass).toBe('slow');
       const size = screen.getByLabelText('Size of each volume');
       await userEvent.clear(size);
-      await userEvent.type(size, '10Gb');
-      expect(screen.getByText(/Did you mean/i)).toBeInTheDocument();
+      await userEvent.type(size, '10');
+      expect(
+        screen.getByText(/Did you mean "10Mi" or "10Gi"/),
+      ).toBeInTheDocument();
       await userEvent.click(screen.getByRole('radio', { name: /^No volume/ }));
       expect(data().storage).toEqual({ type: 'none' });
       await expectNoViolations(container);
@@ -275,7 +280,7 @@ describe('the scaffolder fields', () => {
       await userEvent.click(screen.getByLabelText(/^From a Git/));
       await userEvent.type(
         screen.getByLabelText(/^Repository/),
-        'https://a:b@c.d/e',
+        ' https://a:b@c.d/e',
       );
       expect(screen.getByText(/contains a user or password/)).toBeVisible();
       expect(Object.keys(data().html)).toEqual(['source', 'repository']);
@@ -289,6 +294,7 @@ describe('the scaffolder fields', () => {
   describe('PreflightReview', () => {
     const options = {
       action: 'stateful-apps:consul:create' as const,
+      labels: { servers: 'Servers' },
       input: {
         cluster: '{place.cluster}',
         namespace: '{place.namespace}',
@@ -305,7 +311,7 @@ describe('the scaffolder fields', () => {
           name="preflight"
           field={PreflightReview}
           options={options}
-          data={{ place, name: 'registry', ...form }}
+          data={{ place, name: ' registry ', ...form }}
         />,
       );
 
@@ -381,7 +387,7 @@ describe('the scaffolder fields', () => {
       const asked = answer({ allowed: true, findings: [] });
       await show({ servers: 4, name: 'my_app' });
       const alert = await screen.findByRole('alert');
-      expect(alert).toHaveTextContent('servers: Must be odd');
+      expect(alert).toHaveTextContent('Servers: Must be odd');
       expect(alert).toHaveTextContent('name: "my_app" is not a valid app name');
       expect(asked).toEqual([]);
       await waitFor(() => expect(data().preflight).toBe('refused'));

@@ -14,6 +14,12 @@ export const appSchema = makeFieldSchema({
         .enum(['consul', 'web', 'other'])
         .optional()
         .describe('List only apps of this kind. Default: all kinds'),
+      operation: z
+        .enum(['quorum', 'restore'])
+        .optional()
+        .describe(
+          'What the template does. The field says if the app needs the other',
+        ),
     }),
 });
 
@@ -78,6 +84,10 @@ export const preflightSchema = makeFieldSchema({
         .describe(
           "The action's input, with form data paths in braces, such as cluster: '{place.cluster}'",
         ),
+      labels: z
+        .record(z.string())
+        .optional()
+        .describe("The form's labels for error messages, by the path in input"),
       unless: z
         .record(z.any())
         .optional()
@@ -119,6 +129,12 @@ export const storageSchema = makeFieldSchema({
         .optional()
         .describe(
           'Path of the cluster name in the form data. Default: place.cluster',
+        ),
+      detailsField: z
+        .string()
+        .optional()
+        .describe(
+          "Path of a form value that reveals the access mode and the StorageClass's details. Default: always shown",
         ),
       types: z
         .array(z.enum(TYPES))

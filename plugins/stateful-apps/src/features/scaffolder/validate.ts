@@ -3,12 +3,13 @@ import { translationApiRef } from '@backstage/core-plugin-api/alpha';
 import { CustomFieldValidator } from '@backstage/plugin-scaffolder-react';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  checkGitRepository,
-  checkQuantity,
-  normalizeQuantity,
+  checkNamespaceName,
+  checkObjectName,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { asTranslate, Translate } from '../../translations/Translate';
 import { statefulAppsTranslationRef } from '../../translations/translationRef';
+import { gitProblem, sizeProblem } from './problems';
+import { readPath } from './readPath';
 import {
   PagesOptions,
   PagesValue,
@@ -24,7 +25,7 @@ import {
  *
  * @throws Error while the user's language is still loading.
  */
-function translatorOf(apis: ApiHolder): Translate {
+export function translatorOf(apis: ApiHolder): Translate {
   const snapshot = apis
     .get(translationApiRef)
     ?.getTranslation(statefulAppsTranslationRef);
@@ -43,6 +44,8 @@ export const validatePlace: CustomFieldValidator<Place> = (
   const t = translatorOf(apiHolder);
   if (!value?.cluster) field.addError(t('create.place.chooseCluster'));
   else if (!value.namespace) field.addError(t('create.place.chooseNamespace'));
+  const problem = value?.namespace && checkNamespaceName(value.namespace);
+  if (problem) field.addError(problem);
 };
 
 /** Whether an app is chosen. */
@@ -63,25 +66,33 @@ export const validateStorage: CustomFieldValidator<
   const t = translatorOf(apiHolder);
   if (!value?.type) field.addError(t('create.storage.choose'));
   if (value?.type !== 'claim') return;
-  const problem = checkQuantity(normalizeQuantity(value.size ?? ''), 'bytes');
-  if (problem) field.addError(problem);
+  const size = sizeProblem(value);
+  if (size) field.addError(`${t('create.storage.size')}: ${size}`);
+  const name =
+    value.storageClass && checkObjectName(value.storageClass.toLowerCase());
+  if (name) field.addError(`${t('create.storage.typedClass')}: ${name}`);
 };
 
-/** Whether a page or a repository is given where one is needed. */
-export const validatePages: CustomFieldValidator<PagesValue, PagesOptions> = (
-  value,
-  field,
-  { apiHolder },
-) => {
+/** Whether the chosen source has valid pages or a valid repository. */
+export const validatePages: CustomFieldValidator<
+  PagesValue,
+  PagesOptions
+> = async (value, field, { apiHolder, formData, uiSchema }) => {
   const t = translatorOf(apiHolder);
-  if (value?.source === 'inline' && !Object.keys(value.pages ?? {}).length) {
-    field.addError(t('create.pages.noPage'));
+  if (value?.source === 'inline') {
+    // The old frontend system loads validators with the app, and this check needs an HTML parser.
+    const { pageProblems } = await import('./pageProblems');
+    const path = uiSchema?.['ui:options']?.replicasField ?? 'replicas';
+    const replicas = Number(readPath(formData, path) ?? Infinity);
+    for (const problem of pageProblems(value.pages ?? {}, replicas, t))
+      field.addError(problem);
   }
   if (value?.source !== 'git') return;
-  const problem = value.repository
-    ? checkGitRepository(value.repository.trim())
-    : t('create.pages.noRepository');
-  if (problem) field.addError(problem);
+  if (!value.repository?.trim()) field.addError(t('create.pages.noRepository'));
+  for (const name of ['repository', 'ref'] as const) {
+    const problem = gitProblem(value, name);
+    if (problem) field.addError(problem);
+  }
 };
 
 /** Whether the preflight refuses nothing. */

@@ -43,7 +43,7 @@ export const quorumLostGuard: Guard = {
         outcome: 'fail',
         sentence: consul.quorumLost
           ? `${leading.name} reports a leader, although too few voters are alive. A server takes a few seconds to notice the loss. Wait for the next check.`
-          : `${leading.name} reports a leader, so quorum is not lost. Remove individual servers with consul force-leave, or wait.`,
+          : `${leading.name} reports a leader, so quorum is not lost.`,
         ...found,
       };
     }

@@ -1,0 +1,84 @@
+import {
+  AppRef,
+  AppView,
+  RepairRun,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  appLink,
+  caveatsOfRun,
+  escapeMarkdown,
+  REPAIR_RISKS,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { z } from 'zod/v3';
+
+/** The output that a template shows first. */
+export const summaryShape = {
+  summary: z
+    .string()
+    .describe(
+      'What happened, what was lost and a link to the app, as Markdown',
+    ),
+};
+
+/** The input of a step that follows a run. */
+export const earlierResultShape = {
+  earlierResult: z
+    .string()
+    .optional()
+    .describe(
+      "An earlier step's summary. A failed task shows no output, so this step's error repeats it",
+    ),
+};
+
+/** Escaping would break a command in backticks, or a URL. */
+const VERBATIM = /(`[^`\n]+`|https?:\/\/[\w./:?=&%+-]+)/;
+
+/** A message as Markdown, in which outside text stays text. */
+export function toMarkdown(text: string): string {
+  return text
+    .split(VERBATIM)
+    .map((part, at) => (at % 2 === 0 ? escapeMarkdown(part) : part))
+    .join('');
+}
+
+/** A Markdown link to the app's own page, which exists with or without an entity. */
+export function linkToApp(ref: AppRef, appUrl = ''): string {
+  return `[Open ${escapeMarkdown(stringifyAppRef(ref))}](<${appUrl}${appLink(
+    ref,
+    undefined,
+  )}>)`;
+}
+
+/** The output `summary`, for a completed run or for a sentence on why none ran. */
+export function summarize(
+  ref: AppRef,
+  result: RepairRun | string,
+  appUrl?: string,
+): string {
+  const paragraphs =
+    typeof result === 'string' ? [result] : describeDone(result);
+  return [...paragraphs.map(toMarkdown), linkToApp(ref, appUrl)].join('\n\n');
+}
+
+function describeDone(run: RepairRun): string[] {
+  const { loss, risks = [] } = run.plan;
+  const mayLose = loss || risks.some(it => REPAIR_RISKS[it.code].isLoss);
+  return [
+    run.why ?? 'The operation is done.',
+    ...(mayLose ? [] : ['It deleted no data on a PVC.']),
+    ...caveatsOfRun(run),
+  ];
+}
+
+/** A status can lag behind the run that has just resolved it. */
+const STATUS_LAG_MS = 30_000;
+
+/** Returns a function that is given each polled status, and reports whether Action required has lasted. */
+export function watchActionRequired(): (view: AppView, now: number) => boolean {
+  let since: number | undefined;
+  return ({ verdict }, now) => {
+    since = verdict.state === 'needs-person' ? since ?? now : undefined;
+    return since !== undefined && now - since >= STATUS_LAG_MS;
+  };
+}

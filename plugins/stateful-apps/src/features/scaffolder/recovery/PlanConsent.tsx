@@ -1,0 +1,128 @@
+import Typography from '@material-ui/core/Typography';
+import Alert from '@material-ui/lab/Alert';
+import {
+  AppView,
+  RepairPlanView,
+  RepairRequest,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  awaitedForService,
+  FormConsent,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { useEffect, useState } from 'react';
+import { AsyncContent } from '../../../components/AsyncContent';
+import { TextButton } from '../../../components/TextButton';
+import { useText } from '../../../hooks/useText';
+import { RestorePreview } from '../../backups/RestorePreview';
+import { ConsentFields } from '../../repair/Consent';
+import { PlanDetails } from '../../repair/PlanDetails';
+import { ConsentState, useConsent } from '../../repair/useApproval';
+import { useDisplayedPlan, useRepairPlan } from '../../repair/usePlan';
+
+/** The user's answer to a plan. */
+export interface Answer {
+  /** The field's value, for the review page. */
+  label: 'given' | 'incomplete' | 'later' | 'none';
+  /** A `FormConsent` as JSON. */
+  secret?: string;
+}
+
+/** The tab's plan and consent, inside a template's form. */
+export function PlanConsent(props: {
+  view: AppView;
+  request: RepairRequest;
+  /** Why the user cannot approve. */
+  off?: string;
+  isOffForAll?: boolean;
+  onAnswer: (answer?: Answer) => void;
+}) {
+  const { view, request, onAnswer } = props;
+  const t = useText();
+  const query = useRepairPlan(view, request);
+  const displayed = useDisplayedPlan(request, query.value);
+  const { plan } = displayed;
+  const consent = useConsent(view, request, displayed);
+  useResetOnNewPlan(plan, consent);
+  const off = props.off ?? plan?.missingAccess;
+  const canRun = plan && (!plan.refusedBy || plan.wait) && !props.isOffForAll;
+  const hasForm = canRun && off === undefined;
+  const { label, secret }: Answer = hasForm
+    ? answerOf(view, consent)
+    : { label: canRun ? 'later' : 'none' };
+  useEffect(() => {
+    onAnswer({ label, secret });
+    return () => onAnswer(undefined);
+  }, [label, secret, onAnswer]);
+  if (plan?.refusedBy === 'QuorumLost' && !awaitedForService(view))
+    return <Alert severity="info">{t('recoveryForm.noRepair')}</Alert>;
+  return (
+    <>
+      {request.repair === 'restore' && (
+        <RestorePreview view={view} request={request} backup={plan?.backup} />
+      )}
+      <AsyncContent answer={{ ...query, value: plan }} of="repair">
+        {shown => (
+          <PlanDetails
+            plan={shown}
+            off={off}
+            isHarmless={false}
+            isAnother={displayed.isAnother}
+            approval={hasForm && !shown.refusedBy ? consent : undefined}
+          >
+            {hasForm && (
+              <ConsentFields
+                plan={shown}
+                setName={consent.asks === 'name' ? view.ref.name : undefined}
+                draft={consent.draft}
+                onChange={consent.setDraft}
+              />
+            )}
+            <Typography variant="body2" role="status">
+              {hasForm &&
+                (consent.isExpired
+                  ? t('repair.expired')
+                  : consent.missing)}{' '}
+              {(label === 'given' || label === 'later') &&
+                t(`recoveryForm.approval.${label}`)}
+            </Typography>
+            {hasForm && consent.isExpired && (
+              <TextButton onClick={displayed.renew}>
+                {t('repair.renew')}
+              </TextButton>
+            )}
+          </PlanDetails>
+        )}
+      </AsyncContent>
+    </>
+  );
+}
+
+function answerOf({ ref }: AppView, { given, draft }: ConsentState): Answer {
+  if (given) {
+    const consent: FormConsent = { app: ref, approval: given };
+    return { label: 'given', secret: JSON.stringify(consent) };
+  }
+  return {
+    label:
+      draft.name || draft.reason || draft.acceptsLossOf
+        ? 'incomplete'
+        : 'later',
+  };
+}
+
+/**
+ * A form has no start button beside its plan, so each new plan requires new
+ * input: the box for its loss, or else the name and the reason.
+ */
+function useResetOnNewPlan(
+  plan: RepairPlanView | undefined,
+  { draft, setDraft }: ConsentState,
+): void {
+  const [planId, setPlanId] = useState(plan?.id);
+  if (plan?.id === planId) return;
+  setPlanId(plan?.id);
+  const { name, reason } = draft;
+  setDraft(
+    plan?.loss || plan?.refusedBy ? { name, reason } : { name: '', reason: '' },
+  );
+}

@@ -1,0 +1,249 @@
+import { getComponentData } from '@backstage/core-plugin-api';
+import {
+  SecretsContextProvider,
+  useTemplateSecrets,
+} from '@backstage/plugin-scaffolder-react';
+import { Stepper } from '@backstage/plugin-scaffolder-react/alpha';
+import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  quorumLostInputs,
+  restorePlanView,
+} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { act, screen, waitFor } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { readFileSync } from 'fs';
+import { resolve } from 'path';
+import { parse } from 'yaml';
+import { consulView } from '../../../__testUtils__/appView';
+import { FakeBackend } from '../../../__testUtils__/FakeBackend';
+import { FakeBackups } from '../../../__testUtils__/FakeBackups';
+import { mockServer } from '../../../__testUtils__/mockServer';
+import { NOW } from '../../../__testUtils__/now';
+import { renderWithBackend } from '../../../__testUtils__/renderWithBackend';
+import {
+  StatefulAppBackupPickerFieldExtension,
+  StatefulAppPickerFieldExtension,
+  StatefulAppPlanReviewFieldExtension,
+} from '../../../legacy';
+
+jest.setTimeout(60_000);
+
+// The browser tests use the fields of the new frontend system.
+const LEGACY_FIELDS = [
+  StatefulAppPickerFieldExtension,
+  StatefulAppBackupPickerFieldExtension,
+  StatefulAppPlanReviewFieldExtension,
+].map(Field => getComponentData(<Field />, 'scaffolder.extensions.field.v1'));
+
+const server = mockServer();
+const user = userEvent.setup();
+const { ref: app } = consulView(3);
+const expiresAt = '2026-11-22T10:12:31Z';
+const plan = {
+  ...planRepair(quorumLostInputs()),
+  id: 'seen',
+  asOf: NOW,
+  madeAt: NOW,
+  expiresAt,
+};
+let backend;
+let backups;
+let secret;
+let created;
+
+beforeEach(() => {
+  const verdict = {
+    state: 'needs-person',
+    reason: 'QuorumLost',
+    sentence: 'Quorum is lost.',
+    evidence: [],
+  };
+  backend = new FakeBackend([consulView(3, { verdict })]);
+  backend.repairPlan = plan;
+  backups = new FakeBackups();
+  created = jest.fn();
+  // jsdom does not scroll.
+  window.scrollTo = () => {};
+  server.use(...backend.handlers, ...backups.handlers);
+});
+
+function Secret() {
+  secret = useTemplateSecrets().secrets.statefulAppsConsent;
+  return null;
+}
+
+function show(name, extensions = LEGACY_FIELDS) {
+  const path = `../../../../../../templates/${name}-consul-cluster/template.yaml`;
+  const { spec } = parse(readFileSync(resolve(__dirname, path), 'utf8'));
+  const steps = spec.parameters.map(schema => ({
+    title: schema.title,
+    schema,
+  }));
+  renderWithBackend(
+    <SecretsContextProvider>
+      <Stepper
+        manifest={{ title: name, steps }}
+        extensions={extensions}
+        initialState={{ app }}
+        onCreate={created}
+      />
+      <Secret />
+    </SecretsContextProvider>,
+  );
+}
+
+const click = async text =>
+  user.click(await screen.findByText(text, { selector: 'button *' }));
+const accept = async () =>
+  user.click(await screen.findByLabelText('I accept this data loss'));
+
+async function type() {
+  await user.type(await screen.findByLabelText(/^Name of the/), 'consul ');
+  await user.type(screen.getByLabelText(/^Reason/), 'Lost');
+}
+
+async function openPlan(name = 'repair') {
+  show(name);
+  await screen.findByText(/^Open course/);
+  await click('Next');
+}
+
+async function replan(change) {
+  const why = `Plan ${backend.views[0].revision}.`;
+  backend.repairPlan = { ...plan, why, ...change };
+  const view = {
+    ...backend.views[0],
+    revision: `${backend.views[0].revision}1`,
+  };
+  backend.views[0] = view;
+  await act(async () =>
+    backend.send({ type: 'view', view, revision: view.revision }),
+  );
+  await screen.findByText(why, { exact: false });
+}
+
+it('keeps the consent in the secrets only, starts nothing, and forgets it on Back', async () => {
+  await openPlan();
+  await type();
+  await click('Review');
+  await screen.findAllByText(/^Complete your consent/);
+  expect(secret).toBe('');
+  await accept();
+  await click('Review');
+  await click('Create');
+  expect(created).toHaveBeenCalledWith({ app, approval: 'given' });
+  expect(JSON.parse(secret)).toEqual({
+    app,
+    approval: {
+      id: expect.stringMatching(/^[\w-]{36}$/),
+      request: { repair: 'quorum' },
+      planId: 'seen',
+      expiresAt,
+      name: 'consul',
+      acceptsLoss: true,
+      reason: 'Lost',
+    },
+  });
+  expect(backend.approvals).toEqual([]);
+  await click('Back');
+  await screen.findByLabelText(/^Reason/);
+  expect(secret).toBe('');
+});
+
+it('forgets the consent when the plan changes, also if it changes back or has no loss', async () => {
+  await openPlan();
+  await type();
+  await accept();
+  expect(secret).toContain('seen');
+  for (const change of [
+    { id: 'other' },
+    {},
+    { id: 'lossless', loss: undefined },
+  ]) {
+    await replan(change);
+    await waitFor(() => expect(secret).toBe(''));
+  }
+});
+
+it('has no consent during the wait, and keeps what was typed', async () => {
+  const wait = { ...plan, until: expiresAt, sentence: 'Fencing.' };
+  backend.repairPlan = {
+    ...plan,
+    id: 'waiting',
+    refusedBy: 'LostServersFenced',
+    loss: undefined,
+    wait,
+  };
+  await openPlan();
+  await type();
+  expect(secret).toBe('');
+  await replan({});
+  expect(secret).toBe('');
+  await accept();
+  expect(secret).toContain('seen');
+});
+
+it('lets a user who may not approve start a task that waits', async () => {
+  backend.repairs = { repairs: [], off: 'You may not.' };
+  await openPlan();
+  await screen.findByText(/You may not/);
+  expect(screen.queryByLabelText(/^Reason/)).toBeNull();
+  await click('Review');
+  expect(await screen.findByText(/^Not given/)).toBeInTheDocument();
+});
+
+it.each([
+  ['repair', 'RecreatedEmpty', 'Go to the restore'],
+  ['restore', 'QuorumLost', 'Go to the repair'],
+])(
+  'leads from the %s of an app with %s to the other recovery',
+  async (name, reason, link) => {
+    backend.views[0].verdict.reason = reason;
+    show(name);
+    expect(await screen.findByText(link)).toHaveAttribute(
+      'href',
+      '/stateful-apps/practice/course/consul',
+    );
+  },
+);
+
+it('preselects the backup from before the loss, and compares it above the consent', async () => {
+  backups.view.recovery = { backupId: 'old', message: 'An hour is lost.' };
+  backend.repairPlan = restorePlanView();
+  show('restore');
+  await screen.findByText('An hour is lost.');
+  await user.type(screen.getByLabelText(/^Key prefix/), ' /app/');
+  await click('Next');
+  await type();
+  await accept();
+  expect(document.body).toHaveTextContent(/app\/a,b.*I accept this data loss/);
+  expect(JSON.parse(secret).approval.request).toEqual({
+    repair: 'restore',
+    backup: 'old',
+    prefix: 'app/',
+  });
+});
+
+it('marks a backup from after the loss, and does not preselect it', async () => {
+  backups.view.items[0].afterLossAt = NOW;
+  show('restore');
+  await screen.findByText(/^The newest backup lacks/);
+  await click('Next');
+  await screen.findAllByText('Choose a backup.');
+  await user.click(screen.getByRole('button', { name: /^Backup/ }));
+  expect(
+    screen
+      .getAllByRole('option')
+      .map(it => /after the data was lost/.test(it.textContent)),
+  ).toEqual([true, false]);
+});
+
+it.each(['repair', 'restore'])(
+  'submits the %s form without the fields',
+  async name => {
+    show(name, []);
+    for (const button of ['Next', 'Review', 'Create']) await click(button);
+    expect(created).toHaveBeenCalledWith({ app, approval: 'later' });
+    expect(secret).toBeUndefined();
+  },
+);

@@ -1,0 +1,31 @@
+/** The text of the scaffolder fields that review a repair or a restore. */
+export const recoveryFormMessages = {
+  open: 'Open {{namespace}}/{{name}} on {{cluster}}',
+  needs: {
+    quorum: 'This app needs a quorum repair.',
+    restore: 'This app needs a restore from a backup.',
+  },
+  goTo: { quorum: 'Go to the repair', restore: 'Go to the restore' },
+  noRepair: 'Quorum is not lost, so there is no quorum repair to approve.',
+  running: 'An operation is already running, so there is no plan to approve.',
+  noRequest: 'Go back, and choose what to restore.',
+  approval: {
+    given: 'Nothing starts until you select Create on the last page.',
+    later:
+      'If you continue without your consent, the task waits for an approval on the app’s tab.',
+    incomplete:
+      'Complete your consent, or clear it to leave the approval to the app’s tab.',
+  },
+  backup: {
+    title: 'Backup',
+    help: 'Newest first.',
+    keys_one: '{{count}} key',
+    keys_other: '{{count}} keys',
+    rehearsalFailed: 'Failed its rehearsal',
+    choose: 'Choose a backup.',
+    none: 'This app has no backup that you can use.',
+    afterLoss:
+      'The newest backup lacks the lost data. Choose a backup from before the loss.',
+    failed: 'The backups could not be listed: {{message}}',
+  },
+} as const;
