@@ -124,6 +124,8 @@ test('a backup brings the data back after all three servers are lost', async ({
     await expectAccessible('[role=dialog]');
     await dialog.getByRole('button', { name: 'Restore the backup' }).click();
     await expect(repair).toContainText('Done.', RECOVERED);
+    await expect(repair).toContainText('any later changes were lost.');
+    await expect(repair).not.toContainText('The restore replaces');
   });
 
   await test.step('the data is back, and the restore can be undone', async () => {

@@ -24,7 +24,7 @@ test('repair: a lost quorum is recovered with its data', async ({ page }) => {
     ['consul-1', 'consul-2'].map(pod => cluster.losePod('course', pod)),
   );
   await expect(board.reason('QuorumLost')).toBeVisible();
-  await page.getByRole('button', { name: /^Repair: / }).click();
+  await page.getByRole('button', { name: /^Review the repair/ }).click();
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByRole('checkbox')).toBeVisible(RECOVERED);
   await consent(dialog, 'consul');

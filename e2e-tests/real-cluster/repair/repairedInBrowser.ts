@@ -43,7 +43,7 @@ function repairIn(run: Run, { namespace, app }: RepairBench): Promise<string> {
   const ref = { cluster: CLUSTER, namespace, name: app.statefulSet };
   return onAppPage(run, ref, async page => {
     page.setDefaultTimeout(LONGEST_MS);
-    await page.getByRole('button', { name: /^Repair: / }).click();
+    await page.getByRole('button', { name: /^Review the repair/ }).click();
     const dialog = page.getByRole('dialog');
     await consent(dialog, app.statefulSet);
     const begin = { name: 'Recover from quorum loss' };

@@ -10,12 +10,14 @@ import { sentenceAfter, visibleSentence } from './text';
 export interface HeadlineModel {
   word: string;
   tone: Tone;
+  /** The reason code, unless it only repeats the state. */
+  reason?: string;
   sentence: string;
   /** The failure tolerance, unless the status message already states it. */
   quorum?: string;
   /** The next step, if there is one. */
   next?: StepModel;
-  /** The first failing probe. Absent without the logs permission. */
+  /** The first failing probe. Absent without the logs permission, and during an operation. */
   probe?: { pod: string; output: string };
   evidence: ReturnType<typeof evidenceRows>;
 }
@@ -37,10 +39,22 @@ export function headlineModel(view: AppView, t: Translate): HeadlineModel {
     verdict.reason,
   );
   const sentence = sentenceAfter(look.word, verdict.sentence);
-  const probed = view.identities.find(it => it.probeOutput);
+  const probes = view.identities.flatMap(({ name, probeOutput }) =>
+    probeOutput ? { pod: name, output: visibleSentence(probeOutput) } : [],
+  );
+  // An operation restarts pods on purpose, so their failing probes are only evidence.
+  const isOperating = view.operation?.state === 'running';
+  const folded = (isOperating ? probes : []).map(({ pod, output }) => ({
+    object: `Pod/${pod}`,
+    field: t('diagnosis.probeEvidence'),
+    value: output,
+  }));
   const allowed = quorum && visibleSentence(quorum.sentence);
   return {
     ...look,
+    ...(verdict.reason.toLowerCase() !== verdict.state && {
+      reason: verdict.reason,
+    }),
     sentence,
     quorum:
       allowed &&
@@ -55,9 +69,7 @@ export function headlineModel(view: AppView, t: Translate): HeadlineModel {
         ? { ...verdict.next, command: undefined }
         : verdict.next,
     ),
-    ...(probed?.probeOutput && {
-      probe: { pod: probed.name, output: visibleSentence(probed.probeOutput) },
-    }),
-    evidence: evidenceRows(verdict.evidence, view.asOf),
+    probe: isOperating ? undefined : probes[0],
+    evidence: evidenceRows([...verdict.evidence, ...folded], view.asOf),
   };
 }

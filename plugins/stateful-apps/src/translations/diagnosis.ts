@@ -10,5 +10,6 @@ export const diagnosisMessages = {
   openRun: 'Open the operation',
   acceptLoss: 'Accept the loss',
   acceptLossHelp: 'This command clears the status. It restores nothing.',
+  probeEvidence: 'last probe output',
   probeOutput: 'Last probe output of {{pod}}:',
 } as const;

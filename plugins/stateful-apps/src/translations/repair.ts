@@ -88,11 +88,12 @@ export const repairMessages = {
     storageClassHelp: 'Default: the cluster’s default',
     review: 'Review plan',
   },
+  // `refused` labels the button for every plan. The other keys stay so that translations compile.
   button: {
     'save-and-rebuild':
       'Repair: back up {{server}}, delete all pods and restore…',
     'restart-in-place': 'Repair: recover from {{server}} with peers.json…',
-    refused: 'Repair: review the prechecks…',
+    refused: 'Review the repair…',
   },
   close: 'Close',
   loading: 'Creating the plan',
@@ -226,7 +227,7 @@ export const repairMessages = {
     cancelled: 'The operation stops before its next step.',
     cancelFailed: 'The operation could not be cancelled: {{message}}',
     close: 'Close (keeps running)',
-    caveats: 'Noted in the plan or during the run:',
+    caveats: 'Keep in mind:',
     noReturnAt:
       'Point of no return: you cannot cancel once step {{step}} starts.',
     allSteps: 'Show all steps',

@@ -237,7 +237,6 @@ function AppBoardBody(
             : headline
         }
         since={props.isOutdated ? undefined : view.verdict.since}
-        reason={view.verdict.reason}
         aside={<SummaryStrip view={view} tabs={tabs} />}
       >
         <StatusActions

@@ -114,15 +114,13 @@ const useHeadlineStyles = makeStyles(
 /** An app's status message, with expandable evidence. */
 export function Headline(props: {
   headline: HeadlineModel;
-  /** The reason code of the status. It is hidden if it only repeats the state. */
-  reason: string;
   since?: string;
   /** Actions for this status. */
   children?: ReactNode;
   /** Shown beside the status message, outside its live region. */
   aside?: ReactNode;
 }) {
-  const { word, tone, sentence, quorum, next, probe, evidence } =
+  const { word, tone, reason, sentence, quorum, next, probe, evidence } =
     props.headline;
   const classes = useHeadlineStyles();
   const tones = useToneStyles();
@@ -142,9 +140,7 @@ export function Headline(props: {
               <span className={classNames(classes.word, tones[tone])}>
                 {word}
               </span>{' '}
-              {props.reason !== 'Healthy' && (
-                <ReasonLink reason={props.reason} />
-              )}
+              {reason && <ReasonLink reason={reason} />}
               {props.since && <HeldFor since={props.since} />}
             </div>
             <p className={classes.sentence}>

@@ -65,7 +65,7 @@ describe('a restore', () => {
       expect(offer.closest('button')).toHaveAccessibleDescription(
         'One hour of writes is lost.',
       );
-      expect(screen.queryByText(/^Repair: /)).toBeNull();
+      expect(screen.queryByText(/^Review the repair/)).toBeNull();
       await user.click(offer);
       await expectPlan('?repair=restore&backup=old');
       await screen.findByText(/1 added, 1 changed, 1 removed/);
@@ -77,7 +77,7 @@ describe('a restore', () => {
   it('leaves the repair button if no backup predates the loss', async () => {
     loseAll('AllLost');
     show();
-    expect(await screen.findByText(/^Repair: /)).toBeVisible();
+    expect(await screen.findByText(/^Review the repair/)).toBeVisible();
   });
 
   it('of selected keys shows and approves only those keys', async () => {

@@ -383,3 +383,28 @@ it('shows the probe output that the backend sent', () => {
     output: 'Sealed',
   });
 });
+
+it('folds the probe output under the evidence during an operation', () => {
+  const view = consulQuorumLost();
+  view.identities[1].probeOutput = 'Refused';
+  view.operation = { state: 'running' };
+  const { probe, evidence } = headlineModel(view, t);
+  expect(probe).toBeUndefined();
+  expect(evidence.at(-1)).toMatchObject({
+    object: 'Pod/consul-1',
+    value: 'Refused',
+  });
+});
+
+it.each([
+  ['healthy', 'Healthy', undefined],
+  ['healing', 'Healing', undefined],
+  ['healing', 'Electing', 'Electing'],
+])(
+  'shows the reason of %s (%s) only if it says more',
+  (state, reason, shown) => {
+    const view = consulView(3);
+    Object.assign(view.verdict, { state, reason });
+    expect(headlineModel(view, t).reason).toBe(shown);
+  },
+);

@@ -83,6 +83,7 @@ export function OpenRepair(props: {
           key={open.id}
           app={view.ref}
           id={open.id}
+          isCounted={view.operation?.id === open.id}
           onClose={() => show(undefined)}
         />
       </Suspense>

@@ -52,7 +52,9 @@ describe('the plan of a repair', () => {
     });
     server.use(...backend.handlers);
     renderWithBackend(<EntityStateful />, { entity: consulEntity });
-    await user.click(await screen.findByRole('button', { name: /^Repair: / }));
+    await user.click(
+      await screen.findByRole('button', { name: /^Review the repair/ }),
+    );
     const dialog = await screen.findByRole('dialog', {
       name: 'Recover from quorum loss',
     });
@@ -65,13 +67,11 @@ describe('the plan of a repair', () => {
   const type = (name: RegExp, text: string) =>
     user.type(screen.getByLabelText(name), text);
 
-  it('is opened by a button that names the repair', async () => {
+  it('is opened by a button that only offers a review', async () => {
     const { dialog } = await open();
     expect(
-      screen.getByRole('button', { name: /^Repair: /, hidden: true }),
-    ).toHaveTextContent(
-      'Repair: back up consul-0, delete all pods and restore…',
-    );
+      screen.getByRole('button', { name: /^Review the repair/, hidden: true }),
+    ).toHaveTextContent('Review the repair…');
     expect(dialog).toHaveTextContent(
       /All prechecks passed.Do not delete or restart consul-0.*The data of consul-0 is kept.*Reason.*Steps.*Prechecks/,
     );

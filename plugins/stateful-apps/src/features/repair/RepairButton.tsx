@@ -7,9 +7,7 @@ import {
 import { REPAIRABLE_REASONS } from '@stateful-apps/backstage-plugin-common/internal';
 import { Button } from '../../components/Button';
 import { useText } from '../../hooks/useText';
-import { visibleText } from '../../model/text';
 import { useOpenRepair } from './useOpenRepair';
-import { useRepairPlan } from './usePlan';
 import { runningRepair } from './useRepairs';
 
 const QUORUM: RepairRequest = { repair: 'quorum' };
@@ -25,20 +23,19 @@ const useStyles = makeStyles(
 );
 
 /**
- * Names the quorum repair and opens its plan. Hidden while a repair is running.
+ * Opens the plan of the quorum repair. Hidden while a repair is running.
  */
 export function RepairButton(props: { view: AppView; repairs?: RepairsView }) {
   const { view, repairs } = props;
   if (view.kind !== 'consul' || runningRepair(repairs)) return null;
   if (!REPAIRABLE_REASONS.includes(view.verdict.reason)) return null;
-  return <NamedButton view={view} />;
+  return <ReviewButton view={view} />;
 }
 
-function NamedButton({ view }: { view: AppView }) {
+function ReviewButton({ view }: { view: AppView }) {
   const classes = useStyles();
   const t = useText();
   const { show } = useOpenRepair(view.ref);
-  const { value: plan } = useRepairPlan(view, QUORUM);
   return (
     <Button
       variant="contained"
@@ -46,9 +43,7 @@ function NamedButton({ view }: { view: AppView }) {
       className={classes.root}
       onClick={() => show({ request: QUORUM })}
     >
-      {t(`repair.button.${(plan?.wait ?? plan)?.strategy ?? 'refused'}`, {
-        server: visibleText(plan?.survivors[0]?.name ?? ''),
-      })}
+      {t('repair.button.refused')}
     </Button>
   );
 }

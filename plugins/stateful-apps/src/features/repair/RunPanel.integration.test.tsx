@@ -81,7 +81,7 @@ describe('a repair that was approved', () => {
       'aria-valuetext',
       `1 of ${plan.steps.length} steps done`,
     );
-    expect(panel.querySelectorAll('ol > li')).toHaveLength(1);
+    expect(panel.querySelectorAll('ol > li')).toHaveLength(0);
     expect(panel).toHaveTextContent('Point of no return');
     await user.click(within(panel).getByText('Show all steps'));
     const steps = [...panel.querySelectorAll('ol > li')];
@@ -95,6 +95,26 @@ describe('a repair that was approved', () => {
       within(panel).getAllByRole('img', { name: 'not started' }),
     ).toHaveLength(steps.length - 2);
   });
+
+  it.each([true, false])(
+    'has one counter and names its step once, if it sets the status: %s',
+    async setsStatus => {
+      const view = consulView(3);
+      if (setsStatus) {
+        view.operation = { id: 'run-1', state: 'running' };
+        view.verdict.sentence = 'Repairing the quorum, step 3 of 11.';
+      }
+      show(running(), '/?repair=run-1', view);
+      const toggle = await screen.findByText('Show all steps');
+      const counts = () =>
+        [/step \d+ of \d+|steps done/i, plan.steps[1].sentence].map(
+          it => document.body.textContent.split(it).length - 1,
+        );
+      expect(counts()).toEqual([1, 1]);
+      await user.click(toggle);
+      expect(counts()).toEqual([1, 1]);
+    },
+  );
 
   it('offers no second operation', async () => {
     const view = consulQuorumLost();

@@ -94,6 +94,8 @@ const useRunPanelStyles = makeStyles(
 export function RunPanel(props: {
   app: AppRef;
   id: string;
+  /** Whether the app's status already counts the steps. */
+  isCounted?: boolean;
   onClose: () => void;
 }) {
   const classes = useRunPanelStyles();
@@ -141,7 +143,7 @@ export function RunPanel(props: {
           {t(run ? 'repair.run.stale' : 'repair.run.failed', { message })}
         </Alert>
       )}
-      {run && <RunProgress run={run} />}
+      {run && <RunProgress run={run} isCounted={props.isCounted} />}
     </section>
   );
 }

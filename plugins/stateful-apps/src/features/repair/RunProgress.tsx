@@ -22,7 +22,7 @@ import { Elapsed } from './Elapsed';
 import { runModel } from './model/run';
 import { NextButtons } from './OfferButtons';
 import { SavedFiles } from './SavedFiles';
-import { StepProgress } from './StepProgress';
+import { StepNotes, StepProgress } from './StepProgress';
 
 const useRunReportStyles = makeStyles(
   theme => ({
@@ -114,7 +114,12 @@ const useRunProgressStyles = makeStyles(
  * A repair's progress by step. Once it has finished, also its result and
  * report. A success shows only its result and caveats at first.
  */
-export function RunProgress({ run }: { run: RepairRun }) {
+export function RunProgress(props: {
+  run: RepairRun;
+  /** Whether the app's status already counts the steps. */
+  isCounted?: boolean;
+}) {
+  const { run, isCounted } = props;
   const classes = useRunProgressStyles();
   const tones = useToneStyles();
   const t = useText();
@@ -128,10 +133,20 @@ export function RunProgress({ run }: { run: RepairRun }) {
   const caveats = caveatsOfRun(run);
   const isFolded = tone === 'good';
   const [showsAll, setShowsAll] = useState(false);
-  // The board below follows the run, so only the steps that matter now take room.
+  // The board below follows the run, so only steps with a problem take room.
   const shown = steps.filter(
-    it => showsAll || !isRunning || !['plain', 'good'].includes(it.tone),
+    it => showsAll || !isRunning || ['warn', 'bad'].includes(it.tone),
   );
+  // The current step is in the heading or in the list, never in both.
+  const heading = showsAll ? undefined : current;
+  const sentence =
+    heading && !isCounted
+      ? t('repair.run.step', {
+          step: heading.number,
+          steps: String(steps.length),
+          sentence: heading.sentence,
+        })
+      : heading?.sentence;
   const noReturn = steps.find(it => it.isPointOfNoReturn && !it.startedAt);
   // The elapsed time is outside the live region, so that it is not announced every second.
   const summary = (
@@ -152,9 +167,11 @@ export function RunProgress({ run }: { run: RepairRun }) {
           aria-valuetext={progress}
           className={`${classes.bar} ${tones[tone]}`}
         />
-        <span className={classes.quiet} aria-hidden>
-          {progress}
-        </span>
+        {!isCounted && !heading && (
+          <span className={classes.quiet} aria-hidden>
+            {progress}
+          </span>
+        )}
       </div>
     </>
   );
@@ -192,8 +209,9 @@ export function RunProgress({ run }: { run: RepairRun }) {
         <div>
           <span role="status">
             <span className={`${classes.word} ${tones[tone]}`}>{word}.</span>{' '}
-            {isRunning ? current : <GuideLinks text={why ?? ''} />}
+            {isRunning ? sentence : <GuideLinks text={why ?? ''} />}
           </span>
+          {heading && <StepNotes step={heading} waits={why} />}
           {caveats.length > 0 && (
             <>
               <div className={classes.quiet}>{t('repair.run.caveats')}</div>

@@ -67,26 +67,43 @@ const useStyles = makeStyles(
   { name: 'StatefulAppsStepProgress' },
 );
 
-/** One step of the vertical stepper. The notes of the current step and of a failed step are open. */
-export function StepProgress(props: {
+interface StepProps {
   step: StepRunModel;
   /** What the repair waits for, if it is at this step. */
   waits?: string;
-}) {
-  const { step, waits } = props;
+}
+
+/** What a step has noted, and what it waits for. */
+export function StepNotes({ step, waits }: StepProps) {
+  const classes = useStyles();
+  const t = useText();
+  return (
+    <>
+      {step.notes.length > 0 && (
+        <ul className={classes.notes}>
+          {step.notes.map(({ key, time, text }) => (
+            <li key={key}>
+              {time} <InlineCode text={text} />
+            </li>
+          ))}
+        </ul>
+      )}
+      {step.isRunning && waits && (
+        <div>
+          <InlineCode text={t('repair.run.waits', { why: waits })} />
+        </div>
+      )}
+    </>
+  );
+}
+
+/** One step of the vertical stepper. The notes of the current step and of a failed step are open. */
+export function StepProgress(props: StepProps) {
+  const { step } = props;
   const { number, sentence, tone, word, startedAt, endedAt, notes } = step;
   const classes = useStyles();
   const tones = useToneStyles();
   const t = useText();
-  const list = (
-    <ul className={classes.notes}>
-      {notes.map(({ key, time, text }) => (
-        <li key={key}>
-          {time} <InlineCode text={text} />
-        </li>
-      ))}
-    </ul>
-  );
   const isWaiting = tone === 'plain';
   const areNotesOpen = step.isRunning || tone === 'bad';
   return (
@@ -130,18 +147,13 @@ export function StepProgress(props: {
             )}
           </span>
         )}
-        {notes.length > 0 && areNotesOpen && list}
-        {step.isRunning && waits && (
-          <div>
-            <InlineCode text={t('repair.run.waits', { why: waits })} />
-          </div>
-        )}
+        {areNotesOpen && <StepNotes {...props} />}
         {notes.length > 0 && !areNotesOpen && (
           <Collapsible
             show={t('repair.run.showNotes', { step: number })}
             hide={t('repair.run.hideNotes', { step: number })}
           >
-            {list}
+            <StepNotes {...props} />
           </Collapsible>
         )}
       </div>

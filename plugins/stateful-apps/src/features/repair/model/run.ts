@@ -43,7 +43,7 @@ export interface RunModel {
   why?: string;
   approved: string;
   /** The current step. Omitted once the repair has finished. */
-  current?: string;
+  current?: StepRunModel;
   steps: StepRunModel[];
 }
 
@@ -89,13 +89,7 @@ export function runModel(run: RepairRun, t: Translate): RunModel {
       time: formatTime(run.approvedAt),
       reason: visibleText(run.reason),
     }),
-    ...(current && {
-      current: t('repair.run.step', {
-        step: current.number,
-        steps: String(steps.length),
-        sentence: current.sentence,
-      }),
-    }),
+    current,
     steps,
   };
 }
