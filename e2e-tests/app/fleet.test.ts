@@ -52,7 +52,7 @@ test('columns sort the fleet, and the risk filters narrow it', async ({
 }) => {
   await open('/stateful-apps');
   const table = page.getByRole('table', { name: 'Stateful apps' });
-  const names = table.getByRole('rowheader');
+  const names = table.getByRole('rowheader').getByRole('link');
   const byName = table.getByRole('button', { name: 'App', exact: true });
   await byName.press('Enter');
   await expect(names).toHaveText(['consul', 'consul-persistent', 'web']);
@@ -103,7 +103,9 @@ test('finds and exports an app by its pod, PVC or PersistentVolume', async ({
     .innerText();
   for (const name of ['web-1', 'www-web-1', volume.replace('PV ', '')]) {
     await open(`/stateful-apps?search=${name}`);
-    await expect(page.getByRole('rowheader')).toHaveText(['web']);
+    await expect(page.getByRole('rowheader').getByRole('link')).toHaveText([
+      'web',
+    ]);
   }
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Export CSV' }).click();
@@ -128,7 +130,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
         .getByRole('search', { name: 'Filters' })
         .or(page.getByRole('group', { name: 'Apps by status' }))
         .locator('button, input');
-      await expect(table.getByRole('rowheader').first()).toHaveAccessibleName(
+      await expect(table.getByRole('rowheader').first()).toHaveText(
         /practice \/ course/,
       );
       for (const width of [1920, 1280, 390]) {

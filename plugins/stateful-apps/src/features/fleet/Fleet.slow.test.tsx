@@ -28,12 +28,12 @@ describe('Fleet', () => {
   function names() {
     return screen
       .getAllByRole('rowheader')
-      .map(({ textContent }) => textContent);
+      .map(it => it.querySelector('a').textContent);
   }
 
   function row(name: string) {
     return screen
-      .getByRole('rowheader', { name })
+      .getByRole('rowheader', { name: it => it.startsWith(`${name} `) })
       .closest<HTMLTableRowElement>('tr')!;
   }
 

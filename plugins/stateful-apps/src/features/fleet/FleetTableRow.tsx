@@ -19,15 +19,11 @@ import { FleetRow } from './model';
 
 const useStyles = makeStyles(
   theme => ({
-    name: {
-      fontWeight: 600,
-      '&::after': {
-        content: 'attr(data-location)',
-        display: 'block',
-        fontSize: '0.8125rem',
-        fontWeight: 400,
-        color: toneColor('quiet', theme),
-      },
+    name: { fontWeight: 600 },
+    location: {
+      fontSize: '0.8125rem',
+      fontWeight: 400,
+      color: toneColor('quiet', theme),
     },
     entity: { fontSize: '0.8125rem', fontWeight: 400 },
     state: { display: 'flex', alignItems: 'center', gap: 4, fontWeight: 600 },
@@ -76,11 +72,7 @@ export function FleetTableRow(props: {
   );
   return (
     <tr style={props.isOutdated ? OUTDATED : undefined}>
-      <th
-        scope="row"
-        className={classes.name}
-        data-location={`${row.cluster} / ${row.namespace}`}
-      >
+      <th scope="row" className={classes.name}>
         <Link
           to={
             entityRef
@@ -98,6 +90,9 @@ export function FleetTableRow(props: {
             <EntityRefLink entityRef={ref} hideIcon />
           </div>
         ))}
+        <div className={classes.location}>
+          {row.cluster} / {row.namespace}
+        </div>
       </th>
 
       <td>
