@@ -80,12 +80,11 @@ test('two web servers: each serves a page of its own @main', async ({
   for (const ordinal of [0, 1]) {
     await expect(board.cell('Page', ordinal)).toContainText('HTTP 200');
     await expect(board.cell('Volumes', ordinal)).toContainText(
-      'Data not checked (outlives the pod)',
+      `www-web-${ordinal} (outlives the pod)`,
     );
-    await expect(board.cell('Page', ordinal)).toContainText(
-      'differs from the other replicas',
-    );
+    await expect(board.cell('Page', ordinal)).not.toContainText(/differs|same/);
   }
+  await expect(board.root.getByText('Data not checked')).toHaveCount(1);
   const hashOf = async (ordinal: number) =>
     (
       await board.inDetails(`web-${ordinal}`, drawer => drawer.innerText())

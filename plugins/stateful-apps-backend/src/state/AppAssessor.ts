@@ -7,6 +7,7 @@ import {
   overviewOf,
   PodFacts,
   StatefulSetFacts,
+  withGracePeriod,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { HistoryRecorder } from '../history/HistoryRecorder';
 import { Lineages } from '../history/Lineages';
@@ -158,7 +159,9 @@ export class AppAssessor {
         ...view,
         ...(inputs.probingOff && { probingOff: inputs.probingOff }),
         ...overviewOf(observed, context),
-        ...(inputs.backups?.status && { backup: inputs.backups.status }),
+        ...(inputs.backups?.status && {
+          backup: withGracePeriod(inputs.backups.status, observed, view),
+        }),
       },
     };
   }

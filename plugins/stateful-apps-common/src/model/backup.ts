@@ -128,6 +128,8 @@ export interface BackupStatus {
   state: 'ok' | 'failed' | 'overdue' | 'none';
   /** When the newest verified backup was taken. */
   lastAt?: string;
+  /** For `none` in an app's view or summary: the end of the first hour of an app with PVCs. Until then, the UI does not warn. */
+  graceEndsAt?: string;
   /** Set while an earlier backup holds data that the cluster lacks. */
   missingData?: {
     /**

@@ -180,6 +180,7 @@ export const boardMessages = {
     titled: '“{{title}}”',
     hash: 'sha256 {{hash}}, {{bytes}}',
     same: 'same page as {{names}}',
+    // Not shown. The key stays so that translations compile.
     different: 'differs from the other replicas',
   },
   seenAlive: {

@@ -71,6 +71,18 @@ describe('stripModel', () => {
       text,
     ]);
 
+  it.each([
+    ['2100-01-01T00:00:00Z', 'plain'],
+    [NOW, 'warn'],
+    [undefined, 'warn'],
+  ])(
+    'shows no backup with a grace period until %s as %s',
+    (graceEndsAt, tone) => {
+      const view = { ...consulView(3), backup: { state: 'none', graceEndsAt } };
+      expect(strip(view)[1]).toEqual([tone, 'none yet']);
+    },
+  );
+
   it('marks each risk', () => {
     const view = consulQuorumLost();
     view.backup = { state: 'failed', lastAt: NOW };

@@ -3,6 +3,7 @@ import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
 import { storageAppearance, Tone } from '../../model/appearance';
 import { formatAge } from '../../model/format';
 import { Translate } from '../../translations/Translate';
+import { statusTone } from '../backups/model';
 import { SubTab } from './subTabs';
 
 /** One entry of the summary strip. */
@@ -149,27 +150,23 @@ function backup(
   t: Translate,
 ): Value {
   if (!status) return { text: t('app.strip.backupDisabled'), tone: 'warn' };
-  const { text, tone } = lastBackup(status, now, t);
+  const text = lastBackup(status, now, t);
+  const tone = statusTone(status, now);
   const reason = status.missingData?.reason;
-  if (!reason) return { text, tone };
   return {
-    text: t(`backups.status.${reason}`, { status: text }),
-    tone: tone === 'bad' ? tone : 'warn',
+    text: reason ? t(`backups.status.${reason}`, { status: text }) : text,
+    tone: tone === 'quiet' ? 'plain' : tone,
   };
 }
 
-function lastBackup(status: BackupStatus, now: number, t: Translate): Value {
+function lastBackup(status: BackupStatus, now: number, t: Translate): string {
   const last = status.lastAt
     ? t('age.ago', { age: formatAge(now - Date.parse(status.lastAt), t) })
     : t('app.strip.backupNone');
-  switch (status.state) {
-    case 'failed':
-      return { text: t('app.strip.backupFailed', { last }), tone: 'bad' };
-    case 'overdue':
-      return { text: t('app.strip.backupOverdue', { last }), tone: 'warn' };
-    default:
-      return { text: last, tone: status.lastAt ? 'plain' : 'warn' };
-  }
+  if (status.state === 'failed') return t('app.strip.backupFailed', { last });
+  return status.state === 'overdue'
+    ? t('app.strip.backupOverdue', { last })
+    : last;
 }
 
 function recommendations({ advice, notLive }: AppView, t: Translate): Value {

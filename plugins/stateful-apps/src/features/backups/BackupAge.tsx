@@ -29,7 +29,7 @@ export function BackupAge({ status }: { status: BackupStatus }) {
   const t = useText();
   const ahead = useContext(ServerClock);
   const text = useNow(now => statusText(status, now + ahead, t));
-  const tone = statusTone(status);
+  const tone = useNow(now => statusTone(status, now + ahead));
   return (
     <span className={classNames(classes.root, tones[tone])}>
       <ToneIcon tone={tone} className={classes.icon} />

@@ -1,7 +1,9 @@
+import { makeStyles } from '@material-ui/core/styles';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { lazy, Suspense, useCallback, useMemo } from 'react';
 import { useSearchParams } from 'react-router-dom';
 import useMeasure from 'react-use/esm/useMeasure';
+import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { ColumnBoard } from './ColumnBoard';
 import { Inspected, Inspection } from './InspectButtons';
@@ -22,6 +24,19 @@ const Inspector = lazy(() =>
   })),
 );
 
+const useStyles = makeStyles(
+  theme => ({
+    note: {
+      margin: 0,
+      padding: theme.spacing(0.75, 2),
+      borderTop: `1px solid ${theme.palette.divider}`,
+      fontSize: '0.8125rem',
+      color: toneColor('quiet', theme),
+    },
+  }),
+  { name: 'StatefulAppsBoard' },
+);
+
 /**
  * The board of one app, with replicas as columns or as rows depending on how
  * many fit.
@@ -36,6 +51,7 @@ export function Board(props: {
   onLogs: (pod: string) => void;
 }) {
   const { app, board, onLogs } = props;
+  const classes = useStyles();
   const t = useText();
   const overview = useMemo(() => overviewModel(board, t), [board, t]);
   const [parameters, setParameters] = useSearchParams();
@@ -82,6 +98,9 @@ export function Board(props: {
         hasLogs={props.hasLogs}
         onInspect={onInspect}
       />
+      {board.identities.every(it => !it.data) && (
+        <p className={classes.note}>{t('overview.notQueried')}</p>
+      )}
       {identity && (
         <Suspense fallback={null}>
           <Inspector

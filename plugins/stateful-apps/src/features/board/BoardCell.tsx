@@ -1,5 +1,6 @@
 import { alpha, makeStyles } from '@material-ui/core/styles';
 import classNames from 'classnames';
+import { FactLine } from '../../components/FactLine';
 import { toneColor } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { InlineFacts } from './InlineFacts';
@@ -32,7 +33,12 @@ const useStyles = makeStyles(
     drawing: { flex: 'none', width: 28, stroke: 'currentColor' },
     grooves: { stroke: theme.palette.background.paper },
     text: { minWidth: 0 },
-    label: { display: 'inline-block', marginRight: 6, fontSize: '0.875rem' },
+    label: {
+      display: 'inline-block',
+      marginRight: 6,
+      fontSize: '0.875rem',
+      fontWeight: 700,
+    },
   }),
   { name: 'StatefulAppsDisk' },
 );
@@ -44,6 +50,7 @@ const groove = (y: number): string => `M1 ${y}a13 5 0 0 0 26 0`;
 /**
  * One aspect of a replica. Its volumes are drawn as a disk: filled if it has
  * data, and with a solid frame if it outlives the pod. The text says the same.
+ * If the app's data is not queried, the PVC's name heads the disk.
  */
 export function BoardCell(props: {
   identity: IdentityModel;
@@ -53,8 +60,13 @@ export function BoardCell(props: {
   const { cells, data, isDurable } = props.identity;
   const classes = useStyles();
   const t = useText();
-  const facts = <InlineFacts facts={cells[props.aspect]} asOf={props.asOf} />;
-  if (props.aspect !== 'volumes') return facts;
+  const { aspect, asOf } = props;
+  const facts = cells[aspect] ?? [];
+  if (aspect !== 'volumes') return <InlineFacts facts={facts} asOf={asOf} />;
+  // Of several PVCs, each stays beside its own size and usage.
+  const claims = facts.filter(it => it.key.endsWith('/claim'));
+  const heading = !data && claims.length === 1 ? claims[0] : undefined;
+  const outlives = t('overview.outlivesPod');
   const hasData = data === 'present' || data === 'only-copy';
   return (
     <div
@@ -71,20 +83,21 @@ export function BoardCell(props: {
         aria-hidden
       >
         <path d={CYLINDER} fill={hasData ? 'currentColor' : 'none'} />
-        {hasData ? (
-          <path
-            d={[6, 13, 20].map(groove).join('')}
-            className={classes.grooves}
-          />
-        ) : (
-          <path d={groove(6)} />
-        )}
+        <path
+          d={(hasData || !data ? [6, 13, 20] : [6]).map(groove).join('')}
+          className={classNames({ [classes.grooves]: hasData })}
+        />
         {data === 'unknown' && <path d={QUESTION_MARK} />}
       </svg>
       <div className={classes.text}>
-        <b className={classes.label}>{t(`overview.data.${data}`)}</b>{' '}
-        {isDurable && `(${t('overview.outlivesPod')})`}
-        {facts}
+        {data && <b className={classes.label}>{t(`overview.data.${data}`)}</b>}
+        {heading && (
+          <div className={classes.label}>
+            <FactLine fact={heading} asOf={asOf} />
+          </div>
+        )}{' '}
+        {isDurable && (data || heading ? `(${outlives})` : outlives)}
+        <InlineFacts facts={facts.filter(it => it !== heading)} asOf={asOf} />
       </div>
     </div>
   );

@@ -13,6 +13,8 @@ export const overviewMessages = {
     'started-empty': 'Started empty',
     unknown: 'Data not checked',
   },
+  notQueried:
+    'Data not checked: the contents of these volumes are not queried.',
   replaced: 'replaced',
   queryFailed: 'query failed',
 } as const;

@@ -111,7 +111,7 @@ describe('EntityStateful', () => {
     expect(
       screen.getByText('Permission denied: cannot list persistentvolumes'),
     ).toBeInTheDocument();
-    expect(row('Page')).toHaveTextContent('differs from the other replicas');
+    expect(row('Page')).toHaveTextContent('HTTP 200');
     await openTab('Volumes');
     expect(
       screen.getByRole('table', { name: 'Leftover PVCs' }),

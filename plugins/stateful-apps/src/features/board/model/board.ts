@@ -4,6 +4,7 @@ import {
   IdentityView,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  isDataQueried,
   isWorse,
   outlivesItsPod,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -50,7 +51,8 @@ export interface IdentityModel {
   /** Empty if there is no pod. */
   containers: string[];
   hasPod: boolean;
-  data: NonNullable<IdentityView['data']> | 'unknown';
+  /** Absent if the app's data is not queried. */
+  data?: NonNullable<IdentityView['data']> | 'unknown';
   /** Whether its data is known to outlive the pod. */
   isDurable: boolean;
   cells: Partial<Record<BoardAspect, Fact[]>>;
@@ -68,6 +70,7 @@ export function boardModel(view: AppView, t: Translate): BoardModel {
   const names = new Map(
     view.identities.map(({ ordinal, name }) => [ordinal, name] as const),
   );
+  const isQueried = isDataQueried(view);
   const responders = serversThatAnswered(view);
   const factsOf: Record<BoardAspect, (identity: IdentityView) => Fact[]> = {
     role: identity => roleFacts(identity, t),
@@ -87,6 +90,7 @@ export function boardModel(view: AppView, t: Translate): BoardModel {
     })),
     identities: view.identities.map(identity => ({
       ...identityHead(identity, t, view.verdict.checked),
+      ...(isQueried && { data: identity.data ?? 'unknown' }),
       cells: Object.fromEntries(
         aspects.map(aspect => [aspect, factsOf[aspect](identity)]),
       ),
@@ -119,7 +123,6 @@ function identityHead(
     absent,
     containers: pod?.containers ?? [],
     hasPod: pod !== undefined,
-    data: data ?? 'unknown',
     isDurable: outlivesItsPod(identity),
   };
 }

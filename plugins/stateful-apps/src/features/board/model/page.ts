@@ -54,9 +54,7 @@ export function pageFacts(
       ),
     );
   }
-  if (page.sibling === 'different') {
-    facts.push(createFact('sibling', t('board.page.different'), source));
-  } else if (page.sibling === 'same') {
+  if (page.sibling === 'same') {
     const names = (page.sameAs ?? []).map(
       ordinal => siblings.get(ordinal) ?? String(ordinal),
     );
