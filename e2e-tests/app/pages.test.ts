@@ -1,5 +1,6 @@
-import { Locator, Page } from '@playwright/test';
+import { Locator } from '@playwright/test';
 import { signIn } from '../real-cluster/backend/signIn';
+import { switchTo } from './support/switchTo';
 import { expect, test } from './support/test';
 
 interface Visit {
@@ -38,19 +39,6 @@ const VISITS: Visit[] = [
 ];
 
 const COLOR_SCHEMES = ['light', 'dark'] as const;
-
-/**
- * The app follows the system theme without a reload. Colours in transition
- * belong to neither theme.
- */
-async function switchTo(page: Page, colorScheme: 'light' | 'dark') {
-  await page.emulateMedia({ colorScheme });
-  const body = page.locator('body');
-  await expect(body).toHaveAttribute('data-theme-mode', colorScheme);
-  await page.waitForFunction(() =>
-    document.getAnimations().every(each => !(each instanceof CSSTransition)),
-  );
-}
 
 test.describe('axe finds nothing', () => {
   test.beforeAll('the catalog can be searched', async ({ baseURL }) => {

@@ -7,6 +7,7 @@ import { AppListView } from '@stateful-apps/backstage-plugin-common';
 import { useState } from 'react';
 import { useSearchParams } from 'react-router-dom';
 import { BoardSkeleton } from '../../components/BoardSkeleton';
+import { FreshStyles } from '../../components/FreshStyles';
 import { ListProblems } from '../../components/ListProblems';
 import { LoadError } from '../../components/LoadError';
 import { useEntityLink } from '../../components/useEntityLink';
@@ -50,6 +51,14 @@ function KubernetesTabLink(props: { entity: Entity }) {
 
 /** The tab of an entity: the board of each of its apps. */
 export function EntityStateful() {
+  return (
+    <FreshStyles>
+      <EntityTab />
+    </FreshStyles>
+  );
+}
+
+function EntityTab() {
   const { entity } = useEntity();
   const linked = useSearchParams()[0].get('app');
   if (linked && !isStatefulAppsAvailable(entity))

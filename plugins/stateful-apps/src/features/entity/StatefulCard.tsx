@@ -5,6 +5,7 @@ import Typography from '@material-ui/core/Typography';
 import Skeleton from '@material-ui/lab/Skeleton';
 import { AppSummary, parseAppId } from '@stateful-apps/backstage-plugin-common';
 import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
+import { FreshStyles } from '../../components/FreshStyles';
 import { ListProblems } from '../../components/ListProblems';
 import { LiveAge } from '../../components/LiveAge';
 import { useEntityLink } from '../../components/useEntityLink';
@@ -46,6 +47,14 @@ export function StatefulCard(props: {
   /** Shows no card if the entity is known to have no StatefulSet, even if it names one. */
   hideIfEmpty?: boolean;
 }) {
+  return (
+    <FreshStyles>
+      <AppsCard {...props} />
+    </FreshStyles>
+  );
+}
+
+function AppsCard(props: { hideIfEmpty?: boolean }) {
   const { entity } = useEntity();
   const t = useText();
   const entityLink = useEntityLink();
