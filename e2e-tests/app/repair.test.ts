@@ -45,7 +45,7 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
       'QuorumLost',
     );
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: /^Repair: / }).click();
+    await page.getByRole('button', { name: /^Review the repair/ }).click();
     await expect(dialog.getByRole('alert')).toContainText(
       'You can approve in',
       NOTICED,
@@ -62,17 +62,21 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
     const form = new TemplateForm(page);
     await form.pick(/^App/, /^course\/consul on practice: Action required/);
     await expectAccessible();
+    await form.next();
+    await expect(
+      page.getByText(/the task waits for an approval/),
+    ).toBeVisible();
     await form.next('Review');
     await form.start();
     await expect(form.logLine(/Waiting for a precheck/)).toBeVisible();
     task = page.url();
-    const plan = page.getByRole('link', { name: /repair=quorum/ });
-    await expect(plan).toBeVisible(READY);
+    const plan = page.getByRole('link', { name: /repair=quorum/ }).first();
+    await expect(plan).toBeVisible();
     await page.goto((await plan.getAttribute('href'))!);
   });
 
   await test.step('the plan runs once it is approved', async () => {
-    await expect(dialog.getByRole('checkbox')).toBeVisible(NOTICED);
+    await expect(dialog.getByRole('checkbox')).toBeVisible(READY);
     const begin = dialog.getByRole('button', {
       name: 'Recover from quorum loss',
     });
@@ -104,7 +108,10 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
   await test.step('a later visitor finds the repair and sees it succeed', async () => {
     await page.goto(TAB);
     await page.getByRole('link', { name: 'View progress' }).click();
-    await expect(repair).toContainText(/Step \d+ of \d+/);
+    await expect(repair).toContainText('Running.');
+    await expect(
+      board.root.getByText(/step \d+ of \d+|steps done/i),
+    ).toHaveCount(1);
     // The owners have been notified by now.
     await expect(
       page.getByRole('link', { name: /^Notifications, \d+ unread$/ }),
@@ -171,6 +178,9 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
     // The page renders only the visible log lines.
     const stream = page.waitForRequest(/\/tasks\/[^/]+\/eventstream/);
     await page.goto(task);
+    await page
+      .getByRole('button', { name: 'Report', exact: true })
+      .click(REPAIRED);
     await expect(page.getByRole('heading', { name: 'Data loss' })).toBeVisible(
       REPAIRED,
     );

@@ -1,14 +1,20 @@
 import { AppBoard } from './support/AppBoard';
 import { ClusterApi } from './support/ClusterApi';
 import { expectHealthy } from './support/expectHealthy';
+import {
+  chooseForRepair,
+  consentInForm,
+  createTask,
+} from './support/recoveryForms';
+import { TemplateForm } from './support/TemplateForm';
 import { expect, test } from './support/test';
 
-// This file must run last, because it destroys the data permanently.
-test.setTimeout(900_000);
+test.setTimeout(1_200_000);
 
 const TAB = '/catalog/default/component/consul/stateful';
 /** A lost server takes a minute or more to become a voter again. */
 const HEALED = { timeout: 240_000 };
+const KEY = 'a-key/kept';
 const NOTICED = { timeout: 60_000 };
 
 test('what happens if we lose a pod, two, three', async ({
@@ -23,6 +29,21 @@ test('what happens if we lose a pod, two, three', async ({
   await open(TAB);
   const board = new AppBoard(page, 'consul');
   await expectHealthy(board, HEALED);
+  await cluster.putKey('course', 'consul-0', KEY, 'yes');
+  const form = new TemplateForm(page);
+  const expectResult = async (text: RegExp) => {
+    const result = await createTask(page);
+    await expect(result).toContainText(text);
+    await expect(result.getByRole('link')).toHaveAttribute(
+      'href',
+      /\/practice\/course\/consul$/,
+    );
+    const words = await result.innerText();
+    expect(words.split(/\s+/).length, words).toBeLessThanOrEqual(80);
+    await expect
+      .poll(() => cluster.getKey('course', 'consul-2', KEY))
+      .toBe('yes');
+  };
 
   await test.step('one: the others continue, and it recovers automatically', async () => {
     await lose('consul-1');
@@ -69,7 +90,18 @@ test('what happens if we lose a pod, two, three', async ({
     await expectAccessible();
     await board.root.evaluate(app => app.scrollIntoView());
     await picture('timeline');
-    // Start again from the top of the page.
+  });
+
+  await test.step('the repair template brings the quorum back', async () => {
+    await chooseForRepair(page, 'course/consul');
+    await form.next();
+    await consentInForm(page, 'consul');
+    await picture('repair-template');
+    await expectAccessible();
+    await expectResult(/Recovered the data of consul-0.*lost/s);
+    await open(`${TAB}?tab=backups`);
+    await page.getByRole('button', { name: 'Back up now' }).click();
+    await expect(board.root).toContainText('stored and verified', NOTICED);
     await open(TAB);
   });
 
@@ -82,5 +114,30 @@ test('what happens if we lose a pod, two, three', async ({
       NOTICED,
     );
     await expectAccessible();
+  });
+
+  await test.step('the repair template fails, and names the restore', async () => {
+    await chooseForRepair(page, 'course/consul');
+    await form.next();
+    await expect(await createTask(page)).toContainText(
+      /All data was lost.*Restore a backup.*Open practice/s,
+    );
+  });
+
+  await test.step('its form leads to the restore template, which brings the data back', async () => {
+    await chooseForRepair(page, 'course/consul');
+    await page.locator('a[href*=restore-consul-cluster]').click();
+    await expect(
+      page.getByRole('button', { name: /^Backup.*\d keys?$/ }),
+    ).toBeVisible();
+    await expectAccessible();
+    await form.next();
+    await expect(page.getByRole('row', { name: KEY })).toContainText(
+      'adds it',
+      NOTICED,
+    );
+    await consentInForm(page, 'consul');
+    await expectAccessible();
+    await expectResult(/was restored.*lost/s);
   });
 });

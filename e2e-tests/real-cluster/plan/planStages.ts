@@ -13,6 +13,7 @@ import { patroniRestarted } from '../nodes/patroni';
 import { schedulerAgrees } from '../nodes/scheduler';
 import { nodesUpgraded } from '../nodes/upgradeLoop';
 import { zonalDisk } from '../nodes/zonalDisk';
+import { recoveredByTemplate } from '../repair/byTemplate';
 import { companyServed } from '../policies/companyServed';
 import { policiesMet } from '../policies/policiesMet';
 import { recoverable } from '../policies/recoveryChecks';
@@ -166,6 +167,7 @@ const NODES = stories('nodes', run =>
   ]),
 );
 const SCREENSHOTS = stories('screenshots', screenshotsTaken);
+const TEMPLATES = stories('templates', recoveredByTemplate);
 const COMPANY = stories('company', companyServed);
 const POLICIES = stories('policies', policiesMet);
 
@@ -311,6 +313,7 @@ export function planStages(
     POLICIES,
     LIFETIMES,
     COMPANY,
+    TEMPLATES,
     QUORUMS,
     GITOPS,
     DISASTERS,
@@ -332,6 +335,7 @@ export function planStages(
         POLICIES,
         LIFETIMES,
         COMPANY,
+        TEMPLATES,
         QUORUMS,
         GITOPS,
         // Runs last, because it cuts a node's power.
