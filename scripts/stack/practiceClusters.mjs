@@ -29,6 +29,7 @@ export async function practiceClusters({ folder, port, options }) {
           token: tokens.createToken,
           // `lab` does not exist until an app is created in it.
           namespaces: ['course', 'lab'],
+          useAppSecrets: true,
         },
         repair: { token: tokens.repairToken, namespaces: ['course', 'lab'] },
         backup: {

@@ -68,6 +68,7 @@ function createConfig(clusters) {
       name,
       namespaces: create.namespaces,
       createNamespaces: true,
+      ...(create.useAppSecrets && { useAppSecrets: true }),
       serviceAccountToken: create.token,
     })),
   };

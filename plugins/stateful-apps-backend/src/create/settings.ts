@@ -1,6 +1,8 @@
 import { Config } from '@backstage/config';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   AllowedSettings,
+  asRecord,
   connectCommand,
   DefaultImages,
   matchesNamespace,
@@ -8,6 +10,7 @@ import {
   parseDefaultMetadata,
   parseNamespaceList,
   POD_OPTIONS,
+  PreflightFacts,
   readDefaultImages,
   splitList,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -34,6 +37,8 @@ export interface CreateSettings {
   clusters: ReadonlyMap<string, CreateClusterSettings>;
   /** Image references and patterns. If absent, any image is allowed. */
   allowedImages?: string[];
+  /** For each app in `statefulApps.clusters[].consul`, by `cluster/namespace/name`: whether it has a token that can read. */
+  consulTokens?: ReadonlyMap<string, boolean>;
   defaultImages?: DefaultImages;
   /** The value of `statefulApps.create.defaults`. */
   defaults?: unknown;
@@ -90,6 +95,7 @@ export function readCreateSettings(config: Config): CreateSettings {
     return {
       clusters,
       allowedImages: readAllowedImages(config),
+      consulTokens: readConsulTokens(config),
       defaults: config.getOptional(`${PATH}.defaults`),
       ...(config.has(`${PATH}.allowedSettings`) && {
         allowedSettings: Object.fromEntries(
@@ -119,6 +125,36 @@ export function readCreateSettings(config: Config): CreateSettings {
 /** Also applies to upgrades where creating apps is disabled. */
 export function readAllowedImages(config: Config): string[] | undefined {
   return readList(config, `${PATH}.allowedImages`);
+}
+
+/** The gateway validates these entries, and a mistake in one must not disable creation. */
+function readConsulTokens(config: Config): Map<string, boolean> {
+  const records = (list: unknown) =>
+    [list].flat().map(it => asRecord(it) ?? {});
+  return new Map(
+    records(config.getOptional('statefulApps.clusters')).flatMap(cluster =>
+      records(cluster.consul).map((it): [string, boolean] => [
+        `${cluster.name}/${it.namespace}/${it.name}`,
+        Boolean(
+          it.token || it.tokenFile || it.snapshotToken || it.snapshotTokenFile,
+        ),
+      ]),
+    ),
+  );
+}
+
+/** Why the gateway would have no ACL token for an app. Its entry takes precedence over its Secret. */
+export function missingAclToken(
+  settings: CreateSettings,
+  ref: AppRef,
+): PreflightFacts['missingAclToken'] {
+  const hasToken = settings.consulTokens?.get(
+    `${ref.cluster}/${ref.namespace}/${ref.name}`,
+  );
+  if (hasToken !== undefined) return hasToken ? undefined : 'entry';
+  return settings.clusters.get(ref.cluster)?.useAppSecrets
+    ? undefined
+    : 'useAppSecrets';
 }
 
 function readList(config: Config, key: string): string[] | undefined {

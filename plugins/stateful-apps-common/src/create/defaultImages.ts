@@ -1,3 +1,4 @@
+import { resolveImage } from '../members/consul/versionStep';
 import { CreateAppRequest } from '../model';
 
 /** The built-in images. Consul's is the newest release that the project has run. */
@@ -24,7 +25,7 @@ export function readDefaultImages(config: {
   );
 }
 
-/** Replaces the images that the caller did not choose. @internal */
+/** Replaces the images that the caller did not choose, and completes a bare version. @internal */
 export function withDefaultImages(
   request: CreateAppRequest,
   images: DefaultImages = {},
@@ -33,10 +34,11 @@ export function withDefaultImages(
     const isDefaulted = request.defaultedImages?.includes(
       name === 'git' ? name : 'app',
     );
+    const usual = images[name] ?? DEFAULT_IMAGES[name];
     // A program may have set an image after it parsed the input.
     return isDefaulted && image === DEFAULT_IMAGES[name]
-      ? images[name] ?? image
-      : image;
+      ? usual
+      : resolveImage(image, usual);
   };
   const options = { ...request.options };
   options.image = pick(options.kind, options.image);

@@ -33,7 +33,7 @@ import {
 import { AppStore } from '../../state/AppStore';
 import { WatchedCluster } from '../../watch/types';
 import { OwnerFilter } from '../AppCreationService';
-import { CreateSettings } from '../settings';
+import { CreateSettings, missingAclToken } from '../settings';
 import {
   desiredObject,
   gatewayRef,
@@ -195,6 +195,7 @@ export async function gatherPreflightFacts(
     ...(request.entity && {
       readable: readable(request.entity.owner.toLowerCase()),
     }),
+    missingAclToken: missingAclToken(settings, request.ref),
     nodes: knownObjects(watched, 'nodes'),
     storageClasses: knownObjects(watched, 'storageclasses'),
     claims: knownObjects(watched, 'persistentvolumeclaims', namespace),

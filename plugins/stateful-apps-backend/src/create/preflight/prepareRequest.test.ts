@@ -129,3 +129,42 @@ it('names the settings if a policy rejects another object', () => {
     'statefulApps.defaultLabels',
   );
 });
+
+it.each([
+  [false, { name: 'other', token: 't' }, [/enable `useAppSecrets` for one/]],
+  [true, { name: 'other' }, []],
+  [false, { token: 't' }, []],
+  [false, { snapshotTokenFile: 'token.txt' }, []],
+  [true, { ca: 'c' }, [/add a token to the entry/]],
+])(
+  'checks for an ACL token with useAppSecrets: %s and the entry %j',
+  async (useAppSecrets, entry, fixes) => {
+    const statefulApps = {
+      create: {
+        enabled: true,
+        clusters: [{ name: 'one', namespaces: ['shop'], useAppSecrets }],
+      },
+      clusters: [
+        {
+          name: 'one',
+          consul: [{ namespace: 'shop', name: ref.name, ...entry }],
+        },
+      ],
+    };
+    const { facts } = await prepareRequest(
+      parseConsulInput({ ...ref, acls: true, tls: true }),
+      {
+        gateway: new FakeCreateGateway(),
+        settings: readCreateSettings(
+          new ConfigReader({ permission: { enabled: true }, statefulApps }),
+        ),
+        store: { get: () => undefined },
+      },
+    );
+    expect(
+      assessPreflight(facts).findings.filter(
+        it => it.check === 'secrets' && it.level === 'warning',
+      ),
+    ).toMatchObject(fixes.map(it => ({ next: expect.stringMatching(it) })));
+  },
+);

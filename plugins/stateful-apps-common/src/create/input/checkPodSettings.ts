@@ -58,6 +58,14 @@ export function checkQuantity(
   return undefined;
 }
 
+/** Validates the size of a volume or of memory. Below 1Mi, the unit is missing or mistyped. */
+export function checkSize(text: string): string | undefined {
+  const problem = checkQuantity(text, 'bytes');
+  if (problem || parseQuantity(text)! >= 1e6) return problem;
+  const amount = parseFloat(text);
+  return `${text} is less than 1Mi: a number without a unit means bytes, and \`m\` a thousandth. Did you mean \`${amount}Mi\` or \`${amount}Gi\`?`;
+}
+
 const HOST_PART = '[A-Za-z0-9](?:[-A-Za-z0-9]*[A-Za-z0-9])?';
 const HOST = `(?:${HOST_PART}(?:\\.${HOST_PART})*|\\[[0-9A-Fa-f:]+\\])(?::[0-9]+)?`;
 const PATH_PART = '[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*';

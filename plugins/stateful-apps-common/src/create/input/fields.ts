@@ -1,6 +1,5 @@
 import { z } from 'zod/v3';
 import { normalizeQuantity } from '../../input/text';
-import { parseQuantity } from '../../kubernetes/parseQuantity';
 import { asName } from '../../lib/json';
 import { checkGitRef, checkGitRepository } from './checkGit';
 import {
@@ -9,7 +8,7 @@ import {
   checkNamespaceName,
   checkObjectName,
 } from './checkNames';
-import { checkQuantity, checkTopologyKey } from './checkPodSettings';
+import { checkQuantity, checkSize, checkTopologyKey } from './checkPodSettings';
 import { podFields } from './companyFields';
 
 /** Turns a check that returns an error message into a Zod refinement. */
@@ -20,13 +19,6 @@ function toRefinement(
     const message = check(value);
     if (message) context.addIssue({ code: 'custom', message });
   };
-}
-
-/** No volume or container works with less than 1Mi, so the unit is missing or mistyped. */
-function checkUnit(text: string): string | undefined {
-  if (parseQuantity(text)! >= 1e6) return undefined;
-  const amount = parseFloat(text);
-  return `${text} is less than 1Mi: a number without a unit means bytes, and \`m\` a thousandth. Did you mean \`${amount}Mi\` or \`${amount}Gi\`?`;
 }
 
 const objectName = z
@@ -41,10 +33,8 @@ const quantity = (unit: 'bytes' | 'cores') =>
     .max(64)
     .transform(normalizeQuantity)
     .superRefine(
-      toRefinement(
-        text =>
-          checkQuantity(text, unit) ??
-          (unit === 'bytes' ? checkUnit(text) : undefined),
+      toRefinement(text =>
+        unit === 'bytes' ? checkSize(text) : checkQuantity(text, unit),
       ),
     );
 

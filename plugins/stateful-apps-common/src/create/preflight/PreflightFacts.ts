@@ -158,6 +158,11 @@ export interface PreflightFacts {
         warning?: string;
       }
     | { state: 'blocked' | 'unknown'; message: string };
+  /**
+   * Why the gateway would have no ACL token for the app: `useAppSecrets` is
+   * disabled, or the app's `entry` in the config has no token.
+   */
+  missingAclToken?: 'useAppSecrets' | 'entry';
   nodes: Known<NodeFacts>;
   storageClasses: Known<StorageClassFacts>;
   /**

@@ -6,6 +6,7 @@ import { clusterFindings, namespaceFindings } from './cluster';
 import { imageFindings } from './images';
 import { leftoverFindings } from './leftovers';
 import { foreignObjectFindings, namesFindings } from './names';
+import { newAppFindings } from './newApp';
 import { nodesFindings } from './nodes';
 import { permissionFindings } from './permissions';
 import { PreflightFacts } from './PreflightFacts';
@@ -86,6 +87,7 @@ export function assessPreflight(facts: PreflightFacts): PreflightReport {
     ...rerunFindings(facts),
     ...imageFindings(facts),
     ...capacityFindings(facts),
+    ...newAppFindings(facts),
     ...secretsFindings(facts),
     ...gossipKeyFindings(facts),
     ...admissionFindings(facts),

@@ -1,4 +1,5 @@
 import { PreflightFinding } from '../../model';
+import { DEFAULT_IMAGES } from '../defaultImages';
 import { checkImageReference } from '../input/checkPodSettings';
 import { imagesOf } from '../manifests';
 import { PreflightFacts } from './PreflightFacts';
@@ -14,7 +15,7 @@ function isFloating(image: string): boolean {
 }
 
 export function imageFindings({ request }: PreflightFacts): PreflightFinding[] {
-  return imagesOf(request.options).map(({ image }) => {
+  return imagesOf(request.options).map(({ path, image }) => {
     const problem = checkImageReference(image);
     if (problem) {
       return {
@@ -24,12 +25,25 @@ export function imageFindings({ request }: PreflightFacts): PreflightFinding[] {
         next: 'Correct the image reference.',
       };
     }
+    const isGit = path[0] === 'html';
+    // No form can change this image, and it serves nothing.
+    if (isGit && image === DEFAULT_IMAGES.git) {
+      return {
+        check,
+        level: 'pass',
+        sentence: `The pages are cloned with the built-in image ${image}. An administrator can pin a version in \`statefulApps.create.defaultImages.git\`.`,
+      };
+    }
     return isFloating(image)
       ? {
           check,
           level: 'warning',
           sentence: `Image ${image} resolves to the latest version whenever a pod starts, so replicas may run different versions.`,
-          next: 'Pin a version or a digest.',
+          next: isGit
+            ? 'Pin a version or a digest in `statefulApps.create.defaultImages.git`, or in the input `html.image`.'
+            : `Pin a version or a digest, as in \`${
+                DEFAULT_IMAGES[request.options.kind]
+              }\`.`,
         }
       : {
           check,

@@ -1,6 +1,8 @@
+import { describeOversizedRequest } from '../../assess/oversizedRequest';
 import { admits, placeOf } from '../../assess/placement';
+import { parseQuantity } from '../../kubernetes/parseQuantity';
 import { shellCommand } from '../../lib/shell';
-import { NodeFacts, PreflightFinding } from '../../model';
+import { AppOptions, NodeFacts, PreflightFinding } from '../../model';
 import { PreflightFacts } from './PreflightFacts';
 
 const check = 'nodes';
@@ -86,6 +88,54 @@ export function nodesFindings(facts: PreflightFacts): PreflightFinding[] {
   );
 }
 
+function allowedNodes(
+  { nodeSelector = {}, tolerations = [] }: AppOptions,
+  nodes: NodeFacts[],
+): NodeFacts[] {
+  return nodes.filter(
+    node =>
+      Object.entries(nodeSelector).every(
+        ([key, value]) => node.labels?.[key] === value,
+      ) &&
+      admits(
+        node,
+        tolerations.map(it => ({ operator: 'Equal', ...it })),
+      ),
+  );
+}
+
+/** Requests that no node can meet. An autoscaler may add a larger node, so these only warn. */
+export function requestFindings({
+  request: { ref, options },
+  nodes,
+}: PreflightFacts): PreflightFinding[] {
+  const { requests, limits } = options.resources;
+  return (['cpu', 'memory'] as const).flatMap(resource => {
+    // Kubernetes takes the limit for a missing request.
+    const wanted = parseQuantity(
+      requests?.[resource] ?? limits?.[resource] ?? '0',
+    );
+    const excess =
+      nodes.known &&
+      describeOversizedRequest(
+        resource,
+        wanted ?? 0,
+        ref.name,
+        allowedNodes(options, nodes.items),
+      );
+    if (!excess) return [];
+    return {
+      check,
+      level: 'warning',
+      sentence: `The ${excess}. The pods stay Pending, unless an autoscaler adds a larger node.`,
+      next:
+        resource === 'cpu'
+          ? 'Check the unit: `100m` is a tenth of a core.'
+          : 'Check the unit, or request less memory.',
+    };
+  });
+}
+
 function presentNodesFindings({
   request: { options },
   nodes,
@@ -100,16 +150,8 @@ function presentNodesFindings({
       },
     ];
   }
-  const { nodeSelector = {}, tolerations = [] } = options;
-  const selector = Object.entries(nodeSelector);
-  const able = nodes.items.filter(
-    node =>
-      selector.every(([key, value]) => node.labels?.[key] === value) &&
-      admits(
-        node,
-        tolerations.map(it => ({ operator: 'Equal', ...it })),
-      ),
-  );
+  const selector = Object.entries(options.nodeSelector ?? {});
+  const able = allowedNodes(options, nodes.items);
   // An autoscaler can keep a dedicated pool empty until a pod asks for it.
   if (able.length === 0 && selector.length > 0)
     return [

@@ -1,3 +1,4 @@
+import { describeOversizedRequest } from '../../assess/oversizedRequest';
 import { nodesOfVolumes } from '../../assess/scheduler';
 import { findPlacement, mayRunReplica } from '../../forecast/placement';
 import { RepairRisk } from '../../model/repairRisk';
@@ -9,26 +10,21 @@ function oversizedRequest(
   round: Round,
 ): string | undefined {
   const next = { ...context, set: setAtRevision(context, round.revision) };
-  for (const [resource, name] of [
-    ['cpu', 'CPU'],
-    ['memory', 'memory'],
-  ] as const) {
+  for (const resource of ['cpu', 'memory'] as const) {
     const wanted = next.set.scheduling?.[resource] ?? 0;
     if (wanted <= (context.set.scheduling?.[resource] ?? 0)) continue;
     for (const slot of round.started) {
-      const sizes = (nodesOfVolumes(next, slot) ?? context.inputs.nodes)
-        .filter(it => mayRunReplica(next, it))
-        .map(it => it.allocatable?.[resource] ?? Infinity);
-      if (sizes.length === 0 || sizes.some(it => it >= wanted)) continue;
-      const show = (amount: number) =>
-        resource === 'cpu'
-          ? `${Number(amount.toFixed(3))} cores`
-          : `${Math.round(amount / 2 ** 20)}Mi`;
-      return `The new ${name} request is ${show(
+      const nodes = (nodesOfVolumes(next, slot) ?? context.inputs.nodes).filter(
+        it => mayRunReplica(next, it),
+      );
+      const excess = describeOversizedRequest(
+        resource,
         wanted,
-      )}, but the largest node that can run ${slot.name} has ${show(
-        Math.max(...sizes),
-      )}. Its next pod stays Pending, unless an autoscaler adds a larger node. Check the unit.`;
+        slot.name,
+        nodes,
+      );
+      if (excess)
+        return `The new ${excess}. Its next pod stays Pending, unless an autoscaler adds a larger node. Check the unit.`;
     }
   }
   return undefined;

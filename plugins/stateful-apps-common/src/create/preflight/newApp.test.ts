@@ -1,0 +1,97 @@
+import {
+  existingObjects,
+  nodeFacts,
+  preflightFacts,
+} from '../__testUtils__/preflightFacts';
+import { fitRequest } from '../existing/fitToApp';
+import { parseConsulInput, parseNginxInput } from '../input/parse';
+import { assessPreflight } from './assessPreflight';
+
+const ref = { cluster: 'one', namespace: 'course', name: 'shop' };
+const consul = input => parseConsulInput({ ...ref, ...input });
+const nginx = input => parseNginxInput({ ...ref, ...input });
+const git = { source: 'git', repository: 'https://example.com/team/sites' };
+const allocatable = { cpu: 4, memory: 2 ** 33 };
+const small = ['a', 'b', 'c'].map(it => nodeFacts(it, { allocatable }));
+
+function warnings(request, facts = {}) {
+  const { allowed, findings } = assessPreflight(
+    preflightFacts(request, { nodes: { known: true, items: small }, ...facts }),
+  );
+  expect(allowed).toBe(true);
+  return findings
+    .filter(it => it.level === 'warning')
+    .map(it => `${it.sentence} ${it.next}`)
+    .join('\n');
+}
+
+describe('the preflight of a new app', () => {
+  it.each([
+    [{ requests: { cpu: '100' } }, /100 cores.* has 4 cores.*100m/],
+    [{ requests: { memory: '256Gi' } }, /262144Mi.* has 8192Mi/],
+    [{ limits: { cpu: '5' } }, /5 cores/],
+    [{ requests: { cpu: '4' }, limits: { cpu: '100' } }, /^$/],
+  ])('compares %j with the nodes', (resources, expected) => {
+    expect(warnings(consul({ resources }))).toMatch(expected);
+    expect(warnings(nginx({ resources }))).toMatch(expected);
+  });
+
+  it.each([
+    [{}, /^$/],
+    [{ allocatable: { cpu: 128 } }, /^$/],
+    [{ allocatable: { cpu: 128 }, unschedulable: true }, /has 4 cores/],
+  ])('considers a further node with %j', (node, expected) => {
+    const nodes = { known: true, items: [...small, nodeFacts('d', node)] };
+    const request = nginx({ resources: { requests: { cpu: '100' } } });
+    expect(warnings(request, { nodes })).toMatch(expected);
+  });
+
+  it('warns of ACLs without TLS, until the app exists', () => {
+    const request = consul({ acls: true });
+    expect(warnings(request)).toContain('Enable TLS');
+    expect(warnings(request, { objects: existingObjects(request) })).toBe('');
+    expect(warnings(consul({ acls: true, tls: true }))).toBe('');
+  });
+
+  it('needs no token without ACLs', () => {
+    expect(warnings(consul({}), { missingAclToken: 'entry' })).toBe('');
+  });
+
+  it.each([
+    ['A', 'claim', /same page/],
+    ['A', 'emptyDir', /^$/],
+    ['B', 'claim', /^$/],
+  ])(
+    'compares the pages A and %s on a volume of type %s',
+    (page, type, expected) => {
+      const html = { source: 'inline', pages: { 0: 'A', 1: page } };
+      expect(warnings(nginx({ html, volume: { type } }))).toMatch(expected);
+    },
+  );
+
+  it.each([
+    ['1.22', 'hashicorp/consul:1.22', consul, {}],
+    [
+      ' v1.21.3 ',
+      'mirror:5000/consul:1.21.3',
+      consul,
+      { consul: 'mirror:5000/consul:1.22' },
+    ],
+    ['1.29-alpine', 'nginx:1.29-alpine', nginx, {}],
+  ])('reads the version %j as %s', (image, expected, parse, defaults) => {
+    const request = fitRequest(parse({ image }), undefined, defaults);
+    expect(request.options.image).toBe(expected);
+    expect(warnings(request)).toBe('');
+  });
+
+  it('only notes the built-in Git image', () => {
+    const request = nginx({ html: git });
+    expect(warnings(request)).toBe('');
+    expect(JSON.stringify(assessPreflight(preflightFacts(request)))).toContain(
+      'defaultImages.git',
+    );
+    expect(
+      warnings(nginx({ html: { ...git, image: 'mirror/git' } })),
+    ).toContain('latest version');
+  });
+});
