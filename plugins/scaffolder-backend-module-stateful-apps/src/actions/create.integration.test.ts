@@ -27,7 +27,7 @@ describe('the actions that create apps', () => {
     ]);
     expect(rig.log).toContain('ok      The cluster answers.');
     expect(rig.log).toContain('created   StatefulSet course/registry');
-    expect(rig.log).toContain('      +kind: StatefulSet');
+    expect(rig.log).not.toContain('+kind: StatefulSet');
     // The scaffolder keeps the order only within a message.
     expect(rig.messages).toContainEqual(
       expect.stringMatching(
@@ -69,6 +69,7 @@ describe('the actions that create apps', () => {
     expect(rig.apps.calls).toMatchObject([{ dryRun: true }]);
     expect(rig.checkpoints.size).toBe(0);
     expect(rig.log).toContain('would be written (dry run)');
+    expect(rig.log).toContain('      +kind: StatefulSet');
   });
 
   it('logs all findings before it fails on a refusal', async () => {

@@ -4,7 +4,10 @@ import {
   TemplateExample,
 } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
-import { checkEntityRef } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  checkEntityRef,
+  escapeMarkdown,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput } from '../lib/input';
 import { logMembers } from '../lib/log';
@@ -63,6 +66,7 @@ const outputSchema = z.object({
   appId: z.string().describe('cluster/namespace/name'),
   state: z.string().describe("The app's state at the end of the wait"),
   sentence: z.string().describe('The status message'),
+  report: z.string().describe('The status message, escaped for Markdown'),
   members: z
     .string()
     .optional()
@@ -72,6 +76,7 @@ const outputSchema = z.object({
 /** `stateful-apps:wait-ready`: waits until an app is ready. */
 export function createWaitReadyAction({
   apps,
+  appUrl,
   catalog,
   clock,
 }: ActionDependencies & { catalog: CatalogService; clock: Clock }) {
@@ -102,12 +107,13 @@ export function createWaitReadyAction({
         signal,
       };
       logger.info(`Waiting for ${appId}:`);
-      const view = await waitForApp(ref, { ...options, entityRef });
+      const view = await waitForApp(ref, { ...options, entityRef, appUrl });
       const { state, sentence } = view.verdict;
       logger.info(`${appId} is ready. ${sentence}`);
       ctx.output('appId', appId);
       ctx.output('state', state);
       ctx.output('sentence', sentence);
+      ctx.output('report', escapeMarkdown(sentence));
       if (entityRef) {
         await waitForEntity(entityRef, options);
         logger.info(`The catalog has ${entityRef}.`);

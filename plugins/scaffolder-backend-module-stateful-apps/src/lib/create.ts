@@ -167,7 +167,13 @@ function logResult(
     );
   }
   logger.info(dryRun ? 'Planned changes:' : 'Applied changes:');
-  logChanges(changes, logger);
+  // The diff of a new object is its whole manifest, which only a dry run is meant to show.
+  logChanges(
+    changes.map(it =>
+      it.change === 'created' && !dryRun ? { ...it, diff: [] } : it,
+    ),
+    logger,
+  );
   for (const note of notes) logger.info(note);
   if (failure) {
     throw new Error(

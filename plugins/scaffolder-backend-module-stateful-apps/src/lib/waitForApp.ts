@@ -3,7 +3,10 @@ import {
   AppView,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppProgress } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  appLink,
+  AppProgress,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import {
   BackstageCredentials,
@@ -45,6 +48,8 @@ export async function waitForApp(
      * catalog yet.
      */
     entityRef?: string;
+    /** Base URL of the frontend. */
+    appUrl?: string;
   },
 ): Promise<AppView> {
   const { apps, clock, credentials, entityRef, logger, signal } = options;
@@ -56,6 +61,9 @@ export async function waitForApp(
   let failure: string | undefined;
   let status = '';
   let loggedFailure: string | undefined;
+  const link = `${options.appUrl ?? ''}${appLink(ref, undefined)}`;
+  let pointer = `Open the app: ${link}`;
+  const warned = new Set<string>();
 
   await clock.sleep(SEEN_MS, signal);
   const view = await pollUntil(async () => {
@@ -77,8 +85,17 @@ export async function waitForApp(
       return undefined;
     }
     failure = undefined;
-    const { sentence, next } = read.verdict;
+    const { state, reason, sentence, next } = read.verdict;
     status = ` Its status: ${sentence} ${next?.sentence ?? ''}`.trimEnd();
+    if (read.set.isCreated)
+      pointer = `The app exists, so do not create it again. To correct a setting, select Change settings in its Actions menu: ${link}`;
+    // The wait continues, because an autoscaler or the user may remove the cause.
+    if (state === 'needs-person' && !warned.has(reason)) {
+      warned.add(reason);
+      logger.warn(
+        `Action required. The task keeps waiting for ${appId}.${status} ${pointer}`,
+      );
+    }
     progress = await reader.read(read);
     log.log(progress);
     // During a rollout, the pods of the previous revision may all be ready.
@@ -90,7 +107,7 @@ export async function waitForApp(
     `${appId} did not become ready in time. ${whatIsMissing(
       progress,
       failure,
-    )}${status}`,
+    )}${status} ${pointer}`,
   );
 }
 
