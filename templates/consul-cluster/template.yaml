@@ -12,44 +12,155 @@ spec:
   EXPERIMENTAL_recovery:
     EXPERIMENTAL_strategy: startOver
   parameters:
-    - title: App and owner
+    - title: App
       required: [name, owner]
       properties:
         name:
           title: Name
-          description: Names the app and its catalog component. Use lowercase letters, digits and hyphens, and start with a letter.
+          description: Lowercase letters, digits and hyphens.
           type: string
-          pattern: '^[a-z]([-a-z0-9]*[a-z0-9])?$'
-          maxLength: 52
-          ui:field: EntityNamePicker
+          pattern: '^\s*[a-z]([-a-z0-9]{0,50}[a-z0-9])?\s*$'
+          errorMessage:
+            pattern: must be up to 52 lowercase letters, digits and hyphens, such as my-shop. Start with a letter, and do not end with a hyphen.
           ui:autofocus: true
-        description:
-          title: Description
-          description: What the app is for, in one sentence.
-          type: string
-          maxLength: 500
         owner:
           title: Owner
-          description: >-
-            Owners can view and delete the app. Choose yourself or one of your
-            groups; otherwise you may lose access to it.
+          description: Choose yourself or your group, or you may lose access.
           type: string
           ui:field: StatefulAppOwnerPicker
+          # A field that is not registered has no label.
+          ui:placeholder: Owner
           ui:options:
             catalogFilter:
               kind: [Group, User]
-        delivery:
-          title: Delivery
-          type: string
-          default: apply
-          enum: [apply, repository, pullRequest]
-          enumNames:
-            - Apply to the cluster
-            - Apply, and keep catalog-info.yaml in a new repository
-            - Open a pull request, and change no cluster
-          ui:widget: radio
-      # The steps go by these two fields, which API callers can send alone.
+        servers:
+          title: Servers
+          description: Three tolerate one failure, five tolerate two.
+          type: integer
+          default: 3
+          enum: [1, 3, 5, 7, 9]
+        allSettings:
+          title: Show all settings
+          type: boolean
+          ui:backstage:
+            review:
+              show: false
       allOf:
+        - if:
+            required: [allSettings]
+            properties: { allSettings: { const: true } }
+          then:
+            properties: &settings
+              description:
+                title: Description
+                description: What the app is for, in one sentence.
+                type: string
+                maxLength: 500
+              preset:
+                title: Preset
+                description: >-
+                  Recommended: servers start in parallel, each is ready once it is a
+                  voter, and autopilot enforces min_quorum. Course:
+                  for training; servers start one at a time, without a
+                  probe. With either preset, you choose the storage on the next page.
+                type: string
+                default: recommended
+                enum: [recommended, course]
+                enumNames: [Recommended, Course]
+                ui:widget: radio
+              antiAffinity:
+                title: Anti-affinity
+                description: If a node fails, every server on it fails too.
+                type: string
+                default: required
+                enum: [required, preferred, 'off']
+                enumNames:
+                  - Required (one server per node; extra servers stay Pending)
+                  - Preferred (separate nodes if there are enough)
+                  - Off (servers can share a node)
+                ui:widget: radio
+              gossipEncryption:
+                title: Encrypt gossip
+                description: Generates a gossip key for this cluster. Only agents with the key can join.
+                type: boolean
+                default: true
+              tls:
+                title: TLS between servers, HTTPS for clients
+                description: Generates a CA and certificates, and stores them in a Secret. The certificates expire after a year. Renew them on the app's Stateful tab.
+                type: boolean
+                default: false
+              acls:
+                title: ACLs
+                description: Clients need a token. The management token is stored in a Secret. Enable TLS too.
+                type: boolean
+                default: false
+              backupSchedule:
+                title: Backup schedule
+                description: >-
+                  Optional. An interval such as 6h, a cron expression in UTC, @daily,
+                  or off. Requires backups to be enabled in Backstage. Default: the
+                  schedule in Backstage's config.
+                type: string
+                maxLength: 200
+              cpu:
+                title: CPU request
+                description: 'For each pod. Default: the value in Backstage’s config, or 50m. The preset Course has none.'
+                type: string
+                maxLength: 32
+                pattern: '^\s*(\+?[\d.]+(\s*[numk]|[eE][-+]?\d+)?\s*)?$'
+                errorMessage:
+                  pattern: must be a number of cores, such as 0.5, or of thousandths, such as 500m.
+              memory:
+                title: Memory request
+                description: 'For each pod. Default: the value in Backstage’s config, or 64Mi. The preset Course has none.'
+                type: string
+                maxLength: 32
+                pattern: '^\s*(\+?([\d.]+\s*([kmgtpeKMGTPE][iI][bB]?|[kMGTPE]|[eE]\+?\d+)|[\d.]{7,}m?)\s*)?$'
+                errorMessage:
+                  pattern: must be a size with its unit, such as 256Mi or 1Gi.
+              image:
+                title: Image
+                description: >-
+                  A version or an image. Default: the image in Backstage's config, or hashicorp/consul:1.22.
+                  Consul 1.22 no longer gets fixes, and the current release, 2.1, is untested
+                  with these plugins.
+                type: string
+                maxLength: 512
+                pattern: '^\s*([\w\[]([-\w.@+/\]]|:(?!/))*\s*)?$'
+                errorMessage:
+                  pattern: must be a version, such as 1.22, or an image, such as hashicorp/consul:1.22, without https://.
+              imagePullSecret:
+                title: Image pull Secret
+                description: Optional. For a private registry, the name of a Secret in the app's namespace.
+                type: string
+                maxLength: 253
+                pattern: '^\s*([A-Za-z0-9]([-.A-Za-z0-9]*[A-Za-z0-9])?\s*)?$'
+                errorMessage:
+                  pattern: must be the name of one Secret, such as registry-login.
+              podSecurity:
+                title: Pod security
+                description: >-
+                  The Recommended preset already meets Pod Security restricted.
+                  The preflight checks what the namespace admits.
+                type: string
+                default: default
+                enum: [default, restricted, arbitrary-uid]
+                enumNames:
+                  - Preset default
+                  - Pod Security restricted
+                  - Restricted, with a UID that the platform assigns (OpenShift)
+                ui:widget: radio
+              delivery:
+                title: Delivery
+                type: string
+                default: apply
+                enum: [apply, repository, pullRequest]
+                enumNames:
+                  - Apply to the cluster
+                  - Apply, and keep catalog-info.yaml in a new repository
+                  - Open a pull request, and change no cluster
+                ui:widget: radio
+        # The steps go by these two fields, which API callers can send alone.
         - if:
             anyOf:
               - required: [repository]
@@ -65,7 +176,9 @@ spec:
                 description: >-
                   A new GitHub repository, as owner/repository. It is not created if the component is already in the catalog.
                 type: string
-                pattern: '^[-\w]+/[-.\w]+$'
+                pattern: '^\s*[-\w]+/[-.\w]+\s*$'
+                errorMessage:
+                  pattern: must be owner/repository. For https://github.com/acme/deploy, enter acme/deploy.
                 maxLength: 140
         - if:
             required: [delivery, repository]
@@ -74,7 +187,8 @@ spec:
             properties:
               repository:
                 not: {}
-                errorMessage: Clear this field, or choose its delivery.
+                errorMessage:
+                  not: must be empty, unless you choose its delivery.
         - if:
             anyOf:
               - required: [pullRequest]
@@ -90,7 +204,9 @@ spec:
                 description: >-
                   An existing GitHub repository, as owner/repository. The pull request adds one folder with the manifests and catalog-info.yaml.
                 type: string
-                pattern: '^[-\w]+/[-.\w]+$'
+                pattern: '^\s*[-\w]+/[-.\w]+\s*$'
+                errorMessage:
+                  pattern: must be owner/repository. For https://github.com/acme/deploy, enter acme/deploy.
                 maxLength: 140
         - if:
             required: [delivery, pullRequest]
@@ -99,7 +215,8 @@ spec:
             properties:
               pullRequest:
                 not: {}
-                errorMessage: Clear this field, or choose its delivery.
+                errorMessage:
+                  not: must be empty, unless you choose its delivery.
     - title: Cluster and storage
       required: [place, storage]
       properties:
@@ -117,102 +234,13 @@ spec:
           type: object
           ui:field: StorageClassPicker
           ui:options:
+            detailsField: allSettings
             renderField: pullRequest
           properties:
             type: { title: Storage type, type: string }
             storageClass: { title: StorageClass, type: string }
             size: { title: Size of each volume, type: string }
             accessMode: { title: Access mode, type: string }
-    - title: Options
-      properties:
-        preset:
-          title: Preset
-          description: >-
-            Recommended: servers start in parallel, each is ready once it is a
-            voter, and autopilot enforces min_quorum. Course: small and
-            unprotected, for training; servers start one at a time, without a
-            probe.
-          type: string
-          default: recommended
-          enum: [recommended, course]
-          enumNames: [Recommended, Course]
-          ui:widget: radio
-        servers:
-          title: Servers
-          description: Three servers tolerate one failure, and five tolerate two. An even number adds no failure tolerance.
-          type: integer
-          default: 3
-          enum: [1, 3, 5, 7, 9]
-        antiAffinity:
-          title: Anti-affinity
-          description: If a node fails, every server on it fails too.
-          type: string
-          default: required
-          enum: [required, preferred, 'off']
-          enumNames:
-            - Required (one server per node; extra servers stay Pending)
-            - Preferred (separate nodes if there are enough)
-            - Off (servers can share a node)
-          ui:widget: radio
-        gossipEncryption:
-          title: Encrypt gossip
-          description: Generates a gossip key for this cluster. Only agents with the key can join.
-          type: boolean
-          default: true
-        tls:
-          title: TLS between servers, HTTPS for clients
-          description: Generates a CA and certificates, and stores them in a Secret. The certificates expire after a year. Renew them on the app's Stateful tab.
-          type: boolean
-          default: false
-        acls:
-          title: ACLs
-          description: Enables ACLs. The management token is stored in a Secret. Health checks and backups use it if Backstage has useAppSecrets enabled.
-          type: boolean
-          default: false
-        backupSchedule:
-          title: Backup schedule
-          description: >-
-            Optional. An interval such as 6h, a cron expression in UTC, @daily,
-            or off. Requires backups to be enabled in Backstage. Default: the
-            schedule in Backstage's config.
-          type: string
-          maxLength: 200
-        cpu:
-          title: CPU request
-          description: 'Optional. For each pod, such as 100m. Default: the value in Backstage’s config, or a small one.'
-          type: string
-          maxLength: 32
-        memory:
-          title: Memory request
-          description: 'Optional. For each pod, such as 256Mi. Default: the value in Backstage’s config, or a small one.'
-          type: string
-          maxLength: 32
-        image:
-          title: Image
-          description: >-
-            Optional. Default: the image in Backstage's config, or hashicorp/consul:1.22.
-            Consul 1.22 no longer gets fixes, and the current release, 2.1, is untested
-            with these plugins.
-          type: string
-          maxLength: 512
-        imagePullSecret:
-          title: Image pull Secret
-          description: Optional. For a private registry, the name of a Secret in the app's namespace.
-          type: string
-          maxLength: 253
-        podSecurity:
-          title: Pod security
-          description: >-
-            The Recommended preset already meets Pod Security restricted.
-            The preflight checks what the namespace admits.
-          type: string
-          default: default
-          enum: [default, restricted, arbitrary-uid]
-          enumNames:
-            - Preset default
-            - Pod Security restricted
-            - Restricted, with a UID that the platform assigns (OpenShift)
-          ui:widget: radio
     - title: Preflight
       properties:
         preflight:
@@ -251,6 +279,31 @@ spec:
             # With a repository, its catalog-info.yaml describes the component.
             unless:
               entity: '{repository}'
+            labels:
+              entity.owner: Owner
+              entity.description: Description
+              backupSchedule: Backup schedule
+              resources.requests.cpu: CPU request
+              resources.requests.memory: Memory request
+              imagePullSecrets.0: Image pull Secret
+      # The settings again, without a condition. Shown or not, each one gets its
+      # default, is validated, and has its title in the review.
+      allOf:
+        - properties: *settings
+        - properties:
+            description: { ui:widget: hidden }
+            preset: { ui:widget: hidden }
+            antiAffinity: { ui:widget: hidden }
+            gossipEncryption: { ui:widget: hidden }
+            tls: { ui:widget: hidden }
+            acls: { ui:widget: hidden }
+            backupSchedule: { ui:widget: hidden }
+            cpu: { ui:widget: hidden }
+            memory: { ui:widget: hidden }
+            image: { ui:widget: hidden }
+            imagePullSecret: { ui:widget: hidden }
+            podSecurity: { ui:widget: hidden }
+            delivery: { ui:widget: hidden }
   steps:
     - id: create
       name: Create the Consul cluster
@@ -261,8 +314,8 @@ spec:
         useDefaults: true
         cluster: ${{ parameters.place.cluster }}
         namespace: ${{ parameters.place.namespace }}
-        name: ${{ parameters.name }}
-        entityRef: component:default/${{ parameters.name }}
+        name: ${{ parameters.name | trim }}
+        entityRef: component:default/${{ parameters.name | trim }}
         # Either the StatefulSet describes the component or a repository does.
         entity: >-
           ${{ undefined if parameters.repository or parameters.pullRequest else
@@ -284,7 +337,7 @@ spec:
             cpu: ${{ parameters.cpu }}
             memory: ${{ parameters.memory }}
         image: ${{ parameters.image }}
-        imagePullSecrets: ${{ [parameters.imagePullSecret] if parameters.imagePullSecret else undefined }}
+        imagePullSecrets: ${{ [parameters.imagePullSecret] if (parameters.imagePullSecret or '') | trim else undefined }}
         ifExists: refuse
     # The repository is created after the app: a retry reuses an existing app,
     # but would fail on a leftover repository.
@@ -293,7 +346,7 @@ spec:
       if: ${{ parameters.repository and not parameters.pullRequest }}
       action: catalog:fetch
       input:
-        entityRef: component:default/${{ parameters.name }}
+        entityRef: component:default/${{ parameters.name | trim }}
         optional: true
     - id: describe
       name: 'Repository: write catalog-info.yaml'
@@ -302,7 +355,7 @@ spec:
       input:
         url: ./skeleton
         values:
-          name: ${{ parameters.name }}
+          name: ${{ parameters.name | trim }}
           description: ${{ parameters.description }}
           owner: ${{ parameters.owner }}
           cluster: ${{ parameters.place.cluster }}
@@ -312,7 +365,7 @@ spec:
       if: ${{ parameters.repository and not parameters.pullRequest and not steps.known.output.entity }}
       action: publish:github
       input:
-        repoUrl: github.com?owner=${{ parameters.repository | replace('/', '&repo=') }}
+        repoUrl: github.com?owner=${{ parameters.repository | trim | replace('/', '&repo=') }}
         description: ${{ parameters.description }}
     - id: register
       name: 'Repository: register the component'
@@ -334,7 +387,7 @@ spec:
       if: ${{ parameters.pullRequest }}
       action: publish:github:pull-request
       input:
-        repoUrl: github.com?owner=${{ parameters.pullRequest | replace('/', '&repo=') }}
+        repoUrl: github.com?owner=${{ parameters.pullRequest | trim | replace('/', '&repo=') }}
         targetPath: apps/${{ steps.create.output.folder }}
         branchName: create/${{ steps.create.output.folder }}
         title: Add ${{ steps.create.output.appId }}
@@ -344,7 +397,7 @@ spec:
           the catalog discovers it.
     - id: wait
       if: ${{ not parameters.pullRequest }}
-      name: Wait until every server is ready and in the catalog
+      name: Wait until every server is ready (see the log)
       action: stateful-apps:wait-ready
       input:
         cluster: ${{ steps.create.output.cluster }}
@@ -365,6 +418,20 @@ spec:
         icon: catalog
         entityRef: ${{ steps.create.output.entityRef }}
     text:
+      - title: Result
+        if: ${{ true if parameters.pullRequest else false }}
+        content: |
+          Opened [a pull request](${{ steps.propose.output.remoteUrl }}) for the Consul cluster `${{ steps.create.output.name }}`. No cluster was changed.
+
+          Before you merge, follow its `manifests/${{ steps.create.output.name }}.md`.
+      - title: Result
+        if: ${{ not parameters.pullRequest }}
+        content: |
+          Created the Consul cluster [${{ steps.create.output.namespace }}/${{ steps.create.output.name }}](${{ steps.create.output.appPath }}).
+
+          ${{ steps.wait.output.report }}
+
+          ${{ ('The ACL management token is `token` in the Secret `' + steps.create.output.name + '-acl`.') if parameters.acls else '' }}
       - title: Members
         if: ${{ not parameters.pullRequest }}
         content: |

@@ -12,44 +12,117 @@ spec:
   EXPERIMENTAL_recovery:
     EXPERIMENTAL_strategy: startOver
   parameters:
-    - title: App and owner
+    - title: App
       required: [name, owner]
       properties:
         name:
           title: Name
-          description: Names the app and its catalog component. Use lowercase letters, digits and hyphens, and start with a letter.
+          description: Lowercase letters, digits and hyphens.
           type: string
-          pattern: '^[a-z]([-a-z0-9]*[a-z0-9])?$'
-          maxLength: 52
-          ui:field: EntityNamePicker
+          pattern: '^\s*[a-z]([-a-z0-9]{0,50}[a-z0-9])?\s*$'
+          errorMessage:
+            pattern: must be up to 52 lowercase letters, digits and hyphens, such as my-shop. Start with a letter, and do not end with a hyphen.
           ui:autofocus: true
-        description:
-          title: Description
-          description: What the app is for, in one sentence.
-          type: string
-          maxLength: 500
         owner:
           title: Owner
-          description: >-
-            Owners can view and delete the app. Choose yourself or one of your
-            groups; otherwise you may lose access to it.
+          description: Choose yourself or your group, or you may lose access.
           type: string
           ui:field: StatefulAppOwnerPicker
+          # A field that is not registered has no label.
+          ui:placeholder: Owner
           ui:options:
             catalogFilter:
               kind: [Group, User]
-        delivery:
-          title: Delivery
-          type: string
-          default: apply
-          enum: [apply, repository, pullRequest]
-          enumNames:
-            - Apply to the cluster
-            - Apply, and keep catalog-info.yaml in a new repository
-            - Open a pull request, and change no cluster
-          ui:widget: radio
-      # The steps go by these two fields, which API callers can send alone.
+        replicas:
+          title: Replicas
+          description: Each replica serves its own HTML files.
+          type: integer
+          default: 2
+          minimum: 1
+          maximum: 50
+          errorMessage: must be a whole number from 1 to 50.
+        html:
+          title: Pages
+          type: object
+          ui:field: IdentityPagesPicker
+          properties:
+            source: { title: Pages, type: string }
+            repository: { title: Repository of the pages, type: string }
+            ref: { title: 'Branch, tag or commit', type: string }
+        allSettings:
+          title: Show all settings
+          type: boolean
+          ui:backstage:
+            review:
+              show: false
       allOf:
+        - if:
+            required: [allSettings]
+            properties: { allSettings: { const: true } }
+          then:
+            properties: &settings
+              description:
+                title: Description
+                description: What the app is for, in one sentence.
+                type: string
+                maxLength: 500
+              cpu:
+                title: CPU request
+                description: 'For each pod. Default: the value in Backstage’s config, or 10m.'
+                type: string
+                maxLength: 32
+                pattern: '^\s*(\+?[\d.]+(\s*[numk]|[eE][-+]?\d+)?\s*)?$'
+                errorMessage:
+                  pattern: must be a number of cores, such as 0.5, or of thousandths, such as 500m.
+              memory:
+                title: Memory request
+                description: 'For each pod. Default: the value in Backstage’s config, or 16Mi.'
+                type: string
+                maxLength: 32
+                pattern: '^\s*(\+?([\d.]+\s*([kmgtpeKMGTPE][iI][bB]?|[kMGTPE]|[eE]\+?\d+)|[\d.]{7,}m?)\s*)?$'
+                errorMessage:
+                  pattern: must be a size with its unit, such as 256Mi or 1Gi.
+              image:
+                title: Image
+                description: >-
+                  A version or an image. Default: the image in Backstage's config, or nginx:stable.
+                type: string
+                maxLength: 512
+                pattern: '^\s*([\w\[]([-\w.@+/\]]|:(?!/))*\s*)?$'
+                errorMessage:
+                  pattern: must be a version, such as 1.29, or an image, such as nginx:stable, without https://.
+              imagePullSecret:
+                title: Image pull Secret
+                description: Optional. For a private registry, the name of a Secret in the app's namespace.
+                type: string
+                maxLength: 253
+                pattern: '^\s*([A-Za-z0-9]([-.A-Za-z0-9]*[A-Za-z0-9])?\s*)?$'
+                errorMessage:
+                  pattern: must be the name of one Secret, such as registry-login.
+              podSecurity:
+                title: Pod security
+                description: >-
+                  The restricted choices run nginx as a non-root user on port 8080.
+                  The preflight checks what the namespace admits.
+                type: string
+                default: default
+                enum: [default, restricted, arbitrary-uid]
+                enumNames:
+                  - Image default (starts as root)
+                  - Pod Security restricted
+                  - Restricted, with a UID that the platform assigns (OpenShift)
+                ui:widget: radio
+              delivery:
+                title: Delivery
+                type: string
+                default: apply
+                enum: [apply, repository, pullRequest]
+                enumNames:
+                  - Apply to the cluster
+                  - Apply, and keep catalog-info.yaml in a new repository
+                  - Open a pull request, and change no cluster
+                ui:widget: radio
+        # The steps go by these two fields, which API callers can send alone.
         - if:
             anyOf:
               - required: [repository]
@@ -65,7 +138,9 @@ spec:
                 description: >-
                   A new GitHub repository, as owner/repository. It is not created if the component is already in the catalog.
                 type: string
-                pattern: '^[-\w]+/[-.\w]+$'
+                pattern: '^\s*[-\w]+/[-.\w]+\s*$'
+                errorMessage:
+                  pattern: must be owner/repository. For https://github.com/acme/deploy, enter acme/deploy.
                 maxLength: 140
         - if:
             required: [delivery, repository]
@@ -74,7 +149,8 @@ spec:
             properties:
               repository:
                 not: {}
-                errorMessage: Clear this field, or choose its delivery.
+                errorMessage:
+                  not: must be empty, unless you choose its delivery.
         - if:
             anyOf:
               - required: [pullRequest]
@@ -90,7 +166,9 @@ spec:
                 description: >-
                   An existing GitHub repository, as owner/repository. The pull request adds one folder with the manifests and catalog-info.yaml.
                 type: string
-                pattern: '^[-\w]+/[-.\w]+$'
+                pattern: '^\s*[-\w]+/[-.\w]+\s*$'
+                errorMessage:
+                  pattern: must be owner/repository. For https://github.com/acme/deploy, enter acme/deploy.
                 maxLength: 140
         - if:
             required: [delivery, pullRequest]
@@ -99,7 +177,8 @@ spec:
             properties:
               pullRequest:
                 not: {}
-                errorMessage: Clear this field, or choose its delivery.
+                errorMessage:
+                  not: must be empty, unless you choose its delivery.
     - title: Cluster and storage
       required: [place, storage]
       properties:
@@ -117,6 +196,7 @@ spec:
           type: object
           ui:field: StorageClassPicker
           ui:options:
+            detailsField: allSettings
             renderField: pullRequest
             types: [claim, emptyDir]
           properties:
@@ -124,57 +204,6 @@ spec:
             storageClass: { title: StorageClass, type: string }
             size: { title: Size of each volume, type: string }
             accessMode: { title: Access mode, type: string }
-    - title: Options
-      properties:
-        replicas:
-          title: Replicas
-          description: Each replica serves its own HTML files.
-          type: integer
-          default: 2
-          minimum: 1
-          maximum: 50
-        html:
-          title: Pages
-          type: object
-          ui:field: IdentityPagesPicker
-          properties:
-            source: { title: Pages, type: string }
-            repository: { title: Repository, type: string }
-            ref: { title: 'Branch, tag or commit', type: string }
-        cpu:
-          title: CPU request
-          description: 'Optional. For each pod, such as 100m. Default: the value in Backstage’s config, or a small one.'
-          type: string
-          maxLength: 32
-        memory:
-          title: Memory request
-          description: 'Optional. For each pod, such as 256Mi. Default: the value in Backstage’s config, or a small one.'
-          type: string
-          maxLength: 32
-        image:
-          title: Image
-          description: >-
-            Optional. For example nginx:stable. Default: the image in Backstage's config.
-          type: string
-          maxLength: 512
-        imagePullSecret:
-          title: Image pull Secret
-          description: Optional. For a private registry, the name of a Secret in the app's namespace.
-          type: string
-          maxLength: 253
-        podSecurity:
-          title: Pod security
-          description: >-
-            The restricted choices run nginx as a non-root user on port 8080.
-            The preflight checks what the namespace admits.
-          type: string
-          default: default
-          enum: [default, restricted, arbitrary-uid]
-          enumNames:
-            - Image default (starts as root)
-            - Pod Security restricted
-            - Restricted, with a UID that the platform assigns (OpenShift)
-          ui:widget: radio
     - title: Preflight
       properties:
         preflight:
@@ -207,6 +236,24 @@ spec:
             # With a repository, its catalog-info.yaml describes the component.
             unless:
               entity: '{repository}'
+            labels:
+              entity.owner: Owner
+              entity.description: Description
+              resources.requests.cpu: CPU request
+              resources.requests.memory: Memory request
+              imagePullSecrets.0: Image pull Secret
+      # The settings again, without a condition. Shown or not, each one gets its
+      # default, is validated, and has its title in the review.
+      allOf:
+        - properties: *settings
+        - properties:
+            description: { ui:widget: hidden }
+            cpu: { ui:widget: hidden }
+            memory: { ui:widget: hidden }
+            image: { ui:widget: hidden }
+            imagePullSecret: { ui:widget: hidden }
+            podSecurity: { ui:widget: hidden }
+            delivery: { ui:widget: hidden }
   steps:
     - id: create
       name: Create nginx
@@ -218,8 +265,8 @@ spec:
         gitLfs: true
         cluster: ${{ parameters.place.cluster }}
         namespace: ${{ parameters.place.namespace }}
-        name: ${{ parameters.name }}
-        entityRef: component:default/${{ parameters.name }}
+        name: ${{ parameters.name | trim }}
+        entityRef: component:default/${{ parameters.name | trim }}
         # Either the StatefulSet describes the component or a repository does.
         entity: >-
           ${{ undefined if parameters.repository or parameters.pullRequest else
@@ -235,7 +282,7 @@ spec:
             cpu: ${{ parameters.cpu }}
             memory: ${{ parameters.memory }}
         image: ${{ parameters.image }}
-        imagePullSecrets: ${{ [parameters.imagePullSecret] if parameters.imagePullSecret else undefined }}
+        imagePullSecrets: ${{ [parameters.imagePullSecret] if (parameters.imagePullSecret or '') | trim else undefined }}
         ifExists: refuse
     # The repository is created after the app: a retry reuses an existing app,
     # but would fail on a leftover repository.
@@ -244,7 +291,7 @@ spec:
       if: ${{ parameters.repository and not parameters.pullRequest }}
       action: catalog:fetch
       input:
-        entityRef: component:default/${{ parameters.name }}
+        entityRef: component:default/${{ parameters.name | trim }}
         optional: true
     - id: describe
       name: 'Repository: write catalog-info.yaml'
@@ -253,7 +300,7 @@ spec:
       input:
         url: ./skeleton
         values:
-          name: ${{ parameters.name }}
+          name: ${{ parameters.name | trim }}
           description: ${{ parameters.description }}
           owner: ${{ parameters.owner }}
           cluster: ${{ parameters.place.cluster }}
@@ -263,7 +310,7 @@ spec:
       if: ${{ parameters.repository and not parameters.pullRequest and not steps.known.output.entity }}
       action: publish:github
       input:
-        repoUrl: github.com?owner=${{ parameters.repository | replace('/', '&repo=') }}
+        repoUrl: github.com?owner=${{ parameters.repository | trim | replace('/', '&repo=') }}
         description: ${{ parameters.description }}
     - id: register
       name: 'Repository: register the component'
@@ -285,7 +332,7 @@ spec:
       if: ${{ parameters.pullRequest }}
       action: publish:github:pull-request
       input:
-        repoUrl: github.com?owner=${{ parameters.pullRequest | replace('/', '&repo=') }}
+        repoUrl: github.com?owner=${{ parameters.pullRequest | trim | replace('/', '&repo=') }}
         targetPath: apps/${{ steps.create.output.folder }}
         branchName: create/${{ steps.create.output.folder }}
         title: Add ${{ steps.create.output.appId }}
@@ -295,7 +342,7 @@ spec:
           the catalog discovers it.
     - id: wait
       if: ${{ not parameters.pullRequest }}
-      name: Wait until every replica is ready and in the catalog
+      name: Wait until every replica is ready (see the log)
       action: stateful-apps:wait-ready
       input:
         cluster: ${{ steps.create.output.cluster }}
@@ -316,6 +363,18 @@ spec:
         icon: catalog
         entityRef: ${{ steps.create.output.entityRef }}
     text:
+      - title: Result
+        if: ${{ true if parameters.pullRequest else false }}
+        content: |
+          Opened [a pull request](${{ steps.propose.output.remoteUrl }}) for the nginx app `${{ steps.create.output.name }}`. No cluster was changed.
+
+          Before you merge, follow its `manifests/${{ steps.create.output.name }}.md`.
+      - title: Result
+        if: ${{ not parameters.pullRequest }}
+        content: |
+          Created the nginx app [${{ steps.create.output.namespace }}/${{ steps.create.output.name }}](${{ steps.create.output.appPath }}).
+
+          ${{ steps.wait.output.report }}
       - title: Address
         if: ${{ not parameters.pullRequest }}
         content: |

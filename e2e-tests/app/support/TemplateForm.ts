@@ -20,7 +20,6 @@ export class TemplateForm {
   /** The first page of both templates. */
   async nameApp(name: string): Promise<void> {
     await this.field(/^Name/).fill(name);
-    await this.field(/^Description/).fill('Made by a template');
     // The guest's only group is preselected.
     await expect(this.field(/^Owner/)).toHaveValue(/guests/);
   }

@@ -1,5 +1,10 @@
 import { JsonValue } from '@backstage/types';
 
+interface Page {
+  properties?: Record<string, { default?: JsonValue }>;
+  allOf?: Page[];
+}
+
 /** Values for the required fields. */
 const FILLED_IN: Record<string, JsonValue> = {
   name: 'registry',
@@ -14,11 +19,10 @@ const FILLED_IN: Record<string, JsonValue> = {
  *
  * @param pages - `spec.parameters` of the template.
  */
-export function formOf(
-  pages: Array<{ properties: Record<string, { default?: JsonValue }> }>,
-): Record<string, JsonValue> {
+export function formOf(pages: Page[]): Record<string, JsonValue> {
   const values: Record<string, JsonValue> = {};
-  for (const { properties } of pages) {
+  for (const { properties = {}, allOf = [] } of pages) {
+    Object.assign(values, formOf(allOf));
     for (const [name, field] of Object.entries(properties)) {
       const value = FILLED_IN[name] ?? field.default;
       if (value !== undefined) values[name] = value;

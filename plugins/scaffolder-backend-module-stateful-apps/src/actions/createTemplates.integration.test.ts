@@ -237,6 +237,12 @@ describe('the templates that create apps', () => {
         { entityRef: `component:default/${name}` },
       ]);
       expect(output?.text).toEqual([
+        {
+          title: 'Result',
+          content: expect.stringMatching(
+            /^Created the .*\]\(\/catalog\/\S+\)\.\s+Healthy.*\s*$/,
+          ),
+        },
         ...(text ?? []),
         {
           title: 'Address',
@@ -266,9 +272,9 @@ describe('the templates that create apps', () => {
     '%s opens a pull request with one folder, and touches no cluster',
     async template => {
       const output = await run(template, {
-        name: 'shop',
+        name: 'shop ',
         delivery: 'pullRequest',
-        pullRequest: 'acme/deploy',
+        pullRequest: ' acme/deploy ',
         podSecurity: 'arbitrary-uid',
         image: 'mirror/app:1.22',
         imagePullSecret: 'mirror-login',
@@ -277,12 +283,16 @@ describe('the templates that create apps', () => {
       expect(output.links).toMatchObject([
         { url: 'https://example.com/pull/1' },
       ]);
+      expect(output.text).toMatchObject([
+        { content: expect.stringContaining('No cluster was changed') },
+      ]);
       const { url, files } = gitHub.pulls.at(-1);
 
       expect(url).toBe('/repos/acme/deploy/pulls');
       expect(Object.keys(files)).toHaveLength(4);
       const read = path => files[`apps/practice/course/shop/${path}`];
       expect(parse(read('catalog-info.yaml')).spec.owner).toBe(owner);
+      expect(parse(read('catalog-info.yaml')).metadata.name).toBe('shop');
       const [manifest] = parse(read('kustomization.yaml')).resources;
       const { metadata, spec } = parse(read(manifest).split('---\n').at(-1));
       expect(metadata.annotations['stateful-apps.io/expected-owner']).toBe(
@@ -296,6 +306,40 @@ describe('the templates that create apps', () => {
       expect(spec.template.spec.securityContext.runAsUser).toBeUndefined();
     },
   );
+
+  it.each([undefined, false, true])(
+    'applies every setting with allSettings: %s, and ignores stray spaces',
+    async allSettings => {
+      const settings = { preset: 'course', tls: true, acls: true };
+      const output = await run('consul-cluster', {
+        ...settings,
+        allSettings,
+        name: ' guarded ',
+        cpu: ' 100 m',
+        memory: '1 GiB ',
+        image: ' mirror:5000/consul:1.22 ',
+        imagePullSecret: ' ',
+      });
+      expect(requests).toMatchObject([
+        {
+          entityRef: 'component:default/guarded',
+          options: {
+            ...settings,
+            gossipEncryption: true,
+            image: 'mirror:5000/consul:1.22',
+            resources: { requests: { cpu: '100m', memory: '1Gi' } },
+          },
+        },
+      ]);
+      expect(output.text[0].content).toContain('the Secret `guarded-acl`');
+    },
+  );
+
+  it('validates a setting that is not shown', async () => {
+    await expect(run('consul-cluster', { preset: 'other' })).rejects.toThrow(
+      '400',
+    );
+  });
 
   it('says that a refused request wrote nothing', async () => {
     const refusal = await ResponseError.fromResponse(

@@ -26,7 +26,7 @@ export const createMessages = {
     nodesUnknown:
       'The number of nodes is unknown. Permission denied: cannot list nodes.',
     namespace: 'Namespace',
-    namespaceHelp: 'Only namespaces that allow creating apps are listed.',
+    namespaceHelp: 'Lists where you may create apps.',
     patternHelp: 'Choose a namespace, or enter one that matches {{patterns}}.',
     patternMismatch:
       'This namespace is not allowed. Choose a listed one, or enter one that matches {{patterns}}.',
@@ -41,15 +41,13 @@ export const createMessages = {
     title: 'Storage',
     pickPlace: 'Choose the cluster first. The storage options depend on it.',
     none: 'No volume',
-    noneMeaning:
-      'Data is stored in the container and is lost when the container restarts.',
+    noneMeaning: 'Data is lost when the container restarts.',
     emptyDir: 'Pod volume (emptyDir)',
-    emptyDirMeaning:
-      'Data survives a container restart and is lost when the pod is deleted.',
+    emptyDirMeaning: 'Data is lost when the pod is deleted.',
     defaultClass: 'PVC with the default StorageClass, {{name}}',
     namedClass: 'PVC with the StorageClass {{name}}',
     claimMeaning:
-      'Data survives pod deletion: the replacement pod gets the same volume.',
+      'A PersistentVolumeClaim (PVC) keeps the data when its pod is deleted.',
     waits: 'The volume is provisioned where the pod is scheduled.',
     immediate:
       'The volume is provisioned first, and the pod must be scheduled where the volume is.',
@@ -64,7 +62,7 @@ export const createMessages = {
     unknownDefault: 'PVC with the default StorageClass',
     gone: 'The StorageClass {{name}} does not exist in {{cluster}}. Choose another.',
     size: 'Size of each volume',
-    sizeHelp: 'Each replica gets one volume. Example: 1Gi.',
+    sizeHelp: 'Example: 10Gi.',
     accessMode: 'Access mode',
     readWriteOnce: 'ReadWriteOnce: pods on one node',
     readWriteOncePod: 'ReadWriteOncePod: a single pod',

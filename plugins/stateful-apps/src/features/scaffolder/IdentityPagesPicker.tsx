@@ -3,10 +3,10 @@ import FormControl from '@material-ui/core/FormControl';
 import FormLabel from '@material-ui/core/FormLabel';
 import RadioGroup from '@material-ui/core/RadioGroup';
 import TextField from '@material-ui/core/TextField';
-import { checkGitRepository } from '@stateful-apps/backstage-plugin-common/internal';
 import { useEffect, useRef } from 'react';
 import { RadioChoice } from '../../components/RadioChoice';
 import { useText } from '../../hooks/useText';
+import { gitProblem } from './problems';
 import { readPath } from './readPath';
 import { PagesOptions, PagesValue } from './values';
 
@@ -64,7 +64,8 @@ function RepositoryFields(props: {
   const { id, value, onChange } = props;
   const t = useText();
   const { repository } = value;
-  const problem = repository ? checkGitRepository(repository) : undefined;
+  const problem = gitProblem(value, 'repository');
+  const refProblem = gitProblem(value, 'ref');
   return (
     <>
       <TextField
@@ -87,7 +88,8 @@ function RepositoryFields(props: {
         id={`${id}_ref`}
         label={t('create.pages.ref')}
         value={value.ref ?? ''}
-        helperText={t('create.pages.refHelp')}
+        error={refProblem !== undefined}
+        helperText={refProblem ?? t('create.pages.refHelp')}
         FormHelperTextProps={{ margin: 'dense', style: { marginLeft: 0 } }}
         onChange={event => onChange({ ref: event.target.value || undefined })}
       />

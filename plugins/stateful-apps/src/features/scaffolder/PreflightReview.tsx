@@ -7,6 +7,7 @@ import { PreflightFinding } from '@stateful-apps/backstage-plugin-common';
 import { useEffect } from 'react';
 import { Button } from '../../components/Button';
 import { Collapsible } from '../../components/Collapsible';
+import { InlineCode } from '../../components/InlineCode';
 import { StateMessage } from '../../components/StateMessage';
 import { ToneIcon } from '../../components/ToneIcon';
 import { useToneStyles } from '../../components/useToneStyles';
@@ -60,8 +61,12 @@ function FindingList(props: { label: string; findings: PreflightFinding[] }) {
             {t(`create.preflight.level.${level}`)}
           </Typography>
           <Typography variant="body2" component="div">
-            {visibleSentence(sentence)}
-            {next && <div>{visibleSentence(next)}</div>}
+            <InlineCode text={visibleSentence(sentence)} />
+            {next && (
+              <div>
+                <InlineCode text={visibleSentence(next)} />
+              </div>
+            )}
             {page && <Link to={page}>{t('create.preflight.openApp')}</Link>}
           </Typography>
         </li>
@@ -112,7 +117,9 @@ export function PreflightResult({ state }: { state: PreflightState }) {
         <Typography paragraph>{t('create.preflight.invalidNext')}</Typography>
         <ul>
           {state.problems.map(problem => (
-            <li key={problem}>{visibleText(problem)}</li>
+            <li key={problem}>
+              <InlineCode text={visibleSentence(problem)} />
+            </li>
           ))}
         </ul>
       </StateMessage>
@@ -202,8 +209,7 @@ function Preflight(
   const classes = usePreflightReviewStyles();
   // Exclude this field's own value, which would retrigger the checks.
   const { [name]: _own, ...data } = formContext?.formData ?? {};
-  const { action, input, unless } = uiSchema['ui:options'] ?? {};
-  const { state, again } = usePreflight({ action, input, unless }, data);
+  const { state, again } = usePreflight(uiSchema['ui:options'] ?? {}, data);
   const value = valueOf(state);
 
   useEffect(() => {

@@ -6,16 +6,13 @@ import RadioGroup from '@material-ui/core/RadioGroup';
 import TextField from '@material-ui/core/TextField';
 import Typography from '@material-ui/core/Typography';
 import { ClusterChoice } from '@stateful-apps/backstage-plugin-common';
-import {
-  checkQuantity,
-  normalizeQuantity,
-} from '@stateful-apps/backstage-plugin-common/internal';
 import { useEffect } from 'react';
 import { ChoiceSelect } from '../../components/ChoiceSelect';
 import { RadioChoice } from '../../components/RadioChoice';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
 import { CreateOptionsGate } from './CreateOptionsGate';
+import { sizeProblem } from './problems';
 import { isRendered, readPath } from './readPath';
 import { StorageChoice, storageChoices, storageKey } from './storageChoices';
 import { StorageOptions, StorageValue } from './values';
@@ -24,11 +21,12 @@ import { StorageOptions, StorageValue } from './values';
 export function ClaimFields(props: {
   id: string;
   value: StorageValue;
+  isDetailed: boolean;
   onChange: (change: Pick<StorageValue, 'size' | 'accessMode'>) => void;
 }) {
-  const { id, value, onChange } = props;
+  const { id, value, isDetailed, onChange } = props;
   const t = useText();
-  const problem = checkQuantity(normalizeQuantity(value.size ?? ''), 'bytes');
+  const problem = sizeProblem(value);
   return (
     <>
       <TextField
@@ -42,29 +40,31 @@ export function ClaimFields(props: {
         FormHelperTextProps={{ margin: 'dense', style: { marginLeft: 0 } }}
         onChange={event => onChange({ size: event.target.value })}
       />
-      <ChoiceSelect
-        id={`${id}_accessMode`}
-        label={t('create.storage.accessMode')}
-        help=""
-        value={value.accessMode}
-        choices={[
-          {
-            value: 'ReadWriteOnce',
-            label: t('create.storage.readWriteOnce'),
-          },
-          {
-            value: 'ReadWriteOncePod',
-            label: t('create.storage.readWriteOncePod'),
-          },
-          {
-            value: 'ReadWriteMany',
-            label: t('create.storage.readWriteMany'),
-          },
-        ]}
-        onChange={accessMode =>
-          onChange({ accessMode: accessMode as StorageValue['accessMode'] })
-        }
-      />
+      {isDetailed && (
+        <ChoiceSelect
+          id={`${id}_accessMode`}
+          label={t('create.storage.accessMode')}
+          help=""
+          value={value.accessMode}
+          choices={[
+            {
+              value: 'ReadWriteOnce',
+              label: t('create.storage.readWriteOnce'),
+            },
+            {
+              value: 'ReadWriteOncePod',
+              label: t('create.storage.readWriteOncePod'),
+            },
+            {
+              value: 'ReadWriteMany',
+              label: t('create.storage.readWriteMany'),
+            },
+          ]}
+          onChange={accessMode =>
+            onChange({ accessMode: accessMode as StorageValue['accessMode'] })
+          }
+        />
+      )}
     </>
   );
 }
@@ -79,11 +79,25 @@ export function StorageFields(
 ) {
   const { cluster, formData = {}, idSchema, onChange, required } = props;
   const t = useText();
-  const { types = ALL_TYPES, size = '1Gi' } =
-    props.uiSchema['ui:options'] ?? {};
+  const {
+    types = ALL_TYPES,
+    size = '1Gi',
+    detailsField,
+  } = props.uiSchema['ui:options'] ?? {};
+  const isDetailed =
+    !detailsField ||
+    Boolean(readPath(props.formContext?.formData, detailsField));
   const choices = storageChoices(cluster, types, t);
   const key = storageKey(formData);
   const chosen = choices.find(choice => choice.key === key);
+
+  const meaningOf = (choice: StorageChoice) => {
+    // StorageClasses are not listed for a rendered app, so no permission is missing.
+    if (choice.type === 'claim' && isRendered(props)) return undefined;
+    return (
+      (isDetailed && choice === chosen && choice.details) || choice.meaning
+    );
+  };
 
   const choose = (choice: StorageChoice) =>
     onChange(
@@ -104,8 +118,14 @@ export function StorageFields(
   return (
     <FormControl component="fieldset" margin="normal" required={required}>
       <FormLabel component="legend">{t('create.storage.title')}</FormLabel>
-      {types.includes('claim') && cluster.storageClasses?.length === 0 && (
-        <FormHelperText>{t('create.storage.noClass')}</FormHelperText>
+      {types.includes('claim') && (
+        <FormHelperText>
+          {t(
+            cluster.storageClasses?.length === 0
+              ? 'create.storage.noClass'
+              : 'create.storage.claimMeaning',
+          )}
+        </FormHelperText>
       )}
       {key !== undefined && !chosen && (
         <FormHelperText error role="alert">
@@ -128,7 +148,7 @@ export function StorageFields(
             key={choice.key}
             value={choice.key}
             label={choice.label}
-            meaning={choice.meaning}
+            meaning={meaningOf(choice) ?? ''}
           />
         ))}
       </RadioGroup>
@@ -136,6 +156,7 @@ export function StorageFields(
         <ClaimFields
           id={idSchema.$id}
           value={formData}
+          isDetailed={isDetailed}
           onChange={change => onChange({ ...formData, ...change })}
         />
       )}

@@ -3,6 +3,7 @@ import {
   parseConsulInput,
   parseNginxInput,
 } from '@stateful-apps/backstage-plugin-common';
+import { isBlank } from '@stateful-apps/backstage-plugin-common/internal';
 import { readPath } from './readPath';
 import { InputTemplate, PreflightOptions } from './values';
 
@@ -40,15 +41,15 @@ function fillIn(text: string, data: unknown): unknown {
   const filled = text.replace(PART, (_, path) => {
     const value = readPath(data, path);
     if (!isGiven(value)) isComplete = false;
-    return String(value);
+    return String(value).trim();
   });
   return isComplete ? filled : undefined;
 }
 
 /** Forms leave empty strings and objects where nothing was entered. */
 function isGiven(value: unknown): boolean {
-  if (value === undefined || value === null || value === '') return false;
-  return typeof value !== 'object' || Object.keys(value).length > 0;
+  if (value === undefined || isBlank(value)) return false;
+  return typeof value !== 'object' || Object.keys(value!).length > 0;
 }
 
 /**

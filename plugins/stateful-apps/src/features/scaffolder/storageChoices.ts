@@ -16,7 +16,9 @@ export interface StorageChoice {
   type: PersistenceOptions['type'];
   storageClass?: string;
   label: string;
-  meaning: string;
+  meaning?: string;
+  /** How a StorageClass provisions and reclaims its volumes. */
+  details?: string;
 }
 
 /** The key of the choice that a value stands for. */
@@ -85,17 +87,16 @@ function claimChoices(
       label: storageClass.isDefault
         ? t('create.storage.defaultClass', { name })
         : t('create.storage.namedClass', { name }),
-      meaning: claimMeaning(storageClass, t),
+      details: classDetails(storageClass, t),
     };
   });
 }
 
-function claimMeaning(
+function classDetails(
   { bindingMode, reclaimPolicy, provisioner }: StorageClassChoice,
   t: Translate,
 ): string {
   return [
-    t('create.storage.claimMeaning'),
     bindingMode === 'WaitForFirstConsumer'
       ? t('create.storage.waits')
       : t('create.storage.immediate'),

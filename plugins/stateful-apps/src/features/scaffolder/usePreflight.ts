@@ -37,7 +37,14 @@ export function usePreflight(
       } catch (error) {
         return {
           status: 'invalid',
-          problems: (error as Error).message.split('\n'),
+          problems: (error as Error).message
+            .split('\n')
+            .map(line =>
+              line.replace(
+                /^[\w.]+(?=: )/,
+                path => input.options.labels?.[path] ?? path,
+              ),
+            ),
         };
       }
       const { signal } = abort;

@@ -42,6 +42,8 @@ export interface StorageOptions extends RenderOptions {
   clusterField?: string;
   /** The storage types to offer. Default: all. */
   types?: Array<PersistenceOptions['type']>;
+  /** Path of a form value that reveals the access mode and the StorageClass's details. Default: always shown. */
+  detailsField?: string;
   /** The initial size. Default: `1Gi`. */
   size?: string;
 }
@@ -68,6 +70,8 @@ export interface PreflightOptions extends RenderOptions {
    * `{ entity: '{repository}' }`.
    */
   unless?: InputTemplate;
+  /** The form's labels for error messages, by the path in `input`, such as `{ 'resources.requests.cpu': 'CPU request' }`. */
+  labels?: Record<string, string>;
 }
 
 /**
