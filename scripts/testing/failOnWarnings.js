@@ -7,6 +7,8 @@ const LIBRARY_WARNINGS = [
   /^Warning: findDOMNode is deprecated/,
   // Backstage creates the router.
   /React Router Future Flag Warning/,
+  // Backstage's review page reads only this deprecated keyword.
+  /^The "enumNames" property in the schema is deprecated/,
   // axe looks for icon fonts with a canvas, which jsdom lacks.
   /Not implemented: HTMLCanvasElement's getContext\(\)/,
 ];

@@ -74,7 +74,7 @@ spec:
         content: |
           ${{ steps.repair.output.summary }}
 
-          ${{ steps.health.output.report }}
+          {% if steps.rejoin.output.removed | length %}Stale Raft peers were removed. {% endif %}${{ steps.health.output.report }}
       - title: Report
         content: ${{ steps.repair.output.report }}
       - title: Members

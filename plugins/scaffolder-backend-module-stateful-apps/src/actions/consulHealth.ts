@@ -214,7 +214,7 @@ async function checkData(
   const listed = await apps.backups
     ?.list(view.ref, { credentials, signal })
     .catch(() => undefined);
-  const missing = listed?.status.missingData ?? view.backup?.missingData;
+  const missing = (listed?.status ?? view.backup)?.missingData;
   if (missing?.reason !== 'Recreated') return missing?.message;
   throw new Error(
     `${missing.message} Restore a backup, or accept the loss under Backups on the app's tab.`,

@@ -13,7 +13,11 @@ import {
 import { z } from 'zod/v3';
 import { callApps } from '../lib/errors';
 import { appRefShape, parseInput } from '../lib/input';
-import { awaitApproval, findApproval } from '../lib/operations/awaitApproval';
+import {
+  awaitApproval,
+  describeEarlierStop,
+  findApproval,
+} from '../lib/operations/awaitApproval';
 import { logPlan, awaitPlan } from '../lib/operations/awaitPlan';
 import { followRun, requireDone } from '../lib/operations/followRun';
 import { repairPath } from '../lib/operations/links';
@@ -129,13 +133,18 @@ export function createRepairConsulAction({
           }
           if (refusal?.guard === 'QuorumLost' && refusal.outcome === 'fail') {
             logger.info(`No quorum repair is needed. ${refusal.sentence}`);
+            const stop = describeEarlierStop(
+              found.repairs,
+              QUORUM,
+              found.before,
+            );
             ctx.output('repaired', false);
             ctx.output('report', escapeMarkdown(refusal.sentence));
             ctx.output(
               'summary',
               summarize(
                 ref,
-                `No quorum repair ran. ${refusal.sentence}`,
+                `${stop ?? 'No quorum repair ran.'} ${refusal.sentence}`,
                 appUrl,
               ),
             );

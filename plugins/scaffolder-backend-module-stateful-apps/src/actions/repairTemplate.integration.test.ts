@@ -155,7 +155,9 @@ describe.each([
     await expect(run(name, consent)).rejects.toThrow(
       /A node left\..*lost.*\[Open/s,
     );
-    await expect(run(name, consent)).rejects.toThrow('not approved in time');
+    await expect(run(name, consent)).rejects.toThrow(
+      /not approved in time.*A node left\..*lost/s,
+    );
     expect(repairs.runs).toHaveLength(1);
   });
 
@@ -215,6 +217,21 @@ describe('the repair template without a consent', () => {
     expect(await run('repair')).toMatch(/^No quorum repair ran/);
     expect(rig.log).not.toContain('force-leave');
     expect(rig.warnings).toEqual([]);
+  });
+
+  it('keeps the loss of its stopped run if a retry finds the quorum repaired by hand', async () => {
+    repairs.inputs = [quorumLostInputs()];
+    repairs.end = { state: 'needs-person', why: 'A node left.' };
+    rig.onSleep = () =>
+      repairs.runs.length ||
+      repairs.approve({
+        planId: 'read',
+        request: { repair: 'quorum' },
+        reason: 'Lost',
+      });
+    await expect(run('repair')).rejects.toThrow('A node left.');
+    repairs.inputs = [loadFixture('consul-healthy')];
+    expect(await run('repair')).toMatch(/A node left\..*are lost/s);
   });
 
   it('fails after the loss of all data', async () => {

@@ -6,7 +6,8 @@ export const recoveryFormMessages = {
     restore: 'This app needs a restore from a backup.',
   },
   goTo: { quorum: 'Go to the repair', restore: 'Go to the restore' },
-  noRepair: 'Quorum is not lost, so there is no quorum repair to approve.',
+  noRepair:
+    'Quorum is not lost, so there is no quorum repair to approve. The task removes any stale Raft peers, and checks the cluster.',
   running: 'An operation is already running, so there is no plan to approve.',
   noRequest: 'Go back, and choose what to restore.',
   approval: {
@@ -23,7 +24,7 @@ export const recoveryFormMessages = {
     keys_other: '{{count}} keys',
     rehearsalFailed: 'Failed its rehearsal',
     choose: 'Choose a backup.',
-    none: 'This app has no backup that you can use.',
+    none: 'This app has no backup that you can use. To use another app’s backup, open this app, and select Backups and then Restore from another app.',
     afterLoss:
       'The newest backup lacks the lost data. Choose a backup from before the loss.',
     failed: 'The backups could not be listed: {{message}}',

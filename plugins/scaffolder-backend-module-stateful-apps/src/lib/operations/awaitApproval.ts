@@ -9,6 +9,7 @@ import { callApps } from '../errors';
 import { runOnce } from '../runOnce';
 import { pollUntil } from '../wait';
 import { readProgress, RepairContext, TaskContext } from './context';
+import { describeStop } from './followRun';
 import { sendFormConsent } from './formConsent';
 
 /** The approver of a restore may skip the safety backup, but must restore the same keys from the same backup. */
@@ -32,6 +33,21 @@ function findRun(
         (!before.includes(id) &&
           (state === 'done' || Date.parse(endedAt ?? '') >= since))),
   );
+}
+
+/** The end of a run that failed in an earlier attempt of the task. A retry must not hide its loss. */
+export function describeEarlierStop(
+  { repairs }: RepairsView,
+  request: RepairRequest,
+  before: readonly string[],
+): string | undefined {
+  const stopped = repairs.find(
+    it =>
+      scopeOf(it.request) === scopeOf(request) &&
+      !before.includes(it.id) &&
+      ['stopped', 'needs-person'].includes(it.state),
+  );
+  return stopped && describeStop(stopped);
 }
 
 /**
@@ -83,12 +99,14 @@ export async function awaitApproval(
 ): Promise<string> {
   const { apps, clock, timeoutSeconds } = options;
   const since = clock.now();
+  let stop: string | undefined;
   const approved = await pollUntil(
     async () => {
       const repairs = await callApps(
         'Cannot check whether the repair was approved',
         () => readProgress(options, it => apps.getRepairs(ref, it)),
       );
+      stop = describeEarlierStop(repairs, request, before);
       return findRun(repairs, request, before, since);
     },
     {
@@ -99,6 +117,8 @@ export async function awaitApproval(
   );
   if (approved) return approved.id;
   throw new Error(
-    'The repair was not approved in time. Nothing was changed. Run the task again when an approver is available.',
+    `The repair was not approved in time. ${
+      stop ?? 'Nothing was changed.'
+    } Run the task again when an approver is available.`,
   );
 }

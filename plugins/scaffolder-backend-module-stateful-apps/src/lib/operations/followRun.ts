@@ -84,16 +84,18 @@ export async function followRun(
   );
 }
 
-/** @throws Error with the reason and the data loss, unless the repair completed. */
-export function requireDone(run: RepairRun): void {
-  const { ref, state, why, plan } = run;
-  if (state === 'done') return;
+/** Why a run did not complete, and what it lost. */
+export function describeStop(run: RepairRun): string {
+  const { ref, state, why, plan } = withoutStoredOutput(run);
   const end =
     state === 'needs-person'
       ? 'stopped and requires manual action'
       : 'stopped early';
   const loss = plan.loss ? `\n\n${lossOfRun(run)}` : '';
-  throw new Error(
-    `The repair of ${stringifyAppRef(ref)} ${end}: ${why}${loss}`,
-  );
+  return `The repair of ${stringifyAppRef(ref)} ${end}: ${why}${loss}`;
+}
+
+/** @throws Error with the reason and the data loss, unless the repair completed. */
+export function requireDone(run: RepairRun): void {
+  if (run.state !== 'done') throw new Error(describeStop(run));
 }

@@ -318,7 +318,8 @@ export function judgeWrites(
       all,
     )}`;
     guard = { ...base, outcome: 'pass', sentence };
-  }
+  } else if (all.some(isUntriedRollback))
+    notChecked.push(describeRollback(all).trim());
   const mayAdmitOthers =
     !quota &&
     rejected.every(

@@ -48,7 +48,7 @@ export function PlanConsent(props: {
   const hasForm = canRun && off === undefined;
   const { label, secret }: Answer = hasForm
     ? answerOf(view, consent)
-    : { label: canRun ? 'later' : 'none' };
+    : { label: canRun || !plan ? 'later' : 'none' };
   useEffect(() => {
     onAnswer({ label, secret });
     return () => onAnswer(undefined);

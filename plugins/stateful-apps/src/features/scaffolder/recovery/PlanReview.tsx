@@ -35,7 +35,7 @@ export function PlanReview(props: PlanReviewProps) {
   const read = (path: string) => readPath(formContext?.formData, path);
   const app = readApp(read(appField));
   const [answer, setAnswer] = useState<Answer>();
-  const { label = 'none', secret = '' } = answer ?? {};
+  const { label = 'later', secret = '' } = answer ?? {};
   const { setSecrets } = useTemplateSecrets();
   // This blanks an earlier consent on mount. It has no cleanup, because the review page unmounts the field.
   useEffect(
@@ -72,7 +72,7 @@ function RequestedPlan(props: {
   prefix: string;
   onAnswer: (answer?: Answer) => void;
 }) {
-  const { view, isRestore, prefix } = props;
+  const { view, isRestore, prefix, onAnswer } = props;
   const t = useText();
   const { value: repairs } = useRepairs(view);
   const { value: backups } = useBackups(view, isRestore);
@@ -83,9 +83,15 @@ function RequestedPlan(props: {
       ? restoreRequest(backup, { prefix })
       : undefined;
   }, [isRestore, backup, prefix]);
-  if (view.operation?.state === 'running')
+  const isRunning = view.operation?.state === 'running';
+  const needsRestore = !isRestore && neededRecovery(view) === 'restore';
+  const hasNoPlan = isRunning || needsRestore || !request;
+  useEffect(() => {
+    if (hasNoPlan) onAnswer({ label: 'none' });
+  }, [hasNoPlan, onAnswer]);
+  if (isRunning)
     return <Alert severity="info">{t('recoveryForm.running')}</Alert>;
-  if (!isRestore && neededRecovery(view) === 'restore') return null;
+  if (needsRestore) return null;
   if (!request)
     return <Alert severity="info">{t('recoveryForm.noRequest')}</Alert>;
   return (
@@ -95,7 +101,7 @@ function RequestedPlan(props: {
       request={request}
       off={repairs?.off ?? backups?.denied.restore}
       isOffForAll={repairs?.isOffForAll}
-      onAnswer={props.onAnswer}
+      onAnswer={onAnswer}
     />
   );
 }
