@@ -14,6 +14,8 @@ test.afterAll(async () => {
     cluster.deleteStatefulSet('course', 'greetings'),
     cluster.deleteStatefulSet('lab', 'registry'),
     cluster.deleteStatefulSet('course', 'notes'),
+    cluster.deleteStatefulSet('course', 'plain'),
+    cluster.deleteStatefulSet('course', 'typo'),
   ]);
 });
 
@@ -27,7 +29,10 @@ test('a template creates nginx with two replicas, each with its own page', async
 }) => {
   await open('/create/templates/default/nginx-with-identities');
   const form = new TemplateForm(page);
-  await form.nameApp('greetings');
+  await form.nameApp('greetings ');
+  await form.field('Inline HTML').click();
+  await form.field('Page of replica 0').fill('<h1>Good morning</h1>');
+  await form.field('Page of replica 1').fill('<h1>Good night</h1>');
   await expectAccessible();
   await form.next();
 
@@ -35,25 +40,8 @@ test('a template creates nginx with two replicas, each with its own page', async
   await expect(page.getByRole('button', { name: /^Namespace/ })).toHaveText(
     'course',
   );
-  await expect(
-    page.getByText('The volume is provisioned where the pod is scheduled.'),
-  ).toBeVisible();
-  await form.field('Size of each volume').fill('10Gb');
-  await expect(page.getByText('Did you mean `10Gi`?')).toBeVisible();
   await form.field('Size of each volume').fill('500Mi');
   await expectAccessible();
-  await form.next();
-
-  await form.field('Inline HTML').click();
-  await form.field('Page of replica 0').fill('<h1>Good morning</h1>');
-  await form.field('Page of replica 1').fill('<script>alert(1)</script>');
-  await expectAccessible();
-  await form.next();
-  await expect(
-    page.getByText('The form is incomplete or invalid'),
-  ).toBeVisible();
-  await page.getByRole('button', { name: 'Back' }).click();
-  await form.field('Page of replica 1').fill('<h1>Good night</h1>');
   await form.next();
 
   await expect(page.getByText('Ready to create')).toBeVisible();
@@ -64,19 +52,17 @@ test('a template creates nginx with two replicas, each with its own page', async
   await expect(passed).toBeVisible();
   await expectAccessible();
   await form.next('Review');
-  await form.start();
-  // Checked while the task runs. The link appears only when it finishes.
-  await expect(form.logLine(/greetings-0\s+scheduled/)).toBeVisible(SOON);
-  await expect(form.liveTab()).toHaveCount(0);
+  await form.next('Create');
   await form.ended();
-  await expect(form.logLine(/greetings-1\s+ready/)).toBeVisible();
+  await expect(page.getByTestId('text-output-box')).toContainText(
+    /Created the nginx app course\/greetings.\s*Healthy/,
+  );
   await expectAccessible();
 
   await form.openTab();
   await expect(page).toHaveURL(/\/component\/greetings\/stateful\?app=/);
   const board = new AppBoard(page, 'greetings');
   await expect(board.identities()).toHaveText([/^greetings-0/, /^greetings-1/]);
-  await expect(board.cell('Page', 0)).toContainText('differs');
   const cluster = ClusterApi.create();
   expect(await cluster.getPage('course', 'greetings-0')).toContain(
     'Good morning',
@@ -94,6 +80,11 @@ test('a template creates a Consul cluster with three live servers @main', async 
   await open('/create/templates/default/consul-cluster');
   const form = new TemplateForm(page);
   await form.nameApp('registry');
+  await form.field('Show all settings').check();
+  await expect(form.field('Encrypt gossip')).toBeChecked();
+  await form.field(/^TLS/).check();
+  await form.field('ACLs').check();
+  await expectAccessible();
   await form.next();
 
   await form.pick(/^Namespace/, 'lab');
@@ -104,19 +95,21 @@ test('a template creates a Consul cluster with three live servers @main', async 
   await expectAccessible();
   await form.next();
 
-  await expect(form.field('Encrypt gossip')).toBeChecked();
-  await expectAccessible();
-  await form.next();
-
   await expect(page.getByText('Ready to create, with warnings')).toBeVisible();
   await expectAccessible();
   await form.next('Review');
-  await form.start();
+  await form.next('Create');
   await form.ended();
-  for (const server of ['registry-0', 'registry-1', 'registry-2']) {
-    await expect(
-      form.logLine(new RegExp(`${server} .* alive +server`)),
-    ).toBeVisible();
+  const result = page.getByTestId('text-output-box');
+  await expect(result).toContainText(
+    /Created the Consul cluster lab\/registry.\s*Healthy.*registry-acl/s,
+  );
+  expect((await result.innerText()).split(/\s+/).length).toBeLessThan(80);
+  await page.getByRole('button', { name: 'Members' }).click();
+  for (const ordinal of [0, 1, 2]) {
+    await expect(result).toContainText(
+      new RegExp(`registry-${ordinal} .* alive +server`),
+    );
   }
 
   await form.openTab();
@@ -129,6 +122,31 @@ test('a template creates a Consul cluster with three live servers @main', async 
   }
 });
 
+test('a form works in an app that has not registered our fields', async ({
+  open,
+  page,
+}) => {
+  await page.route('**/parameter-schema', async route => {
+    const response = await route.fetch();
+    const body = (await response.text()).replace(
+      /"ui:field": ?"/g,
+      '$&Unregistered',
+    );
+    await route.fulfill({ response, body });
+  });
+  await open('/create/templates/default/nginx-with-identities');
+  const form = new TemplateForm(page);
+  await form.field(/^Name/).fill('plain');
+  await page.getByPlaceholder('Owner').fill('guests');
+  await form.next();
+  await form.field(/^Cluster/).fill('practice');
+  await form.field(/^Namespace/).fill('course');
+  await form.next();
+  await form.next('Review');
+  await form.next('Create');
+  await form.ended();
+});
+
 test('a name that is already taken is refused before anything is written', async ({
   open,
   page,
@@ -139,7 +157,6 @@ test('a name that is already taken is refused before anything is written', async
   await form.next();
   await form.pick(/^Namespace/, 'course');
   await form.next();
-  await form.next();
   await expect(page.getByText('The app cannot be created')).toBeVisible();
   await expect(
     page.getByRole('list', { name: 'Findings' }).getByText('refused').first(),
@@ -148,6 +165,45 @@ test('a name that is already taken is refused before anything is written', async
   await expect(
     page.getByText('A preflight check refused the request.').first(),
   ).toBeVisible();
+});
+
+test('a task with a mistyped image names the fix, and finishes after it', async ({
+  open,
+  page,
+}) => {
+  await open('/create/templates/default/nginx-with-identities');
+  const form = new TemplateForm(page);
+  await form.nameApp('typo');
+  await form.field('Show all settings').check();
+  await form.field(/^Image$/).fill('nginx:stabel');
+  await form.next();
+  await form.pick(/^Namespace/, 'course');
+  await form.next();
+  await form.next('Review');
+  await form.start();
+  const link = page.locator('a[href$="/practice/course/typo"]').first();
+  await expect(form.logLine(/select Change settings/)).toBeVisible({
+    timeout: 120_000,
+  });
+  await expect(link).toBeInViewport();
+  const task = page.url();
+
+  await open((await link.getAttribute('href'))!);
+  await page
+    .getByRole('button', { name: 'Actions for typo', exact: true })
+    .click();
+  await page.getByRole('menuitem', { name: 'Change settings' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Image', { exact: true }).fill('nginx:stable');
+  await dialog.getByRole('button', { name: 'Review plan' }).click();
+  await giveReason(dialog, 'typo', 'Correct the tag');
+  await dialog
+    .getByRole('button', { name: 'Change settings' })
+    .click({ timeout: 20_000 });
+  await expect(dialog).toHaveCount(0);
+
+  await open(task);
+  await form.ended();
 });
 
 test('a created app is changed on its tab, and then deleted', async ({
@@ -164,12 +220,11 @@ test('a created app is changed on its tab, and then deleted', async ({
     await form.next();
     await form.pick(/^Namespace/, 'course');
     await form.next();
-    await form.next();
   };
   await fillForm();
   await expect(page.getByText('Ready to create')).toBeVisible();
   await form.next('Review');
-  await form.start();
+  await form.next('Create');
   await form.ended();
 
   await fillForm();

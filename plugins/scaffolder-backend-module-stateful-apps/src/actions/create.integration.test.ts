@@ -31,7 +31,7 @@ describe('the actions that create apps', () => {
     // The scaffolder keeps the order only within a message.
     expect(rig.messages).toContainEqual(
       expect.stringMatching(
-        /Preflight:.*Applied changes:.*\+kind: StatefulSet/s,
+        /Preflight:.*Applied changes:.*created +StatefulSet/s,
       ),
     );
     expect(rig.outputs).toMatchObject({

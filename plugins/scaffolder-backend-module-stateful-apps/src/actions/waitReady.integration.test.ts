@@ -222,7 +222,9 @@ describe('stateful-apps:wait-ready', () => {
       });
       rig.apps.views = [stuck];
       const { message } = await rig.run(WAIT, input).catch(error => error);
-      const warnings = rig.lines.filter(it => it.startsWith('Action required'));
+      const warnings = rig.messages.filter(it =>
+        it.includes('Action required'),
+      );
       expect(warnings).toHaveLength(1);
       expect(rig.now).toBe(600_000);
       for (const text of [message, ...warnings]) {

@@ -88,12 +88,13 @@ export async function waitForApp(
     const { state, reason, sentence, next } = read.verdict;
     status = ` Its status: ${sentence} ${next?.sentence ?? ''}`.trimEnd();
     if (read.set.isCreated)
-      pointer = `The app exists, so do not create it again. To correct a setting, select Change settings in its Actions menu: ${link}`;
+      pointer = `The app exists, so do not create it again. To correct a setting, select Change settings in its Actions menu:\n${link}`;
     // The wait continues, because an autoscaler or the user may remove the cause.
     if (state === 'needs-person' && !warned.has(reason)) {
       warned.add(reason);
+      // The log does not wrap lines, so the link has its own.
       logger.warn(
-        `Action required. The task keeps waiting for ${appId}.${status} ${pointer}`,
+        `Action required. The task keeps waiting for ${appId}.\n${status.trim()}\n${pointer}`,
       );
     }
     progress = await reader.read(read);
