@@ -116,6 +116,15 @@ describe('a repair that was approved', () => {
     },
   );
 
+  it('names the next step between two steps', async () => {
+    const run = { ...running(), why: undefined };
+    run.steps[1] = { notes: [] };
+    show(run, '/?repair=run-1');
+    expect(await screen.findByText(/^Step 2 of/)).toHaveTextContent(
+      plan.steps[1].sentence,
+    );
+  });
+
   it('offers no second operation', async () => {
     const view = consulQuorumLost();
     view.verdict.next = {

@@ -77,7 +77,15 @@ export function runModel(run: RepairRun, t: Translate): RunModel {
       })),
     };
   });
-  const current = steps.find(({ isRunning }) => isRunning);
+  // Between two steps, the next is about to start, unless the run waits or ends.
+  const isAdvancing =
+    !isOver &&
+    !why &&
+    !run.isCancelled &&
+    steps.every(it => it.tone !== STEPS.failed);
+  const current =
+    steps.find(it => it.isRunning) ??
+    steps.find(it => isAdvancing && it.tone === STEPS.waiting);
   const isUnfinished = run.steps.some(it => it.outcome === 'unfinished');
   return {
     name: repairName(request, ref, t),
