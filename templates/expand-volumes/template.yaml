@@ -27,6 +27,9 @@ spec:
           title: New size
           type: string
           description: The size of each PVC, such as 2Gi. A volume cannot be shrunk again.
+          pattern: '[\d.]\s*[A-Za-z]|\d{7}'
+          errorMessage:
+            pattern: must be a size with its unit, such as 2Gi.
         template:
           title: PVC template
           type: string

@@ -57,8 +57,12 @@ spec:
               show: false
       allOf:
         - if:
-            required: [allSettings]
-            properties: { allSettings: { const: true } }
+            anyOf:
+              - required: [allSettings]
+                properties: { allSettings: { const: true } }
+              # A repository must agree with Delivery, so it reveals that choice.
+              - required: [repository]
+              - required: [pullRequest]
           then:
             properties: &settings
               description:
@@ -71,7 +75,7 @@ spec:
                 description: 'For each pod. Default: the value in Backstage’s config, or 10m.'
                 type: string
                 maxLength: 32
-                pattern: '^\s*(\+?[\d.]+(\s*[numk]|[eE][-+]?\d+)?\s*)?$'
+                pattern: '^\s*(\+?(\d+(\.\d*)?|\.\d+)(\s*[numk]|[eE][-+]?\d+)?\s*)?$'
                 errorMessage:
                   pattern: must be a number of cores, such as 0.5, or of thousandths, such as 500m.
               memory:

@@ -37,7 +37,8 @@ spec:
             Default: the whole backup, which also replaces tokens and policies.
           type: string
           pattern: '^$|[^\s/]'
-          errorMessage: Type a key prefix such as config/, or leave it empty to restore everything.
+          errorMessage:
+            pattern: must be a prefix such as config/, or empty to restore everything.
     - title: Plan
       properties:
         # Only a label for the review page. The consent travels in the task's secrets.

@@ -14,6 +14,7 @@ import {
 } from '@backstage/backend-plugin-api';
 import { ResponseError } from '@backstage/errors';
 import { explainError } from './errors';
+import { toMarkdown } from './operations/result';
 import { describePendingStep, ProgressLog, ProgressReader } from './progress';
 import { pollUntil, WaitOptions } from './wait';
 
@@ -104,11 +105,12 @@ export async function waitForApp(
   }, options);
 
   if (view) return settle(view, options);
+  const missing = whatIsMissing(progress, failure);
+  // The task's page renders its error as Markdown.
   throw new Error(
-    `${appId} did not become ready in time. ${whatIsMissing(
-      progress,
-      failure,
-    )}${status} ${pointer}`,
+    toMarkdown(
+      `${appId} did not become ready in time. ${missing}${status} ${pointer}`,
+    ),
   );
 }
 

@@ -34,6 +34,16 @@ export function imageFindings({ request }: PreflightFacts): PreflightFinding[] {
         sentence: `The pages are cloned with the built-in image ${image}. An administrator can pin a version in \`statefulApps.create.defaultImages.git\`.`,
       };
     }
+    const { kind } = request.options;
+    if (!isGit && /^[\w.-]+$/.test(image) && !image.includes(kind)) {
+      const [repository] = DEFAULT_IMAGES[kind].split(':');
+      return {
+        check,
+        level: 'warning',
+        sentence: `${image} is read as the name of an image, in its latest version.`,
+        next: `If it is a tag, enter \`${repository}:${image}\`. Otherwise, pin a version.`,
+      };
+    }
     return isFloating(image)
       ? {
           check,
@@ -41,9 +51,7 @@ export function imageFindings({ request }: PreflightFacts): PreflightFinding[] {
           sentence: `Image ${image} resolves to the latest version whenever a pod starts, so replicas may run different versions.`,
           next: isGit
             ? 'Pin a version or a digest in `statefulApps.create.defaultImages.git`, or in the input `html.image`.'
-            : `Pin a version or a digest, as in \`${
-                DEFAULT_IMAGES[request.options.kind]
-              }\`.`,
+            : `Pin a version or a digest, as in \`${DEFAULT_IMAGES[kind]}\`.`,
         }
       : {
           check,

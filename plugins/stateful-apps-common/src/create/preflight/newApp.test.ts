@@ -84,6 +84,12 @@ describe('the preflight of a new app', () => {
     expect(warnings(request)).toBe('');
   });
 
+  it('says that a bare tag is read as an image', () => {
+    expect(warnings(nginx({ image: 'stable' }))).toContain(
+      'stable is read as the name of an image',
+    );
+  });
+
   it('only notes the built-in Git image', () => {
     const request = nginx({ html: git });
     expect(warnings(request)).toBe('');
