@@ -177,6 +177,8 @@ export interface ConsulTraits {
   append?: 'command' | 'args';
   /** Whether ACLs are enabled. Absent if unknown. */
   acl?: boolean;
+  /** Set if the container has the variable that the Helm chart's `global.acls.bootstrapToken` adds. */
+  hasBootstrapToken?: true;
   /** `autopilot.min_quorum`. Absent if no readable source sets it. */
   minQuorum?: number;
   /** Whether a readable source enables `leave_on_terminate`. */

@@ -137,6 +137,9 @@ export function consulTraits(options: {
     container: container.index,
     ...(append && { append }),
     ...(acl !== undefined && { acl }),
+    ...(container.env.has('ACL_BOOTSTRAP_TOKEN') && {
+      hasBootstrapToken: true,
+    }),
     ...(minQuorum !== undefined && { minQuorum }),
     leavesOnTerminate:
       hclFlag(hcl, 'leave_on_terminate') ?? config.leaveOnTerminate === true,
