@@ -143,6 +143,16 @@ describe('Consul clusters that were created here', () => {
       .filter(({ url }) => url.includes('/secrets'))
       .map(({ url, headers }) => `${headers.authorization} ${url}`);
 
+  it('have their Secret named if Consul rejects its token', async () => {
+    const { answer } = consul;
+    consul.answer = (_request, response) => {
+      response.writeHead(403).end('ACL not found');
+    };
+    const outcome = await ask();
+    consul.answer = answer;
+    expect(outcome).toMatchObject({ tokenSecret: 'Secret shop/kv-acl' });
+  });
+
   it("have their Secret's token listed and tested, without revealing it", async () => {
     const tokens = async test => {
       const path = '/clusters/one/namespaces/shop/pods/kv-0/consul-tokens';

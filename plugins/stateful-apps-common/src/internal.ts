@@ -218,3 +218,7 @@ export { STATUS_MARK, UNKNOWN_SINCE_MARK } from './timeline/appTracks';
 export { isWithinHour } from './assess/volumes/wording';
 /** @internal */
 export { outlivesItsPod } from './assess/dataSurvival';
+/** @internal */
+export { isTokenRejection } from './members/consul/aclError';
+/** @internal */
+export { defersTokenCheck } from './repair/steps/aclPermissions';

@@ -76,6 +76,7 @@ export interface MemberProxyRequest {
 export interface MemberProxyResponse {
   status: number;
   contentType?: string;
+  tokenSecret?: string;
   body: Buffer;
 }
 

@@ -251,6 +251,17 @@ describe('probeMember', () => {
     });
   });
 
+  it('names the Secret of a token that Consul rejects', async () => {
+    const tokenSecret = 'Secret course/consul-acl';
+    answers['consul-agent-self'] = {
+      ...answer('ACL not found', 403),
+      tokenSecret,
+    };
+    expect((await ask<ConsulProbe>(SERVER)).errors).toContainEqual(
+      expect.objectContaining({ rejectedTokenSource: tokenSecret }),
+    );
+  });
+
   it('reports a 403 with an unreadable token as an ACL error', async () => {
     const message = 'The ACL token cannot be read.';
     answers['web-page'] = new GatewayError('unreadable', message, {

@@ -108,7 +108,7 @@ async function probeConsul(
         probe.errors.push(toProbeError(outcome, target, endpoint));
         continue;
       }
-      const { status, body } = outcome;
+      const { status, body, tokenSecret } = outcome;
       const { facts, error } = parseConsulAnswer(
         operation,
         status,
@@ -117,6 +117,8 @@ async function probeConsul(
         target.isCreated,
       );
       Object.assign(probe, facts);
+      if (error?.rejectedTokenSource && tokenSecret)
+        error.rejectedTokenSource = tokenSecret;
       if (error) probe.errors.push(error);
     }
   };

@@ -9,6 +9,7 @@ import {
   canGoWithoutToken,
   cleanText,
   consulRightsOf,
+  defersTokenCheck,
   grantFix,
   rbacOf,
   usesAcls,
@@ -147,7 +148,8 @@ export async function findMissingAclPermission(
   plan: RepairPlan,
 ): Promise<string | undefined> {
   const rights = consulRightsOf(plan);
-  if (!usesAcls(inputs) || rights.length === 0) return undefined;
+  if (!usesAcls(inputs) || rights.length === 0 || defersTokenCheck(plan))
+    return undefined;
   const context = { gateway, run: { ref, plan }, inputs: () => inputs };
   if (plan.strategy === 'save-and-rebuild') {
     // `prove-copy` checks this again; here the approver gets the answer at once.

@@ -1,5 +1,6 @@
 import { listNames } from '../lib/format';
 import { ClaimFacts, ConsulProbe } from '../model';
+import { hasProbablyLostData } from './consul/tokenRejection';
 import { AssessContext, IdentitySlot } from './context';
 import { identityVolumes } from './volumes/dataLocation';
 import { volumeViews } from './volumes/volumeViews';
@@ -27,11 +28,17 @@ export function hasRaftLog({ raft, peers }: ConsulProbe): boolean {
  * @param without - The replicas whose data would be deleted.
  */
 export function remainingCopies(
-  { slots, inputs }: AssessContext,
+  context: AssessContext,
   without: ReadonlyArray<Pick<IdentitySlot, 'ordinal'>>,
 ): IdentitySlot[] {
+  const { slots, inputs } = context;
   // After a merge or a loss of data, the servers' logs have different histories.
-  if (inputs.lineage?.merge || inputs.raft?.lost) return [];
+  if (
+    inputs.lineage?.merge ||
+    inputs.raft?.lost ||
+    hasProbablyLostData(context)
+  )
+    return [];
   return slots.filter(({ ordinal, pod }) => {
     const probe = pod && inputs.probes.get(pod.uid);
     if (probe?.kind !== 'consul' || pod?.deletionTimestamp) return false;

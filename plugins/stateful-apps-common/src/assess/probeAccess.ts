@@ -1,4 +1,5 @@
 import { ProbeError, ProbeErrorKind } from '../model';
+import { readRejection } from './consul/tokenRejection';
 import { AssessContext, IdentitySlot } from './context';
 
 const REFUSALS: ReadonlySet<ProbeErrorKind> = new Set([
@@ -21,12 +22,18 @@ export function isAccessError({ kind }: ProbeError): boolean {
  * replica.
  */
 export function isProbeBlocked(
-  { inputs: { probes, probingOff } }: AssessContext,
+  context: AssessContext,
   slot: IdentitySlot,
 ): boolean {
+  const { probes, probingOff } = context.inputs;
   if (probingOff) return true;
   const probe = slot.pod && probes.get(slot.pod.uid);
-  return probe?.errors.some(isAccessError) ?? false;
+  if (!probe) return false;
+  return probe.errors.some(error =>
+    error.rejectedTokenSource
+      ? readRejection(context, probe) !== 'no-leader'
+      : isAccessError(error),
+  );
 }
 
 /**

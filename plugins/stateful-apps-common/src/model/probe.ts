@@ -24,6 +24,8 @@ export interface ProbeError {
   endpoint: string;
   /** One sentence: what failed and what to do next. */
   message: string;
+  /** Set if Consul itself does not know the token: the setting or Secret that the token came from. */
+  rejectedTokenSource?: string;
 }
 
 /** One line of `consul members`, as one agent sees it. @public */

@@ -42,6 +42,7 @@ export const REPAIR_GUARDS = {
     'The new Consul image has the same edition, and is a supported step from the running version.',
   BackupCompatible:
     'The running Consul can read the backup: it is not from a newer version or from Consul Enterprise.',
+    'The servers have the disk space for the backup, and accept the token before and after the restore.',
   EnoughMemory:
     'Each server can hold the restored data beside its current data within its memory limit.',
   FederationKept:
@@ -102,6 +103,8 @@ export interface SurvivorView {
   nodeId: string;
   lastTerm: number;
   lastIndex: number;
+  /** Set if the server cannot check tokens, which hides its log. `nodeId` is then the recorded one, and `lastTerm` and `lastIndex` are 0. */
+  isLogHidden?: true;
 }
 
 /** The data that a repair loses. @public */
@@ -119,8 +122,8 @@ export interface LossStatement {
   highest?: RaftMark;
   /**
    * Set if a later leader wrote entries that no surviving server has: a later
-   * term was observed than that of the best survivor's last entry. The approver
-   * accepts that separately.
+   * term was observed than that of the best survivor's last entry. Also set if
+   * the survivor's log is hidden. The approver accepts that separately.
    */
   isSurvivorStale?: boolean;
   /**

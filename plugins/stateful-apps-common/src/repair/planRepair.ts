@@ -64,12 +64,15 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
   const { survivors } = facts;
   const plan: RepairPlan = {
     ...planWithoutSteps(inputs, checkGuards(facts)),
-    survivors: survivors.map(({ name, nodeId, lastTerm, lastIndex }) => ({
-      name,
-      nodeId,
-      lastTerm,
-      lastIndex,
-    })),
+    survivors: survivors.map(
+      ({ name, nodeId, lastTerm, lastIndex, isLogHidden }) => ({
+        name,
+        nodeId,
+        lastTerm,
+        lastIndex,
+        ...(isLogHidden && { isLogHidden }),
+      }),
+    ),
   };
   const awaited = lastToPass(plan.guards);
   if (plan.refusedBy && !awaited) return plan;

@@ -127,6 +127,8 @@ export interface MemberResponse {
   status: number;
   contentType?: string;
   body: Uint8Array;
+  /** With status 403: `Secret <namespace>/<name>`, if the request's token came from a Secret. */
+  tokenSecret?: string;
 }
 
 /**

@@ -60,9 +60,9 @@ export function packOutcomes(outcomes: readonly MemberOutcome[]): Uint8Array {
   const bodies: Uint8Array[] = [];
   const heads = outcomes.map(outcome => {
     if (outcome instanceof GatewayError) return gatewayErrorBody(outcome);
-    const { status, contentType, body } = outcome;
+    const { status, contentType, tokenSecret, body } = outcome;
     bodies.push(body);
-    return { status, contentType, bytes: body.length };
+    return { status, contentType, tokenSecret, bytes: body.length };
   });
   return Buffer.concat([Buffer.from(`${JSON.stringify(heads)}\n`), ...bodies]);
 }
@@ -80,12 +80,13 @@ export function unpackOutcomes(
   const outcomes = heads.map((head): MemberOutcome => {
     const failure = gatewayErrorOf(head?.error);
     if (failure) return failure;
-    const { status, contentType, bytes } = head ?? {};
+    const { status, contentType, tokenSecret, bytes } = head ?? {};
     if (typeof status !== 'number' || !isSize(bytes)) throw malformed();
     const body = packed.subarray(end, (end += bytes));
     return {
       status,
       contentType: typeof contentType === 'string' ? contentType : undefined,
+      ...(typeof tokenSecret === 'string' && { tokenSecret }),
       body,
     };
   });

@@ -157,6 +157,7 @@ export const repairMessages = {
   noOtherLoss: 'No data on a PVC is lost. Other effects are listed above.',
   noLoss: 'No step can lose data.',
   lastEntry: 'index {{index}} of term {{term}}',
+  hiddenEntry: 'unknown until the server has a leader',
   survivorEntry: 'Last Raft entry',
   highestEntry: 'Highest observed Raft entry',
   steps: 'Steps',
@@ -174,6 +175,7 @@ export const repairMessages = {
   consent: {
     loss: 'I accept this data loss',
     stale: 'I accept stale data: {{server}} lacks writes of a later leader',
+    maybeStale: 'I accept stale data: {{server}} may lack any number of writes',
     name: 'Name of the StatefulSet',
     nameHelp: 'Type {{name}}.',
     reason: 'Reason',

@@ -58,6 +58,7 @@ interface Route extends TunnelEndpoints {
   identity?: TlsIdentity;
   /** The connection carries no token or client certificate. */
   isAnonymous?: boolean;
+  confirmPod?: ConsulAccess['confirmPod'];
 }
 
 /**
@@ -105,6 +106,10 @@ export class MemberTunnels {
         status: response.statusCode ?? 0,
         contentType: response.headers['content-type'],
         body: token ? withoutToken(body, token) : body,
+        ...(response.statusCode === 403 &&
+          tokenSetting?.at.startsWith('Secret ') && {
+            tokenSecret: tokenSetting.at,
+          }),
       };
     });
   }
@@ -267,7 +272,7 @@ export class MemberTunnels {
       try {
         // Check the UID after connecting: if the pod is replaced later, the
         // connection breaks with it.
-        const { spec } = await requirePod(
+        const { spec, status } = await requirePod(
           this.client,
           {
             ...target,
@@ -285,9 +290,14 @@ export class MemberTunnels {
           );
         }
         if (stream.errored) throw stream.errored;
-        return route.identity
-          ? await secureStream(stream, route.identity)
-          : stream;
+        if (!route.identity) return stream;
+        const secured = await secureStream(stream, route.identity);
+        // No request listens for errors while the pod is being confirmed.
+        secured.on('error', () => {});
+        // The handshake comes first, because it proves that the server has started.
+        await route.confirmPod?.(status.containerStatuses);
+        if (secured.destroyed) throw secured.errored ?? new Error('closed');
+        return secured;
       } catch (error) {
         stream.destroy();
         throw explainFailure(error, route);
@@ -319,6 +329,7 @@ async function routeTo(
   return {
     pod,
     port: secured,
+    confirmPod: access.confirmPod,
     at,
     serverName,
     identity: {

@@ -1,7 +1,12 @@
 import { ActionHandler } from './ActionContext';
 import { UnfinishedError } from './errors';
 import { retryFor } from './retryFor';
-import { currentServer, lacksToken, runInServer } from './servers';
+import {
+  checkDeferredToken,
+  currentServer,
+  lacksToken,
+  runInServer,
+} from './servers';
 
 const DELETE_MS = 60_000;
 
@@ -16,13 +21,11 @@ export const cleanCatalog: ActionHandler<'mend-catalog'> = async (
   const isManual = await retryFor(context, DELETE_MS, () =>
     lacksToken(context, currentServer(context, pod)),
   );
-  if (isManual) {
-    throw new UnfinishedError(
-      `No repairToken is set. Deregister these nodes manually if they are still in the Consul catalog: ${nodeIds.join(
-        ', ',
-      )}.`,
-    );
-  }
+  const left = `Deregister these nodes manually if they are still in the Consul catalog: ${nodeIds.join(
+    ', ',
+  )}.`;
+  if (isManual) throw new UnfinishedError(`No repairToken is set. ${left}`);
+  await retryFor(context, DELETE_MS, () => checkDeferredToken(context, left));
   for (const nodeId of nodeIds) {
     const command = 'delete-node';
     await retryFor(context, DELETE_MS, () =>

@@ -2,6 +2,7 @@ import {
   RepairBackup,
   ServerPin,
 } from '@stateful-apps/backstage-plugin-common';
+import { defersTokenCheck } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   RepairTarget,
@@ -9,7 +10,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { isPeerChangeRefusal } from '../../gateway/snapshotRefusal';
 import { runAll } from '../../lib/async';
-import { checkArchive } from '../backup/archive';
+import { checkArchive, WrongDataError } from '../backup/archive';
 import { ActionContext, ActionHandler } from './ActionContext';
 import {
   GROW_VOLUME,
@@ -27,6 +28,15 @@ export const backupNames = {
   /** A consistent snapshot. */
   snapshot: ({ pod }: ServerPin) => `${pod}.snap`,
 };
+
+/** A broken transfer must not read as damage to the only copy. */
+function explainFailure(cause: Error): string {
+  const next = cause instanceof WrongDataError ? '' : ' Try again.';
+  return `${cause.message.replace(
+    /[.]?$/,
+    '.',
+  )} The server's data is unchanged.${next}`;
+}
 
 /**
  * Saves what a server sends, and verifies it by reading it back. Only a verified
@@ -46,9 +56,9 @@ export async function saveVerified(
       await checkArchive(stored, expected);
     } catch (cause) {
       throw new Error(
-        `${name} failed verification and was discarded. ${
-          (cause as Error).message
-        }`,
+        `${name} failed verification and was discarded. ${explainFailure(
+          cause as Error,
+        )}`,
         { cause },
       );
     }
@@ -108,7 +118,8 @@ function saveCopy(
   server: ServerPin,
   context: ActionContext,
 ): Promise<RepairBackup> {
-  const { nodeId } = server;
+  // The gateway writes a missing node-id file, which would confirm any recorded ID.
+  const nodeId = defersTokenCheck(context.run.plan) ? undefined : server.nodeId;
   const target = { ...targetOf(context.run.ref, server), nodeId };
   return saveVerified(
     context,

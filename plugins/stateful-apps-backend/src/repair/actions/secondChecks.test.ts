@@ -176,5 +176,5 @@ it('does not accept a damaged copy as saved', async () => {
       { target: servers[0], content: 'snapshot' },
       { name: 'db-0.snap', expected: 'snapshot' },
     ),
-  ).rejects.toThrow('failed verification');
+  ).rejects.toThrow(/failed verification.* data is unchanged\. Try again\.$/);
 });

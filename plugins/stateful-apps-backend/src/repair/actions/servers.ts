@@ -9,6 +9,9 @@ import {
   cleanText,
   completedSet,
   CONSUL_RIGHTS,
+  consulRightsOf,
+  defersTokenCheck,
+  isTokenRejection,
   MemberProbe,
   PodFacts,
   usesAcls,
@@ -19,6 +22,7 @@ import {
   ServerCommand,
 } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext } from './ActionContext';
+import { UnfinishedError } from './errors';
 
 /**
  * The servers' HTTP endpoint, and the app name under which their credentials
@@ -74,6 +78,38 @@ export async function lacksToken(
 }
 
 const MAX_MESSAGE_LENGTH = 300;
+
+/**
+ * Checks the token of a plan that was approved without that check.
+ *
+ * @param left - What an operator must do if the token does not work.
+ * @throws UnfinishedError if Consul rejects the token, or it lacks a permission.
+ */
+export async function checkDeferredToken(
+  context: ActionContext,
+  left: string,
+): Promise<void> {
+  const { run, gateway, signal } = context;
+  if (!defersTokenCheck(run.plan)) return;
+  // The other servers may not have received the tokens yet.
+  const survivor = currentServer(context, run.plan.survivors[0].name);
+  const { stderr } = await gateway.run(
+    survivor,
+    { command: 'check-rights', rights: consulRightsOf(run.plan) },
+    { signal },
+  );
+  if (isTokenRejection(stderr))
+    throw new UnfinishedError(
+      `Consul has a leader again, but still rejects the ACL token for repairs. ${left}`,
+    );
+  if (stderr.startsWith('lacks '))
+    throw new UnfinishedError(
+      `The ACL token for repairs ${cleanText(
+        stderr,
+        MAX_MESSAGE_LENGTH,
+      )}. ${left}`,
+    );
+}
 
 /**
  * Runs a command and returns its output.

@@ -8,7 +8,12 @@ import { stillRunning } from './pods';
 import { unstagePeers } from './recoverPeers';
 import { deleteRestoredMarker, requireFormerData } from './requireFormerData';
 import { retryFor } from './retryFor';
-import { currentServers, lacksAccess, runInServer } from './servers';
+import {
+  checkDeferredToken,
+  currentServers,
+  lacksAccess,
+  runInServer,
+} from './servers';
 
 /**
  * A server's output of `digest-records`. Each line has a kind of record, an
@@ -130,6 +135,9 @@ async function tryServers(
       `Not verified, because ${why}: whether writes reach every server, and whether all servers have the same records.`,
     );
   }
+  await retryFor(context, AGREE_MS, () =>
+    checkDeferredToken(context, 'The data was not verified.'),
+  );
   const seen = servers.map((server): Seen => ({ server, lines: new Set() }));
   try {
     const value = await retryFor(context, LEADER_KNOWN_MS, () =>

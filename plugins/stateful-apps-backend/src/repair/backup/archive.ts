@@ -125,20 +125,23 @@ export async function checkArchive(
   else checkData(files, expected.data);
 }
 
+/** The copy is complete, so another attempt has the same result. */
+export class WrongDataError extends Error {}
+
 function checkData(
   files: ReadonlyMap<string, ArchivedFile>,
   { nodeId }: { nodeId: string },
 ): void {
   const found = files.get('node-id')?.text?.trim();
   if (found !== nodeId) {
-    throw new Error(
+    throw new WrongDataError(
       found === undefined
         ? 'It has no node-id.'
-        : 'It is the copy of another server.',
+        : `It is the copy of another server. Its node-id is not ${nodeId}.`,
     );
   }
   if (!files.has('raft/peers.info')) {
-    throw new Error(
+    throw new WrongDataError(
       'It has no raft/peers.info, so Consul would delete peers.json without reading it and recover nothing.',
     );
   }

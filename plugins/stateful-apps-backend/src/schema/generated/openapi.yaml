@@ -4933,6 +4933,11 @@ components:
           $ref: "#/components/schemas/Count"
         lastIndex:
           $ref: "#/components/schemas/Count"
+        isLogHidden:
+          description: Set if the server cannot check tokens, which hides its log.
+            `nodeId` is then the recorded one, and `lastTerm` and `lastIndex`
+            are 0.
+          type: boolean
       required:
         - name
         - nodeId
@@ -4965,7 +4970,8 @@ components:
         isSurvivorStale:
           description: "Set if a later leader wrote entries that no surviving server has:
             a later term was observed than that of the best survivor's last
-            entry. The approver accepts that separately."
+            entry. Also set if the survivor's log is hidden. The approver
+            accepts that separately."
           type: boolean
         openServices:
           description: Names of the Services that cannot be blocked during a rebuild, so

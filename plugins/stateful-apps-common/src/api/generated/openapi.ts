@@ -1194,6 +1194,7 @@ export interface components {
             nodeId: string;
             lastTerm: components["schemas"]["Count"];
             lastIndex: components["schemas"]["Count"];
+            isLogHidden?: boolean;
         };
         LossStatement: {
             sentence: string;

@@ -1,4 +1,5 @@
-import { ServerView } from './serverView';
+import { ConsulProbe } from '../../model';
+import { IdentitySlot } from '../context';
 
 /** `host:port`, with brackets around an IPv6 host: `10.244.1.7:8300`, `[fd00::7]:8300`. */
 const HOST_AND_PORT = /^(?:\[([^\]]+)\]|([^:]+)):\d+$/;
@@ -18,7 +19,10 @@ export function hostOf(address: string): string | undefined {
 export function advertisedHost({
   slot,
   probe,
-}: ServerView): string | undefined {
+}: {
+  slot: IdentitySlot;
+  probe: ConsulProbe;
+}): string | undefined {
   const { address, nodeId, members } = probe;
   return (
     address ??

@@ -17,13 +17,13 @@ import {
 } from './reachability';
 import { buildRoster } from './roster';
 import { RosterEntry } from './RosterEntry';
-import { isEmpty, serverData } from './serverData';
+import { serverData } from './serverData';
 import {
   classifyServer,
   hasReplacementVoter,
   ServerStatus,
 } from './serverStatus';
-import { ServerView, toServerView } from './serverView';
+import { isEmpty, ServerView, toServerView } from './serverView';
 
 /** The state of the Consul cluster: members, leader and quorum. */
 export interface ConsulFinding {

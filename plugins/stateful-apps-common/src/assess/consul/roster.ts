@@ -5,8 +5,16 @@ import { wasSeenIn } from './formerServers';
 import { AgreedGossip, agreedGossip } from './gossip';
 import { keepsRaftData } from './keepsData';
 import { RaftConfiguration } from './raftConfiguration';
+import { dataClaimOf, hasStartedOver, recordsOf } from './recordedServers';
 import { RosterEntry } from './RosterEntry';
-import { isHiddenByAcl, lastQueriedAt, ServerView } from './serverView';
+import {
+  hasHiddenLog,
+  isEmpty,
+  isHiddenByAcl,
+  lastQueriedAt,
+  ServerView,
+} from './serverView';
+import { rejectsToken } from './tokenRejection';
 
 /** Placeholder until all views are merged. */
 const NO_GOSSIP: AgreedGossip = { status: 'unknown', seenAliveBy: [] };
@@ -170,6 +178,40 @@ function joinSilent(
   }
 }
 
+/**
+ * Matches the servers that do not report their node ID. If one rejects the
+ * token while there is no leader, its peers and its volume show whether it is
+ * a recorded server, whatever its pod and address.
+ */
+function joinUnidentified(
+  context: AssessContext,
+  views: readonly ServerView[],
+  roster: readonly RosterEntry[],
+) {
+  const rejecting = views.some(({ probe }) => probe.leader)
+    ? []
+    : views.filter(({ probe }) => rejectsToken(probe));
+  const isSuccessor = (slot: IdentitySlot, { nodeId }: RosterEntry) =>
+    rejecting.some(
+      it => it.slot === slot && (isEmpty(it) || hasStartedOver(context, slot)),
+    ) && recordsOf(context, slot).some(it => it.nodeId === nodeId);
+  const hasVolumeOf: typeof isStillIn = (_, slot, { nodeId }) =>
+    rejecting.some(it => it.slot === slot && hasHiddenLog(it)) &&
+    nodeId !== undefined &&
+    recordsOf(context, slot)[0]?.nodeId === nodeId &&
+    // A restored or rescued volume has a new PVC.
+    (dataClaimOf(context, slot) !== undefined ||
+      keepsRaftData(context, slot, nodeId, 'pod'));
+  for (const isIn of [isStillIn, hasAddressOf, hasVolumeOf]) {
+    joinSilent(
+      context,
+      roster,
+      (_, slot, entry) =>
+        isIn(context, slot, entry) && !isSuccessor(slot, entry),
+    );
+  }
+}
+
 /** A server that ACLs hide is identified only by its pod. */
 function addHidden(entries: RosterEntry[], views: readonly ServerView[]) {
   for (const view of views) {
@@ -220,8 +262,7 @@ export function buildRoster(
     entry.raft = server;
   }
   const entries = [...roster.values()];
-  joinSilent(context, entries, isStillIn);
-  joinSilent(context, entries, hasAddressOf);
+  joinUnidentified(context, views, entries);
   addHidden(entries, views);
   const led = new Set(
     views.filter(view => view.probe.leader).map(view => view.slot.ordinal),

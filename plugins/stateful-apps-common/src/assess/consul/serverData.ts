@@ -5,20 +5,11 @@ import { hasRaftLog } from '../deletionCost';
 import { formerIdentity } from './formerServers';
 import { hasDivergedLog } from './history/raftMarks';
 import { QuorumFinding } from './quorum';
+import { hasStartedOver } from './recordedServers';
 import { RosterEntry } from './RosterEntry';
 import { ServerStatus } from './serverStatus';
-import { isHiddenByAcl, logEndOf, ServerView } from './serverView';
-
-/** Whether a server has no Raft configuration, peers or log. */
-export function isEmpty(view: ServerView): boolean {
-  const { probe } = view;
-  return (
-    (probe.raft !== undefined || !isHiddenByAcl(view)) &&
-    !probe.raftServers?.length &&
-    probe.peers?.length === 0 &&
-    (probe.raft?.lastLogIndex ?? 0) === 0
-  );
-}
+import { hasHiddenLog, isEmpty, logEndOf, ServerView } from './serverView';
+import { hasProbablyLostData } from './tokenRejection';
 
 /** Whether a log may not continue the recorded one. A new cluster has a log before its election reveals the loss. */
 function isUnrelated(
@@ -57,6 +48,10 @@ export function serverData(
         : 'empty';
     if (!hasRaftLog(view.probe)) return undefined;
     const isVoter = voters.some(it => it.slot === view.slot);
+    if (hasProbablyLostData(context)) return 'started-empty';
+    // Its log may be that of a new cluster.
+    if (hasHiddenLog(view) && !isVoter && hasStartedOver(context, view.slot))
+      return undefined;
     if (raft?.lost) return isRecreated && isVoter ? 'started-empty' : undefined;
     if (isUnrelated(raft, view)) return undefined;
     // In a split brain, a server outside the counted voters has data too.

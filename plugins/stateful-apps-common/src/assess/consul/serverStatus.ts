@@ -13,7 +13,7 @@ import { keepsRaftData } from './keepsData';
 import { leftoverData } from './leftData';
 import { outlivesPod } from './outlivesPod';
 import { RosterEntry } from './RosterEntry';
-import { ServerView } from './serverView';
+import { isEmpty, ServerView } from './serverView';
 
 /**
  * The status of a server.
@@ -145,12 +145,14 @@ function classifyWithoutPod(
   if (!isLive(context, 'pods')) return 'unknown';
   if (outlivesPod(context, views, entry, slot)) return 'alive';
   const { nodeId } = entry;
-  const now = views.find(view => view.slot === slot)?.probe;
+  const view = views.find(it => it.slot === slot);
+  const now = view?.probe;
   // A server that has joined in the meantime has taken its place.
   if (!now?.peers?.length && leftoverData(context, slot, nodeId)) return 'away';
   // Another server already runs there, so the disk does not have this server's
   // data.
   if (now?.nodeId && now.nodeId !== nodeId) return 'gone';
+  if (view && !now?.nodeId && isEmpty(view)) return 'gone';
   if (!keepsRaftData(context, slot, nodeId, 'pod')) return 'gone';
   return mayRun(context, slot) ? 'unknown' : 'away';
 }

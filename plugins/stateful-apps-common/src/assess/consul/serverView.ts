@@ -8,6 +8,7 @@ import { AssessContext, IdentitySlot } from '../context';
 import { serverContainer, timeSince } from '../contextQueries';
 import { notProbedReason } from '../probeAccess';
 import { THRESHOLDS } from '../thresholds';
+import { explainRejection, rejectsToken } from './tokenRejection';
 
 /** A server's recent probe result about itself and the other servers. */
 export interface ServerView {
@@ -36,7 +37,9 @@ function probeOf(
   slot: IdentitySlot,
 ): ConsulProbe | undefined {
   const probe = slot.pod && context.inputs.probes.get(slot.pod.uid);
-  return probe?.kind === 'consul' ? probe : undefined;
+  return probe?.kind === 'consul'
+    ? explainRejection(context, probe)
+    : undefined;
 }
 
 /**
@@ -89,6 +92,30 @@ export function isHiddenByAcl({ probe }: ServerView): boolean {
     probe.nodeId === undefined &&
     probe.errors.some(({ endpoint }) => endpoint.endsWith(SELF))
   );
+}
+
+/** Whether a server lists no Raft peers, and nothing else in the same probe shows a log. */
+export function reportsNoData({ probe }: ServerView): boolean {
+  return (
+    probe.peers?.length === 0 &&
+    !probe.raftServers?.length &&
+    !probe.raft?.lastLogIndex
+  );
+}
+
+/** Whether a server is shown as empty. If its log is hidden, Consul itself must have rejected the token. */
+export function isEmpty(view: ServerView): boolean {
+  return (
+    reportsNoData(view) &&
+    (view.probe.raft !== undefined ||
+      !isHiddenByAcl(view) ||
+      rejectsToken(view.probe))
+  );
+}
+
+/** Whether a server has Raft peers, and so a log, but a rejected token hides the log and its node ID. */
+export function hasHiddenLog({ probe }: ServerView): boolean {
+  return !probe.nodeId && Boolean(probe.peers?.length) && rejectsToken(probe);
 }
 
 /**

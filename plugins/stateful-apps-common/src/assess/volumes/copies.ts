@@ -3,6 +3,8 @@ import { memoize } from '../../lib/memoize';
 import { VolumeView } from '../../model';
 import { AppDescription } from '../../model/replication';
 import { parseAsideClaim } from '../../model/snapshots';
+import { isEmpty, toServerView } from '../consul/serverView';
+import { hasProbablyLostData } from '../consul/tokenRejection';
 import { AssessContext, IdentitySlot } from '../context';
 import { identityAt, timeSince } from '../contextQueries';
 import { isReady } from '../identityState';
@@ -76,10 +78,16 @@ const isLasting = ({ survival }: VolumeView): boolean =>
 /** The ready copies that outlive their pods, of an app whose members report that each has all data. */
 export function lastingCopies(context: AssessContext): number {
   if (replicationEvidence(context).observed.data?.value !== 'all') return 0;
+  if (context.inputs.raft?.lost || hasProbablyLostData(context)) return 0;
+  const isKnownEmpty = (slot: IdentitySlot) => {
+    const { view } = toServerView(context, slot);
+    return view && isEmpty(view);
+  };
   const slots = context.slots.filter(
     slot =>
       slot.pod &&
       isReady(slot.pod) &&
+      !isKnownEmpty(slot) &&
       dataVolumes(context, slot).some(it =>
         ['survives-pod', 'dies-with-node'].includes(it.survival),
       ),

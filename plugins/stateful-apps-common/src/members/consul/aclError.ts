@@ -4,8 +4,6 @@ import { ConsulOperation } from './ConsulOperation';
 
 const SETTING = 'statefulApps.clusters[].consul';
 
-/** Consul's response to an unknown token. */
-const UNKNOWN_TOKEN = /ACL not found|token does not exist/i;
 /** Consul's response to a valid token that lacks a permission. */
 const WEAK_TOKEN = /token with AccessorID/i;
 /** Consul 1.14 names the anonymous token by its fixed accessor ID. */
@@ -22,13 +20,18 @@ const ACL_RULES: Readonly<Record<ConsulOperation, string>> = {
   'consul-autopilot-configuration': 'operator:read',
 };
 
+/** Whether Consul responded that it does not know a token. `readRejection` decides what that means. @internal */
+export function isTokenRejection(response: string): boolean {
+  return /ACL not found|token does not exist/i.test(response);
+}
+
 function messageFor(
   rule: string,
   response: string,
   isCreated: boolean,
 ): string {
-  if (UNKNOWN_TOKEN.test(response)) {
-    return `Consul does not recognize the token in ${SETTING}. It is wrong or was revoked.`;
+  if (isTokenRejection(response)) {
+    return `Consul does not recognize the token in ${SETTING}.`;
   }
   if (WEAK_TOKEN.test(response) && !response.includes(ANONYMOUS_ACCESSOR)) {
     return `The token in ${SETTING} lacks ${rule}.`;
@@ -57,5 +60,6 @@ export function aclError(
     kind: 'acl',
     endpoint: `GET ${CONSUL_ENDPOINTS[operation]}`,
     message: messageFor(ACL_RULES[operation], response, isCreated),
+    ...(isTokenRejection(response) && { rejectedTokenSource: SETTING }),
   };
 }

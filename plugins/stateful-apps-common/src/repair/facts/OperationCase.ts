@@ -76,9 +76,9 @@ export function createOperationCase(inputs: AppInputs): OperationCase {
     ...subject,
     rollout: planRollout(subject.context),
     ...(source && { source }),
-    servers: [...(gatherRepairFacts(inputs)?.survivors ?? [])].sort(
-      (a, b) => a.ordinal - b.ordinal,
-    ),
+    servers: (gatherRepairFacts(inputs)?.survivors ?? [])
+      .filter(it => !it.isLogHidden)
+      .sort((a, b) => a.ordinal - b.ordinal),
   };
 }
 

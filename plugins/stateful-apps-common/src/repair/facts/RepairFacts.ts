@@ -56,6 +56,8 @@ export interface Survivor {
   address: string;
   lastTerm: number;
   lastIndex: number;
+  /** See `SurvivorView`. */
+  isLogHidden?: true;
   /** The Raft protocol version, if reported. */
   protocolVersion?: number;
   /** The leader that it reports; `''` for none. */
@@ -84,6 +86,8 @@ export interface RepairFacts {
   newcomers: readonly string[];
   /** Running pods whose servers do not report their Raft log. */
   silent: readonly string[];
+  /** Why a server that has data and cannot check tokens is no survivor. */
+  hiddenLogRefusal?: string;
   lost: readonly LostServer[];
 }
 

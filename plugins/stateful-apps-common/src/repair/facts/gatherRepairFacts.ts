@@ -2,17 +2,23 @@ import { advertisedHost } from '../../assess/consul/addresses';
 import { assessConsul } from '../../assess/consul/assessConsul';
 import { isAhead } from '../../assess/consul/history/raftMarks';
 import { keepsRaftData } from '../../assess/consul/keepsData';
-import { ServerView } from '../../assess/consul/serverView';
+import { recordsOf } from '../../assess/consul/recordedServers';
+import {
+  hasHiddenLog,
+  logEndOf,
+  ServerView,
+} from '../../assess/consul/serverView';
 import { AssessContext } from '../../assess/context';
 import { serverContainer } from '../../assess/contextQueries';
 import { createContext } from '../../assess/createContext';
 import { findSource } from '../../assess/findSource';
 import { planRollout } from '../../assess/rollout';
 import { locateData } from '../../assess/volumes/dataLocation';
-import { AppInputs } from '../../model';
+import { AppInputs, RecordedServer } from '../../model';
 import { fenceOf } from './fencing/fenceOf';
+import { findHiddenSurvivor } from './hiddenSurvivor';
 import { knownServers } from './knownServers';
-import { RepairFacts, Survivor } from './RepairFacts';
+import { KnownServer, RepairFacts, Survivor } from './RepairFacts';
 import { isEmptyServer } from './serverState';
 
 /**
@@ -36,21 +42,25 @@ function withPort(host: string, port: string): string {
 /**
  * The server as a survivor, or `undefined` if it does not report its log or is
  * not a Raft peer.
+ *
+ * @param record - Identifies a server whose log is hidden.
  */
 function survivorOf(
   context: AssessContext,
   { slot, probe }: ServerView,
+  record?: RecordedServer,
 ): Survivor | undefined {
-  const { raft, nodeId, leader, at, raftServers = [] } = probe;
-  const own = raftServers.find(server => server.nodeId === nodeId);
+  const { raft, nodeId = record?.nodeId, leader, at, raftServers = [] } = probe;
+  const end = logEndOf({ slot, probe });
+  const own = record ?? raftServers.find(server => server.nodeId === nodeId);
   const isPeer = raftServers.length > 0 || (probe.peers?.length ?? 0) > 0;
-  if (!nodeId || !isPeer || !raft?.lastLogIndex || !raft.lastLogTerm) {
+  if (!nodeId || !isPeer || !(record || (end.lastIndex && end.lastTerm))) {
     return undefined;
   }
   const container = serverContainer(context, slot);
   if (!slot.pod || !container?.containerId) return undefined;
   const port = own?.address.split(':').pop() ?? RAFT_PORT;
-  const { protocolVersion } = raft;
+  const { protocolVersion, state } = raft ?? {};
   const { data, isCertain } = locateData(context, slot);
   return {
     ordinal: slot.ordinal,
@@ -58,11 +68,11 @@ function survivorOf(
     nodeId,
     nodeName: probe.nodeName ?? slot.name,
     address: withPort(advertisedHost({ slot, probe }) ?? '', port),
-    lastTerm: raft.lastLogTerm,
-    lastIndex: raft.lastLogIndex,
+    ...end,
+    ...(record && { isLogHidden: true }),
     ...(protocolVersion !== undefined && { protocolVersion }),
     ...(leader !== undefined && { leader }),
-    isLeader: raft.state === 'Leader',
+    isLeader: state === 'Leader',
     pin: {
       pod: slot.name,
       podUid: slot.pod.uid,
@@ -78,14 +88,36 @@ function survivorOf(
   };
 }
 
+/** Whether a known server is the one that responds. If its node ID is hidden, the record decides. */
+function runsIn(
+  context: AssessContext,
+  view: ServerView,
+  { nodeId, ending }: KnownServer,
+): boolean {
+  if (!hasHiddenLog(view))
+    return Boolean(nodeId) && nodeId === view.probe.nodeId;
+  const [record] = recordsOf(context, view.slot);
+  // A server on other data is no survivor, and `BestSurvivor` says why.
+  if (nodeId) return nodeId === record?.nodeId;
+  return record?.hasSameClaim === true && ending?.ordinal === view.slot.ordinal;
+}
+
 /** @returns `undefined` for an app that is not Consul. */
 export function gatherRepairFacts(inputs: AppInputs): RepairFacts | undefined {
   const context = createContext(withDeletedNodes(inputs));
   if (context.set.app.kind !== 'consul') return undefined;
   const consul = assessConsul(context);
   const source = findSource(context.set)?.source;
+  const hidden = findHiddenSurvivor(context, consul.views);
   const survivors = consul.views
-    .flatMap(view => survivorOf(context, view) ?? [])
+    .flatMap(
+      view =>
+        survivorOf(
+          context,
+          view,
+          view === hidden.view ? hidden.record : undefined,
+        ) ?? [],
+    )
     .sort((a, b) => Number(isAhead(b, a)) - Number(isAhead(a, b)));
   const newcomers = consul.views
     .filter(isEmptyServer)
@@ -94,7 +126,6 @@ export function gatherRepairFacts(inputs: AppInputs): RepairFacts | undefined {
     ...survivors.map(({ name }) => name),
     ...newcomers,
   ]);
-  const alive = new Set(consul.views.map(({ probe }) => probe.nodeId));
   return {
     context,
     consul,
@@ -107,8 +138,11 @@ export function gatherRepairFacts(inputs: AppInputs): RepairFacts | undefined {
         ({ pod, name }) => pod?.phase === 'Running' && !reporting.has(name),
       )
       .map(({ name }) => name),
+    ...(hidden.refusal && { hiddenLogRefusal: hidden.refusal }),
     lost: knownServers(context, consul)
-      .filter(({ nodeId }) => !nodeId || !alive.has(nodeId))
+      .filter(
+        server => !consul.views.some(view => runsIn(context, view, server)),
+      )
       .map(server => ({
         ...server,
         fence: fenceOf(context, consul.views, server),

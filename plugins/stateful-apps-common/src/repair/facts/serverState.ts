@@ -1,4 +1,8 @@
-import { isHiddenByAcl, ServerView } from '../../assess/consul/serverView';
+import {
+  isHiddenByAcl,
+  reportsNoData,
+  ServerView,
+} from '../../assess/consul/serverView';
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { isLive } from '../../assess/contextQueries';
 import { locateData } from '../../assess/volumes/dataLocation';
@@ -14,11 +18,10 @@ import {
  * and every server with a log has peers.
  */
 export function isEmptyServer(view: ServerView): boolean {
-  const { raft, peers, raftServers } = view.probe;
+  const { raft } = view.probe;
   return (
-    (raft ? raft.lastLogIndex === 0 : isHiddenByAcl(view)) &&
-    peers?.length === 0 &&
-    !raftServers?.length
+    reportsNoData(view) &&
+    (raft ? raft.lastLogIndex === 0 : isHiddenByAcl(view))
   );
 }
 

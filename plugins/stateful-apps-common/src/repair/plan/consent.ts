@@ -72,7 +72,9 @@ export function whyNoConsent(
       .map(it => it.code)
       .join(', ')}. ${open.map(it => it.sentence).join(' ')}`;
   }
-  return loss?.isSurvivorStale && !approval.acceptsStaleSurvivor
-    ? 'A later leader wrote entries that no surviving server has. Accept that loss too, with `acceptsStaleSurvivor`.'
-    : undefined;
+  if (!loss?.isSurvivorStale || approval.acceptsStaleSurvivor) return undefined;
+  const why = loss.highest
+    ? 'A later leader wrote entries that no surviving server has.'
+    : 'The surviving server may lack any number of writes.';
+  return `${why} Accept that loss too, with \`acceptsStaleSurvivor\`.`;
 }

@@ -83,7 +83,7 @@ describe('what a plan discloses before approval', () => {
       /you must run this step with your own token.*docs\/consul-access\.md/,
     );
     const text = plan.steps.flatMap(({ commands }) => commands).join('\n');
-    expect(text).not.toMatch(/v1\/txn/);
+    expect(text).not.toMatch(/proxy\/v1\/txn/);
     expect(consulRightsOf(plan)).toEqual([
       ...['node:read', 'node:write', 'key:read', 'key:write'],
     ]);

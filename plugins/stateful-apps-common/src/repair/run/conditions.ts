@@ -11,10 +11,12 @@ import {
   leaderSilence,
   ServerView,
 } from '../../assess/consul/serverView';
+import { readRejection } from '../../assess/consul/tokenRejection';
 import { AssessContext } from '../../assess/context';
 import { createContext } from '../../assess/createContext';
 import { isAvailable, isReady } from '../../assess/identityState';
 import { ConsulProbe, PodPin, podsOfSwap, RepairRun } from '../../model';
+import { defersTokenCheck } from '../steps/aclPermissions';
 import { Condition } from './Condition';
 import { pendingPrimary } from './failover';
 import { leadsWithoutData } from './leadsWithoutData';
@@ -173,6 +175,21 @@ function stillStarting(
   });
 }
 
+/** All that a leader which rejects the token shows of its servers. */
+function checkPeers(
+  { set: { replicas } }: AssessContext,
+  views: readonly ServerView[],
+  { leader, peers = [] }: ConsulProbe,
+): ReturnType<Condition['check']> {
+  const following = views.filter(it => it.probe.leader === leader);
+  return peers.length === replicas && following.length === replicas
+    ? {
+        isMet: true,
+        sentence: `All ${replicas} servers are Raft peers. Their health was not checked, because Consul still rejects the token.`,
+      }
+    : { isMet: false, sentence: 'Not all servers have joined.' };
+}
+
 /**
  * A lost server's name is released after 30 s, and a new server becomes a voter
  * 20 s after it joins.
@@ -203,6 +220,11 @@ export const votersCondition: Condition = {
     );
     const without = leadsWithoutData(inputs, run, identity.name, [...voting]);
     if (without) return without;
+    if (
+      defersTokenCheck(run.plan) &&
+      readRejection(context, probe) === 'wrong-token'
+    )
+      return checkPeers(context, views, probe);
     const missing = context.slots.filter(slot => {
       const nodeId = views.find(view => view.slot === slot)?.probe.nodeId;
       const isIn = isReadReplica(context, slot.ordinal)

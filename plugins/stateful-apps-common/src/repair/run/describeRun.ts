@@ -87,11 +87,12 @@ export function describeRun(run: RepairRun): string {
     'Timestamps are in UTC.',
     '## Before',
     list([
-      ...plan.survivors.map(
-        ({ name, lastIndex, lastTerm }) =>
-          `${literal(
-            name,
-          )} had all Raft entries up to index ${lastIndex} of term ${lastTerm}.`,
+      ...plan.survivors.map(({ name, lastIndex, lastTerm, isLogHidden }) =>
+        isLogHidden
+          ? `${literal(name)} had data, but its Raft log could not be read.`
+          : `${literal(
+              name,
+            )} had all Raft entries up to index ${lastIndex} of term ${lastTerm}.`,
       ),
       ...(highest
         ? [

@@ -1,3 +1,5 @@
+import { hasProbablyLostData } from '../../assess/consul/tokenRejection';
+import { createContext } from '../../assess/createContext';
 import { AppInputs, RepairRun } from '../../model';
 import { Condition } from './Condition';
 
@@ -5,8 +7,9 @@ import { Condition } from './Condition';
  * Whether new servers formed an empty cluster after the approval. Otherwise,
  * other servers may have replicated the data of a survivor that is gone.
  */
-function isLostSince({ raft }: AppInputs, { approvedAt }: RepairRun): boolean {
-  const { at = '', outdated } = raft?.lost ?? {};
+function isLostSince(inputs: AppInputs, { approvedAt }: RepairRun): boolean {
+  if (hasProbablyLostData(createContext(inputs))) return true;
+  const { at = '', outdated } = inputs.raft?.lost ?? {};
   return !outdated && Date.parse(at) > Date.parse(approvedAt);
 }
 

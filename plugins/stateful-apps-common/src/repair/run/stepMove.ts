@@ -1,7 +1,13 @@
+import { isReady } from '../../assess/identityState';
+import { listNames } from '../../lib/format';
 import { AppInputs, RepairMove, RepairRun } from '../../model';
+import { createOperationCase } from '../facts/OperationCase';
+import { isUp } from '../judge/Round';
+import { isPaced } from '../operations/shared/pacedRollout';
 import {
   hasTimedOut,
   isForwardOnly,
+  isRecovery,
   isUntouched,
   mayHaveLeader,
   startedChanges,
@@ -73,6 +79,46 @@ function afterFailedAction(due: DueStep, why: string): RepairMove {
   return found ? { move: 'pass', step, found } : giveUp(due, why);
 }
 
+/**
+ * A maintenance operation deletes several pods at once only because they are
+ * down. If one has recovered, the step would cause an outage, and no wait helps.
+ */
+function stopIfRecovered({
+  run,
+  step,
+  inputs,
+}: DueStep): RepairMove | undefined {
+  const { action } = run.plan.steps[step];
+  if (
+    isRecovery(run) ||
+    action?.type !== 'delete-pods' ||
+    action.pods.length < 2
+  )
+    return undefined;
+  const subject = createOperationCase(inputs);
+  const recovered = subject.context.slots.filter(slot => {
+    const { pod } = slot;
+    if (!pod || pod.deletionTimestamp) return false;
+    return (
+      action.pods.some(it => it.podUid === pod.uid) &&
+      // Only a paced plan never groups voters that are not ready.
+      (isReady(pod) || (isPaced(run) && isUp(subject, slot))) &&
+      // A crashing container without a probe is ready for moments.
+      subject.view.identities.find(it => it.ordinal === slot.ordinal)
+        ?.reason !== 'CrashLoopBackOff'
+    );
+  });
+  if (recovered.length === 0) return undefined;
+  const why = `${listNames(
+    action.pods.map(it => it.pod),
+  )} were to be replaced together because they were down, but ${listNames(
+    recovered.map(it => it.name),
+  )} ${
+    recovered.length > 1 ? 'have' : 'has'
+  } recovered. Continue with a new plan.`;
+  return isHalfDone(run) ? abortHalfway(run, why) : abortEarly(run, why);
+}
+
 /** Waits or gives up if the plan does not apply at the moment. */
 function recheckPlan(due: DueStep): RepairMove | undefined {
   const { run, step, inputs, workedMs } = due;
@@ -105,7 +151,7 @@ function visibleMove(due: DueStep): RepairMove {
     );
   if (!action) return giveUp(due, 'The next step must be run manually.');
   if (!isForwardOnly(run) || isOnlyJournaled(due) || isMaintenance(run)) {
-    const held = recheckPlan(due);
+    const held = stopIfRecovered(due) ?? recheckPlan(due);
     if (held) return held;
   }
   if (action.type === 'await' || action.type === 'verify') {

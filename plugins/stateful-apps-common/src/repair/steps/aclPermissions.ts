@@ -38,6 +38,13 @@ export function canGoWithoutToken({
   );
 }
 
+/** Whether no server can check the plan's token before the repair has produced a leader. @internal */
+export function defersTokenCheck({
+  survivors,
+}: Pick<RepairPlan, 'survivors'>): boolean {
+  return survivors.some(it => it.isLogHidden);
+}
+
 /**
  * Whether the servers enforce, report or last reported ACLs, or else the manifest enables them.
  *

@@ -49,7 +49,12 @@ export function Consent(props: {
       )}
       {plan.loss?.isSurvivorStale && (
         <Acceptance
-          label={t('repair.consent.stale', { server: plan.survivors[0].name })}
+          label={t(
+            plan.survivors[0].isLogHidden
+              ? 'repair.consent.maybeStale'
+              : 'repair.consent.stale',
+            { server: plan.survivors[0].name },
+          )}
           planId={plan.id}
           acceptedId={draft.acceptsStaleOf}
           onChange={acceptsStaleOf => onChange({ ...draft, acceptsStaleOf })}

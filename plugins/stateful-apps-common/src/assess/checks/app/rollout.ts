@@ -4,6 +4,7 @@ import { AppVerdict } from '../../../model';
 import { ConsulFinding } from '../../consul/assessConsul';
 import { isForming } from '../../consul/checks/formation';
 import { leaderFacts } from '../../consul/evidence';
+import { hasHiddenLog } from '../../consul/serverView';
 import { AssessContext } from '../../context';
 import { seenSince, timeSince } from '../../contextQueries';
 import { isGenerationObserved } from '../../identityState';
@@ -100,6 +101,9 @@ function whatChanges(item: AppCase, consul: ConsulFinding) {
   if (consul.quorumLost) return 'servers have stopped';
   if (consul.quorum.canLose === undefined) {
     if (isAccessDenied(item.context)) return undefined;
+    // Without a record, waiting does not reveal the voters.
+    if (consul.voters.size === 0 && consul.views.some(hasHiddenLog))
+      return undefined;
     const hasNoLeader = consul.views.some(({ probe }) => probe.leader === '');
     return isMoving || hasNoLeader ? 'servers are not responding' : undefined;
   }

@@ -11,6 +11,7 @@ import { serverContainer, timeSince } from '../../contextQueries';
 import { isReady, wasReady } from '../../identityState';
 import { isProbeBlocked } from '../../probeAccess';
 import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
+import { rejectsToken } from '../tokenRejection';
 import { failedLeave, failedToLeave } from './memberState';
 
 /** Whether a new server has had ample time to become a voter. */
@@ -77,6 +78,8 @@ export function silenceMode(item: IdentityCase, since: string): FailureMode {
   const { probes, previous } = context.inputs;
   if (isProbeBlocked(context, slot)) return 'AccessPrevented';
   if (!slot.pod || !probes.has(slot.pod.uid)) return 'StillLoading';
+  // A server that cannot check tokens does respond, so gossip has nothing to detect.
+  if (rejectsToken(probes.get(slot.pod.uid)!)) return 'MemberUnknown';
   const hasJustBegun =
     previous !== undefined &&
     (timeSince(context, since) ?? 0) < THRESHOLDS.silence;

@@ -11,6 +11,7 @@ import {
 import { AssessContext } from '../../context';
 import { isAccessDenied } from '../../probeAccess';
 import { ConsulFinding } from '../assessConsul';
+import { hasHiddenLog } from '../serverView';
 import { isForming } from './formation';
 
 /**
@@ -87,6 +88,10 @@ function retryStep(
   context: AssessContext,
   { unanswered, views }: ConsulFinding,
 ): NextStep {
+  if (views.some(hasHiddenLog))
+    return operatorStep(
+      'The servers cannot check tokens until they have a leader, so keep the token. Bring back the missing servers. If they have lost their data, recover manually: dist-packages/docs/repair.md#recover-by-hand',
+    );
   // If no server responds, the network path is the likely cause.
   const [silent] = views.length === 0 ? unanswered : [];
   const cause = silent && unreachableStep(context, silent.slot);

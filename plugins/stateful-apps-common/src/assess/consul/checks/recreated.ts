@@ -5,6 +5,10 @@ import { AppVerdict, RaftMark, StatefulSetFacts } from '../../../model';
 import { AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
 import { operatorStep } from '../../checks/nextStep';
+import { AssessContext } from '../../context';
+import { ConsulFinding } from '../assessConsul';
+import { bootstrapTokenStep } from '../helmChart';
+import { hasProbablyLostData } from '../tokenRejection';
 import { describeBackups } from './describeBackups';
 
 /**
@@ -18,6 +22,32 @@ export function acceptLossCommand(set: StatefulSetFacts): string {
   );
 }
 
+/** The new cluster hides its log, so the record cannot confirm the loss. */
+function probablyRecreated(
+  context: AssessContext,
+  { views }: ConsulFinding,
+): AppVerdict {
+  return {
+    state: 'needs-person',
+    reason: 'RecreatedEmpty',
+    sentence:
+      'The data is probably lost. Every server started empty, and the cluster does not recognize the ACL token.',
+    next: operatorStep(
+      `${bootstrapTokenStep(
+        context.set,
+      )} Then restore a backup. ${describeBackups(context)}`,
+    ),
+    evidence: views.flatMap(({ slot, probe: { errors, at } }) =>
+      errors
+        .filter(it => it.rejectedTokenSource)
+        .slice(0, 1)
+        .map(it =>
+          evidence(`Consul/${slot.name}`, it.endpoint, it.message, at),
+        ),
+    ),
+  };
+}
+
 /**
  * New servers that find no server with data form an empty cluster within
  * seconds. A server recovered with peers.json continues with whatever data it
@@ -28,6 +58,8 @@ export const checkRecreated: AppCheck = {
   modes: ['RecreatedEmpty', 'OutdatedDataLead'],
   check({ context, consul }) {
     const { raft } = context.inputs;
+    if (consul && hasProbablyLostData(context))
+      return probablyRecreated(context, consul);
     if (!consul || !raft?.lost) return undefined;
     const { at, highest, outdated } = raft.lost;
     const { name } = context.set;

@@ -1,6 +1,7 @@
 import { AppCase } from '../../checks/app/AppCheck';
 import { AssessContext, IdentitySlot } from '../../context';
 import { serverContainer } from '../../contextQueries';
+import { hostOf } from '../addresses';
 import { ConsulFinding } from '../assessConsul';
 import { wasSeenIn } from '../formerServers';
 import {
@@ -8,7 +9,7 @@ import {
   hasDivergedLog,
   mostUpToDate,
 } from '../history/raftMarks';
-import { logEndOf, ServerView } from '../serverView';
+import { hasHiddenLog, logEndOf, ServerView } from '../serverView';
 
 /**
  * Whether a non-voter has the cluster's data. It was in Raft once, or it has
@@ -16,6 +17,13 @@ import { logEndOf, ServerView } from '../serverView';
  */
 function hasOldData({ context }: AppCase, view: ServerView): boolean {
   const { raft } = context.inputs;
+  // A new cluster's peers are its own pods, so a lost server's address shows an older log.
+  if (raft && hasHiddenLog(view))
+    return raft.servers.some(
+      ({ address }) =>
+        view.probe.peers?.includes(address) &&
+        context.slots.every(it => it.pod?.podIP !== hostOf(address)),
+    );
   const end = logEndOf(view);
   if (!raft || end.lastIndex === 0) return false;
   const { nodeId } = view.probe;

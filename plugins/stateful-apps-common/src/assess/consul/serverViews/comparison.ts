@@ -41,15 +41,6 @@ export interface Comparison {
 /** Finds one kind of difference. */
 export type DifferenceCheck = (comparison: Comparison) => ServerDifference[];
 
-/** Whether a server reports no Raft peers and no log. */
-export function isEmpty({ probe }: ServerView): boolean {
-  return (
-    !probe.raftServers?.length &&
-    probe.peers?.length === 0 &&
-    !probe.raft?.lastLogIndex
-  );
-}
-
 /**
  * A server's Raft peers: from its configuration, else from its peer addresses.
  * Sorted, because Raft returns them in any order.

@@ -1,8 +1,8 @@
 import { listNames } from '../../../lib/format';
 import { RaftPeerView, ServerDifference } from '../../../model';
 import { entriesBehind, trailingLogs } from '../replication';
-import { ServerView } from '../serverView';
-import { Comparison, DifferenceCheck, isEmpty, peersOf } from './comparison';
+import { isEmpty, ServerView } from '../serverView';
+import { Comparison, DifferenceCheck, peersOf } from './comparison';
 
 export const findTwoLeaders: DifferenceCheck = ({ views }) => {
   const leaders = views.filter(({ probe }) => probe.raft?.state === 'Leader');

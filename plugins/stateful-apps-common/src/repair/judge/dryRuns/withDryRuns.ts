@@ -2,6 +2,7 @@ import { isAdmissionOutage } from '../../../kubernetes/admission';
 import { asSentence } from '../../../lib/json';
 import { AppInputs, GuardResult, RepairPlan } from '../../../model';
 import { showPodsCommand } from '../../facts/commands';
+import { RECOVER_BY_HAND } from '../../facts/recoveryGuide';
 import { DryRuns, whyUnanswered } from '../../steps/writes/PlannedWrite';
 import { planWithoutSteps } from '../planWithoutSteps';
 import { judgeWrites, WriteJudgement } from './judgeWrites';
@@ -46,8 +47,6 @@ function retainOnly(
   };
 }
 
-const BY_HAND = 'dist-packages/docs/repair.md#recover-by-hand';
-
 /**
  * A refused quorum repair keeps its commands if a policy may admit another
  * account. Otherwise they would fail too, or delete servers that do not return,
@@ -59,8 +58,8 @@ function manualRecovery(
   { mayAdmitOthers, notChecked }: WriteJudgement,
 ): RepairPlan {
   const wayOut = mayAdmitOthers
-    ? `If the rule admits your own account, run the plan's commands in order, or follow ${BY_HAND}.`
-    : `Save the data with the plan's commands, and delete no server unless its new pod is admitted. Then repair again, or follow ${BY_HAND}.`;
+    ? `If the rule admits your own account, run the plan's commands in order, or follow ${RECOVER_BY_HAND}.`
+    : `Save the data with the plan's commands, and delete no server unless its new pod is admitted. Then repair again, or follow ${RECOVER_BY_HAND}.`;
   const sentence = `${refusal.sentence} ${wayOut}`;
   const { loss, notes = [] } = plan;
   return {

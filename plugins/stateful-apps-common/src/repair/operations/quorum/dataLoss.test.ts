@@ -3,6 +3,7 @@ import {
   LOST_IDS,
   onEmptyDir,
   quorumLostInputs,
+  withProbe,
 } from '../../__testUtils__';
 import { planRepair } from '../../planRepair';
 
@@ -26,6 +27,20 @@ describe('the loss statement of a plan', () => {
       `The data of consul-0 is kept. At least 3 Raft entries are lost. Any writes after ${LOST_AT}`,
     );
   });
+
+  it.each([
+    [38, 'The last 2 entries may never have been acknowledged'],
+    [0, 'commits any entries that were never acknowledged'],
+  ])(
+    'counts uncommitted entries unless a restart reset the commit index: %i',
+    (commitIndex, words) => {
+      const changed = withProbe(inputs, 0, it => ({
+        ...it,
+        raft: { ...it.raft!, commitIndex },
+      }));
+      expect(planRepair(changed)!.loss!.sentence).toContain(words);
+    },
+  );
 
   it.each([
     [3, 40, 1, 'At least 1 Raft entry is lost, plus an unknown number'],

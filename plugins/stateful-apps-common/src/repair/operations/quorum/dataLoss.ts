@@ -14,6 +14,9 @@ function tailOf({ consul, survivors: [best] }: RepairFacts): string {
   const { commitIndex = best.lastIndex } = view?.probe.raft ?? {};
   const tail = best.lastIndex - commitIndex;
   if (tail <= 0) return '';
+  // A restart resets the commit index.
+  if (commitIndex === 0)
+    return ' The repair also commits any entries that were never acknowledged.';
   return tail === 1
     ? ' The last entry may never have been acknowledged, but the repair commits it.'
     : ` The last ${tail} entries may never have been acknowledged, but the repair commits them.`;
@@ -54,6 +57,13 @@ export function estimateDataLoss(
   const [best] = facts.survivors;
   const { raft, leftOut = [] } = facts.context.inputs;
   const has = `The data of ${best.name} is kept.`;
+  if (best.isLogHidden) {
+    return {
+      sentence: `${has} Its Raft log cannot be read until it has a leader, so it may be far behind. Any writes that only the lost servers had are lost; their number is unknown.`,
+      atLeast: 0,
+      isSurvivorStale: true,
+    };
+  }
   const open = openNames(facts, steps);
   const caveats = `${tailOf(facts)}${writesOf(open)}`;
   const highest = raft?.highest;

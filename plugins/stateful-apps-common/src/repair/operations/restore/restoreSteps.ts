@@ -3,7 +3,11 @@ import { AssessContext } from '../../../assess/context';
 import { quote, serverPath, serverRequestCommand } from '../../../lib/shell';
 import { RepairStep, RestoreRequest } from '../../../model';
 import { usesAcls } from '../../steps/aclPermissions';
-import { consulCli, execWithToken } from '../shared/consulCommands';
+import {
+  consulCli,
+  curlWithToken,
+  execWithToken,
+} from '../shared/consulCommands';
 
 type Selection = Pick<RestoreRequest, 'keys' | 'prefix'>;
 
@@ -147,14 +151,15 @@ function releaseLocksStep(
   const id = '"${SESSION_ID:?}"';
   // The CLI has no command for sessions, and the API server's proxy does not forward a token.
   const hasAcls = usesAcls(inputs);
-  const curl = (path: string) =>
-    `echo "X-Consul-Token: $CONSUL_HTTP_TOKEN" | curl -fsS -H @- "\${CONSUL_HTTP_ADDR:?}"/v1/${path}`;
   const destroy = quote(serverPath(set, pod, 'session/destroy/'));
   return {
     sentence:
       'Destroy the restored sessions that had ended, to free their locks.',
     commands: hasAcls
-      ? [curl('session/list'), `${curl(`session/destroy/${id}`)} -X PUT`]
+      ? [
+          curlWithToken('session/list'),
+          `${curlWithToken(`session/destroy/${id}`)} -X PUT`,
+        ]
       : [
           serverRequestCommand(set, pod, 'session/list'),
           `kubectl replace --raw ${destroy}${id} -f /dev/null`,

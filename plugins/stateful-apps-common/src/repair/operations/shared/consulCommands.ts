@@ -33,6 +33,11 @@ export function execWithToken(
   return `${input} | ${execCommand(set, pod, `sh -c ${quote(reading)}`, true)}`;
 }
 
+/** A request with the operator's token, which the API server's proxy would not forward. */
+export function curlWithToken(path: string): string {
+  return `echo "X-Consul-Token: $CONSUL_HTTP_TOKEN" | curl -fsS -H @- "\${CONSUL_HTTP_ADDR:?}"/v1/${path}`;
+}
+
 /**
  * A file name that is unique to this repair: it has the namespace and the
  * plan's timestamp.

@@ -45,7 +45,7 @@ export function saveDataStep(facts: RepairFacts): RepairStep {
     sentence: `Save the data of ${survivors
       .map(({ name }) => name)
       .join(' and ')} outside the cluster.`,
-    commands: survivors.flatMap(({ name, nodeId, pin }) => {
+    commands: survivors.flatMap(({ name, nodeId, pin, isLogHidden }) => {
       const folder = quote(pin.dataPath);
       const file = dataFile(facts, name);
       const save = `tar -C ${folder} -czf - raft node-id`;
@@ -53,17 +53,21 @@ export function saveDataStep(facts: RepairFacts): RepairStep {
       const writeId = `cd ${folder} && { test -e node-id || printf %s ${quote(
         nodeId,
       )} > node-id; }`;
+      const checkId = `cd ${folder} && grep -qxF ${quote(nodeId)} node-id`;
       return [
-        `${execCommand(set, name, `sh -c ${quote(writeId)}`)} && ${execCommand(
+        `${execCommand(
           set,
           name,
-          save,
-        )} > ${file}`,
+          `sh -c ${quote(isLogHidden ? checkId : writeId)}`,
+        )} && ${execCommand(set, name, save)} > ${file}`,
         `tar -tzf ${file} | grep node-id`,
       ];
     }),
-    expects:
-      'The output is node-id for each server. Keep the files until the app is healthy.',
+    expects: `The output is node-id for each server. ${
+      survivors.some(it => it.isLogHidden)
+        ? 'If a command fails, stop: the server may not be the recorded one. '
+        : ''
+    }Keep the files until the app is healthy.`,
     action: { type: 'save-data', servers: survivors.map(({ pin }) => pin) },
   };
 }

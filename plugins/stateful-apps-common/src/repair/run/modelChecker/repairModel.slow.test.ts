@@ -14,6 +14,7 @@ import {
   unseen,
   healthyCluster,
   withoutInfo,
+  withoutTokens,
   withUnschedulablePod,
   wronglyConfirmedOff,
 } from './__testUtils__/situations';
@@ -47,6 +48,9 @@ describe('every execution of a quorum repair', () => {
     lost('emptyDir', 1, 'replaced while cut', 'replaced while cut'),
     unnoticed(),
     unequal('container'),
+    losingMore(withoutTokens(lost('claim', 1, 'replaced', 'replaced'))),
+    withoutTokens(lost('claim', 1, 'replaced while cut', 'replaced while cut')),
+    withoutTokens(stale('claim')),
   ])('keeps all invariants, and can succeed: $trace.0', start => {
     expect(outcomeOf(start)).toEqual({ isRepaired: true });
   });
@@ -65,6 +69,10 @@ describe('every execution of a quorum repair', () => {
     lost('emptyDir', 1, 'cut', 'cut'),
     lost('emptyDir', 1, 'cut', 'replaced'),
     outsideVoterWronglyOff(),
+    withoutTokens(unequal('claim')),
+    withoutTokens(unequal('claim'), 2),
+    withoutTokens(lost('claim', 1, 'off', 'replaced')),
+    withoutTokens(lost('claim', 1, 'cut', 'cut')),
   ])('changes nothing before it is safe: $trace.0', start => {
     expect(outcomeOf(start)).toEqual({ isRepaired: false });
   });

@@ -61,7 +61,7 @@ function raftEvidence(plan: RepairPlanView, t: Translate): Evidence[] {
   const kept = plan.survivors.map(server => ({
     object: `Consul/${server.name}`,
     field: t('repair.survivorEntry'),
-    value: position(server),
+    value: server.isLogHidden ? t('repair.hiddenEntry') : position(server),
   }));
   if (!loss?.highest) return kept;
   return [

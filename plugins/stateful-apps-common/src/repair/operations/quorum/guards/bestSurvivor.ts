@@ -1,7 +1,12 @@
 import { evidence } from '../../../../assess/checks/check';
 import { isReadReplica } from '../../../../assess/consul/outsideServers';
+import { hasHiddenLog } from '../../../../assess/consul/serverView';
 import { remainingCopies } from '../../../../assess/deletionCost';
-import { execCommand, quote } from '../../../../lib/shell';
+import {
+  execCommand,
+  quote,
+  serverRequestCommand,
+} from '../../../../lib/shell';
 import {
   discardDataCommand,
   showStatefulSetCommand,
@@ -50,10 +55,14 @@ const RAFT_PROTOCOL = 3;
 
 /**
  * The command that shows the end of each server's log, which may be in a
- * snapshot.
+ * snapshot. If a log is hidden, it shows the peers, which need no token.
  */
-function showLogs({ set, slots }: RepairFacts['context']): string {
+function showLogs({ context: { set, slots }, consul }: RepairFacts): string {
   const pods = slots.flatMap(({ pod, name }) => (pod ? [name] : []));
+  if (consul.views.some(hasHiddenLog))
+    return pods
+      .map(pod => serverRequestCommand(set, pod, 'status/peers'))
+      .join('; ');
   const info = execCommand(set, '$pod', 'consul info');
   return `for pod in ${pods.join(
     ' ',
@@ -63,16 +72,21 @@ function showLogs({ set, slots }: RepairFacts['context']): string {
 export const bestSurvivorGuard: Guard = {
   name: 'BestSurvivor',
   check(subject) {
-    const { survivors, silent, rollout, context } = subject;
-    const facts = survivors.map(({ name, lastTerm, lastIndex, askedAt }) =>
-      evidence(
-        `Consul/${name}`,
-        '/v1/agent/self Stats.raft',
-        `last entry ${lastIndex} of term ${lastTerm}`,
-        askedAt,
-      ),
+    const { survivors, silent, rollout, context, hiddenLogRefusal } = subject;
+    const facts = survivors.map(
+      ({ name, lastTerm, lastIndex, askedAt, isLogHidden }) =>
+        isLogHidden
+          ? evidence(`Consul/${name}`, '/v1/status/peers', 'not empty', askedAt)
+          : evidence(
+              `Consul/${name}`,
+              '/v1/agent/self Stats.raft',
+              `last entry ${lastIndex} of term ${lastTerm}`,
+              askedAt,
+            ),
     );
-    const found = { evidence: facts, command: showLogs(context) };
+    const found = { evidence: facts, command: showLogs(subject) };
+    if (hiddenLogRefusal)
+      return { outcome: 'fail', sentence: hiddenLogRefusal, ...found };
     if (silent.length > 0) {
       const rolloutHint = rollout.moving
         ? ' The rollout may be preventing startup: pause it first.'
@@ -143,6 +157,9 @@ export const bestSurvivorGuard: Guard = {
         command: showStatefulSetCommand(context.set),
       };
     }
+    const identity = best.isLogHidden
+      ? ' It has its recorded PVC. The first step checks its node-id file, before anything changes.'
+      : '';
     return {
       outcome: 'pass',
       sentence:
@@ -150,7 +167,7 @@ export const bestSurvivorGuard: Guard = {
           ? `${best.name} is at least as up to date as ${others
               .map(({ name }) => name)
               .join(' and ')}.`
-          : `${best.name} is the only server that has data.`,
+          : `${best.name} is the only server that has data.${identity}`,
       ...found,
     };
   },

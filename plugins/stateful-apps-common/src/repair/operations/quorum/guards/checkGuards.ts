@@ -22,7 +22,7 @@ const FRESH_MS = 30_000;
 
 export const quorumLostGuard: Guard = {
   name: 'QuorumLost',
-  check({ context, consul, survivors }) {
+  check({ context, consul, survivors, hiddenLogRefusal }) {
     const facts = survivors.map(({ name, leader, askedAt }) =>
       evidence(
         `Consul/${name}`,
@@ -47,6 +47,8 @@ export const quorumLostGuard: Guard = {
         ...found,
       };
     }
+    if (hiddenLogRefusal && !consul.quorum.needed)
+      return { outcome: 'fail', sentence: hiddenLogRefusal, ...found };
     const old = survivors.find(
       ({ askedAt }) => (timeSince(context, askedAt) ?? Infinity) > FRESH_MS,
     );
@@ -95,11 +97,13 @@ export const lostServersFencedGuard: Guard = {
     // This command lists unreachable voters as “(unknown)”.
     const peers =
       survivor &&
-      execCommand(
-        context.set,
-        survivor.name,
-        'consul operator raft list-peers -stale',
-      );
+      (survivor.isLogHidden
+        ? serverRequestCommand(context.set, survivor.name, 'status/peers')
+        : execCommand(
+            context.set,
+            survivor.name,
+            'consul operator raft list-peers -stale',
+          ));
     const open = lost.filter(({ fence }) => fence.state === 'open');
     const waiting = lost.filter(({ fence }) => fence.state === 'waiting');
     const [first] = [...open, ...waiting];

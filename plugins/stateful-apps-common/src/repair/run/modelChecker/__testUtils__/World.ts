@@ -31,6 +31,8 @@ export interface Server {
   isSlow: boolean;
   /** Its `raft/peers.info` is missing: it deletes a `peers.json` unread. */
   lacksInfo: boolean;
+  /** With ACLs: it has had no leader since it started, and so rejects every token. */
+  lacksTokens: boolean;
 }
 
 /** The current pod of a replica. */
@@ -114,6 +116,7 @@ export interface Repair {
 export interface World {
   /** Where the data directory is stored. */
   storage: 'container' | 'emptyDir' | 'claim';
+  hasAcls: boolean;
   machines: Machine[];
   /** By ordinal. */
   pods: Pod[];

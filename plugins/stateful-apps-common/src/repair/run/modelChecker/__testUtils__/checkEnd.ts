@@ -35,8 +35,9 @@ export function checkDone(world: World, rules: Rules) {
   );
   requireKept(world, [leader?.log], rules);
   const log = entriesOf(leader?.log ?? '');
-  const { atLeast, highest } = run.plan.loss!;
+  const { atLeast, highest, isSurvivorStale } = run.plan.loss!;
   const isSaid =
+    (isSurvivorStale && run.plan.survivors[0].isLogHidden) ||
     (highest?.lastTerm ?? 0) > run.plan.survivors[0].lastTerm ||
     [...world.told].filter(entry => !log.includes(entry)).length <= atLeast;
   if (!isSaid) violate(rules, 'I4', `It was told of ${atLeast}.`);

@@ -34,6 +34,7 @@ function start(
     hangs: false,
     isSlow: false,
     lacksInfo: false,
+    lacksTokens: world.hasAcls,
   });
 }
 
@@ -48,6 +49,7 @@ const NEW_POD = {
 export function healthy(storage: World['storage'], size: number): World {
   const world: World = {
     storage,
+    hasAcls: false,
     machines: Array.from({ length: size }, () => 'up'),
     pods: Array.from({ length: size }, (_, ordinal) => ({
       ...NEW_POD,
@@ -100,8 +102,13 @@ export function write(world: World): Server[] {
  * A server that restarts on its data applies any `peers.json`, whatever caused
  * the restart.
  */
-function restart({ repair }: World, server: Server) {
-  Object.assign(server, { runs: true, leads: false, hangs: false });
+function restart({ repair, hasAcls }: World, server: Server) {
+  Object.assign(server, {
+    runs: true,
+    leads: false,
+    hangs: false,
+    lacksTokens: hasAcls,
+  });
   if (!server.staged) return;
   if (!server.lacksInfo) {
     server.voters = server.staged;

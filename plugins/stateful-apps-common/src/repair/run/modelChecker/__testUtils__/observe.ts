@@ -1,5 +1,6 @@
 import { loadFixture } from '../../../../__fixtures__';
 import { ANNOTATION_MACHINES_OFF } from '../../../../annotations';
+import { aclError } from '../../../../members/consul/aclError';
 import {
   AppInputs,
   ClaimFacts,
@@ -34,6 +35,8 @@ const MOUNT = {
   volume: 'data',
   mountPath: '/consul/data',
 };
+
+const REJECTION = aclError('consul-agent-self', 'ACL not found', true);
 
 const addressOf = ({ ordinal, id }: Server) =>
   `10.0.${ordinal}.${id.charCodeAt(0)}`;
@@ -131,12 +134,16 @@ function probeOf(
     id => servers.find(it => it.id === id)!,
   );
   const leader = reached.find(it => it.leads && it.voters.includes(server.id));
-  return {
-    kind: 'consul',
+  const status = {
+    kind: 'consul' as const,
     podUid: server.podUid,
     at: NOW,
     leader: leader ? `${addressOf(leader)}:8300` : '',
     peers: voters.map(it => `${addressOf(it)}:8300`),
+  };
+  if (server.lacksTokens) return { ...status, errors: [REJECTION] };
+  return {
+    ...status,
     nodeId: server.id,
     nodeName: `consul-${server.ordinal}`,
     datacenter: 'dc1',

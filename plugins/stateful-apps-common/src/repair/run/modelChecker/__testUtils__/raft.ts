@@ -22,6 +22,7 @@ function sidesOf({ servers, machines }: World): Server[][] {
 
 function follow(leader: Server, group: readonly Server[]) {
   for (const server of group) {
+    server.lacksTokens = false;
     if (server === leader) continue;
     const { term, voters } = leader;
     const log = replicate(leader, server);

@@ -136,14 +136,14 @@ export function scaledToOne(): World {
  * While the survivor was partitioned, the others elected another leader that
  * wrote more entries.
  */
-export function stale(): World {
-  const world = healthy('emptyDir', 3);
+export function stale(storage: World['storage'] = 'emptyDir'): World {
+  const world = healthy(storage, 3);
   lose(world, [0], 'cut');
   write(world);
   observeCluster(world);
   suffer(world, 1, ['replaced', 'replaced']);
   healLater(world);
-  return named(world, 'emptyDir: the survivor missed a leader');
+  return named(world, `${storage}: the survivor missed a leader`);
 }
 
 /**
@@ -206,6 +206,15 @@ export function outsideVoterWronglyOff(): World {
     world,
     'emptyDir: a voter outside the StatefulSet is confirmed off',
   );
+}
+
+/** With ACLs, the survivors restart on their PVCs. No server can check tokens, so every log is hidden. */
+export function withoutTokens(world: World, survivors = 1): World {
+  world.hasAcls = true;
+  for (const server of world.servers) server.lacksTokens = server.log === '';
+  for (let ordinal = 0; ordinal < survivors; ordinal++)
+    replacePod(world, ordinal);
+  return named(world, 'no server can check tokens');
 }
 
 /** Hosts, servers and PVCs can also be lost while the repair runs. */

@@ -1,0 +1,57 @@
+import { dataClaimOf, recordsOf } from '../../assess/consul/recordedServers';
+import { hasHiddenLog, ServerView } from '../../assess/consul/serverView';
+import { AssessContext } from '../../assess/context';
+import { isAccessDenied } from '../../assess/probeAccess';
+import { locateData } from '../../assess/volumes/dataLocation';
+import { listNames } from '../../lib/format';
+import { RecordedServer } from '../../model';
+import { RECOVER_BY_HAND } from './recoveryGuide';
+
+/** Why the record cannot vouch for a server, as the rest of a sentence. */
+function findDoubt(
+  context: AssessContext,
+  views: readonly ServerView[],
+  { slot, probe }: ServerView,
+): string | undefined {
+  const { raft } = context.inputs;
+  const others = views.filter(
+    it =>
+      it.slot !== slot &&
+      (it.probe.peers?.length || it.probe.raft?.lastLogIndex),
+  );
+  if (others.length > 0)
+    return `its data cannot be compared with the data of ${listNames(
+      others.map(it => it.slot.name),
+    )}`;
+  const [record] = recordsOf(context, slot);
+  if (!raft || !record) return 'Backstage has no record of that server';
+  const claim = dataClaimOf(context, slot);
+  if (!claim || !locateData(context, slot).isCertain)
+    return 'its data is not known to be on a PVC, which would identify it';
+  if (!record.hasSameClaim)
+    return `the UID of PVC ${claim.name} is not the recorded one`;
+  // A peer that the record lacks cannot be fenced.
+  return (probe.peers?.length ?? 0) > raft.servers.length
+    ? 'it has more Raft peers than Backstage has recorded'
+    : undefined;
+}
+
+/**
+ * Identifies, by the record and its PVC, the only server with data if it cannot
+ * check tokens. The repair compares its `node-id` file when it saves the data.
+ *
+ * @returns an empty object if no server is in that state.
+ */
+export function findHiddenSurvivor(
+  context: AssessContext,
+  views: readonly ServerView[],
+): { view?: ServerView; record?: RecordedServer; refusal?: string } {
+  const view = views.find(it => hasHiddenLog(it) && it.probe.leader === '');
+  if (!view || views.some(it => it.probe.leader) || isAccessDenied(context))
+    return {};
+  const doubt = findDoubt(context, views, view);
+  if (!doubt) return { view, record: recordsOf(context, view.slot)[0] };
+  return {
+    refusal: `${view.slot.name} has Raft data, but cannot check tokens until it has a leader. Its log is hidden, and ${doubt}. Keep its data. If no leader is elected and the missing servers cannot return, recover manually: ${RECOVER_BY_HAND}`,
+  };
+}

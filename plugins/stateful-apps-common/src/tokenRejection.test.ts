@@ -1,0 +1,276 @@
+import { loadFixture } from './__fixtures__';
+import { assessApp } from './assess/assessApp';
+import { nextRaftRecord } from './assess/consul/history/nextRaftRecord';
+import { createContext } from './assess/createContext';
+import { nextHistory } from './assess/history';
+import { lastingCopies } from './assess/volumes/copies';
+import { aclError } from './members/consul/aclError';
+import { AppInputs, ConsulProbe, ProbeError } from './model';
+import { runOf } from './repair/__testUtils__/runOf';
+import { nextMove } from './repair/nextMove';
+import { whyNoConsent } from './repair/plan/consent';
+import { planRepair } from './repair/planRepair';
+import { describeRun } from './repair/run/describeRun';
+
+const REJECTIONS = (
+  ['consul-agent-self', 'consul-raft-configuration'] as const
+).map(it => aclError(it, 'ACL not found', true));
+const NEW_PEERS = [0, 1, 2].map(it => `10.9.0.${it}:8300`);
+
+type Volume = 'kept' | 'empty' | 'restored';
+
+const later = (at: string, minutes: number) =>
+  new Date(Date.parse(at) + minutes * 60_000).toISOString();
+
+/** A recorded, healthy cluster, five minutes after all its pods were replaced. No server has a leader. */
+function restarted(...volumes: Volume[]): AppInputs {
+  const inputs = loadFixture('consul-persistent-healthy');
+  const raft = nextRaftRecord(undefined, inputs)!;
+  const before = nextHistory({}, inputs).incarnations;
+  const [since, now] = [later(inputs.now, 1), later(inputs.now, 6)];
+  const probes = new Map<string, ConsulProbe>();
+  for (const [ordinal, volume] of volumes.entries()) {
+    const podUid = `new-${ordinal}`;
+    const created = { uid: podUid, creationTimestamp: since };
+    Object.assign(inputs.pods[ordinal], created, {
+      podIP: `10.9.0.${ordinal}`,
+    });
+    if (volume !== 'kept')
+      Object.assign(inputs.claims[ordinal], created, {
+        volumeName: `pvc-${podUid}`,
+        hasDataSource: volume === 'restored',
+      });
+    const peers = volume === 'empty' ? [] : raft.servers.map(it => it.address);
+    probes.set(podUid, {
+      kind: 'consul',
+      podUid,
+      at: now,
+      leader: '',
+      peers,
+      errors: REJECTIONS,
+    });
+  }
+  const { incarnations, changes } = nextHistory(before, {
+    ...inputs,
+    probes,
+    now: since,
+  });
+  return {
+    ...{ ...inputs, now, probes, raft, incarnations, history: changes },
+    nodeLeases: inputs.nodes.map(it => ({ node: it.name, renewedAt: now })),
+    previous: { verdict: { reason: 'QuorumLost', since }, identities: [] },
+  };
+}
+
+function answering(
+  inputs: AppInputs,
+  change: Partial<ConsulProbe>,
+  ordinals = [0, 1, 2],
+): AppInputs {
+  for (const it of ordinals)
+    Object.assign(inputs.probes.get(`new-${it}`)!, change);
+  return inputs;
+}
+
+const led = (inputs: AppInputs) =>
+  answering(inputs, { leader: NEW_PEERS[0], peers: NEW_PEERS });
+const oneLeft = () => restarted('kept', 'empty', 'empty');
+const allNew = () => restarted('empty', 'empty', 'empty');
+const marksOf = (inputs: AppInputs) =>
+  assessApp(inputs, 0).identities.map(it => it.data);
+
+describe('a rejected token without a leader', () => {
+  it('keeps the quorum loss, and does not blame the token', () => {
+    const view = assessApp(oneLeft(), 0);
+    expect(view.verdict).toMatchObject({
+      reason: 'QuorumLost',
+      sentence: expect.stringContaining('consul-persistent-0 has the data.'),
+    });
+    expect(view.identities[1].member?.error).toBe(
+      'The server cannot check tokens until it has a leader.',
+    );
+    expect(JSON.stringify(view)).not.toMatch(/revoked|Provide the missing/);
+    expect(marksOf(oneLeft())).toEqual(['only-copy', 'empty', 'empty']);
+    expect(lastingCopies(createContext(oneLeft()))).toBe(1);
+  });
+
+  it('counts no empty server as the voter whose address or PVC it has', () => {
+    const inputs = answering(
+      restarted('kept', 'kept', 'empty'),
+      { peers: [] },
+      [1],
+    );
+    inputs.pods[2].podIP = loadFixture(
+      'consul-persistent-healthy',
+    ).pods[2].podIP;
+    expect(assessApp(inputs, 0).verdict.reason).toBe('QuorumLost');
+    expect(planRepair(inputs)?.refusedBy).toBe('LostServersFenced');
+  });
+
+  it.each<ProbeError['kind']>(['timeout', 'acl'])(
+    'marks no server as empty after another error: %s',
+    kind => {
+      const errors = [{ kind, endpoint: 'GET /v1/agent/self', message: '' }];
+      expect(marksOf(answering(oneLeft(), { errors }, [1]))[1]).toBeUndefined();
+    },
+  );
+
+  it("marks no server as empty beside a voter's leftover data", () => {
+    const inputs = oneLeft();
+    const { name, uid, volumeName } = loadFixture('consul-persistent-healthy')
+      .claims[1];
+    inputs.history[1].from.data = { claim: name, claimUid: uid, path: '' };
+    Object.assign(
+      inputs.persistentVolumes.find(it => it.name === volumeName)!,
+      {
+        reclaimPolicy: 'Retain',
+        claim: { name, uid, namespace: inputs.statefulSet.namespace },
+      },
+    );
+    expect(marksOf(inputs)[1]).toBeUndefined();
+    expect(planRepair(inputs)?.refusedBy).toBe('NoWayBack');
+  });
+
+  it.each<Volume>(['kept', 'restored'])(
+    'is an election if all volumes are %s',
+    it => {
+      expect(assessApp(restarted(it, it, it), 0).verdict.reason).toBe(
+        'Electing',
+      );
+    },
+  );
+
+  it('keeps a total loss while the new servers form a cluster', () => {
+    const forming = answering(allNew(), { peers: NEW_PEERS });
+    for (const inputs of [allNew(), forming]) {
+      expect(assessApp(inputs, 0).verdict.reason).toBe('AllLost');
+      expect(marksOf(inputs)).not.toContain('present');
+    }
+  });
+
+  it('is no total loss if a new server had joined unobserved', () => {
+    const inputs = allNew();
+    answering(inputs, { peers: inputs.raft!.servers.map(it => it.address) }, [
+      0,
+    ]);
+    expect(assessApp(inputs, 0).verdict.reason).toBe('QuorumLost');
+  });
+
+  it('names the manual if there is no record', () => {
+    const { verdict } = assessApp({ ...oneLeft(), raft: undefined }, 0);
+    expect(verdict.next?.sentence).toMatch(/keep the token.*#recover-by-hand/);
+  });
+});
+
+describe('a rejected token with a leader', () => {
+  it('is a probable loss if every PVC started empty', () => {
+    const inputs = led(allNew());
+    inputs.statefulSet.labels = { chart: 'consul-helm' };
+    const view = assessApp(inputs, 0);
+    expect(view.verdict).toMatchObject({
+      state: 'needs-person',
+      reason: 'RecreatedEmpty',
+      sentence: expect.stringContaining('probably lost'),
+      next: { sentence: expect.stringContaining('global.acls.bootstrapToken') },
+    });
+    expect(JSON.stringify(view)).not.toMatch(/revoked/);
+    expect(marksOf(inputs)).toEqual(Array(3).fill('started-empty'));
+    expect(lastingCopies(createContext(inputs))).toBe(0);
+  });
+
+  it.each([
+    ['AllLost', 'RecreatedEmpty'],
+    ['AccessPrevented', 'AccessPrevented'],
+  ] as const)('without PVCs, turns %s into %s', (before, reason) => {
+    const inputs = led(allNew());
+    for (const pod of inputs.pods) pod.mounts = [];
+    inputs.previous!.verdict.reason = before;
+    expect(assessApp(inputs, 0).verdict.reason).toBe(reason);
+  });
+
+  it.each<Volume[]>([
+    ['kept', 'kept', 'kept'],
+    ['kept', 'empty', 'empty'],
+    ['restored', 'restored', 'restored'],
+  ])('is a wrong token on volumes that are %s, %s and %s', (...volumes) => {
+    expect(assessApp(led(restarted(...volumes)), 0).verdict).toMatchObject({
+      state: 'unknown',
+      sentence: expect.stringContaining('It is wrong or was revoked.'),
+    });
+  });
+});
+
+describe('the repair of a survivor that cannot check tokens', () => {
+  it('is in place, states no log position and requires its own consent', () => {
+    const run = runOf(oneLeft());
+    const { strategy, leftOut, steps, survivors } = run.plan;
+    expect(strategy).toBe('restart-in-place');
+    expect(leftOut).toHaveLength(2);
+    expect(steps[0].commands[0]).toContain(
+      `grep -qxF ${survivors[0].nodeId} node-id`,
+    );
+    expect(steps[3].action).toMatchObject({ nodeIds: leftOut });
+    expect(describeRun(run)).not.toMatch(/of term|every write/);
+    expect(
+      whyNoConsent('consul', run.plan, { name: 'consul', acceptsLoss: true }),
+    ).toMatch(/may lack.*acceptsStaleSurvivor/);
+  });
+
+  it('deregisters the lost servers with a token, after checking their IDs', () => {
+    const { steps, leftOut = [] } = planRepair(oneLeft())!;
+    expect(steps[3].commands).toEqual(
+      leftOut.map(id =>
+        expect.stringMatching(`curl .*/v1/txn .*"get","Node":{"ID":"${id}"`),
+      ),
+    );
+  });
+
+  it.each<[string, (inputs: AppInputs) => AppInputs]>([
+    ['no record', it => ({ ...it, raft: undefined })],
+    ['is not the recorded one', () => restarted('restored', 'empty', 'empty')],
+    ['cannot be compared', it => answering(it, { peers: NEW_PEERS }, [1])],
+    [
+      'more Raft peers',
+      it => answering(it, { peers: [...NEW_PEERS, 'a:1'] }, [0]),
+    ],
+    [
+      'does not report its Raft log',
+      it => answering(it, { peers: undefined }, [1]),
+    ],
+    [
+      'excluded by an earlier repair',
+      it => ({ ...it, leftOut: [it.history[0].from.nodeId!] }),
+    ],
+    ['Quorum unknown', it => answering(it, { leader: NEW_PEERS[0] }, [1])],
+  ])('is refused with the cause: %s', (cause, change) => {
+    const { guards, steps } = planRepair(change(oneLeft()))!;
+    expect(steps).toEqual([]);
+    expect(
+      guards
+        .filter(it => it.outcome !== 'pass')
+        .map(it => it.sentence)
+        .join(),
+    ).toContain(cause);
+  });
+
+  it('is the only recovery that is offered', () => {
+    expect(planRepair(oneLeft(), { repair: 'form-cluster' })?.steps).toEqual(
+      [],
+    );
+  });
+
+  it('waits only for peers if the token stays rejected, unless the survivor is lost', () => {
+    const run = runOf(oneLeft(), 4);
+    const now = later(run.approvedAt, 1);
+    const moveOf = (inputs: AppInputs) =>
+      nextMove(run, { ...answering(inputs, { at: now }), now });
+    expect(moveOf(led(oneLeft()))).toMatchObject({
+      move: 'pass',
+      found: expect.stringContaining('not checked'),
+    });
+    expect(moveOf(answering(led(oneLeft()), { leader: '' }, [2])).move).toBe(
+      'wait',
+    );
+    expect(moveOf(led(allNew()))).toMatchObject({ state: 'needs-person' });
+  });
+});
