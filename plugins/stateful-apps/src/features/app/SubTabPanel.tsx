@@ -14,6 +14,7 @@ import { Advice } from '../advice/Advice';
 import { BackupsSection } from '../backups/BackupsSection';
 import { AddressAndImages } from '../board/AddressAndImages';
 import { Board } from '../board/Board';
+import { FailedClients } from '../board/FailedClients';
 import { boardModel } from '../board/model/board';
 import { setFacts } from '../board/model/statefulSet';
 import { OtherMembers } from '../board/OtherMembers';
@@ -162,6 +163,7 @@ function Overview({ view, tabs, repairs, entityRef }: PanelProps) {
   const board = useMemo(() => boardModel(view, t), [view, t]);
   return (
     <>
+      <FailedClients members={view.otherMembers} />
       {view.identities.length === 0 ? (
         view.leftoverClaims.length > 0 && (
           <Box px={1}>

@@ -15,4 +15,8 @@ export const overviewMessages = {
   },
   replaced: 'replaced',
   queryFailed: 'query failed',
+  failedClients_one:
+    '{{count}} of {{total}} client agents has failed. The Raft sub-tab lists it.',
+  failedClients_other:
+    '{{count}} of {{total}} client agents have failed. The Raft sub-tab lists them.',
 } as const;
