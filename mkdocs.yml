@@ -98,5 +98,6 @@ nav:
       - adr/0050-a-configuration-test-stops-before-the-join.md
       - adr/0051-plans-dry-run-their-writes.md
       - adr/0052-placement-and-replication-are-derived-once.md
+      - adr/0053-the-helm-charts-consul-is-accessed-with-its-bootstrap-token.md
 plugins:
   - techdocs-core

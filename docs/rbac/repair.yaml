@@ -57,6 +57,7 @@ rules:
   # Optional. Before a pod is replaced, checks that the ConfigMaps and Secrets
   # in its template exist and have the required keys. No value leaves the
   # gateway. Without it, plans list these objects as not checked.
+  # chartSecretNamespaces requires it for Secrets.
   - apiGroups: ['']
     resources: [configmaps, secrets]
     verbs: [get]

@@ -56,6 +56,13 @@ export interface Config {
       };
 
       /**
+       * Names or patterns of the namespaces in which the gateway reads the bootstrap
+       * token and the CA of Consul's Helm chart from their Secrets. Requires repairs
+       * there, and port-forwarding. See docs/consul-access.md. Default: none.
+       */
+      chartSecretNamespaces?: string[] | string;
+
+      /**
        * Consul clusters that require an ACL token, a client certificate or a
        * custom CA. See docs/consul-access.md.
        */

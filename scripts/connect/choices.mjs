@@ -46,6 +46,9 @@ export function readSaved(root) {
     ),
     namespaces: parseNamespaces(cluster.namespaces, CHOICES_FILE),
     features: parseFeatures(cluster.features, CHOICES_FILE),
+    ...(cluster.chartSecrets && {
+      chartSecrets: parseNamespaces([cluster.chartSecrets], CHOICES_FILE),
+    }),
     ...(cluster.healthNamespaces && {
       healthNamespaces: parseNamespaces(
         [cluster.healthNamespaces],
@@ -115,6 +118,14 @@ function validate(cluster, others) {
       '--app-secrets reads Secrets with the ServiceAccount that creates apps. Add create to --features, or use --no-app-secrets.',
     );
   }
+  const unrepaired = cluster.chartSecrets?.find(
+    it => !features.includes('repair') || !matchesNamespace(namespaces, it),
+  );
+  if (unrepaired) {
+    refuse(
+      `--chart-secrets reads Secrets with the ServiceAccount that repairs apps. Add repair to --features and ${unrepaired} to --namespaces, or use --chart-secrets none.`,
+    );
+  }
   if (!features.includes('create') && !features.includes('repair')) return;
   if (matchesNamespace(namespaces, serviceAccountNamespace)) {
     refuse(
@@ -146,7 +157,7 @@ function addTo(previous, { namespaces = [], features = [], ...choices }) {
       it => !matchesNamespace(probedNamespaces(previous), it),
     ),
   };
-  const merged = ['healthNamespaces', 'creators', 'owners']
+  const merged = ['healthNamespaces', 'chartSecrets', 'creators', 'owners']
     .filter(name => lists[name])
     .map(name => {
       const all = new Map(

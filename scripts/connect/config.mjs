@@ -100,6 +100,9 @@ function pluginCluster(cluster, backstage) {
     ...((namespaces.length > 0 || prometheus?.service) && {
       probe: tokenOf(cluster, 'probe'),
     }),
+    ...(cluster.chartSecrets?.length > 0 && {
+      chartSecretNamespaces: cluster.chartSecrets,
+    }),
     ...(prometheus && { usage: { prometheus } }),
   };
   return merge(generated, settings);

@@ -48,7 +48,8 @@ const ROLES = {
   'read-leases': () => ['kube-node-lease'],
   'read-inspect': named,
   probe: always,
-  'probe-connect': cluster => (usesPortForward(cluster) ? always(cluster) : []),
+  'probe-connect': cluster =>
+    usesPortForward(cluster) ? always(cluster) : cluster.chartSecrets ?? [],
   'probe-prometheus': ({ prometheus }) =>
     prometheus?.service ? [prometheus.service.namespace] : [],
   create: withFeature('create'),

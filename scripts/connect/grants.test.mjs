@@ -68,6 +68,7 @@ test('each option adds only its own roles', () => {
   ]);
   assert.deepEqual(added({ features: ['backups'] }), ['backup']);
   assert.deepEqual(added({ features: ['repair'] }), ['repair']);
+  assert.deepEqual(added({ chartSecrets: ['shop'] }), ['probe-connect']);
   assert.deepEqual(added({ portForward: true }), ['probe-connect']);
   assert.deepEqual(added({ prometheus: { url: 'https://p.example.com' } }), []);
 });

@@ -26,6 +26,8 @@ Options that you omit keep their saved values.
   --backup-store <store>  a directory, s3://<bucket>[/<path>], or none
   --[no-]port-forward     lets probes reach Consul with ACLs or mTLS
   --[no-]app-secrets      uses the ACL token and CA of created Consul clusters
+  --chart-secrets <list>  the namespaces in which the ACL token and CA of Consul's
+                          Helm chart are used, or none; requires repair there
   --service-account-namespace <name>   default: backstage
 
 For all clusters:
@@ -84,6 +86,7 @@ const OPTIONS = {
   'service-account-namespace': text,
   'port-forward': flag,
   'app-secrets': flag,
+  'chart-secrets': list,
   write: flag,
   apply: flag,
   check: flag,
@@ -297,6 +300,13 @@ export function readOptions(args) {
     return read(typeof value === 'string' ? value.trim() : value);
   };
   const orNone = read => value => /^none$/i.test(value) ? null : read(value);
+  const namespacesOrNone = name =>
+    given(name, names =>
+      parseNamespaces(
+        parsePairs(names, `--${name}`).map(it => it.join('=')),
+        `--${name}`,
+      ),
+    );
   const choices = {
     name: given('name', parseName) ?? given('cluster', parseName),
     namespaces: given('namespaces', parseNamespaces),
@@ -308,12 +318,8 @@ export function readOptions(args) {
       );
     }),
     prometheus: given('prometheus', orNone(parsePrometheus)),
-    healthNamespaces: given('health-namespaces', names =>
-      parseNamespaces(
-        parsePairs(names, '--health-namespaces').map(it => it.join('=')),
-        '--health-namespaces',
-      ),
-    ),
+    healthNamespaces: namespacesOrNone('health-namespaces'),
+    chartSecrets: namespacesOrNone('chart-secrets'),
     creators: given('creators', parseCreators),
     owners: given('namespace-owners', pairs =>
       parsePairs(pairs, '--namespace-owners').map(([namespace, group]) =>

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { chooseCluster } from './choices.mjs';
+import { buildConfig } from './config.mjs';
 import { readOptions } from './options.mjs';
 
 const choose = (...args) =>
@@ -25,6 +26,17 @@ test("accepts singular flags, and kubectl's -n", () => {
   );
   assert.deepEqual(cluster.namespaces, ['a', 'b', 'c', 'shop']);
   assert.deepEqual(cluster.features, ['repair', 'backups']);
+});
+
+test("lists the namespaces of the chart's Secrets in the config", () => {
+  const backstage = { listed: [], keys: {}, lists: { kubernetes: [] } };
+  const listed = value =>
+    buildConfig(
+      choose('--features=repair', '--chart-secrets', value).all,
+      backstage,
+    ).statefulApps.clusters[0].chartSecretNamespaces;
+  assert.deepEqual(listed('Shop,'), ['shop']);
+  assert.equal(listed('none'), undefined);
 });
 
 test('reads a Prometheus URL or Service, and a store', () => {
@@ -63,6 +75,9 @@ for (const [args, message] of [
   ['--features=,', /--features is empty/],
   ['--features=volumes', /Add repair/],
   ['--app-secrets', /Add create/],
+  ['--chart-secrets=shop', /Add repair/],
+  ['--features=repair --chart-secrets=mesh', /mesh to --namespaces/],
+  ['--chart-secrets=', /is empty/],
   [
     '--features=repair --namespaces=backstage',
     /ServiceAccounts' own namespace/,

@@ -12,7 +12,7 @@ import { documentedCommands } from '../documented';
 import { eventually } from '../settle';
 import { ChangedApp } from './ChangedApp';
 
-const IN_SCRATCH =
+export const IN_SCRATCH =
   'folder=$(mktemp -d); trap \'rm -r "$folder"\' EXIT; cd "$folder"';
 
 async function backUp(app: ChangedApp): Promise<void> {
@@ -77,16 +77,12 @@ export async function outgrownAndLost(app: ChangedApp): Promise<void> {
     return untilCheck('not-checked', 'VolumeSizeDrift');
   });
   await app.step(
-    'a restore stops early, and works after an expansion',
+    'a restore is refused, and works after an expansion',
     async () => {
       await app.kubectl('delete', 'pvc', '--all', '--wait=false');
       await app.kubectl('delete', 'pods', '-l=app=app', '--now');
       const restore = await offeredRestore(app);
-      const why = await app.operate(restore, 'stopped');
-      assert.match(
-        why,
-        /data directory.*Expand the volume.*Nothing was restored/,
-      );
+      const why = await app.refused(restore, 'CanRestore', 'Expand the volume');
       await expand();
       await app.operate(restore);
       assert.equal(await app.sh(2, 'consul kv get kept'), 'yes');

@@ -215,6 +215,18 @@ export {
 /** @internal */
 export { STATUS_MARK, UNKNOWN_SINCE_MARK } from './timeline/appTracks';
 /** @internal */
+export {
+  chartAccessFix,
+  emptyClusterFix,
+  lastRecoveryCheck,
+} from './assess/consul/chartAccess';
+/** @internal */
+export { isConsulChart } from './assess/consul/helmChart';
+/** @internal */
+export { showPodsCommand } from './repair/facts/commands';
+/** @internal */
+export { planWithoutSteps } from './repair/judge/planWithoutSteps';
+/** @internal */
 export { isWithinHour } from './assess/volumes/wording';
 /** @internal */
 export { outlivesItsPod } from './assess/dataSurvival';

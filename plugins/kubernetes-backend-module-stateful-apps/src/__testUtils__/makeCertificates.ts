@@ -5,7 +5,7 @@ import forge from 'node-forge';
  * A CA, a server certificate for 127.0.0.1 and Consul's default name, and a
  * client certificate, all PEM.
  */
-export function makeCertificates() {
+export function makeCertificates(serverName = 'server.dc1.consul') {
   const authority = makeKey();
   const ca = sign('ca', authority, authority, 'ca', [
     { name: 'basicConstraints', cA: true },
@@ -21,7 +21,7 @@ export function makeCertificates() {
           name: 'subjectAltName',
           altNames: [
             { type: 7, ip: '127.0.0.1' },
-            { type: 2, value: 'server.dc1.consul' },
+            { type: 2, value: serverName },
           ],
         },
       ]),

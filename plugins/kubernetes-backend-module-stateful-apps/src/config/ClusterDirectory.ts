@@ -132,7 +132,7 @@ export class ClusterDirectory {
           .filter(it => (it.cluster ?? cluster.name) === cluster.name)
           .map(it => it.message);
         const expiringTokens = await this.#lifetimes.of(cluster, settings);
-        const { prometheus } = settings;
+        const { prometheus, chartSecretNamespaces } = settings;
         if (prometheus && 'problem' in prometheus) {
           configProblems.push(prometheus.problem);
         }
@@ -154,6 +154,7 @@ export class ClusterDirectory {
           ...(settings.create?.useAppSecrets && {
             appSecretNamespaces: [...settings.create.namespaces],
           }),
+          ...(chartSecretNamespaces && { chartSecretNamespaces }),
           ...(expiringTokens.length > 0 && { expiringTokens }),
           ...(configProblems.length > 0 && { configProblems }),
           ...(faults.length > 0 && { faults }),

@@ -1,7 +1,10 @@
 import { Config } from '@backstage/config';
 import { ANNOTATION_KUBERNETES_AUTH_PROVIDER } from '@backstage/plugin-kubernetes-common';
 import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
-import { FaultBoundary } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  FaultBoundary,
+  requireNamespaceList,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { ConsulAccess, readConsulAccess } from './consulAccess';
 import {
   PrometheusSettings,
@@ -30,6 +33,8 @@ export interface ClusterSettings {
   prometheus?: PrometheusSettings;
   /** Consul clusters that require a token or a certificate. */
   consul: readonly ConsulAccess[];
+  /** Where the Secrets of Consul's Helm chart may be read, as names and patterns. */
+  chartSecretNamespaces?: string[];
   /** Absent if apps cannot be created in this cluster. */
   create?: WriteSettings;
   /** Absent if apps in this cluster cannot be repaired. */
@@ -97,6 +102,14 @@ function readCluster(
     kubeletStats: cluster.getOptionalBoolean('usage.kubeletStats') ?? false,
     prometheus: readPrometheusSettings(cluster, at),
     consul: readConsulAccess(cluster, at, boundary),
+    ...(cluster.has('chartSecretNamespaces') && {
+      chartSecretNamespaces: boundary.attempt('consul-access', () =>
+        requireNamespaceList(
+          cluster.get('chartSecretNamespaces'),
+          `${at}.chartSecretNamespaces`,
+        ),
+      ),
+    }),
   };
 }
 

@@ -2,6 +2,13 @@ import { Config } from '@backstage/config';
 import { FaultBoundary } from '@stateful-apps/backstage-plugin-common/internal';
 import { readTextSetting, TextSetting } from './secretSetting';
 
+/** An entry of a pod's `status.containerStatuses`. */
+export interface ContainerStatus {
+  name: string;
+  containerID?: string;
+  state?: { running?: object };
+}
+
 /**
  * How to reach Consul servers that require a token or a client certificate, or
  * whose certificate must be verified.
@@ -29,6 +36,8 @@ export interface ConsulAccess {
   port?: number;
   /** Whether a token may go to servers that have no TLS. */
   allowPlainHttp: boolean;
+  /** Throws unless the tokens may go to the pod's current containers. Runs for each connection. */
+  confirmPod?: (containers: readonly ContainerStatus[]) => Promise<void>;
 }
 
 const DNS_NAME =

@@ -89,6 +89,14 @@ describe('the changes besides keys', () => {
     );
   });
 
+  it.each([
+    ['other', ['ca-changes']],
+    ['same', []],
+  ])('warns of the %s CA root with %j', async (ID, codes) => {
+    const { warnings } = await compare([[13, { ID: 'same' }]], [[13, { ID }]]);
+    expect(warnings.map(({ code }) => code)).toEqual(codes);
+  });
+
   it('names a revoked token that returns, although the count stays', async () => {
     const changes = await compare(
       [token('old', 'CI'), token('kept', '')],

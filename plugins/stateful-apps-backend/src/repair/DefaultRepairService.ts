@@ -19,6 +19,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  AppInputs,
   appUidOf,
   assessWithClock,
   describeRepair,
@@ -54,6 +55,7 @@ import { RepairJournal } from './journal/RepairJournal';
 import { PlanInputs } from './PlanInputs';
 import { RepairCall, RepairService } from './RepairService';
 import { planWithMemory } from './restore/planWithMemory';
+import { RestorePathCheck } from './restore/RestorePathCheck';
 
 const PAGE_SIZE = 20;
 
@@ -70,6 +72,8 @@ function refusalOf({ refusedBy, guards }: RepairPlan): string {
  * decorator handles authorization.
  */
 export class DefaultRepairService implements RepairService {
+  readonly #restorePath: RestorePathCheck;
+
   constructor(
     private readonly options: {
       apps: AppLookup;
@@ -87,7 +91,12 @@ export class DefaultRepairService implements RepairService {
       auth: AuthService;
       clock: Clock;
     },
-  ) {}
+  ) {
+    this.#restorePath = new RestorePathCheck(
+      options.repairGateway,
+      options.restoreSource,
+    );
+  }
 
   async plan(
     ref: AppRef,
@@ -272,7 +281,7 @@ export class DefaultRepairService implements RepairService {
     call: RepairCall,
     isApproval = false,
   ): Promise<RepairPlan> {
-    const { apps, journal } = this.options;
+    const { apps } = this.options;
     // Apps with a viewer are probed more often.
     this.options.viewers.touch(ref);
     const known = await apps.freshInputsOf(ref);
@@ -282,11 +291,7 @@ export class DefaultRepairService implements RepairService {
         : await this.options.leases.addTo(known, request);
     const plan =
       request.repair === 'restore'
-        ? await planWithMemory(
-            {
-              gateway: this.options.repairGateway,
-              journal,
-            },
+        ? await this.#planRestore(
             inputs,
             request,
             await this.#backupOf(ref, request, call),
@@ -308,6 +313,21 @@ export class DefaultRepairService implements RepairService {
             ref,
           )}.`,
     );
+  }
+
+  async #planRestore(
+    inputs: AppInputs,
+    request: RestoreRequest,
+    backup: BackupView,
+  ): Promise<RepairPlan | undefined> {
+    const { repairGateway: gateway, journal } = this.options;
+    const plan = await planWithMemory(
+      { gateway, journal },
+      inputs,
+      request,
+      backup,
+    );
+    return plan && this.#restorePath.addTo(plan, inputs, backup);
   }
 
   /** Checks the caller's access to the backup for the plan, and again for the approval. */

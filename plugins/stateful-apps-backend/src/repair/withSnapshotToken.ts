@@ -42,10 +42,15 @@ async function findToken(
   const clusters = await gateway.listClusters();
   const found = clusters.find(it => it.name === ref.cluster);
   if (!found) return undefined;
-  const { snapshotTokenApps = [], appSecretNamespaces = [] } = found;
+  const {
+    snapshotTokenApps = [],
+    appSecretNamespaces = [],
+    chartSecretNamespaces = [],
+  } = found;
   if (snapshotTokenApps.includes(`${ref.namespace}/${ref.name}`)) return true;
-  if (!matchesNamespace(appSecretNamespaces, ref.namespace)) return false;
-  // The gateway gives the token in the app's Secret only to a pod that mounts it.
+  const withSecrets = [...appSecretNamespaces, ...chartSecretNamespaces];
+  if (!matchesNamespace(withSecrets, ref.namespace)) return false;
+  // The gateway gives the token in the app's Secret only to a pod that has it.
   const [server] = probeTargets(ref, statefulSet, pods);
   if (!server) return undefined;
   const { tokens } = await setupGateway.consulTokens(server, {

@@ -1938,6 +1938,7 @@ components:
         - ReadyBeforeVoting
         - RetentionDeletesData
         - MinQuorumZero
+        - AgentTokenLost
         - NoBackup
         - SingleCopy
         - VolumeSizeDrift

@@ -40,6 +40,7 @@ export async function checkCluster(
     nodeStats,
     prometheusService,
     snapshotTokenApps = [],
+    chartSecretNamespaces,
     expiringTokens = [],
   }: GatewayCluster,
   configured: Pick<
@@ -61,6 +62,7 @@ export async function checkCluster(
     kubeletStats: nodeStats === true,
     prometheusService,
     tokenNamespaces: snapshotTokenApps.map(app => app.split('/')[0]),
+    chartSecretNamespaces,
     appNamespaces: [...apps.keys()],
     podIn(namespace) {
       const [target] = targetsIn(namespace);

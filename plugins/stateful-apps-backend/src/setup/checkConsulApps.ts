@@ -1,4 +1,5 @@
 import {
+  chartAccessFix,
   matchesNamespace,
   SetupAppFacts,
   SetupScope,
@@ -44,6 +45,7 @@ export async function checkConsulApps(
       return {
         app: `${ref.namespace}/${ref.name}`,
         usesAcls: inputs !== undefined && usesAcls(inputs),
+        chartFix: inputs && chartAccessFix(inputs),
         isRepaired: isIn(writes.repair),
         isBackedUp: isIn(writes.backup),
         servers: probeTargets(ref, record.statefulSet, inputs?.pods ?? []),

@@ -3,6 +3,7 @@ import {
   ANNOTATION_SNAPSHOTS,
 } from '../annotations';
 import { assessConsul } from '../assess/consul/assessConsul';
+import { isConsulChart } from '../assess/consul/helmChart';
 import {
   expectedVoters,
   outsideServers,
@@ -54,6 +55,7 @@ import { singleCopy } from './checks/singleCopy';
 import { volumeLost } from './checks/volumeLost';
 import { volumeSizeDrift } from './checks/volumeSizeDrift';
 import { noIndexPage, samePage } from './checks/web';
+import { agentTokenLost } from './consul/agentTokenLost';
 import { certificateExpires } from './consul/certificateExpires';
 import {
   cannotRejoin,
@@ -137,6 +139,7 @@ export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   readyBeforeVoting,
   retentionDeletesData,
   minQuorumZero,
+  agentTokenLost,
   noBackup,
   singleCopy,
   volumeSizeDrift,
@@ -248,6 +251,24 @@ export function hasSingleCopy(inputs: AppInputs): boolean {
   return overviewOf(inputs).hasSingleCopy === true;
 }
 
+/** Where HashiCorp's Helm chart takes each change. */
+const IN_CHART: Partial<Record<AdviceReason, string>> = {
+  DoesNotLeave: 'server.extraConfig',
+  MinQuorumZero: 'server.extraConfig',
+  EvenServers: 'server.replicas',
+  BootstrapExpectUnlikeReplicas: 'server.bootstrapExpect',
+  NotKeptApart: 'server.affinity',
+  NoDisruptionBudget: 'server.disruptionBudget',
+  DisruptionBudgetBlocks: 'server.disruptionBudget',
+};
+
+function chartHint({ set }: AdviceCase, reason: AdviceReason): string {
+  if (!isConsulChart(set)) return '';
+  if (reason === 'ReadyBeforeVoting')
+    return ' The chart has no value for this, so apply the patch with a post-renderer.';
+  return IN_CHART[reason] ? ` Use the chart value ${IN_CHART[reason]}.` : '';
+}
+
 function whereOf({ source, object }: AdviceCase, patch?: PatchPlan): string {
   if (source?.isInferred) {
     return `In ${describeSource(
@@ -279,7 +300,10 @@ function toItem(
   finding: ReturnType<typeof runChecks>['findings'][number],
 ): AdviceItem {
   const { patch, preconditions = [], commands, ...rest } = finding;
-  const item: AdviceItem = { where: whereOf(subject, patch), ...rest };
+  const item: AdviceItem = {
+    where: whereOf(subject, patch) + chartHint(subject, finding.reason),
+    ...rest,
+  };
   if (!patch) return commands ? { ...item, commands } : item;
   const { body, ...target } = patch;
   item.patch = {

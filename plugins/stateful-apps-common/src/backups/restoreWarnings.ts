@@ -22,15 +22,27 @@ const ACCESS_TYPES = new Map([
   ['bindingRules', 'binding rule'],
 ]);
 
-/** The Helm chart's components log in once, and do not notice that their token is gone. */
+/** Components log in once, and do not notice that their token is gone. */
 export const AUTH_METHOD_ADVICE =
-  "After the restore, restart everything that logged in through an auth method since the backup: with the Helm chart, the connect injector, the gateways and the pods with sidecars. If the backup is from another installation, first rerun the server-acl-init Job, because the restored auth methods trust that installation's Kubernetes cluster.";
+  'After the restore, restart everything that logged in through an auth method since the backup, such as client agents, catalog sync, the connect injector, gateways and pods with sidecars. The restored auth methods trust the installation that the backup is from.';
+
+/** A server keeps its former trust domain for up to ten minutes. */
+export const CA_ADVICE =
+  'The backup has another service mesh CA. Servers and auto-encrypt clients may need a restart after the restore. Restart them one at a time if they report "different trust domain" or a rejected certificate.';
 
 /** The consequences of a restore that need attention, the most dangerous first. */
 export function restoreWarnings(comparison: Comparison): RestoreWarning[] {
   const warnings = comparison.selection
     ? [vault, heldKeys, prefixSiblings]
-    : [vault, accessReturns, servicesVanish, locks, accessEnds, authMethods];
+    : [
+        vault,
+        accessReturns,
+        servicesVanish,
+        locks,
+        accessEnds,
+        authMethods,
+        caChanges,
+      ];
   return warnings.map(it => it(comparison)).filter(({ count }) => count > 0);
 }
 
@@ -137,6 +149,12 @@ function authMethods({ backup, live }: Comparison): RestoreWarning {
     [...(others.get('authMethods') ?? [])].map(([, it]) => it.name ?? ''),
   );
   return warning('auth-methods', AUTH_METHOD_ADVICE, [...new Set(names)]);
+}
+
+function caChanges({ records }: Comparison): RestoreWarning {
+  const { added = 0, removed = 0 } =
+    records.find(({ type }) => type === 'caRoots')?.totals ?? {};
+  return warning('ca-changes', CA_ADVICE, [], added + removed);
 }
 
 function heldKeys({ backup, live }: Comparison): RestoreWarning {

@@ -29,6 +29,7 @@ export const CONFIG_KEYS: ConfigKeys = {
     ...keys('name', 'namespaces', 'url', 'caData', 'skipTLSVerify'),
     read: token,
     probe: token,
+    chartSecretNamespaces: true,
     consul: {
       ...keys('namespace', 'name', 'serverName', 'port', 'allowPlainHttp'),
       ...inlineOrFile('token', 'repairToken', 'snapshotToken', 'ca'),

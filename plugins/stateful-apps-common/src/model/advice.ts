@@ -42,6 +42,7 @@ export const ADVICE_REASONS = [
   'ReadyBeforeVoting',
   'RetentionDeletesData',
   'MinQuorumZero',
+  'AgentTokenLost',
   'NoBackup',
   'SingleCopy',
   'VolumeSizeDrift',

@@ -42,6 +42,7 @@ export const REPAIR_GUARDS = {
     'The new Consul image has the same edition, and is a supported step from the running version.',
   BackupCompatible:
     'The running Consul can read the backup: it is not from a newer version or from Consul Enterprise.',
+  CanRestore:
     'The servers have the disk space for the backup, and accept the token before and after the restore.',
   EnoughMemory:
     'Each server can hold the restored data beside its current data within its memory limit.',

@@ -7,6 +7,7 @@
  * - `services-vanish`: service instances leave the catalog.
  * - `locks-change`: keys get another lock holder, or none.
  * - `auth-methods`: components that log in only at startup need a restart.
+ * - `ca-changes`: the service mesh CA is replaced, so agents may need a restart.
  * - `held-keys`: a restore of selected keys leaves these locked keys alone.
  * - `prefix-siblings`: the prefix also matches keys outside the folder of that name.
  *
@@ -20,6 +21,7 @@ export interface RestoreWarning {
     | 'services-vanish'
     | 'locks-change'
     | 'auth-methods'
+    | 'ca-changes'
     | 'held-keys'
     | 'prefix-siblings';
   /** The consequence and what to do. It names no record. */

@@ -8,6 +8,7 @@ import {
 } from '../model';
 import { gatherRepairFacts } from './facts/gatherRepairFacts';
 import { RepairFacts } from './facts/RepairFacts';
+import { agentTokenTasks } from './judge/chartTasks';
 import { judgeRecovery } from './judge/judgePlan';
 import { judgeSource } from './judge/judgeSource';
 import { planWithoutSteps } from './judge/planWithoutSteps';
@@ -108,6 +109,7 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
     strategy === 'save-and-rebuild' && followUp.length === 0
       ? correctExpect(facts.context).notes
       : [];
+  followUp.push(...agentTokenTasks(inputs));
   return {
     ...plan,
     strategy,

@@ -90,7 +90,7 @@ function assessToken(token: SetupConsulToken, now: string): Rated {
 }
 
 function assessTokens(
-  { tokens: trial, repair, usesAcls }: SetupAppFacts,
+  { tokens: trial, repair, usesAcls, chartFix }: SetupAppFacts,
   now: string,
 ): Finding | undefined {
   const { tokens = [], problem, isUnverified } = trial.value ?? {};
@@ -126,7 +126,8 @@ function assessTokens(
   );
   const fix = [
     needsFix &&
-      `Set or correct the tokens in statefulApps.clusters[].consul before an outage, because Consul cannot create one without a leader; ${GUIDE}.`,
+      ((tokens.length === 0 && chartFix) ||
+        `Set or correct the tokens in statefulApps.clusters[].consul before an outage, because Consul cannot create one without a leader; ${GUIDE}.`),
     isUnverified && `Use TLS for this app; ${GUIDE}.`,
   ]
     .filter(Boolean)

@@ -70,6 +70,8 @@ export interface SetupAppFacts {
   /** `namespace/name`. */
   app: string;
   usesAcls: boolean;
+  /** How to give access to an app of the Helm chart. */
+  chartFix?: string;
   tokens: SetupTrial<SetupConsulTokens>;
   /** Absent if repairs are disabled for the app. */
   repair?: { exec: SetupTrial; restore?: SetupTrial };

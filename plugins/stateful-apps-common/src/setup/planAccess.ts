@@ -30,6 +30,8 @@ export interface SetupScope {
   prometheusService?: { namespace: string; name: string };
   /** The namespaces whose snapshots need an ACL token, which only port-forward can carry. */
   tokenNamespaces: readonly string[];
+  /** The names and patterns of `chartSecretNamespaces`. */
+  chartSecretNamespaces?: readonly string[];
   /** The namespaces that have Consul or web apps. */
   appNamespaces: readonly string[];
   podIn(namespace: string): SetupPod | undefined;
@@ -55,6 +57,14 @@ export interface SetupAccessPlan {
   unmatched: string[];
 }
 
+/** The optional grants that the chart's Secrets depend on. Of `repair-checks`, they need only `get secrets`. */
+const FOR_CHART_SECRETS: Partial<Record<SetupGrantName, SetupReview['need']>> =
+  {
+    'probe-connect': 'required',
+    'backup-forward': 'required',
+    'repair-checks': 'recommended',
+  };
+
 /** Decides which RBAC permissions of a credential to review, and where. @internal */
 export function planSetupAccess(
   credential: SetupCredential,
@@ -73,7 +83,11 @@ export function planSetupAccess(
     reviews: grantsOf(credential, scope, namespaces).map(
       ([grant, need, namespace]) => ({
         grant,
-        need,
+        need:
+          (namespace &&
+            matchesNamespace(scope.chartSecretNamespaces ?? [], namespace) &&
+            FOR_CHART_SECRETS[grant]) ||
+          need,
         namespace,
         permissions: permissionsOf(grant).map(permission =>
           grant === 'probe-prometheus'

@@ -27,6 +27,8 @@ export interface GatewayCluster {
   snapshotTokenApps?: string[];
   /** The names and patterns of the namespaces in which `useAppSecrets` applies. Absent if there are none. */
   appSecretNamespaces?: string[];
+  /** `statefulApps.clusters[].chartSecretNamespaces`. Absent if it is not set. */
+  chartSecretNamespaces?: string[];
   /** The configured tokens that have an expiry date. Absent if none has. */
   expiringTokens?: ExpiringToken[];
   /** Mistakes in `statefulApps` that may affect this cluster. Absent if there are none. */

@@ -186,6 +186,7 @@ export const backupsMessages = {
     'services-vanish': 'Service instances that vanish: {{total}}',
     'locks-change': 'Locks that change hands: {{total}}',
     'auth-methods': 'Components that use auth methods need a restart',
+    'ca-changes': 'The service mesh CA changes',
     'held-keys': 'Locked keys that are not restored: {{total}}',
     'prefix-siblings': 'The prefix matches more than one folder',
   },

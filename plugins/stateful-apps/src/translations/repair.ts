@@ -137,6 +137,7 @@ export const repairMessages = {
     CanStart: 'New pods can start',
     VersionStep: 'The version step is supported',
     BackupCompatible: 'This Consul version can read the backup',
+    CanRestore: 'The servers can accept the backup',
     EnoughMemory: 'The servers have enough memory',
     FederationKept: 'The effect on other datacenters is known',
   },

@@ -1,4 +1,10 @@
-import { cleanText } from '@stateful-apps/backstage-plugin-common/internal';
+import { toError } from '@backstage/errors';
+import {
+  AppInputs,
+  cleanText,
+  emptyClusterFix,
+  isConsulChart,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   RepairTarget,
   RestoreFacts,
@@ -11,6 +17,16 @@ const MAX_MESSAGE_LENGTH = 600;
 
 /** Consul did not respond, so it is unknown whether a restore would work. */
 export class NoResponseError extends Error {}
+
+/** The `snapshotToken` is not known to work in a cluster without the current data. */
+export class EmptyClusterError extends Error {
+  /** @param problem - The message without its fix. */
+  constructor(readonly problem: string, readonly isUnread: boolean) {
+    super(
+      `${problem} Set snapshotToken to that token, or configure this one as initial_management; see dist-packages/docs/consul-access.md.`,
+    );
+  }
+}
 
 /**
  * The server that runs in `pod` now, addressed with the `snapshotToken`: a new
@@ -47,6 +63,8 @@ export async function checkRestorePath(
     successors?: readonly RepairTarget[];
     /** Called if the temp files would count against the server's memory limit. */
     onTempInMemory?: () => void;
+    /** Called if only its description shows that the token is the initial one. */
+    onTokenAssumed?: () => void;
   } = {},
 ): Promise<void> {
   const { snapshotBytes, snapshotHasToken, successors = [] } = options;
@@ -75,11 +93,27 @@ export async function checkRestorePath(
     newer.length > 0
       ? newer.every(Boolean)
       : token.isConfigured ?? token.isInitial;
+  const isUnread = newer.length === 0 && token.isConfigured === undefined;
+  if (isRecreated && isUnread) options.onTokenAssumed?.();
   if (isRecreated) return;
   if (token.accessorId && (await snapshotHasToken?.(token.accessorId))) return;
-  throw new Error(
-    `snapshotToken of ${token.setting} is not the servers' acl.tokens.initial_management token, so Consul would stop accepting it halfway. Set snapshotToken to that token, or configure this one as initial_management; see dist-packages/docs/consul-access.md.`,
+  throw new EmptyClusterError(
+    `snapshotToken of ${token.setting} is not the servers' acl.tokens.initial_management token, the only token that works both in an empty cluster and after a restore.`,
+    isUnread,
   );
+}
+
+/** The obstacle in an error of `checkRestorePath`, with its fix. `undefined` if the check got no answer. */
+export function obstacleIn(
+  error: unknown,
+  inputs: AppInputs,
+): string | undefined {
+  if (error instanceof EmptyClusterError && isConsulChart(inputs.statefulSet))
+    return `${error.problem} ${emptyClusterFix(inputs)}`;
+  const { name, message } = toError(error);
+  return name === 'Error' && !(error instanceof NoResponseError)
+    ? message
+    : undefined;
 }
 
 /**

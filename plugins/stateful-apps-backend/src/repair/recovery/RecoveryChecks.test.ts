@@ -201,3 +201,19 @@ it.each([
     expect(Boolean(await app.outcomes())).toBe(runsOnDemand);
   },
 );
+
+it.each([
+  [{ isConfigured: true }, 'passed'],
+  [{ isConfigured: false, isInitial: true }, 'blocked'],
+  [{ isInitial: true }, 'not-checked'],
+  [{ isInitial: false }, 'not-checked'],
+])('rates a total loss with the token %j as %s', async (token, outcome) => {
+  const app = open(loadFixture('consul-persistent-healthy'));
+  app.inputs.statefulSet.labels.chart = 'consul-helm';
+  const stdout = JSON.stringify({ token: { accessorId: 'a', ...token } });
+  app.cluster.run = async () => ({ exitCode: 0, stdout, stderr: '' });
+  expect(await app.outcomes()).toEqual(['passed', outcome]);
+  expect(
+    JSON.stringify(app.advice()).includes('global.acls.bootstrapToken'),
+  ).toBe(outcome === 'blocked');
+});

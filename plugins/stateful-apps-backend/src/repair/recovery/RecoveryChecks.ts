@@ -7,6 +7,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   hasRecovery,
+  lastRecoveryCheck,
   whyNoRecoveryCheck,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, isoTime, sleep } from '../../lib/clock';
@@ -76,7 +77,12 @@ export class RecoveryChecks {
     const skipped = repairDisabledReason(settings, ref)
       ? 'The check runs only where repairs are enabled.'
       : whyNoRecoveryCheck(view);
-    return { check: results.of(ref), skipped, asOf: isoTime(clock) };
+    const recovery = results.of(ref);
+    const inputs = recovery && apps.findInputs(ref);
+    const check = inputs
+      ? lastRecoveryCheck({ ...inputs, recovery })
+      : recovery;
+    return { check, skipped, asOf: isoTime(clock) };
   }
 
   /** Checks now. Callers that overlap share one check. */

@@ -9,12 +9,17 @@ import {
   planRecoveries,
   RecoveryPlan,
   RecoveryTrial,
+  usesAcls,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
-import { checkRestorePath, NoResponseError } from '../actions/restorePath';
+import {
+  checkRestorePath,
+  EmptyClusterError,
+  obstacleIn,
+} from '../actions/restorePath';
 import { currentServers } from '../actions/servers';
 import { findForbidden, findMissingAclPermission } from '../clusterAccess';
 import { DryRunner } from '../DryRunner';
@@ -48,9 +53,8 @@ export async function checkRecovery(
       dryRunner.ask(inputs, { steps: plan.steps, loss, isRecovery: true }),
       obstacle || inconclusive
         ? {}
-        : findMissingAccess(repairGateway, inputs, recovery).then(
-            missing => ({ missing }),
-            accessAfter,
+        : findMissingAccess(repairGateway, inputs, recovery).catch(error =>
+            accessAfter(error, inputs),
           ),
     ]);
     trials.push({ ...recovery, dryRuns, access });
@@ -63,11 +67,18 @@ async function findMissingAccess(
   gateway: RepairGateway,
   inputs: AppInputs,
   { scenario, plan }: RecoveryPlan,
-): Promise<string | undefined> {
+): Promise<RecoveryTrial['access']> {
   const { ref } = inputs;
   const forbidden = await findForbidden(gateway, ref, inputs, plan);
-  if (forbidden || scenario === 'restore-volumes') return forbidden;
-  const [server] = currentServers({ run: { ref }, inputs: () => inputs });
+  if (forbidden || scenario === 'restore-volumes')
+    return { missing: forbidden };
+  const servers = currentServers({ run: { ref }, inputs: () => inputs });
+  // New servers start from the current pod template, which a paused rollout may not have reached.
+  const { updateRevision } = inputs.statefulSet.status;
+  const updated = servers.find(({ podUid }) =>
+    inputs.pods.some(it => it.uid === podUid && it.revision === updateRevision),
+  );
+  const server = updated ?? servers[0];
   if (!server) throw new GatewayError('not-found', 'No server is running.');
   const signal = AbortSignal.timeout(COMMAND_MS);
   if (plan.strategy === 'restart-in-place') {
@@ -77,24 +88,47 @@ async function findMissingAccess(
       { command: 'read-pid' },
       { signal },
     );
-    return exitCode === 0
-      ? findMissingAclPermission(gateway, ref, inputs, plan)
-      : `A repair's commands fail in ${server.pod}. The setup check names the cause.`;
+    const missing =
+      exitCode === 0
+        ? await findMissingAclPermission(gateway, ref, inputs, plan)
+        : `A repair's commands fail in ${server.pod}. The setup check names the cause.`;
+    return { missing };
   }
-  // A backup has the token that took it, but a rebuild starts without any.
-  await checkRestorePath(
-    { gateway, signal },
-    { ...server, credential: 'snapshot' },
-    { snapshotHasToken: () => scenario === 'all-lost' },
-  );
-  return undefined;
+  let isUnread = !updated && usesAcls(inputs);
+  try {
+    await checkRestorePath(
+      { gateway, signal },
+      { ...server, credential: 'snapshot' },
+      {
+        onTokenAssumed: () => {
+          isUnread = true;
+        },
+      },
+    );
+  } catch (error) {
+    // A rebuild would be refused as it is. After a total loss, only the new servers count.
+    const isOpen =
+      error instanceof EmptyClusterError &&
+      error.isUnread &&
+      scenario === 'all-lost';
+    if (!isOpen) throw error;
+    isUnread = true;
+  }
+  return isUnread
+    ? {
+        unread:
+          'Whether an empty cluster accepts the snapshotToken: the configuration that new servers get cannot be read.',
+      }
+    : {};
 }
 
-function accessAfter(error: unknown): RecoveryTrial['access'] {
-  const { name, message } = toError(error);
-  // `checkRestorePath` reports its findings as plain errors.
-  if (name === 'Error' && !(error instanceof NoResponseError))
-    return { missing: message };
+function accessAfter(
+  error: unknown,
+  inputs: AppInputs,
+): RecoveryTrial['access'] {
+  const missing = obstacleIn(error, inputs);
+  if (missing) return { missing };
+  const { message } = toError(error);
   return classifyAdmission(message) === 'rejected' &&
     !isAdmissionOutage(message)
     ? {

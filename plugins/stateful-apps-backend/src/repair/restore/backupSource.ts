@@ -4,7 +4,10 @@ import {
   KeySelection,
   RepairNote,
 } from '@stateful-apps/backstage-plugin-common';
-import { SnapshotState } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  AppInputs,
+  SnapshotState,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   RepairTarget,
   ServerCommand,
@@ -50,15 +53,21 @@ export async function openBackup(
   };
 }
 
-/** The server to send requests to: the leader if it is known, else any running server. */
-export function pickServer(context: ActionContext): RepairTarget {
-  const probes = context.inputs()?.probes;
-  const servers = currentServers(context);
-  const leader = servers.find(({ podUid }) => {
-    const probe = probes?.get(podUid);
+/** The server that reports to be the leader. */
+export function findLeader(
+  servers: readonly RepairTarget[],
+  inputs: AppInputs | undefined,
+): RepairTarget | undefined {
+  return servers.find(({ podUid }) => {
+    const probe = inputs?.probes.get(podUid);
     return probe?.kind === 'consul' && probe.raft?.state === 'Leader';
   });
-  const server = leader ?? servers[0];
+}
+
+/** The server to send requests to: the leader if it is known, else any running server. */
+export function pickServer(context: ActionContext): RepairTarget {
+  const servers = currentServers(context);
+  const server = findLeader(servers, context.inputs()) ?? servers[0];
   if (!server) throw new Error('No Consul server is running.');
   return server;
 }

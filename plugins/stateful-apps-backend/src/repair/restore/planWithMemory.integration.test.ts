@@ -102,6 +102,11 @@ describe('a restore of 1 MB into servers with a limit of 200 MiB', () => {
     expect(steps.length === 0).toBe(outcome === 'fail');
   });
 
+  it('is refused if the temp directory has no room', async () => {
+    answers = { 'read-restore-facts': { tempFreeBytes: 500_000 } };
+    expect((await plan()).refusedBy).toBe('CanRestore');
+  });
+
   it('runs only if the risk is accepted', async () => {
     setMemory(199, 100);
     expect((await restore()).message).toContain('`acceptsRisks`: LowMemory');

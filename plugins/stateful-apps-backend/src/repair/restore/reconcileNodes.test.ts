@@ -62,6 +62,15 @@ describe('the catalog after a restore', () => {
     expect(rig.report).toContain('deregistered: 1 (shop at 10.0.1.1)');
   });
 
+  it('does not wait for agents that the plan says to restart', async () => {
+    const rig = await restored(backup, backup, [member(server), member(shop)]);
+    rig.run.plan.followUp = ['Restart the client agents.'];
+    expect(await rig.perform(RECONCILE)).toBe(
+      'Client agents to restart afterwards: 1.',
+    );
+    expect(rig.sent('read-agents')).toEqual([]);
+  });
+
   it('keeps a running agent, and an external node that has an ID', async () => {
     const all = [...backup, ...nodeRecords(db, { isExternal: true })];
     const rig = await restored(all, all, [member(server), member(shop)]);

@@ -60,14 +60,16 @@ export const reconcileNodes: ActionHandler<'reconcile-nodes'> = async (
         };
       },
     );
+  // The plan's task restarts the chart's agents, which may have no valid token until then.
+  const willRestart = context.run.plan.followUp !== undefined;
   const { missing, problem } = await awaitAgents(
     context,
     pickServer(context).pod,
-    clients,
+    willRestart ? [] : clients,
   );
 
   // One connected client would spread the new servers to all others by gossip.
-  if (isNewPool && clients.length + unreached.length === 0) {
+  if (!willRestart && isNewPool && clients.length + unreached.length === 0) {
     await context.note(
       'No client agent was found. If any joined after the backup, restart those that log "No known Consul servers".',
       { code: 'clients-unknown' },
@@ -84,7 +86,7 @@ export const reconcileNodes: ActionHandler<'reconcile-nodes'> = async (
     ],
     [
       'Client agents not contacted, because they did not answer or their addresses may have been reused',
-      isOwn ? unreached : [],
+      isOwn && !willRestart ? unreached : [],
       'Restart each one that still runs and is not a member.',
     ],
     [
@@ -106,15 +108,16 @@ export const reconcileNodes: ActionHandler<'reconcile-nodes'> = async (
   const found = left.filter(([, names]) => names.length > 0);
   const isUnfinished = found.length > 0 || isUnknown;
   const hasSkippedAgents = !isOwn && unreached.length > 0;
+  const ofClients = willRestart
+    ? `Client agents to restart afterwards: ${clients.length}.`
+    : `Client agents reconnected: ${clients.length - missing.length} of ${
+        clients.length
+      }.`;
   const result = await noteWithNames(
     context,
     count =>
       [
-        clients.length > 0
-          ? `Client agents reconnected: ${clients.length - missing.length} of ${
-              clients.length
-            }.`
-          : 'No client agent is a member.',
+        clients.length > 0 ? ofClients : 'No client agent is a member.',
         hasSkippedAgents &&
           'The backup may be of another cluster, so its client agents were not contacted. Restart client agents that have no servers.',
         ...found.map(

@@ -2671,6 +2671,7 @@ components:
         - ReadyBeforeVoting
         - RetentionDeletesData
         - MinQuorumZero
+        - AgentTokenLost
         - NoBackup
         - SingleCopy
         - VolumeSizeDrift
@@ -4808,6 +4809,7 @@ components:
         - CanStart
         - VersionStep
         - BackupCompatible
+        - CanRestore
         - EnoughMemory
         - FederationKept
         - Admitted
@@ -5431,6 +5433,9 @@ components:
 
         - `auth-methods`: components that log in only at startup need a restart.
 
+        - `ca-changes`: the service mesh CA is replaced, so agents may need a
+        restart.
+
         - `held-keys`: a restore of selected keys leaves these locked keys
         alone.
 
@@ -5447,6 +5452,7 @@ components:
             - services-vanish
             - locks-change
             - auth-methods
+            - ca-changes
             - held-keys
             - prefix-siblings
         message:

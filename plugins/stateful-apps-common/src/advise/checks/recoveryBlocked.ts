@@ -1,4 +1,5 @@
 import { evidence } from '../../assess/checks/check';
+import { lastRecoveryCheck } from '../../assess/consul/chartAccess';
 import { isPolicyDenial } from '../../kubernetes/admission';
 import { listNames } from '../../lib/format';
 import { RECOVERY_NAMES, RecoveryCheck } from '../../model';
@@ -32,9 +33,10 @@ export function describeBlocked({
 export const recoveryBlocked: AdviceCheck = {
   reason: 'RecoveryBlocked',
   check({ context: { inputs }, name }) {
-    const found = inputs.recovery && describeBlocked(inputs.recovery);
+    const last = lastRecoveryCheck(inputs);
+    const found = last && describeBlocked(last);
     if (!found) return undefined;
-    const { checkedAt, podRejection, scenarios } = inputs.recovery!;
+    const { checkedAt, podRejection, scenarios } = last;
     const isCertain = scenarios.some(it => it.outcome === 'blocked');
     return {
       severity: 'high',

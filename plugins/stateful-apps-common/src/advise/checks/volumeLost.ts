@@ -37,7 +37,7 @@ interface Loss {
 }
 
 /** When a pod of this replica was seen on another PVC than its predecessor, oldest first. */
-function replacements(
+export function replacements(
   { inputs }: AssessContext,
   ordinal: number,
 ): Array<{ at: string; uids: string[] }> {

@@ -27,9 +27,8 @@ export const doesNotLeave: AdviceCheck = {
     if (consul.preStop || consul.leavesOnTerminate) return undefined;
     if (consul.unread.length > 0) {
       return {
-        notChecked: `Unknown whether servers leave gracefully: leave_on_terminate may be set in ${consul.unread.join(
-          ', ',
-        )}, which the plugin does not read.`,
+        notChecked:
+          'Unknown whether servers leave gracefully: leave_on_terminate may be set in configuration that the plugin does not read.',
       };
     }
     const operations = leaveOnTerminate(consul);
@@ -84,9 +83,8 @@ export const leaveCannotWork: AdviceCheck = {
     if (why.length === 0) {
       if (token === 'no' && consul.acl === undefined) {
         return {
-          notChecked: `Unknown whether consul leave needs a token: ACLs may be enabled in ${consul.unread.join(
-            ', ',
-          )}, which the plugin does not read.`,
+          notChecked:
+            'Unknown whether consul leave needs a token: ACLs may be enabled in configuration that the plugin does not read.',
         };
       }
       return undefined;

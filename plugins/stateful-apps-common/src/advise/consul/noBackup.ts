@@ -6,16 +6,18 @@ import { evidence } from '../../assess/checks/check';
 import { annotateCommand } from '../../kubernetes/annotateCommand';
 import { quote, shellCommand } from '../../lib/shell';
 import { AdviceCase, AdviceCheck } from '../AdviceCheck';
+import { execConsul } from './execConsul';
 import { snapshotJob } from './snapshotJob';
 
 /** Takes one snapshot manually, for apps that a CronJob could not reach. */
-function commandsByHand({ set }: AdviceCase): string[] {
+function commandsByHand(subject: AdviceCase): string[] {
+  const { set } = subject;
   const { container = 'consul' } = set.app.endpoint ?? {};
   const pod = `${set.name}-${set.startOrdinal}`;
   const file = quote(`${set.name}.snap`);
   const exec = shellCommand`kubectl -n ${set.namespace} exec ${pod} -c ${container} --`;
   return [
-    `${exec} consul snapshot save /tmp/${file}`,
+    execConsul(subject, `snapshot save /tmp/${file}`),
     `${exec} cat /tmp/${file} > ${file}`,
     `${exec} rm /tmp/${file}`,
   ];
@@ -41,6 +43,7 @@ function commandsAfter({ set }: AdviceCase, jobName: string): string[] {
 function noSchedule({
   set,
   name,
+  source,
 }: AdviceCase): ReturnType<AdviceCheck['check']> {
   return {
     severity: 'medium',
@@ -54,6 +57,9 @@ function noSchedule({
         'no valid backup schedule applies',
       ),
     ],
+    ...(source?.tool === 'Helm' && {
+      where: 'On the StatefulSet. Helm keeps an added annotation.',
+    }),
     commands: [annotateCommand(set, `${ANNOTATION_BACKUP_SCHEDULE}=1h`)],
   };
 }
@@ -74,7 +80,7 @@ export const noBackup: AdviceCheck = {
     const patch = snapshotJob(subject);
     const how = patch
       ? 'This CronJob saves one snapshot a day to a PVC and keeps the last seven; copy them from there. With ACLs, put a management token in the Secret that the CronJob references.'
-      : 'With ACLs, a snapshot requires a management token.';
+      : 'With ACLs, a snapshot requires a management token in CONSUL_HTTP_TOKEN.';
     return {
       severity: 'medium',
       sentence:

@@ -2,12 +2,13 @@ import { evidence } from '../../assess/checks/check';
 import { outsideJoins } from '../../assess/consul/joinTargets';
 import { AssessContext } from '../../assess/context';
 import { majorityOf } from '../../lib/majority';
-import { execCommand, shellCommand } from '../../lib/shell';
+import { shellCommand } from '../../lib/shell';
 import { ConsulTraits } from '../../model';
 import { AdviceCheck } from '../AdviceCheck';
 import { addArgument, changeArgument, patchFields } from '../patch';
 import { describeRolloutEffect } from '../replicaHelpers';
 import { lacksBootstrapExpect } from './clusterStart';
+import { execConsul, needsToken } from './execConsul';
 
 /** For example "1 server", "2 servers". */
 export function formatServerCount(count: number): string {
@@ -175,9 +176,8 @@ export const minQuorumZero: AdviceCheck = {
     if ((consul.minQuorum ?? 0) > 0) return undefined;
     if (consul.minQuorum === undefined && consul.unread.length > 0) {
       return {
-        notChecked: `Autopilot's min_quorum is unknown: it may be set in ${consul.unread.join(
-          ', ',
-        )}, which the plugin does not read.`,
+        notChecked:
+          "Autopilot's min_quorum is unknown: it may be set in configuration that the plugin does not read.",
       };
     }
     const wanted = majorityOf(voters);
@@ -193,9 +193,11 @@ export const minQuorumZero: AdviceCheck = {
         consul.minQuorum === undefined ? ', which is Consul’s default' : ''
       }.`,
       risk: `Autopilot removes dead servers one by one, and the quorum shrinks with them. A cluster of ${voters} can end up as one server that holds the only copy of the data.`,
-      remedy: `Set min_quorum to ${wanted}. A running cluster keeps its stored value, which the manifest does not show, so also run consul operator autopilot set-config -min-quorum=${wanted}. ${describeRolloutEffect(
-        set,
-      )}`,
+      remedy: `Set min_quorum to ${wanted}. A running cluster keeps its stored value, which the manifest does not show, so also run consul operator autopilot set-config -min-quorum=${wanted}${
+        needsToken(subject)
+          ? ', with a token that has operator:write in CONSUL_HTTP_TOKEN'
+          : ''
+      }. ${describeRolloutEffect(set)}`,
       evidence: [
         evidence(
           name,
@@ -208,10 +210,9 @@ export const minQuorumZero: AdviceCheck = {
         patch: patchFields(subject, operations),
       }),
       commands: [
-        execCommand(
-          set,
-          `${set.name}-${set.startOrdinal}`,
-          `consul operator autopilot set-config -min-quorum=${wanted}`,
+        execConsul(
+          subject,
+          `operator autopilot set-config -min-quorum=${wanted}`,
         ),
       ],
     };

@@ -38,7 +38,7 @@ export function bootstrapTokenStep(set: StatefulSetFacts): string {
   const value = 'global.acls.bootstrapToken';
   if (!lacksBootstrapToken(set))
     return `Check that every server started with the token in the Secret of ${value}, and that a configured snapshotToken is that token; see dist-packages/docs/consul-access.md.`;
-  return `Set the chart value ${value}, which must name the Secret of the existing bootstrap token. To apply it, ${applyChart(
+  return `Set the chart value ${value}, which must name the Secret of the existing bootstrap token. While the servers have a leader or are all empty, ${applyChart(
     set,
     ` --set ${value}.secretName=<secret>,${value}.secretKey=<key>`,
   )}. ${effect}`;

@@ -13,6 +13,7 @@ import {
   OperationResult,
   Planner,
 } from '../facts/OperationCase';
+import { tasksAfterSteps } from '../judge/chartTasks';
 import {
   Judgement,
   judgePlan,
@@ -121,7 +122,11 @@ export function planOperation(
     steps,
     found.earlierInSource,
   );
-  const followUp = [...(found.followUp ?? []), ...ofSource.followUp];
+  const followUp = [
+    ...(found.followUp ?? []),
+    ...ofSource.followUp,
+    ...tasksAfterSteps(subject.context, steps),
+  ];
   const plan = planWith([...withPause(found.guards, refusal), ...guards]);
   if (plan.refusedBy) return plan;
   risks.push(...(found.risks ?? []), ...ofSource.risks);

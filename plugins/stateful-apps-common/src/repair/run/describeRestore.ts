@@ -1,4 +1,4 @@
-import { AUTH_METHOD_ADVICE } from '../../backups/restoreWarnings';
+import { AUTH_METHOD_ADVICE, CA_ADVICE } from '../../backups/restoreWarnings';
 import { AppInputs, RepairNote, RepairRun, RestoreWarning } from '../../model';
 import { oomKilledSince } from '../operations/restore/memory';
 import { unfinishedWork } from '../steps/progress';
@@ -19,6 +19,7 @@ const REVIEWS: ByWarning = {
     'Access that was granted since the backup has ended. Recreate what your clients need.',
   'services-vanish':
     'Service instances that are newer than the backup left the catalog. Register those without an agent again.',
+  'ca-changes': CA_ADVICE,
 };
 
 /** The result of a restore whose steps have all ended. It says "verified" only if it asks nothing of an operator. */
@@ -31,11 +32,13 @@ export function describeResult(
     notes.findLast(it => it.code === code)?.text;
   const warned = (texts: ByWarning) =>
     (run.changes?.warnings ?? []).map(({ code }) => texts[code]);
+  // The chart's task follows the result, and covers the auth methods.
+  const { followUp } = run.plan;
   const work = [
     ...describeOomKills(run, inputs),
     noted('keys-held'),
     noted('token-rejected'),
-    ...warned(WORK),
+    ...warned(followUp ? { vault: WORK.vault } : WORK),
   ].filter(Boolean);
   const reviews = [noted('clients-unknown'), ...warned(REVIEWS)].filter(
     Boolean,
@@ -43,10 +46,11 @@ export function describeResult(
   // Last, because it ends with commands.
   const unfinished = unfinishedWork(run);
   const details = [...work, ...reviews, unfinished].join(' ').trim();
-  if (!details) return 'The backup was restored and verified.';
-  return work.length > 0 || unfinished
-    ? `The data was restored, but work is left to do. ${details}`
-    : `The data was restored and matches the backup. ${details}`;
+  if (work.length > 0 || unfinished || followUp)
+    return `The data was restored, but work is left to do. ${details}`.trim();
+  return details
+    ? `The data was restored and matches the backup. ${details}`
+    : 'The backup was restored and verified.';
 }
 
 /** A sentence if servers ran out of memory during the restore. */

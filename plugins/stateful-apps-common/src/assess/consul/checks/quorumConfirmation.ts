@@ -3,7 +3,6 @@ import { Evidence, hasTrait, NextStep } from '../../../model';
 import { AppCase, AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
 import {
-  accessStep,
   logsCommand,
   operatorStep,
   unreachableStep,
@@ -11,6 +10,7 @@ import {
 import { AssessContext } from '../../context';
 import { isAccessDenied } from '../../probeAccess';
 import { ConsulFinding } from '../assessConsul';
+import { consulAccessStep } from '../chartAccess';
 import { hasHiddenLog } from '../serverView';
 import { isForming } from './formation';
 
@@ -118,7 +118,9 @@ export const checkQuorumKnown: AppCheck = {
       state: 'unknown',
       reason: isPrevented ? 'AccessPrevented' : 'QuorumUnknown',
       sentence: consul.quorum.sentence,
-      next: isPrevented ? accessStep() : retryStep(context, consul),
+      next: isPrevented
+        ? consulAccessStep(context)
+        : retryStep(context, consul),
       evidence: factsOf(context, consul),
     };
   },

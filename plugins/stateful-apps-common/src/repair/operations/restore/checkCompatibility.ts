@@ -16,6 +16,7 @@ export interface ServerVersion {
 export function checkCompatibility(
   backup: Backup,
   servers: readonly ServerVersion[],
+  tokenFix = 'If ACLs are enabled, configure a `snapshotToken` that the servers accept.',
 ): GuardResult {
   const result = (outcome: GuardResult['outcome'], sentence: string) => ({
     guard: 'BackupCompatible' as const,
@@ -40,7 +41,7 @@ export function checkCompatibility(
   if (running.length === 0 || running.length < servers.length) {
     return result(
       'unknown',
-      'Not every running server has reported its Consul version yet. If ACLs are enabled, configure a `snapshotToken` that the servers accept.',
+      `Not every running server has reported its Consul version yet. ${tokenFix}`,
     );
   }
   const older = running.find(({ parsed }) => compare(parsed, saved) < 0);

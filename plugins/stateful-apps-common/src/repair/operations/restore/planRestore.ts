@@ -1,4 +1,8 @@
 import { formingAdvice } from '../../../assess/consul/bootstrapExpect';
+import {
+  chartAccessFix,
+  emptyClusterFix,
+} from '../../../assess/consul/chartAccess';
 import { isLive, unknownReason } from '../../../assess/contextQueries';
 import { describeBackupTime } from '../../../backups/backupTime';
 import { AUTH_METHOD_ADVICE } from '../../../backups/restoreWarnings';
@@ -17,6 +21,7 @@ import {
   stringifyAppRef,
 } from '../../../model';
 import { showPodsCommand } from '../../facts/commands';
+import { tasksAfterRestore } from '../../judge/chartTasks';
 import { planWithoutSteps } from '../../judge/planWithoutSteps';
 import { checkCompatibility } from './checkCompatibility';
 import { checkFederation, describeFederation } from './checkFederation';
@@ -78,18 +83,20 @@ export function planRestore(
     ...(isPartial(request)
       ? []
       : [
-          checkCompatibility(backup, servers),
+          checkCompatibility(backup, servers, tokenFix(inputs, probes)),
           ...checkFederation(backup, probes),
         ]),
   ].map(guard => ({ ...guard, command: showPodsCommand(inputs.statefulSet) }));
   const plan = { ...planWithoutSteps(inputs, guards), backup };
   if (plan.refusedBy) return plan;
+  const followUp = isPartial(request) ? [] : tasksAfterRestore(inputs);
   return {
     ...plan,
     why: `The backup was taken at ${describeBackupTime(
       backup,
     )}, at Raft index ${consul.index}.`,
-    loss: describeLoss(request, backup, probes),
+    loss: describeLoss(request, backup, probes, followUp.length > 0),
+    ...(followUp.length > 0 && { followUp }),
     steps: restoreSteps(subject.context, request),
     untouched: [
       'the pods and their PVCs',
@@ -98,6 +105,22 @@ export function planRestore(
         : 'the Raft peers, the gossip key and the TLS certificates',
     ],
   };
+}
+
+/** The fix if ACLs hide every server. An empty cluster knows no token that could be configured instead. */
+function tokenFix(
+  inputs: AppInputs,
+  probes: ConsulProbe[],
+): string | undefined {
+  const isDenied = ({ errors }: ConsulProbe) =>
+    errors.some(it => it.kind === 'acl');
+  if (probes.length === 0 || !probes.every(isDenied)) return undefined;
+  return (
+    chartAccessFix(inputs) ??
+    `Set a management token as \`snapshotToken\`. Servers that lost their data accept only their initial_management token. If they have none: ${emptyClusterFix(
+      inputs,
+    )}`
+  );
 }
 
 function checkTarget({ context, view, consul }: ForecastCase): GuardResult {
@@ -148,6 +171,7 @@ function describeLoss(
   request: RestoreRequest,
   backup: Backup,
   servers: ConsulProbe[],
+  hasFollowUp: boolean,
 ): LossStatement {
   const sentences = [
     `The restore replaces ${describeSelection(
@@ -165,7 +189,9 @@ function describeLoss(
           'Revoked tokens work again, newer services leave the catalog, and newer locks are lost.',
           ...describeDifferences(backup, servers[0]),
           describeFederation(backup, servers),
-          Boolean(backup.counts?.authMethods) && AUTH_METHOD_ADVICE,
+          Boolean(backup.counts?.authMethods) &&
+            !hasFollowUp &&
+            AUTH_METHOD_ADVICE,
         ]),
     backup.trigger === 'quorum-lost' &&
       'The backup was taken without a leader and can lack the last writes.',

@@ -112,8 +112,8 @@ describe('planRestore', () => {
   it('says what to restart only if the backup has auth methods', () => {
     const lossOf = (counts: object) =>
       planRestore(healthy, request, backup({}, { counts }))!.loss!.sentence;
-    expect(lossOf({ authMethods: 1 })).toMatch(/injector.*server-acl-init/);
-    expect(lossOf({ tokens: 1 })).not.toContain('server-acl-init');
+    expect(lossOf({ authMethods: 1 })).toMatch(/client agents.*injector/);
+    expect(lossOf({ tokens: 1 })).not.toContain('injector');
   });
 
   describe('in a federation', () => {
@@ -305,6 +305,7 @@ describe('nextMove of a restore', () => {
     ['auth-methods', /^The data was restored, but work is left/],
     ['access-returns', /^The data was restored and matches.*Revoke/],
     ['services-vanish', /^The data was restored and matches.*Register/],
+    ['ca-changes', /^The data was restored and matches.*auto-encrypt/],
     ['prefix-siblings', /^The backup was restored and verified.$/],
   ])('ends after the warning %s with %s', (code, why) => {
     const run = runAt(Infinity, {}, { changes: { warnings: [{ code }] } });

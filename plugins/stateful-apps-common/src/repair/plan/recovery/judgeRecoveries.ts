@@ -14,7 +14,12 @@ import { RecoveryPlan } from './planRecoveries';
 export interface RecoveryTrial extends RecoveryPlan {
   dryRuns: DryRuns;
   /** The RBAC permissions, commands and tokens that an approval requires: what is missing, or why that is unknown. */
-  access: { missing?: string; unknown?: string };
+  access: {
+    missing?: string;
+    unknown?: string;
+    /** What could not be read although the cluster answered. */
+    unread?: string;
+  };
 }
 
 /** Why the recovery check does not run for an app now. */
@@ -46,6 +51,7 @@ function resultOf(
   const notChecked = [
     inconclusive,
     trial.lacks,
+    access.unread,
     access.unknown &&
       `Whether the repair credential and the tokens work. ${asSentence(
         access.unknown,
@@ -60,7 +66,12 @@ function resultOf(
   }
   if (warning && (podRejection || !inconclusive))
     return { scenario, outcome: 'not-checked', obstacle: warning, notChecked };
-  const isOpen = inconclusive || trial.lacks || !guard || isUnanswered(trial);
+  const isOpen =
+    inconclusive ||
+    trial.lacks ||
+    access.unread ||
+    !guard ||
+    isUnanswered(trial);
   return { scenario, outcome: isOpen ? 'not-checked' : 'passed', notChecked };
 }
 

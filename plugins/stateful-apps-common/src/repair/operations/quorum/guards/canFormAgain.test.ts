@@ -89,7 +89,7 @@ describe('canFormAgain', () => {
     [
       'may have ACLs',
       withApp({ consul: { ...TRAITS, unread: ['/consul/config'] } }),
-      /unknown whether ACLs are enabled, because the plugin does not read \/consul\/config/,
+      /unknown whether ACLs are enabled, because .* the plugin does not read/,
     ],
     [
       'has ACLs on its new servers only',

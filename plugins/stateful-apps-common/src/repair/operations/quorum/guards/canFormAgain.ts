@@ -4,6 +4,10 @@ import {
   canCorrectExpect,
   templateWithoutCount,
 } from '../../../../assess/consul/bootstrapExpect';
+import {
+  bootstrapTokenStep,
+  lacksBootstrapToken,
+} from '../../../../assess/consul/helmChart';
 import { outsideJoins } from '../../../../assess/consul/joinTargets';
 import { isReady } from '../../../../assess/identityState';
 import { locateData } from '../../../../assess/volumes/dataLocation';
@@ -195,7 +199,14 @@ function aclObstacle(found: RepairFacts): Result | undefined {
   }
   if (hasAcls && !inputs.hasSnapshotToken) {
     return {
-      standing: { namedBy: [] },
+      standing: {
+        namedBy: [],
+        ...(lacksBootstrapToken(set) && {
+          sentence: `An empty cluster accepts no token. ${bootstrapTokenStep(
+            set,
+          )} Also use chartSecretNamespaces, or set that token as snapshotToken.`,
+        }),
+      },
       ...refuse(
         found,
         'ACLs are enabled, and a new cluster accepts only its acl.tokens.initial_management token until the restore. Set that token as snapshotToken in statefulApps.clusters[].consul; see dist-packages/docs/consul-access.md.',
@@ -208,9 +219,7 @@ function aclObstacle(found: RepairFacts): Result | undefined {
     return {
       ...refuse(
         found,
-        `It is unknown whether ACLs are enabled, because the plugin does not read ${unread.join(
-          ' and ',
-        )}. With ACLs, the new cluster would reject existing tokens. Recover manually: ${RECOVERY_GUIDE_URL}`,
+        `It is unknown whether ACLs are enabled, because that may be set in configuration that the plugin does not read. With ACLs, the new cluster would reject existing tokens. Recover manually: ${RECOVERY_GUIDE_URL}`,
       ),
       outcome: 'unknown',
     };

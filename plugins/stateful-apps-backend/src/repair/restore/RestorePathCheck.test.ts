@@ -1,0 +1,53 @@
+import { planRestore } from '@stateful-apps/backstage-plugin-common/internal';
+import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { buildSnapshot, streamOf } from '../../__testUtils__/snapshots';
+import { RestorePathCheck } from './RestorePathCheck';
+
+async function planWith(facts, request = {}) {
+  const inputs = loadFixture('consul-healthy');
+  inputs.statefulSet.labels.chart = 'consul-helm';
+  const file = await buildSnapshot([[17, { AccessorID: 'saved' }]]);
+  const backup = {
+    createdAt: inputs.now,
+    consul: { version: '1.22.5' },
+    snapshot: { bytes: 10, stateBytes: 100 },
+  };
+  const run = async () => {
+    if (facts instanceof Error) throw facts;
+    return { exitCode: 0, stdout: JSON.stringify(facts), stderr: '' };
+  };
+  const repository = { read: () => streamOf(file) };
+  return new RestorePathCheck({ run }, { repository }).addTo(
+    planRestore(inputs, request, backup),
+    inputs,
+    backup,
+  );
+}
+
+it.each([
+  [
+    { token: { isConfigured: false, accessorId: 'new' } },
+    'global.acls.bootstrapToken',
+  ],
+  [{ tempFreeBytes: 109 }, 'temp directory'],
+])('refuses a whole restore with %j', async (facts, fix) => {
+  const plan = await planWith(facts);
+  expect(plan).toMatchObject({ refusedBy: 'CanRestore', steps: [] });
+  expect(plan.guards.at(-1).sentence).toContain(fix);
+  expect((await planWith(facts, { prefix: 'a/' })).refusedBy).toBeUndefined();
+});
+
+it.each([{ isConfigured: true }, { isConfigured: false, accessorId: 'saved' }])(
+  'accepts the token %j',
+  async token => {
+    const { refusedBy, notChecked } = await planWith({ token });
+    expect([refusedBy, notChecked]).toEqual([undefined, undefined]);
+  },
+);
+
+it('lists a silent server as not checked', async () => {
+  const plan = await planWith(new GatewayError('timeout', 'No response.'));
+  expect(plan.refusedBy).toBeUndefined();
+  expect(plan.notChecked).toHaveLength(1);
+});

@@ -1,0 +1,107 @@
+import { BackupView, RepairPlan } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppInputs,
+  planWithoutSteps,
+  showPodsCommand,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
+import { digestSnapshot } from '../../backups/snapshot/contents';
+import { RestoreSource } from '../../backups/types';
+import {
+  checkRestorePath,
+  NoResponseError,
+  obstacleIn,
+} from '../actions/restorePath';
+import { currentServers } from '../actions/servers';
+import { findLeader } from './backupSource';
+
+/** A silent server or a large backup must not hold up the plan. */
+const TIMEOUT_MS = 8_000;
+
+const NOT_CHECKED =
+  "The servers' disk space, and whether they accept the token. The restore checks both before it changes anything.";
+
+/** Asks in the plan of a whole restore what its run asks first. */
+export class RestorePathCheck {
+  /** An open dialog polls its plan, and a backup never changes. */
+  #last?: { key: string; hasToken: boolean };
+
+  constructor(
+    private readonly gateway: Pick<RepairGateway, 'run'>,
+    private readonly source?: RestoreSource,
+  ) {}
+
+  async addTo(
+    plan: RepairPlan,
+    inputs: AppInputs,
+    backup: BackupView,
+  ): Promise<RepairPlan> {
+    if (!plan.steps.some(it => it.action?.type === 'restore-backup'))
+      return plan;
+    try {
+      await this.#check(plan, inputs, backup);
+      return plan;
+    } catch (error) {
+      const sentence = obstacleIn(error, inputs);
+      if (!sentence)
+        return {
+          ...plan,
+          notChecked: [...(plan.notChecked ?? []), NOT_CHECKED],
+        };
+      const command = showPodsCommand(inputs.statefulSet);
+      return {
+        ...planWithoutSteps(inputs, [
+          ...plan.guards,
+          {
+            guard: 'CanRestore',
+            outcome: 'fail',
+            sentence,
+            evidence: [],
+            command,
+          },
+        ]),
+        backup: plan.backup,
+      };
+    }
+  }
+
+  async #check(
+    plan: RepairPlan,
+    inputs: AppInputs,
+    backup: BackupView,
+  ): Promise<void> {
+    const receivers = currentServers({
+      inputs: () => inputs,
+      run: { ref: inputs.ref, plan },
+    });
+    const leader = findLeader(receivers, inputs);
+    // The run waits for a leader, without which an empty server knows no token.
+    if (!leader) throw new NoResponseError();
+    const signal = AbortSignal.timeout(TIMEOUT_MS);
+    const { bytes, stateBytes } = backup.snapshot;
+    await checkRestorePath({ gateway: this.gateway, signal }, leader, {
+      snapshotBytes: bytes + (stateBytes ?? 0),
+      stateBytes,
+      receivers,
+      snapshotHasToken: accessorId =>
+        this.#hasToken(backup, accessorId, signal),
+    });
+  }
+
+  async #hasToken(
+    backup: BackupView,
+    accessorId: string,
+    signal: AbortSignal,
+  ): Promise<boolean> {
+    const key = `${backup.id} ${accessorId}`;
+    if (this.#last?.key === key) return this.#last.hasToken;
+    if (!this.source) throw new NoResponseError();
+    const bytes = this.source.repository.read(backup, { signal });
+    // The run verifies the backup, and offers an older one if it is damaged.
+    const { records } = await digestSnapshot(bytes).catch(() => {
+      throw new NoResponseError();
+    });
+    this.#last = { key, hasToken: records.tokens.has(accessorId) };
+    return this.#last.hasToken;
+  }
+}

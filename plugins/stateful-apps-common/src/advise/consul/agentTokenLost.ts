@@ -1,0 +1,65 @@
+import { ANNOTATION_DISMISSED_RECOMMENDATIONS } from '../../annotations';
+import { evidence } from '../../assess/checks/check';
+import { assessConsul } from '../../assess/consul/assessConsul';
+import { rerunJobStep } from '../../assess/consul/helmChart';
+import { startedEmpty } from '../../assess/volumes/lostData';
+import { listFirst } from '../../lib/format';
+import { shellCommand } from '../../lib/shell';
+import { hasChartTokens } from '../../repair/judge/chartTasks';
+import { AdviceCheck } from '../AdviceCheck';
+import { replacements } from '../checks/volumeLost';
+
+/** Consul does not report whether an agent has a token, so the recommendation ends by itself. */
+const REPORTED_MS = 24 * 3_600_000;
+
+/** The Job of an installation covers the PVCs that are created with the StatefulSet. */
+const INSTALL_MS = 30_000;
+
+/** A server of the Helm chart recovers from a lost PVC without any plan, so no result names this task. */
+export const agentTokenLost: AdviceCheck = {
+  reason: 'AgentTokenLost',
+  check({ context, set }) {
+    if (!hasChartTokens(context.inputs)) return undefined;
+    const replaced = context.slots.flatMap(({ ordinal }) =>
+      replacements(context, ordinal).flatMap(it => it.uids),
+    );
+    const since = Math.max(
+      context.now - REPORTED_MS,
+      Date.parse(set.creationTimestamp ?? '') + INSTALL_MS,
+    );
+    const claims = context.inputs.claims.filter(
+      it =>
+        replaced.includes(it.uid) &&
+        startedEmpty(context, it) &&
+        Date.parse(it.creationTimestamp ?? '') > since &&
+        !/agent[-_]?token[-_]?lost/i.test(
+          it.annotations?.[ANNOTATION_DISMISSED_RECOMMENDATIONS] ?? '',
+        ),
+    );
+    // The Job needs a leader, and must not interfere with a repair.
+    if (claims.length === 0 || !assessConsul(context).quorum.leader)
+      return undefined;
+    const names = claims.map(it => it.name);
+    return {
+      severity: 'low',
+      sentence: `PVC ${listFirst(
+        names,
+      )} was replaced. A server on a new PVC has no agent token until the chart's ACL Job runs again.`,
+      risk: 'The server votes, but cannot update its catalog entry or its coordinates, and logs "blocked by ACLs".',
+      remedy: `${rerunJobStep(
+        set,
+      )} The plugin cannot see agent tokens, so dismiss this with the command once the Job has run.`,
+      where: "In the chart's release. Its values do not change.",
+      evidence: claims.map(it =>
+        evidence(
+          `PersistentVolumeClaim/${it.name}`,
+          'metadata.creationTimestamp',
+          it.creationTimestamp ?? '',
+        ),
+      ),
+      commands: [
+        shellCommand`kubectl -n ${set.namespace} annotate pvc ${names} --overwrite ${ANNOTATION_DISMISSED_RECOMMENDATIONS}=AgentTokenLost`,
+      ],
+    };
+  },
+};

@@ -1,0 +1,90 @@
+import { connectCommand } from '../../lib/connectCommand';
+import { shellCommand } from '../../lib/shell';
+import { AppInputs, NextStep, RecoveryCheck } from '../../model';
+import { accessStep, operatorStep } from '../checks/nextStep';
+import { AssessContext } from '../context';
+import { createContext } from '../createContext';
+import { assessConsul } from './assessConsul';
+import {
+  bootstrapTokenStep,
+  isConsulChart,
+  lacksBootstrapToken,
+} from './helmChart';
+import { reportsNoData } from './serverView';
+import { rejectsToken } from './tokenRejection';
+
+const GUIDE = 'dist-packages/docs/consul-access.md';
+
+const NOT_NOW = `Do not replace the servers while they have no leader; see ${GUIDE}.`;
+
+/** Without a leader, a rollout can stop the only server that has the data. */
+function mayReplaceServers(context: AssessContext): boolean {
+  const { quorum, views } = assessConsul(context);
+  const areAllEmpty =
+    views.length >= context.set.replicas && views.every(reportsNoData);
+  return Boolean(quorum.leader) || areAllEmpty;
+}
+
+/** How to make an empty cluster accept a token, if that is safe now. */
+export function emptyClusterFix(inputs: AppInputs): string {
+  return mayReplaceServers(createContext(inputs))
+    ? bootstrapTokenStep(inputs.statefulSet)
+    : NOT_NOW;
+}
+
+/** The last recovery check. It is still shown in an outage, but without a fix that is unsafe then. */
+export function lastRecoveryCheck(
+  inputs: AppInputs,
+): RecoveryCheck | undefined {
+  const { recovery, statefulSet } = inputs;
+  return (
+    recovery && {
+      ...recovery,
+      scenarios: recovery.scenarios.map(it =>
+        it.obstacle
+          ? {
+              ...it,
+              obstacle: it.obstacle.replace(
+                bootstrapTokenStep(statefulSet),
+                () => emptyClusterFix(inputs),
+              ),
+            }
+          : it,
+      ),
+    }
+  );
+}
+
+/** How to give the plugin access to an app of the Helm chart. `undefined` for other apps, and if the plugin has a token that Consul rejects. */
+export function chartAccessFix(inputs: AppInputs): string | undefined {
+  const { ref, statefulSet: set } = inputs;
+  if (!isConsulChart(set) || [...inputs.probes.values()].some(rejectsToken))
+    return undefined;
+  const command = connectCommand(
+    ref,
+    '--features repair',
+    shellCommand`--chart-secrets ${ref.namespace}`,
+  );
+  const optIn = `Unless chartSecretNamespaces lists this namespace, run "${command}". An entry in statefulApps.clusters[].consul takes precedence.`;
+  if (!lacksBootstrapToken(set))
+    return `The plugin can use the chart's Secrets. ${optIn} See "Example: the official Helm chart" in ${GUIDE}.`;
+  return mayReplaceServers(createContext(inputs))
+    ? `The servers have no token that the plugin can use, or that allows a restore after losing all of them. ${bootstrapTokenStep(
+        set,
+      )} ${optIn}`
+    : `Set the chart's bootstrap token as snapshotToken in statefulApps.clusters[].consul. ${NOT_NOW}`;
+}
+
+/** The operator's step if access to Consul is denied. */
+export function consulAccessStep({ inputs }: AssessContext): NextStep {
+  const lacksToken = [...inputs.probes.values()].some(({ errors }) =>
+    errors.some(it => it.kind === 'acl'),
+  );
+  if (!lacksToken) return accessStep();
+  return operatorStep(
+    chartAccessFix(inputs) ??
+      `${
+        accessStep().sentence
+      } A token requires operator:read, agent:read and node:read; see ${GUIDE}.`,
+  );
+}

@@ -1,0 +1,50 @@
+import { isConsulChart, rerunJobStep } from '../../assess/consul/helmChart';
+import { AssessContext } from '../../assess/context';
+import { AppInputs, RepairStep } from '../../model';
+import { usesAcls } from '../steps/aclPermissions';
+import { roundsOf } from './Round';
+
+/** Whether the app's agents get their tokens from the Helm chart. The plugin sets none. */
+export function hasChartTokens(inputs: AppInputs): boolean {
+  return isConsulChart(inputs.statefulSet) && usesAcls(inputs);
+}
+
+/** The task after a server gets a new PVC, because its agent token was on the old one. */
+export function agentTokenTasks(inputs: AppInputs): string[] {
+  return hasChartTokens(inputs)
+    ? [
+        `A server on a new PVC has no agent token. ${rerunJobStep(
+          inputs.statefulSet,
+        )}`,
+      ]
+    : [];
+}
+
+/** `agentTokenTasks`, if these steps start a server on a new PVC. */
+export function tasksAfterSteps(
+  context: AssessContext,
+  steps: readonly RepairStep[],
+): string[] {
+  const tasks = agentTokenTasks(context.inputs);
+  if (tasks.length === 0) return [];
+  const rounds = roundsOf(
+    context,
+    steps.map(it => it.action),
+  );
+  const isEmptied =
+    rounds.some(it => it.deletedClaims.length > 0) &&
+    rounds.some(it => it.started.length > 0);
+  const isGrown = rounds.some(it => (it.replicas ?? 0) > context.set.replicas);
+  return isEmptied || isGrown ? tasks : [];
+}
+
+/** The task after a whole restore, which ends every token and certificate that is newer than the backup. */
+export function tasksAfterRestore(inputs: AppInputs): string[] {
+  return hasChartTokens(inputs)
+    ? [
+        `${rerunJobStep(
+          inputs.statefulSet,
+        )} Then restart the client agents, catalog sync, the connect injector, the gateways and the pods with sidecars.`,
+      ]
+    : [];
+}
