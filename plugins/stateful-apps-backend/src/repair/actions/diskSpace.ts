@@ -94,7 +94,7 @@ export async function requireDataSpace(
  * Backstage's database.
  */
 export async function requireSpaceForBackup(
-  { backups }: ActionContext,
+  { backups }: { backups: Pick<ActionContext['backups'], 'freeBytes'> },
   pods: string,
   { used: wanted }: Disk,
 ): Promise<void> {

@@ -40,6 +40,7 @@ function open(inputs = loadFixture('consul-no-volume'), settings = {}) {
       ...settings,
     },
     apps: new AppLookup({ store, inputs: { inputsOf } }),
+    backups: { freeBytes: async () => 2 ** 20 },
     leases: { addTo: async known => known },
     dryRunner: new DryRunner(cluster, clock, ['named']),
     logger: mockServices.logger.mock(),
@@ -216,4 +217,20 @@ it.each([
   expect(
     JSON.stringify(app.advice()).includes('global.acls.bootstrapToken'),
   ).toBe(outcome === 'blocked');
+});
+
+it.each([
+  [600, 'on its data volume'],
+  [2000, "Backstage's database"],
+])('finds that a quorum repair has no room for %d KiB', async (used, where) => {
+  const app = open(loadFixture('consul-persistent-healthy'));
+  app.cluster.run = async (_, { command }) => ({
+    exitCode: 0,
+    stdout:
+      command === 'read-disk'
+        ? `/dev/sda 9 9 500 80% /data\n${used} /data`
+        : '{}',
+  });
+  expect(await app.outcomes()).toEqual(['blocked', 'passed']);
+  expect(app.advice()[0].remedy).toContain(where);
 });

@@ -16,11 +16,18 @@ import {
   RepairGateway,
 } from '@stateful-apps/backstage-plugin-node';
 import {
+  GROW_VOLUME,
+  readDiskSpace,
+  requireDiskSpace,
+  requireSpaceForBackup,
+} from '../actions/diskSpace';
+import {
   checkRestorePath,
   EmptyClusterError,
   obstacleIn,
 } from '../actions/restorePath';
 import { currentServers } from '../actions/servers';
+import { RepairBackups } from '../backup/RepairBackups';
 import { findForbidden, findMissingAclPermission } from '../clusterAccess';
 import { DryRunner } from '../DryRunner';
 import { PlanInputs } from '../PlanInputs';
@@ -31,13 +38,15 @@ export interface RecoveryTools {
   repairGateway: RepairGateway;
   leases: PlanInputs;
   dryRunner: DryRunner;
+  backups: Pick<RepairBackups, 'freeBytes'>;
 }
 
 /** Plans the recoveries of a healthy app, and asks the cluster about each. Changes nothing. */
 export async function checkRecovery(
-  { repairGateway, leases, dryRunner }: RecoveryTools,
+  tools: RecoveryTools,
   known: AppInputs,
 ): Promise<RecoveryCheck> {
+  const { repairGateway, leases, dryRunner } = tools;
   const { updateRevision = '' } = known.statefulSet.status;
   const inputs = {
     ...(await leases.addTo(known, { repair: 'quorum' })),
@@ -53,7 +62,7 @@ export async function checkRecovery(
       dryRunner.ask(inputs, { steps: plan.steps, loss, isRecovery: true }),
       obstacle || inconclusive
         ? {}
-        : findMissingAccess(repairGateway, inputs, recovery).catch(error =>
+        : findMissingAccess(tools, inputs, recovery).catch(error =>
             accessAfter(error, inputs),
           ),
     ]);
@@ -64,7 +73,7 @@ export async function checkRecovery(
 
 /** The checks of an approval, and of the steps before the point of no return. */
 async function findMissingAccess(
-  gateway: RepairGateway,
+  { repairGateway: gateway, backups }: RecoveryTools,
   inputs: AppInputs,
   { scenario, plan }: RecoveryPlan,
 ): Promise<RecoveryTrial['access']> {
@@ -81,7 +90,18 @@ async function findMissingAccess(
   const server = updated ?? servers[0];
   if (!server) throw new GatewayError('not-found', 'No server is running.');
   const signal = AbortSignal.timeout(COMMAND_MS);
+  const disk = plan.strategy
+    ? await readDiskSpace({ gateway, signal }, server)
+    : {};
+  if (disk.used) await requireSpaceForBackup({ backups }, server.pod, disk);
   if (plan.strategy === 'restart-in-place') {
+    requireDiskSpace({
+      what: `A snapshot of ${server.pod} may need`,
+      wanted: disk.used,
+      where: 'on its data volume',
+      free: disk.free,
+      fix: GROW_VOLUME,
+    });
     // An exec has no dry run, so a command that only reads stands in.
     const { exitCode } = await gateway.run(
       server,
