@@ -188,6 +188,15 @@ describe('a rejected token with a leader', () => {
     expect(assessApp(inputs, 0).verdict.reason).toBe(reason);
   });
 
+  it.each([
+    ['kept', 'RecreatedEmpty'],
+    ['restored', 'AccessPrevented'],
+  ] as const)('on %s PVCs, turns AllLost into %s', (volume, reason) => {
+    const inputs = led(restarted(volume, volume, volume));
+    inputs.previous!.verdict.reason = 'AllLost';
+    expect(assessApp(inputs, 0).verdict.reason).toBe(reason);
+  });
+
   it.each<Volume[]>([
     ['kept', 'kept', 'kept'],
     ['kept', 'empty', 'empty'],
@@ -228,6 +237,10 @@ describe('the repair of a survivor that cannot check tokens', () => {
   it.each<[string, (inputs: AppInputs) => AppInputs]>([
     ['no record', it => ({ ...it, raft: undefined })],
     ['is not the recorded one', () => restarted('restored', 'empty', 'empty')],
+    [
+      'has not recorded',
+      it => answering(it, { peers: ['a:1', ...NEW_PEERS.slice(1)] }, [0]),
+    ],
     ['cannot be compared', it => answering(it, { peers: NEW_PEERS }, [1])],
     [
       'more Raft peers',

@@ -151,6 +151,8 @@ export class AppSecrets {
       } catch (error) {
         // A chart does not depend on the create credential.
         if (entry.isCreatedHere || !entry.chart) throw error;
+        if (isTransient(error as Error))
+          entry.expiresAt = this.now() + RETRY_MS;
       }
     }
     return entry.chart?.readAccess(target);

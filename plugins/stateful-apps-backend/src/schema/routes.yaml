@@ -2271,7 +2271,8 @@ components:
         acceptsStaleSurvivor:
           description: >-
             Accepts that a later leader wrote entries that no surviving server
-            has. Required if the plan has loss.isSurvivorStale.
+            has, or that the survivor's log is hidden. Required if the plan has
+            loss.isSurvivorStale.
           type: boolean
         acceptsRisks:
           description: The codes of all of the plan's risks. Optional unless a risk has isRequired.

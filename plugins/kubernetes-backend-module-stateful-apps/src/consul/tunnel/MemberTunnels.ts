@@ -59,6 +59,8 @@ interface Route extends TunnelEndpoints {
   /** The connection carries no token or client certificate. */
   isAnonymous?: boolean;
   confirmPod?: ConsulAccess['confirmPod'];
+  /** The token that `confirmPod` compares. Another token requires a new connection. */
+  confirmed?: ConsulAccess['snapshotToken'];
 }
 
 /**
@@ -330,6 +332,7 @@ async function routeTo(
     pod,
     port: secured,
     confirmPod: access.confirmPod,
+    confirmed: access.confirmPod && access.snapshotToken,
     at,
     serverName,
     identity: {
@@ -368,7 +371,9 @@ function keyOf(
   route: Route,
 ): string {
   const identity = createHash('sha256')
-    .update(JSON.stringify([route.identity, route.isAnonymous, use]))
+    .update(
+      JSON.stringify([route.identity, route.isAnonymous, route.confirmed, use]),
+    )
     .digest('hex');
   return `${cluster.name} ${namespace} ${uid} ${route.port} ${identity}`;
 }

@@ -7,6 +7,7 @@ import { approvedRun } from '../../__testUtils__/approvedRun';
 import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { pinOf, planOf } from '../../__testUtils__/repairPlans';
 import { findMissingAclPermission } from '../clusterAccess';
+import { requireFormerData } from './requireFormerData';
 
 jest.setTimeout(60_000);
 
@@ -65,6 +66,14 @@ describe('the repair of a survivor that cannot check tokens', () => {
       expect(rig.gateway.changes).toEqual([]);
     },
   );
+
+  it('does not take a new cluster for the survivor', async () => {
+    const plan = hiddenPlan(WITH_TOKEN);
+    Object.assign(plan.survivors[0], { lastIndex: 0, nodeId: 'gone' });
+    await expect(
+      requireFormerData({ run: { plan }, inputs: () => inputs }, []),
+    ).rejects.toThrow('No server has the node ID');
+  });
 
   it('compares the node-id file with the record, and never writes it', async () => {
     const save = jest.spyOn(rig.gateway, 'save');

@@ -61,7 +61,14 @@ function isSettled({ steps }: RepairRun): boolean {
  */
 function requireFormerLog({ run, inputs }: ActionContext): void {
   const [best] = run.plan.survivors;
-  const isReached = [...(inputs()?.probes.values() ?? [])].some(
+  const probes = [...(inputs()?.probes.values() ?? [])];
+  // A hidden log has no index to reach, but a survivor that started empty has another node ID.
+  const ids = probes.flatMap(it => (it.kind === 'consul' && it.nodeId) || []);
+  if (best.isLogHidden && ids.length > 0 && !ids.includes(best.nodeId))
+    throw new Error(
+      `No server has the node ID of ${best.name}. The saved copy contains that server's data.`,
+    );
+  const isReached = probes.some(
     probe =>
       probe.kind === 'consul' &&
       (probe.raft?.lastLogIndex ?? 0) >= best.lastIndex,

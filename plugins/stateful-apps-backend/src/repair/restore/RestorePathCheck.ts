@@ -5,6 +5,7 @@ import {
   showPodsCommand,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { RepairGateway } from '@stateful-apps/backstage-plugin-node';
+import { once } from 'node:events';
 import { digestSnapshot } from '../../backups/snapshot/contents';
 import { RestoreSource } from '../../backups/types';
 import {
@@ -18,13 +19,16 @@ import { findLeader } from './backupSource';
 /** A silent server or a large backup must not hold up the plan. */
 const TIMEOUT_MS = 8_000;
 
+/** The reading of a backup outlasts that limit, so that a later plan has the answer. */
+const READ_MS = 10 * 60_000;
+
 const NOT_CHECKED =
   "The servers' disk space, and whether they accept the token. The restore checks both before it changes anything.";
 
 /** Asks in the plan of a whole restore what its run asks first. */
 export class RestorePathCheck {
   /** An open dialog polls its plan, and a backup never changes. */
-  #last?: { key: string; hasToken: boolean };
+  #last?: { key: string; hasToken: Promise<boolean> };
 
   constructor(
     private readonly gateway: Pick<RepairGateway, 'run'>,
@@ -83,6 +87,9 @@ export class RestorePathCheck {
       snapshotBytes: bytes + (stateBytes ?? 0),
       stateBytes,
       receivers,
+      onTokenAssumed: () => {
+        throw new NoResponseError();
+      },
       snapshotHasToken: accessorId =>
         this.#hasToken(backup, accessorId, signal),
     });
@@ -94,14 +101,25 @@ export class RestorePathCheck {
     signal: AbortSignal,
   ): Promise<boolean> {
     const key = `${backup.id} ${accessorId}`;
-    if (this.#last?.key === key) return this.#last.hasToken;
     if (!this.source) throw new NoResponseError();
-    const bytes = this.source.repository.read(backup, { signal });
-    // The run verifies the backup, and offers an older one if it is damaged.
-    const { records } = await digestSnapshot(bytes).catch(() => {
-      throw new NoResponseError();
-    });
-    this.#last = { key, hasToken: records.tokens.has(accessorId) };
-    return this.#last.hasToken;
+    if (this.#last?.key !== key) {
+      const bytes = this.source.repository.read(backup, {
+        signal: AbortSignal.timeout(READ_MS),
+      });
+      const hasToken = digestSnapshot(bytes).then(
+        ({ records }) => records.tokens.has(accessorId),
+        () => {
+          this.#last = undefined;
+          // The run verifies the backup, and offers an older one if it is damaged.
+          throw new NoResponseError();
+        },
+      );
+      this.#last = { key, hasToken };
+    }
+    const timeout = signal.aborted ? Promise.resolve() : once(signal, 'abort');
+    return Promise.race([
+      this.#last.hasToken,
+      timeout.then(() => Promise.reject(new NoResponseError())),
+    ]);
   }
 }

@@ -8,7 +8,11 @@ import { InvalidSnapshotError } from '../../backups/snapshot/archive';
 import { PEER_CHANGE_NOTE } from '../../gateway/snapshotRefusal';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { acceptsLowMemory, requireMemory } from '../actions/requireMemory';
-import { checkRestorePath } from '../actions/restorePath';
+import {
+  checkRestorePath,
+  EmptyClusterError,
+  obstacleIn,
+} from '../actions/restorePath';
 import { retryFor } from '../actions/retryFor';
 import { currentServers } from '../actions/servers';
 import { LockLostError } from '../journal/RepairJournal';
@@ -71,7 +75,11 @@ export const checkRestore: ActionHandler<'check-restore'> = async (
       snapshotHasToken: async accessorId =>
         (await backup.digest()).records.tokens.has(accessorId),
     }),
-  );
+  ).catch(error => {
+    const inputs = context.inputs();
+    if (!inputs || !(error instanceof EmptyClusterError)) throw error;
+    throw new Error(obstacleIn(error, inputs));
+  });
   await checkMemory(context, memoryToRestore(summary) + tmpfsBytes);
   return 'The backup is intact, and Consul can accept it.';
 };

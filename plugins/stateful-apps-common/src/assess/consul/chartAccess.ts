@@ -36,7 +36,12 @@ export function emptyClusterFix(inputs: AppInputs): string {
 export function lastRecoveryCheck(
   inputs: AppInputs,
 ): RecoveryCheck | undefined {
-  const { recovery, statefulSet } = inputs;
+  const { recovery, statefulSet: set } = inputs;
+  // The check can predate the chart's value, so look for the step that was worded without it.
+  const rolloutStep = bootstrapTokenStep({
+    ...set,
+    app: { ...set.app, consul: undefined },
+  });
   return (
     recovery && {
       ...recovery,
@@ -44,9 +49,8 @@ export function lastRecoveryCheck(
         it.obstacle
           ? {
               ...it,
-              obstacle: it.obstacle.replace(
-                bootstrapTokenStep(statefulSet),
-                () => emptyClusterFix(inputs),
+              obstacle: it.obstacle.replace(rolloutStep, () =>
+                emptyClusterFix(inputs),
               ),
             }
           : it,
@@ -65,7 +69,7 @@ export function chartAccessFix(inputs: AppInputs): string | undefined {
     '--features repair',
     shellCommand`--chart-secrets ${ref.namespace}`,
   );
-  const optIn = `Unless chartSecretNamespaces lists this namespace, run "${command}". An entry in statefulApps.clusters[].consul takes precedence.`;
+  const optIn = `Unless chartSecretNamespaces lists this namespace, run "${command}". That requires TLS in the chart. An entry in statefulApps.clusters[].consul takes precedence, and its token requires operator:read, agent:read and node:read.`;
   if (!lacksBootstrapToken(set))
     return `The plugin can use the chart's Secrets. ${optIn} See "Example: the official Helm chart" in ${GUIDE}.`;
   return mayReplaceServers(createContext(inputs))

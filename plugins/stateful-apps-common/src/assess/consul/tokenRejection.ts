@@ -1,7 +1,7 @@
 import { memoize } from '../../lib/memoize';
-import { ConsulProbe, MemberProbe } from '../../model';
-import { AssessContext } from '../context';
-import { hasStartedOver, recordsOf } from './recordedServers';
+import { ConsulProbe, hasTrait, MemberProbe } from '../../model';
+import { AssessContext, IdentitySlot } from '../context';
+import { dataClaimOf, hasStartedOver, recordsOf } from './recordedServers';
 
 /**
  * What it means that Consul does not know a token. Tokens are Raft data, so an
@@ -32,11 +32,16 @@ export const hasProbablyLostData = memoize(
     const led = probesOf(context).filter(it => it.leader);
     if (!inputs.raft || !led.some(rejectsToken) || led.some(it => it.raft))
       return false;
+    // `startedEmpty` cannot judge a wiped or pre-provisioned volume, and a rejection ends no reported loss.
+    const isStillLost = (slot: IdentitySlot) =>
+      hasTrait(inputs.previous?.verdict.reason, 'data-lost') &&
+      !dataClaimOf(context, slot)?.hasDataSource;
     const own = slots.flatMap(slot => recordsOf(context, slot));
     return (
       inputs.raft.servers.every(({ nodeId }) =>
         own.some(it => it.nodeId === nodeId),
-      ) && slots.every(slot => hasStartedOver(context, slot))
+      ) &&
+      slots.every(slot => hasStartedOver(context, slot) || isStillLost(slot))
     );
   },
 );

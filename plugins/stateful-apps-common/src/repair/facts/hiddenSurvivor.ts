@@ -1,3 +1,4 @@
+import { hostOf } from '../../assess/consul/addresses';
 import { dataClaimOf, recordsOf } from '../../assess/consul/recordedServers';
 import { hasHiddenLog, ServerView } from '../../assess/consul/serverView';
 import { AssessContext } from '../../assess/context';
@@ -31,9 +32,16 @@ function findDoubt(
   if (!record.hasSameClaim)
     return `the UID of PVC ${claim.name} is not the recorded one`;
   // A peer that the record lacks cannot be fenced.
-  return (probe.peers?.length ?? 0) > raft.servers.length
-    ? 'it has more Raft peers than Backstage has recorded'
-    : undefined;
+  const { peers = [] } = probe;
+  if (peers.length > raft.servers.length)
+    return 'it has more Raft peers than Backstage has recorded';
+  const known = [
+    ...raft.servers.map(it => hostOf(it.address)),
+    ...context.slots.map(it => it.pod?.podIP),
+  ];
+  return peers.every(it => known.includes(hostOf(it)))
+    ? undefined
+    : 'it has a Raft peer that Backstage has not recorded';
 }
 
 /**

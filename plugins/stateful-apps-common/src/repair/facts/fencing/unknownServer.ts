@@ -1,4 +1,4 @@
-import { ServerView } from '../../../assess/consul/serverView';
+import { hasHiddenLog, ServerView } from '../../../assess/consul/serverView';
 import { AssessContext } from '../../../assess/context';
 import { leaveCommand } from '../commands';
 import {
@@ -6,6 +6,7 @@ import {
   hostOffConfirmations,
   hostOffEvidence,
 } from '../confirmations';
+import { RECOVER_BY_HAND } from '../recoveryGuide';
 import { Fence, KnownServer } from '../RepairFacts';
 import { isEmptyServer, isOnLostNode } from '../serverState';
 
@@ -61,6 +62,13 @@ export function fenceOfUnknownServer(
     };
   }
   const silent = silentServer(context, views);
+  if (views.some(it => it.slot.name === silent && hasHiddenLog(it))) {
+    return {
+      state: 'open',
+      why: `${why}. A confirmation cannot be checked while ${silent} hides its Raft log, so recover manually: ${RECOVER_BY_HAND}`,
+      evidence: [],
+    };
+  }
   if (silent) {
     return {
       state: 'waiting',

@@ -3,6 +3,8 @@ import {
   chartAccessFix,
   emptyClusterFix,
 } from '../../../assess/consul/chartAccess';
+import { readRejection } from '../../../assess/consul/tokenRejection';
+import { AssessContext } from '../../../assess/context';
 import { isLive, unknownReason } from '../../../assess/contextQueries';
 import { describeBackupTime } from '../../../backups/backupTime';
 import { AUTH_METHOD_ADVICE } from '../../../backups/restoreWarnings';
@@ -83,7 +85,11 @@ export function planRestore(
     ...(isPartial(request)
       ? []
       : [
-          checkCompatibility(backup, servers, tokenFix(inputs, probes)),
+          checkCompatibility(
+            backup,
+            servers,
+            tokenFix(subject.context, probes),
+          ),
           ...checkFederation(backup, probes),
         ]),
   ].map(guard => ({ ...guard, command: showPodsCommand(inputs.statefulSet) }));
@@ -109,12 +115,20 @@ export function planRestore(
 
 /** The fix if ACLs hide every server. An empty cluster knows no token that could be configured instead. */
 function tokenFix(
-  inputs: AppInputs,
+  context: AssessContext,
   probes: ConsulProbe[],
 ): string | undefined {
   const isDenied = ({ errors }: ConsulProbe) =>
     errors.some(it => it.kind === 'acl');
   if (probes.length === 0 || !probes.every(isDenied)) return undefined;
+  const { inputs } = context;
+  const meanings = probes.map(it => readRejection(context, it));
+  if (meanings.includes('data-lost'))
+    return `The cluster has probably lost its data, which includes its tokens. ${emptyClusterFix(
+      inputs,
+    )}`;
+  if (meanings.every(it => it === 'no-leader'))
+    return 'The servers cannot check tokens until they have a leader.';
   return (
     chartAccessFix(inputs) ??
     `Set a management token as \`snapshotToken\`. Servers that lost their data accept only their initial_management token. If they have none: ${emptyClusterFix(
