@@ -27,6 +27,8 @@ export interface GatewayCluster {
   snapshotTokenApps?: string[];
   /** The names and patterns of the namespaces in which `useAppSecrets` applies. Absent if there are none. */
   appSecretNamespaces?: string[];
+  /** `statefulApps.clusters[].chartSecretNamespaces`. Absent if it is not set. */
+  chartSecretNamespaces?: string[];
   /** The configured tokens that have an expiry date. Absent if none has. */
   expiringTokens?: ExpiringToken[];
   /** Mistakes in `statefulApps` that may affect this cluster. Absent if there are none. */
@@ -127,6 +129,8 @@ export interface MemberResponse {
   status: number;
   contentType?: string;
   body: Uint8Array;
+  /** With status 403: `Secret <namespace>/<name>`, if the request's token came from a Secret. */
+  tokenSecret?: string;
 }
 
 /**

@@ -138,6 +138,7 @@ export const repairMessages = {
     CanStart: 'New pods can start',
     VersionStep: 'The version step is supported',
     BackupCompatible: 'This Consul version can read the backup',
+    CanRestore: 'The servers can accept the backup',
     EnoughMemory: 'The servers have enough memory',
     FederationKept: 'The effect on other datacenters is known',
   },
@@ -158,6 +159,7 @@ export const repairMessages = {
   noOtherLoss: 'No data on a PVC is lost. Other effects are listed above.',
   noLoss: 'No step can lose data.',
   lastEntry: 'index {{index}} of term {{term}}',
+  hiddenEntry: 'unknown until the server has a leader',
   survivorEntry: 'Last Raft entry',
   highestEntry: 'Highest observed Raft entry',
   steps: 'Steps',
@@ -175,6 +177,7 @@ export const repairMessages = {
   consent: {
     loss: 'I accept this data loss',
     stale: 'I accept stale data: {{server}} lacks writes of a later leader',
+    maybeStale: 'I accept stale data: {{server}} may lack any number of writes',
     name: 'Name of the StatefulSet',
     nameHelp: 'Type {{name}}.',
     reason: 'Reason',

@@ -40,6 +40,7 @@ function open(inputs = loadFixture('consul-no-volume'), settings = {}) {
       ...settings,
     },
     apps: new AppLookup({ store, inputs: { inputsOf } }),
+    backups: { freeBytes: async () => 2 ** 20 },
     leases: { addTo: async known => known },
     dryRunner: new DryRunner(cluster, clock, ['named']),
     logger: mockServices.logger.mock(),
@@ -201,3 +202,35 @@ it.each([
     expect(Boolean(await app.outcomes())).toBe(runsOnDemand);
   },
 );
+
+it.each([
+  [{ isConfigured: true }, 'passed'],
+  [{ isConfigured: false, isInitial: true }, 'blocked'],
+  [{ isInitial: true }, 'not-checked'],
+  [{ isInitial: false }, 'not-checked'],
+])('rates a total loss with the token %j as %s', async (token, outcome) => {
+  const app = open(loadFixture('consul-persistent-healthy'));
+  app.inputs.statefulSet.labels.chart = 'consul-helm';
+  const stdout = JSON.stringify({ token: { accessorId: 'a', ...token } });
+  app.cluster.run = async () => ({ exitCode: 0, stdout, stderr: '' });
+  expect(await app.outcomes()).toEqual(['passed', outcome]);
+  expect(
+    JSON.stringify(app.advice()).includes('global.acls.bootstrapToken'),
+  ).toBe(outcome === 'blocked');
+});
+
+it.each([
+  [600, 'on its data volume'],
+  [2000, "Backstage's database"],
+])('finds that a quorum repair has no room for %d KiB', async (used, where) => {
+  const app = open(loadFixture('consul-persistent-healthy'));
+  app.cluster.run = async (_, { command }) => ({
+    exitCode: 0,
+    stdout:
+      command === 'read-disk'
+        ? `/dev/sda 9 9 500 80% /data\n${used} /data`
+        : '{}',
+  });
+  expect(await app.outcomes()).toEqual(['blocked', 'passed']);
+  expect(app.advice()[0].remedy).toContain(where);
+});

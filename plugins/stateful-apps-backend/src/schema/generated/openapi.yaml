@@ -2671,6 +2671,7 @@ components:
         - ReadyBeforeVoting
         - RetentionDeletesData
         - MinQuorumZero
+        - AgentTokenLost
         - NoBackup
         - SingleCopy
         - VolumeSizeDrift
@@ -4808,6 +4809,7 @@ components:
         - CanStart
         - VersionStep
         - BackupCompatible
+        - CanRestore
         - EnoughMemory
         - FederationKept
         - Admitted
@@ -4933,6 +4935,11 @@ components:
           $ref: "#/components/schemas/Count"
         lastIndex:
           $ref: "#/components/schemas/Count"
+        isLogHidden:
+          description: Set if the server cannot check tokens, which hides its log.
+            `nodeId` is then the recorded one, and `lastTerm` and `lastIndex`
+            are 0.
+          type: boolean
       required:
         - name
         - nodeId
@@ -4965,7 +4972,8 @@ components:
         isSurvivorStale:
           description: "Set if a later leader wrote entries that no surviving server has:
             a later term was observed than that of the best survivor's last
-            entry. The approver accepts that separately."
+            entry. Also set if the survivor's log is hidden. The approver
+            accepts that separately."
           type: boolean
         openServices:
           description: Names of the Services that cannot be blocked during a rebuild, so
@@ -5425,6 +5433,9 @@ components:
 
         - `auth-methods`: components that log in only at startup need a restart.
 
+        - `ca-changes`: the service mesh CA is replaced, so agents may need a
+        restart.
+
         - `held-keys`: a restore of selected keys leaves these locked keys
         alone.
 
@@ -5441,6 +5452,7 @@ components:
             - services-vanish
             - locks-change
             - auth-methods
+            - ca-changes
             - held-keys
             - prefix-siblings
         message:

@@ -1,6 +1,7 @@
 import { counted } from '../../backups/describeChanges';
 import {
   AUTH_METHOD_ADVICE,
+  CA_ADVICE,
   VAULT_DELETED,
 } from '../../backups/restoreWarnings';
 import { AppInputs, RepairNote, RepairRun, RestoreWarning } from '../../model';
@@ -15,6 +16,11 @@ const WORK: ByWarning = {
   'auth-methods': AUTH_METHOD_ADVICE,
 };
 
+/** The chart's task follows the result, and covers the auth methods. */
+function workOf({ followUp }: RepairRun['plan']): ByWarning {
+  return followUp ? { vault: WORK.vault } : WORK;
+}
+
 /** Effects that may be intended, so only an operator knows whether they leave work. */
 const REVIEWS: ByWarning = {
   'access-returns':
@@ -23,6 +29,7 @@ const REVIEWS: ByWarning = {
     'Access that was granted since the backup has ended. Recreate what your clients need.',
   'services-vanish':
     'Service instances that are newer than the backup left the catalog. Register those without an agent again.',
+  'ca-changes': CA_ADVICE,
 };
 
 /** Heads the records that a warning named. Its own message is advice for the time before the restore. */
@@ -34,19 +41,20 @@ const EFFECTS: Record<RestoreWarning['code'], string> = {
   'locks-change':
     'Locks that changed hands or were freed, which deleted the keys of ended sessions with the behavior "delete"',
   'auth-methods': 'Auth methods whose newer logins ended',
+  'ca-changes': 'Service mesh CA roots that were added or removed',
   'held-keys': 'Locked keys that were not restored',
   'prefix-siblings': 'Other folders and keys that the prefix matched',
 };
 
 /** What a completed restore's warnings turned into, and the tasks that follow. */
-export function describeEffects({ changes }: RepairRun): string[] {
+export function describeEffects({ changes, plan }: RepairRun): string[] {
   return (changes?.warnings ?? []).flatMap(
     ({ code, message, count, names = [] }) => {
       // A newer backend may have stored a code that this release lacks.
       const effect = message.includes(VAULT_DELETED)
         ? "Vault's data that the backup lacked was deleted. Affected"
         : EFFECTS[code] ?? `${message} Affected`;
-      const task = WORK[code] ?? REVIEWS[code];
+      const task = workOf(plan)[code] ?? REVIEWS[code];
       return [`${effect}: ${counted(count, names)}.`, ...(task ? [task] : [])];
     },
   );
@@ -62,11 +70,12 @@ export function describeResult(
     notes.findLast(it => it.code === code)?.text;
   const warned = (texts: ByWarning) =>
     (run.changes?.warnings ?? []).map(({ code }) => texts[code]);
+  const { followUp } = run.plan;
   const work = [
     ...describeOomKills(run, inputs),
     noted('keys-held'),
     noted('token-rejected'),
-    ...warned(WORK),
+    ...warned(workOf(run.plan)),
   ].filter(Boolean);
   const reviews = [noted('clients-unknown'), ...warned(REVIEWS)].filter(
     Boolean,
@@ -74,10 +83,11 @@ export function describeResult(
   // Last, because it ends with commands.
   const unfinished = unfinishedWork(run);
   const details = [...work, ...reviews, unfinished].join(' ').trim();
-  if (!details) return 'The backup was restored and verified.';
-  return work.length > 0 || unfinished
-    ? `The data was restored, but work is left to do. ${details}`
-    : `The data was restored and matches the backup. ${details}`;
+  if (work.length > 0 || unfinished || followUp)
+    return `The data was restored, but work is left to do. ${details}`.trim();
+  return details
+    ? `The data was restored and matches the backup. ${details}`
+    : 'The backup was restored and verified.';
 }
 
 /** A sentence if servers ran out of memory during the restore. */

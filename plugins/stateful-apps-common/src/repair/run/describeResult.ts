@@ -61,7 +61,9 @@ function remainingLoss(run: RepairRun): string[] {
   const through = open?.length ? ` to Service ${listNames(open)}` : '';
   return [
     isSurvivorStale &&
-      'An unknown number of writes from a later leader were lost.',
+      (run.plan.survivors[0]?.isLogHidden
+        ? "The surviving server's log was hidden, so their number is unknown."
+        : 'An unknown number of writes from a later leader were lost.'),
     open &&
       `Client traffic${through} was not blocked, so any writes between the start of the new cluster and the restore were lost.`,
   ].flatMap(it => it || []);

@@ -3,7 +3,6 @@ import { Evidence, hasTrait, NextStep } from '../../../model';
 import { AppCase, AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
 import {
-  accessStep,
   logsCommand,
   operatorStep,
   unreachableStep,
@@ -11,6 +10,8 @@ import {
 import { AssessContext } from '../../context';
 import { isAccessDenied } from '../../probeAccess';
 import { ConsulFinding } from '../assessConsul';
+import { consulAccessStep } from '../chartAccess';
+import { hasHiddenLog } from '../serverView';
 import { isForming } from './formation';
 
 /**
@@ -87,6 +88,10 @@ function retryStep(
   context: AssessContext,
   { unanswered, views }: ConsulFinding,
 ): NextStep {
+  if (views.some(hasHiddenLog))
+    return operatorStep(
+      'The servers cannot check tokens until they have a leader, so keep the token. Bring back the missing servers. If they have lost their data, recover manually: dist-packages/docs/repair.md#recover-by-hand',
+    );
   // If no server responds, the network path is the likely cause.
   const [silent] = views.length === 0 ? unanswered : [];
   const cause = silent && unreachableStep(context, silent.slot);
@@ -113,7 +118,9 @@ export const checkQuorumKnown: AppCheck = {
       state: 'unknown',
       reason: isPrevented ? 'AccessPrevented' : 'QuorumUnknown',
       sentence: consul.quorum.sentence,
-      next: isPrevented ? accessStep() : retryStep(context, consul),
+      next: isPrevented
+        ? consulAccessStep(context)
+        : retryStep(context, consul),
       evidence: factsOf(context, consul),
     };
   },

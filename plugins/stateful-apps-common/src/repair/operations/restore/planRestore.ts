@@ -1,4 +1,10 @@
 import { formingAdvice } from '../../../assess/consul/bootstrapExpect';
+import {
+  chartAccessFix,
+  emptyClusterFix,
+} from '../../../assess/consul/chartAccess';
+import { readRejection } from '../../../assess/consul/tokenRejection';
+import { AssessContext } from '../../../assess/context';
 import { isLive, unknownReason } from '../../../assess/contextQueries';
 import { describeBackupTime } from '../../../backups/backupTime';
 import {
@@ -7,12 +13,14 @@ import {
 } from '../../../forecast/ForecastCase';
 import {
   AppInputs,
+  ConsulProbe,
   FailureMode,
   GuardResult,
   RepairPlan,
   RestoreRequest,
 } from '../../../model';
 import { showPodsCommand } from '../../facts/commands';
+import { tasksAfterRestore } from '../../judge/chartTasks';
 import { planWithoutSteps } from '../../judge/planWithoutSteps';
 import { checkCompatibility } from './checkCompatibility';
 import { checkFederation } from './checkFederation';
@@ -73,18 +81,24 @@ export function planRestore(
     ...(isPartial(request)
       ? []
       : [
-          checkCompatibility(backup, servers),
+          checkCompatibility(
+            backup,
+            servers,
+            tokenFix(subject.context, probes),
+          ),
           ...checkFederation(backup, probes),
         ]),
   ].map(guard => ({ ...guard, command: showPodsCommand(inputs.statefulSet) }));
   const plan = { ...planWithoutSteps(inputs, guards), backup };
   if (plan.refusedBy) return plan;
+  const followUp = isPartial(request) ? [] : tasksAfterRestore(inputs);
   return {
     ...plan,
     why: `The backup was taken at ${describeBackupTime(
       backup,
     )}, at Raft index ${consul.index}.`,
-    loss: describeLoss(request, backup, probes),
+    loss: describeLoss(request, backup, probes, followUp.length > 0),
+    ...(followUp.length > 0 && { followUp }),
     steps: restoreSteps(subject.context, request),
     untouched: [
       'the pods and their PVCs',
@@ -93,6 +107,30 @@ export function planRestore(
         : 'the Raft peers, the gossip key and the TLS certificates',
     ],
   };
+}
+
+/** The fix if ACLs hide every server. An empty cluster knows no token that could be configured instead. */
+function tokenFix(
+  context: AssessContext,
+  probes: ConsulProbe[],
+): string | undefined {
+  const isDenied = ({ errors }: ConsulProbe) =>
+    errors.some(it => it.kind === 'acl');
+  if (probes.length === 0 || !probes.every(isDenied)) return undefined;
+  const { inputs } = context;
+  const meanings = probes.map(it => readRejection(context, it));
+  if (meanings.includes('data-lost'))
+    return `The cluster has probably lost its data, which includes its tokens. ${emptyClusterFix(
+      inputs,
+    )}`;
+  if (meanings.every(it => it === 'no-leader'))
+    return 'The servers cannot check tokens until they have a leader.';
+  return (
+    chartAccessFix(inputs) ??
+    `Set a management token as \`snapshotToken\`. Servers that lost their data accept only their initial_management token. If they have none: ${emptyClusterFix(
+      inputs,
+    )}`
+  );
 }
 
 function checkTarget({ context, view, consul }: ForecastCase): GuardResult {

@@ -79,6 +79,7 @@ export function describeLoss(
   request: RestoreRequest,
   backup: Backup,
   servers: ConsulProbe[],
+  hasFollowUp: boolean,
 ): LossStatement {
   const sentences = [
     replacement(request, backup).before,
@@ -89,7 +90,9 @@ export function describeLoss(
           WORDS.sideEffects.before,
           ...describeDifferences(backup, servers[0]),
           describeFederation(backup, servers),
-          Boolean(backup.counts?.authMethods) && WORDS.authMethods.before,
+          Boolean(backup.counts?.authMethods) &&
+            !hasFollowUp &&
+            WORDS.authMethods.before,
         ]),
     backup.trigger === 'quorum-lost' &&
       'The backup was taken without a leader and can lack the last writes.',
