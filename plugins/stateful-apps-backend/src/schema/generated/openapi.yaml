@@ -3172,7 +3172,8 @@ components:
           type: boolean
         acceptsStaleSurvivor:
           description: Accepts that a later leader wrote entries that no surviving server
-            has. Required if the plan has loss.isSurvivorStale.
+            has, or that the survivor's log is hidden. Required if the plan has
+            loss.isSurvivorStale.
           type: boolean
         acceptsRisks:
           description: The codes of all of the plan's risks. Optional unless a risk has
@@ -5890,6 +5891,10 @@ components:
             - none
         lastAt:
           description: When the newest verified backup was taken.
+          $ref: "#/components/schemas/Instant"
+        graceEndsAt:
+          description: "For `none` in an app's view or summary: the end of the first hour
+            of an app with PVCs. Until then, the UI does not warn."
           $ref: "#/components/schemas/Instant"
         missingData:
           description: Set while an earlier backup holds data that the cluster lacks.

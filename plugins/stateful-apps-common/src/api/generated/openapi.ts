@@ -1417,6 +1417,7 @@ export interface components {
         BackupStatus: {
             state: "ok" | "failed" | "overdue" | "none";
             lastAt?: components["schemas"]["Instant"];
+            graceEndsAt?: components["schemas"]["Instant"];
             missingData?: {
                 reason: "KeysDropped" | "Recreated";
                 since: components["schemas"]["Instant"];

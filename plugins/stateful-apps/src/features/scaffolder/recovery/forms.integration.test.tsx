@@ -11,8 +11,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { act, screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
+// eslint-disable-next-line no-restricted-imports -- The test renders the shipped templates.
 import { readFileSync } from 'fs';
-import { resolve } from 'path';
 import { parse } from 'yaml';
 import { consulView } from '../../../__testUtils__/appView';
 import { FakeBackend } from '../../../__testUtils__/FakeBackend';
@@ -74,7 +74,7 @@ function Secret() {
 
 function show(name, extensions = LEGACY_FIELDS) {
   const path = `../../../../../../templates/${name}-consul-cluster/template.yaml`;
-  const { spec } = parse(readFileSync(resolve(__dirname, path), 'utf8'));
+  const { spec } = parse(readFileSync(`${__dirname}/${path}`, 'utf8'));
   const steps = spec.parameters.map(schema => ({
     title: schema.title,
     schema,
@@ -155,13 +155,14 @@ it('forgets the consent when the plan changes, also if it changes back or has no
   await type();
   await accept();
   expect(secret).toContain('seen');
+  const isBlank = () => expect(secret).toBe('');
   for (const change of [
     { id: 'other' },
     {},
     { id: 'lossless', loss: undefined },
   ]) {
     await replan(change);
-    await waitFor(() => expect(secret).toBe(''));
+    await waitFor(isBlank);
   }
 });
 
