@@ -33,7 +33,7 @@ const REVIEWS: ByWarning = {
 };
 
 /** Heads the records that a warning named. Its own message is advice for the time before the restore. */
-const EFFECTS: Record<RestoreWarning['code'], string> = {
+const EFFECTS: Record<Exclude<RestoreWarning['code'], 'ca-changes'>, string> = {
   vault: 'Vault paths that now need the unseal keys of the time of the backup',
   'access-returns': 'ACL records that returned or were reverted',
   'access-ends': 'ACL records that were deleted',
@@ -41,7 +41,6 @@ const EFFECTS: Record<RestoreWarning['code'], string> = {
   'locks-change':
     'Locks that changed hands or were freed, which deleted the keys of ended sessions with the behavior "delete"',
   'auth-methods': 'Auth methods whose newer logins ended',
-  'ca-changes': 'Service mesh CA roots that were added or removed',
   'held-keys': 'Locked keys that were not restored',
   'prefix-siblings': 'Other folders and keys that the prefix matched',
 };
@@ -50,6 +49,8 @@ const EFFECTS: Record<RestoreWarning['code'], string> = {
 export function describeEffects({ changes, plan }: RepairRun): string[] {
   return (changes?.warnings ?? []).flatMap(
     ({ code, message, count, names = [] }) => {
+      // The number of CA roots means nothing to a reader.
+      if (code === 'ca-changes') return [CA_ADVICE];
       // A newer backend may have stored a code that this release lacks.
       const effect = message.includes(VAULT_DELETED)
         ? "Vault's data that the backup lacked was deleted. Affected"
