@@ -42,6 +42,9 @@ export interface BackendOptions {
   repaired?: string[];
   backedUp?: string[];
   useAppSecrets?: boolean;
+  chartSecretNamespaces?: string[];
+  /** Replaces the apps that have an entry with a `snapshotToken`. */
+  restored?: AppRef[];
   /** Limits the guest to the permissions of an app's owner. */
   isGuestPlainOwner?: boolean;
   /** Where SQLite's files outlive the backend. */

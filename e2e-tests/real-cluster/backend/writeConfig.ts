@@ -41,6 +41,7 @@ export async function writeConfig(
     backedUp: string[];
     backupStore: BackupStore;
     useAppSecrets?: boolean;
+    chartSecretNamespaces?: string[];
     isGuestPlainOwner?: boolean;
     databaseDirectory?: string;
     hasDefaultLabel?: boolean;
@@ -148,6 +149,7 @@ export async function writeConfig(
           name: CLUSTER,
           probe: { serviceAccountToken: accounts.probe },
           usage: { kubeletStats: true },
+          chartSecretNamespaces: settings.chartSecretNamespaces,
           consul: settings.consul.map(({ cluster: _, ...access }) => access),
         },
         {

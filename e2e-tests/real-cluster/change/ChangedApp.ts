@@ -27,6 +27,7 @@ read now rest </proc/uptime; echo "$now w/${service}/$i $status"; sleep 0.2; don
 /** One app named `app`, alone in its namespace, changed through the API and checked with kubectl. */
 export class ChangedApp {
   readonly ref: AppRef;
+  isReinstalled = false;
   #hasFailed = false;
 
   constructor(readonly run: Run, private readonly story: string) {
@@ -183,6 +184,8 @@ export class ChangedApp {
       name: 'app',
       acceptsLoss: true,
       acceptsStaleSurvivor: true,
+      // An app without an owner does not inherit the backups of its predecessor.
+      acceptsForeignBackup: this.isReinstalled,
       acceptsRisks,
       reason: 'A test of changes',
     });
