@@ -156,6 +156,16 @@ describe('a rejected token without a leader', () => {
     expect(assessApp(inputs, 0).verdict.reason).toBe('QuorumLost');
   });
 
+  it('is expected of an unrecorded server that has just started', () => {
+    const inputs = { ...restarted('kept', 'kept', 'kept'), raft: undefined };
+    inputs.pods[0].containers[0].startedAt = later(inputs.now, -0.75);
+    expect(assessApp(inputs, 0).identities.map(it => it.state)).toEqual([
+      'healing',
+      'unknown',
+      'unknown',
+    ]);
+  });
+
   it('names the manual if there is no record', () => {
     const { verdict } = assessApp({ ...oneLeft(), raft: undefined }, 0);
     expect(verdict.next?.sentence).toMatch(/keep the token.*#recover-by-hand/);
@@ -163,6 +173,16 @@ describe('a rejected token without a leader', () => {
 });
 
 describe('a rejected token with a leader', () => {
+  it('is not blamed in the first seconds of a new cluster', () => {
+    const inputs = { ...led(allNew()), raft: undefined };
+    expect(assessApp(inputs, 0).verdict.reason).toBe('AccessPrevented');
+    for (const pod of inputs.pods)
+      pod.containers[0].startedAt = later(inputs.now, -0.3);
+    expect(JSON.stringify(assessApp(inputs, 0))).not.toMatch(
+      /revoked|AccessPrevented/,
+    );
+  });
+
   it('is a probable loss if every PVC started empty', () => {
     const inputs = led(allNew());
     inputs.statefulSet.labels = { chart: 'consul-helm' };

@@ -1,6 +1,8 @@
 import { memoize } from '../../lib/memoize';
 import { ConsulProbe, hasTrait, MemberProbe } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
+import { serverContainer, timeSince } from '../contextQueries';
+import { EXPECTED_DURATIONS } from '../thresholds';
 import { dataClaimOf, hasStartedOver, recordsOf } from './recordedServers';
 
 /**
@@ -46,6 +48,20 @@ export const hasProbablyLostData = memoize(
   },
 );
 
+/** A new cluster elects its leader before it creates its tokens, and a new server receives them later still. */
+function awaitsTokens(
+  context: AssessContext,
+  { podUid }: ConsulProbe,
+): boolean {
+  const slot = context.slots.find(it => it.pod?.uid === podUid);
+  const age =
+    slot && timeSince(context, serverContainer(context, slot)?.startedAt);
+  return (
+    (age ?? Infinity) < EXPECTED_DURATIONS.forming &&
+    (!context.inputs.raft || probesOf(context).some(it => it.leader && it.raft))
+  );
+}
+
 /** @returns `undefined` unless the server rejected the token. */
 export function readRejection(
   context: AssessContext,
@@ -59,6 +75,7 @@ export function readRejection(
   // A joining server hears of the leader before it has the log.
   if (probe.peers?.length === 0 || (leaders.length && !leaders.some(Boolean)))
     return 'no-leader';
+  if (awaitsTokens(context, probe)) return 'no-leader';
   return hasProbablyLostData(context) ? 'data-lost' : 'wrong-token';
 }
 

@@ -10,6 +10,7 @@ import { logsCommand, nextStep, operatorStep } from '../../checks/nextStep';
 import { seenSince, serverContainer, timeSince } from '../../contextQueries';
 import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
 import { leaderFacts } from '../evidence';
+import { readRejection } from '../tokenRejection';
 import {
   answerStep,
   returnMode,
@@ -54,6 +55,25 @@ const checkSilentMember: IdentityCheck = item => {
       reason: 'Starting',
       sentence: 'The server has just started and has not responded yet.',
       next: answerStep(item),
+      evidence: facts,
+    };
+  }
+  const probe = context.inputs.probes.get(slot.pod?.uid ?? '');
+  if (
+    probe &&
+    readRejection(context, probe) === 'no-leader' &&
+    runsFor(item) < THRESHOLDS.notInRaft
+  ) {
+    return {
+      state: 'healing',
+      mode: returnMode(item),
+      reason: 'Starting',
+      sentence: 'The server has just started, and cannot check tokens yet.',
+      next: nextStep(
+        'It receives the tokens from a leader.',
+        serverContainer(context, slot)?.startedAt,
+        THRESHOLDS.notInRaft,
+      ),
       evidence: facts,
     };
   }

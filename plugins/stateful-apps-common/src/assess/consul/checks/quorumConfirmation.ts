@@ -88,7 +88,7 @@ function retryStep(
   context: AssessContext,
   { unanswered, views }: ConsulFinding,
 ): NextStep {
-  if (views.some(hasHiddenLog))
+  if (views.some(hasHiddenLog) && !views.some(it => it.probe.leader))
     return operatorStep(
       'The servers cannot check tokens until they have a leader, so keep the token. Bring back the missing servers. If they have lost their data, recover manually: dist-packages/docs/repair.md#recover-by-hand',
     );
