@@ -159,6 +159,12 @@ describe('serverCommands', () => {
     expect(await staged()).toEqual(peersOf('young'));
   });
 
+  it('sends nothing of a server without a node-id file', async () => {
+    await rm(join(data, 'node-id'));
+    const { code, stdout } = await run(serverCommands.save.data(data));
+    expect([code, stdout.length]).toEqual([1, 0]);
+  });
+
   it('loads data into an empty server, and nothing from truncated input', async () => {
     await writeFile(join(data, 'raft', 'log'), Buffer.alloc(100_000, 'log'));
     const { stdout } = await run(serverCommands.save.data(data));

@@ -11,11 +11,15 @@ export const sh = (script: string, ...values: string[]): Argv => [
 export const FIND_CONSUL =
   'pidof consul 2>/dev/null || grep -lx consul /proc/[0-9]*/comm 2>/dev/null | cut -d/ -f3';
 
-/** With a configured `node_id`, Consul neither writes nor reads this file. The copy needs it. */
+/**
+ * With a configured `node_id`, Consul neither writes nor reads this file. The copy needs it.
+ * A missing file must fail before any output, or it looks like a broken connection.
+ */
 const SAVE_DATA = `if [ -n "$2" ] && [ ! -e "$1/node-id" ]; then
   printf %s "$2" > "$1/node-id.new"
   mv "$1/node-id.new" "$1/node-id"
 fi
+cat "$1/node-id" > /dev/null
 tar -C "$1" -czf - raft node-id`;
 
 /** In Consul's order of precedence. $1 is the configured `license_path`. */
