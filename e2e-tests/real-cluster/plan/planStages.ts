@@ -1,5 +1,6 @@
 import { appsChanged, serversEvicted } from '../change/appsChanged';
 import { lifetimesPlayed } from '../change/lifetimes';
+import { chartOperated } from '../chart/chartOperated';
 import { disastersSurvived, playAsOwner } from '../disasters/disastersSurvived';
 import { APPS, AppUnderTest, CONSUL_OF_FIVE } from '../AppUnderTest';
 import { plainRestored, securedRestored } from '../backups/backupsRestored';
@@ -24,6 +25,7 @@ import { rebuildCases } from '../repair/rebuildCases';
 import { repairedInBrowser } from '../repair/repairedInBrowser';
 import { repairedInPlace } from '../repair/repairedInPlace';
 import { serverCameBack } from '../repair/serverCameBack';
+import { tokensRejected } from '../repair/tokensRejected';
 import { namespaceOf, refOf, Run } from '../Run';
 import { abortedStreams } from '../stages/abortedStreams';
 import { adviceHeeded } from '../stages/adviceHeeded';
@@ -154,6 +156,8 @@ const RESTARTS: PlannedStage = {
 
 const CHANGES = stories('changes', appsChanged);
 const EVICTIONS = stories('evictions', serversEvicted);
+const TOKENS = stories('tokens', tokensRejected);
+const CHART = stories('chart', chartOperated);
 const DISASTERS = stories('disasters', disastersSurvived);
 const QUORUMS = stories('quorums', quorumsCompared);
 const GITOPS = stories('gitops', syncedWithFlux);
@@ -303,19 +307,25 @@ export function planStages(
   scenarios: readonly PlannedStage[],
   named: readonly string[] = [],
 ): PlannedStage[] {
-  // Too long for every smoke run, but `--stages` can select them without `--full`.
-  const onRequest = [
-    SCREENSHOTS,
-    NODES,
-    RESTARTS,
+  const long = [
+    CHANGES,
+    EVICTIONS,
+    TOKENS,
+    CHART,
     POLICIES,
     LIFETIMES,
     COMPANY,
     QUORUMS,
     GITOPS,
+    // Runs last, because it cuts a node's power.
     DISASTERS,
-    CHANGES,
-    EVICTIONS,
+  ];
+  // Too long for every smoke run, but `--stages` can select them without `--full`.
+  const onRequest = [
+    SCREENSHOTS,
+    NODES,
+    RESTARTS,
+    ...long,
     BACKUPS,
     RESTRICTED,
     REBUILDS,
@@ -323,20 +333,7 @@ export function planStages(
     KUBELET_RESTARTED,
   ].filter(({ name }) => named.includes(name));
   return extent === 'full'
-    ? [
-        ...FIRST,
-        ...FULL,
-        ...scenarios,
-        CHANGES,
-        EVICTIONS,
-        POLICIES,
-        LIFETIMES,
-        COMPANY,
-        QUORUMS,
-        GITOPS,
-        // Runs last, because it cuts a node's power.
-        DISASTERS,
-      ]
+    ? [...FIRST, ...FULL, ...scenarios, ...long]
     : [...FIRST, ...SMOKE_TOGETHER, ...scenarios, ...SMOKE_ALONE, ...onRequest];
 }
 
