@@ -92,7 +92,8 @@ async function stillRejected(app: ChangedApp): Promise<void> {
       assert.match(verdict.sentence, /Secret \S+app-acl\. It is wrong/);
     });
     await setToken(token);
-    return result;
+    const [, deferred] = /Run manually: (.*?) Consul has/.exec(result)!;
+    return inTerminal(app, deferred);
   });
   await hasRecovered(app);
 }
