@@ -71,18 +71,20 @@ export async function requireDataSpace(
   stateBytes: number | undefined,
 ): Promise<void> {
   if (!stateBytes) return;
-  for (const server of servers) {
-    const { free } = await readDiskSpace(context, server).catch(
-      (error): Disk => {
+  const disks = await Promise.all(
+    servers.map(server =>
+      readDiskSpace(context, server).catch((error): Disk => {
         // A server that is down must not prevent a recovery.
         if (error instanceof GatewayError) return {};
         throw error;
-      },
-    );
+      }),
+    ),
+  );
+  for (const [index, { free }] of disks.entries()) {
     requireDiskSpace({
       what: 'The restored data needs',
       wanted: stateBytes,
-      where: `in the data directory of ${server.pod}`,
+      where: `in the data directory of ${servers[index].pod}`,
       free,
       fix: GROW_VOLUME,
     });

@@ -16,8 +16,8 @@ import {
 import { currentServers } from '../actions/servers';
 import { findLeader } from './backupSource';
 
-/** A silent server or a large backup must not hold up the plan. */
-const TIMEOUT_MS = 8_000;
+/** Allows for several commands on busy nodes. A silent server or a large backup holds up the plan no longer. */
+const TIMEOUT_MS = 20_000;
 
 /** The reading of a backup outlasts that limit, so that a later plan has the answer. */
 const READ_MS = 10 * 60_000;
