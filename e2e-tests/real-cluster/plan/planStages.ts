@@ -1,5 +1,6 @@
 import { appsChanged, serversEvicted } from '../change/appsChanged';
 import { lifetimesPlayed } from '../change/lifetimes';
+import { chartOperated } from '../chart/chartOperated';
 import { disastersSurvived, playAsOwner } from '../disasters/disastersSurvived';
 import { APPS, AppUnderTest, CONSUL_OF_FIVE } from '../AppUnderTest';
 import { plainRestored, securedRestored } from '../backups/backupsRestored';
@@ -13,7 +14,6 @@ import { patroniRestarted } from '../nodes/patroni';
 import { schedulerAgrees } from '../nodes/scheduler';
 import { nodesUpgraded } from '../nodes/upgradeLoop';
 import { zonalDisk } from '../nodes/zonalDisk';
-import { recoveredByTemplate } from '../repair/byTemplate';
 import { companyServed } from '../policies/companyServed';
 import { policiesMet } from '../policies/policiesMet';
 import { recoverable } from '../policies/recoveryChecks';
@@ -21,10 +21,12 @@ import { quorumsCompared } from '../quorums/quorumsCompared';
 import { approvalsRefused } from '../repair/approvalsRefused';
 import { kubeletRestarted, longGracePeriod } from '../repair/outlivedPod';
 import { quorumRepairRefused } from '../repair/quorumRepairRefused';
+import { recoveredByTemplate } from '../repair/byTemplate';
 import { rebuildCases } from '../repair/rebuildCases';
 import { repairedInBrowser } from '../repair/repairedInBrowser';
 import { repairedInPlace } from '../repair/repairedInPlace';
 import { serverCameBack } from '../repair/serverCameBack';
+import { tokensRejected } from '../repair/tokensRejected';
 import { namespaceOf, refOf, Run } from '../Run';
 import { abortedStreams } from '../stages/abortedStreams';
 import { adviceHeeded } from '../stages/adviceHeeded';
@@ -155,6 +157,8 @@ const RESTARTS: PlannedStage = {
 
 const CHANGES = stories('changes', appsChanged);
 const EVICTIONS = stories('evictions', serversEvicted);
+const TOKENS = stories('tokens', tokensRejected);
+const CHART = stories('chart', chartOperated);
 const DISASTERS = stories('disasters', disastersSurvived);
 const QUORUMS = stories('quorums', quorumsCompared);
 const GITOPS = stories('gitops', syncedWithFlux);
@@ -167,7 +171,6 @@ const NODES = stories('nodes', run =>
   ]),
 );
 const SCREENSHOTS = stories('screenshots', screenshotsTaken);
-const TEMPLATES = stories('templates', recoveredByTemplate);
 const COMPANY = stories('company', companyServed);
 const POLICIES = stories('policies', policiesMet);
 
@@ -305,20 +308,26 @@ export function planStages(
   scenarios: readonly PlannedStage[],
   named: readonly string[] = [],
 ): PlannedStage[] {
+  const long = [
+    CHANGES,
+    EVICTIONS,
+    TOKENS,
+    CHART,
+    POLICIES,
+    LIFETIMES,
+    COMPANY,
+    stories('templates', recoveredByTemplate),
+    QUORUMS,
+    GITOPS,
+    // Runs last, because it cuts a node's power.
+    DISASTERS,
+  ];
   // Too long for every smoke run, but `--stages` can select them without `--full`.
   const onRequest = [
     SCREENSHOTS,
     NODES,
     RESTARTS,
-    POLICIES,
-    LIFETIMES,
-    COMPANY,
-    TEMPLATES,
-    QUORUMS,
-    GITOPS,
-    DISASTERS,
-    CHANGES,
-    EVICTIONS,
+    ...long,
     BACKUPS,
     RESTRICTED,
     REBUILDS,
@@ -326,21 +335,7 @@ export function planStages(
     KUBELET_RESTARTED,
   ].filter(({ name }) => named.includes(name));
   return extent === 'full'
-    ? [
-        ...FIRST,
-        ...FULL,
-        ...scenarios,
-        CHANGES,
-        EVICTIONS,
-        POLICIES,
-        LIFETIMES,
-        COMPANY,
-        TEMPLATES,
-        QUORUMS,
-        GITOPS,
-        // Runs last, because it cuts a node's power.
-        DISASTERS,
-      ]
+    ? [...FIRST, ...FULL, ...scenarios, ...long]
     : [...FIRST, ...SMOKE_TOGETHER, ...scenarios, ...SMOKE_ALONE, ...onRequest];
 }
 
