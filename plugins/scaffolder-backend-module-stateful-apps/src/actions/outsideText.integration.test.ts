@@ -35,6 +35,17 @@ describe('outside text in the output of templates', () => {
     },
   );
 
+  it.each([
+    ['consul:health', 'getApp'],
+    ['delete', 'deleteApp'],
+  ])('is escaped once in an error of %s', async (action, method) => {
+    const rig = createHealthyHarness('consul');
+    rig.apps[method] = () => Promise.reject(new Error('See [a](b).'));
+    await expect(rig.run(`stateful-apps:${action}`, input)).rejects.toThrow(
+      'See \\[a\\](b).',
+    );
+  });
+
   it('cannot close the code block around the members', async () => {
     const rig = createHealthyHarness('consul');
     rig.apps.members = { pod: 'consul-0', text: 'Node\n```\n[a](b)' };

@@ -5,6 +5,7 @@ import {
 } from '@backstage/plugin-scaffolder-node';
 import { JsonObject } from '@backstage/types';
 import { z } from 'zod/v3';
+import { MarkdownError } from '../lib/errors';
 import { appRefShape, parseInput } from '../lib/input';
 import {
   earlierResultShape,
@@ -56,7 +57,7 @@ export function withFailureReport<T extends TemplateAction<any, any, any>>(
         await action.handler(ctx);
       } catch (error) {
         if (error instanceof InputError || ctx.signal?.aborted) throw error;
-        throw new Error(await report((error as Error).message, ctx), {
+        throw new MarkdownError(await report((error as Error).message, ctx), {
           cause: error,
         });
       }

@@ -10,7 +10,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { BatchedLogger } from '../lib/BatchedLogger';
-import { withoutStack } from '../lib/errors';
+import { forTask } from '../lib/errors';
 import { findApp } from '../lib/findApp';
 import { appRefShape, parseInput } from '../lib/input';
 import { loosen, normalizeInput, Schema } from '../lib/normalizeInput';
@@ -140,7 +140,7 @@ export function createHabits({
               ),
             ].slice(-MAX_REMEMBERED);
         } catch (error) {
-          throw withoutStack(error);
+          throw forTask(error);
         } finally {
           logger.flush();
         }

@@ -1,4 +1,5 @@
 import { InputError, ResponseError, stringifyError } from '@backstage/errors';
+import { toMarkdown } from './operations/result';
 
 /** The backend's error message, without the HTTP wrapper. */
 export function explainError(error: unknown): string {
@@ -34,16 +35,22 @@ export async function callApps<T>(
   }
 }
 
+/** An error whose message is already Markdown. */
+export class MarkdownError extends Error {}
+
 /**
- * The scaffolder logs the stack of an error that a step throws. Removes it from
- * errors written for users. Other errors, such as a TypeError, keep their
- * stack.
+ * Prepares an error written for users. The scaffolder logs its stack, and the
+ * task's page renders its message as Markdown. Other errors, such as a
+ * TypeError, keep their stack.
  *
  * @returns the same error.
  */
-export function withoutStack(error: unknown): unknown {
+export function forTask(error: unknown): unknown {
   if (error instanceof InputError || isPlain(error)) {
-    error.stack = `${error.name}: ${error.message}`;
+    const { name, message } = error;
+    error.stack = `${name}: ${message}`;
+    error.message =
+      error instanceof MarkdownError ? message : toMarkdown(message);
   }
   return error;
 }

@@ -14,7 +14,6 @@ import {
 } from '@backstage/backend-plugin-api';
 import { ResponseError } from '@backstage/errors';
 import { explainError } from './errors';
-import { toMarkdown } from './operations/result';
 import { describePendingStep, ProgressLog, ProgressReader } from './progress';
 import { pollUntil, WaitOptions } from './wait';
 
@@ -106,11 +105,8 @@ export async function waitForApp(
 
   if (view) return settle(view, options);
   const missing = whatIsMissing(progress, failure);
-  // The task's page renders its error as Markdown.
   throw new Error(
-    toMarkdown(
-      `${appId} did not become ready in time. ${missing}${status} ${pointer}`,
-    ),
+    `${appId} did not become ready in time. ${missing}${status} ${pointer}`,
   );
 }
 
