@@ -20,13 +20,19 @@ describe("the Secrets of Consul's Helm chart", () => {
   let pod;
   let secrets;
   let running;
+  let connection;
   let uids = 0;
+  let skipped = 0;
   const ports = forwardPorts(() => Number(new URL(consul.url).port));
 
   beforeAll(async () => {
+    const { now } = Date;
+    jest.spyOn(Date, 'now').mockImplementation(() => now() + skipped);
     consul = await startUpstream(server);
     consul.answer = ({ headers }, response) =>
-      response.setHeader('connection', 'close').end(headers['x-consul-token']);
+      response
+        .setHeader('connection', connection)
+        .end(headers['x-consul-token']);
     api = await startUpstream();
     api.upgrade = ports.upgrade;
     api.answer = ({ url }, response) => {
@@ -82,6 +88,7 @@ describe("the Secrets of Consul's Helm chart", () => {
   beforeEach(() => {
     for (const { seen } of [api, consul]) seen.length = 0;
     running = TOKEN;
+    connection = 'close';
     exec.mockReset().mockImplementation(async (_, { command }) => ({
       exitCode: running === undefined ? 1 : 0,
       stdout: command.join().includes('cmdline')
@@ -119,6 +126,7 @@ describe("the Secrets of Consul's Helm chart", () => {
     await stack.stop();
     for (const each of [api, consul]) await each.stop();
     ports.sockets.close();
+    jest.restoreAllMocks();
   });
 
   async function ask({ namespace = 'shop', app = 'kv' } = {}) {
@@ -160,6 +168,16 @@ describe("the Secrets of Consul's Helm chart", () => {
       expect(exec).toHaveBeenCalledTimes(4);
     },
   );
+
+  it('give an open connection no token that was not compared', async () => {
+    connection = 'keep-alive';
+    await ask();
+    secrets.root.data.id = btoa('changed');
+    pod.status.containerStatuses[0].state = {};
+    skipped += 61_000;
+    expect((await ask()).failure.message).toContain('is not running');
+    expect(tokensSent()).toEqual([TOKEN]);
+  });
 
   it('are used as soon as a starting server listens', async () => {
     exec.mockResolvedValueOnce({ exitCode: 0, stdout: '', stderr: '' });

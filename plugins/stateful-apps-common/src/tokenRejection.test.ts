@@ -8,6 +8,7 @@ import { aclError } from './members/consul/aclError';
 import { AppInputs, ConsulProbe, ProbeError } from './model';
 import { runOf } from './repair/__testUtils__/runOf';
 import { nextMove } from './repair/nextMove';
+import { planRestore } from './repair/operations/restore/planRestore';
 import { whyNoConsent } from './repair/plan/consent';
 import { planRepair } from './repair/planRepair';
 import { describeRun } from './repair/run/describeRun';
@@ -229,6 +230,20 @@ describe('a rejected token with a leader', () => {
   });
 });
 
+it.each([
+  ['probably lost its data', led(allNew())],
+  ['until they have a leader', oneLeft()],
+  ['Set a management token', led(oneLeft())],
+])("explains a rejection in a restore's plan: %s", (fix, inputs) => {
+  const backup = { createdAt: inputs.now, consul: { version: '1.14.11' } };
+  expect(planRestore(inputs, {}, backup).guards).toContainEqual(
+    expect.objectContaining({
+      guard: 'BackupCompatible',
+      sentence: expect.stringContaining(fix),
+    }),
+  );
+});
+
 describe('the repair of a survivor that cannot check tokens', () => {
   it('is in place, states no log position and requires its own consent', () => {
     const run = runOf(oneLeft());
@@ -273,6 +288,10 @@ describe('the repair of a survivor that cannot check tokens', () => {
     [
       'excluded by an earlier repair',
       it => ({ ...it, leftOut: [it.history[0].from.nodeId!] }),
+    ],
+    [
+      'hides its Raft log, so recover manually',
+      it => ({ ...it, history: it.history.slice(0, 2) }),
     ],
     ['Quorum unknown', it => answering(it, { leader: NEW_PEERS[0] }, [1])],
   ])('is refused with the cause: %s', (cause, change) => {

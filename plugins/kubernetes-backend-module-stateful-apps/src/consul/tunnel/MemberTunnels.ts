@@ -1,3 +1,4 @@
+import { isTokenRejection } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   ContainerResult,
   GatewayError,
@@ -360,9 +361,7 @@ function anonymousRoute({ pod, port, scheme }: TunnelTarget): Route {
 }
 
 function isUnknownToken({ status, body }: MemberProxyResponse): boolean {
-  return (
-    status >= 400 && /ACL not found|token does not exist/.test(body.toString())
-  );
+  return status >= 400 && isTokenRejection(body.toString());
 }
 
 /** Connections that were opened with different checks or credentials are never shared. */

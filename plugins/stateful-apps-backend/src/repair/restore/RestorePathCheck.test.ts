@@ -4,7 +4,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { buildSnapshot, streamOf } from '../../__testUtils__/snapshots';
 import { RestorePathCheck } from './RestorePathCheck';
 
-async function planWith(facts, request = {}) {
+async function planner(facts, request = {}, read = streamOf) {
   const inputs = loadFixture('consul-healthy');
   inputs.statefulSet.labels.chart = 'consul-helm';
   const file = await buildSnapshot([[17, { AccessorID: 'saved' }]]);
@@ -17,13 +17,13 @@ async function planWith(facts, request = {}) {
     if (facts instanceof Error) throw facts;
     return { exitCode: 0, stdout: JSON.stringify(facts), stderr: '' };
   };
-  const repository = { read: () => streamOf(file) };
-  return new RestorePathCheck({ run }, { repository }).addTo(
-    planRestore(inputs, request, backup),
-    inputs,
-    backup,
-  );
+  const repository = { read: () => read(file) };
+  const check = new RestorePathCheck({ run }, { repository });
+  return () =>
+    check.addTo(planRestore(inputs, request, backup), inputs, backup);
 }
+
+const planWith = async (facts, request?) => (await planner(facts, request))();
 
 it.each([
   [
@@ -45,6 +45,23 @@ it.each([{ isConfigured: true }, { isConfigured: false, accessorId: 'saved' }])(
     expect([refusedBy, notChecked]).toEqual([undefined, undefined]);
   },
 );
+
+it('keeps reading a slow backup, for the next plan', async () => {
+  const limit = new AbortController();
+  jest.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(limit.signal);
+  let arrive;
+  const read = jest.fn(async function* slowly(file) {
+    limit.abort();
+    await new Promise(resolve => (arrive = resolve));
+    yield* streamOf(file);
+  });
+  const token = { isConfigured: false, accessorId: 'new' };
+  const plan = await planner({ token }, {}, read);
+  expect((await plan()).notChecked).toHaveLength(1);
+  arrive();
+  expect((await plan()).refusedBy).toBe('CanRestore');
+  expect(read).toHaveBeenCalledTimes(1);
+});
 
 it('lists a silent server as not checked', async () => {
   const plan = await planWith(new GatewayError('timeout', 'No response.'));
