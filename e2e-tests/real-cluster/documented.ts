@@ -1,5 +1,14 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { RuleStates } from './cluster/admissionRules';
+
+/** The manual's pods know nothing of these tests' admission rules. */
+export const FOR_MANUAL_POD: RuleStates = {
+  'pod-label': 'off',
+  probes: 'off',
+  owners: 'off',
+  limits: 'off',
+};
 
 /** The shell commands of a Markdown text, as one script. */
 export function commandsIn(text: string): string {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { ChangedApp } from '../change/ChangedApp';
 import { IN_SCRATCH } from '../change/restores';
 import { untilHealthy } from '../create/directCreation';
-import { documentedCommands } from '../documented';
+import { documentedCommands, FOR_MANUAL_POD } from '../documented';
 import { eventually } from '../settle';
 
 /** The manual's commands connect a client agent to a created app, and the app's view reports its failure. */
@@ -17,13 +17,7 @@ export async function agentConnected(app: ChangedApp): Promise<void> {
         extraConfig: { disable_update_check: true },
       }),
     );
-    // The manual's pod knows nothing of these tests' rules.
-    await app.rules({
-      'pod-label': 'off',
-      probes: 'off',
-      owners: 'off',
-      limits: 'off',
-    });
+    await app.rules(FOR_MANUAL_POD);
     const commands = await documentedCommands(
       run.checkout,
       'consul-access.md',

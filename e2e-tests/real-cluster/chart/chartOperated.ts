@@ -2,6 +2,7 @@ import {
   AdviceView,
   BackupRun,
   RepairRequest,
+  SetupView,
 } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
@@ -11,7 +12,7 @@ import { Backend } from '../backend/startBackend';
 import { playStories, Stories } from '../change/appsChanged';
 import { ChangedApp } from '../change/ChangedApp';
 import { offeredRestore } from '../change/restores';
-import { untilHealthy } from '../create/directCreation';
+import { post, untilHealthy } from '../create/directCreation';
 import { blockedBy, recoverable } from '../policies/recoveryChecks';
 import { Run } from '../Run';
 import { eventually } from '../settle';
@@ -121,9 +122,27 @@ const reinstalled: Story = (app, release) =>
   });
 
 const adopted: Story = async (app, release, backend) => {
-  await app.step('the status names the chart value', async () =>
-    release.follow(await statusStep(app, 'unknown')),
-  );
+  const setupRow = async () => {
+    const { clusters } = await post<SetupView>(app.run, 'setup/check', {});
+    return clusters
+      .find(it => it.name === CLUSTER)
+      ?.checks.find(it => it.id === `tokens/${app.ref.namespace}/app`);
+  };
+  await app.step('the status and the setup check name the value', async () => {
+    const step = await statusStep(app, 'unknown');
+    await eventually(
+      120_000,
+      async () => assert.match(`${(await setupRow())?.fix}`, RegExp(VALUE)),
+      10_000,
+    );
+    await release.follow(step);
+    await eventually(
+      120_000,
+      async () => assert.equal((await setupRow())?.status, 'passed'),
+      10_000,
+    );
+    return step;
+  });
   await allLost(app, release, backend);
 };
 

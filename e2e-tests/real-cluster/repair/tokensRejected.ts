@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { playStories } from '../change/appsChanged';
 import { ChangedApp } from '../change/ChangedApp';
-import { commandsIn } from '../documented';
+import { commandsIn, FOR_MANUAL_POD } from '../documented';
 import { Run } from '../Run';
 import { eventually } from '../settle';
 import {
@@ -98,8 +98,14 @@ async function stillRejected(app: ChangedApp): Promise<void> {
   await hasRecovered(app);
 }
 
-/** Runs the commands of the manual's sections, with their placeholders filled in. */
-async function byManual(app: ChangedApp): Promise<void> {
+interface Manual {
+  /** The commands below a heading, with their placeholders filled in. */
+  section(heading: string, pod?: string): string;
+  /** Runs commands after the manual's preparation. */
+  follow(commands: string): Promise<string>;
+}
+
+async function openManual(app: ChangedApp): Promise<Manual> {
   const page = await readFile(join(app.run.checkout, 'docs/repair.md'), 'utf8');
   const section = (heading: string, pod = 'app-0') =>
     commandsIn(page.split(/^### /m).find(it => it.startsWith(heading))!)
@@ -111,6 +117,11 @@ async function byManual(app: ChangedApp): Promise<void> {
       app,
       [section('Prepare'), section('Commands with ACLs'), commands].join('\n'),
     );
+  return { section, follow };
+}
+
+async function byManual(app: ChangedApp): Promise<void> {
+  const { section, follow } = await openManual(app);
   await loseTokens(app);
   await app.step('the peers show the survivor without a token', async () => {
     const peersOf = (pod: string) =>
@@ -129,6 +140,29 @@ async function byManual(app: ChangedApp): Promise<void> {
       await follow(section('Restart in place')),
       /node-id[^]*leader/,
     );
+    return follow(section('Deregister former servers'));
+  });
+  await hasRecovered(app);
+}
+
+function loseUnstored(app: ChangedApp): Promise<void> {
+  return app.step('two servers without volumes are lost', async () => {
+    await createWithKeys(app, { preset: 'course' });
+    await kill(app, [1, 2]);
+  });
+}
+
+async function rebuiltByManual(app: ChangedApp): Promise<void> {
+  const { section, follow } = await openManual(app);
+  await loseUnstored(app);
+  await app.step("the manual's commands rebuild the cluster", async () => {
+    await app.rules(FOR_MANUAL_POD);
+    const [image] = await app.pods('.spec.containers[0].image');
+    const commands = `${section('Convert a data copy')}\n${section('Rebuild')}`
+      .replace('<image>', image)
+      .replace('<node name> <datacenter>', 'app-0 dc1')
+      .replace('<empty pods>', 'app-1 app-2');
+    assert.match(await follow(commands), /state\.bin[^]*Restored snapshot/);
     return follow(section('Deregister former servers'));
   });
   await hasRecovered(app);
@@ -173,16 +207,14 @@ export function tokensRejected(run: Run): Promise<void> {
     {
       'no-tokens': repaired,
       manual: byManual,
+      'manual-rebuild': rebuiltByManual,
       'still-rejected': stillRejected,
       'printed-in-place': async app => {
         await loseTokens(app, { image: 'hashicorp/consul:1.13.9' });
         await byPrintedCommands(app);
       },
       'printed-rebuild': async app => {
-        await app.step('two servers without volumes are lost', async () => {
-          await createWithKeys(app, { preset: 'course' });
-          await kill(app, [1, 2]);
-        });
+        await loseUnstored(app);
         await byPrintedCommands(app);
       },
     },

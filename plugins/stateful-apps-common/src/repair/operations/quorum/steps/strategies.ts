@@ -154,7 +154,7 @@ export function saveAndRebuildSteps(facts: RepairFacts): RepairStep[] {
       sentence: 'Restore the snapshot.',
       commands: [execWithToken(facts, name, restore, snapshotFile(facts))],
       expects:
-        'The output is “Restored snapshot”, and the previous keys are back.',
+        'The output is “Restored snapshot”, and the previous keys are back. After “No cluster leader”, run the command again.',
       action: { type: 'restore-snapshot', pod: name },
     },
     cleanCatalogStep(facts, name, true),
