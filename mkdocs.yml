@@ -100,5 +100,7 @@ nav:
       - adr/0052-placement-and-replication-are-derived-once.md
       - adr/0053-the-helm-charts-consul-is-accessed-with-its-bootstrap-token.md
       - adr/0054-consent-is-a-task-secret.md
+      - adr/0055-advice-accounts-for-what-the-source-does-next.md
+      - adr/0056-a-loss-outlives-the-statefulset.md
 plugins:
   - techdocs-core

@@ -2,6 +2,7 @@ import { FixtureName, loadFixture } from './__fixtures__';
 import { advise } from './advise/advise';
 import { assessApp } from './assess/assessApp';
 import { forecast } from './forecast/forecast';
+import { underSource } from './lib/__testUtils__/underSource';
 import { AppInputs, ConsulProbe, EventFacts } from './model';
 import { quorumLostInputs } from './repair/__testUtils__/quorumLostInputs';
 import { runOf } from './repair/__testUtils__/runOf';
@@ -125,6 +126,9 @@ describe('servers that form no cluster', () => {
     };
     expect(verdictOf(inputs).sentence).toContain(
       'consul-headless-1 is not created until consul-headless-0 is ready',
+    );
+    expect(verdictOf(underSource('operator', inputs)).next.sentence).toMatch(
+      /own procedure\.$/,
     );
   });
 });

@@ -8,6 +8,8 @@ export { createContext } from './assess/createContext';
 /** @internal */
 export { markedSource } from './assess/findSource';
 /** @internal */
+export { NOT_PRUNED } from './kubernetes/argoCd';
+/** @internal */
 export { selects } from './assess/replication/selectors';
 /** @internal */
 export { GROUP_LABELS } from './assess/replication/siblings';
@@ -131,7 +133,7 @@ export {
   withDryRuns,
 } from './repair/judge/dryRuns/withDryRuns';
 /** @internal */
-export { judgeDeletion } from './repair/judge/judgeSource';
+export { judgeDeletion } from './repair/judge/judgeDeletion';
 /** @internal */
 export { reopenedServices } from './repair/operations/quorum/steps/clients';
 /** @internal */
@@ -246,6 +248,13 @@ export { isConsulChart } from './assess/consul/helmChart';
 export { showPodsCommand } from './repair/facts/commands';
 /** @internal */
 export { planWithoutSteps } from './repair/judge/planWithoutSteps';
+/** @internal */
+export {
+  type ClaimRecord,
+  findReplacedClaims,
+  isRecordExpired,
+  nextClaimRecord,
+} from './assess/volumes/claimRecord';
 /** @internal */
 export { isWithinHour } from './assess/volumes/wording';
 /** @internal */

@@ -3,7 +3,6 @@ import {
   AppRef,
   DeleteAppRequest,
   DeleteAppResult,
-  GuardResult,
   ObjectChange,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
@@ -16,6 +15,7 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
+import { ClaimRecords } from '../history/ClaimRecords';
 import { findObjects, FoundObject } from './findObjects';
 import { explainFailure, WriteProblem } from './write/errors';
 import { requireManaged, requireNotAborted } from './write/preconditions';
@@ -32,6 +32,7 @@ const RETRY_HINT =
  */
 export async function deleteApp(options: {
   gateway: CreateGateway;
+  claimRecords?: ClaimRecords;
   request: DeleteAppRequest;
   /** The names of the app's VolumeSnapshots, which are never deleted with it. */
   snapshots?: string[];
@@ -44,23 +45,33 @@ export async function deleteApp(options: {
   const found = await findObjects(gateway, ref, signal);
   if (found.length === 0) throw appNotFound(ref);
 
-  const set = projectObject(
-    'statefulsets',
-    found.find(it => it.resource === 'statefulsets')?.object,
-  );
-  const deletesState = found.some(it => isKept(it, {}) && !isKept(it, request));
+  const foundSet = found.find(it => it.resource === 'statefulsets');
+  const set = projectObject('statefulsets', foundSet?.object);
+  const state = found
+    .filter(it => isKept(it, {}))
+    .map(it => ({
+      kind: it.ref.kind,
+      metadata: it.object.metadata,
+      isKept: isKept(it, request),
+    }));
   const { refusal, followUp = [] } = set
-    ? judgeDeletion({ set, now }, deletesState)
+    ? judgeDeletion({ set, now }, state)
     : {};
   const tasks = followUp.length > 0 && { followUp };
+  if (refusal) {
+    const failure = { object: foundSet!.ref, ...refusal };
+    return { dryRun, outcome: 'failed', changes: [], failure, ...tasks };
+  }
   const changes: ObjectChange[] = [];
   for (const each of found) {
     const object = each.ref;
     try {
       requireNotAborted(object, signal);
-      requireDeletable(each, request, refusal);
+      requireDeletable(each, request);
       const kept = isKept(each, request);
       if (!kept) await deleteObject(gateway, ref.cluster, each, dryRun);
+      if (!kept && !dryRun && each.resource === 'persistentvolumeclaims')
+        await options.claimRecords?.exempt(ref, each.object.metadata.uid);
       changes.push({ object, change: kept ? 'kept' : 'deleted', diff: [] });
     } catch (error) {
       const failure = explainFailure(error, object, RETRY_HINT);
@@ -164,15 +175,8 @@ function isKept(
 function requireDeletable(
   { ref, resource, object }: FoundObject,
   { ref: app, deleteClaims }: DeleteAppRequest,
-  missingPause: GuardResult | undefined,
 ): void {
   requireManaged(ref, object, app.name);
-  if (missingPause)
-    throw new WriteProblem(
-      ref,
-      `A sync would recreate ${app.name} without the deleted PVCs or Secrets.`,
-      `${missingPause.sentence} The command is \`${missingPause.command}\`.`,
-    );
   if (resource !== 'statefulsets' || deleteClaims) return;
   const { persistentVolumeClaimRetentionPolicy: policy } = object.spec as {
     persistentVolumeClaimRetentionPolicy?: { whenDeleted?: string };

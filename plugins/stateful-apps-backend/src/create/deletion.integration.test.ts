@@ -52,6 +52,24 @@ describe('deleting apps', () => {
     expect(result.loss).toContain('VolumeSnapshots are kept');
   });
 
+  it('deletes nothing while Argo CD could prune the kept PVCs', async () => {
+    const { metadata } = creator.cluster.find(
+      'statefulsets',
+      'consul',
+      'course',
+    );
+    metadata.managedFields = [{ manager: 'argocd-controller' }];
+    const { failure } = await deleteApp({
+      gateway: creator.cluster,
+      request: { ref: consulRequest().ref, ...KEEP },
+      dryRun: false,
+    });
+    expect(failure.next).toContain(
+      'annotate persistentvolumeclaim/data-consul-0 persistentvolumeclaim/data-consul-1 --overwrite',
+    );
+    expect(creator.cluster.writes).toEqual([]);
+  });
+
   function standing(): string[] {
     return [...creator.cluster.objects.keys()].sort();
   }

@@ -2,6 +2,7 @@ import {
   ANNOTATION_DISMISSED_RECOMMENDATIONS,
   ANNOTATION_SNAPSHOTS,
 } from '../annotations';
+import { adviseRecreation } from '../assess/adviseRecreation';
 import { assessConsul } from '../assess/consul/assessConsul';
 import { isConsulChart } from '../assess/consul/helmChart';
 import {
@@ -270,6 +271,12 @@ function chartHint({ set }: AdviceCase, reason: AdviceReason): string {
 }
 
 function whereOf({ source, object }: AdviceCase, patch?: PatchPlan): string {
+  const { kind, namespace, name } = patch?.object ?? object;
+  if (patch?.type === 'create') {
+    return `A new object, ${kind} ${namespace}/${name}.${
+      source ? " It belongs with the app's other manifests." : ''
+    }`;
+  }
   if (source?.isInferred) {
     return `In ${describeSource(
       source,
@@ -280,10 +287,7 @@ function whereOf({ source, object }: AdviceCase, patch?: PatchPlan): string {
       source,
     )}. A change made only in the cluster is reverted.`;
   }
-  const { kind, namespace, name } = patch?.object ?? object;
-  return patch?.type === 'create'
-    ? `A new object, ${kind} ${namespace}/${name}.`
-    : `In ${kind} ${namespace}/${name} and in its manifest.`;
+  return `In ${kind} ${namespace}/${name} and in its manifest.`;
 }
 
 /** A change of the replica count can come with a new template too. */
@@ -305,6 +309,11 @@ function toItem(
     ...rest,
   };
   if (!patch) return commands ? { ...item, commands } : item;
+  const recreation =
+    patch.remakes && patch.object.kind === 'StatefulSet'
+      ? adviseRecreation(subject.context)
+      : undefined;
+  if (recreation?.isLeftToOperator) return item;
   const { body, ...target } = patch;
   item.patch = {
     ...target,
@@ -320,6 +329,7 @@ function toItem(
     // A tool that manages the objects would revert a kubectl change.
     item.commands = [
       ...preconditions,
+      ...(recreation?.protect ? [recreation.protect] : []),
       ...rollingRestartCommands(subject, patch, patchCommands(patch)),
       ...(commands ?? []),
     ];

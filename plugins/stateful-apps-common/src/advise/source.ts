@@ -1,3 +1,4 @@
+import { LABEL_INSTANCE } from '../annotations';
 import { isKustomized } from '../kubernetes/annotateCommand';
 import { quote } from '../lib/shell';
 import { AdviceSource, StatefulSetFacts } from '../model';
@@ -15,23 +16,40 @@ export function describeSource({ tool, name }: AdviceSource): string {
   return `${owner} ${KINDS[tool]} ${name}`;
 }
 
+/** Names a source in a task, where an inferred Application may not exist. */
+export function nameSource(source: AdviceSource): string {
+  return `${describeSource(source)}${
+    source.isInferred ? ' (if it exists)' : ''
+  }`;
+}
+
+/** Pausing overwrites the sync policy, and this plugin reads no Application. */
+export const BEFORE_ARGO_PAUSE =
+  'Note its sync policy before you pause it, to restore it afterwards. An ApplicationSet or a self-healing parent Application reverts the pause, so prevent that first: see dist-packages/docs/helm-gitops.md#pause-gitops-sync.';
+
 /**
- * The command that pauses or resumes GitOps sync.
+ * The command that pauses GitOps sync.
  *
  * @param source - from `findSource`; only Argo CD and Flux have such a command.
  */
-export function syncCommand(
+export function pauseCommand(
+  set: StatefulSetFacts,
+  source: AdviceSource,
+): string {
+  if (source.tool !== 'Argo CD') return fluxCommand('suspend', set, source);
+  // A guessed name could be that of another team's Application.
+  const isGuess = source.isInferred && !set.labels[LABEL_INSTANCE];
+  // An Application outside Argo CD's own namespace is tracked as namespace_name.
+  const application = isGuess ? '<application>' : source.name.replace('_', '/');
+  return `argocd app set ${quote(application)} --sync-policy none`;
+}
+
+/** Flux keeps its settings during a pause, so only Flux has a command that resumes. */
+export function fluxCommand(
   verb: 'suspend' | 'resume',
   set: StatefulSetFacts,
-  { tool, name }: AdviceSource,
+  { name }: AdviceSource,
 ): string {
-  if (tool === 'Argo CD') {
-    // An Application outside Argo CD's own namespace is tracked as
-    // namespace_name.
-    const application = quote(name.replace('_', '/'));
-    const policy = verb === 'suspend' ? 'none' : 'automated';
-    return `argocd app set ${application} --sync-policy ${policy}`;
-  }
   const kind = isKustomized(set) ? 'kustomization' : 'helmrelease';
   const [object, namespace] = name.split('/').reverse();
   const where = namespace ? ` -n ${quote(namespace)}` : '';

@@ -1,4 +1,5 @@
 import { LABEL_INSTANCE, LABEL_MANAGED_BY, MANAGED_BY } from '../annotations';
+import { ARGO_MANAGER, projectArgoWrites } from '../kubernetes/argoCd';
 import { AdviceSource, ClaimFacts, Evidence, StatefulSetFacts } from '../model';
 import { evidence } from './checks/check';
 
@@ -72,9 +73,21 @@ function isTrackedByLabel({
   return !inTemplate || manager === 'Helm';
 }
 
+/** A field manager names no Application. Without the label, the object's name is the best guess. */
+function inferredApplication({
+  name,
+  labels,
+}: Pick<StatefulSetFacts, 'name' | 'labels'>): AdviceSource {
+  return {
+    tool: 'Argo CD',
+    name: labels[LABEL_INSTANCE] || name,
+    isInferred: true,
+  };
+}
+
 /**
- * Detects the tool that manages the StatefulSet from its labels, annotations
- * and owner.
+ * Detects the tool that manages the StatefulSet from its labels, annotations,
+ * field managers and owner.
  */
 export function findSource(
   set: StatefulSetFacts,
@@ -94,6 +107,16 @@ export function findSource(
   for (const { tool, on, key, name } of MARKS) {
     const value = set[on][key];
     const isInferred = key === LABEL_INSTANCE;
+    if (isInferred && set.fieldManagers?.argoCd) {
+      return {
+        source: inferredApplication(set),
+        evidence: evidence(
+          `StatefulSet/${set.name}`,
+          'metadata.managedFields',
+          ARGO_MANAGER,
+        ),
+      };
+    }
     if (!value || (isInferred && !isTrackedByLabel(set))) continue;
     return {
       source: {
@@ -115,17 +138,40 @@ export function findSource(
 export function markedSource({
   labels = {},
   annotations = {},
-}: Partial<Marked>): AdviceSource | undefined {
+  name = '',
+  managedFields,
+}: Partial<Marked> & { name?: string; managedFields?: unknown }):
+  | AdviceSource
+  | undefined {
   const object = { labels, annotations };
   const mark = MARKS.find(
     ({ on, key }) => key !== LABEL_INSTANCE && object[on][key],
   );
+  if ((!mark || mark.tool === 'Helm') && projectArgoWrites(managedFields))
+    return inferredApplication({ name, labels });
   return (
     mark && {
       tool: mark.tool,
       name: mark.name(object[mark.on][mark.key], object),
     }
   );
+}
+
+/**
+ * Whether Argo CD may count an object with these labels as part of the
+ * StatefulSet's Application, and so prune it once it has no owner. Argo CD leaves
+ * no marker on an app that already matches Git, so only another active source,
+ * or tracking by annotation, rules that out.
+ */
+export function mayBeTracked(
+  set: StatefulSetFacts,
+  labels: Marked['labels'] = {},
+): boolean {
+  const tool = findSource(set)?.source.tool;
+  if (tool === 'Flux' || tool === 'Operator' || set.annotations[ARGO_TRACKING])
+    return false;
+  const key = set.labels[ARGO_INSTANCE] ? ARGO_INSTANCE : LABEL_INSTANCE;
+  return Boolean(labels[key]) && labels[key] === set.labels[key];
 }
 
 /** The tool that applies a PVC itself. Labels that the PVC got from its template do not count. */

@@ -5,6 +5,7 @@ import type {
   ServicePort,
   Volume,
 } from 'kubernetes-types/core/v1';
+import { NOT_PRUNED } from '../kubernetes/argoCd';
 import { AppOptions, ConsulOptions, PersistenceOptions } from '../model';
 import { BuildContext } from './buildContext';
 import { KubernetesObject, SecretNeed, SecretObject } from './manifests';
@@ -27,7 +28,8 @@ export function buildSecret(
       name: need.name,
       namespace: need.namespace,
       labels: need.labels,
-      ...(need.annotations && { annotations: need.annotations }),
+      // Git never has the Secret, yet it has the label that Argo CD may track.
+      annotations: { ...need.annotations, ...NOT_PRUNED },
     },
     type: 'Opaque',
     data: Object.fromEntries(

@@ -1,3 +1,4 @@
+import { NOT_PRUNED } from '../kubernetes/argoCd';
 import { shellCommand } from '../lib/shell';
 import { SecretNeed } from './manifests';
 
@@ -86,7 +87,7 @@ export function secretCommand(need: SecretNeed): string {
     `  ${kubectl} create secret generic ${secret} --dry-run=client -o yaml \\`,
     ...from.map(each => `    ${each} \\`),
     mark('label', need.labels),
-    ...(need.annotations ? [mark('annotate', need.annotations)] : []),
+    mark('annotate', { ...need.annotations, ...NOT_PRUNED }),
     // Immutable, as the backend writes them, so a concurrent run cannot replace
     // a key in use.
     ...(need.purpose === 'server-certificate'

@@ -112,7 +112,7 @@ export interface AdviceSource {
   tool: 'Argo CD' | 'Flux' | 'Helm' | 'Operator';
   /** Its Application, Kustomization, HelmRelease or release, or the owner as `Kind/name`. */
   name: string;
-  /** Set if the only marker is a label that other tools can set too. */
+  /** Set if the only marker is a label that other tools can set too, or a field manager, which names no Application. */
   isInferred?: true;
 }
 

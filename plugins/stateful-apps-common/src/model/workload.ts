@@ -77,6 +77,11 @@ export interface FieldManagers {
    * to this plugin alone, and `source` if another writer has chosen `OnDelete`.
    */
   strategy?: 'plugin' | 'source';
+  /**
+   * Set if Argo CD has written the StatefulSet: `synced-after-pause` if it did so
+   * after a user confirmed a pause.
+   */
+  argoCd?: 'synced' | 'synced-after-pause';
 }
 
 /** A HorizontalPodAutoscaler that targets a StatefulSet. @public */

@@ -1,5 +1,5 @@
 import { AppInputs, RepairMove, RepairRun } from '../model';
-import { resumeTasks } from './facts/sourcePause';
+import { resumeTasks, withPauseKept } from './facts/sourcePause';
 import { isStrategyBorrowed } from './operations/shared/storageSteps';
 import { describeResult } from './run/describeResult';
 import { requireOperator } from './run/instructions';
@@ -44,7 +44,7 @@ export function nextMove(
   inputs: AppInputs | undefined,
   workedMs = Infinity,
 ): RepairMove {
-  const move = decideMove(run, inputs, workedMs);
+  const move = decideMove(run, inputs && withPauseKept(inputs), workedMs);
   if (move.move === 'end')
     return {
       ...move,

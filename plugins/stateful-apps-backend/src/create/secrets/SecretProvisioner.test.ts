@@ -82,6 +82,25 @@ describe('SecretProvisioner', () => {
     );
   });
 
+  it.each([
+    ['Prune=false', 'Prune=false'],
+    ['', ''],
+    [undefined, 'Prune=false,Delete=false'],
+  ])(
+    'renews a certificate whose sync options are %j',
+    async (before, after) => {
+      const key = 'argocd.argoproj.io/sync-options';
+      const metadata = () =>
+        cluster.find('secrets', 'consul-tls', 'course').metadata;
+      await keepAll();
+      metadata().annotations =
+        before === undefined ? undefined : { [key]: before };
+      const { changes } = await keepAll({ now: NOW + 340 * DAY_MS });
+      expect(changes).toContain('changed consul-tls');
+      expect(metadata().annotations[key]).toBe(after);
+    },
+  );
+
   it('never regenerates a CA: it warns of its expiry, then refuses', async () => {
     await keepAll();
     const { changes, notes } = await keepAll({ now: NOW + 3300 * DAY_MS });

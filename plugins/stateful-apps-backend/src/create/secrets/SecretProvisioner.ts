@@ -24,7 +24,7 @@ import {
   readKubeObject,
 } from '../write/objects';
 import { requireManaged } from '../write/preconditions';
-import { secretObject, secretRef } from './objects';
+import { replacing, secretObject, secretRef } from './objects';
 import {
   generateSecretValues,
   readSecretValues,
@@ -175,9 +175,7 @@ export class SecretProvisioner {
   ): Promise<SecretResult> {
     const { cluster, gateway, dryRun } = this.options;
     const built = secretObject(need, values);
-    const secret = before
-      ? { ...built, metadata: { ...built.metadata, uid: before.metadata.uid } }
-      : createOnly(built);
+    const secret = before ? replacing(before, built) : createOnly(built);
     const ref = gatewayRef(cluster, secretRef(need));
     const after = await gateway
       .applyObject(ref, secret, { dryRun })

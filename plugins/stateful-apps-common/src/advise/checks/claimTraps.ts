@@ -1,3 +1,4 @@
+import { adviseRecreation } from '../../assess/adviseRecreation';
 import { evidence } from '../../assess/checks/check';
 import {
   namedClaims,
@@ -23,13 +24,14 @@ export const sharedVolume: AdviceCheck = {
           ?.accessModes.every(mode => mode.includes('Once')),
       );
     if (!claim) return undefined;
+    const { sentence } = adviseRecreation(context, 'Recreate the StatefulSet.');
     return {
       severity: dataClaim ? 'high' : 'medium',
       sentence: `All ${set.replicas} replicas share PVC ${claim}.`,
       risk: dataClaim
         ? 'Only one Consul server can use a data directory, so the others never start.'
         : 'Only one node can mount the PVC. Replicas on other nodes never start, and losing that node stops all of them.',
-      remedy: `Use volumeClaimTemplates, so that each replica gets its own PVC. Back up the data, recreate the StatefulSet, and restore the data. Keep PVC ${claim} until then: running pods use it.`,
+      remedy: `Use volumeClaimTemplates, so that each replica gets its own PVC. Back up the data. ${sentence} Then restore the data. Keep PVC ${claim} until then: running pods use it.`,
       evidence: [
         evidence(name, 'spec.template.spec.volumes', `claimName ${claim}`),
       ],

@@ -1,3 +1,4 @@
+import { withPrecautions } from '../../assess/adviseRecreation';
 import { evidence } from '../../assess/checks/check';
 import { isClearedWithPod, nameVolumes } from '../../assess/dataSurvival';
 import { scratchHint } from '../../assess/volumes/scratchHint';
@@ -36,7 +37,11 @@ export function findEphemeralData({
     risk: `A ${
       source === 'container' ? 'crash, ' : ''
     }rollout, drain or node failure deletes that replica's data.`,
-    remedy: `Back up the data first, because the change replaces the pods. Then put that directory on a PVC, and restore the data. Most charts have a persistence setting for that.${optOut}`,
+    remedy:
+      withPrecautions(
+        context,
+        'Back up the data first, because the change replaces the pods. Then put that directory on a PVC, and restore the data. Most charts have a persistence setting for that.',
+      ) + optOut,
     evidence: [evidence(name, 'spec.template.spec.volumes', nameVolumes(lost))],
   };
 }
@@ -53,8 +58,10 @@ export function findHostPathData({
     severity: 'medium',
     sentence: `The data in volume ${volume} is on a hostPath, and nothing ties a pod to its node.`,
     risk: "After a restart, rollout or drain, a pod may start on another node, with an empty directory or another replica's data.",
-    remedy:
+    remedy: withPrecautions(
+      context,
       'Back up the data first, because the change replaces the pods. Then put that directory on a PVC with a local or network volume, and restore the data.',
+    ),
     evidence: [
       claim
         ? evidence(

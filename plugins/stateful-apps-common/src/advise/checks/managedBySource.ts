@@ -1,6 +1,6 @@
 import { findSource } from '../../assess/findSource';
 import { AdviceCheck } from '../AdviceCheck';
-import { describeSource, syncCommand } from '../source';
+import { BEFORE_ARGO_PAUSE, describeSource, pauseCommand } from '../source';
 
 /**
  * Argo CD, Flux, Helm or an operator manages the StatefulSet and reverts
@@ -28,7 +28,9 @@ export const managedBySource: AdviceCheck = {
       sentence: source.isInferred
         ? `The StatefulSet is probably managed by ${describeSource(
             source,
-          )}: it has Argo CD's tracking label.`
+          )}: it has Argo CD's ${
+            set.fieldManagers?.argoCd ? 'field manager' : 'tracking label'
+          }.`
         : `The StatefulSet is managed by ${describeSource(source)}.`,
       risk: isHelm
         ? 'A change made in the cluster is reverted by the next Helm upgrade, or makes that upgrade fail.'
@@ -37,10 +39,10 @@ export const managedBySource: AdviceCheck = {
         isHelm
           ? 'Do not upgrade the release during a manual repair.'
           : 'Pause the sync before a manual repair, and resume it afterwards.'
-      }`,
+      }${source.tool === 'Argo CD' ? ` ${BEFORE_ARGO_PAUSE}` : ''}`,
       evidence: [found.evidence],
       // Helm has no sync to pause.
-      ...(!isHelm && { commands: [syncCommand('suspend', set, source)] }),
+      ...(!isHelm && { commands: [pauseCommand(set, source)] }),
     };
   },
 };

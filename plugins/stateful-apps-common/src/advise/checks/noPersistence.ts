@@ -1,3 +1,4 @@
+import { adviseRecreation } from '../../assess/adviseRecreation';
 import { evidence } from '../../assess/checks/check';
 import { coveringMount, hiddenMount } from '../../assess/volumes/dataLocation';
 import { isDataInferred } from '../../assess/volumes/volumeViews';
@@ -109,8 +110,17 @@ function describeStorage({ kind, voters }: AdviceCase) {
 
 function remedyOf(subject: AdviceCase): string {
   const { save, back, then } = describeStorage(subject);
+  const { sentence, isLeftToOperator } = adviseRecreation(
+    subject.context,
+    [
+      'volumeClaimTemplates is immutable, so the StatefulSet is recreated while its pods keep running.',
+      'Until every pod has a PVC, a lost pod may not be recreated.',
+      `So delete the pods right away, one at a time, lowest ordinal first, and wait until each ${back}.`,
+      then,
+    ].join(' '),
+  );
   return [
-    ...(subject.kind === 'consul' && subject.voters >= 3
+    ...(subject.kind === 'consul' && subject.voters >= 3 && !isLeftToOperator
       ? [
           'Select Move Consul onto PVCs, which needs no downtime. To do that manually:',
         ]
@@ -120,10 +130,7 @@ function remedyOf(subject: AdviceCase): string {
       : []),
     `Save ${save} first.`,
     'Give each replica a PVC with a suitable size and StorageClass.',
-    'volumeClaimTemplates is immutable, so the StatefulSet is recreated while its pods keep running.',
-    'Until every pod has a PVC, a lost pod may not be recreated.',
-    `So delete the pods right away, one at a time, lowest ordinal first, and wait until each ${back}.`,
-    then,
+    sentence,
   ].join(' ');
 }
 

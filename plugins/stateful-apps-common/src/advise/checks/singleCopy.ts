@@ -7,6 +7,7 @@ import {
   singleCopies,
 } from '../../assess/volumes/copies';
 import {
+  hasForeignSnapshot,
   snapshotClassFor,
   usableSnapshots,
   whyNeverRestored,
@@ -86,6 +87,9 @@ export const singleCopy: AdviceCheck = {
             ? 'apply this schedule, which keeps seven'
             : 'give the PVC a label for a SnapshotSchedule to select'
         }.`;
+    const unsaved = hasForeignSnapshot(context, claims)
+      ? 'only snapshots of an earlier StatefulSet of this name'
+      : 'no known snapshot or backup';
     return {
       severity: 'medium',
       sentence: `The data on PVC ${listFirst(
@@ -93,7 +97,7 @@ export const singleCopy: AdviceCheck = {
       )} has only one known copy, and ${
         age
           ? `its newest snapshot is ${Math.floor(age / 86_400_000)} days old`
-          : 'no known snapshot or backup'
+          : unsaved
       }. Other backup tools are not detected.`,
       risk: 'Data that is deleted by mistake or lost with its volume is lost permanently.',
       remedy: `${how} If a tool backs it up, name that tool in the StatefulSet's annotation ${ANNOTATION_SNAPSHOTS}.`,
@@ -107,6 +111,7 @@ export const singleCopy: AdviceCheck = {
           ),
         ),
       patch,
+      ...(!patch && { where: 'In your backup tool.' }),
       ...(!obstacle && { requests: [{ repair: 'snapshot-volumes' }] }),
     };
   },

@@ -1,14 +1,28 @@
+import { adviseRecreation } from '../../assess/adviseRecreation';
 import { evidence } from '../../assess/checks/check';
+import { AssessContext } from '../../assess/context';
+import { findSource } from '../../assess/findSource';
 import { findSizeDrift } from '../../assess/volumes/sizeDrift';
 import { sizeText } from '../../assess/volumes/wording';
 import { AdviceCheck } from '../AdviceCheck';
 import { patchFields } from '../patch';
 
+/** How to give the PVC template the size of the expanded volumes. */
+export function adviseAlignment(context: AssessContext): string {
+  const { sentence } = adviseRecreation(
+    context,
+    findSource(context.set)
+      ? 'Do not change only the size in the source: the sync would fail, and forcing it can delete the pods. If the source lacks anything in the live pod template, such as the annotation of a restart, all pods are replaced. Follow dist-packages/docs/helm-gitops.md#grow-a-disk.'
+      : 'Recreate it with --cascade=orphan and the new size. No pod restarts.',
+  );
+  return `Aligning the template is optional, and requires a new StatefulSet. ${sentence}`;
+}
+
 /** PVCs whose size differs from `volumeClaimTemplates`, in either direction. */
 export const volumeSizeDrift: AdviceCheck = {
   reason: 'VolumeSizeDrift',
   check(subject) {
-    const { context, set, name, source } = subject;
+    const { context, set, name } = subject;
     const drifts = findSizeDrift(context);
     const drift = drifts.find(it => it.isSmaller) ?? drifts[0];
     if (!drift) return undefined;
@@ -43,11 +57,9 @@ export const volumeSizeDrift: AdviceCheck = {
       ...finding,
       severity: 'low',
       risk: `A new replica or a recreated PVC gets only ${wanted}, which may not hold the data.`,
-      remedy: `The template is immutable, so recreate the StatefulSet with --cascade=orphan and the new size. ${
-        source
-          ? 'Changing only the source fails the sync, and forcing the sync can delete the pods. If the source lacks anything in the live pod template, such as the annotation of a restart, all pods are replaced. Follow dist-packages/docs/helm-gitops.md#grow-a-disk.'
-          : 'No pod restarts.'
-      }`,
+      remedy: `The volumes have grown, and only later PVCs get the template's size. ${adviseAlignment(
+        context,
+      )}`,
       patch: patchFields(
         subject,
         [

@@ -1,3 +1,7 @@
+import {
+  adviseRecreation,
+  RECREATE_AROUND_PODS,
+} from '../../assess/adviseRecreation';
 import { evidence } from '../../assess/checks/check';
 import { assessConsul } from '../../assess/consul/assessConsul';
 import {
@@ -116,7 +120,9 @@ export const readinessBlocksStart: AdviceCheck = {
     ];
     const fixes = [
       isOrdered &&
-        'Recreate the StatefulSet with podManagementPolicy: Parallel; delete it with --cascade=orphan to keep the pods and PVCs.',
+        `Set podManagementPolicy: Parallel. ${
+          adviseRecreation(context, RECREATE_AROUND_PODS).sentence
+        }`,
       isUnpublished &&
         `Set publishNotReadyAddresses: true on Service ${set.serviceName}.`,
     ];

@@ -1,5 +1,6 @@
 import { shellCommand } from '../../lib/shell';
 import { Evidence } from '../../model';
+import { adviseRecreation } from '../adviseRecreation';
 import { AssessContext, IdentitySlot } from '../context';
 import { timeSince } from '../contextQueries';
 import { THRESHOLDS } from '../thresholds';
@@ -79,19 +80,19 @@ export const checkBlockedCreation: IdentityCheck = ({ context, slot }) => {
   if (!blocker || turnOf(context, blocker.slot) >= turnOf(context, slot)) {
     return undefined;
   }
+  const { sentence } = adviseRecreation(
+    context,
+    `Delete the StatefulSet with --cascade=orphan and apply its previous manifest.${
+      context.set.app.kind === 'consul' ? ` Then use ${inOrder(context)}.` : ''
+    }`,
+  );
   return {
     state: 'needs-person',
     mode: 'PodNotCreated',
     reason: 'FailedUpdate',
     sentence: `No pod is created while ${blocker.why}.`,
     next: operatorStep(
-      `Do not delete another pod. To get ${
-        slot.name
-      } back, delete the StatefulSet with --cascade=orphan and apply its previous manifest.${
-        context.set.app.kind === 'consul'
-          ? ` Then use ${inOrder(context)}.`
-          : ''
-      }`,
+      `Do not delete another pod. To get ${slot.name} back, the new PVC template must be removed. ${sentence}`,
       describeCommand(context),
     ),
     evidence: blocker.evidence,

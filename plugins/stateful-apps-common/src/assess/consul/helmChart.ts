@@ -15,7 +15,7 @@ export function lacksBootstrapToken(set: StatefulSetFacts): boolean {
 /** How to apply the chart again, which also runs its Jobs. Without `--version`, Helm would upgrade Consul. */
 function applyChart(set: StatefulSetFacts, flags = ''): string {
   const { tool = 'Helm', name, isInferred } = findSource(set)?.source ?? {};
-  if (tool !== 'Helm' && !isInferred)
+  if (tool !== 'Helm' && (!isInferred || set.fieldManagers?.argoCd))
     return `have ${
       tool === 'Operator' ? name : tool
     } apply the same chart version again, with its hooks`;

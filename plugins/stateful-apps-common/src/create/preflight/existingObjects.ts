@@ -3,6 +3,7 @@ import {
   LABEL_MANAGED_BY,
   MANAGED_BY,
 } from '../../annotations';
+import { markedSource } from '../../assess/findSource';
 import { asRecord } from '../../lib/json';
 import { cleanText } from '../../lib/text';
 import { ObjectRef, PreflightCheckName, PreflightFinding } from '../../model';
@@ -70,13 +71,16 @@ export function foreignFinding(
   object: ObjectRef,
   found: unknown,
 ): PreflightFinding {
+  const source = markedSource(asRecord(asRecord(found)?.metadata) ?? {});
   return {
     check,
     level: 'refusal',
     sentence: `${nameObject(object)} exists ${ownerOf(
       found,
     )}, so it is not modified.`,
-    next: 'Choose another name for the app, or remove that object.',
+    next: `Choose another name for the app, or ${
+      source ? `change that object in ${source.tool}` : 'remove that object'
+    }.`,
   };
 }
 

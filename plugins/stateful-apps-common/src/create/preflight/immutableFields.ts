@@ -3,6 +3,7 @@ import {
   ANNOTATION_ENTITY,
   LABEL_ENTITY,
 } from '../../annotations';
+import { withPrecautions } from '../../assess/adviseRecreation';
 import { sizeText } from '../../assess/volumes/wording';
 import { pointsBackAt } from '../../entities/entityLink';
 import { annotateCommand } from '../../kubernetes/annotateCommand';
@@ -90,7 +91,10 @@ function immutableProblems(
     next:
       what === 'volumeClaimTemplates'
         ? storageHint(existing)
-        : `Keep the current value. ${describeRecreation(existing)}`,
+        : withPrecautions(
+            { set: existing },
+            `Keep the current value. ${describeRecreation(existing)}`,
+          ),
   }));
 }
 
@@ -118,9 +122,12 @@ function switchProblems(
       sentence: `${name} would be ${
         isOn ? 'enabled' : 'disabled'
       } on the running Consul cluster. Updated and old servers could not communicate during the rollout.`,
-      next: `Create a second cluster and move the data with a snapshot, or delete this cluster first${claims}.${
-        isLost ? ' That deletion destroys all its data.' : ''
-      }`,
+      next: withPrecautions(
+        { set: existing },
+        `Create a second cluster and move the data with a snapshot, or delete this cluster first${claims}.${
+          isLost ? ' That deletion destroys all its data.' : ''
+        }`,
+      ),
     };
   });
 }

@@ -1,5 +1,6 @@
 import { changeThere, describeSource } from '../../advise/source';
 import { markedSource } from '../../assess/findSource';
+import { ARGO_MANAGER } from '../../kubernetes/argoCd';
 import { listFirst } from '../../lib/format';
 import { asRecord } from '../../lib/json';
 import { PreflightFinding } from '../../model';
@@ -18,6 +19,16 @@ const check = 'names';
 
 type PresentObject = Extract<StandingObject, { state: 'present' }>;
 
+/** The field managers of the sources that can apply client-side. */
+const SOURCE_MANAGERS = [ARGO_MANAGER, 'helm', 'helm-controller'];
+
+/** The API server says `using` of both a manual edit and a client-side apply, so only the name tells them apart. */
+function conflictingApplier(message: string): string | undefined {
+  return [...message.matchAll(/conflicts? with "([^"]*)"( using)?/g)].find(
+    ([, manager, using]) => !using || SOURCE_MANAGERS.includes(manager),
+  )?.[1];
+}
+
 /** Why an object that this plugin created cannot be changed as requested. */
 function problemsOf(
   request: PreflightFacts['request'],
@@ -28,9 +39,7 @@ function problemsOf(
   // The dry run's error would repeat the known problems.
   if (known.length > 0 || !tried || 'after' in tried) return known;
   const source = markedSource(asRecord(asRecord(found)?.metadata) ?? {});
-  // The API server says `using` of a manager that has edited a field instead of applying it.
-  const [, manager] =
-    /conflicts? with "([^"]*)"(?! using)/.exec(tried.message) ?? [];
+  const manager = conflictingApplier(tried.message);
   if (source && manager) {
     const fields = tried.message.match(/(?<=[:-] )\.\S+/g)?.join(', ');
     return [

@@ -26,6 +26,7 @@ import {
   StatefulSetFacts,
 } from '../../model';
 import { ImageDefaults } from '../../model/workload';
+import { projectArgoWrites } from '../argoCd';
 import { detectApp } from '../detect/detectApp';
 import { MemberDetector } from '../detect/providers';
 import { detectWorkload, hasReadinessCheck } from '../detect/workload';
@@ -157,7 +158,7 @@ function projectInitVolumes(
   return [...new Set(names)];
 }
 
-function projectFieldManagers(value: unknown): FieldManagers | undefined {
+function projectAppliers(value: unknown): FieldManagers | undefined {
   const ownersOf = (field: string) =>
     asList(value, 64)
       .map(item => asRecord(item) ?? {})
@@ -180,6 +181,20 @@ function projectFieldManagers(value: unknown): FieldManagers | undefined {
   return template || replicas ? { template, replicas } : undefined;
 }
 
+function projectFieldManagers(
+  metadata: Record<string, unknown>,
+  updateStrategy: Record<string, unknown> | undefined,
+): FieldManagers | undefined {
+  const strategy = projectStrategyOwner(metadata, updateStrategy);
+  const argoCd = projectArgoWrites(metadata.managedFields);
+  const managers = {
+    ...projectAppliers(metadata.managedFields),
+    ...(strategy && { strategy }),
+    ...(argoCd && { argoCd }),
+  };
+  return Object.keys(managers).length > 0 ? managers : undefined;
+}
+
 /** Projects a StatefulSet; one without a spec or a selector is unusable. */
 export function projectStatefulSet(
   raw: unknown,
@@ -200,11 +215,7 @@ export function projectStatefulSet(
   const limit = asRecord(updateStrategy?.rollingUpdate)?.maxUnavailable;
   const maxUnavailable = asInteger(limit)?.toString() ?? asName(limit, 8);
   const strategy = asName(updateStrategy?.type, 63) ?? 'RollingUpdate';
-  const appliers = projectFieldManagers(meta.metadata.managedFields);
-  const strategyOwner = projectStrategyOwner(meta.metadata, updateStrategy);
-  const fieldManagers = strategyOwner
-    ? { ...appliers, strategy: strategyOwner }
-    : appliers;
+  const fieldManagers = projectFieldManagers(meta.metadata, updateStrategy);
   const { annotations } = meta.metadata;
   const app = detectApp(template, annotations, providers);
   const { workload, errors, snapshots } = detectWorkload(

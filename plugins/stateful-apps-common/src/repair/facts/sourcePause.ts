@@ -1,11 +1,22 @@
-import { describeSource, syncCommand } from '../../advise/source';
+import {
+  BEFORE_ARGO_PAUSE,
+  describeSource,
+  fluxCommand,
+  pauseCommand,
+} from '../../advise/source';
 import { ANNOTATION_SOURCE_PAUSED, LABEL_INSTANCE } from '../../annotations';
 import { evidence } from '../../assess/checks/check';
 import { AssessContext } from '../../assess/context';
 import { findSource } from '../../assess/findSource';
 import { isKustomized } from '../../kubernetes/annotateCommand';
+import { ARGO_MANAGER } from '../../kubernetes/argoCd';
 import { quote, shellCommand } from '../../lib/shell';
-import { AdviceSource, GuardResult, StatefulSetFacts } from '../../model';
+import {
+  AdviceSource,
+  AppInputs,
+  GuardResult,
+  StatefulSetFacts,
+} from '../../model';
 import { confirmCommand } from './confirmations';
 
 /** A StatefulSet, and the time at which its confirmation is checked. */
@@ -17,7 +28,7 @@ const PAUSE_VALID_MS = 60 * 60_000;
 const PAUSE_PATTERN = /^(\S+)@([^@\s]+) by (\S.*)$/;
 
 /** The source, if it acts on its own. Helm changes objects only when a user runs it. */
-function activeSource(set: StatefulSetFacts): AdviceSource | undefined {
+export function activeSource(set: StatefulSetFacts): AdviceSource | undefined {
   const source = findSource(set)?.source;
   return source?.tool === 'Helm' ? undefined : source;
 }
@@ -27,8 +38,8 @@ function hasCommand({ tool, isInferred }: AdviceSource): boolean {
   return tool !== 'Operator' && !isInferred;
 }
 
-/** The user whose confirmation of a pause is still valid. */
-export function pausedBy({ set, now }: PauseCase): string | undefined {
+/** The user who confirmed a pause of this source within the last hour. */
+function confirmedBy({ set, now }: PauseCase): string | undefined {
   const [, name, at, who] =
     PAUSE_PATTERN.exec(set.annotations[ANNOTATION_SOURCE_PAUSED] ?? '') ?? [];
   // The user's clock may be ahead, but a far-future timestamp must not count.
@@ -36,19 +47,63 @@ export function pausedBy({ set, now }: PauseCase): string | undefined {
   return isRecent && name === activeSource(set)?.name ? who : undefined;
 }
 
-function whyNotPaused(set: StatefulSetFacts, source: AdviceSource): string {
-  const tool = describeSource(source);
-  if (source.tool === 'Operator') {
-    return `The StatefulSet is controlled by ${tool}, whose operator can revert changes. Make the change in ${tool}. Or pause the operator first, and confirm that with the command.`;
-  }
-  const pause = syncCommand('suspend', set, source);
-  return source.isInferred
-    ? `The label ${LABEL_INSTANCE} suggests that ${tool} manages the StatefulSet and would revert changes. If it does, pause it first: "${pause}". Then confirm with the command.`
-    : `${tool} reverts changes when it syncs. Pause it and confirm that with the command, or make the change in its source.`;
+function hasSyncedSince({ fieldManagers }: StatefulSetFacts): boolean {
+  return fieldManagers?.argoCd === 'synced-after-pause';
 }
 
-/** The failed precheck, if a sync can run and no user has confirmed a pause. */
-export function missingPause(subject: PauseCase): GuardResult | undefined {
+/** The user whose confirmation of a pause is still valid. Nothing verifies the pause itself. */
+export function pausedBy(subject: PauseCase): string | undefined {
+  return hasSyncedSince(subject.set) ? undefined : confirmedBy(subject);
+}
+
+/** The inputs of an approved run. A sync does not end its pause, because a run that stops halfway is worse. */
+export function withPauseKept(inputs: AppInputs): AppInputs {
+  const { statefulSet: set } = inputs;
+  if (!hasSyncedSince(set)) return inputs;
+  const fieldManagers = { ...set.fieldManagers, argoCd: 'synced' as const };
+  return { ...inputs, statefulSet: { ...set, fieldManagers } };
+}
+
+function whyNotPaused(
+  set: StatefulSetFacts,
+  source: AdviceSource,
+  fitsSource: boolean,
+): string {
+  const tool = describeSource(source);
+  if (source.tool === 'Operator') {
+    return `The StatefulSet is controlled by ${tool}, whose operator can revert changes. ${
+      fitsSource ? `Make the change in ${tool}. Or pause` : 'Pause'
+    } the operator first, and confirm that with the command. If possible, pause only this resource, because one operator can serve many teams.`;
+  }
+  const marker = set.fieldManagers?.argoCd
+    ? `field manager ${ARGO_MANAGER}`
+    : `label ${LABEL_INSTANCE}`;
+  return [
+    hasSyncedSince(set) &&
+      'Argo CD has changed the StatefulSet since the last confirmation of a pause.',
+    source.isInferred
+      ? `The ${marker} suggests that ${tool} manages the StatefulSet and would revert changes. If it does, pause it first: "${pauseCommand(
+          set,
+          source,
+        )}". Then confirm with the command.`
+      : `${tool} reverts changes when it syncs. Pause it and confirm that with the command${
+          fitsSource ? ', or make the change in its source' : ''
+        }.`,
+    source.tool === 'Argo CD' && BEFORE_ARGO_PAUSE,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/**
+ * The failed precheck, if a sync can run and no user has confirmed a pause.
+ *
+ * @param fitsSource - Whether the source could make the change instead. It cannot restore or repair.
+ */
+export function missingPause(
+  subject: PauseCase,
+  fitsSource = false,
+): GuardResult | undefined {
   const { set } = subject;
   const { name, namespace } = set;
   const source = activeSource(set);
@@ -63,7 +118,7 @@ export function missingPause(subject: PauseCase): GuardResult | undefined {
   return {
     guard: 'NobodyElseActs',
     outcome: source.isInferred ? 'unknown' : 'fail',
-    sentence: whyNotPaused(set, source),
+    sentence: whyNotPaused(set, source, fitsSource),
     evidence: [
       evidence(
         `StatefulSet/${name}`,
@@ -72,7 +127,7 @@ export function missingPause(subject: PauseCase): GuardResult | undefined {
       ),
     ],
     command: hasCommand(source)
-      ? `${syncCommand('suspend', set, source)} && ${confirm}`
+      ? `${pauseCommand(set, source)} && ${confirm}`
       : confirm,
   };
 }
@@ -85,20 +140,24 @@ export function missingPause(subject: PauseCase): GuardResult | undefined {
 export function resumeTasks(subject: PauseCase, isDeleted = false): string[] {
   const { set } = subject;
   const source = activeSource(set);
-  if (!source || !pausedBy(subject)) return [];
-  const isRemoved = isDeleted || (source.tool === 'Flux' && isKustomized(set));
+  if (!source || !confirmedBy(subject)) return [];
+  const isFlux = source.tool === 'Flux';
+  const isRemoved = isDeleted || (isFlux && isKustomized(set));
   const command = [
     !isRemoved &&
       shellCommand`kubectl -n ${set.namespace} annotate statefulset ${
         set.name
       } ${`${ANNOTATION_SOURCE_PAUSED}-`}`,
-    hasCommand(source) && syncCommand('resume', set, source),
+    isFlux && fluxCommand('resume', set, source),
   ]
     .filter(Boolean)
     .join(' && ');
   const what = source.tool === 'Operator' ? 'the operator' : 'the sync';
-  const how = source.tool === 'Argo CD' ? ' with its previous options' : '';
-  const lead = hasCommand(source) ? '' : ', and remove the confirmation';
+  const how =
+    source.tool === 'Argo CD'
+      ? ' by restoring the sync policy that you noted'
+      : '';
+  const lead = isFlux ? '' : ', and remove the confirmation';
   return [
     `Once ${describeSource(source)} has all your changes, resume ${what}${how}${
       command && `${lead}: \`${command}\``

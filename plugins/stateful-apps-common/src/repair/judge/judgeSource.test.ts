@@ -1,7 +1,9 @@
 import { loadFixture } from '../../__fixtures__';
 import { advise } from '../../advise/advise';
 import { createContext } from '../../assess/createContext';
+import { NOT_PRUNED } from '../../kubernetes/argoCd';
 import { annotatedBy } from '../../lib/__testUtils__/annotatedBy';
+import { underSource } from '../../lib/__testUtils__/underSource';
 import { approvedRun } from '../__testUtils__';
 import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
@@ -75,7 +77,7 @@ describe('a change to a StatefulSet that a source applies', () => {
   it.each([
     [FLUX, '`flux resume kustomization apps -n flux`'],
     [RELEASE, 'source-paused- && flux resume helmrelease apps`'],
-    [ARGO, 'source-paused- && argocd app set apps --sync-policy automated`'],
+    [ARGO, 'sync policy that you noted, and remove the confirmation'],
   ])('requires a pause, and says how to end it: %j', (marks, resume) => {
     expect(planRepair(under(marks), SCALE).refusedBy).toBe('NobodyElseActs');
     const inputs = paused(under(marks));
@@ -124,11 +126,8 @@ describe('a change to a StatefulSet that a source applies', () => {
     ).toContain('flux resume');
   });
 
-  it('lets a sync remove the confirmation, but not a restart', () => {
+  it('lets a sync remove the confirmation', () => {
     expect(pauseCommand(under(FLUX), SCALE)).not.toContain('--field-manager');
-    expect(
-      planRepair(under(FLUX), { repair: 'restart' }).steps[0].commands[0],
-    ).toMatch(/rollout restart .* --field-manager=flux-client-side-apply$/);
   });
 
   it('promises no running pods when the source recreates it', () => {
@@ -232,5 +231,114 @@ describe('a PVC that a source applies', () => {
     const inputs = withClaimIn(FLUX);
     inputs.statefulSet.claimTemplates[0].labels = FLUX.labels;
     expect(riskOf(inputs, EXPAND)).toBeUndefined();
+  });
+});
+
+const refusalOf = (inputs, request) =>
+  planRepair(inputs, request).guards.find(it => it.outcome !== 'pass');
+
+describe('a pause', () => {
+  it.each(['argoByLabel', 'argoByAnnotation'])(
+    'leaves the sync policy to the user: %s',
+    source => {
+      const inputs = underSource(source, web());
+      expect(refusalOf(inputs, SCALE).sentence).toMatch(
+        /Note its sync policy.*ApplicationSet or a self-healing parent/,
+      );
+      expect(resultOf(paused(inputs), SCALE)).toMatch(
+        /policy that you noted.*source-paused-`\.$/,
+      );
+    },
+  );
+
+  it('ends with a later sync for a plan, but not for a run', () => {
+    const inputs = paused(underSource('argoByLabel', web()));
+    const run = approvedRun(planRepair(inputs, SCALE), {
+      request: SCALE,
+      setUid: inputs.statefulSet.uid,
+    });
+    inputs.statefulSet.fieldManagers = { argoCd: 'synced-after-pause' };
+    expect(refusalOf(inputs, SCALE).sentence).toMatch(
+      /since the last confirmation.*field manager/,
+    );
+    expect(nextMove(run, inputs)).toEqual({ move: 'do', step: 0 });
+    expect(nextMove({ ...run, isCancelled: true }, inputs).why).toContain(
+      'resume the sync',
+    );
+  });
+
+  it('has an alternative only if the source can make the change', () => {
+    const inputs = underSource('operator', web());
+    expect(refusalOf(inputs, SCALE).sentence).toContain('Make the change in');
+    expect(refusalOf(inputs, RESTORE).sentence).toMatch(
+      /revert changes\. Pause the operator.*only this resource/,
+    );
+    expect(refusalOf(under(FLUX), SCALE).sentence).toMatch(
+      /^Flux.*in its source\.$/,
+    );
+    expect(refusalOf(under(FLUX, quorumLostInputs())).sentence).toMatch(
+      /the command\.$/,
+    );
+  });
+});
+
+describe('a plan that recreates the StatefulSet', () => {
+  const MOVE = { repair: 'add-storage', size: '1Gi' };
+  const consul = source =>
+    underSource(source, loadFixture('consul-excluded-returned'));
+
+  it('is left to an operator', () => {
+    expect(refusalOf(consul('operator'), MOVE).sentence).toContain(
+      'own procedure',
+    );
+    expect(planRepair(consul('operator'), MOVE).steps).toEqual([]);
+  });
+
+  it('says to prune nothing, and quotes the whole PVC template', () => {
+    const { notes, followUp } = planRepair(
+      paused(consul('argoByLabel'), MOVE),
+      MOVE,
+    );
+    expect(notes.join()).toContain('prune nothing');
+    expect(followUp[0]).toContain(
+      '(if it exists), add `{"apiVersion":"v1","kind":"PersistentVolumeClaim",',
+    );
+  });
+
+  it('is refused until the existing PVCs are protected', () => {
+    const { steps } = planRepair(consul('label'), MOVE);
+    const judge = inputs => judgeSource(createContext(inputs), steps);
+    const inputs = paused(underSource('argoByLabel', web()));
+    expect(judge(inputs).refusal.command).toContain('annotate pvc www-web-0');
+    for (const it of inputs.claims) it.ownerAnnotations = NOT_PRUNED;
+    expect(judge(inputs).refusal).toBeUndefined();
+    expect(judge(underSource('label', web())).refusal).toBeUndefined();
+    expect(judge(web()).notes).toBeUndefined();
+  });
+});
+
+describe('the PVC template', () => {
+  it.each([
+    ['operator', /completes the expansion.*optional.*own procedure\.$/],
+    [
+      'argoByLabel',
+      /completes the expansion.*optional.*annotate pvc.*#grow-a-disk/,
+    ],
+    ['label', /gets the old size\.$/],
+  ])('need not follow an expansion under %s', (source, why) => {
+    expect(planRepair(underSource(source, web()), EXPAND).why).toMatch(why);
+  });
+
+  it('rules out an undo if the source has raised it', () => {
+    const inputs = web();
+    const notes = () => planRepair(inputs, RESTORE).notes.join();
+    expect(notes()).toMatch(/To undo|put it back/);
+    expect(notes()).not.toContain('take a snapshot first');
+    inputs.statefulSet.claimTemplates[0].requestedBytes = 2 ** 31;
+    expect(notes()).not.toMatch(/To undo|put it back/);
+    expect(notes()).toMatch(
+      /www-web-0, www-web-1 does not fit.*take a snapshot first/,
+    );
+    expect(planRepair(inputs, EXPAND).why).not.toContain('template');
   });
 });

@@ -1,4 +1,5 @@
-import { describeSource } from '../../advise/source';
+import { nameSource } from '../../advise/source';
+import { adviseRecreation } from '../../assess/adviseRecreation';
 import { AssessContext } from '../../assess/context';
 import {
   findSource,
@@ -6,15 +7,17 @@ import {
   sourceOfClaim,
 } from '../../assess/findSource';
 import { AdviceSource, GuardResult, RepairRisk, RepairStep } from '../../model';
+import { failedGuard } from '../facts/OperationCase';
 import { missingPause, PauseCase, resumeTasks } from '../facts/sourcePause';
 import { declaredWrites } from '../steps/STEPS';
 import { DeclaredWrite, untriedPatch } from '../steps/writes/PlannedWrite';
 
 /** What follows from writing objects that a source applies. */
-export interface SourceJudgement {
-  /** Set if the sync must be paused first. */
+interface SourceJudgement {
+  /** Set if the sync must be paused first, or the source makes the plan unsafe. */
   refusal?: GuardResult;
   risks: RepairRisk[];
+  notes?: string[];
   /** What remains to do in the source afterwards, in order. */
   followUp: string[];
 }
@@ -26,12 +29,6 @@ const WITH_SET = ['statefulsets', 'services', 'configmaps'];
 
 const isClaim = ({ request }: DeclaredWrite): boolean =>
   request.resource === 'persistentvolumeclaims';
-
-function nameSource(source: AdviceSource): string {
-  return `${describeSource(source)}${
-    source.isInferred ? ' (if it exists)' : ''
-  }`;
-}
 
 /** A pause does not protect a PVC: the danger is the sync after it. */
 function claimRisks(writes: readonly AppliedWrite[]): RepairRisk[] {
@@ -66,11 +63,29 @@ function judgeApplied(
   const tasks = writes.flatMap(({ inSource, source }) =>
     inSource ? `In ${nameSource(source)}, ${inSource}` : [],
   );
+  const reverted = contested.filter(it => !isClaim(it));
+  const fitsSource = reverted.some(it => it.inSource);
   return {
-    refusal: contested.every(isClaim) ? undefined : missingPause(subject),
+    refusal:
+      reverted.length > 0 ? missingPause(subject, fitsSource) : undefined,
     risks: claimRisks(contested.filter(isClaim)),
     followUp: [...new Set(tasks)],
   };
+}
+
+/** Its refusal replaces the request for a pause, so that no user pauses in vain. */
+function judgeRecreation(
+  context: AssessContext,
+): Pick<SourceJudgement, 'refusal' | 'notes'> {
+  const { sentence, isLeftToOperator, exposesClaims, protect } =
+    adviseRecreation(context);
+  const why = `This operation recreates the StatefulSet. ${sentence}`;
+  if (isLeftToOperator) return { refusal: failedGuard('Applies', why) };
+  if (exposesClaims)
+    return {
+      refusal: failedGuard('NobodyElseActs', why, { command: protect }),
+    };
+  return sentence ? { notes: [why] } : {};
 }
 
 /**
@@ -104,28 +119,10 @@ export function judgeSource(
       return source ? { ...write, source } : [];
     }),
   );
-  return { ...judged, followUp: [...judged.followUp, ...resumeTasks(context)] };
-}
-
-/**
- * Judges the deletion of an app.
- *
- * @param deletesState - Whether PVCs or Secrets go too. A sync would bring the app back without them.
- */
-export function judgeDeletion(
-  subject: PauseCase,
-  deletesState: boolean,
-): SourceJudgement {
-  const { name } = subject.set;
-  const source = findSource(subject.set)?.source;
-  const write: DeclaredWrite = {
-    request: { verb: 'delete', resource: 'statefulsets', name },
-    inSource: `remove the app ${name}. Otherwise the next deployment recreates it.`,
-    ...(!deletesState && { toleratedBy: 'all' }),
-  };
-  const judged = judgeApplied(subject, source ? [{ ...write, source }] : []);
+  const recreates = steps.some(it => it.action?.type === 'recreate-set');
   return {
     ...judged,
-    followUp: [...judged.followUp, ...resumeTasks(subject, true)],
+    ...(recreates && judgeRecreation(context)),
+    followUp: [...judged.followUp, ...resumeTasks(context)],
   };
 }

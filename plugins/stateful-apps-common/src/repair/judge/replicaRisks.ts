@@ -2,6 +2,7 @@ import {
   ANNOTATION_DATA_VOLUMES,
   ANNOTATION_REPLICATION,
 } from '../../annotations';
+import { withPrecautions } from '../../assess/adviseRecreation';
 import { IdentitySlot } from '../../assess/context';
 import { nameVolumes } from '../../assess/dataSurvival';
 import {
@@ -83,7 +84,7 @@ export function sharedClaimRisk(
         isExclusive
           ? ' It is ReadWriteOnce, so a pod on another node cannot start.'
           : ''
-      } Use volumeClaimTemplates instead.`,
+      } ${withPrecautions({ set }, 'Use volumeClaimTemplates instead.')}`,
     };
   }
   return undefined;

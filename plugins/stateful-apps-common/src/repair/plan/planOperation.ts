@@ -112,7 +112,7 @@ export function planOperation(
           steps: found.steps(),
         }
       : judgePlan(
-          subject,
+          { ...subject, allowsSeveralBudgets: found.allowsSeveralBudgets },
           found.steps(),
           found.loss,
           checksFor(subject, found.steps(), checks),
@@ -130,7 +130,7 @@ export function planOperation(
   const plan = planWith([...withPause(found.guards, refusal), ...guards]);
   if (plan.refusedBy) return plan;
   risks.push(...(found.risks ?? []), ...ofSource.risks);
-  notes.push(...(found.notes ?? []));
+  notes.push(...(found.notes ?? []), ...(ofSource.notes ?? []));
   return {
     ...plan,
     why: found.why,

@@ -1,6 +1,7 @@
 import { listFirst } from '../../../lib/format';
 import { quote, recreateCommand, shellCommand } from '../../../lib/shell';
-import { PodFacts, StatefulSetFacts } from '../../../model';
+import { NextStep, PodFacts, StatefulSetFacts } from '../../../model';
+import { adviseRecreation } from '../../adviseRecreation';
 import { AssessContext } from '../../context';
 import { timeSince } from '../../contextQueries';
 import { isReady } from '../../identityState';
@@ -14,7 +15,15 @@ const START_MS = 60_000;
 /** The warning before all pods of a quorum stop. */
 export function orderedStartWarning(set: StatefulSetFacts): string | undefined {
   return set.podManagementPolicy === 'OrderedReady'
-    ? `With podManagementPolicy OrderedReady, no other pod starts until ${set.name}-${set.startOrdinal} is ready. If it waits for its peers, the app stays down until you run the commands that its status then shows.`
+    ? `With podManagementPolicy OrderedReady, no other pod starts until ${
+        set.name
+      }-${
+        set.startOrdinal
+      } is ready. If it waits for its peers, the app stays down until you ${
+        set.owner
+          ? "start them by the operator's own procedure"
+          : 'run the commands that its status then shows'
+      }.`
     : undefined;
 }
 
@@ -40,6 +49,21 @@ function startTogetherCommand(set: StatefulSetFacts): string {
     recreateCommand('StatefulSet', ordered, set),
     `${on('patch')} --type=merge -p "metadata: {managedFields: $managers}"`,
   ].join(' && ');
+}
+
+function startTogetherStep(context: AssessContext, pod: PodFacts): NextStep {
+  const { sentence, isLeftToOperator, protect } = adviseRecreation(
+    context,
+    'The command recreates the StatefulSet with that policy, and then as it was. It keeps the pods and PVCs. Pause any GitOps sync first.',
+  );
+  return operatorStep(
+    `If the log of ${pod.name} shows that it waits for its peers, they must start together, with podManagementPolicy Parallel. ${sentence}`,
+    isLeftToOperator
+      ? undefined
+      : [protect, startTogetherCommand(context.set)]
+          .filter(Boolean)
+          .join(' && '),
+  );
 }
 
 /** A member that crashes waits for nothing, although it is unready between two crashes. */
@@ -83,9 +107,6 @@ export function withOrderedStart(
     } It may be waiting for a majority, but OrderedReady creates ${listFirst(
       absent.map(it => it.name),
     )} only once it is ready.`,
-    next: operatorStep(
-      `If the log of ${pod.name} shows that it waits for its peers, start them with this command. It recreates the StatefulSet with podManagementPolicy Parallel, and then as it was. Pods and PVCs are kept. Pause any GitOps sync first.`,
-      startTogetherCommand(set),
-    ),
+    next: startTogetherStep(context, pod),
   };
 }

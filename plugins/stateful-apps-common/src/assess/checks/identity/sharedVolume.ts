@@ -1,3 +1,4 @@
+import { adviseRecreation } from '../../adviseRecreation';
 import { serverContainer, timeSince } from '../../contextQueries';
 import { THRESHOLDS } from '../../thresholds';
 import { namedClaims, sharedDataVolume } from '../../volumes/sharedVolumes';
@@ -10,18 +11,23 @@ const HELD_ELSEWHERE =
   /volume node affinity|PersistentVolume's node affinity|ReadWriteOncePod|Multi-Attach/i;
 
 function shared(
-  { context: { set } }: IdentityCase,
+  { context }: IdentityCase,
   volume: string,
   holder: string,
   effect: string,
 ): IdentityVerdict {
+  const { set } = context;
+  const { sentence } = adviseRecreation(
+    context,
+    'Recreate the StatefulSet with the template.',
+  );
   return {
     state: 'needs-person',
     mode: 'VolumeUnavailable',
     reason: 'SharedVolume',
     sentence: `All replicas share ${volume}, and ${holder} runs on it. ${effect}`,
     next: operatorStep(
-      `Do not delete ${volume}: ${holder} uses it. Use volumeClaimTemplates, so that each replica gets its own PVC. That requires recreating the StatefulSet; back up the data first.`,
+      `Do not delete ${volume}: ${holder} uses it. Use volumeClaimTemplates, so that each replica gets its own PVC. Back up the data first. ${sentence}`,
     ),
     evidence: [
       evidence(`StatefulSet/${set.name}`, 'spec.template.spec.volumes', volume),

@@ -1,5 +1,6 @@
 import { shellCommand } from '../../../lib/shell';
 import { ClaimFacts, NextStep } from '../../../model';
+import { withPrecautions } from '../../adviseRecreation';
 import { AssessContext } from '../../context';
 import { isLive, timeSince } from '../../contextQueries';
 import { remainingCopies } from '../../deletionCost';
@@ -63,7 +64,11 @@ function unboundClaimStep(
       `${warning}The pod template names PVC ${name}, so the StatefulSet does not recreate it. Give it a volume or a StorageClass that exists, or recreate it yourself.`,
       describe,
     );
-  return operatorStep(warning + remedy, describe);
+  const changesTemplate = reason !== 'ClaimLost';
+  return operatorStep(
+    warning + (changesTemplate ? withPrecautions(context, remedy) : remedy),
+    describe,
+  );
 }
 
 /** A PVC that will not bind without intervention. */

@@ -1,3 +1,4 @@
+import { adviseRecreation, RECREATE_AROUND_PODS } from '../../adviseRecreation';
 import { AppCheck } from '../../checks/app/AppCheck';
 import { evidence } from '../../checks/check';
 import { logsCommand, operatorStep } from '../../checks/nextStep';
@@ -72,9 +73,10 @@ function wrongExpect(
 
 /** With `OrderedReady`, a first pod that is ready only with a leader waits for pods that wait for it. */
 function blockedStart(
-  { set, slots, inputs }: AssessContext,
+  context: AssessContext,
   { views }: ConsulFinding,
 ): JoinCause | undefined {
+  const { set, slots, inputs } = context;
   const next = slots.find(({ role, pod }) => role === 'replica' && !pod);
   const blocker = views.find(({ slot }) => !isReady(slot.pod!))?.slot;
   const expected = set.app.bootstrapExpect ?? 0;
@@ -88,6 +90,7 @@ function blockedStart(
       count > 2,
   );
   if (views.length >= expected || !(readyBy || keepsFailing)) return undefined;
+  const { sentence } = adviseRecreation(context, RECREATE_AROUND_PODS);
   return {
     sentence: `Consul waits for ${expected} servers, but ${
       next.name
@@ -96,7 +99,7 @@ function blockedStart(
     } is ready (OrderedReady), and the readiness probe ${
       readyBy ? 'needs a leader' : 'keeps failing'
     }.`,
-    fix: `Recreate the StatefulSet with podManagementPolicy: Parallel. Or use a readiness probe that passes without a leader, and then delete pod ${blocker.name}.`,
+    fix: `Use a readiness probe that passes without a leader, and then delete pod ${blocker.name}. Or set podManagementPolicy: Parallel. ${sentence}`,
     evidence: [
       evidence(
         `StatefulSet/${set.name}`,

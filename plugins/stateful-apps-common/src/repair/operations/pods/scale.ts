@@ -1,3 +1,4 @@
+import { withPrecautions } from '../../../assess/adviseRecreation';
 import { canCorrectExpect } from '../../../assess/consul/bootstrapExpect';
 import { identityAt } from '../../../assess/contextQueries';
 import { sharedDataVolume } from '../../../assess/volumes/sharedVolumes';
@@ -63,7 +64,10 @@ export function planScale(
   if (shared && replicas > Math.max(before, 1)) {
     return failedGuard(
       'Applies',
-      `All replicas share PVC ${shared}, and only one Consul server can use a data directory. Use volumeClaimTemplates first.`,
+      withPrecautions(
+        context,
+        `All replicas share PVC ${shared}, and only one Consul server can use a data directory. Use volumeClaimTemplates first.`,
+      ),
     );
   }
   const isScaleDown = replicas < before;

@@ -8,6 +8,7 @@ import {
 } from '../../../__testUtils__/chartApp';
 import { assessApp } from '../../../assess/assessApp';
 import { projectObject } from '../../../kubernetes/projectObject';
+import { underSource } from '../../../lib/__testUtils__/underSource';
 import { REPAIR_RISKS } from '../../../model';
 import { withSnapshots } from '../../__testUtils__/withSnapshots';
 import { offerVolumeOperations } from '../../plan/offerVolumeOperations';
@@ -378,6 +379,9 @@ describe('restoring all replicas', () => {
     expect(next.command).toMatch(
       /Parallel.*--cascade=orphan -f db-ordered.yaml/,
     );
+    const under = source => assessApp(underSource(source, app), 0).verdict.next;
+    expect(under('argoByLabel').command).toMatch(/^kubectl [^&]+Prune=false/);
+    expect(under('operator').command).toBeUndefined();
   });
 });
 

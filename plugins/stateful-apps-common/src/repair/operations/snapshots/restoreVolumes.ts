@@ -16,7 +16,11 @@ import {
   Planner,
 } from '../../facts/OperationCase';
 import { noOtherActorGuard } from '../../judge/guards';
-import { storageGuard, unreadGuard } from '../shared/claimGuards';
+import {
+  storageGuard,
+  unreadGuard,
+  whyVolumeDoesNotFit,
+} from '../shared/claimGuards';
 import { awaitHealthyStep } from '../shared/steps';
 import { planSwaps } from './planSwaps';
 import { terminatingGuard } from './replicaClaims';
@@ -26,7 +30,12 @@ import {
   RestoreScope,
   restoreScope,
 } from './restoreScope';
-import { lastKnownClaim, RestoreTarget, whyUnusable } from './restoreSources';
+import {
+  lastKnownClaim,
+  nextClaimOf,
+  RestoreTarget,
+  whyUnusable,
+} from './restoreSources';
 import { stagingSecrets } from './staging';
 import { findSwapBlocker } from './swapBlockers';
 import { swapSteps } from './swapSteps';
@@ -63,6 +72,17 @@ function describeUndo(
     : back;
 }
 
+/** Whether an undo could bind the current volume, if there is one, to the replica's next PVC. */
+function fitsBack(context: AssessContext, target: RestoreTarget): boolean {
+  const { claim } = target;
+  const volume = context.persistentVolumes.get(claim?.volumeName ?? '');
+  return (
+    !claim ||
+    !volume ||
+    !whyVolumeDoesNotFit(nextClaimOf(context, target), claim, volume)
+  );
+}
+
 function notesOf(
   context: AssessContext,
   { targets, unused, isQuorum }: RestoreScope,
@@ -74,8 +94,9 @@ function notesOf(
   const misbound = targets.flatMap(({ claim }) =>
     claim && mayBeMisbound(context, claim) ? claim : [],
   );
+  const misfits = targets.filter(it => !fitsBack(context, it));
   const canUndo =
-    !swaps.some(it => it.attributesClass) &&
+    misfits.length === 0 &&
     !(isQuorum && kept.length < swaps.length) &&
     !kept.some(it => isUnavailable(context, it.claim));
   return [
@@ -85,6 +106,11 @@ function notesOf(
         `The current data is kept on PVC ${list}.${
           canUndo ? ` ${describeUndo(context, kept)}` : ''
         }`,
+    ),
+    ...note(
+      misfits.map(it => it.name),
+      list =>
+        `The current volume of PVC ${list} does not fit the PVC template, so this restore cannot be undone. To be able to return to the current data, take a snapshot first.`,
     ),
     ...[...new Set(swaps.flatMap(it => stagingSecrets(context, it)))].map(
       secret =>

@@ -2,6 +2,7 @@ import {
   ANNOTATION_PREPARED_FOR,
   ANNOTATION_UPDATE_STRATEGY,
 } from '../../../annotations';
+import { adviseRecreation } from '../../../assess/adviseRecreation';
 import { findSource } from '../../../assess/findSource';
 import { coveringMount } from '../../../assess/volumes/dataLocation';
 import { checkQuantity } from '../../../create/input/checkPodSettings';
@@ -186,9 +187,13 @@ function planRemainingPods(
     ({ pod, ordinal }) => !pod && ordinal > (pods[0]?.ordinal ?? Infinity),
   );
   if (stuck) {
+    const { sentence } = adviseRecreation(
+      subject.context,
+      `Delete the StatefulSet with --cascade=orphan and apply its previous manifest with updateStrategy OnDelete, which brings ${stuck.name} back. Then start this operation.`,
+    );
     return failedGuard(
       'OthersHaveData',
-      `${stuck.name} is not recreated while ${pods[0].name} lacks its PVC. Do not delete another pod. Delete the StatefulSet with --cascade=orphan and apply its previous manifest with updateStrategy OnDelete, which brings ${stuck.name} back. Then start this operation.`,
+      `${stuck.name} is not recreated while ${pods[0].name} lacks its PVC. Do not delete another pod. The new PVC template must be removed. ${sentence}`,
     );
   }
   const createdAt = set.recreatedAt ?? set.creationTimestamp ?? '';

@@ -1,3 +1,4 @@
+import { adviseAlignment } from '../../../advise/checks/volumeSizeDrift';
 import { describeSource } from '../../../advise/source';
 import { isLive } from '../../../assess/contextQueries';
 import { sourceOfClaim } from '../../../assess/findSource';
@@ -177,6 +178,22 @@ function manifestTasks(
   });
 }
 
+/** A user with a source would next change the size there, so the plan says what that causes. */
+function templateNote(
+  { context, source }: OperationCase,
+  claims: string[],
+  bytes: number,
+): string {
+  const { name, startOrdinal, claimTemplates } = context.set;
+  const template = claimTemplates.find(it =>
+    claims.includes(`${it.name}-${name}-${startOrdinal}`),
+  );
+  if (!template || (template.requestedBytes ?? 0) >= bytes) return '';
+  return ` That completes the expansion. The PVC template is immutable, so only a later PVC that is created without an operation gets the old size.${
+    source ? ` ${adviseAlignment(context)}` : ''
+  }`;
+}
+
 /**
  * Grows the replicas' PVCs. It changes neither pods nor the StatefulSet, so it
  * also runs on a broken app and during a GitOps sync.
@@ -185,7 +202,7 @@ function planExpandVolumes(
   subject: OperationCase,
   request: { size: string; template?: string },
 ): OperationResult {
-  const { context, source } = subject;
+  const { context } = subject;
   const refuse = (why: string) => storageGuard(subject, 'fail', why);
   const size = normalizeQuantity(request.size);
   const invalid = checkQuantity(size, 'bytes');
@@ -238,19 +255,16 @@ function planExpandVolumes(
   }
 
   const skipped = names.filter(name => !bound.some(it => it.name === name));
-  const sync = source
-    ? ' Do not change only the size in the source of the StatefulSet: the sync would fail, and forcing it can delete the pods. Follow dist-packages/docs/helm-gitops.md#grow-a-disk.'
-    : '';
   const byClass = classGuard(subject, smaller);
   return {
     guards: [
       (byClass.outcome === 'pass' && driverGuard(subject, smaller)) || byClass,
     ],
-    why: `The volumes grow under their running pods if the storage driver supports that.${
-      context.set.claimTemplates.length > 0
-        ? ` The PVC template is immutable, so a PVC that is recreated without an operation gets the old size.${sync}`
-        : ''
-    }`,
+    why: `The volumes grow under their running pods if the storage driver supports that.${templateNote(
+      subject,
+      names,
+      bytes,
+    )}`,
     followUp: manifestTasks(subject, smaller, size),
     notes: blockingSnapshotNotes(subject, smaller, 'expand'),
     untouched: [

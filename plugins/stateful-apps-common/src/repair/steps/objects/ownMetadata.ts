@@ -5,6 +5,7 @@ import {
   LABEL_MANAGED_BY,
   MANAGED_BY,
 } from '../../../annotations';
+import { NOT_PRUNED } from '../../../kubernetes/argoCd';
 import {
   auxiliaryValue,
   isCopyable,
@@ -30,11 +31,6 @@ export type KnownApp = Pick<AppInputs, 'statefulSet'> & Partial<AppInputs>;
  * - `added`: a PVC that becomes a replica's.
  */
 type Purpose = 'pod' | 'copy' | 'kept' | 'added';
-
-const NOT_PRUNED = {
-  'argocd.argoproj.io/sync-options': 'Prune=false,Delete=false',
-  'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
-};
 
 /** Policies often allow only certain values for these labels, so they change last. */
 const ORGANIZATIONAL =

@@ -17,10 +17,9 @@ export const OR_EMPTIED =
 export function changeInSource(
   change: Extract<RepairAction, { type: 'change-set' }>['change'],
   { inputs, set }: AssessContext,
-): Pick<DeclaredWrite, 'inSource' | 'toleratedBy'> {
+): Pick<DeclaredWrite, 'inSource'> {
   const task = (what: string) => ({ inSource: `${what}. ${OR_REVERTED}` });
-  // GitOps tools ignore the restart annotation; an operator may remove it.
-  if ('restartedAt' in change) return { toleratedBy: 'gitops' };
+  if ('restartedAt' in change) return {};
   if ('image' in change) return task(`set the image ${change.image}`);
   if ('revision' in change) return task('revert the pod template too');
   if ('bootstrapExpect' in change)
@@ -55,9 +54,10 @@ export function partitionInSource(
 /** Quotes the whole PVC template, because it is immutable: the source must match it exactly. */
 export function storageInSource(storage: AddedStorage): string {
   const { volume, mount, fsGroup } = storage;
-  const { metadata, spec } = claimTemplateOf(storage);
   return [
-    `add \`${JSON.stringify({ metadata, spec })}\` to volumeClaimTemplates.`,
+    `add \`${JSON.stringify(
+      claimTemplateOf(storage),
+    )}\` to volumeClaimTemplates.`,
     mount
       ? `Mount ${volume} at ${mount.path} in container ${mount.container}.`
       : `Remove the pod volume ${volume}.`,
