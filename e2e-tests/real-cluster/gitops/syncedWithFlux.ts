@@ -6,6 +6,7 @@ import { allowChangingVolumes } from '../cluster/accounts';
 import { Skip } from '../Report';
 import { Run } from '../Run';
 import { shell } from '../shell';
+import { ARGO_STORIES } from './argoStories';
 import { claimInGit } from './claimInGit';
 import {
   consulChanged,
@@ -15,13 +16,11 @@ import {
 } from './consul';
 import { nginxChanged, nginxVolumesChanged } from './nginx';
 import { SyncedApp } from './SyncedApp';
+import { underOperator } from './underOperator';
 
-/** Runs the operations beside Flux's apply engine, and follows their advice. */
-export async function syncedWithFlux(run: Run): Promise<void> {
-  const program = join(run.checkout, '.cache', 'flux-sync');
+function buildEngine(run: Run, program: string): Promise<boolean> {
   const folder = join(run.checkout, 'e2e-tests/real-cluster/gitops/flux-sync');
-  let isBuilt = false;
-  await run.report.check("Flux's apply engine is built", async () => {
+  return run.report.check("Flux's apply engine is built", async () => {
     const { code, stderr } = await shell(
       'go',
       ['build', '-C', folder, '-trimpath', '-buildvcs=false', '-o', program],
@@ -30,13 +29,20 @@ export async function syncedWithFlux(run: Run): Promise<void> {
       throw error.code === 'ENOENT' ? new Skip('Go is not installed.') : error;
     });
     assert.equal(code, 0, stderr);
-    isBuilt = true;
   });
-  if (!isBuilt) return;
+}
+
+/** Runs the operations beside Flux's apply engine and imitations of Argo CD and an operator, and follows their advice. */
+export async function syncedWithFlux(run: Run): Promise<void> {
+  const program = join(run.checkout, '.cache', 'flux-sync');
   await allowChangingVolumes(run);
+  // The first build takes minutes, and only the stories of Flux need it.
+  let built: Promise<boolean> | undefined;
   const synced =
-    (story: (app: SyncedApp) => Promise<void>) => (app: ChangedApp) =>
-      story(new SyncedApp(app, program));
+    (story: (app: SyncedApp) => Promise<void>) => async (app: ChangedApp) => {
+      built ??= buildEngine(run, program);
+      if (await built) await story(new SyncedApp(app, program));
+    };
   await playStories(run, 'gitops', {
     'flux-consul': synced(consulChanged),
     'flux-maintained': synced(consulMaintained),
@@ -45,5 +51,7 @@ export async function syncedWithFlux(run: Run): Promise<void> {
     'snapshots-git-pvc': synced(claimInGit),
     'flux-formed': synced(consulFormed),
     'flux-nginx': synced(nginxChanged),
+    ...ARGO_STORIES,
+    'expanded-operator': underOperator,
   });
 }

@@ -35,6 +35,7 @@ import { findLeftoverOwnership } from './create/findObjects';
 import { RecordedAppCreationService } from './create/RecordedAppCreationService';
 import { RunningOperations } from './create/RunningOperations';
 import { CreateSettings } from './create/settings';
+import { ClaimRecords } from './history/ClaimRecords';
 import { HistoryStore } from './history/HistoryStore';
 import { Clock } from './lib/clock';
 import { readDuration } from './lib/durationSettings';
@@ -120,6 +121,7 @@ export function createService(options: {
   repairs: ReturnType<typeof createRepairs> & { settings: RepairSettings };
   runs: RunLookup;
   crypto: Crypto;
+  claimRecords?: ClaimRecords;
   history: HistoryStore;
   timeline: TimelineRecorder;
   timelines: TimelineStore;

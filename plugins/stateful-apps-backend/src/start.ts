@@ -22,6 +22,7 @@ import { createCreationRouter } from './create/router';
 import { readCreateSettings } from './create/settings';
 import { createAppAccess, createService } from './createServices';
 import { Dependencies } from './dependencies';
+import { ClaimRecords } from './history/ClaimRecords';
 import { DatabaseHistoryStore } from './history/DatabaseHistoryStore';
 import { Lineages } from './history/Lineages';
 import { scheduleRetention } from './history/retention';
@@ -98,6 +99,9 @@ export async function start(
   const lineages = await retryAtStartup(deps, () =>
     Lineages.load({ knex, logger }),
   );
+  const claimRecords = await retryAtStartup(deps, () =>
+    ClaimRecords.load({ knex, clock, logger }),
+  );
   const timelines = new DatabaseTimelineStore(knex);
   const notices = new DatabaseNoticeStore(knex);
   const runs = new CurrentRuns({ knex, clock, logger });
@@ -170,6 +174,7 @@ export async function start(
     apps: store,
     history,
     lineages,
+    claimRecords,
     timeline,
     viewers,
     repairs: ref => ({ ...traces.of(ref), recovery: recoveries.of(ref) }),
@@ -188,6 +193,7 @@ export async function start(
     logger,
   });
   teardown.add(() => clusters.stop());
+  teardown.add(claimRecords.start(ref => clusters.isGone(ref)));
   const settings = readRepairSettings(deps.config, {
     isDatabaseInMemory: await isInMemory(knex),
   });
@@ -292,6 +298,7 @@ export async function start(
     repairs: { ...repairs, settings },
     runs,
     crypto,
+    claimRecords,
     history,
     timeline,
     timelines,

@@ -31,6 +31,7 @@ import {
   CreateGateway,
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
+import { ClaimRecords } from '../history/ClaimRecords';
 import { Clock } from '../lib/clock';
 import { AppStore } from '../state/AppStore';
 import { InputsSource } from '../state/sources';
@@ -87,6 +88,7 @@ export class DefaultAppCreationService implements AppCreationService {
       auth: AuthService;
       repairer: RolloutRepairs;
       operations?: RunningOperations;
+      claimRecords?: ClaimRecords;
     },
   ) {}
 
@@ -198,18 +200,24 @@ export class DefaultAppCreationService implements AppCreationService {
     { dryRun, ...request }: DeleteAppRequest & { dryRun: boolean },
     { signal }: CreationCall,
   ): Promise<DeleteAppResult> {
-    const { operations, gateway, clock } = this.options;
+    const { operations, gateway, clock, claimRecords } = this.options;
     this.#requireEnabledNamespace(request.ref);
     if (!dryRun) await operations?.requireNone(request.ref, signal);
     const now = clock.now();
     const store = this.#watched(request.ref.cluster)?.watcher?.store;
     const snapshots = store && snapshotsNamedAfter(store, request.ref);
     return this.#exclusively(request.ref, dryRun, () =>
-      deleteApp({ gateway, request, snapshots, dryRun, now, signal }).catch(
-        error => {
-          throw toReadError(error, request.ref);
-        },
-      ),
+      deleteApp({
+        gateway,
+        claimRecords,
+        request,
+        snapshots,
+        dryRun,
+        now,
+        signal,
+      }).catch(error => {
+        throw toReadError(error, request.ref);
+      }),
     );
   }
 

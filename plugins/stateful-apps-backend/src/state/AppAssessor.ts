@@ -9,6 +9,7 @@ import {
   StatefulSetFacts,
   withGracePeriod,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { ClaimRecords } from '../history/ClaimRecords';
 import { HistoryRecorder } from '../history/HistoryRecorder';
 import { Lineages } from '../history/Lineages';
 import { Clock } from '../lib/clock';
@@ -36,6 +37,7 @@ const VIEWED_LAGGING_MS = 2_000;
 export interface AssessmentSources {
   apps: AppStore;
   lineages?: Lineages;
+  claimRecords?: ClaimRecords;
   repairs: RepairLookup;
   backups?: BackupLookup;
   inheritance?: InheritanceLookup;
@@ -101,6 +103,7 @@ export class AppAssessor {
       memory: {
         ...this.sources.history.of(uid),
         lineage: this.sources.lineages?.of(ref),
+        replacedClaims: this.sources.claimRecords?.of(ref),
         ...this.#clocks.get(uid),
         ...this.sources.repairs(ref),
         ...(backups && { backups }),
@@ -136,6 +139,8 @@ export class AppAssessor {
       ...this.sources.history.observe({ ...inputs, freshness }),
     };
     observed.lineage = this.sources.lineages?.observe(observed);
+    this.#recordClaims(app.ref, inputs);
+    observed.replacedClaims = this.sources.claimRecords?.of(app.ref);
     const { revision } = this.sources.apps;
     const { context, view, replicas, overdue, outageClock, replicationClock } =
       assessWithClock(observed, revision);
@@ -164,6 +169,11 @@ export class AppAssessor {
         }),
       },
     };
+  }
+
+  /** The record keeps the callback. Inside `assess`, it would keep that method's inputs alive too. */
+  #recordClaims(ref: AppRef, inputs: AppInputs): void {
+    this.sources.claimRecords?.observe(inputs, () => this.sources.requeue(ref));
   }
 
   /** Passes the current pods to the prober, and speeds up probes after a change. */

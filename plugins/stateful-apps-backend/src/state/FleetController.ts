@@ -104,6 +104,24 @@ export class FleetController implements ClusterDirectory, InputsSource {
     return store ? snapshotsNamedAfter(store, ref) : [];
   }
 
+  /** Whether the app is known to be deleted or no longer watched. An unreachable cluster may still have it. */
+  isGone(ref: AppRef): boolean {
+    const { fleet } = this.options;
+    const { cluster, namespace, name } = ref;
+    const watched = fleet.clusters().get(cluster);
+    if (!watched) return fleet.listed() && !fleet.problem();
+    const { watcher } = watched;
+    if (!watcher || watcher.store.find('statefulsets', name, namespace))
+      return false;
+    const limits = watcher.namespaces();
+    return (
+      (limits.length > 0 && !limits.includes(namespace)) ||
+      watcher
+        .freshness({ namespace, ignoreReconnects: true })
+        .some(it => it.resource === 'statefulsets' && it.state === 'live')
+    );
+  }
+
   isPending(ref: AppRef): boolean {
     return this.#controllers.get(ref.cluster)?.isPending(ref) ?? false;
   }

@@ -1,3 +1,4 @@
+import { ANNOTATION_REPLICATION } from '../annotations';
 import { IdentitySlot } from '../assess/context';
 import { isClearedWithPod, nameVolumes } from '../assess/dataSurvival';
 import { assessPatroni } from '../assess/replication/patroni';
@@ -14,6 +15,7 @@ import {
   whyNoSharedMajority,
 } from '../assess/replication/siblings';
 import { whyNoSuccessor } from '../assess/replication/succession';
+import { describeApp } from '../assess/volumes/copies';
 import { apparentQuorum, isOpaque } from '../assess/workload';
 import { majorityOf } from '../lib/majority';
 import { ForecastOutcome, VolumeView } from '../model';
@@ -72,6 +74,16 @@ function needsNoMajority({ subject: { context } }: Simulation): boolean {
   );
 }
 
+/** The caveat of an app whose remaining replicas have only a part of the data. */
+function missingShards(simulation: Simulation): string | undefined {
+  const { subject, stopped } = simulation;
+  return stopped.size > 0 &&
+    remainingServers(simulation, false).left > 0 &&
+    describeApp(subject.context).data?.value === 'part'
+    ? 'Data that is only on a stopped pod is unavailable.'
+    : undefined;
+}
+
 /** Whether a replica or a sibling serves every client throughout. */
 export function staysAvailable(simulation: Simulation): boolean {
   const { context, view } = simulation.subject;
@@ -84,6 +96,7 @@ export function staysAvailable(simulation: Simulation): boolean {
   return (
     !view.quorum &&
     left > 0 &&
+    !missingShards(simulation) &&
     (isMajority || needsNoMajority(simulation)) &&
     !slots.some(it => roleOf(context, it)?.isPrimary) &&
     describeLostServices(context, slots).length === 0
@@ -94,9 +107,11 @@ export function staysAvailable(simulation: Simulation): boolean {
 function doubtfulMajority(simulation: Simulation): string | undefined {
   const { context } = simulation.subject;
   const { left, isMajority } = remainingServers(simulation, true);
-  return left > 0 && !isMajority && !replicationEvidence(context).known.votes
-    ? 'If the app needs a majority of its replicas, writes stop.'
-    : undefined;
+  const { known, apparent } = replicationEvidence(context);
+  if (left === 0 || isMajority || known.votes) return undefined;
+  return apparent.data?.value === 'own'
+    ? `The image suggests independent replicas: to confirm that, annotate the StatefulSet with ${ANNOTATION_REPLICATION}=independent.`
+    : 'If the app needs a majority of its replicas, writes stop.';
 }
 
 /** Why an app whose quorum cannot be counted may have none. */
@@ -159,6 +174,7 @@ export function describeReactions(simulation: Simulation): string[] {
   return [
     describeFailover(simulation),
     ...describeLostServices(subject.context, stoppedSlots(simulation)),
+    missingShards(simulation),
     lostMajority(simulation) ?? doubtfulMajority(simulation),
     startsPods && set.workload?.image?.restartNote,
   ].flatMap(it => it || []);

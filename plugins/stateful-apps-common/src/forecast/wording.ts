@@ -25,8 +25,13 @@ export function joinNames(names: readonly string[]): string {
 }
 
 /** The statement that replicas lose their data. */
-export function describeDataLoss(names: readonly string[]): string {
-  return `The data that ${joinNames(names)} had on disk is lost.`;
+export function describeDataLoss(
+  names: readonly string[],
+  mayBeCopied = false,
+): string {
+  return `The data that ${joinNames(names)} had on disk is lost${
+    mayBeCopied ? ' unless the app copies it from another server' : ''
+  }.`;
 }
 
 /** The statement that scratch space is cleared. */

@@ -1,7 +1,7 @@
 import { shellCommand } from '../lib/shell';
 
 /** At its next sync, a Kustomization removes what kubectl has set under any other field manager. */
-export const KEPT_BY_FLUX = '--field-manager=flux-client-side-apply';
+const KEPT_BY_FLUX = '--field-manager=flux-client-side-apply';
 
 /** Whether a Flux Kustomization applies the object. */
 export function isKustomized({

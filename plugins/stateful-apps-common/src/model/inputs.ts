@@ -304,6 +304,8 @@ export interface AppInputs {
   leftOut?: readonly string[];
   /** The replicas whose data an approved operation gave up, with the time of the approval. */
   discarded?: ReadonlyArray<{ replica: string; at: string }>;
+  /** The PVCs that took the place of a PVC of an earlier StatefulSet with this name and source. */
+  replacedClaims?: ReadonlyArray<{ uid: string; formerCreatedAt?: string }>;
   /** Absent unless this plugin's backups are enabled for the app. */
   backups?: {
     /** Absent until it has been read from the database. */

@@ -264,6 +264,8 @@ export type RepairAction =
       until: RepairCondition;
       /** Pods that must have the newest revision, and the version that `prove-image` found. */
       updated?: string[];
+      /** Pods that are down and that later steps replace, so the step does not wait for them. */
+      except?: string[];
       /** Set if Patroni must have a primary, which the new pods follow. */
       needsPrimary?: true;
     }

@@ -27,7 +27,7 @@ describe.each(databases.eachSupportedId())('the database on %s', id => {
       batch: 9,
     });
     await open(knex);
-    expect(await knex.schema.hasTable('snapshot_owners')).toBe(true);
+    expect(await knex.schema.hasTable('claim_records')).toBe(true);
 
     await knex('knex_migrations').insert({
       name: '20990102_rename_incompatible.js',

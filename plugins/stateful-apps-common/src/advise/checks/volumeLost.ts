@@ -10,6 +10,7 @@ import { sharingSiblings } from '../../assess/replication/siblings';
 import { dataClaims, appearsToReplicate } from '../../assess/volumes/copies';
 import { restoreRequest, startedEmpty } from '../../assess/volumes/lostData';
 import {
+  hasForeignSnapshot,
   newestFirst,
   replicaOfClaim,
   setNameOf,
@@ -64,14 +65,20 @@ function findLoss(context: AssessContext, name: string): Loss | undefined {
   );
   const changes = replacements(context, ordinal);
   const seen = changes.find(it => claim && it.uids.includes(claim.uid));
-  if (!snapshot && !(seen && context.now - createdAt < REPORTED_MS))
+  const replaced = inputs.replacedClaims?.find(it => it.uid === claim?.uid);
+  if (
+    !snapshot &&
+    !((seen || replaced) && context.now - createdAt < REPORTED_MS)
+  )
     return undefined;
   // An operation accounts only for the data that the replica had when it was approved.
   const hadDataAt = Math.max(
     0,
-    ...[snapshot?.takenAt, changes.findLast(it => it !== seen)?.at].flatMap(
-      at => (at ? Date.parse(at) : []),
-    ),
+    ...[
+      snapshot?.takenAt,
+      replaced?.formerCreatedAt,
+      changes.findLast(it => it !== seen)?.at,
+    ].flatMap(at => (at ? Date.parse(at) : [])),
   );
   const isIntended = inputs.discarded?.some(
     ({ replica, at }) =>
@@ -115,7 +122,11 @@ function hadSource(context: AssessContext, losses: readonly Loss[]): boolean {
 
 /** The PVCs whose data is gone, has no observed copy, and was not given up in an operation. */
 export function findLosses(context: AssessContext): Loss[] {
-  if (usableSnapshots(context).length + context.inputs.history.length === 0)
+  const { history, replacedClaims = [] } = context.inputs;
+  if (
+    usableSnapshots(context).length + history.length + replacedClaims.length ===
+    0
+  )
     return [];
   const losses = dataClaimNames(context).flatMap(
     name => findLoss(context, name) ?? [],
@@ -147,6 +158,16 @@ function restores(
     .map(it => restoreRequest(context, it));
 }
 
+/** The same name and source prove no ownership, so a foreign snapshot gets no button. */
+function withoutOwnSnapshot(
+  context: AssessContext,
+  losses: readonly Loss[],
+): string {
+  return hasForeignSnapshot(context, losses) && !whyNeverRestored(context.set)
+    ? 'A snapshot of an earlier StatefulSet of this name may have the data. Restoring it requires the permission stateful-apps.snapshot.download. Otherwise restore the data from your own backup.'
+    : 'No snapshot can bring it back here. Restore the data from your own backup.';
+}
+
 /** A dismissal on the PVC ends with that PVC, so it hides no later loss. */
 function isDismissed({ claim }: Loss): boolean {
   const codes = claim?.annotations?.[ANNOTATION_DISMISSED_RECOMMENDATIONS];
@@ -174,7 +195,7 @@ export const volumeLost: AdviceCheck = {
       ? `Restore ${setNameOf(snapshot)}${
           set.replicas === 0 ? ' before you scale up' : ''
         }.`
-      : 'No snapshot can bring it back here. Restore the data from your own backup.';
+      : withoutOwnSnapshot(context, losses);
     // A restore would discard the newer data of an app that has copied it back.
     const mayBeCopied =
       mayReplicate(context) &&

@@ -30,7 +30,12 @@ export function scratchHint(
   const hint = `annotate the StatefulSet with ${ANNOTATION_DATA_VOLUMES}=${
     [...new Set(kept.map(it => it.name))].join() || 'none'
   }`;
+  // `none` also declares the files in the container scratch space.
+  const caveat =
+    kept.length === 0 && others.length > 0
+      ? ', but only if the app keeps no data at all'
+      : '';
   return unlisted.length > 0
     ? `move the data of ${nameVolumes(unlisted)} to a PVC, and then ${hint}`
-    : hint;
+    : hint + caveat;
 }

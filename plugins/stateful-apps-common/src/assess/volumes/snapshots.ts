@@ -109,6 +109,20 @@ export function usableSnapshots(context: AssessContext): VolumeSnapshotFacts[] {
   );
 }
 
+/** Whether one of these PVCs has a ready snapshot that `usableSnapshots` omits as foreign. */
+export function hasForeignSnapshot(
+  context: AssessContext,
+  claims: ReadonlyArray<{ name: string }>,
+): boolean {
+  return (context.inputs.snapshots?.items ?? []).some(
+    it =>
+      it.isReady &&
+      !it.deletionTimestamp &&
+      isForeign(context, it) &&
+      claims.some(({ name }) => name === it.claim),
+  );
+}
+
 /**
  * The VolumeSnapshotClass for a PVC, or what is missing. Without permission to
  * read the classes or the volume, Kubernetes picks the driver's default.

@@ -115,11 +115,21 @@ function inferredViews(
       isGuess: true,
     });
   }
-  const isLocated = views.some(
-    it => it.holdsData || it.content === 'maybe-data',
-  );
-  if (!isLocated && !isComplete && set.app.kind === 'other')
-    views.push({ ...CONTAINER_FILES });
+  if (
+    !views.some(it => it.holdsData) &&
+    !isComplete &&
+    set.app.kind === 'other'
+  ) {
+    if (!views.some(it => it.content === 'maybe-data'))
+      views.push({ ...CONTAINER_FILES });
+    // A known database has its data somewhere, even if these volumes have none.
+    else if (set.workload?.image)
+      views.push({
+        ...CONTAINER_FILES,
+        sentence:
+          'May hold data. A container restart loses the files that the app wrote.',
+      });
+  }
   return views.sort((a, b) => Number(!a.holdsData) - Number(!b.holdsData));
 }
 

@@ -1,5 +1,8 @@
 import { ANNOTATION_LEAVES_ON_STOP } from '../../annotations';
 import { isReadReplica } from '../../assess/consul/outsideServers';
+import { mayReplicate } from '../../assess/replication/description';
+import { servingElsewhere } from '../../assess/replication/siblings';
+import { isOpaque } from '../../assess/workload';
 import { IdentityView } from '../../model';
 import { advance, startServers } from '../consul/raftEvents';
 import { hasNoData, hasQuorum, quorumOf } from '../consul/raftState';
@@ -145,7 +148,17 @@ function loseData(
   if (emptied.length === 0) return [];
   if (!isConsul) {
     if (!hasOtherCopy(simulation, emptied)) simulation.marks.add('emptied');
-    return [describeDataLoss(emptied.map(it => simulation.nameOf(it)))];
+    const { context } = simulation.subject;
+    const mayBeCopied =
+      isOpaque(context.set) &&
+      mayReplicate(context) &&
+      simulation.fewestReady + servingElsewhere(context) > 0;
+    return [
+      describeDataLoss(
+        emptied.map(it => simulation.nameOf(it)),
+        mayBeCopied,
+      ),
+    ];
   }
   if (!raft || hasNoData(raft)) return [];
   const { aliveVoters, needed } = quorumOf(raft).view;

@@ -46,6 +46,8 @@ export interface OperationPlan
   isRecovery?: true;
   /** Set if it completes an earlier run's change of the StatefulSet: what the source must get. It continues a sentence that names the source. */
   earlierInSource?: string[];
+  /** Whether a pod that several PDBs keep from being evicted is deleted, if each PDB allows that. */
+  allowsSeveralBudgets?: boolean;
   /** Only its own prechecks. `judgePlan` derives the others from the steps. */
   guards: GuardResult[];
   /** The purpose of the operation. */

@@ -44,6 +44,8 @@ export interface Round {
 export interface JudgedApp {
   context: AssessContext;
   consul?: ConsulFinding;
+  /** As in `OperationPlan`. */
+  allowsSeveralBudgets?: boolean;
 }
 
 /** The result of one shared check. Empty if the plan has no effect that concerns it. */

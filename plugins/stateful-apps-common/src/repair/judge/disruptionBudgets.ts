@@ -115,7 +115,12 @@ function whyRefused(app: JudgedApp, round: Round): string | undefined {
         : 'Stop fewer pods'
     }, or change the PDB.`;
   }
-  if (round.isRolling || round.replicas !== undefined) return undefined;
+  if (
+    round.isRolling ||
+    round.replicas !== undefined ||
+    app.allowsSeveralBudgets
+  )
+    return undefined;
   const shared = slots.find(slot => budgetsOf(app, slot).length > 1);
   return (
     shared &&
@@ -203,9 +208,15 @@ function evictionCheck(namespace: string | undefined, name: string): string {
   return shellCommand`echo ${eviction} | kubectl create --raw ${path} -f -`;
 }
 
+/** Fails unless a PDB allows a disruption. */
+function budgetCheck({ namespace, name }: DisruptionBudgetFacts): string {
+  return shellCommand`kubectl -n ${namespace} get pdb ${name} -o ${'jsonpath={.status.disruptionsAllowed}'} | grep '^[1-9]'`;
+}
+
 /**
  * Makes a step evict its pods if any of them is up. A pod that is down is
- * deleted, because an unmet PDB would refuse its eviction indefinitely.
+ * deleted, because an unmet PDB would refuse its eviction indefinitely. So is a
+ * pod under several PDBs, which Kubernetes never evicts.
  */
 export function withEviction(app: JudgedApp, step: RepairStep): RepairStep {
   const { action, commands } = step;
@@ -218,13 +229,18 @@ export function withEviction(app: JudgedApp, step: RepairStep): RepairStep {
       isProtected(app, slot),
   );
   if (evicted.length === 0) return step;
-  const checks = evicted
-    .filter(slot => budgetsOf(app, slot).length > 0)
-    .map(({ name }) => evictionCheck(set.namespace, name));
+  const several = evicted
+    .map(slot => budgetsOf(app, slot))
+    .find(it => it.length > 1);
+  const checks =
+    several?.map(budgetCheck) ??
+    evicted
+      .filter(slot => budgetsOf(app, slot).length > 0)
+      .map(({ name }) => evictionCheck(set.namespace, name));
   const [deletion, ...others] = commands;
   return {
     ...step,
     commands: [[...checks, deletion].join(' && '), ...others],
-    action: { ...action, evict: true },
+    action: several ? action : { ...action, evict: true },
   };
 }

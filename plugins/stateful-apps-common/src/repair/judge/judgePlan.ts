@@ -77,7 +77,7 @@ function checkStrategy(
  * @param stated - The loss that the operation itself describes.
  */
 export function judgePlan(
-  subject: OperationCase,
+  subject: OperationCase & JudgedApp,
   steps: readonly RepairStep[],
   stated?: StatedLoss,
   checks = SHARED_CHECKS,

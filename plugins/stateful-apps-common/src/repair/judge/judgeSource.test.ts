@@ -219,6 +219,29 @@ describe('a PVC that a source applies', () => {
   it('stops no caller under Helm, which deletes no PVC', () => {
     const risk = riskOf(withClaimIn(HELM), EXPAND);
     expect(unacceptedRisks([risk], [])).toEqual([]);
+    expect(risk.sentence).toContain('the next upgrade can fail');
+  });
+
+  it('stops no caller if only a label suggests the source', () => {
+    const risk = riskOf(underSource('argoByLabel', web()), EXPAND);
+    expect(Object.keys(risk)).toEqual(['code', 'sentence']);
+  });
+
+  it('has no risk from a write that only shares its name', () => {
+    const inputs = withClaimIn(FLUX);
+    const [{ name }] = inputs.claims;
+    const staging = {
+      metadata: { name },
+      spec: { resources: { requests: { storage: '1Gi' } } },
+    };
+    const steps = [
+      { action: { type: 'stage-volumes', swaps: [{ staging }] } },
+      { action: { type: 'delete-pods', pods: [{ pod: name }] } },
+    ];
+    expect(judgeSource(createContext(inputs), steps)).toEqual({
+      risks: [],
+      followUp: [],
+    });
   });
 
   it('has no risk once the source has requested the size', () => {

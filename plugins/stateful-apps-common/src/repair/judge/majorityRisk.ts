@@ -54,7 +54,8 @@ export function majorityRisk(
   if (assessPatroni(subject.context)) return undefined;
   const quorum = apparentQuorum(set);
   const voters = quorum?.voters ?? set.replicas;
-  for (const { round, before, during } of readyCounts(subject, rounds)) {
+  const counts = readyCounts(subject, rounds);
+  for (const { round, before, during } of counts) {
     const shared =
       !round.isForced &&
       !whyNoSharedMajority(subject.context, before) &&
@@ -94,7 +95,8 @@ export function majorityRisk(
       const remedy = restartRemedy(set, round, before, voters);
       return {
         sentence: `${quorum.because}. ${left} ${remedy}`,
-        isRequired: true,
+        // A majority that only the plan itself brings back is no service at stake.
+        ...(counts[0].before >= majorityOf(voters) && { isRequired: true }),
       };
     }
   }

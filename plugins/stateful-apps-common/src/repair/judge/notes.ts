@@ -69,6 +69,7 @@ export function notesOf(
       whyPauseIsIgnored(set, subject.context.inputs.nodes),
     scratch.length > 0 && describeScratch(scratch),
     cleared.some(it => it.source === 'container') &&
+      cleared.every(it => it.source === 'container' || scratch.includes(it)) &&
       'No volume holds data: files that the app wrote in its container are lost.',
     ...roleNotes(subject, rounds),
     removed.length > 0 &&

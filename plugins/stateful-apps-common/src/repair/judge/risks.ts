@@ -55,9 +55,13 @@ const emptyDirCleared: RiskCheck = (subject, rounds) => {
     it => it.source !== 'container',
   );
   if (volumes.length === 0) return undefined;
-  const files = `The files of ${namesOf(stoppedIn(rounds))} in ${nameVolumes(
-    volumes,
-  )} are deleted`;
+  const inContainer = volumesClearedWith(subject, stoppedIn(rounds)).filter(
+    it => it.source === 'container' && it.content === 'maybe-data',
+  );
+  const files = `The files of ${namesOf(stoppedIn(rounds))} in ${nameVolumes([
+    ...volumes,
+    ...inContainer,
+  ])} are deleted`;
   const hint = scratchHint(subject.context, volumes);
   const data = volumes.filter(it => it.holdsData);
   const lost = 'It is lost unless the app copies it from another server.';

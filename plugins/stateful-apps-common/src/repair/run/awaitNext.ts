@@ -17,6 +17,7 @@ import {
   findRemedy,
 } from './obstacles';
 import { checkUpdated } from './paced';
+import { minReadyMs } from './restartInTurn';
 import { expandedCondition, reboundCondition } from './volumeConditions';
 
 const CONDITIONS: Record<RepairCondition, Condition> = {
@@ -80,7 +81,9 @@ export function awaitNext(
   // The other waits keep their full time, because their later steps bring the data back.
   const cause = obstacle?.sentence ?? findRejectedPod(run, inputs);
   const why = cause ? `${sentence} ${cause}` : sentence;
-  if (!hasTimedOut(run, step, inputs, limitMs, workedMs)) {
+  if (
+    !hasTimedOut(run, step, inputs, limitMs + minReadyMs(run, inputs), workedMs)
+  ) {
     return { move: 'wait', step, why };
   }
   const instructions =

@@ -17,6 +17,7 @@ import { createContext } from '../../assess/createContext';
 import { isAvailable, isReady } from '../../assess/identityState';
 import { ConsulProbe, PodPin, podsOfSwap, RepairRun } from '../../model';
 import { defersTokenCheck } from '../steps/aclPermissions';
+import { currentStep } from '../steps/progress';
 import { Condition } from './Condition';
 import { pendingPrimary } from './failover';
 import { leadsWithoutData } from './leadsWithoutData';
@@ -45,9 +46,12 @@ export const leaderCondition: Condition = {
 
 /** An operation on one pod or PVC does not wait for the other pods to be ready. */
 export function isAwaited(
-  { request, plan }: Pick<RepairRun, 'request' | 'plan'>,
+  run: RepairRun,
   { ordinal, name }: { ordinal: number; name: string },
 ): boolean {
+  const { request, plan } = run;
+  const due = plan.steps[currentStep(run)]?.action;
+  if (due?.type === 'await' && due.except?.includes(name)) return false;
   if (request.repair === 'restore-volumes') {
     return plan.steps.some(
       ({ action }) =>
@@ -70,14 +74,11 @@ function deletedPods({ plan, steps }: RepairRun): PodPin[] {
 export const readyCondition: Condition = {
   limitMs: 15 * 60_000,
   check(inputs, run) {
-    const { plan, request } = run;
     const context = createContext(inputs);
     const { set } = context;
     const { generation, status } = set;
     const deleted = new Set(deletedPods(run).map(it => it.podUid));
-    const targets = context.slots.filter(slot =>
-      isAwaited({ request, plan }, slot),
-    );
+    const targets = context.slots.filter(slot => isAwaited(run, slot));
     const keepsRevision = (ordinal: number) =>
       set.updateStrategy === 'OnDelete' ||
       ordinal < set.startOrdinal + set.partition;

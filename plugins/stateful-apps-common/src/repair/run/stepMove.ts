@@ -21,6 +21,7 @@ import { pendingSuccessor } from './failover';
 import { requireOperator } from './instructions';
 import { awaitApp, failureOf, isCancelledInTime } from './interruptions';
 import { isBeforeRecreation } from './recreationMove';
+import { isRestartOvertaken, minReadyMs, pendingTurn } from './restartInTurn';
 import { whoReturned } from './whoReturned';
 
 /** The time limit of an action. After it, the outcome counts as unknown. */
@@ -125,12 +126,15 @@ function recheckPlan(due: DueStep): RepairMove | undefined {
   const {
     stop,
     isObstacle = Boolean(inputs.writeRefusal),
-    wait = inputs.writeRefusal ?? pendingSuccessor(run, step, inputs),
+    wait = inputs.writeRefusal ??
+      pendingSuccessor(run, step, inputs) ??
+      pendingTurn(run, step, inputs),
   } = checkPlanDrift(run, step, inputs);
   if (stop) return giveUp(due, stop);
   if (!wait) return undefined;
   // A pod that the operation just replaced needs time to become healthy.
-  const limitMs = isHalfDone(run) ? ACTION_MS : BASIS_MS;
+  const limitMs =
+    (isHalfDone(run) ? ACTION_MS : BASIS_MS) + minReadyMs(run, inputs);
   return hasTimedOut(run, step, inputs, limitMs, workedMs)
     ? giveUp(due, wait)
     : { move: 'wait', step, why: wait, ...(isObstacle && { isObstacle }) };
@@ -148,6 +152,11 @@ function visibleMove(due: DueStep): RepairMove {
     return abortHalfway(
       run,
       'Something else has reverted the pod template, such as a GitOps sync.',
+    );
+  if (isHalfDone(run) && isRestartOvertaken(run, inputs))
+    return abortHalfway(
+      run,
+      'The pod template of the StatefulSet was changed, so the restart stops no further pod.',
     );
   if (!action) return giveUp(due, 'The next step must be run manually.');
   if (!isForwardOnly(run) || isOnlyJournaled(due) || isMaintenance(run)) {

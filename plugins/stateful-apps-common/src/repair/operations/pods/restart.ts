@@ -1,16 +1,15 @@
+import { IdentitySlot } from '../../../assess/context';
 import { isReady } from '../../../assess/identityState';
 import { roleRank } from '../../../assess/replication/roles';
-import {
-  isKustomized,
-  KEPT_BY_FLUX,
-} from '../../../kubernetes/annotateCommand';
 import { shellCommand } from '../../../lib/shell';
+import { GuardResult } from '../../../model';
 import {
   failedGuard,
   OperationCase,
   OperationResult,
   Planner,
 } from '../../facts/OperationCase';
+import { activeSource, missingPause } from '../../facts/sourcePause';
 import { hasLeaderGuard, noOtherActorGuard } from '../../judge/guards';
 import { hasLeftPartition } from '../../steps/writes/setChanges';
 import {
@@ -59,7 +58,10 @@ function planRestartPod(
 }
 
 /** Why the plugin paces a restart itself. `undefined` if a rolling update does. */
-function whyPaced(subject: OperationCase): string | undefined {
+function whyPaced(
+  subject: OperationCase,
+  isOneByOne: boolean,
+): string | undefined {
   const {
     context: { set, slots },
     consul,
@@ -83,11 +85,50 @@ function whyPaced(subject: OperationCase): string | undefined {
     return 'Each pod is replaced in turn, and the partition that an earlier operation left is then removed.';
   return set.updateStrategy === 'OnDelete'
     ? `The update strategy is OnDelete, so each pod is deleted in turn, once all others are ready.${
+        !isOneByOne &&
         slots.filter(({ pod }) => pod && !isReady(pod)).length > 1
           ? ' The pods that are not ready go first, together.'
           : ''
       }`
     : undefined;
+}
+
+/** An operator may be replacing an unready pod itself. An outdated pod means a rollout or a partition here, and both refuse the restart. */
+function missingOperatorPause(subject: OperationCase): GuardResult | undefined {
+  const { context, source } = subject;
+  const unsettled = context.slots.find(
+    ({ pod }) => !pod || pod.deletionTimestamp || !isReady(pod),
+  );
+  const refusal = source?.tool === 'Operator' && missingPause(context);
+  return unsettled && refusal
+    ? {
+        ...refusal,
+        sentence: `${unsettled.name} is not ready, so the operator of ${source.name} may replace pods too. Wait until it is ready. Or pause the operator for this resource only, and confirm that with the command.`,
+      }
+    : undefined;
+}
+
+/** Stands in for a rolling restart. A source can revert its annotation, which starts a second rollout without prechecks. */
+function restartBesideSource(
+  subject: OperationCase,
+  slots: readonly IdentitySlot[],
+): OperationResult {
+  const { partition } = subject.context.set;
+  if (partition > 0)
+    return failedGuard(
+      'QuorumKept',
+      `Partition ${partition} keeps some pods at their current revision until you lower it. To keep the partition, restart single pods from their menus.`,
+    );
+  const alone = noOtherActorGuard(subject);
+  return {
+    guards: [
+      (alone.outcome === 'pass' && missingOperatorPause(subject)) || alone,
+    ],
+    why: 'Each pod is replaced in turn, with the same name and PVCs. The StatefulSet does not change, so its source has nothing to revert.',
+    untouched: ['the StatefulSet and its PVCs'],
+    allowsSeveralBudgets: true,
+    steps: () => replaceInTurn(subject, slots, { isOneByOne: true }),
+  };
 }
 
 /** Replaces all pods, one at a time. */
@@ -100,7 +141,9 @@ function planRestart(subject: OperationCase): OperationResult {
   if (slots.length === 0) {
     return failedGuard('Applies', `${name} has no pods to replace.`);
   }
-  const why = whyPaced(subject);
+  const source = activeSource(context.set);
+  const isOneByOne = source?.tool === 'Operator';
+  const why = whyPaced(subject, isOneByOne);
   if (why) {
     // All pods get the newest template, which finishes an interrupted operation.
     const resume =
@@ -116,6 +159,7 @@ function planRestart(subject: OperationCase): OperationResult {
         ...(consul ? [hasLeaderGuard(subject)] : []),
       ],
       why,
+      allowsSeveralBudgets: source && !hasLeftPartition(context.set),
       untouched: [
         resume.length > 0
           ? 'the pod template and the PVCs'
@@ -124,9 +168,10 @@ function planRestart(subject: OperationCase): OperationResult {
       steps: () =>
         hasLeftPartition(context.set)
           ? pacedRollout(subject, [], slots)
-          : [...replaceInTurn(subject, slots), ...resume],
+          : [...replaceInTurn(subject, slots, { isOneByOne }), ...resume],
     };
   }
+  if (source) return restartBesideSource(subject, slots);
   return {
     guards: [noOtherActorGuard(subject)],
     why: 'Each pod is deleted and recreated with the same name and PVCs.',
@@ -140,10 +185,7 @@ function planRestart(subject: OperationCase): OperationResult {
         },
         {
           sentence: `Replace all pods of ${name} in a rolling restart.`,
-          command: [
-            shellCommand`rollout restart statefulset/${name}`,
-            ...(isKustomized(context.set) ? [KEPT_BY_FLUX] : []),
-          ].join(' '),
+          command: shellCommand`rollout restart statefulset/${name}`,
           expects: 'The pods are replaced, highest ordinal first.',
         },
       ),

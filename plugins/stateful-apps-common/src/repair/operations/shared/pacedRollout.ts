@@ -50,12 +50,13 @@ export function downSlots(
  * Replaces pods one at a time, each after the app has recovered. Unhealthy pods
  * go first and the leader last, so leadership changes only once.
  *
- * @param isUpdate - Whether the pods get a new template.
+ * `isUpdate`: the pods get a new template. `isOneByOne`: not even pods that are
+ * down stop together.
  */
 export function replaceInTurn(
   subject: OperationCase,
   slots: readonly IdentitySlot[],
-  isUpdate = false,
+  { isUpdate = false, isOneByOne = false } = {},
 ): RepairStep[] {
   const { context, servers, members } = subject;
   const rank = (slot: IdentitySlot) => {
@@ -69,15 +70,18 @@ export function replaceInTurn(
       (isUp(subject, slot) ? roleRank(context, slot) : 0)
     );
   };
-  // Each wait requires all pods, so those that are down go together. In a mere
-  // restart, the members of a quorum are judged one by one.
+  // Pods that are down may need each other to become ready, so they go together.
+  // In a mere restart, the members of a quorum are judged one by one.
   const down =
     isUpdate || !subject.view.quorum ? downSlots(subject, slots) : [];
   const order = slots
     .filter(it => !down.includes(it))
     .reverse()
     .sort((a, b) => rank(a) - rank(b));
-  const turns = [...(down.length > 0 ? [down] : []), ...order.map(it => [it])];
+  const first = isOneByOne ? down.map(it => [it]) : [down];
+  const turns = [...first, ...order.map(it => [it])].filter(
+    it => it.length > 0,
+  );
   return turns.flatMap((turn, index) => {
     const other = [turns.at(index === 0 ? -1 : 0)![0], ...context.slots].find(
       it => !turn.includes(it),
@@ -87,13 +91,26 @@ export function replaceInTurn(
       pod: (isUpdate ? turn[0] : other)?.name,
     });
     const updated = turn.map(({ name }) => name);
+    const awaitOwn = shellCommand`until kubectl -n ${context.set.namespace} wait --for=condition=Ready pod ${updated}; do sleep 2; done`;
     if (isUpdate && wait.action?.type === 'await') {
       wait.action.updated = updated;
       // `rollout status` fails under `OnDelete`.
       if (subject.consul) wait.commands.shift();
-      else
-        wait.commands[0] = shellCommand`until kubectl -n ${context.set.namespace} wait --for=condition=Ready pod ${updated}; do sleep 2; done`;
+      else wait.commands[0] = awaitOwn;
     }
+    const except = first
+      .slice(index + 1)
+      .flat()
+      .map(({ name }) => name);
+    if (except.length > 0 && wait.action?.type === 'await') {
+      wait.action.except = except;
+      wait.sentence = `Wait until ${turn[0].name} is ready.`;
+      wait.commands[0] = awaitOwn;
+      wait.expects = 'The new pod is ready. Other pods are still down.';
+    }
+    // No command of kubectl waits for `minReadySeconds`.
+    if (!subject.consul && context.set.minReadySeconds > 0)
+      wait.commands.push(`sleep ${context.set.minReadySeconds}`);
     return [
       ...transferLeadershipSteps(
         subject,
@@ -146,7 +163,7 @@ export function pacedRollout(
     ...pauseSteps(set),
     ...paced,
     ...(slots.length > 0
-      ? replaceInTurn(subject, slots, true)
+      ? replaceInTurn(subject, slots, { isUpdate: true })
       : [awaitHealthyStep(subject)]),
     ...setStrategySteps(set),
   ];

@@ -1,3 +1,4 @@
+import { roleRank } from '../../../assess/replication/roles';
 import { ordinalsOf } from '../effects';
 import { podOfAction } from '../objects/scratchPods';
 import { creationOf, DRY_RUN_ID, incidental } from '../writes/PlannedWrite';
@@ -27,6 +28,20 @@ const deletionWrites: WritesOf<'delete-pods'> = (action, { context }) =>
       ? { request: { ...pod, verb: 'evict' }, fallback: request }
       : { request };
   });
+
+const waitEffects: EffectsOf<'await'> = ({ until, except }, context) => {
+  const { set, slots } = context;
+  // Without an operator, such an app's down pods stop together. Taking turns must
+  // not refuse the plan: judged alone, each would seem blocked by the one before.
+  if (
+    except &&
+    (set.updateStrategy === 'OnDelete' ||
+      slots.some(it => roleRank(context, it) > 0))
+  )
+    return [];
+  // The other conditions can be met while the stopped pods are still down.
+  return until === 'voters' || until === 'ready' ? [{ type: 'recovers' }] : [];
+};
 
 const temporaryPod: WritesOf<'prove-copy' | 'prove-image' | 'check-image'> = (
   action,
@@ -59,9 +74,7 @@ export const POD_STEPS = {
   await: {
     change: 'none',
     rbac: [],
-    // The other conditions can be met while the stopped pods are still down.
-    effects: ({ until }) =>
-      until === 'voters' || until === 'ready' ? [{ type: 'recovers' }] : [],
+    effects: waitEffects,
     writes: none,
   },
   'prove-copy': {

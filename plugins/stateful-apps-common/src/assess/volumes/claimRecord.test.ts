@@ -1,0 +1,169 @@
+import { advise } from '../../advise/advise';
+import { managedApp } from '../../repair/__testUtils__/managedApp';
+import { withSnapshots } from '../../repair/__testUtils__/withSnapshots';
+import { loadFixture } from '../../testUtils';
+import { findReplacedClaims, nextClaimRecord } from './claimRecord';
+
+const RETURNED = '2026-11-22T09:00:00Z';
+const ALL = 'PVC data-db-0, data-db-1, data-db-2 was replaced by an empty one.';
+
+let record;
+let app;
+
+function observe(inputs, deleted = []) {
+  record = nextClaimRecord(record, inputs);
+  return { ...inputs, replacedClaims: findReplacedClaims(record, deleted) };
+}
+const adviceOf = (inputs, reason = 'VolumeLost') =>
+  advise(inputs).items.find(it => it.reason === reason);
+const loss = (deleted = []) => adviceOf(observe(app, deleted))?.sentence;
+
+/** Records an app, and recreates it on empty PVCs. */
+function recreate(before = 'operator', after = before) {
+  record = nextClaimRecord(undefined, managedApp(before));
+  app = managedApp(after);
+  for (const it of [app.statefulSet, ...app.claims])
+    Object.assign(it, { uid: `${it.uid}-new`, creationTimestamp: RETURNED });
+  for (const it of app.claims) it.volumeName = `pvc-${it.uid}`;
+}
+const scaled = (inputs, replicas) => ({
+  ...inputs,
+  statefulSet: { ...inputs.statefulSet, replicas },
+  claims: inputs.claims.slice(0, replicas),
+});
+
+beforeEach(() => recreate());
+
+it.each(['none', 'helm', 'flux', 'argo', 'operator'])(
+  'reports the loss of an app that returns under %s',
+  source => {
+    recreate(source);
+    expect([loss(), loss()]).toEqual([ALL, ALL]);
+  },
+);
+
+it.each([
+  ['after an hour', () => (record.goneAt = '2026-11-22T08:00:00Z')],
+  [
+    'if the PVCs went first',
+    () => observe({ ...managedApp('operator'), claims: [] }),
+  ],
+  [
+    'if the PVCs went last',
+    () => observe({ ...app, claims: managedApp('operator').claims }),
+  ],
+  ['after a scale to zero', () => observe(scaled(managedApp('operator'), 0))],
+  ['if the app starts small', () => observe(scaled(app, 1))],
+  [
+    'if a scale-down kept its PVCs',
+    () =>
+      observe({
+        ...scaled(managedApp('operator'), 1),
+        claims: managedApp('operator').claims,
+      }),
+  ],
+  [
+    'after PVCs that were never bound',
+    () =>
+      observe({
+        ...app,
+        claims: app.claims.map(it => ({
+          ...it,
+          uid: 'pending',
+          phase: 'Pending',
+        })),
+      }),
+  ],
+  [
+    'despite an operation on still earlier PVCs',
+    () => (app.discarded = [{ replica: 'db-0', at: '2026-11-19T00:00:00Z' }]),
+  ],
+  [
+    'after a second recreation',
+    () => {
+      observe(app);
+      app.statefulSet.uid = 'third';
+    },
+  ],
+  [
+    'after the source has changed',
+    () => {
+      observe(app);
+      delete app.statefulSet.owner;
+    },
+  ],
+])('reports it %s', (_, change) => {
+  change();
+  expect(loss()).toBe(ALL);
+});
+
+it.each([
+  ['a later return', () => (record.goneAt = '2026-11-22T07:59:59Z')],
+  ['another tool', () => recreate('flux', 'argo')],
+  [
+    'another release',
+    () => {
+      recreate('helm');
+      app.statefulSet.annotations = { 'meta.helm.sh/release-name': 'other' };
+    },
+  ],
+  ['another owner of that name', () => (app.statefulSet.owner.uid = 'other')],
+  ['kept PVCs', () => (app.claims = managedApp('operator').claims)],
+  ['restored PVCs', () => app.claims.forEach(it => (it.hasDataSource = true))],
+  ['a week-old loss', () => (app.now = '2026-11-29T09:00:00Z')],
+  ['one StatefulSet, which has a history', () => (app.statefulSet.uid = 'db')],
+])('reports nothing for %s', (_, change) => {
+  change();
+  expect(loss()).toBeUndefined();
+});
+
+it('exempts only the PVCs that the plugin deleted', () => {
+  app.discarded = [{ replica: 'db-1', at: '2026-11-22T08:00:00Z' }];
+  expect(loss(['data-db-0'])).toMatch(/^PVC data-db-2 was/);
+});
+
+it.each([
+  [
+    'before',
+    () => ({ ...managedApp('operator'), now: '2026-11-20T10:01:00Z' }),
+  ],
+  ['long after', () => ({ ...app, now: '2026-11-22T10:00:01Z' })],
+])('forgets the PVCs that are scaled away %s the return', (_, inputs) => {
+  observe(scaled(inputs(), 1));
+  expect(loss()).toMatch(/^PVC data-db-0 was/);
+});
+
+it('mentions a foreign snapshot, but neither names nor offers it', () => {
+  app.snapshots = withSnapshots(managedApp('operator')).snapshots;
+  for (const it of app.snapshots.items) it.appUid = 'db';
+  const { remedy, sentence, requests } = adviceOf(observe(app));
+  expect([sentence, requests]).toEqual([ALL, undefined]);
+  expect(remedy).toMatch(/^A snapshot of an earlier StatefulSet/);
+  const single = { ...scaled(app, 1), pods: app.pods.slice(0, 1) };
+  expect(adviceOf(single, 'SingleCopy').sentence).toContain(
+    'snapshots of an earlier',
+  );
+  const [first] = app.snapshots.items;
+  for (const change of [
+    { isReady: false },
+    { deletionTimestamp: app.now },
+    { claim: 'other' },
+    { appUid: 'db-new', takenAt: app.now },
+  ]) {
+    app.snapshots.items = [{ ...first, ...change }];
+    expect(adviceOf(observe(app)).remedy).toMatch(/^No snapshot/);
+  }
+});
+
+it('records neither Consul nor an app without PVCs', () => {
+  for (const inputs of [
+    loadFixture('consul-persistent-healthy'),
+    { ...app, claims: [] },
+  ])
+    expect(nextClaimRecord(undefined, inputs)).toBeUndefined();
+});
+
+it('clears the record if another app without PVCs takes the name', () => {
+  recreate('flux', 'argo');
+  expect(nextClaimRecord(record, { ...app, claims: [] }).claims).toEqual([]);
+});

@@ -1,0 +1,120 @@
+import { AppInputs, StatefulSetFacts } from '../../model';
+import { parseAsideClaim } from '../../model/snapshots';
+import { findSource } from '../findSource';
+import { replicaOfClaim } from './snapshots';
+
+/** A name that returns later than this belongs to a new app. */
+const RETURN_MS = 3_600_000;
+
+interface SeenClaim {
+  uid: string;
+  createdAt?: string;
+  /** The StatefulSet under which the PVC was first seen. */
+  setUid: string;
+}
+
+interface RecordedClaim extends SeenClaim {
+  name: string;
+  /** The previous PVC of this name. */
+  former?: SeenClaim;
+}
+
+/** An app's bound PVCs. It is stored by the app's name, so it outlives the StatefulSet. @internal */
+export interface ClaimRecord {
+  setUid: string;
+  /** Empty if no tool is known to manage the StatefulSet. */
+  source: string;
+  claims: RecordedClaim[];
+  /** When the StatefulSet was first found missing. */
+  goneAt?: string;
+}
+
+/** A custom resource that is deleted and created again is another app, whatever its name. */
+function sourceKey(set: StatefulSetFacts): string {
+  const source = findSource(set)?.source;
+  return source ? `${source.tool} ${set.owner?.uid ?? source.name}` : '';
+}
+
+/** Whether a StatefulSet that is created at this time no longer continues the record. An unobserved absence counts as short. @internal */
+export function isRecordExpired(
+  { goneAt = '' }: ClaimRecord,
+  at = '',
+): boolean {
+  return Date.parse(at) - Date.parse(goneAt) > RETURN_MS;
+}
+
+function inheritedClaims(
+  record: ClaimRecord,
+  set: StatefulSetFacts,
+): RecordedClaim[] {
+  const isSameApp =
+    record.setUid === set.uid ||
+    (record.source === sourceKey(set) &&
+      !isRecordExpired(record, set.creationTimestamp));
+  return isSameApp ? record.claims : [];
+}
+
+/** Whether a scale-down accounts for a missing PVC. A recreated app may only be starting small. */
+function isScaledAway(
+  { statefulSet: set, now }: AppInputs,
+  { name, setUid }: RecordedClaim,
+): boolean {
+  const isReturning =
+    setUid !== set.uid &&
+    Date.parse(now) - Date.parse(set.creationTimestamp ?? '') <= RETURN_MS;
+  return (
+    !isReturning &&
+    set.replicas > 0 &&
+    replicaOfClaim(set, name) >= set.startOrdinal + set.replicas
+  );
+}
+
+/** Adds an observation. A missing PVC stays recorded, because it can go before its StatefulSet does. @internal */
+export function nextClaimRecord(
+  before: ClaimRecord | undefined,
+  inputs: AppInputs,
+): ClaimRecord | undefined {
+  const { statefulSet: set, claims } = inputs;
+  const present = new Set(claims.map(it => it.name));
+  const known = new Map(
+    (before ? inheritedClaims(before, set) : [])
+      .filter(it => present.has(it.name) || !isScaledAway(inputs, it))
+      .map(it => [it.name, it]),
+  );
+  for (const { name, uid, phase, creationTimestamp: createdAt } of claims) {
+    const last = known.get(name);
+    if (phase !== 'Bound' || last?.uid === uid || parseAsideClaim(name))
+      continue;
+    const former = last && {
+      uid: last.uid,
+      createdAt: last.createdAt,
+      setUid: last.setUid,
+    };
+    known.set(name, { name, uid, createdAt, setUid: set.uid, former });
+  }
+  // Consul's lineage and status report its losses.
+  if (!before && (known.size === 0 || set.app.kind === 'consul'))
+    return undefined;
+  return {
+    setUid: set.uid,
+    source: sourceKey(set),
+    claims: [...known.values()],
+  };
+}
+
+/**
+ * The PVCs that took the place of an earlier StatefulSet's. The history has all other replacements.
+ *
+ * @param deleted - The UIDs of the PVCs that this plugin deleted with the app.
+ * @internal
+ */
+export function findReplacedClaims(
+  record: ClaimRecord,
+  deleted: readonly string[],
+): AppInputs['replacedClaims'] {
+  return record.claims.flatMap(({ uid, former }) =>
+    former && former.setUid !== record.setUid && !deleted.includes(former.uid)
+      ? { uid, formerCreatedAt: former.createdAt }
+      : [],
+  );
+}

@@ -1,0 +1,101 @@
+import { annotated, chartApp } from '../__testUtils__/chartApp';
+import { planRepair } from '../repair/planRepair';
+import { forecast } from './forecast';
+
+const DELETE = { type: 'delete-pods', ordinals: [0] };
+const DRAIN = { type: 'drain-node', node: 'node-0' };
+const stated = value => ({ metadata: annotated('replication', value) });
+
+function ask(shape, question = DELETE) {
+  const app = chartApp({ replicas: 3, ...shape });
+  app.nodes.forEach((node, index) => (node.zone = `zone-${index}`));
+  for (const volume of app.persistentVolumes) delete volume.pinnedToNodes;
+  return forecast(app, question);
+}
+
+describe('data in parts', () => {
+  const KAFKA = { image: 'bitnami/kafka', claims: { data: '/bitnami/kafka' } };
+  const CAVEAT = 'Data that is only on a stopped pod is unavailable.';
+
+  it.each([
+    DELETE,
+    DRAIN,
+    { type: 'roll-out' },
+    { type: 'zone-outage', zone: 'zone-0' },
+  ])('gets no promise of service in a $type', question => {
+    for (const shape of [KAFKA, stated('shards')]) {
+      const {
+        outcome,
+        staysAvailable,
+        sentence,
+        summary = sentence,
+      } = ask(shape, question);
+      expect([outcome, staysAvailable]).toEqual(['interrupted', undefined]);
+      expect(summary).toContain(CAVEAT);
+    }
+    expect(
+      ask({ ...KAFKA, ...stated('quorum') }, question).staysAvailable,
+    ).toBe(true);
+  });
+
+  it('has no caveat if all pods stop, or none', () => {
+    expect(ask({ ...KAFKA, replicas: 1 }).sentence).not.toContain(CAVEAT);
+    expect(ask(KAFKA, { type: 'scale', replicas: 4 }).sentence).not.toContain(
+      CAVEAT,
+    );
+  });
+});
+
+it('names the annotation that confirms independent replicas', () => {
+  const shape = {
+    replicas: 2,
+    image: 'prom/prometheus',
+    claims: { data: '/prometheus' },
+  };
+  const { sentence, staysAvailable } = ask(shape);
+  expect(staysAvailable).toBeUndefined();
+  expect(sentence).toContain('stateful-apps.io/replication=independent');
+  expect(sentence).not.toContain('majority');
+  expect(ask({ ...shape, ...stated('independent') }).staysAvailable).toBe(true);
+  for (const other of [stated('independent'), { replicas: 1 }, { replicas: 3 }])
+    expect(ask({ ...shape, ...other }).sentence).not.toContain('annotate');
+  expect(ask({ replicas: 2 }).sentence).toContain('needs a majority');
+});
+
+it.each([
+  [{}, true],
+  [{ replicas: 1 }, false],
+  [stated('independent'), false],
+])('with %j, says that a peer may have the lost data: %s', (shape, mayCopy) => {
+  const { outcome, sentence } = ask(
+    {
+      image: 'prom/alertmanager',
+      claims: {},
+      emptyDirs: { db: '/alertmanager' },
+      ...shape,
+    },
+    DRAIN,
+  );
+  expect(outcome).toBe('data-lost');
+  expect(sentence.includes('unless the app copies it')).toBe(mayCopy);
+});
+
+it.each([
+  ['example/kafka', true],
+  ['example/db', false],
+])(
+  'for %s with only a doubtful emptyDir, names the container too: %s',
+  (image, isNamed) => {
+    const shape = { image, claims: {}, emptyDirs: { out: '/generated' } };
+    const { risks, notes = [] } = planRepair(chartApp(shape), {
+      repair: 'restart',
+    });
+    const [{ sentence }] = risks;
+    expect([
+      sentence.includes('emptyDir out and the container'),
+      sentence.includes('=none, but only if the app keeps no data at all'),
+      ask(shape, DRAIN).sentence.includes('the container'),
+    ]).toEqual([isNamed, isNamed, isNamed]);
+    expect(notes.join()).not.toContain('No volume holds data');
+  },
+);
