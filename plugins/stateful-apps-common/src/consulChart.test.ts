@@ -163,6 +163,15 @@ describe("the chart's ACL Job", () => {
     set.labels['argocd.argoproj.io/instance'] = 'mesh';
     expect(rerunJobStep(set)).toContain('have Argo CD apply');
   });
+
+  it('is left to Argo CD for its field manager, but not for a label', () => {
+    const set = healthy().statefulSet;
+    set.annotations = {};
+    set.labels['app.kubernetes.io/instance'] = 'mesh';
+    expect(rerunJobStep(set)).toContain('helm upgrade');
+    set.fieldManagers = { argoCd: 'synced' };
+    expect(rerunJobStep(set)).toContain('have Argo CD apply');
+  });
 });
 
 it("names the chart's values, and passes a token", () => {

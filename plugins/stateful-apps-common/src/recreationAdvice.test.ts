@@ -2,6 +2,7 @@ import { loadFixture } from './__fixtures__';
 import { readRecording } from './__testUtils__/readRecording';
 import { advise } from './advise/advise';
 import { assessApp } from './assess/assessApp';
+import { orderedStartWarning } from './assess/checks/identity/orderedStart';
 import { underSource } from './lib/__testUtils__/underSource';
 import { withSnapshots } from './repair/__testUtils__/withSnapshots';
 import { planRepair } from './repair/planRepair';
@@ -57,7 +58,7 @@ it('calls an expansion complete, and protects labelled PVCs before any other com
     underSource('label', expanded()),
   );
   expect(remedy).toMatch(
-    /^The volumes have grown, and only later PVCs.*optional/,
+    /^The volumes have grown, and only later PVCs.*optional.*No pod restarts/,
   );
   expect(commands[0]).toContain('Prune=false');
 });
@@ -72,3 +73,61 @@ it.each(['operator', 'flux', 'argoByLabel'])(
     );
   },
 );
+
+it("keeps an operator's other patches", () => {
+  const inputs = underSource(
+    'operator',
+    loadFixture('consul-persistent-healthy'),
+  );
+  inputs.statefulSet.claimRetention.whenDeleted = 'Delete';
+  inputs.statefulSet.app = readRecording('shared-claim').statefulSet.app;
+  Object.assign(inputs.service, {
+    headless: false,
+    ports: [],
+    selector: { app: 'consul' },
+  });
+  for (const reason of ['RetentionDeletesData', 'ServiceNotHeadless'])
+    expect(item(reason)(inputs)).toMatchObject({
+      where: expect.stringMatching(/^In Prometheus/),
+      patch: {},
+    });
+});
+
+it("asks an operator's resource for no backup", () => {
+  const inputs = underSource('operator', expanded());
+  inputs.snapshots.items = [];
+  expect(item('SingleCopy')(inputs).where).toMatch(/^A new object/);
+  inputs.snapshots.unreadable = 'Forbidden.';
+  expect(item('SingleCopy')(inputs).where).toBe('In your backup tool.');
+});
+
+it('promises no command for an ordered start under an operator', () => {
+  const warning = source =>
+    orderedStartWarning(underSource(source, ordered()).statefulSet);
+  expect(warning('operator')).toContain('own procedure');
+  expect(warning('flux')).toContain('run the commands');
+});
+
+it('needs no new StatefulSet for a lost PVC', () => {
+  const inputs = underSource('operator', loadFixture('pending-no-storage'));
+  for (const it of inputs.claims) it.phase = 'Lost';
+  expect(status(inputs).sentence).toMatch(/^Delete the PVC.* data\.$/);
+});
+
+it("compares an expansion only with its own PVCs' template", () => {
+  const inputs = expanded();
+  for (const it of inputs.storageClasses) it.allowVolumeExpansion = true;
+  for (const it of inputs.persistentVolumes) it.source = 'csi';
+  inputs.claims.push({ ...inputs.claims[0], name: 'home' });
+  inputs.statefulSet.templateVolumes.push({
+    name: 'home',
+    source: 'persistentVolumeClaim',
+    claimName: 'home',
+  });
+  const { why } = planRepair(inputs, {
+    repair: 'expand-volumes',
+    size: '20Gi',
+    template: 'home',
+  });
+  expect(why).not.toContain('template');
+});

@@ -40,7 +40,7 @@ it.each(buildApp(request).secrets)(
 
 it.each([
   ['conflict with "argocd-controller" using v1: .data.a', 'in Argo CD'],
-  ['conflict with "argocd-controller": .data.a', 'in Argo CD'],
+  ['conflict with "any-applier": .data.a', 'in Argo CD'],
   [
     'conflicts with "ada" using v1:\n- .data.a\nconflicts with "argocd-controller" using v1:\n- .data.b',
     'in Argo CD',

@@ -86,6 +86,7 @@ describe('diffObject', () => {
       more: 'hunter4',
     });
     before.metadata.annotations = {
+      ...before.metadata.annotations,
       'kubectl.kubernetes.io/last-applied-configuration': 'hunter5',
     };
     after.stringData = { text: 'hunter6' };

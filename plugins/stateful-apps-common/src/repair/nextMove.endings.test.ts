@@ -45,3 +45,40 @@ describe('an ended run says to resume the sync', () => {
     expect(nextMove(run, undefined).why).not.toContain('flux resume');
   });
 });
+
+describe('a cancellation after the point of no return', () => {
+  function cancelled() {
+    const { run, inputs } = started(SCALE, 1);
+    run.plan.steps[0].isPointOfNoReturn = true;
+    inputs.statefulSet.replicas = SCALE.replicas;
+    return { run: { ...run, isCancelled: true, why: 'Waiting.' }, inputs };
+  }
+
+  it('ends an ordinary wait only after 90 seconds', () => {
+    const { run, inputs } = cancelled();
+    expect(nextMove(run, inputs).move).toBe('wait');
+    expect(nextMove(run, undefined, 90_000).move).toBe('wait');
+    expect(nextMove(run, undefined, 90_001).why).toContain(
+      'The wait was cancelled',
+    );
+  });
+
+  it('ends the wait for an obstacle at once', () => {
+    const { run, inputs } = cancelled();
+    const { why } = nextMove(run, { ...inputs, writeRefusal: 'Denied.' });
+    expect(why).toContain('The wait was cancelled. Denied.');
+  });
+
+  it('does not stop a step that can run', () => {
+    const { run, inputs } = cancelled();
+    run.steps[0].endedAt = '2020-01-01T00:00:00Z';
+    run.plan.steps[1].action = run.plan.steps[0].action;
+    expect(nextMove(run, inputs)).toEqual({ move: 'do', step: 1 });
+  });
+});
+
+it('ends a restore by its own rules', () => {
+  const { run, inputs } = started(SCALE, 0);
+  const restore = { ...run, request: { repair: 'restore' }, isCancelled: true };
+  expect(nextMove(restore, inputs).why).toContain('Nothing was restored');
+});
