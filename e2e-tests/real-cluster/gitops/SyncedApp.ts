@@ -36,6 +36,9 @@ export class SyncedApp {
   /** Fails unless the app has its data. */
   checkData: () => Promise<void> = async () => {};
 
+  /** How a result says to end a pause. */
+  protected readonly resume: string = RESUME;
+
   constructor(readonly app: ChangedApp, private readonly program: string) {}
 
   get set(): Manifest {
@@ -87,9 +90,12 @@ export class SyncedApp {
     await eventually(60_000, this.checkData, 2_000);
   }
 
-  /** Runs printed commands. `flux` has nothing to suspend, because only `sync` syncs. */
+  /** Runs printed commands. `flux` and `argocd` have nothing to suspend, because only `sync` syncs. */
   script(commands: string): Promise<string> {
-    return this.app.run.kubectl.script(`flux() { :; }\n${commands}`, 240_000);
+    return this.app.run.kubectl.script(
+      `flux() { :; }; argocd() { :; }\n${commands}`,
+      240_000,
+    );
   }
 
   /** The UIDs of the pods and PVCs, and what would replace them a moment later. */
@@ -131,7 +137,7 @@ export class SyncedApp {
       180_000,
       async () => {
         const { guards } = await this.app.plan(request);
-        const found = guards.find(it => it.command?.startsWith('flux suspend'));
+        const found = guards.find(it => it.command?.includes('source-paused='));
         return found?.command ?? assert.fail(JSON.stringify(guards));
       },
       2_000,
@@ -162,11 +168,13 @@ export class SyncedApp {
       meanwhile?.(),
     ]);
     assert.equal(state, 'done', why);
-    assert.equal(why.includes(RESUME), needsPause, why);
+    assert.equal(why.includes(this.resume), needsPause, why);
     if (advice) {
       const [, ...groups] = advice.exec(why) ?? assert.fail(why);
       follow?.(...groups);
     }
+    const [, unconfirm] = /remove the confirmation: `(.+?)`/.exec(why) ?? [];
+    if (unconfirm) await this.script(unconfirm);
     await this.syncsQuietly();
     return why;
   }

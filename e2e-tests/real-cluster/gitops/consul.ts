@@ -9,7 +9,7 @@ import { RESOURCES } from '../cluster/compliant';
 import { eventually } from '../settle';
 import { RESUME, SyncedApp } from './SyncedApp';
 
-function deployConsul(synced: SyncedApp, input: object): Promise<void> {
+export function deployConsul(synced: SyncedApp, input: object): Promise<void> {
   const { app } = synced;
   const requests = { ...RESOURCES.requests, cpu: '10m' };
   return app.step('Consul is synced', async () => {
@@ -126,8 +126,13 @@ export async function consulRebuilt(synced: SyncedApp): Promise<void> {
       },
     );
   });
+  await moveOntoClaims(synced);
+}
+
+/** Runs `add-storage`, and copies its PVC template into the source. */
+export async function moveOntoClaims(synced: SyncedApp): Promise<void> {
   // The operation orphans the pods.
-  await app.rules({ owners: 'off' });
+  await synced.app.rules({ owners: 'off' });
   await synced.step(
     { repair: 'add-storage', size: '1Gi' },
     {

@@ -4,9 +4,12 @@ import { documentedCommands } from '../documented';
 import { eventually } from '../settle';
 import { SyncedApp } from './SyncedApp';
 
-const FILE = '/usr/share/nginx/html/kept';
+export const FILE = '/usr/share/nginx/html/kept';
 
-async function deployNginx(synced: SyncedApp, volume?: object): Promise<void> {
+export async function deployNginx(
+  synced: SyncedApp,
+  volume?: object,
+): Promise<void> {
   const { app } = synced;
   await synced.render(app.nginx({ replicas: 2, volume }));
   await app.sh(0, `echo kept >${FILE}`);
@@ -14,13 +17,29 @@ async function deployNginx(synced: SyncedApp, volume?: object): Promise<void> {
     assert.equal(await app.sh(0, `cat ${FILE}`), 'kept');
 }
 
-async function manualCommands(
+export async function manualCommands(
   { app }: SyncedApp,
   heading: string,
 ): Promise<string> {
   return (await documentedCommands(app.run.checkout, 'helm-gitops.md', heading))
     .replaceAll('<namespace>', app.ref.namespace)
     .replaceAll('<name>', 'app');
+}
+
+/** Follows the manual's "Grow a disk" until the StatefulSet is deleted. */
+export async function orphanForSize(
+  synced: SyncedApp,
+  size: string,
+): Promise<void> {
+  await synced.app.rules({ owners: 'off' });
+  const [show, remove] = (await manualCommands(synced, 'Grow a disk'))
+    .split('\n')
+    .filter(it => it.trim());
+  const { template, volumeClaimTemplates } = synced.set.spec;
+  const annotations = await synced.script(show);
+  if (annotations) template.metadata.annotations = JSON.parse(annotations);
+  volumeClaimTemplates[0].spec.resources.requests.storage = size;
+  await synced.script(remove);
 }
 
 /** The operations that change a rendered nginx's pods or settings. */
@@ -102,16 +121,8 @@ export async function nginxVolumesChanged(synced: SyncedApp): Promise<void> {
   await synced.step({ repair: 'delete-snapshot', snapshot: 'first' });
   await synced.step({ repair: 'expand-volumes', size: '200Mi' });
   await app.step('the manual grows the PVC template', async () => {
-    // The procedure orphans the pods.
-    await app.rules({ owners: 'off' });
     const before = await synced.identity();
-    const [show, remove] = (await manualCommands(synced, 'Grow a disk'))
-      .split('\n')
-      .filter(it => it.trim());
-    const { template, volumeClaimTemplates } = synced.set.spec;
-    template.metadata.annotations = JSON.parse(await synced.script(show));
-    volumeClaimTemplates[0].spec.resources.requests.storage = '200Mi';
-    await synced.script(remove);
+    await orphanForSize(synced, '200Mi');
     await synced.rollOut();
     assert.deepEqual(await synced.identity(), before);
   });
