@@ -74,6 +74,11 @@ it.each(['operator', 'flux', 'argoByLabel'])(
   },
 );
 
+it('names only the new object if the app has no source', () => {
+  const inputs = { ...loadFixture('consul-no-volume'), disruptionBudgets: [] };
+  expect(item('NoDisruptionBudget')(inputs).where).toMatch(/^A new [^.]+\.$/);
+});
+
 it("keeps an operator's other patches", () => {
   const inputs = underSource(
     'operator',

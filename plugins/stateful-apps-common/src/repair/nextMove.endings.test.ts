@@ -57,6 +57,7 @@ describe('a cancellation after the point of no return', () => {
   it('ends an ordinary wait only after 90 seconds', () => {
     const { run, inputs } = cancelled();
     expect(nextMove(run, inputs).move).toBe('wait');
+    run.plan.steps[1].action = { type: 'await', until: 'voters' };
     expect(nextMove(run, undefined, 90_000).move).toBe('wait');
     expect(nextMove(run, undefined, 90_001).why).toContain(
       'The wait was cancelled',

@@ -229,14 +229,15 @@ describe('a PVC that a source applies', () => {
 
   it('has no risk from a write that only shares its name', () => {
     const inputs = withClaimIn(FLUX);
-    const [{ name }] = inputs.claims;
+    const [{ name, uid }] = inputs.pods;
+    inputs.claims[0].name = name;
     const staging = {
       metadata: { name },
       spec: { resources: { requests: { storage: '1Gi' } } },
     };
     const steps = [
       { action: { type: 'stage-volumes', swaps: [{ staging }] } },
-      { action: { type: 'delete-pods', pods: [{ pod: name }] } },
+      { action: { type: 'delete-pods', pods: [{ pod: name, podUid: uid }] } },
     ];
     expect(judgeSource(createContext(inputs), steps)).toEqual({
       risks: [],
