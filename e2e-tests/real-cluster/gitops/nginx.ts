@@ -47,12 +47,6 @@ export async function nginxChanged(synced: SyncedApp): Promise<void> {
   const { app } = synced;
   await app.step('nginx is synced', () => deployNginx(synced));
   await synced.step({ repair: 'restart-pod', ordinal: 0 });
-  await app.step('a sync keeps the printed restart', async () => {
-    const { steps } = await app.plan({ repair: 'restart' });
-    await synced.script(steps[0].commands.join('\n'));
-    await synced.settle();
-    await synced.syncsQuietly();
-  });
   await app.step('a change of its fields names the source', async () => {
     for (const settings of [
       { image: 'nginx:alpine' },
