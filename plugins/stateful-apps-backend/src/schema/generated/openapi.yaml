@@ -4408,7 +4408,8 @@ components:
             owner as `Kind/name`.
           type: string
         isInferred:
-          description: Set if the only marker is a label that other tools can set too.
+          description: Set if the only marker is a label that other tools can set too, or
+            a field manager, which names no Application.
           type: boolean
       required:
         - tool
