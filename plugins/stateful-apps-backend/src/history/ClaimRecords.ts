@@ -50,7 +50,7 @@ const deletedOf = (row?: Pick<Row, 'deleted'>): string[] =>
 export class ClaimRecords {
   readonly #entries = new Map<string, Entry>();
   readonly #outage: OutageLog;
-  readonly #writes: CommitGroup<Row, void>;
+  readonly #writes: CommitGroup<Row, undefined>;
 
   private constructor(private readonly options: Options) {
     this.#outage = new OutageLog('Records of PVCs', options.logger);

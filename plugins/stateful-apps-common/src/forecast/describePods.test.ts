@@ -99,3 +99,32 @@ it.each([
     expect(notes.join()).not.toContain('No volume holds data');
   },
 );
+
+it.each([
+  [{ emptyDirs: { tmp: '/tmp' } }, /No volume holds data/, /no data at all/],
+  [
+    { claims: { data: '/data' }, emptyDirs: { wal: '/wal' } },
+    /=data\./,
+    /no data at all/,
+  ],
+  [
+    { image: 'postgres', emptyDirs: { work: '/work' } },
+    /in emptyDir work are deleted/,
+    /no data at all/,
+  ],
+  [
+    {
+      image: 'example/kafka',
+      emptyDirs: { out: '/generated' },
+      metadata: annotated('data-volumes', 'none'),
+    },
+    /scratch space/,
+    /container/,
+  ],
+])('words the files of %j', (shape, said, unsaid) => {
+  const { risks, notes } = planRepair(chartApp({ claims: {}, ...shape }), {
+    repair: 'restart',
+  });
+  expect(JSON.stringify([risks, notes])).toMatch(said);
+  expect(JSON.stringify([risks, notes])).not.toMatch(unsaid);
+});

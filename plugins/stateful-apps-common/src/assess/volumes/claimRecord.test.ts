@@ -143,6 +143,11 @@ it('mentions a foreign snapshot, but neither names nor offers it', () => {
   expect(adviceOf(single, 'SingleCopy').sentence).toContain(
     'snapshots of an earlier',
   );
+  const { workload } = managedApp('none', { image: 'etcd' }).statefulSet;
+  expect(
+    adviceOf({ ...observe(app), statefulSet: { ...app.statefulSet, workload } })
+      .remedy,
+  ).toMatch(/^No snapshot/);
   const [first] = app.snapshots.items;
   for (const change of [
     { isReady: false },
@@ -166,4 +171,15 @@ it('records neither Consul nor an app without PVCs', () => {
 it('clears the record if another app without PVCs takes the name', () => {
   recreate('flux', 'argo');
   expect(nextClaimRecord(record, { ...app, claims: [] }).claims).toEqual([]);
+});
+
+it('remembers the loss of a PVC that a scale-down keeps', () => {
+  observe(app);
+  observe({ ...scaled(app, 1), claims: app.claims });
+  expect(loss()).toBe(ALL);
+});
+
+it('does not record a volume that a restore has replaced', () => {
+  const claims = [{ ...app.claims[0], name: 'data-db-0-replaced-v1' }];
+  expect(nextClaimRecord(undefined, { ...app, claims })).toBeUndefined();
 });

@@ -16,6 +16,7 @@ import {
   RepairRisk,
   RepairStep,
 } from '../../model';
+import { budgetCheck, recountBudget, refreshHint } from './overlappingBudgets';
 import { Finding, isUp, JudgedApp, Round } from './Round';
 
 /** A PDB counts only ready pods, and a server that is down has nothing left to protect. */
@@ -85,7 +86,10 @@ function whyRefused(app: JudgedApp, round: Round): string | undefined {
   for (const budget of app.context.inputs.disruptionBudgets) {
     const covered = slots.filter(slot => budgetsOf(app, slot).includes(budget));
     const needed = neededFrom(app, round, budget, covered.length);
-    const allowed = budget.disruptionsAllowed;
+    const overlaps = covered.some(slot => budgetsOf(app, slot).length > 1);
+    const allowed = overlaps
+      ? recountBudget(app.context, budget)
+      : budget.disruptionsAllowed;
     if (needed <= allowed) continue;
     const role = whyRoleIsProtected(app.context, budget);
     if (role)
@@ -113,7 +117,7 @@ function whyRefused(app: JudgedApp, round: Round): string | undefined {
       hasUnready || allowed === 0
         ? 'Get all of its pods ready'
         : 'Stop fewer pods'
-    }, or change the PDB.`;
+    }, or change the PDB.${overlaps ? refreshHint(budget) : ''}`;
   }
   if (
     round.isRolling ||
@@ -206,11 +210,6 @@ function evictionCheck(namespace: string | undefined, name: string): string {
   });
   const path = `/api/v1/namespaces/${namespace}/pods/${name}/eviction`;
   return shellCommand`echo ${eviction} | kubectl create --raw ${path} -f -`;
-}
-
-/** Fails unless a PDB allows a disruption. */
-function budgetCheck({ namespace, name }: DisruptionBudgetFacts): string {
-  return shellCommand`kubectl -n ${namespace} get pdb ${name} -o ${'jsonpath={.status.disruptionsAllowed}'} | grep '^[1-9]'`;
 }
 
 /**

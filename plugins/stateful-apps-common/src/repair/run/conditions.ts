@@ -50,8 +50,10 @@ export function isAwaited(
   { ordinal, name }: { ordinal: number; name: string },
 ): boolean {
   const { request, plan } = run;
-  const due = plan.steps[currentStep(run)]?.action;
-  if (due?.type === 'await' && due.except?.includes(name)) return false;
+  if (request.repair === 'restart') {
+    const due = plan.steps[currentStep(run)]?.action;
+    return !(due?.type === 'await' && due.except?.includes(name));
+  }
   if (request.repair === 'restore-volumes') {
     return plan.steps.some(
       ({ action }) =>

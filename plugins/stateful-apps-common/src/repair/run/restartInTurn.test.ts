@@ -56,6 +56,24 @@ describe('minReadySeconds', () => {
     expect(moveAfter(1).move).toBe('pass');
   });
 
+  it('does not extend the time limit of another operation', () => {
+    approve(
+      'flux',
+      { spec: { minReadySeconds: 1000 } },
+      { request: { repair: 'restart-pod', ordinal: 2 } },
+    );
+    replace(2);
+    expect(moveAfter(999).move).toBe('end');
+  });
+
+  it('does not hold a deletion that has happened', () => {
+    approve('flux', SLOW);
+    becomeReady(0);
+    run.steps[0].startedAt = app.now;
+    app.pods[2].deletionTimestamp = app.now;
+    expect(moveAfter(1).move).toBe('do');
+  });
+
   it('holds a pod for another that has just recovered', () => {
     approve('flux', SLOW);
     becomeReady(0);
@@ -139,4 +157,12 @@ it.each([
   app.freshness.find(it => it.resource === 'poddisruptionbudgets').state =
     'stale';
   expect(moveAfter(1).move).toBe(move);
+});
+
+it('deletes a recovered pod although PDBs cannot be read', () => {
+  approve('flux', {}, { unready: [2] });
+  becomeReady(2);
+  app.freshness.find(it => it.resource === 'poddisruptionbudgets').state =
+    'forbidden';
+  expect(moveAfter(1).move).toBe('do');
 });

@@ -1,13 +1,17 @@
 import { isLive, unknownReason } from '../../assess/contextQueries';
 import { createContext } from '../../assess/createContext';
 import { isAvailable, isReady } from '../../assess/identityState';
-import { AppInputs, RepairRun } from '../../model';
+import { AppInputs, RepairRun, StatefulSetFacts } from '../../model';
 import { activeSource } from '../facts/sourcePause';
 
-/** Whether a run restarts all pods without Kubernetes' rolling update. */
-function restartsInTurn({ request, plan }: RepairRun): boolean {
+/** Whether a run restarts all pods itself, under GitOps or an operator. */
+function restartsInTurn(
+  { request, plan }: RepairRun,
+  set: StatefulSetFacts,
+): boolean {
   return (
     request.repair === 'restart' &&
+    activeSource(set) !== undefined &&
     plan.steps.some(it => it.action?.type === 'delete-pods')
   );
 }
@@ -15,15 +19,18 @@ function restartsInTurn({ request, plan }: RepairRun): boolean {
 /** Whether the pods of a restart would get a template that its approver has not seen. */
 export function isRestartOvertaken(
   run: RepairRun,
-  { statefulSet: { status } }: AppInputs,
+  { statefulSet: set }: AppInputs,
 ): boolean {
-  const { revision = status.updateRevision } = run.plan;
-  return restartsInTurn(run) && revision !== status.updateRevision;
+  const { revision = set.status.updateRevision } = run.plan;
+  return restartsInTurn(run, set) && revision !== set.status.updateRevision;
 }
 
 /** The time that `minReadySeconds` adds to each wait of a restart. */
-export function minReadyMs(run: RepairRun, { statefulSet }: AppInputs): number {
-  return restartsInTurn(run) ? statefulSet.minReadySeconds * 1000 : 0;
+export function minReadyMs(
+  run: RepairRun,
+  { statefulSet: set }: AppInputs,
+): number {
+  return restartsInTurn(run, set) ? set.minReadySeconds * 1000 : 0;
 }
 
 /** Why a restart under GitOps or an operator may not stop its next ready pod yet. */
@@ -34,11 +41,7 @@ export function pendingTurn(
 ): string | undefined {
   const { action } = run.plan.steps[step];
   const { statefulSet: set, pods, disruptionBudgets } = inputs;
-  if (
-    !restartsInTurn(run) ||
-    action?.type !== 'delete-pods' ||
-    !activeSource(set)
-  )
+  if (!restartsInTurn(run, set) || action?.type !== 'delete-pods')
     return undefined;
   const ready = pods.filter(it => isReady(it) && !it.deletionTimestamp);
   const staying = ready.filter(it =>
@@ -46,7 +49,7 @@ export function pendingTurn(
   );
   if (staying.length === ready.length) return undefined;
   const context = createContext(inputs);
-  // Without an eviction, only the watched status of the PDBs protects the app.
+  // Without an eviction, only the watched PDBs protect the app.
   if (
     !action.evict &&
     disruptionBudgets.length > 0 &&

@@ -10,6 +10,7 @@ import {
   confirmPause,
   managedApp,
 } from '../../__testUtils__/managedApp';
+import { loadFixture } from '../../../__fixtures__';
 import { planRepair } from '../../planRepair';
 
 const restart = app => planRepair(app, { repair: 'restart' });
@@ -35,6 +36,7 @@ describe.each(['flux', 'argo', 'operator'])('a restart under %s', source => {
         { type: 'await', until: 'ready' },
       ]),
     );
+    expect(plan.steps[0].commands[0]).toContain('/eviction');
     expect(plan.steps[1].commands).toHaveLength(1);
     expect([plan.risks, plan.followUp]).toEqual([undefined, undefined]);
   });
@@ -68,6 +70,18 @@ describe.each(['flux', 'argo', 'operator'])('a restart under %s', source => {
 it('prints the wait for minReadySeconds', () => {
   const app = managedApp('flux', { spec: { minReadySeconds: 40 } });
   expect(restart(app).steps[1].commands.at(-1)).toBe('sleep 40');
+  const consul = loadFixture('consul-persistent-healthy');
+  consul.statefulSet.minReadySeconds = 1;
+  expect(restart(consul).steps.at(-1).commands.at(-1)).toContain('list-peers');
+});
+
+it('refuses several PDBs before it borrows the update strategy', () => {
+  const app = managedApp('flux', {
+    ...rolling({ partition: 3 }),
+    others: budgets(1, 1),
+  });
+  app.statefulSet.fieldManagers = { strategy: 'plugin' };
+  expect(refusalOf(restart(app))).toContain('Keep only one');
 });
 
 it('bypasses no eviction without a source', () => {
