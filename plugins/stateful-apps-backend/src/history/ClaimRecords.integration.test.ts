@@ -90,6 +90,7 @@ it('saves again after an outage of the database', async () => {
   await knex.schema.renameTable('away', 'claim_records');
   await clock.advance(MINUTE);
   await stored('second');
+  expect(logger.warn).toHaveBeenCalledTimes(1);
 });
 
 it('discards a damaged record', async () => {

@@ -1,8 +1,11 @@
-import { advise } from '../../advise/advise';
+import { advise } from '../advise';
 import { managedApp } from '../../repair/__testUtils__/managedApp';
 import { withSnapshots } from '../../repair/__testUtils__/withSnapshots';
 import { loadFixture } from '../../testUtils';
-import { findReplacedClaims, nextClaimRecord } from './claimRecord';
+import {
+  findReplacedClaims,
+  nextClaimRecord,
+} from '../../assess/volumes/claimRecord';
 
 const RETURNED = '2026-11-22T09:00:00Z';
 const ALL = 'PVC data-db-0, data-db-1, data-db-2 was replaced by an empty one.';
