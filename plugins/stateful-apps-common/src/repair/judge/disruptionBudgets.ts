@@ -16,6 +16,7 @@ import {
   RepairRisk,
   RepairStep,
 } from '../../model';
+import { budgetCheck, recountBudget, refreshHint } from './overlappingBudgets';
 import { Finding, isUp, JudgedApp, Round } from './Round';
 
 /** A PDB counts only ready pods, and a server that is down has nothing left to protect. */
@@ -85,7 +86,10 @@ function whyRefused(app: JudgedApp, round: Round): string | undefined {
   for (const budget of app.context.inputs.disruptionBudgets) {
     const covered = slots.filter(slot => budgetsOf(app, slot).includes(budget));
     const needed = neededFrom(app, round, budget, covered.length);
-    const allowed = budget.disruptionsAllowed;
+    const overlaps = covered.some(slot => budgetsOf(app, slot).length > 1);
+    const allowed = overlaps
+      ? recountBudget(app.context, budget)
+      : budget.disruptionsAllowed;
     if (needed <= allowed) continue;
     const role = whyRoleIsProtected(app.context, budget);
     if (role)
@@ -113,9 +117,14 @@ function whyRefused(app: JudgedApp, round: Round): string | undefined {
       hasUnready || allowed === 0
         ? 'Get all of its pods ready'
         : 'Stop fewer pods'
-    }, or change the PDB.`;
+    }, or change the PDB.${overlaps ? refreshHint(budget) : ''}`;
   }
-  if (round.isRolling || round.replicas !== undefined) return undefined;
+  if (
+    round.isRolling ||
+    round.replicas !== undefined ||
+    app.allowsSeveralBudgets
+  )
+    return undefined;
   const shared = slots.find(slot => budgetsOf(app, slot).length > 1);
   return (
     shared &&
@@ -205,7 +214,8 @@ function evictionCheck(namespace: string | undefined, name: string): string {
 
 /**
  * Makes a step evict its pods if any of them is up. A pod that is down is
- * deleted, because an unmet PDB would refuse its eviction indefinitely.
+ * deleted, because an unmet PDB would refuse its eviction indefinitely. So is a
+ * pod under several PDBs, which Kubernetes never evicts.
  */
 export function withEviction(app: JudgedApp, step: RepairStep): RepairStep {
   const { action, commands } = step;
@@ -218,13 +228,18 @@ export function withEviction(app: JudgedApp, step: RepairStep): RepairStep {
       isProtected(app, slot),
   );
   if (evicted.length === 0) return step;
-  const checks = evicted
-    .filter(slot => budgetsOf(app, slot).length > 0)
-    .map(({ name }) => evictionCheck(set.namespace, name));
+  const several = evicted
+    .map(slot => budgetsOf(app, slot))
+    .find(it => it.length > 1);
+  const checks =
+    several?.map(budgetCheck) ??
+    evicted
+      .filter(slot => budgetsOf(app, slot).length > 0)
+      .map(({ name }) => evictionCheck(set.namespace, name));
   const [deletion, ...others] = commands;
   return {
     ...step,
     commands: [[...checks, deletion].join(' && '), ...others],
-    action: { ...action, evict: true },
+    action: several ? action : { ...action, evict: true },
   };
 }
