@@ -123,7 +123,7 @@ export function notesFor({
       `The ServiceAccounts in ${formerHome} keep their access. When Backstage has the new tokens, run:\n\n  kubectl delete -A -l ${OWNER_LABEL}=${formerHome} rolebindings,clusterrolebindings,clusterroles,secrets,serviceaccounts`,
     previous &&
       previous.name !== cluster.name &&
-      `Warning: "${previous.name}" is renamed to "${cluster.name}". Its history and backups stay under the old name. Update the annotations and rules that name it. Its variables do not change.`,
+      `Warning: "${previous.name}" is renamed to "${cluster.name}". Its history stays under the old name. Update the annotations and rules that name it: apps keep their backups once Backstage has no cluster and no statefulApps setting with the old name. Its variables do not change.`,
     !cluster.readAll &&
       'Only the apps of the listed namespaces are shown for this cluster. To show all, add --read-all.',
     ...probedNamespaces(cluster)

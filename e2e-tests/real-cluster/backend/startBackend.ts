@@ -19,6 +19,8 @@ export interface Backend {
   api: Api;
   pid: number;
   logFile: string;
+  /** A restart reads it again. */
+  configFile: string;
   access(ref: AppRef): ConsulAccessFiles;
   /** Holds the probe token of the read-only cluster. */
   probeTokenFile: string;
@@ -190,6 +192,7 @@ export async function startBackend(
     api,
     pid: child.pid!,
     logFile,
+    configFile: config,
     access,
     probeTokenFile,
     backupStore,

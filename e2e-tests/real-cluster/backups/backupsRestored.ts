@@ -19,6 +19,7 @@ import { shell } from '../shell';
 import { applyApp, rolledOut } from '../stages/applyApps';
 import { CONSUL_EVERY_MS, consulWhole } from '../stages/consulWhole';
 import { readConsulVersion } from '../truth/consulVersion';
+import { clusterRenamed } from './clusterRenamed';
 import { ConsulKeys, KEY_COUNT } from './ConsulKeys';
 
 const WITHIN_MS = 180_000;
@@ -27,8 +28,10 @@ const READ_A_KEY = ['consul', 'kv', 'get', 'data/1/café-1'];
 /** Three servers without volumes, and a client agent. */
 export const BACKED_UP: AppUnderTest = { ...APPS.consul, namespace: 'backups' };
 
+export const BACKUP_STEPS = [clusterRenamed, plainRestored, securedRestored];
+
 /** Loses all servers of a plain Consul cluster, and restores its backup. */
-export async function plainRestored(run: Run): Promise<void> {
+async function plainRestored(run: Run): Promise<void> {
   const ref = refOf(run, BACKED_UP);
   await inOwnNamespace(run, ref, async proxy => {
     await applyApp(run.kubectl, ref.namespace, BACKED_UP);
@@ -64,7 +67,7 @@ export async function plainRestored(run: Run): Promise<void> {
 }
 
 /** The same with TLS and ACLs. The `initial_management` token is the `snapshotToken`. */
-export async function securedRestored(run: Run): Promise<void> {
+async function securedRestored(run: Run): Promise<void> {
   const { ref } = run.creations.backedUp;
   await inOwnNamespace(run, ref, async proxy => {
     await run.allowCreating(ref.namespace);

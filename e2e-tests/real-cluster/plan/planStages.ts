@@ -3,7 +3,7 @@ import { lifetimesPlayed } from '../change/lifetimes';
 import { chartOperated } from '../chart/chartOperated';
 import { disastersSurvived, playAsOwner } from '../disasters/disastersSurvived';
 import { APPS, AppUnderTest, CONSUL_OF_FIVE } from '../AppUnderTest';
-import { plainRestored, securedRestored } from '../backups/backupsRestored';
+import { BACKUP_STEPS } from '../backups/backupsRestored';
 import { appSecrets } from '../create/appSecrets';
 import { createApps } from '../create/createApps';
 import { withOwnBackend } from '../create/directCreation';
@@ -145,7 +145,7 @@ const BACKUPS: PlannedStage = {
   name: 'backups',
   when: 'alone',
   apps: [],
-  steps: [plainRestored, securedRestored],
+  steps: BACKUP_STEPS,
 };
 
 const RESTARTS: PlannedStage = {

@@ -30,8 +30,12 @@ function known(name: string): Entity {
     metadata: {
       namespace: 'default',
       name,
-      annotations: { 'backstage.io/managed-by-origin-location': origin },
+      annotations: {
+        'backstage.io/managed-by-origin-location': origin,
+        'stateful-apps.io/statefulset': `one/course/${name}`,
+      },
     },
+    spec: { type: 'service', owner: 'group:default/guests' },
   };
 }
 

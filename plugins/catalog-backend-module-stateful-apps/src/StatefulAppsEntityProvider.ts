@@ -1,6 +1,5 @@
 import {
   AuthService,
-  BackstageCredentials,
   LoggerService,
   SchedulerServiceTaskRunner,
 } from '@backstage/backend-plugin-api';
@@ -8,13 +7,12 @@ import {
   ANNOTATION_LOCATION,
   ANNOTATION_ORIGIN_LOCATION,
   ComponentEntityV1alpha1,
-  Entity,
   parseEntityRef,
-  stringifyEntityRef,
 } from '@backstage/catalog-model';
 import { ResponseError, stringifyError } from '@backstage/errors';
 import {
   CatalogService,
+  DeferredEntity,
   EntityProvider,
   EntityProviderConnection,
 } from '@backstage/plugin-catalog-node';
@@ -28,6 +26,11 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { ORIGIN_PREFIX } from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
+import {
+  deltaOf,
+  readProvided,
+  withoutForeignEntities,
+} from './catalogChanges';
 
 /**
  * The components that StatefulSets describe. If several are linked to one
@@ -91,42 +94,11 @@ function componentOf(
   };
 }
 
-/**
- * Drops components that the catalog has from another source. The catalog lets a
- * provider replace an entity that has no location key, and the new owner would
- * gain permissions on its apps. If the list of StatefulSets is incomplete, a
- * component's origin may be missing from it, so no other StatefulSet replaces
- * the origin.
- */
-async function withoutForeignEntities(
-  components: ComponentEntityV1alpha1[],
-  isComplete: boolean,
-  catalog: CatalogService,
-  credentials: BackstageCredentials,
-): Promise<ComponentEntityV1alpha1[]> {
-  if (components.length === 0) return [];
-  const { items } = await catalog.getEntitiesByRefs(
-    {
-      entityRefs: components.map(it => stringifyEntityRef(it)),
-      fields: ['kind', 'metadata'],
-    },
-    { credentials },
-  );
-  return components.filter((component, index) => {
-    const known = items[index];
-    if (!known) return true;
-    const origin = originOf(known);
-    return isComplete
-      ? origin?.startsWith(ORIGIN_PREFIX)
-      : origin === originOf(component);
-  });
-}
-
-function originOf({ metadata }: Entity): string | undefined {
-  return metadata.annotations?.[ANNOTATION_ORIGIN_LOCATION];
-}
-
 export const ENTITY_PROVIDER = 'stateful-apps';
+
+function deferred(entity: ComponentEntityV1alpha1): DeferredEntity {
+  return { entity, locationKey: ENTITY_PROVIDER };
+}
 
 /**
  * Provides the components that created StatefulSets describe. They are stored
@@ -176,20 +148,30 @@ export class StatefulAppsEntityProvider implements EntityProvider {
     });
     const components = await withoutForeignEntities(
       componentsOf(answer.items),
-      answer.complete,
       catalog,
       credentials,
     );
-    const entities = components.map(entity => ({
-      entity,
-      locationKey: ENTITY_PROVIDER,
-    }));
-    await connection.applyMutation(
-      // Only a complete list proves that a missing component was removed.
-      answer.complete
-        ? { type: 'full', entities }
-        : { type: 'delta', added: entities, removed: [] },
+    // Only a complete list proves that every missing component was removed.
+    if (answer.complete) {
+      await connection.applyMutation({
+        type: 'full',
+        entities: components.map(deferred),
+      });
+      return;
+    }
+    const { added, removed } = deltaOf(
+      await readProvided(catalog, credentials),
+      components,
+      answer.incompleteClusters,
     );
+    await connection.applyMutation({
+      type: 'delta',
+      added: added.map(deferred),
+      removed: removed.map(entityRef => ({
+        entityRef,
+        locationKey: ENTITY_PROVIDER,
+      })),
+    });
   }
 
   #logProblems(error: unknown): void {

@@ -30,6 +30,7 @@ jest.setTimeout(60_000);
 describe('components of StatefulSets in a catalog', () => {
   let items: DescribedEntity[];
   let complete: boolean;
+  let incompleteClusters: string[] | undefined;
   let other: EntityProviderConnection;
   let backend: Awaited<ReturnType<typeof startTestBackend>>;
 
@@ -55,6 +56,7 @@ describe('components of StatefulSets in a catalog', () => {
   beforeEach(async () => {
     items = [];
     complete = true;
+    incompleteClusters = undefined;
     backend = await startTestBackend({
       features: [
         catalogPlugin,
@@ -65,7 +67,12 @@ describe('components of StatefulSets in a catalog', () => {
           deps: {},
           factory: () =>
             ({
-              listEntities: async () => ({ items, complete, clusters: [] }),
+              listEntities: async () => ({
+                items,
+                complete,
+                incompleteClusters,
+                clusters: [],
+              }),
             } as Partial<StatefulAppsService> as StatefulAppsService),
         }),
         createServiceFactory({
@@ -111,9 +118,9 @@ describe('components of StatefulSets in a catalog', () => {
     }
   }
 
-  function described(name: string): DescribedEntity {
+  function described(name: string, cluster = 'one'): DescribedEntity {
     return {
-      ref: { cluster: 'one', namespace: 'course', name },
+      ref: { cluster, namespace: 'course', name },
       entityRef: `component:default/${name}`,
       description: { owner: MALLORY },
     };
@@ -156,6 +163,28 @@ describe('components of StatefulSets in a catalog', () => {
     complete = true;
     await until(async () => (await ownerOf('pages')) === undefined);
     expect(await ownerOf('news')).toBe(MALLORY);
+  });
+
+  it('follow a deletion and a renamed cluster while another cluster hangs', async () => {
+    const appOf = async name =>
+      (await component(name)).metadata?.annotations?.[
+        'stateful-apps.io/statefulset'
+      ];
+    await addShop();
+    items = [
+      described('pages'),
+      described('sites', 'old'),
+      described('news', 'silent'),
+    ];
+    for (const name of ['shop', 'pages', 'sites', 'news'])
+      await until(async () => (await ownerOf(name)) !== undefined);
+    complete = false;
+    incompleteClusters = ['silent'];
+    items = [described('sites', 'new')];
+    await until(async () => (await appOf('pages')) === undefined);
+    await until(async () => (await appOf('sites')) === 'new/course/sites');
+    expect(await appOf('news')).toBe('silent/course/news');
+    expect(await ownerOf('shop')).toBe('group:default/shop');
   });
 
   it('never replace an entity from another source', async () => {

@@ -1,4 +1,5 @@
 import {
+  configuredClusters,
   FaultBoundary,
   parseDefaultMetadata,
   parseImageDefaults,
@@ -192,12 +193,14 @@ export async function start(
     isDatabaseInMemory: await isInMemory(knex),
   });
   settings.off = boundary.summaryOf('repair') ?? settings.off;
+  const named = configuredClusters(given.config.getOptional('statefulApps'));
   const backups = await createBackups({
     ...deps,
     ...access,
     settings: backupSettings,
     statuses: backupStatuses,
     repairSettings: settings,
+    isRetired: cluster => fleet.isUnlisted(cluster) && !named.has(cluster),
     backupStore,
     store,
     clusters,

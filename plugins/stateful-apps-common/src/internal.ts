@@ -24,6 +24,12 @@ export { changes as recordChanges } from './backups/diff';
 /** @internal */
 export { withGracePeriod } from './backups/gracePeriod';
 /** @internal */
+export { hasSlot, SNAPSHOT_SLOTS } from './backups/slots';
+/** @internal */
+export { configuredClusters } from './input/configuredClusters';
+/** @internal */
+export { clustersOfEntity } from './entities/selectAppsForEntity';
+/** @internal */
 export * from './compat';
 /** @internal */
 export { addMetadata } from './create/addedMetadata';
@@ -171,6 +177,8 @@ export { canRun } from './repair/run/awaitNext';
 export { caveatsOfRun } from './repair/run/describeResult';
 /** @internal */
 export { titleOfRun } from './repair/run/describeRun';
+/** @internal */
+export { limitRetries } from './repair/run/limitRetries';
 /** @internal */
 export { VOLUME_ACCESS } from './repair/steps/definitions/permissions';
 /** @internal */

@@ -183,7 +183,8 @@ export class ApiServer {
       const user = other ? withBoundRules(store, other) : sender;
       const fault = services.faults.take(target, user.user);
       if (fault?.delayMs) {
-        await delay(fault.delayMs);
+        // A long delay must not keep the process alive after the server closes.
+        await delay(fault.delayMs, undefined, { ref: false });
         this.options.beforeRequest();
       }
       if (fault?.reset) {

@@ -86,6 +86,8 @@ export class BackupDriver extends PracticeClusterStage {
   statuses = new StatusWatch(this);
   backends: BackendReplica[] = [];
   cluster!: PracticeCluster;
+  /** The cluster that `api` addresses. */
+  clusterName = 'practice';
   directory!: string;
   #database!: Awaited<ReturnType<typeof openFileDatabase>>;
   #options!: Options;
@@ -246,7 +248,7 @@ export class BackupDriver extends PracticeClusterStage {
 
   /** The URL of a path below an app. */
   url(path: string, { app = this.set, backend = this.backends[0] } = {}) {
-    return `${backend.url}/apps/practice/course/${app}${path}`;
+    return `${backend.url}/apps/${this.clusterName}/course/${app}${path}`;
   }
 
   /** Calls the API as a user: GET, or POST with `body`. Returns JSON, or else a Buffer. */

@@ -201,7 +201,9 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
       { ...request, ...scope },
       options,
     );
-    return { ...view, complete: view.complete && whole };
+    return whole
+      ? view
+      : { ...view, complete: false, incompleteClusters: undefined };
   }
 
   async watchApp(

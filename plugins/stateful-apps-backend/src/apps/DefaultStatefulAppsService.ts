@@ -46,7 +46,11 @@ import { TimelineStore } from '../timeline/TimelineStore';
 import { FleetWatcher } from '../watch/types';
 import { AppEntities } from './AppEntities';
 import { ClusterForecasts } from './ClusterForecasts';
-import { isFleetComplete, selectForEntity } from './entitySelection';
+import {
+  findIncompleteClusters,
+  progressOf,
+  selectForEntity,
+} from './entitySelection';
 import {
   countStates,
   decodeCursor,
@@ -109,22 +113,30 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     const all = [...store.records()].filter(it => readable?.(it) ?? true);
     // Taken before the catalog call, because the rows lack changes made during
     // it.
-    const moment = {
-      revision: store.revision,
-      asOf: this.options.clusters.asOf(),
-      ...(this.options.clusters.isLoading() && { loading: true }),
-    };
-    const clusters = visibleClusters(this.options.clusters, mayKnow);
+    const { revision } = store;
+    const directory = this.options.clusters;
+    const ofFleet = progressOf(directory);
+    const ofEach = directory
+      .statuses()
+      .map(({ name }) => ({ name, ...progressOf(directory, name) }));
+    const clusters = visibleClusters(directory, mayKnow);
     // Bare pods are not apps, so they are hidden from callers with limited
     // access.
     const fleet = mayKnow?.() ?? true ? this.options.fleet : undefined;
-    const isComplete = !moment.loading && clusters.problems.length === 0;
+    const isListed =
+      (ofEach.length > 0 || !ofFleet.isLoading) &&
+      clusters.problems.length === 0;
     const among = {
       all,
       fleet,
-      ...(isComplete && { clusters: clusters.statuses }),
+      progress: ofEach,
+      ...(isListed && { clusters: clusters.statuses }),
     };
-    const { records, problems } = entityRef
+    const {
+      records,
+      problems,
+      progress = ofFleet,
+    } = entityRef
       ? await selectForEntity(catalog, credentials, entityRef, among)
       : { records: all, problems: [] };
     const now = clock.now();
@@ -162,7 +174,9 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       total: rows.length,
       counts: countStates(matching.map(({ summary }) => summary)),
       clusters: clusters.statuses,
-      ...moment,
+      revision,
+      asOf: progress.asOf,
+      ...(progress.isLoading && { loading: true }),
       sentAt: isoTime(clock),
       ...(allProblems.length > 0 && { problems: allProblems }),
     };
@@ -283,8 +297,14 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       return [{ ref, ...described, ...(createdAt && { createdAt }) }];
     });
     const { statuses } = visibleClusters(clusters, mayKnow);
-    const complete = isFleetComplete(clusters, settings);
-    return { items, complete, clusters: statuses };
+    const incompleteClusters = findIncompleteClusters(clusters, settings);
+    const complete = incompleteClusters.length === 0;
+    return {
+      items,
+      complete,
+      ...(!complete && { incompleteClusters }),
+      clusters: statuses,
+    };
   }
 
   async watchApp(

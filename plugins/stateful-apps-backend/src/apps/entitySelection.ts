@@ -13,6 +13,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   barePodQueries,
+  clustersOfEntity,
   explainMissingApps,
   selectAppsForEntity,
   StatefulSetCandidate,
@@ -50,14 +51,30 @@ export function candidateOf({
   return { cluster: view.ref.cluster, statefulSet };
 }
 
+interface Progress {
+  asOf: string;
+  isLoading: boolean;
+}
+
+type ClusterProgress = Progress & { name: string };
+
+/** How current and complete the data of one cluster is, or of all. */
+export function progressOf(
+  clusters: ClusterDirectory,
+  name?: string,
+): Progress {
+  return { asOf: clusters.asOf(name), isLoading: clusters.isLoading(name) };
+}
+
 const MAX_NAMES = 5;
 
 /**
  * Selects the apps that an entity's annotations name, reading the entity with
  * the caller's credentials. `problems` reports invalid annotations, names
  * without a match, and a selection of only pods without a controller.
+ * `progress` covers only the clusters in which the entity can have apps.
  *
- * @param among - `clusters` is absent while more apps may still be found.
+ * @param among - `clusters` is absent while the clusters cannot be listed.
  * `fleet` is absent if the caller may not see pods without a controller.
  * @throws InputError, NotFoundError
  */
@@ -69,8 +86,9 @@ export async function selectForEntity(
     all: AppRecord[];
     fleet?: Pick<FleetWatcher, 'clusters'>;
     clusters?: ClusterStatusView[];
+    progress: ClusterProgress[];
   },
-): Promise<{ records: AppRecord[]; problems: string[] }> {
+): Promise<{ records: AppRecord[]; problems: string[]; progress?: Progress }> {
   const { all, fleet, clusters } = among;
   const ref = normalize(entityRef);
   const entity = await catalog.getEntityByRef(ref, { credentials });
@@ -82,12 +100,18 @@ export async function selectForEntity(
   const { refs, errors } = selectAppsForEntity(entity, all.map(candidateOf));
   const pods = fleet && !refs.length ? await findBarePods(fleet, entity) : [];
   const bare = selectAppsForEntity(entity, pods).refs;
+  const names = clustersOfEntity(entity, among.progress);
+  const searched = among.progress.filter(it => names.includes(it.name));
+  const isLoading = searched.some(it => it.isLoading);
+  const [asOf] = searched.map(it => it.asOf).sort();
   if (bare.length > 0) errors.push(describePods(bare));
-  else if (clusters) errors.push(...explainMissingApps(entity, refs, clusters));
+  else if (clusters && !isLoading)
+    errors.push(...explainMissingApps(entity, refs, clusters));
   const selected = new Set(refs.map(stringifyAppRef));
   return {
     records: all.filter(({ view }) => selected.has(stringifyAppRef(view.ref))),
     problems: errors.map(error => `Entity ${ref}: ${error}`),
+    ...(asOf && { progress: { asOf, isLoading } }),
   };
 }
 
@@ -110,17 +134,17 @@ function normalize(entityRef: string): string {
 }
 
 /**
- * Whether every StatefulSet that can describe a component has been read and
- * assessed. Only clusters with app creation count. If one of those is not
- * listed, it may return in a moment, so the fleet is incomplete.
+ * The clusters in which a StatefulSet that describes a component may be unread
+ * or not yet assessed. Only clusters with app creation count. If one of those is
+ * not listed, it may return in a moment, so it is incomplete.
  */
-export function isFleetComplete(
+export function findIncompleteClusters(
   clusters: ClusterDirectory,
   settings: CreateSettings,
-): boolean {
-  return [...settings.clusters.keys()].every(name => {
+): string[] {
+  return [...settings.clusters.keys()].filter(name => {
     const status = clusters.status(name);
-    return (
+    return !(
       status !== undefined &&
       status.state !== 'failed' &&
       status.notLive.every(({ resource }) => resource !== 'statefulsets') &&

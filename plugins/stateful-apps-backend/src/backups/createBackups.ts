@@ -31,6 +31,7 @@ import { BackupNotifier } from './runs/BackupNotifier';
 import { BackupRunner } from './runs/BackupRunner';
 import { BackupRuns } from './runs/BackupRuns';
 import { BackupScheduler } from './runs/BackupScheduler';
+import { BackupSlots } from './runs/BackupSlots';
 import { BackupStates } from './runs/BackupStates';
 import { BackupStatuses } from './runs/BackupStatuses';
 import { LiveSnapshots } from './runs/LiveSnapshots';
@@ -51,6 +52,8 @@ interface Options {
   backupStore?: BackupStore;
   store: AppStore;
   clusters: ClusterDirectory;
+  /** Whether a cluster is neither listed nor named in any setting. */
+  isRetired: (cluster: string) => boolean;
   inputs: InputsSource;
   owners: AppOwners;
   authorizer: AppAuthorizer;
@@ -109,6 +112,7 @@ async function startBackups(
     apps,
     storage,
     repository,
+    slots: new BackupSlots(clock),
     runs: new BackupRuns(knex),
     states: new BackupStates(knex, clock),
     repairs: new RepairActivity(knex),

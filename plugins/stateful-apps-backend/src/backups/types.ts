@@ -52,8 +52,17 @@ export interface BackupRepository {
   /** Backups of every StatefulSet that has had this name, newest first. */
   list(app: AppRef): Promise<BackupManifest[]>;
 
-  /** The apps that have a backup. */
-  listApps(): Promise<AppRef[]>;
+  /**
+   * Like `list`, with this StatefulSet's backups from before its cluster was
+   * renamed. Retention never sees those.
+   */
+  listWithRenamed(
+    app: AppRef,
+    setUid: string | undefined,
+  ): Promise<BackupManifest[]>;
+
+  /** The backups of all apps, newest first. */
+  listAll(): Promise<BackupManifest[]>;
 
   /** A backup of any app. */
   find(id: string): Promise<BackupManifest | undefined>;

@@ -60,7 +60,7 @@ export class AppLookup {
       if (problem) {
         throw new ServiceUnavailableError(`Cannot read ${name}: ${problem}`);
       }
-      if (clusters.isLoading()) {
+      if (clusters.isLoading(ref.cluster)) {
         throw new ServiceUnavailableError(
           `${name} is not known yet because clusters are still loading. Try again in a moment.`,
         );

@@ -55,8 +55,9 @@ export class Recreations {
       .where(key)
       .whereNull('set_uid')
       .update({ set_uid: setUid });
+    // The UID proves an earlier claim, also after the cluster was renamed.
     const row = await this.knex(TABLE)
-      .where({ ...key, set_uid: setUid })
+      .where({ namespace: ref.namespace, name: ref.name, id, set_uid: setUid })
       .first();
     if (!row) return undefined;
     const { statefulSet }: FormerApp = JSON.parse(row.app);

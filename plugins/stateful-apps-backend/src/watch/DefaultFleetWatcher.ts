@@ -63,6 +63,8 @@ export class DefaultFleetWatcher implements FleetWatcher {
   readonly #running: Promise<void>;
   #problem?: GatewayError;
   #listed = false;
+  /** Includes the clusters that `statefulApps.watch` excludes. */
+  #listedNames?: ReadonlySet<string>;
 
   private constructor(options: FleetWatcherOptions) {
     this.#options = options;
@@ -89,6 +91,11 @@ export class DefaultFleetWatcher implements FleetWatcher {
     return this.#listed;
   }
 
+  /** Whether the gateway's last list lacks this cluster. False before the first list. */
+  isUnlisted(cluster: string): boolean {
+    return this.#listedNames?.has(cluster) === false;
+  }
+
   subscribe(listener: (change: ClusterChange) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -112,6 +119,7 @@ export class DefaultFleetWatcher implements FleetWatcher {
         const clusters = await gateway.listClusters({ signal });
         if (signal.aborted) return;
         retry.succeeded();
+        this.#listedNames = new Set(clusters.map(({ name }) => name));
         this.#take(clusters.flatMap(cluster => this.#inScope(cluster) ?? []));
       } catch (error) {
         if (signal.aborted) return;

@@ -10,8 +10,21 @@ import { AppRef, BackupManifest, stringifyAppRef } from '../model';
  */
 export function isForeignBackup(
   backup: Pick<BackupManifest, 'app' | 'setUid' | 'owners'>,
-  app: { ref: AppRef; setUid?: string; owners: readonly string[] },
+  app: {
+    ref: AppRef;
+    setUid?: string;
+    owners: readonly string[];
+    /** Whether Backstage no longer has a cluster of this name. */
+    isRetired?: (cluster: string) => boolean;
+  },
 ): boolean {
+  // A copy of a cluster has the same UIDs, so only a retired name shows a rename.
+  const isRenamed =
+    backup.setUid === app.setUid &&
+    backup.app.namespace === app.ref.namespace &&
+    backup.app.name === app.ref.name &&
+    app.isRetired?.(backup.app.cluster);
+  if (isRenamed) return false;
   if (stringifyAppRef(backup.app) !== stringifyAppRef(app.ref)) return true;
   if (backup.setUid === app.setUid) return false;
   const former = backup.owners.map(owner => owner.toLowerCase());

@@ -145,13 +145,22 @@ function describeNotFound(
 
 function searchedClusters(
   { references = [], requirements, cluster }: EntitySelection,
-  clusters: readonly ClusterStatusView[],
+  clusters: ReadonlyArray<{ name: string }>,
 ): string[] {
   const all = clusters.map(({ name }) => name);
   return [
     ...references.flatMap(reference => reference.cluster ?? all),
     ...(requirements ? [cluster ?? all].flat() : []),
   ];
+}
+
+/** The clusters in which the entity's annotations can select an app. */
+export function clustersOfEntity(
+  entity: EntityLike,
+  clusters: ReadonlyArray<{ name: string }>,
+): string[] {
+  const known = clusters.map(({ name }) => name);
+  return searchedClusters(readAnnotations(entity, known), clusters);
 }
 
 /**

@@ -325,6 +325,11 @@ export interface DescribedEntitiesView {
    * read, an app was just discovered, or the caller cannot read every app.
    */
   complete: boolean;
+  /**
+   * The clusters that make `complete` false. `items` is complete for all others.
+   * Absent if there are none, or if the caller cannot read every app.
+   */
+  incompleteClusters?: string[];
   /** Entities may be missing for a cluster that is not fully readable. */
   clusters: ClusterStatusView[];
 }

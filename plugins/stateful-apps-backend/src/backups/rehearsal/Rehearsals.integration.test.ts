@@ -94,7 +94,9 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
         logger: mockServices.logger.mock(),
         repository,
         gateway: cluster as any,
-        repairSettings: { clusters: new Map([['prod', ['db']]]) },
+        repairSettings: {
+          clusters: new Map(['prod', 'silent'].map(it => [it, ['db']])),
+        },
         inputs: () => undefined,
       });
     const rehearsals = replica();
@@ -271,6 +273,32 @@ describe.each(databases.eachSupportedId())('Rehearsals, %p', databaseId => {
     deletion.mockRestore();
     await rehearsals.sweep();
     expect([...cluster.pods.keys()]).toEqual([foreign]);
+  });
+
+  it('keeps a slot and deletes pods while another cluster hangs', async () => {
+    const { cluster, clock, rehearsals, replica, hang } = await setUp();
+    const killed = replica(new ManualClock());
+    const silent = [...'abcd'].map(name => ({
+      ...REF,
+      cluster: 'silent',
+      name,
+    }));
+    for (const ref of [...silent, REF]) {
+      expect(killed.hasSlot(ref)).toBe(true);
+      await Promise.all([hang(), killed.start(ref, BACKUP)]);
+    }
+    expect(killed.hasSlot(silent[0])).toBe(false);
+    await clock.advance(61_000);
+    const asked: string[] = [];
+    cluster.deleteObject = async target => {
+      asked.push(target.cluster);
+      if (target.cluster === 'silent') await new Promise(() => {});
+      cluster.pods.delete(target.name);
+    };
+    void rehearsals.sweep();
+    while (asked.length < 2) await setImmediate();
+    await rehearsals.sweep();
+    expect(asked.sort()).toEqual(['prod', 'silent']);
   });
 
   it('keeps only the latest rehearsal of each existing backup', async () => {

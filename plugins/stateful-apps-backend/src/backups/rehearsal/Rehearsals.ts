@@ -9,6 +9,7 @@ import {
   AppInputs,
   cleanText,
   completedSet,
+  hasSlot,
   matchesNamespace,
   SCRATCH_MINUTES,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -29,6 +30,8 @@ const MAX_ERROR_LENGTH = 1000;
 const INTERRUPTED =
   'The backend stopped during the rehearsal. Start the rehearsal again.';
 
+type Scratch = Parameters<typeof deleteScratchPod>[1];
+
 interface Options {
   knex: Knex;
   clock: Clock;
@@ -43,7 +46,12 @@ interface Options {
 export class Rehearsals {
   readonly #table: RehearsalTable;
   readonly #shutdown = new AbortController();
-  readonly #runs = new Set<Promise<void>>();
+  /** The cluster of each rehearsal that this replica runs. */
+  readonly #runs = new Map<Promise<void>, string>();
+  /** The clusters in which leftover pods are being deleted. */
+  readonly #sweeping = new Set<string>();
+  /** The last error by rehearsal ID, so that a lasting one is logged once. */
+  readonly #deletionErrors = new Map<string, string>();
 
   constructor(private readonly options: Options) {
     this.#table = new RehearsalTable(options.knex);
@@ -59,6 +67,11 @@ export class Rehearsals {
       return undefined;
     }
     return `Rehearsals use the repair credential. Set statefulApps.repair.enabled, and list namespace ${namespace} of cluster ${cluster} in statefulApps.repair.clusters.`;
+  }
+
+  /** Whether a scheduled rehearsal may start now. */
+  hasSlot({ cluster }: AppRef): boolean {
+    return hasSlot(cluster, [...this.#runs.values()]);
   }
 
   /**
@@ -85,7 +98,7 @@ export class Rehearsals {
     const run: Promise<void> = this.#run(ref, backup, rehearsal)
       .catch(error => this.#warn('Cannot record a rehearsal', error))
       .finally(() => this.#runs.delete(run));
-    this.#runs.add(run);
+    this.#runs.set(run, ref.cluster);
     return rehearsal;
   }
 
@@ -100,13 +113,15 @@ export class Rehearsals {
     return (await this.#table.running()).map(it => it.backupId);
   }
 
-  /** Fails rehearsals whose backend is gone, and deletes leftover pods. Never throws. */
+  /** Fails rehearsals whose backend is gone, and deletes leftover pods. Calls may overlap. Never throws. */
   async sweep(): Promise<void> {
     try {
       await this.#failAbandoned();
-      for (const leftover of await this.#table.leftovers()) {
-        if (!this.whyUnavailable(leftover.ref)) await this.#deletePod(leftover);
-      }
+      const leftovers = await this.#table.leftovers();
+      const clusters = new Set(leftovers.map(it => it.ref.cluster));
+      await Promise.all(
+        [...clusters].map(it => this.#sweepCluster(it, leftovers)),
+      );
     } catch (error) {
       this.#warn('Cannot clean up after rehearsals', error);
     }
@@ -115,7 +130,17 @@ export class Rehearsals {
   /** Ends the rehearsals of this replica and deletes their pods. */
   async stop(): Promise<void> {
     this.#shutdown.abort(new Error(INTERRUPTED));
-    await Promise.all(this.#runs);
+    await Promise.all(this.#runs.keys());
+  }
+
+  async #sweepCluster(cluster: string, leftovers: Scratch[]): Promise<void> {
+    if (this.#sweeping.has(cluster)) return;
+    this.#sweeping.add(cluster);
+    for (const leftover of leftovers.filter(it => it.ref.cluster === cluster)) {
+      if (this.#shutdown.signal.aborted) break;
+      if (!this.whyUnavailable(leftover.ref)) await this.#deletePod(leftover);
+    }
+    this.#sweeping.delete(cluster);
   }
 
   async #run(
@@ -198,13 +223,16 @@ export class Rehearsals {
 
   /** A pod that cannot be deleted now stays recorded for the next `sweep`. */
   async #deletePod(
-    scratch: { id: string; ref: AppRef; pod: string },
+    scratch: Scratch,
     { checkAgain = false } = {},
   ): Promise<void> {
     try {
       await deleteScratchPod(this.options.gateway, scratch);
       if (!checkAgain) await this.#table.markPodDeleted(scratch.id);
+      this.#deletionErrors.delete(scratch.id);
     } catch (error) {
+      if (this.#deletionErrors.get(scratch.id) === String(error)) return;
+      this.#deletionErrors.set(scratch.id, String(error));
       const name = `${scratch.ref.namespace}/${scratch.pod}`;
       this.#warn(`Cannot delete the scratch pod ${name}`, error);
     }

@@ -76,19 +76,29 @@ export class BackupIndex {
   }
 
   /** Newest first. */
-  async list(app: AppRef, state: BackupState): Promise<BackupManifest[]> {
-    const rows = await this.#table()
-      .where({ ...appColumns(app), state })
-      .orderBy('created_at', 'desc')
-      .orderBy('id', 'desc')
-      .select('manifest');
-    return rows.map(row => JSON.parse(row.manifest!));
+  list(app: AppRef, state: BackupState): Promise<BackupManifest[]> {
+    return newestFirst(this.#table().where({ ...appColumns(app), state }));
   }
 
-  verifiedApps(): Promise<AppRef[]> {
-    return this.#table()
-      .where({ state: 'verified' })
-      .distinct('cluster', 'namespace', 'name');
+  /** The verified backups with this namespace and name in any of `clusters`, newest first. */
+  listAcross(
+    clusters: string[],
+    { namespace, name }: AppRef,
+  ): Promise<BackupManifest[]> {
+    return newestFirst(
+      this.#table()
+        .whereIn('cluster', clusters)
+        .where({ namespace, name, state: 'verified' }),
+    );
+  }
+
+  /** The verified backups of all apps, newest first. */
+  listAll(): Promise<BackupManifest[]> {
+    return newestFirst(this.#table().where({ state: 'verified' }));
+  }
+
+  async clusters(): Promise<string[]> {
+    return (await this.#table().distinct('cluster')).map(row => row.cluster);
   }
 
   async find(id: string): Promise<BackupManifest | undefined> {
@@ -133,4 +143,14 @@ export class BackupIndex {
   #table() {
     return this.#knex<Row>('backups');
   }
+}
+
+async function newestFirst(
+  query: Knex.QueryBuilder,
+): Promise<BackupManifest[]> {
+  const rows: Array<{ manifest: string }> = await query
+    .orderBy('created_at', 'desc')
+    .orderBy('id', 'desc')
+    .select('manifest');
+  return rows.map(row => JSON.parse(row.manifest));
 }

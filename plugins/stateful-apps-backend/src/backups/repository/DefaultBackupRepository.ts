@@ -4,6 +4,7 @@ import { AppRef, BackupManifest } from '@stateful-apps/backstage-plugin-common';
 import {
   backupBeforeDrop,
   expiredBackups,
+  isForeignBackup,
   RetentionPolicy,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { once } from 'node:events';
@@ -31,6 +32,7 @@ interface Options {
   maxBytes: number;
   /** Resolves when the index can be read. After a lost database it is filled from the store first. */
   indexed: () => Promise<void>;
+  isRetired: (cluster: string) => boolean;
   clock: Clock;
   logger: LoggerService;
 }
@@ -96,7 +98,7 @@ export class DefaultBackupRepository implements BackupRepository {
         counts: summary.counts,
         afterLossAt: backup.afterLossAt,
       });
-      const earlier = await index.list(app, 'verified');
+      const earlier = await this.#withRenamed(app, backup.setUid);
       const beforeDrop = backupBeforeDrop(manifest, earlier, backup.restoredAt);
       if (beforeDrop) manifest.beforeDrop = beforeDrop;
       await files.writeManifest(manifest, signal);
@@ -114,14 +116,22 @@ export class DefaultBackupRepository implements BackupRepository {
     }
   }
 
-  async listApps(): Promise<AppRef[]> {
+  async listAll(): Promise<BackupManifest[]> {
     await this.#options.indexed();
-    return this.#options.index.verifiedApps();
+    return this.#options.index.listAll();
   }
 
   async list(app: AppRef): Promise<BackupManifest[]> {
     await this.#options.indexed();
     return this.#options.index.list(app, 'verified');
+  }
+
+  async listWithRenamed(
+    app: AppRef,
+    setUid: string | undefined,
+  ): Promise<BackupManifest[]> {
+    await this.#options.indexed();
+    return this.#withRenamed(app, setUid);
   }
 
   async find(id: string): Promise<BackupManifest | undefined> {
@@ -171,6 +181,21 @@ export class DefaultBackupRepository implements BackupRepository {
     for (const backup of expired.reverse()) {
       if (!keep.includes(backup.id)) await this.#delete(backup);
     }
+  }
+
+  async #withRenamed(
+    ref: AppRef,
+    setUid: string | undefined,
+  ): Promise<BackupManifest[]> {
+    const { index, isRetired } = this.#options;
+    // The database index starts with the cluster, so the query names the clusters.
+    const retired = (await index.clusters()).filter(isRetired);
+    const backups = await index.listAcross([ref.cluster, ...retired], ref);
+    return backups.filter(
+      it =>
+        it.app.cluster === ref.cluster ||
+        !isForeignBackup(it, { ref, setUid, owners: [], isRetired }),
+    );
   }
 
   /** Deletes a failed backup. After a cancellation, a silent store must not hold up a shutdown. */

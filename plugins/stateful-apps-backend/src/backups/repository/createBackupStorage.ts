@@ -40,6 +40,7 @@ export async function createBackupStorage(options: {
   logger: LoggerService;
   /** From the extension point. Replaces the configured store. */
   store?: BackupStore;
+  isRetired?: (cluster: string) => boolean;
 }): Promise<BackupStorage> {
   const { config, knex, clock, logger } = options;
   const keys = await Keyring.fromConfig(config);
@@ -63,6 +64,7 @@ export async function createBackupStorage(options: {
       ...parts,
       retention,
       maxBytes,
+      isRetired: options.isRetired ?? (() => false),
       indexed: () => monitor.indexed(),
     }),
     store,

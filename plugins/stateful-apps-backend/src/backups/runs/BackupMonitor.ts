@@ -28,7 +28,6 @@ interface Watched extends NoticeTimers {
 
 /** Keeps each app's backup status current, and passes it to the notifier. */
 export class BackupMonitor {
-  /** By StatefulSet UID. */
   readonly #watched = new Map<string, Watched>();
 
   constructor(
@@ -48,7 +47,10 @@ export class BackupMonitor {
     state: BackupState,
     visible: readonly BackupManifest[],
   ): Promise<BackupStatus> {
-    const all = await this.options.repository.list(record.view.ref);
+    const all = await this.options.repository.listWithRenamed(
+      record.view.ref,
+      appUidOf(record.statefulSet),
+    );
     const status = this.#statusOf(record, state, all);
     const id = status.missingData?.backupId;
     return visible.some(it => it.id === id) ? status : forAnyViewer(status);
@@ -58,14 +60,14 @@ export class BackupMonitor {
     const { repository, statuses, notifier, clock } = this.options;
     const { ref } = record.view;
     const uid = appUidOf(record.statefulSet);
-    const watched = this.#watched.get(uid) ?? { ref };
-    this.#watched.set(uid, watched);
+    const watched = this.#watched.get(keyOf(record)) ?? { ref };
+    this.#watched.set(keyOf(record), watched);
     const now = clock.elapsed();
     if (
       watched.listed?.runId !== state.last_run_id ||
       now - watched.listed.at >= RELIST_MS
     ) {
-      const backups = await repository.list(ref);
+      const backups = await repository.listWithRenamed(ref, uid);
       watched.listed = { runId: state.last_run_id, at: now, backups };
     }
     const { backups } = watched.listed;
@@ -77,11 +79,11 @@ export class BackupMonitor {
 
   /** Forgets every app but these. */
   retain(records: readonly AppRecord[]): void {
-    const uids = new Set(records.map(it => appUidOf(it.statefulSet)));
+    const keys = new Set(records.map(keyOf));
     const names = new Set(records.map(it => stringifyAppRef(it.view.ref)));
-    for (const [uid, { ref }] of this.#watched) {
-      if (uids.has(uid)) continue;
-      this.#watched.delete(uid);
+    for (const [key, { ref }] of this.#watched) {
+      if (keys.has(key)) continue;
+      this.#watched.delete(key);
       if (!names.has(stringifyAppRef(ref))) this.options.statuses.forget(ref);
     }
   }
@@ -106,6 +108,11 @@ export class BackupMonitor {
     const missingData = findMissingData(facts, backups);
     return missingData ? { ...status, missingData } : status;
   }
+}
+
+/** A renamed or copied cluster has the same UIDs. */
+function keyOf({ view, statefulSet }: AppRecord): string {
+  return `${view.ref.cluster} ${appUidOf(statefulSet)}`;
 }
 
 /** Uploads and backups of earlier StatefulSets do not protect the present data. */

@@ -20,6 +20,7 @@ import { BackupSettings, whyDisabled } from '../settings';
 import { BackupRepository, BackupTaker, NewBackup } from '../types';
 import { keptDuringAmbiguity } from './ambiguousSchedule';
 import { BackupRuns, StoredRun } from './BackupRuns';
+import { BackupSlot, BackupSlots } from './BackupSlots';
 import { BackupStates, setKeyOf } from './BackupStates';
 import { LiveSnapshots } from './LiveSnapshots';
 import { RepairActivity } from './RepairActivity';
@@ -33,7 +34,10 @@ const INTERRUPTED =
   'The Backstage backend stopped during the backup. Earlier backups are unchanged.';
 
 type TakeOptions = Parameters<BackupTaker['take']>[1];
-type Caller = Pick<TakeOptions, 'onWait'> & { signal: AbortSignal };
+type Caller = Pick<TakeOptions, 'onWait'> & {
+  signal: AbortSignal;
+  slot: BackupSlot;
+};
 
 /** A run that this backend replica executes. */
 export interface StartedRun {
@@ -61,6 +65,7 @@ export class BackupRunner implements BackupTaker {
       apps: AppLookup;
       snapshots: LiveSnapshots;
       repository: BackupRepository;
+      slots: BackupSlots;
       runs: BackupRuns;
       states: BackupStates;
       repairs: RepairActivity;
@@ -72,11 +77,6 @@ export class BackupRunner implements BackupTaker {
       logger: LoggerService;
     },
   ) {}
-
-  /** How many runs this backend replica is executing. */
-  get activeCount(): number {
-    return this.#active.size;
-  }
 
   async take(app: AppRef, options: TakeOptions): Promise<BackupManifest> {
     const { backup, error } = await (await this.start(app, options)).outcome;
@@ -178,10 +178,13 @@ export class BackupRunner implements BackupTaker {
     const signal = AbortSignal.any(
       [done.signal, this.#stopping.signal, cancel ?? []].flat(),
     );
+    const slot = this.options.slots.take(run.ref.cluster, run.trigger, signal);
     const stopBeating = this.#beat(run);
     let result: Result;
     try {
-      result = { backup: await this.#audited(run, record, { signal, onWait }) };
+      result = {
+        backup: await this.#audited(run, record, { signal, onWait, slot }),
+      };
     } catch (error) {
       result = { error: toError(signal.aborted ? signal.reason : error) };
       this.#warn(run.ref, 'take a backup')(result.error);
@@ -234,11 +237,11 @@ export class BackupRunner implements BackupTaker {
   async #save(
     { ref, setUid, trigger, createdBy }: StoredRun,
     record: AppRecord,
-    { signal, onWait }: Caller,
+    { signal, onWait, slot }: Caller,
   ): Promise<BackupManifest> {
     const { snapshots, repository, ownersOf } = this.options;
     const stale = trigger === 'quorum-lost';
-    const earlier = await repository.list(ref);
+    const earlier = await repository.listWithRenamed(ref, setUid);
     let owners = await ownersOf(record);
     const { labels, templateLabels } = record.statefulSet;
     const usesCatalog =
@@ -258,6 +261,7 @@ export class BackupRunner implements BackupTaker {
       { ...head, isStale: stale },
       earlier,
     );
+    await slot.transfer();
     return repository.save(
       { app: ref, setUid, owners, trigger, createdBy, ...source },
       bytes,

@@ -26,6 +26,7 @@ import { noteAmbiguity } from './ambiguousSchedule';
 import { BackupMonitor } from './BackupMonitor';
 import { BackupRunner } from './BackupRunner';
 import { BackupRuns, StoredRun } from './BackupRuns';
+import { BackupSlots } from './BackupSlots';
 import { BackupState, BackupStates, setKeyOf } from './BackupStates';
 import { isOfSet, RepairActivity, RepairSummary } from './RepairActivity';
 
@@ -34,8 +35,6 @@ const TICK_MS = 5_000;
 const AFTER_REPAIR_MS = 3_600_000;
 /** A new cluster gets this long to elect a leader before its first backup can fail. */
 const FORMING_MS = 10 * 60_000;
-/** Per backend replica. Backups from a survivor do not wait for a slot. */
-const MAX_CONCURRENT = 3;
 
 interface Repairs {
   running: RepairSummary[];
@@ -50,8 +49,9 @@ export class BackupScheduler {
   readonly #outage: OutageLog;
   /** The outage that each app was last seen in. */
   readonly #outages = new Map<string, string>();
+  /** When each app last got a slot, by `Clock.elapsed`. */
+  readonly #servedAt = new Map<string, number>();
   #ticking?: Promise<void>;
-  #sweeping?: Promise<void>;
   #isWanted = false;
   #isStopped = false;
   #cancel = () => {};
@@ -64,6 +64,7 @@ export class BackupScheduler {
       inputs: InputsSource;
       runner: BackupRunner;
       monitor: BackupMonitor;
+      slots: BackupSlots;
       runs: BackupRuns;
       states: BackupStates;
       repairs: RepairActivity;
@@ -81,6 +82,7 @@ export class BackupScheduler {
     this.#unsubscribe = this.options.store.subscribe(change => {
       const key = stringifyAppRef(change.ref);
       const record = change.type === 'changed' ? change.record : undefined;
+      if (!record) this.#servedAt.delete(key);
       const outage = record && this.#outageOf(record);
       const isNewOutage = outage && outage !== this.#outages.get(key);
       if (outage) this.#outages.set(key, outage);
@@ -95,7 +97,7 @@ export class BackupScheduler {
     this.#isStopped = true;
     this.#cancel();
     this.#unsubscribe();
-    await Promise.all([this.#ticking, this.#sweeping]);
+    await this.#ticking;
   }
 
   /** Runs a tick now, or right after the current one. */
@@ -124,9 +126,7 @@ export class BackupScheduler {
   async #tick(): Promise<void> {
     const { store, states, repairs, runner, monitor, clock } = this.options;
     // Deleting a leftover pod can take long, and must not delay a backup.
-    this.#sweeping ??= this.options.rehearsals.sweep().finally(() => {
-      this.#sweeping = undefined;
-    });
+    void this.options.rehearsals.sweep();
     await runner.failAbandoned();
     const stateOf = await states.all();
     const since = new Date(clock.now() - AFTER_REPAIR_MS).toISOString();
@@ -135,7 +135,12 @@ export class BackupScheduler {
       // A backup after each run of a pipeline would displace the users' backups.
       done: await repairs.doneByUsersSince(since),
     };
-    const records = [...store.records()].filter(it => this.#covers(it));
+    // Apps take turns, or the retries of a few could hold the slots indefinitely.
+    const servedAt = ({ view }: AppRecord) =>
+      this.#servedAt.get(stringifyAppRef(view.ref)) ?? -1;
+    const records = [...store.records()]
+      .filter(it => this.#covers(it))
+      .sort((a, b) => servedAt(a) - servedAt(b));
     // One app's failure must not cost the others their backups.
     const errors: unknown[] = [];
     for (const record of records) {
@@ -251,14 +256,13 @@ export class BackupScheduler {
     trigger: BackupTrigger,
     occasion: string,
   ): Promise<StoredRun | undefined> {
-    const { runs, runner, clock } = this.options;
+    const { runs, runner, slots, clock } = this.options;
+    const { ref } = record.view;
     const last = await runs.lastAttempt(setKeyOf(record), occasion);
     const attempt = nextBackupAttempt(last, clock.now());
-    const hasSlot =
-      trigger === 'quorum-lost' || runner.activeCount < MAX_CONCURRENT;
-    if (attempt && hasSlot) {
-      const claim = { occasion, attempt };
-      await runner.attempt(record.view.ref, { trigger }, claim);
+    if (attempt && slots.isFree(ref.cluster, trigger)) {
+      this.#servedAt.set(stringifyAppRef(ref), clock.elapsed());
+      await runner.attempt(ref, { trigger }, { occasion, attempt });
     }
     return last;
   }
@@ -287,7 +291,7 @@ export class BackupScheduler {
     const { rehearsalSchedule: schedule } = settings;
     const dueAt = state.rehearsal_due_at;
     if (!schedule || !dueAt || dueAt > isoTime(clock)) return;
-    if (rehearsals.whyUnavailable(ref)) return;
+    if (rehearsals.whyUnavailable(ref) || !rehearsals.hasSlot(ref)) return;
     const set = setKeyOf(record);
     const isClaimed = await states.update(
       set,
@@ -295,7 +299,7 @@ export class BackupScheduler {
       { rehearsal_due_at: dueAt },
     );
     if (!isClaimed) return;
-    const backup = (await repository.list(ref)).find(
+    const backup = (await repository.listWithRenamed(ref, set.setUid)).find(
       it => it.setUid === set.setUid && it.trigger !== 'upload',
     );
     if (!backup) return;

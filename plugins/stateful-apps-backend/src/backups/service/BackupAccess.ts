@@ -33,6 +33,7 @@ export class BackupAccess {
       settings: BackupSettings;
       repository: BackupRepository;
       store: AppStore;
+      isRetired: (cluster: string) => boolean;
       owners: AppOwners;
       authorizer: AppAuthorizer;
       auth: AuthService;
@@ -45,12 +46,14 @@ export class BackupAccess {
     return [...new Set(owners.of(record))];
   }
 
-  /** The backups under the app's name that the caller may see, newest first. */
+  /** The app's backups that the caller may see, newest first. */
   async list(
     ref: AppRef,
     credentials: BackstageCredentials,
   ): Promise<BackupView[]> {
-    const backups = await this.options.repository.list(ref);
+    const { repository, store } = this.options;
+    const set = store.get(ref)?.statefulSet;
+    const backups = await repository.listWithRenamed(ref, set && appUidOf(set));
     return this.#reachable(ref, backups, credentials);
   }
 
@@ -59,15 +62,18 @@ export class BackupAccess {
     ref: AppRef,
     credentials: BackstageCredentials,
   ): Promise<BackupView[]> {
-    const { repository, store } = this.options;
-    const backups: BackupManifest[] = [];
-    for (const app of await repository.listApps()) {
-      const successor = store.get(app)?.statefulSet;
-      const all = await repository.list(app);
-      backups.push(
-        ...all.filter(it => !successor || it.setUid !== appUidOf(successor)),
-      );
+    const { repository, store, isRetired } = this.options;
+    const refsByUid = new Map<string, AppRef[]>();
+    for (const { view, statefulSet } of store.records()) {
+      const uid = appUidOf(statefulSet);
+      refsByUid.set(uid, [...(refsByUid.get(uid) ?? []), view.ref]);
     }
+    const backups = (await repository.listAll()).filter(backup => {
+      const { setUid } = backup;
+      return (refsByUid.get(setUid) ?? []).every(it =>
+        isForeignBackup(backup, { ref: it, setUid, owners: [], isRetired }),
+      );
+    });
     return this.#reachable(ref, backups, credentials);
   }
 
@@ -99,13 +105,13 @@ export class BackupAccess {
     backups: BackupManifest[],
     credentials: BackstageCredentials,
   ): Promise<BackupView[]> {
-    const { store, authorizer, auth } = this.options;
+    const { store, authorizer, auth, isRetired } = this.options;
     const record = store.get(ref);
     const setUid = record && appUidOf(record.statefulSet);
     const needsOwners = backups.some(backup => backup.setUid !== setUid);
     const owners = needsOwners ? await this.ownersOf(record) : [];
     const views = backups.map<BackupView>(backup =>
-      isForeignBackup(backup, { ref, setUid, owners })
+      isForeignBackup(backup, { ref, setUid, owners, isRetired })
         ? { ...backup, isForeign: true }
         : backup,
     );

@@ -17,6 +17,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
+  hasSlot,
   recoveryOffer,
   SERVICE_PREFIX,
   withoutNames,
@@ -53,7 +54,6 @@ import {
 
 /** Each of these makes Consul's leader write a whole snapshot. */
 const MAX_MANUAL_RUNS = 3;
-const MAX_DIFFS = 4;
 
 class PayloadTooLargeError extends CustomErrorBase {
   name = 'PayloadTooLargeError' as const;
@@ -62,7 +62,8 @@ class PayloadTooLargeError extends CustomErrorBase {
 
 /** The backups API for apps whose backups are enabled. `AuthorizedBackupService` checks that, and the permissions on the app. */
 export class DefaultBackupService implements BackupService {
-  #diffs = 0;
+  /** The cluster of each running comparison. */
+  readonly #diffs: string[] = [];
 
   constructor(
     private readonly options: {
@@ -219,9 +220,11 @@ export class DefaultBackupService implements BackupService {
         'Comparing an upload requires the permission stateful-apps.snapshot.download, or the permissions to restore.',
       );
     }
-    if (this.#diffs >= MAX_DIFFS) {
+    if (!hasSlot(ref.cluster, this.#diffs)) {
       throw new TooManyOpenError(
-        `${MAX_DIFFS} comparisons are already running. Try again when one has finished.`,
+        `${
+          this.#diffs.length
+        } comparisons are already running. Try again when one has finished.`,
       );
     }
     let asOf = isoTime(clock);
@@ -232,7 +235,7 @@ export class DefaultBackupService implements BackupService {
         return snapshots.read(ref, call);
       },
     };
-    this.#diffs++;
+    this.#diffs.push(ref.cluster);
     try {
       const diff = await diffSnapshots(sources, options);
       if (options.isReadOnly) diff.changes &&= withoutNames(diff.changes);
@@ -243,7 +246,7 @@ export class DefaultBackupService implements BackupService {
         `The live keys cannot be read. ${error.message}`,
       );
     } finally {
-      this.#diffs--;
+      this.#diffs.splice(this.#diffs.indexOf(ref.cluster), 1);
     }
   }
 

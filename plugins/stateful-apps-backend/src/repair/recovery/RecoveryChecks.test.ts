@@ -234,3 +234,23 @@ it.each([
   expect(await app.outcomes()).toEqual(['blocked', 'passed']);
   expect(app.advice()[0].remedy).toContain(where);
 });
+
+it('checks other clusters while a check hangs', async () => {
+  const inputs = loadFixture('consul-no-volume');
+  const { cluster, namespace } = inputs.ref;
+  const clusters = new Map([cluster, 'other'].map(it => [it, [namespace]]));
+  const app = open(inputs, { clusters });
+  for (const change of [{ name: 'second' }, { cluster: 'other' }]) {
+    const ref = { ...inputs.ref, ...change };
+    app.store.put({ ...assessApp(inputs, 1), ref }, inputs.statefulSet);
+  }
+  const run = jest
+    .spyOn(app.checks, 'run')
+    .mockReturnValue(new Promise(() => {}));
+  void app.checks.runUnattended(new AbortController().signal);
+  await app.asksWithin(60_000);
+  expect(run.mock.calls.map(([ref]) => ref.cluster)).toEqual([
+    cluster,
+    'other',
+  ]);
+});

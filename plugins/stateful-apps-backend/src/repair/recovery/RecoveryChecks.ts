@@ -17,7 +17,7 @@ import { repairDisabledReason, RepairSettings } from '../settings';
 import { checkRecovery, RecoveryTools } from './checkRecovery';
 import { RecoveryResults } from './RecoveryResults';
 
-/** The pause between two unattended checks, of any apps. */
+/** The pause between the starts of two unattended checks, of any apps. */
 const PAUSE_MS = 5_000;
 const DAY_MS = 24 * 60 * 60_000;
 /** A fix outside the StatefulSet causes no event, so an open result is checked again this soon. */
@@ -51,7 +51,7 @@ function fingerprintOf({ statefulSet, view }: AppRecord): string {
   ].join();
 }
 
-/** Runs the recovery check on demand, and unattended for one app at a time. */
+/** Runs the recovery check on demand, and unattended for one app per cluster at a time. */
 export class RecoveryChecks {
   readonly #attempts = new Map<string, Attempt>();
 
@@ -114,10 +114,12 @@ export class RecoveryChecks {
   async runUnattended(signal: AbortSignal): Promise<void> {
     const { settings, clock, logger } = this.options;
     if (settings.off !== undefined || settings.recoveryChecks === false) return;
+    const busy = new Set<string>();
     for (;;) {
       await sleep(clock, PAUSE_MS, signal);
       if (signal.aborted) return;
       const [next] = this.covered()
+        .filter(({ view }) => !busy.has(view.ref.cluster))
         .map(record => ({ view: record.view, dueAt: this.#dueAt(record) }))
         .filter(
           it => it.dueAt <= clock.elapsed() && !whyNoRecoveryCheck(it.view),
@@ -125,12 +127,15 @@ export class RecoveryChecks {
         .sort((a, b) => a.dueAt - b.dueAt);
       if (!next) continue;
       const { ref } = next.view;
-      await this.run(ref).catch(error =>
-        logger.warn(
-          `Cannot check the recovery of ${stringifyAppRef(ref)}`,
-          toError(error),
-        ),
-      );
+      busy.add(ref.cluster);
+      void this.run(ref)
+        .finally(() => busy.delete(ref.cluster))
+        .catch(error =>
+          logger.warn(
+            `Cannot check the recovery of ${stringifyAppRef(ref)}`,
+            toError(error),
+          ),
+        );
     }
   }
 

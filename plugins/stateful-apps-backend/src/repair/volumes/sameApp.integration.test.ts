@@ -71,6 +71,15 @@ it('continues the app only in the first StatefulSet with the announced ID', asyn
   expect(appUidOf(await seen('second', id))).toBe(first.uid);
 });
 
+it('continues the app after its cluster is renamed', async () => {
+  await seen('second', id);
+  const renamed = { ...ref, cluster: 'renamed' };
+  expect(await recreations.claim(renamed, id, 'copied')).toBeUndefined();
+  expect(await recreations.claim(renamed, id, 'second')).toMatchObject({
+    firstUid: first.uid,
+  });
+});
+
 it("keeps the owner's access while the StatefulSet is absent, and only then", async () => {
   const authorizer = new AppAuthorizer({
     permissions: mockServices.permissions.mock({
