@@ -1,4 +1,5 @@
 import { RELEASE_LABELS } from '../../kubernetes/detect/workload';
+import { hasNodeAffinity } from '../../kubernetes/nodeTerms';
 import { matchesLabels } from '../../lib/labels';
 import { majorityOf } from '../../lib/majority';
 import {
@@ -235,6 +236,6 @@ export function canMove(
     placement?.unmodeled ||
     placement?.nodeTerms?.flat().some(it => it.key !== 'kubernetes.io/os') ||
     separation?.rules.some(it => it.required) ||
-    volumes.some(it => !it || it.nodeAffinity || it.pinnedToZones);
+    volumes.some(it => !it || hasNodeAffinity(it));
   return isBound ? undefined : true;
 }
