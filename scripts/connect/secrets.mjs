@@ -5,7 +5,13 @@ import { CHOICES_FILE, FOLDER, slugOf } from './choices.mjs';
 
 export const SECRETS_FILE = `${FOLDER}/secrets.env`;
 
-const ASSIGNMENT = /^\s*(?:export\s+)?(\w+)\s*=\s*(['"]?)(.*?)\2\s*$/;
+/** A piece of a shell word: in single quotes, in double quotes, or bare. */
+const PIECE =
+  /'([^']*)'|"((?:\\.|[^"\\])*)"|((?:\\.|\$\([^)]*\)|[^\s'"\\;])+)/gs;
+const ASSIGNMENT = new RegExp(
+  String.raw`^([ \t\uFEFF]*(?:export[ \t]+)?)(\w+)[ \t]*=(?:[ \t]+(?=[^\s#]))?((?:${PIECE.source})*)`,
+  'gms',
+);
 
 export const clusterVariable = (cluster, suffix) =>
   `STATEFUL_APPS_${slugOf(cluster)}_${suffix}`
@@ -15,28 +21,49 @@ export const clusterVariable = (cluster, suffix) =>
 export const tokenVariable = (cluster, account) =>
   clusterVariable(cluster, `${account}_token`);
 
-/** The variables in the secrets file. */
-export function readSecrets(root) {
-  const lines = (readText(join(root, SECRETS_FILE)) ?? '').split('\n');
-  return Object.fromEntries(
-    lines
-      .map(line => ASSIGNMENT.exec(line))
-      .filter(match => match?.[3])
-      .map(([, name, , value]) => [name, value]),
+/** The value of a shell word. A command substitution stays text, because connect runs nothing from the file. */
+function valueOfWord(word, variables) {
+  return word.replace(
+    PIECE,
+    (_, single, double, bare) =>
+      single ??
+      (double ?? bare).replace(
+        /\\(.)|\$(\w+)|\$\{(\w+)\}/gs,
+        (all, escaped, name, braced) => {
+          if (!escaped) return variables[name ?? braced] ?? '';
+          if (escaped === '\n') return '';
+          return bare || '$`"\\'.includes(escaped) ? escaped : all;
+        },
+      ),
   );
 }
 
-/** Sets variables in the text of the secrets file, and keeps every other line. */
+/** The variables that a shell has after it sources the text, because the backend is started that way. */
+function parseSecrets(text) {
+  const found = {};
+  for (const [, , name, word] of text.matchAll(ASSIGNMENT))
+    found[name] = valueOfWord(word, { ...process.env, ...found });
+  return found;
+}
+
+/** The variables in the secrets file that have a value. */
+export function readSecrets(root) {
+  const found = parseSecrets(readText(join(root, SECRETS_FILE)) ?? '');
+  return Object.fromEntries(Object.entries(found).filter(([, value]) => value));
+}
+
+/** Sets variables in the text of the secrets file, and keeps everything else, including comments. */
 export function withSecrets(text, secrets) {
-  const kept = text.split('\n').filter(line => {
-    const [, name, , value] = ASSIGNMENT.exec(line) ?? [];
-    return !Object.hasOwn(secrets, name) || secrets[name] === value;
-  });
-  const names = kept.map(line => ASSIGNMENT.exec(line)?.[1]);
+  const found = parseSecrets(text);
+  const changed = text.replace(ASSIGNMENT, (all, start, name) =>
+    Object.hasOwn(secrets, name) && secrets[name] !== found[name]
+      ? `${start}${name}=${secrets[name]}`
+      : all,
+  );
   const added = Object.entries(secrets)
-    .filter(([name]) => !names.includes(name))
+    .filter(([name]) => !Object.hasOwn(found, name))
     .map(([name, value]) => `${name}=${value}\n`);
-  return kept.join('\n').replace(/(?<=[^\n])$/, '\n') + added.join('');
+  return changed.replace(/(?<=[^\n])$/, '\n') + added.join('');
 }
 
 const BECH32 = 'qpzry9x8gf2tvdw0s3jn54khce6mua7l';
