@@ -18,6 +18,7 @@ import {
   lostAndRecovered,
   survivorHung,
 } from './interrupted';
+import { namespaceDeleted } from './namespaceDeleted';
 import {
   fromEarlierRelease,
   repositoryCorrected,
@@ -79,6 +80,7 @@ const STORIES: Stories = {
   'old-consul': app => fromEarlierRelease(app, 'consul'),
   'old-nginx': app => fromEarlierRelease(app, 'nginx'),
   unreadable: unreadableAndRestored,
+  'no-namespace': namespaceDeleted,
   git: repositoryCorrected,
 };
 
@@ -173,7 +175,13 @@ export async function playStories(
     if (lack)
       await run.report.check(story, () => Promise.reject(new Skip(lack)));
     else await all[story](app, backend);
-    await app.kubectl('delete', 'namespace', app.ref.namespace, '--wait=false');
+    await app.kubectl(
+      'delete',
+      'namespace',
+      app.ref.namespace,
+      '--wait=false',
+      '--ignore-not-found',
+    );
   };
   const playing = new Set<Promise<unknown>>();
   for (const story of stories) {

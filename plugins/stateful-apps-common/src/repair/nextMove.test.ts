@@ -179,11 +179,11 @@ describe('nextMove', () => {
     const why = 'The repair was cancelled.';
     expect(nextMove(cancelled, lost)).toEqual({
       move: 'do',
-      step: remove,
+      step: release,
       why,
     });
     cancelled = { ...cancelled, why };
-    for (const step of [remove, release]) {
+    for (const step of [release, remove]) {
       // The rollback continues after a crash, and if the cancellation is
       // withdrawn.
       cancelled = having(cancelled, step, { startedAt: lost.now });

@@ -6,6 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { canRun } from '@stateful-apps/backstage-plugin-common/internal';
 import { isoTime, sleep } from '../../lib/clock';
+import { OutageLog } from '../../lib/database/OutageLog';
 import {
   OpenRepair,
   RepairHold,
@@ -92,16 +93,18 @@ export class RepairExecutor {
 
   async #poll(): Promise<void> {
     const { journal, clock, logger } = this.#tools;
+    const outage = new OutageLog('Running repairs', logger);
     while (!this.#stop.signal.aborted) {
       this.#wake = new AbortController();
       try {
         const open = await journal.open();
+        outage.succeeded();
         for (const id of this.#lastBeats.keys()) {
           if (!open.some(it => it.id === id)) this.#lastBeats.delete(id);
         }
         for (const seen of open) if (this.#isFree(seen)) this.#take(seen);
       } catch (error) {
-        logger.warn('Cannot list the running repairs', toError(error));
+        outage.failed(error);
       }
       await sleep(clock, POLL_INTERVAL_MS, this.#wake.signal);
     }

@@ -18,23 +18,32 @@ import { ActionContext } from '../actions/ActionContext';
 import { blockAgain } from '../actions/borrowedFields';
 import {
   ActionUndoneError,
-  isObstacle,
   isOutcomeUnknown,
   UnfinishedError,
 } from '../actions/errors';
 import { performAction } from '../actions/perform';
 import { undoAction } from '../actions/undoAction';
-import { planIdOf } from '../admission';
 import { LockLostError, UnconfirmedError } from '../journal/RepairJournal';
 import { OutdatedRunError } from '../lock/ClusterLease';
 import { LockCheckingGateway } from '../lock/LockCheckingGateway';
 import { RepairLock } from '../lock/RepairLock';
 import { asContinued } from '../withStoppedRuns';
 import { RepairDependencies } from './RepairDependencies';
-import { withNote, withoutObstacle } from './stepNotes';
+import { backoffMs, Retries } from './Retries';
+import { RunAuditor, runAuditor } from './runAuditor';
+import {
+  asPassed,
+  asWaiting,
+  retryCode,
+  withNote,
+  withoutObstacle,
+} from './stepNotes';
 import { WriteRecheck } from './WriteRecheck';
 
 const PAUSE_MS = 1_000;
+
+/** `later`: the runner pauses, and decides again. */
+type MoveResult = 'made' | 'later' | 'ended';
 
 /** Runs one repair, move by move, while the lock is held. */
 export class RepairRunner {
@@ -43,6 +52,8 @@ export class RepairRunner {
   readonly #tools: RepairDependencies;
   readonly #signal: AbortSignal;
   readonly #writes: WriteRecheck;
+  readonly #retries: Retries;
+  readonly #audit: RunAuditor;
   /** When the app last appeared or disappeared. */
   #since: number;
   #isSeen = true;
@@ -60,6 +71,8 @@ export class RepairRunner {
     this.#lock = lock;
     this.#tools = tools;
     this.#writes = new WriteRecheck(tools);
+    this.#retries = new Retries(tools);
+    this.#audit = runAuditor(tools.auditor, lock);
     this.#signal = AbortSignal.any([lock.signal, stop]);
     this.#since = tools.clock.elapsed();
   }
@@ -71,15 +84,20 @@ export class RepairRunner {
    */
   async run(): Promise<void> {
     const { clock } = this.#tools;
+    let failingSince: number | undefined;
     while (!this.#signal.aborted) {
+      let pauseMs = PAUSE_MS;
       try {
         // A heartbeat after the run's own end loses the lock, which is no fault.
         if (await this.#next()) return;
+        failingSince = undefined;
       } catch (error) {
         if (error instanceof LockLostError) throw error;
         if (!this.#signal.aborted) await this.#reportWaitReason(toError(error));
+        failingSince ??= clock.elapsed();
+        pauseMs += backoffMs(clock.elapsed() - failingSince);
       }
-      await sleep(clock, PAUSE_MS, this.#signal);
+      await sleep(clock, pauseMs, this.#signal);
     }
     this.#lock.signal.throwIfAborted();
   }
@@ -98,7 +116,8 @@ export class RepairRunner {
       if (known?.isProbePending) return false;
       const workedMs = this.#workedMs(known !== undefined);
       const seen = known && (await leases.addTo(known, run.request, run));
-      const move = decide(run, seen && { ...seen, writeRefusal }, workedMs);
+      const due = decide(run, seen && { ...seen, writeRefusal }, workedMs);
+      const move = this.#retries.limit(run, due, seen !== undefined);
       if (move.move === 'end') {
         await this.#end(run, move);
         return true;
@@ -112,36 +131,73 @@ export class RepairRunner {
         if (this.#signal.aborted) return false;
         continue;
       }
-      // Every change also requires the Lease in the cluster.
-      const isChange = move.move === 'do' || move.move === 'take-back';
-      if (isChange && !(await this.#isCurrent(run))) return true;
-      if (why !== run.why) await journal.writeWhy(this.#lock.hold, why);
-      if (seen) await this.#keepBlocked(run, seen);
-      if (move.move === 'wait') {
-        await this.#wait(run, move);
-        return false;
-      }
-      if (move.move === 'take-back') return await this.#undo(run, move);
-      if (move.move === 'pass') await this.#pass(run, move);
-      else if (!(await this.#do(run, move.step))) return false;
-      if (this.#signal.aborted) return false;
+      const result = await this.#make(run, move, seen);
+      if (result !== 'made' || this.#signal.aborted) return result === 'ended';
     }
   }
 
-  /** Confirms the lock, or ends a run that the cluster knows to be over. */
-  async #isCurrent(run: RepairRun): Promise<boolean> {
-    try {
-      await this.#lock.check();
-      return true;
-    } catch (error) {
-      if (!(error instanceof OutdatedRunError)) throw error;
-      await this.#end(run, {
-        move: 'end',
-        state: 'stopped',
-        why: error.message,
-      });
-      return false;
+  async #make(
+    run: RepairRun,
+    move: Exclude<RepairMove, { move: 'end' }>,
+    seen: AppInputs | undefined,
+  ): Promise<MoveResult> {
+    // The run still decides during a pause, so a cancellation is not delayed.
+    const { isPausing } = this.#retries;
+    if (!isPausing) {
+      const isChange = move.move === 'do' || move.move === 'take-back';
+      const refusal = isChange && (await this.#requireLease(run, move));
+      if (refusal) return refusal;
+      const why = 'why' in move ? move.why : undefined;
+      if (why !== run.why)
+        await this.#tools.journal.writeWhy(this.#lock.hold, why);
     }
+    if (seen) await this.#keepBlocked(run, seen);
+    if (isPausing) return 'later';
+    const at = isoTime(this.#tools.clock);
+    switch (move.move) {
+      case 'wait': {
+        const changed = asWaiting(run, move, at);
+        if (changed) await this.#write(move.step, changed);
+        return 'later';
+      }
+      case 'pass':
+        await this.#write(move.step, asPassed(run, move, at));
+        return 'made';
+      case 'take-back':
+        return (await this.#undo(run, move)) ? 'ended' : 'later';
+      default:
+        return (await this.#do(run, move.step)) ? 'made' : 'later';
+    }
+  }
+
+  /**
+   * Every change requires the Lease. Ends a run that the cluster knows to be over.
+   *
+   * @returns `undefined` if the lock is confirmed.
+   */
+  async #requireLease(
+    run: RepairRun,
+    { move, step, why }: Extract<RepairMove, { move: 'do' | 'take-back' }>,
+  ): Promise<MoveResult | undefined> {
+    const error = await this.#lock.check().catch(toError);
+    if (!error) return undefined;
+    const text = error.message;
+    if (error instanceof OutdatedRunError) {
+      await this.#end(run, { move: 'end', state: 'stopped', why: text });
+      return 'ended';
+    }
+    if (error instanceof LockLostError || this.#signal.aborted) throw error;
+    this.#retries.fail(step, error);
+    await this.#reportWaitReason(error);
+    if (why) await this.#tools.journal.writeWhy(this.#lock.hold, why);
+    if (why && move === 'do') {
+      // The run keeps the cause of its rollback, so the step shows the error.
+      const at = isoTime(this.#tools.clock);
+      const { startedAt = at, notes } = run.steps[step];
+      const note = { at, text, code: retryCode(error) };
+      await this.#write(step, { startedAt, notes: withNote(notes, note) });
+    }
+    return 'later';
   }
 
   /** Blocks the clients again if a deployment has reverted their Service. The rebuild continues even if that fails. */
@@ -176,9 +232,9 @@ export class RepairRunner {
 
   /** Shows users the error that blocks the repair. The move is retried. */
   async #reportWaitReason(error: Error): Promise<void> {
-    const { journal, logger } = this.#tools;
+    const { journal } = this.#tools;
     const { hold } = this.#lock;
-    logger.warn(`Repair ${hold.id} is waiting`, error);
+    this.#retries.warnOnce(`Repair ${hold.id} is waiting`, error);
     // Do not overwrite the reason why the repair is ending.
     if (this.#hasWhy) return;
     await journal.writeWhy(hold, error.message).catch(() => {});
@@ -196,37 +252,6 @@ export class RepairRunner {
     await timeline.record(run.ref, describeRepair(ended));
     await this.#audit(run, { actionType: 'end', state }, async () => {});
     await this.#lock.recordEnd(run);
-  }
-
-  /** Only `await` and `verify` steps count as started while they wait. */
-  async #wait(
-    run: RepairRun,
-    move: Extract<RepairMove, { move: 'wait' }>,
-  ): Promise<void> {
-    const { action } = run.plan.steps[move.step];
-    const isWaiting = action?.type === 'await' || action?.type === 'verify';
-    const before = run.steps[move.step];
-    const at = isoTime(this.#tools.clock);
-    const { startedAt = isWaiting ? at : undefined } = before;
-    const notes = move.isObstacle
-      ? withNote(before.notes, { at, text: move.why, code: 'obstacle' })
-      : withoutObstacle(before.notes, at);
-    if (startedAt !== before.startedAt || notes !== before.notes)
-      await this.#write(move.step, { ...before, startedAt, notes });
-  }
-
-  #pass(
-    run: RepairRun,
-    { step, found }: Extract<RepairMove, { move: 'pass' }>,
-  ): Promise<void> {
-    const at = isoTime(this.#tools.clock);
-    const { startedAt = at, notes } = run.steps[step];
-    return this.#write(step, {
-      startedAt,
-      endedAt: at,
-      outcome: 'done',
-      notes: [...notes, { at, text: found }],
-    });
   }
 
   /** @returns whether the repair has ended. */
@@ -299,9 +324,8 @@ export class RepairRunner {
       if (error instanceof LockLostError) throw error;
       const { message } = toError(error);
       if (isOutcomeUnknown(error)) {
-        await note(message, {
-          code: isObstacle(error) ? 'obstacle' : 'retrying',
-        });
+        this.#retries.fail(step, toError(error));
+        await note(message, { code: retryCode(error) });
         return false;
       }
       await note(message);
@@ -358,36 +382,11 @@ export class RepairRunner {
       this.#lock.signal.throwIfAborted();
       if (error instanceof LockLostError) throw error;
       const { id } = this.#lock.hold;
-      const { logger } = this.#tools;
-      logger.warn(`Cannot write the journal of repair ${id}`, toError(error));
+      this.#retries.warnOnce(
+        `Cannot write the journal of repair ${id}`,
+        toError(error),
+      );
       throw new UnconfirmedError("Backstage's database is not responding.");
-    }
-  }
-
-  async #audit<T>(
-    run: RepairRun,
-    about: { actionType: string; step?: number; state?: string },
-    task: () => Promise<T>,
-  ): Promise<T> {
-    const event = await this.#tools.auditor.createEvent({
-      eventId: 'app-repair',
-      severityLevel: 'medium',
-      meta: {
-        ...about,
-        app: { ...run.ref },
-        repair: run.id,
-        planId: planIdOf(run.plan),
-        fence: this.#lock.hold.fence,
-        initiator: run.approvedBy,
-      },
-    });
-    try {
-      const result = await task();
-      await event.success();
-      return result;
-    } catch (error) {
-      await event.fail({ error: toError(error) });
-      throw error;
     }
   }
 }

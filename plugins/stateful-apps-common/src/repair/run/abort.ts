@@ -14,13 +14,17 @@ export function isAborting({ steps }: RepairRun, step: number): boolean {
 
 /**
  * Rolls back and stops a repair before its point of no return. Every started
- * step is rolled back, whether or not it finished.
+ * step is rolled back, whether or not it finished. Clients are unblocked first,
+ * so that a pod that cannot be deleted does not keep them out.
  */
 export function abortEarly(run: RepairRun, why: string): RepairMove {
   const { plan, steps } = run;
-  for (const [index, { action }] of plan.steps.entries()) {
-    const back = action && STEPS[action.type]?.rollback;
-    if (!back || !steps[index].startedAt) continue;
+  const owed = plan.steps.flatMap(
+    ({ action }, index) =>
+      (steps[index].startedAt && action && STEPS[action.type]?.rollback) || [],
+  );
+  if (owed.includes('release-clients')) owed.unshift('release-clients');
+  for (const back of owed) {
     const step = plan.steps.findIndex(it => it.action?.type === back);
     if (steps[step]?.outcome === 'failed')
       return requireOperator(run, step, why);

@@ -51,7 +51,8 @@ function momentsOf([approved, inputs]: [RepairRun, AppInputs]) {
         isStarted,
         isForward: plan.steps.slice(0, begun).some(it => it.isPointOfNoReturn),
         remaining: types.slice(step),
-        rollbacks: [...new Set(owed)],
+        // Clients are unblocked before a pod is removed.
+        rollbacks: [...new Set(owed)].sort(),
       };
     }),
   );

@@ -2,7 +2,7 @@ import { RepairMove, RepairRun, RepairStepRun } from '../../model';
 import { isForwardOnly } from '../steps/progress';
 
 /** How long a run waits for an app that is not visible. */
-const INVISIBLE_MS = 10 * 60_000;
+export const INVISIBLE_MS = 10 * 60_000;
 
 /** After the point of no return, stopping halfway would lose data. */
 export function isCancelledInTime(run: RepairRun): boolean {

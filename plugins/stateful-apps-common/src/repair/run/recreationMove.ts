@@ -1,7 +1,7 @@
 import { AppInputs, RepairMove, RepairRun } from '../../model';
 import { requireOperator } from './instructions';
 
-const HOW =
+export const HOW_TO_RECREATE =
   'Download statefulset-before.json from the saved files of this operation. If the StatefulSet is missing, run “kubectl create -f statefulset-before.json” now, because no lost pod is replaced without it.';
 
 const AFTER_LOST_PODS =
@@ -29,7 +29,9 @@ export function recreationMove(
         state: 'needs-person',
         why: `${notes.at(-1)?.text} ${AFTER_LOST_PODS}`,
       };
-    const why = `${notes.at(-1)?.text ?? 'The step failed.'} ${HOW}`;
+    const why = `${
+      notes.at(-1)?.text ?? 'The step failed.'
+    } ${HOW_TO_RECREATE}`;
     return requireOperator(run, step, why);
   }
   const { uid, deletionTimestamp } = inputs?.statefulSet ?? {};

@@ -1,0 +1,78 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { RepairRun } from '@stateful-apps/backstage-plugin-common';
+import {
+  limitRetries,
+  RepairMove,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { Clock } from '../../lib/clock';
+import { isOutcomeUnknown } from '../actions/errors';
+
+/** Clients can be blocked meanwhile, so the pause stays short. */
+const MAX_PAUSE_MS = 15_000;
+const MAX_LOGGED = 20;
+
+/** The pause before the next attempt. It grows with the time that attempts have been failing. */
+export function backoffMs(failingMs: number): number {
+  return Math.min(failingMs / 4, MAX_PAUSE_MS);
+}
+
+/** Paces, limits and logs the failed attempts of one run. */
+export class Retries {
+  #failures?: { step: number; first: number; last: number; error: Error };
+  readonly #logged = new Set<string>();
+
+  constructor(
+    private readonly tools: { clock: Clock; logger: LoggerService },
+  ) {}
+
+  /** Records a failed attempt at the move that `limit` last returned. */
+  fail(step: number, error: Error): void {
+    const last = this.tools.clock.elapsed();
+    this.#failures = {
+      step,
+      first: this.#failures?.first ?? last,
+      last,
+      error,
+    };
+  }
+
+  /** The move, or the end of the run if the move has failed for too long. Another move starts afresh. */
+  limit(run: RepairRun, move: RepairMove, isSeen: boolean): RepairMove {
+    const isChange = move.move === 'do' || move.move === 'take-back';
+    if (!isChange || move.step !== this.#failures?.step) {
+      this.#failures = undefined;
+      return move;
+    }
+    const { first, last, error } = this.#failures;
+    return limitRetries(run, move, {
+      failingMs: last - first,
+      message: error.message,
+      isAppGone: !isSeen && isRefusal(error),
+    });
+  }
+
+  /** Whether it is too early for the next attempt. */
+  get isPausing(): boolean {
+    if (!this.#failures) return false;
+    const { first, last } = this.#failures;
+    return this.tools.clock.elapsed() - last < backoffMs(last - first);
+  }
+
+  /** Errors that differ only in numbers, such as a port or a request ID, count as one. */
+  warnOnce(message: string, error: Error): void {
+    const key = error.message.replace(/\w+/g, it => (/\d/.test(it) ? '' : it));
+    if (this.#logged.has(key) || this.#logged.size >= MAX_LOGGED) return;
+    this.#logged.add(key);
+    this.tools.logger.warn(message, error);
+  }
+}
+
+/** An expired token says nothing about the app. */
+function isRefusal(error: Error): boolean {
+  return (
+    error instanceof GatewayError &&
+    error.reason !== 'unauthorized' &&
+    !isOutcomeUnknown(error)
+  );
+}
