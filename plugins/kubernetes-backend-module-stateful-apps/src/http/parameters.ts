@@ -125,7 +125,7 @@ const log = z.object({
   previous: flag,
   tailLines: whole(0, 10_000),
   sinceTime: z.iso
-    .datetime({ error: 'is not an ISO 8601 timestamp' })
+    .datetime({ offset: true, error: 'is not an ISO 8601 timestamp' })
     .optional(),
 });
 

@@ -6,7 +6,11 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { openApiSpec } from '../__testUtils__/openApi';
 import { readQuery } from '../lib/http';
-import { repairQuerySchema, repairRequestSchema } from './schemas';
+import {
+  approvalSchema,
+  repairQuerySchema,
+  repairRequestSchema,
+} from './schemas';
 
 const nodeId = 'bf6f273b-d69b-895d-c96f-ec0f7e4a9369';
 
@@ -110,4 +114,28 @@ it('drops blank settings, which would be resets in a stored run', () => {
   expect(
     readQuery(repairRequestSchema, { repair: 'update', settings }).settings,
   ).toEqual({ labels: { a: '' }, leave: null });
+});
+
+describe('generated clients', () => {
+  it.each([
+    ['2026-11-22T10:00:00.123000+00:00', '2026-11-22T10:00:00.123Z'],
+    ['2026-11-22T04:30:00-05:30', '2026-11-22T10:00:00.000Z'],
+    ['2026-11-22t10:00:00z', '2026-11-22T10:00:00.000Z'],
+    ['2026-11-22T10:00:00', undefined],
+    ['2026-11-22T10:00:00+25:00', undefined],
+  ])('send the expiry %s, which is read as %s', (sent, read) => {
+    expect(approvalSchema.shape.expiresAt.safeParse(sent).data).toBe(read);
+  });
+
+  // openapi-python-client drops such an alternative, and still imports it.
+  it('find no inline object in an alternative of a named schema', () => {
+    const inline = Object.entries(openApiSpec.components.schemas).flatMap(
+      ([name, { oneOf, anyOf }]) =>
+        (oneOf ?? anyOf ?? [])
+          .flatMap(it => Object.entries(it.properties ?? {}))
+          .filter(([, field]) => (field.items ?? field).type === 'object')
+          .map(([key]) => `${name}.${key}`),
+    );
+    expect(inline).toEqual([]);
+  });
 });

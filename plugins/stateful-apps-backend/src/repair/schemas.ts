@@ -174,13 +174,20 @@ export const repairQuerySchema = z.preprocess(
   ),
 );
 
+/** OpenAPI's `date-time`, converted to UTC. RFC 3339 allows any offset, and lowercase letters. */
+const dateTime = z
+  .string()
+  .toUpperCase()
+  .pipe(z.iso.datetime({ offset: true }))
+  .transform(it => new Date(it).toISOString());
+
 /** The body that approves a repair. */
 export const approvalSchema = z
   .object({
     id: z.guid('must be a UUID').optional(),
     request: repairRequestSchema,
     planId: z.string().regex(/^[0-9a-f]{64}$/, 'must be the ID of a plan'),
-    expiresAt: z.iso.datetime(),
+    expiresAt: dateTime,
     name: z.string().max(253),
     acceptsLoss: z.boolean().default(false),
     acceptsStaleSurvivor: z.boolean().optional(),

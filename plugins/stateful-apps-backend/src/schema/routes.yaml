@@ -2092,6 +2092,11 @@ components:
           type: array
           items: { type: string }
 
+    SettingsPatch:
+      description: A JSON merge patch of the create action's input.
+      type: object
+      additionalProperties: true
+
     RepairRequest:
       description: A repair, maintenance operation or restore.
       oneOf:
@@ -2124,10 +2129,7 @@ components:
           required: [repair, settings]
           properties:
             repair: { const: update }
-            settings:
-              description: A JSON merge patch of the create action's input.
-              type: object
-              additionalProperties: true
+            settings: { $ref: '#/components/schemas/SettingsPatch' }
         - type: object
           description: Moves Consul to another image.
           additionalProperties: false
@@ -2546,6 +2548,11 @@ components:
         publishNotReadyAddresses: { type: boolean }
         minQuorum: { type: integer, minimum: 0, maximum: 9 }
 
+    InlinePages:
+      description: Pages by ordinal.
+      type: object
+      additionalProperties: { type: string }
+
     HtmlOptions:
       oneOf:
         - type: object
@@ -2558,10 +2565,7 @@ components:
           required: [source, pages]
           properties:
             source: { const: inline }
-            pages:
-              description: Pages by ordinal.
-              type: object
-              additionalProperties: { type: string }
+            pages: { $ref: '#/components/schemas/InlinePages' }
         - type: object
           additionalProperties: false
           required: [source, repository, image]
