@@ -33,6 +33,35 @@ test('the Kubernetes tab and the Stateful tab link to each other', async ({
   await expect(page).toHaveURL(/\/component\/consul\/stateful/);
 });
 
+test('the tab names an owner that the catalog lacks', async ({
+  open,
+  page,
+  expectAccessible,
+}) => {
+  // The other tests share this backend's catalog, so only the response changes.
+  await page.route(/\/api\/stateful-apps\/access\?/, route =>
+    route.fulfill({
+      json: {
+        permissions: ['stateful-apps.app.read'],
+        missingOwners: {
+          owners: [
+            {
+              owner: 'group:default/shop',
+              namedIn: 'statefulApps.ownership.namespaces',
+            },
+          ],
+          alertsGoTo: 'administrators',
+        },
+      },
+    }),
+  );
+  await open('/catalog/default/component/consul/stateful');
+  await expect(
+    page.getByText('The owner group:default/shop is not in the catalog.'),
+  ).toBeVisible();
+  await expectAccessible();
+});
+
 test.describe('in the dark theme', () => {
   test.use({ colorScheme: 'dark' });
 

@@ -24,6 +24,7 @@ import { DerivedOwners } from './auth/DerivedOwners';
 import { EntityLinks } from './auth/EntityLinks';
 import { EntityOwners } from './auth/EntityOwners';
 import { KubernetesIds } from './auth/KubernetesIds';
+import { OwnerCheck } from './auth/OwnerCheck';
 import { AppOwners } from './auth/owners';
 import { ParentGroups } from './auth/ParentGroups';
 import { AppCreationService } from './create/AppCreationService';
@@ -85,7 +86,8 @@ export function createAppAccess(options: {
   const ids = new KubernetesIds(options);
   const links = new EntityLinks({ ...options, entities, ids, graceMs });
   const derived = new DerivedOwners({ ...options, ids, links });
-  const owners = new AppOwners({ ...options, entities, links, derived });
+  const check = new OwnerCheck(options);
+  const owners = new AppOwners({ ...options, entities, links, derived, check });
   const parents = options.config.getOptionalBoolean(
     'statefulApps.ownership.includeChildGroups',
   )

@@ -156,6 +156,7 @@ export {
   type MemberReport,
   type MemberTarget,
   type MemberView,
+  type MissingOwners,
   type NamespaceChoice,
   type NextStep,
   type NginxOptions,

@@ -76,6 +76,8 @@ export interface UpstreamRequest {
   isBackedOff?: boolean;
   /** Set if a 429 is the answer, and no reason to send the request again. */
   isSentOnce?: boolean;
+  /** Gets the `Date` header of a successful response. */
+  onDate?: (date: string | undefined) => void;
   /** Timeout for the response headers. */
   headTimeoutMs: number;
   /** Aborts the request and its response at any stage. */
@@ -96,8 +98,10 @@ export class ApiServerClient {
   ): Promise<T> {
     const send = () =>
       this.exchange(request, async response => {
-        if (isSuccess(response)) return take(response);
-        throw await errorFromResponse(response, request);
+        if (!isSuccess(response))
+          throw await errorFromResponse(response, request);
+        request.onDate?.(response.headers.date);
+        return take(response);
       });
     const { use, body = '', signal } = request;
     // A creation or repair must not stop halfway. Watches and probes have their own backoff.

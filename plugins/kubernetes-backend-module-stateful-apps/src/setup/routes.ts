@@ -60,7 +60,7 @@ async function targetOf(
   };
 }
 
-/** Reloads a credential, and reports as whom the API server accepts it. */
+/** Reloads a credential, and reports as whom the API server accepts it, and the API server's time. */
 export async function serveIdentity(
   context: GatewayContext,
   request: Request,
@@ -70,6 +70,10 @@ export async function serveIdentity(
   const where = parseRequest(request, parameters);
   credentials.forget(await directory.get(where.cluster), where.use);
   const target = await targetOf(context, where, response);
+  let date: string | undefined;
+  target.onDate = header => {
+    date = header;
+  };
   const answer = await postReview(client, target, {
     group: 'authentication.k8s.io',
     kind: 'SelfSubjectReview',
@@ -88,7 +92,7 @@ export async function serveIdentity(
   const isShared =
     (where.use === 'read' && !target.settings.read) ||
     credentials.isShared(target.cluster, where.use);
-  response.json({ username, ...(isShared && { isShared }) });
+  response.json({ username, date, ...(isShared && { isShared }) });
 }
 
 /** Checks several RBAC permissions of a credential, in one namespace or cluster-wide. */

@@ -220,6 +220,7 @@ export class AppAuthorizer {
     return {
       permissions: names.flat(),
       ownersFrom,
+      missingOwners: record && (await this.options.owners.missingOf(record)),
       ...(isCreator && { isCreator }),
       ...(record &&
         owners.length === 0 && {

@@ -60,11 +60,23 @@ export class DerivedOwners {
   /** As of the last `load`. `undefined` if no owner is derived. */
   of(
     app: App,
-  ): { owners: string[]; from: AccessView['ownersFrom'] } | undefined {
+  ):
+    | { owners: string[]; from: AccessView['ownersFrom']; namedIn: string }
+    | undefined {
     const { link, mapped = [] } = this.#sourceOf(app);
     const owners = link ? this.options.links.ownersByLabel(link) : mapped;
     if (owners.length === 0) return undefined;
-    return { owners, from: link ? 'kubernetes-id' : 'namespace' };
+    return link
+      ? {
+          owners,
+          from: 'kubernetes-id',
+          namedIn: `spec.owner of each entity with ${link.entityRef}`,
+        }
+      : {
+          owners,
+          from: 'namespace',
+          namedIn: 'statefulApps.ownership.namespaces',
+        };
   }
 
   /** Why an app's label gives it no owner; `undefined` if the label is not used. */

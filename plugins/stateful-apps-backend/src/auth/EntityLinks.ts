@@ -13,6 +13,9 @@ import { asOneEntity, KubernetesIds } from './KubernetesIds';
 const TABLE = 'entity_links';
 const FORGET_MS = 60 * 60_000;
 
+/** The cause that proves nothing about an app's owners. */
+export const CATALOG_SILENT = 'the catalog did not respond';
+
 /** A StatefulSet's reference to one entity. */
 export interface Link {
   ref: AppRef;
@@ -102,14 +105,21 @@ export class EntityLinks {
     return entity.owners.filter(it => ownersIn(state).includes(it));
   }
 
-  /** Why a link by label gives no owner. */
-  whyUnowned({ kubernetesId = '', ref }: Link): string {
+  /** Why a link gives no owner. */
+  whyUnowned(link: Link): string {
+    const { kubernetesId, ref } = link;
+    const state = this.#known.get(cacheKey(link))?.state;
+    const entity = this.#entityOf(link, state);
+    if (!entity) return CATALOG_SILENT;
+    const cause = entity === 'missing' ? undefined : whyRefused(entity, state);
+    if (!kubernetesId) return `its entity ${cause ?? 'is missing'}`;
     const count = this.options.ids.claimants(kubernetesId, ref)?.length;
-    if (count === undefined) return 'the catalog did not respond';
-    if (count === 0) return 'no entity has its kubernetes-id';
+    if (!count) return 'no entity has its kubernetes-id';
     return count > 1
       ? `${count} entities have its kubernetes-id, and disagree on the owner or were not recorded with the app`
-      : 'the entity with its kubernetes-id came late or has no owner';
+      : `the entity with its kubernetes-id ${
+          cause ?? 'was renamed, moved or replaced'
+        }`;
   }
 
   /** Like `allowed`, for the last StatefulSet of a deleted app. `undefined` if none was recorded. */
@@ -165,9 +175,10 @@ export class EntityLinks {
     if (isRefused && !known?.isReported) {
       const app = stringifyAppRef(link.ref);
       logger.warn(
-        `${
-          entity.entityRef ?? link.entityRef
-        } was registered after ${app} linked to it, so its new owners do not own the app. To grant ownership, set the annotation ${ANNOTATION_EXPECTED_OWNER} on the StatefulSet to the owner.`,
+        `${entity.entityRef ?? link.entityRef} ${whyRefused(
+          entity,
+          state,
+        )}, so its new owners do not own ${app}. To grant ownership, set the annotation ${ANNOTATION_EXPECTED_OWNER} on the StatefulSet to the owner.`,
       );
     }
     this.#known.set(cacheKey(link), {
@@ -245,6 +256,21 @@ export class EntityLinks {
       ? asOneEntity(all, { owners, claimants })
       : all.find(it => it.entityRef === state.entityRef) ?? 'missing';
   }
+}
+
+/** Names no location, because a user who may read the app may not be allowed to read its entity. */
+function whyRefused(
+  { owners, uid, location }: CatalogEntry,
+  state: LinkState | undefined,
+): string {
+  if (owners.length === 0) return 'has no owner';
+  if (state?.type !== 'bound') return 'has not been recorded yet';
+  if (state.location === undefined) return 'came late, after the grace period';
+  if (state.uid === uid)
+    return 'belongs to a newer app, or its owner has not been recorded yet';
+  return state.location === location
+    ? 'was registered again with another owner'
+    : 'was moved to another catalog location, and its owner has changed';
 }
 
 function ownersIn(state: LinkState | undefined): string[] {

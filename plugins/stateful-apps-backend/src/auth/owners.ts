@@ -1,8 +1,10 @@
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import {
   AccessView,
+  ANNOTATION_CATALOG_INFO,
   ANNOTATION_EXPECTED_OWNER,
   AppRef,
+  MissingOwners,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
@@ -17,8 +19,9 @@ import { CreateSettings } from '../create/settings';
 import { Clock } from '../lib/clock';
 import { AppStore } from '../state/AppStore';
 import { DerivedOwners } from './DerivedOwners';
-import { EntityLinks, Link } from './EntityLinks';
+import { CATALOG_SILENT, EntityLinks, Link } from './EntityLinks';
 import { EntityOwners } from './EntityOwners';
+import { NamedOwners, OwnerCheck } from './OwnerCheck';
 
 /**
  * The component that an app's StatefulSet describes. It only counts in
@@ -60,6 +63,7 @@ export class AppOwners {
       entities: EntityOwners;
       links: EntityLinks;
       derived: DerivedOwners;
+      check: OwnerCheck;
       settings: CreateSettings;
       store: AppStore;
     },
@@ -85,21 +89,43 @@ export class AppOwners {
   async listUnowned(): Promise<SetupFacts['unowned']> {
     const records = [...this.options.store.records()];
     await this.load(records);
-    return records
+    const unowned = records
       .filter(it => this.of(it).length === 0)
       .map(it => ({
         app: stringifyAppRef(it.view.ref),
         why: this.whyUnowned(it),
       }));
+    return unowned.some(it => it.why === CATALOG_SILENT) ? 'unknown' : unowned;
+  }
+
+  /** The watched apps with an owner that the catalog lacks. Rejects if the catalog does not respond. */
+  async listMissing(): Promise<SetupFacts['missingOwners']> {
+    const records = [...this.options.store.records()];
+    await this.load(records);
+    const results = await this.options.check.ofAll(
+      records.map(it => this.#named(it)),
+    );
+    return results.flatMap((missing, index) =>
+      missing
+        ? { ...missing, app: stringifyAppRef(records[index].view.ref) }
+        : [],
+    );
+  }
+
+  /** Those of the owners in `of` that the catalog lacks. */
+  missingOf(record: OwnedApp): Promise<MissingOwners | undefined> {
+    return this.options.check.of(this.#named(record));
   }
 
   /** Why an app's entity or label gives it no owner. `undefined` if it has neither. */
   whyUnowned(record: OwnedApp): string | undefined {
     if (expectedOwners(record))
       return `its annotation ${ANNOTATION_EXPECTED_OWNER} is not an entity reference`;
-    return record.view.entityRefs.length > 0
-      ? 'its entity is missing, came late or has no owner'
-      : this.options.derived.whyNone(record);
+    const { links, derived } = this.options;
+    const causes = new Set(
+      this.#linksOf(record).map(it => links.whyUnowned(it)),
+    );
+    return [...causes].join(', or ') || derived.whyNone(record);
   }
 
   /** Checks all apps regularly, so that a missing entity is recorded even if nobody opens its app. Returns a function that stops it. */
@@ -120,9 +146,19 @@ export class AppOwners {
     };
   }
 
-  /** The owners as notification recipients. An entity stands for its owners unless one of them is refused. */
+  /** Who gets the app's notifications: its owners and, if the catalog has none of them, the administrators. */
   async recipientsOf(record: OwnedApp): Promise<string[]> {
     await this.load([record]);
+    const owners = this.#asRecipients(record);
+    const standIns = await this.options.check.standIns(
+      stringifyAppRef(record.view.ref),
+      this.#named(record),
+    );
+    return [...new Set([...owners, ...standIns])];
+  }
+
+  /** An entity stands for its owners unless one of them is refused. */
+  #asRecipients(record: OwnedApp): string[] {
     const expected = expectedOwners(record);
     if (expected) return expected;
     const owners = this.of(record);
@@ -132,7 +168,7 @@ export class AppOwners {
       if (why) throw new Error(`Cannot determine the app's owners: ${why}.`);
       return owners;
     }
-    const recipients = record.view.entityRefs.flatMap(entityRef => {
+    return record.view.entityRefs.flatMap(entityRef => {
       if (entityRef === this.#describedBy(record)?.entityRef) return owners;
       const entity = this.options.entities.get(entityRef);
       if (!entity) {
@@ -144,23 +180,37 @@ export class AppOwners {
       const accepted = entity.owners.filter(owner => owners.includes(owner));
       return accepted.length === entity.owners.length ? entityRef : accepted;
     });
-    return [...new Set(recipients)];
   }
 
   /** The entity references of the app's owners. A missing app has none. */
   of(record: OwnedApp | undefined): string[] {
-    if (!record) return [];
+    return record ? this.#named(record).map(it => it.owner) : [];
+  }
+
+  #named(record: OwnedApp): NamedOwners {
+    const named = (owners: string[], namedIn: string) =>
+      owners.map(owner => ({ owner, namedIn }));
     const { creationTimestamp } = record.statefulSet;
     const expected = expectedOwners(record);
-    if (expected) return expected;
+    if (expected)
+      return named(
+        expected,
+        `the StatefulSet's annotation ${ANNOTATION_EXPECTED_OWNER}`,
+      );
+    const derived = this.options.derived.of(record);
     const described = this.#describedBy(record);
     return [
-      ...(this.options.derived.of(record)?.owners ?? []),
-      ...(described ? [described.description.owner.toLowerCase()] : []),
+      ...(derived ? named(derived.owners, derived.namedIn) : []),
+      ...named(
+        described ? [described.description.owner.toLowerCase()] : [],
+        `the StatefulSet's annotation ${ANNOTATION_CATALOG_INFO}`,
+      ),
       ...this.#linksOf(record).flatMap(link => {
         const allowed = this.options.links.allowed(link);
-        return this.#ownersOf([link.entityRef], creationTimestamp).filter(
-          owner => allowed.includes(owner),
+        const owners = this.#ownersOf([link.entityRef], creationTimestamp);
+        return named(
+          owners.filter(it => allowed.includes(it)),
+          `spec.owner of ${link.entityRef}`,
         );
       }),
     ];

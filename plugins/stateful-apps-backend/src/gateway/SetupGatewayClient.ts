@@ -30,7 +30,12 @@ export interface SetupGateway {
   identify(
     ref: CredentialRef,
     signal: AbortSignal,
-  ): Promise<{ username?: string; isShared?: boolean }>;
+  ): Promise<{
+    username?: string;
+    isShared?: boolean;
+    /** The API server's `Date` header. */
+    date?: string;
+  }>;
 
   /** Whether each permission is granted. Without a namespace, cluster-wide. */
   reviewAccess(
@@ -50,7 +55,7 @@ class SetupGatewayClient implements SetupGateway {
   constructor(private readonly connection: GatewayConnection) {}
 
   async identify(ref: CredentialRef, signal: AbortSignal) {
-    const { username, isShared } = await this.connection.requestObject(
+    const { username, isShared, date } = await this.connection.requestObject(
       {
         ...gatewayRoute('setupIdentity', { ...ref, use: ref.credential }),
         signal,
@@ -60,6 +65,7 @@ class SetupGatewayClient implements SetupGateway {
     return {
       username: typeof username === 'string' ? username : undefined,
       isShared: isShared === true,
+      date: typeof date === 'string' ? date : undefined,
     };
   }
 

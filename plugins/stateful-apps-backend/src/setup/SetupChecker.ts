@@ -19,7 +19,7 @@ import { storeError } from '../backups/repository/BackupFiles';
 import { BackupSettings } from '../backups/settings';
 import { CreateSettings } from '../create/settings';
 import { mapLimited } from '../lib/async';
-import { Clock, isoTime } from '../lib/clock';
+import { isoTime } from '../lib/clock';
 import { isInMemory, isSqlite } from '../lib/database/openDatabase';
 import { RecoveryChecks } from '../repair/recovery/RecoveryChecks';
 import { RepairSettings } from '../repair/settings';
@@ -46,12 +46,11 @@ interface Options extends ClusterCheckOptions {
   backupSettings: BackupSettings;
   /** Absent if backups are disabled. */
   storage?: Storage;
-  owners?: Pick<AppOwners, 'listUnowned'>;
+  owners?: Pick<AppOwners, 'listUnowned' | 'listMissing'>;
   recoveryChecks?: RecoveryChecks;
   faults?: readonly StartupFault[];
   knex: Knex;
   config: Config;
-  clock: Clock;
 }
 
 /** Tests the installation from this backend replica. */
@@ -84,16 +83,18 @@ export class SetupChecker {
         config.getOptionalBoolean(`statefulApps.${section}.enabled`) === true,
       off,
     });
-    const [clusters, database, store, unowned] = await Promise.all([
+    const [clusters, database, store, unowned, missing] = await Promise.all([
       this.#checkClusters(budget),
       this.#checkDatabase(budget),
       storage && this.#checkStore(storage, budget),
       owners && budget.attempt(() => owners.listUnowned()),
+      owners && budget.attempt(() => owners.listMissing()),
     ]);
     return {
       now,
       isUnconfigured: !config.has('statefulApps'),
       unowned: unowned && (unowned.value ?? 'unknown'),
+      missingOwners: missing && (missing.value ?? 'unknown'),
       features: {
         create: feature('create', createSettings.off),
         repair: feature('repair', repairSettings.off),

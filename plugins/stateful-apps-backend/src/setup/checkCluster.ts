@@ -13,6 +13,7 @@ import {
   MemberOutcome,
 } from '@stateful-apps/backstage-plugin-node';
 import { mapLimited } from '../lib/async';
+import { Clock } from '../lib/clock';
 import { ProbeTarget, probeTargets } from '../probe/probeTargets';
 import { AppRecord, AppStore } from '../state/AppStore';
 import { ClusterDirectory, InputsSource } from '../state/sources';
@@ -27,6 +28,7 @@ const MAX_BYTES = 1024 * 1024;
 
 export interface ClusterCheckOptions extends ConsulCheckOptions {
   gateway: Gateway;
+  clock: Clock;
   store: Pick<AppStore, 'records'>;
   clusters: Pick<ClusterDirectory, 'status'> & InputsSource;
 }
@@ -113,7 +115,7 @@ export async function checkCluster(
 }
 
 async function checkCredential(
-  { setupGateway }: ClusterCheckOptions,
+  { setupGateway, clock }: ClusterCheckOptions,
   ref: { cluster: string; credential: SetupCredential },
   scope: SetupScope,
   budget: TimeBudget,
@@ -121,11 +123,14 @@ async function checkCredential(
   const { credential } = ref;
   const plan = planSetupAccess(credential, scope);
   const facts: SetupCredentialFacts = { credential, plan, answers: [] };
+  const sentAt = clock.now();
   const identity = await budget.attempt(signal =>
     setupGateway.identify(ref, signal),
   );
   if (identity.failure) return { ...facts, failure: identity.failure };
-  Object.assign(facts, identity.value);
+  const { date, ...user } = identity.value;
+  Object.assign(facts, user);
+  if (date) facts.clocks = { date, sentAt, receivedAt: clock.now() };
   for (const review of plan.reviews) {
     const { value, failure } = await budget.attempt(
       signal => setupGateway.reviewAccess(ref, review, signal),

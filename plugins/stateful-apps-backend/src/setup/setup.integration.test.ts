@@ -193,6 +193,7 @@ describe('the setup check, from the route to the API server', () => {
           `${use}-credential`,
           `${use}-rbac`,
         ]),
+        'clock',
         'watch',
         'path/course',
         ...['consul', 'consul-persistent'].flatMap(app => [

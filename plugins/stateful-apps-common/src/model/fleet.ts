@@ -97,6 +97,18 @@ export interface ClusterStatusView {
   isLimited?: boolean;
 }
 
+/** The owners of an app that the catalog lacks, for example after a team was renamed. @public */
+export interface MissingOwners {
+  owners: Array<{
+    /** An entity reference. */
+    owner: string;
+    /** The setting to correct, as a phrase. */
+    namedIn: string;
+  }>;
+  /** Who still gets the app's alerts. */
+  alertsGoTo: 'owners' | 'administrators' | 'nobody';
+}
+
 /** Response of `GET /access`. @public */
 export interface AccessView {
   /** The names of the caller's permissions on the app or, without an app, on all apps. */
@@ -107,6 +119,8 @@ export interface AccessView {
   isCreator?: true;
   /** Why the app has no owner, as a clause. Absent if it has one. */
   whyUnowned?: string;
+  /** Absent if the catalog has all of the app's owners, or does not respond. */
+  missingOwners?: MissingOwners;
 }
 
 /** Response of `GET /apps`. @public */

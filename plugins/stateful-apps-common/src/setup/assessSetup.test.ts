@@ -388,3 +388,54 @@ describe('assessSetup', () => {
     expect(JSON.stringify(result.view)).not.toMatch(/hunter2|aaaa|bbbb/);
   });
 });
+
+describe('owners that the catalog lacks', () => {
+  it.each([
+    ['owners', /its annotation\)\.$/],
+    ['administrators', /alerts of prod.shop.kv go to .*adminGroups/],
+    ['nobody', /nobody gets the alerts of prod.shop.kv/],
+  ])('warns if the alerts go to %s', (alertsGoTo, text) => {
+    const owners = [{ owner: 'group:default/shop', namedIn: 'its annotation' }];
+    const { status, message } = assess({
+      unowned: [],
+      missingOwners: [{ app: 'prod/shop/kv', owners, alertsGoTo }],
+    }).owners;
+    expect(status).toBe('warning');
+    expect(message).toContain(
+      'group:default/shop (prod/shop/kv: its annotation)',
+    );
+    expect(message).toMatch(text);
+  });
+
+  it('does not pass without the catalog', () => {
+    const { owners } = assess({ unowned: [], missingOwners: 'unknown' });
+    expect(owners.status).toBe('not-tested');
+  });
+});
+
+describe('the clock', () => {
+  const date = 'Sun, 22 Nov 2026 10:00:00 GMT';
+
+  it.each([
+    [120, 121, 'warning', '120 seconds ahead'],
+    [-32, -31, 'warning', '31 seconds behind'],
+    [30.9, 39, 'passed', 'within 30 seconds'],
+    [-39, -30, 'passed', 'within 30 seconds'],
+  ])('for a request from %s s to %s s is %s', (from, to, status, text) => {
+    const [sentAt, receivedAt] = [from, to].map(
+      it => Date.parse(date) + it * 1000,
+    );
+    const { clock } = assess({
+      credential: { clocks: { date, sentAt, receivedAt } },
+    });
+    expect(clock).toMatchObject({
+      status,
+      message: expect.stringContaining(text),
+    });
+  });
+
+  it('is not reported without a valid header', () => {
+    const clocks = { date: 'soon', sentAt: 0, receivedAt: 0 };
+    expect(assess({ credential: { clocks } }).clock).toBeUndefined();
+  });
+});

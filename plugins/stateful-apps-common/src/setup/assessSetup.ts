@@ -1,11 +1,13 @@
 import { connectCommand } from '../lib/connectCommand';
 import { ClusterSetupView, SetupCheck, SetupStatus, SetupView } from '../model';
 import { assessAccess } from './assessAccess';
+import { assessClock } from './assessClock';
 import { assessConsulApp } from './assessConsulApp';
 import { assessCredential, NO_PROBE_TOKEN } from './assessCredential';
+import { assessOwners } from './assessOwners';
 import { assessPath } from './assessPath';
 import { assessRecovery } from './assessRecovery';
-import { assessOwners, assessUserAccess } from './assessUsers';
+import { assessUserAccess } from './assessUsers';
 import { SetupClusterFacts, SetupFacts, SetupFeatureFacts } from './facts';
 import { Finding, listSome, OUT_OF_TIME, sentence } from './findings';
 import { describeExpiry } from './tokenExpiry';
@@ -33,9 +35,7 @@ export function assessSetup(facts: SetupFacts): SetupView {
     ...(facts.access
       ? [check('access', 'User access', assessUserAccess(facts.access))]
       : []),
-    ...(facts.unowned
-      ? [check('owners', 'Owners', assessOwners(facts.unowned))]
-      : []),
+    ...(facts.unowned ? [check('owners', 'Owners', assessOwners(facts))] : []),
   ];
   const clusters = facts.clusters.map(cluster => ({
     name: cluster.name,
@@ -207,6 +207,7 @@ function assessCluster(cluster: SetupClusterFacts, now: string): SetupCheck[] {
   return [
     ...credentials,
     ...assessPrometheusToken(cluster, now),
+    ...assessClock(cluster.credentials),
     check('watch', 'Watches', assessWatch(cluster)),
     ...assessPaths(cluster),
     ...assessApps(cluster, now),

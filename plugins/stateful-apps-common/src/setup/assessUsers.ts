@@ -1,8 +1,6 @@
 import { CONNECT } from '../lib/connectCommand';
 import { SetupFacts } from './facts';
-import { Finding, listSome, OUT_OF_TIME } from './findings';
-
-const MAX_APPS = 50;
+import { Finding, listSome } from './findings';
 
 const SET_ADMINS: Pick<Finding, 'fix' | 'commands'> = {
   fix: 'Run this command, or set statefulApps.access.adminGroups. Then restart the backend.',
@@ -60,32 +58,4 @@ export function assessUserAccess(
         ...SET_ADMINS,
       };
   }
-}
-
-/** Lists the apps whose alerts reach nobody. */
-export function assessOwners(
-  unowned: NonNullable<SetupFacts['unowned']>,
-): Finding {
-  if (unowned === 'unknown') {
-    return {
-      ...OUT_OF_TIME,
-      fix: 'Check that the catalog responds, and run the check again.',
-    };
-  }
-  if (unowned.length === 0)
-    return { status: 'passed', message: 'No watched app lacks an owner.' };
-  const apps = unowned
-    .map(({ app, why }) => (why ? `${app} (${why})` : app))
-    .sort();
-  return {
-    status: 'warning',
-    message: `These apps have no owner, so nobody gets their alerts: ${listSome(
-      apps,
-      MAX_APPS,
-    )}.`,
-    fix: 'Map their namespaces to groups in statefulApps.ownership.namespaces (connect has --namespace-owners), or enable statefulApps.ownership.fromKubernetesId for labelled StatefulSets. This command sets the owner of one app, and overrides both.',
-    commands: [
-      'kubectl -n <namespace> annotate statefulset <name> stateful-apps.io/expected-owner=<group>',
-    ],
-  };
 }

@@ -1,4 +1,4 @@
-import { ClusterStatusView, RecoveryCheckView } from '../model';
+import { ClusterStatusView, MissingOwners, RecoveryCheckView } from '../model';
 import { SetupCredential } from './grants';
 import { SetupAccessPlan } from './planAccess';
 import { TokenLifetime } from './tokenExpiry';
@@ -21,6 +21,8 @@ export interface SetupCredentialFacts {
   lifetime?: TokenLifetime;
   /** Whether the Kubernetes plugin uses the same ServiceAccount. */
   isShared?: boolean;
+  /** The `Date` header of a response, and the backend's time around its request. */
+  clocks?: { date: string; sentAt: number; receivedAt: number };
   plan: SetupAccessPlan;
   /** For each finished review of the plan, whether each permission is granted. */
   answers: boolean[][];
@@ -115,8 +117,10 @@ export interface SetupFacts {
   access?:
     | { type: 'rules'; adminGroups: string[] }
     | { type: 'disabled' | 'policy' | 'open' | 'service' | 'unknown' };
-  /** The apps without an owner, or `unknown` if reading the owners took too long. */
+  /** The apps without an owner, or `unknown` if the catalog did not respond. */
   unowned?: Array<{ app: string; why?: string }> | 'unknown';
+  /** The apps with an owner that the catalog lacks. */
+  missingOwners?: Array<MissingOwners & { app: string }> | 'unknown';
   configProblems: string[];
   /** Mistakes in settings that are used all the same. */
   configWarnings?: string[];

@@ -9,7 +9,10 @@ import useAsync from 'react-use/esm/useAsync';
 import { statefulAppsApiRef } from '../api';
 
 interface Access
-  extends Pick<AccessView, 'ownersFrom' | 'isCreator' | 'whyUnowned'> {
+  extends Pick<
+    AccessView,
+    'ownersFrom' | 'isCreator' | 'whyUnowned' | 'missingOwners'
+  > {
   isLoading: boolean;
   isKnown: boolean;
   /** `false` while the answer is unknown, because the backend enforces permissions. */
@@ -29,6 +32,7 @@ export function useAccess(ref?: AppRef): Access {
     ownersFrom: value?.ownersFrom,
     isCreator: value?.isCreator,
     whyUnowned: value?.whyUnowned,
+    missingOwners: value?.missingOwners,
     isKnown: value !== undefined,
     isDenied: ({ name }) => value?.permissions.includes(name) === false,
   };

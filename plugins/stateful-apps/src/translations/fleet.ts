@@ -59,6 +59,12 @@ export const fleetMessages = {
     app: 'For this app. Add the annotation to its manifest too.',
     copy: 'Copy the command for the {{scope}}',
   },
+  missingOwner: {
+    why: 'The owner {{owner}} is not in the catalog. Correct it in {{namedIn}}.',
+    owners: 'The other owners still get this app’s alerts.',
+    administrators: 'Until then, the administrators get this app’s alerts.',
+    nobody: 'Until then, no team gets this app’s alerts.',
+  },
   mine: 'My apps',
   mineHelp: 'Apps that you or your groups own.',
   dataAtRisk: 'Data at risk',

@@ -2915,6 +2915,10 @@ components:
           type: array
           items:
             type: string
+    SettingsPatch:
+      description: A JSON merge patch of the create action's input.
+      type: object
+      additionalProperties: true
     RepairRequest:
       description: A repair, maintenance operation or restore.
       oneOf:
@@ -2947,9 +2951,7 @@ components:
             repair:
               const: update
             settings:
-              description: A JSON merge patch of the create action's input.
-              type: object
-              additionalProperties: true
+              $ref: "#/components/schemas/SettingsPatch"
         - type: object
           description: Moves Consul to another image.
           additionalProperties: false
@@ -3615,6 +3617,11 @@ components:
           type: integer
           minimum: 0
           maximum: 9
+    InlinePages:
+      description: Pages by ordinal.
+      type: object
+      additionalProperties:
+        type: string
     HtmlOptions:
       oneOf:
         - type: object
@@ -3633,10 +3640,7 @@ components:
             source:
               const: inline
             pages:
-              description: Pages by ordinal.
-              type: object
-              additionalProperties:
-                type: string
+              $ref: "#/components/schemas/InlinePages"
         - type: object
           additionalProperties: false
           required:
@@ -3859,6 +3863,13 @@ components:
             not listed or not fully read, an app was just discovered, or the
             caller cannot read every app.
           type: boolean
+        incompleteClusters:
+          description: The clusters that make `complete` false. `items` is complete for
+            all others. Absent if there are none, or if the caller cannot read
+            every app.
+          type: array
+          items:
+            type: string
         clusters:
           description: Entities may be missing for a cluster that is not fully readable.
           type: array
@@ -6763,8 +6774,43 @@ components:
         whyUnowned:
           description: Why the app has no owner, as a clause. Absent if it has one.
           type: string
+        missingOwners:
+          description: Absent if the catalog has all of the app's owners, or does not
+            respond.
+          $ref: "#/components/schemas/MissingOwners"
       required:
         - permissions
+      additionalProperties: false
+    MissingOwners:
+      description: The owners of an app that the catalog lacks, for example after a
+        team was renamed.
+      type: object
+      properties:
+        owners:
+          type: array
+          items:
+            type: object
+            properties:
+              owner:
+                description: An entity reference.
+                type: string
+              namedIn:
+                description: The setting to correct, as a phrase.
+                type: string
+            required:
+              - owner
+              - namedIn
+            additionalProperties: false
+        alertsGoTo:
+          description: Who still gets the app's alerts.
+          type: string
+          enum:
+            - owners
+            - administrators
+            - nobody
+      required:
+        - owners
+        - alertsGoTo
       additionalProperties: false
     SetupView:
       description: The result of one run of the setup check.

@@ -687,13 +687,14 @@ export interface components {
             }[];
             problems: string[];
         };
+        SettingsPatch: {
+            [key: string]: unknown;
+        };
         RepairRequest: {
             repair: "quorum" | "free-rollout" | "restart" | "roll-back" | "form-cluster" | "finish";
         } | {
             repair: "update";
-            settings: {
-                [key: string]: unknown;
-            };
+            settings: components["schemas"]["SettingsPatch"];
         } | {
             repair: "upgrade";
             image: string;
@@ -883,13 +884,14 @@ export interface components {
             publishNotReadyAddresses: boolean;
             minQuorum: number;
         };
+        InlinePages: {
+            [key: string]: string;
+        };
         HtmlOptions: {
             source: "generated";
         } | {
             source: "inline";
-            pages: {
-                [key: string]: string;
-            };
+            pages: components["schemas"]["InlinePages"];
         } | {
             source: "git";
             repository: string;
@@ -956,6 +958,7 @@ export interface components {
         DescribedEntitiesView: {
             items: components["schemas"]["DescribedEntity"][];
             complete: boolean;
+            incompleteClusters?: string[];
             clusters: components["schemas"]["ClusterStatusView"][];
         };
         DescribedEntity: {
@@ -1637,6 +1640,14 @@ export interface components {
             ownersFrom?: "namespace" | "kubernetes-id";
             isCreator?: boolean;
             whyUnowned?: string;
+            missingOwners?: components["schemas"]["MissingOwners"];
+        };
+        MissingOwners: {
+            owners: {
+                owner: string;
+                namedIn: string;
+            }[];
+            alertsGoTo: "owners" | "administrators" | "nobody";
         };
         SetupView: {
             asOf: components["schemas"]["Instant"];

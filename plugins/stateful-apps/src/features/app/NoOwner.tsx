@@ -3,6 +3,7 @@ import {
   AdviceSource,
   ANNOTATION_EXPECTED_OWNER,
   AppRef,
+  MissingOwners,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   annotateCommand,
@@ -11,6 +12,7 @@ import {
 import { Collapsible } from '../../components/Collapsible';
 import { CopyBlock } from '../../components/Copy';
 import { useText } from '../../hooks/useText';
+import { visibleText } from '../../model/text';
 
 /** Says why an app has no owner, and how to give it one. */
 export function NoOwner({
@@ -45,6 +47,24 @@ export function NoOwner({
           />
         ))}
       </Collapsible>
+    </Alert>
+  );
+}
+
+/** Names the owners that the catalog lacks, and who gets the alerts instead. */
+export function MissingOwnersNotice({ owners, alertsGoTo }: MissingOwners) {
+  const t = useText();
+  return (
+    <Alert severity="warning" role="note" style={{ overflowWrap: 'anywhere' }}>
+      {owners.map(({ owner, namedIn }) => (
+        <div key={`${owner} ${namedIn}`}>
+          {t('fleet.missingOwner.why', {
+            owner: visibleText(owner),
+            namedIn: visibleText(namedIn),
+          })}
+        </div>
+      ))}
+      <div>{t(`fleet.missingOwner.${alertsGoTo}`)}</div>
     </Alert>
   );
 }

@@ -28,7 +28,7 @@ import { ServerViews } from '../serverViews/ServerViews';
 import { Timeline } from '../timeline/Timeline';
 import { ClaimTable } from '../volumes/ClaimTable';
 import { Volumes } from '../volumes/Volumes';
-import { NoOwner } from './NoOwner';
+import { MissingOwnersNotice, NoOwner } from './NoOwner';
 import { SubTabs } from './subTabs';
 
 const useStyles = makeStyles(
@@ -163,6 +163,7 @@ function Overview({ view, tabs, repairs, entityRef }: PanelProps) {
   const board = useMemo(() => boardModel(view, t), [view, t]);
   return (
     <>
+      {tabs.missingOwners && <MissingOwnersNotice {...tabs.missingOwners} />}
       <FailedClients members={view.otherMembers} />
       {view.identities.length === 0 ? (
         view.leftoverClaims.length > 0 && (

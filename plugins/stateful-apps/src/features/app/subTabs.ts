@@ -2,6 +2,7 @@ import { useApiHolder } from '@backstage/core-plugin-api';
 import { permissionApiRef } from '@backstage/plugin-permission-react';
 import {
   AppView,
+  MissingOwners,
   statefulAppsDiagnosticsReadPermission,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
@@ -34,6 +35,7 @@ export interface SubTabs {
   /** `false` if the app has owners without a link to an entity, or while that is loading. */
   mayLackOwners: boolean;
   whyUnowned?: string;
+  missingOwners?: MissingOwners;
   /** The pods that the logs are filtered by. */
   pods: string[];
   logFilter: { search: string; topics: readonly LogTopic[] };
@@ -87,6 +89,7 @@ export function useSubTabs(view: AppView): SubTabs {
     available,
     mayLackOwners: !access.isLoading && !access.ownersFrom,
     whyUnowned: access.whyUnowned,
+    missingOwners: access.missingOwners,
     current: available.find(tab => tab === wanted) ?? 'overview',
     pods: parameters
       .getAll('pod')

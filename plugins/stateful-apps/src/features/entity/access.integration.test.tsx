@@ -68,6 +68,28 @@ describe('an entity page with limited access', () => {
     },
   );
 
+  it('names an owner that the catalog lacks', async () => {
+    show(new FakeBackend([consulView(3)]), {
+      ...VIEWER,
+      missingOwners: {
+        owners: [
+          {
+            owner: 'group:default/shop',
+            namedIn: 'statefulApps.ownership.namespaces',
+          },
+        ],
+        alertsGoTo: 'administrators',
+      },
+    });
+    expect(
+      (
+        await screen.findByText(
+          'The owner group:default/shop is not in the catalog. Correct it in statefulApps.ownership.namespaces.',
+        )
+      ).parentElement,
+    ).toHaveTextContent('the administrators get');
+  });
+
   it('gives one notice and one command for all RBAC denials', async () => {
     const view = consulView(3);
     view.notLive = (['nodes', 'events'] as const).map(resource => ({

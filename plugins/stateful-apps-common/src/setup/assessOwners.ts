@@ -1,0 +1,84 @@
+import { MissingOwners } from '../model';
+import { SetupFacts } from './facts';
+import { Finding, listSome } from './findings';
+
+const MAX_LISTED = 50;
+
+type AffectedApp = MissingOwners & { app: string };
+
+/** Lists the apps without an owner, and the owners that the catalog lacks. */
+export function assessOwners({
+  unowned = [],
+  missingOwners = [],
+}: Pick<SetupFacts, 'unowned' | 'missingOwners'>): Finding {
+  if (unowned === 'unknown' || missingOwners === 'unknown') {
+    return {
+      status: 'not-tested',
+      message: 'The catalog did not respond, so the owners are unknown.',
+      fix: 'Check that the catalog responds, and run the check again.',
+    };
+  }
+  const messages: string[] = [];
+  const fixes: string[] = [];
+  if (missingOwners.length > 0) {
+    messages.push(
+      describeMissing(missingOwners),
+      ...describeAlerts(missingOwners),
+    );
+    fixes.push(
+      'Replace each missing owner in the setting that names it, or add that owner to the catalog.',
+    );
+  }
+  if (unowned.length > 0) {
+    const apps = unowned.map(({ app, why }) => (why ? `${app} (${why})` : app));
+    messages.push(
+      `These apps have no owner, so nobody gets their alerts: ${list(apps)}.`,
+    );
+    fixes.push(
+      'For apps without an owner, map their namespaces to groups in statefulApps.ownership.namespaces (connect has --namespace-owners), or enable statefulApps.ownership.fromKubernetesId for labelled StatefulSets.',
+    );
+  }
+  if (messages.length === 0)
+    return { status: 'passed', message: 'No watched app lacks an owner.' };
+  return {
+    status: 'warning',
+    message: messages.join(' '),
+    fix: `${fixes.join(
+      ' ',
+    )} This command sets the owner of one app, and overrides all other settings.`,
+    commands: [
+      'kubectl -n <namespace> annotate statefulset <name> --overwrite stateful-apps.io/expected-owner=<group>',
+    ],
+  };
+}
+
+/** Groups by owner, so that one team's many apps do not hide another team. */
+function describeMissing(apps: AffectedApp[]): string {
+  const places = new Map<string, string[]>();
+  for (const { app, owners } of apps) {
+    for (const { owner, namedIn } of owners) {
+      if (!places.has(owner)) places.set(owner, []);
+      places.get(owner)!.push(`${app}: ${namedIn}`);
+    }
+  }
+  const owners = [...places].map(
+    ([owner, all]) => `${owner} (${listSome(all.sort())})`,
+  );
+  return `The catalog lacks these owners: ${list(owners)}.`;
+}
+
+function describeAlerts(apps: AffectedApp[]): string[] {
+  const [redirected, lost] = (['administrators', 'nobody'] as const).map(to =>
+    list(apps.filter(it => it.alertsGoTo === to).map(it => it.app)),
+  );
+  return [
+    redirected &&
+      `The alerts of ${redirected} go to statefulApps.access.adminGroups.`,
+    lost &&
+      `statefulApps.access.adminGroups names no group that the catalog has, so nobody gets the alerts of ${lost}.`,
+  ].filter(Boolean);
+}
+
+function list(items: string[]): string {
+  return listSome(items.sort(), MAX_LISTED);
+}
