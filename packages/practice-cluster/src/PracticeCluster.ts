@@ -5,11 +5,7 @@ import { AccessToken } from './machinery/access/AccessToken';
 import { PolicyRule } from './machinery/access/PolicyRule';
 import { Clock, ObjectStore, PodRuntime } from './types';
 
-/**
- * The simulation behind the API: objects, clock and kubelets.
- *
- * @public
- */
+/** The simulation behind the API: objects, clock and kubelets. */
 export interface PracticeWorld {
   clock: Clock & { advance(ms: number): void };
   store: ObjectStore;
@@ -20,7 +16,7 @@ export interface PracticeWorld {
   setStorage?(on: boolean): void;
 }
 
-/** The users that every practice cluster has. @public */
+/** The users that every practice cluster has. */
 export type StandardUser =
   | 'admin'
   | 'read'
@@ -29,7 +25,6 @@ export type StandardUser =
   | 'repair'
   | 'backup';
 
-/** @public */
 export interface PracticeClusterOptions {
   /**
    * The world to serve. Default: the default world, built from `seed` and
@@ -72,11 +67,7 @@ export interface PracticeClusterOptions {
   onError?: (error: unknown) => void;
 }
 
-/**
- * A running practice cluster.
- *
- * @public
- */
+/** A running practice cluster. */
 export interface PracticeCluster extends PracticeWorld {
   /** `http://127.0.0.1:PORT`. */
   url: string;

@@ -19,7 +19,6 @@ import { asComponent } from './machinery/asComponent';
 import { Scheduler } from './scheduler/Scheduler';
 import { Clock, ObjectStore, PodRuntime, Random } from './types';
 
-/** @public */
 export interface CoreOptions {
   clock: Clock;
   random: Random;
@@ -31,8 +30,6 @@ export interface CoreOptions {
 /**
  * A cluster without its API server: controllers, scheduler, nodes and the
  * programs on them.
- *
- * @public
  */
 export interface Core {
   runtime: PodRuntime;
@@ -53,8 +50,6 @@ const MACHINES: readonly MachineSpec[] = ['a', 'b', 'c'].map((zone, index) => ({
 /**
  * Creates a core of three nodes in three zones. Its behaviour depends only on
  * the clock, the seed and the objects.
- *
- * @public
  */
 export function createCore(options: CoreOptions): Core {
   const { clock, random, storage } = options;

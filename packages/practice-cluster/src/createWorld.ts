@@ -9,7 +9,6 @@ import { Switchboard } from './world/Switchboard';
 /** The age of a settled world, which is longer than its startup takes. */
 const AGE_MS = 15 * 60_000;
 
-/** @public */
 export interface WorldOptions {
   /** Seeds all randomness. */
   seed: number;
@@ -23,8 +22,6 @@ export interface WorldOptions {
 
 /**
  * The default world: three nodes, the course's two apps and Consul with PVCs.
- *
- * @public
  */
 export function createWorld(options: WorldOptions): PracticeWorld {
   const { seed, storage, now, settled } = options;

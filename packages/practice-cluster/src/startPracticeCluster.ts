@@ -27,8 +27,6 @@ const BOOKMARK_INTERVAL_MS = 60_000;
 /**
  * Starts a practice cluster in this process and listens on loopback. Rejects if
  * the port is taken.
- *
- * @public
  */
 export async function startPracticeCluster(
   options: PracticeClusterOptions = {},

@@ -3,7 +3,6 @@ import { parseArgs } from 'node:util';
 
 const DEFAULT_KUBECONFIG = '.cache/practice-cluster/kubeconfig';
 
-/** @public */
 export const USAGE = `usage: practice-cluster [options]
 
   --kubeconfig FILE  where to write the kubeconfig (default: .cache/practice-cluster/kubeconfig)
@@ -14,7 +13,6 @@ export const USAGE = `usage: practice-cluster [options]
   --no-storage       no volume provisioner: PVCs stay Pending
   --help             show this help`;
 
-/** @public */
 export interface Arguments {
   kubeconfig: string;
   tokens?: string;
@@ -25,7 +23,7 @@ export interface Arguments {
   help: boolean;
 }
 
-/** Throws a message for the user if an argument is invalid. @public */
+/** Throws a message for the user if an argument is invalid. */
 export function parseArguments(args: string[]): Arguments {
   const { values } = parseArgs({
     args,

@@ -3,8 +3,6 @@ import { Clock } from '../types';
 /**
  * A clock with a lifetime: `dispose` cancels all pending tasks. While it is
  * halted no task runs; tasks that fall due run as soon as it resumes.
- *
- * @public
  */
 export class ScopedClock implements Clock {
   private readonly pending = new Set<() => void>();

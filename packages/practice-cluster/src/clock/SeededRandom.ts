@@ -3,8 +3,6 @@ import { Random } from '../types';
 /**
  * Seeded randomness from sfc32, which is small, fast and passes the usual
  * statistical tests. Do not use it for secrets.
- *
- * @public
  */
 export class SeededRandom implements Random {
   private a: number;

@@ -10,8 +10,6 @@ interface Task {
 /**
  * A clock that moves only when advanced. Tasks run in order of due time, then
  * in the order they were scheduled, so runs are deterministic.
- *
- * @public
  */
 export class VirtualClock implements Clock {
   /** A binary heap, the next task first. */

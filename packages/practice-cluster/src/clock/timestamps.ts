@@ -1,8 +1,4 @@
-/**
- * Timestamp formats that the cluster's components write.
- *
- * @public
- */
+/** Timestamp formats that the cluster's components write. */
 export const timestamps = {
   /** `metav1.Time`: whole seconds. */
   seconds(ms: number): string {

@@ -8,11 +8,7 @@ import { WorkQueue } from './WorkQueue';
 
 const RESOURCE = 'poddisruptionbudgets';
 
-/**
- * Computes how many disruptions each PodDisruptionBudget allows now.
- *
- * @public
- */
+/** Computes how many disruptions each PodDisruptionBudget allows now. */
 export class DisruptionController {
   private readonly queue: WorkQueue;
 

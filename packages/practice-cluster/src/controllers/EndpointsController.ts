@@ -13,8 +13,6 @@ const HEADLESS = 'service.kubernetes.io/headless';
 
 /**
  * Keeps the EndpointSlice and the Endpoints of each Service with a selector.
- *
- * @public
  */
 export class EndpointsController {
   private readonly queue: WorkQueue;

@@ -1,7 +1,6 @@
 import { timestamps } from '../clock/timestamps';
 import { Clock, KubeObject, ObjectStore, Random } from '../types';
 
-/** @public */
 export interface EventSource {
   component: string;
   /** The node, for kubelets. */
@@ -14,8 +13,6 @@ const SWEEP_MS = 5 * 60_000;
 /**
  * Records events like client-go's recorder: repeating an event for the same
  * object increments the first event's count. Events expire after an hour.
- *
- * @public
  */
 export class EventRecorder {
   /** Event names, keyed by content. */

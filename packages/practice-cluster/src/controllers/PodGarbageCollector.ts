@@ -9,8 +9,6 @@ const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 /**
  * Force-deletes pods that no kubelet will remove: pods of a deleted node, and
  * Terminating pods on a lost node with the out-of-service taint.
- *
- * @public
  */
 export class PodGarbageCollector {
   /** When each node that still has pods was first found missing. */

@@ -5,8 +5,6 @@ const LATENCY_MS = 10;
 
 /**
  * Queues keys to reconcile, without duplicates, like client-go's work queues.
- *
- * @public
  */
 export class WorkQueue {
   private readonly waiting = new Set<string>();

@@ -9,8 +9,6 @@ type DeleteOptions = Parameters<ObjectStore['delete']>[3];
 /**
  * Deletes a pod unless its PodDisruptionBudget allows no more disruptions.
  * Throws 429 with the PDB as the cause.
- *
- * @public
  */
 export function evictPod(
   store: ObjectStore,

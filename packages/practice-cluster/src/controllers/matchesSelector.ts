@@ -1,8 +1,6 @@
 /**
  * Whether labels match a `metav1.LabelSelector`. A missing selector matches
  * nothing.
- *
- * @public
  */
 export function matchesSelector(
   selector: any,

@@ -1,4 +1,4 @@
-/** Namespace (undefined for cluster-scoped objects) and name of a key. @public */
+/** Namespace (undefined for cluster-scoped objects) and name of a key. */
 export function splitKey(key: string): [string | undefined, string] {
   const slash = key.indexOf('/');
   return slash < 0

@@ -35,7 +35,6 @@ const CHANNEL_PROTOCOLS = ['v5.channel.k8s.io', 'v4.channel.k8s.io'];
 /** Longer than clients keep connections, so that none is closed under a request. */
 const KEEP_ALIVE_MS = 120_000;
 
-/** @public */
 export interface ApiServerOptions {
   /** All services except the faults, which the server creates. */
   services: Omit<ApiServices, 'faults'>;
@@ -47,11 +46,7 @@ export interface ApiServerOptions {
   onError(error: unknown): void;
 }
 
-/**
- * The HTTP side of the practice cluster: Kubernetes' API on loopback.
- *
- * @public
- */
+/** The HTTP side of the practice cluster: Kubernetes' API on loopback. */
 export class ApiServer {
   readonly services: ApiServices;
   private readonly server: Server;

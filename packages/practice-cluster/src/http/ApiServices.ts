@@ -4,11 +4,7 @@ import { Clock, ObjectStore, PodRuntime } from '../types';
 import { Counters } from './Counters';
 import { Faults } from './Faults';
 
-/**
- * What the request handlers work with.
- *
- * @public
- */
+/** What the request handlers work with. */
 export interface ApiServices {
   store: ObjectStore;
   watchCache: WatchCache;

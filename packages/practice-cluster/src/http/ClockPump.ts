@@ -10,8 +10,6 @@ const SLICE_MS = 60_000;
  * Makes the cluster's clock follow the host's wall clock, `speed` times as
  * fast. Clients compare cluster timestamps with the wall clock, which keeps
  * running while the host sleeps.
- *
- * @public
  */
 export class ClockPump {
   private last = Date.now();

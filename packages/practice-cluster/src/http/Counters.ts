@@ -1,11 +1,7 @@
 import { Socket } from 'node:net';
 import { RequestTarget } from './RequestTarget';
 
-/**
- * Counts the API server's requests, streams and bytes sent.
- *
- * @public
- */
+/** Counts the API server's requests, streams and bytes sent. */
 export class Counters {
   private readonly requests = new Map<string, number>();
   private readonly sockets = new Set<Socket>();

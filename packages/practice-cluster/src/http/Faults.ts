@@ -1,11 +1,7 @@
 import { ApiError } from '../types';
 import { RequestTarget, ResourceTarget } from './RequestTarget';
 
-/**
- * A fault to inject into requests: a delay, a refusal, or both.
- *
- * @public
- */
+/** A fault to inject into requests: a delay, a refusal, or both. */
 export interface RequestFault {
   /** The requests to affect. Default: all. */
   matches?: {
@@ -62,11 +58,7 @@ const MESSAGES = new Map([
   [504, 'Timeout: request did not complete within the allotted timeout'],
 ]);
 
-/**
- * Injects API faults. Available only inside the process.
- *
- * @public
- */
+/** Injects API faults. Available only inside the process. */
 export class Faults {
   private readonly requestFaults = new Set<RequestFault>();
   private readonly watches = new Set<WatchHandle>();

@@ -4,7 +4,7 @@ import { ResourceDefinition } from '../machinery/ResourceDefinition';
 import { ApiServices } from './ApiServices';
 import { RequestTarget, ResourceTarget } from './RequestTarget';
 
-/** A request being handled. @public */
+/** A request being handled. */
 export interface RequestContext<Target = RequestTarget> {
   request: IncomingMessage;
   response: ServerResponse;
@@ -14,7 +14,7 @@ export interface RequestContext<Target = RequestTarget> {
   services: ApiServices;
 }
 
-/** A request for a stored resource. @public */
+/** A request for a stored resource. */
 export interface ResourceContext extends RequestContext<ResourceTarget> {
   definition: ResourceDefinition;
 }

@@ -1,11 +1,6 @@
-/**
- * What a request is about, as Kubernetes' authorizers see it.
- *
- * @public
- */
+/** What a request is about, as Kubernetes' authorizers see it. */
 export type RequestTarget = ResourceTarget | PathTarget;
 
-/** @public */
 export interface ResourceTarget {
   type: 'resource';
   /** `get`, `list`, `watch`, `create`, `update`, `patch`, `delete`, `deletecollection`. */
@@ -20,7 +15,6 @@ export interface ResourceTarget {
   rest: string;
 }
 
-/** @public */
 export interface PathTarget {
   type: 'path';
   /** Lower-case method. */

@@ -24,8 +24,6 @@ const ANONYMOUS: AccessToken = {
 /**
  * Identifies the user by the token in the path or the bearer token. Throws 401
  * for an unknown token. Without a token the user is `system:anonymous`.
- *
- * @public
  */
 export function authenticate(
   request: IncomingMessage,

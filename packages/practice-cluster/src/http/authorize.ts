@@ -6,8 +6,6 @@ import { RequestTarget } from './RequestTarget';
 /**
  * Throws 403 with Kubernetes' RBAC message if the user's rules do not allow the
  * request.
- *
- * @public
  */
 export function authorize(user: AccessToken, target: RequestTarget): void {
   const { verb } = target;

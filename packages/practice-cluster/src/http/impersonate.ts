@@ -11,7 +11,6 @@ const SERVICE_ACCOUNT = /^system:serviceaccount:([^:]+):([^:]+)$/;
  *
  * @param tokens - Known users, whose rules also apply when they are
  * impersonated.
- * @public
  */
 export function impersonate(
   request: IncomingMessage,

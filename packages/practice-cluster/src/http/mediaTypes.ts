@@ -1,6 +1,6 @@
 import { IncomingMessage } from 'node:http';
 
-/** Media types of the `Accept` header, in their order. @public */
+/** Media types of the `Accept` header, in their order. */
 export function mediaTypes(
   request: IncomingMessage,
 ): Array<{ type: string; parameters: Map<string, string> }> {

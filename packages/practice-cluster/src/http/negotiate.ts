@@ -2,7 +2,7 @@ import { IncomingMessage } from 'node:http';
 import { ApiError } from '../types';
 import { mediaTypes } from './mediaTypes';
 
-/** The format of a response. @public */
+/** The format of a response. */
 export interface Representation {
   format: 'json' | 'yaml';
   as: 'object' | 'Table' | 'PartialObjectMetadata';
@@ -24,8 +24,6 @@ const TRANSFORMS = new Map<string | undefined, Representation['as']>([
 /**
  * The first representation of the `Accept` header that this server can write.
  * Throws 406.
- *
- * @public
  */
 export function negotiate(request: IncomingMessage): Representation {
   for (const { type, parameters } of mediaTypes(request)) {

@@ -6,14 +6,12 @@ const ITEMS = new WeakMap<KubeObject, string>();
 /**
  * The JSON of a stored object. Stored objects never change, so each is
  * serialized only once, however many lists and watches carry it.
- *
- * @public
  */
 export function objectJson(object: KubeObject): string {
   return remembered(WHOLE, object, () => JSON.stringify(object));
 }
 
-/** The JSON of a list item, which omits `kind` and `apiVersion`. @public */
+/** The JSON of a list item, which omits `kind` and `apiVersion`. */
 export function itemJson(object: KubeObject): string {
   return remembered(ITEMS, object, () => {
     const { kind, apiVersion, ...item } = object;

@@ -12,8 +12,6 @@ const VERBS = new Map([
 /**
  * Reads method and path of a request. Throws 400 for a path that cannot be
  * decoded.
- *
- * @public
  */
 export function parseRequestTarget(method: string, url: URL): RequestTarget {
   const raw = url.pathname.split('/').slice(1);

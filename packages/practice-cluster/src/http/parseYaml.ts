@@ -5,8 +5,6 @@ const DUPLICATE = 'DUPLICATE_KEY';
 /**
  * YAML as the API reads it: version 1.1, where `yes` and `on` are true. Throws
  * on invalid YAML.
- *
- * @public
  */
 export function parseYaml(text: string): {
   value: unknown;

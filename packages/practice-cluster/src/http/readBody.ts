@@ -4,7 +4,7 @@ import { ApiError } from '../types';
 /** Kubernetes' limit for bodies of resources. */
 const MAX_RESOURCE_BYTES = 3 * 1024 * 1024;
 
-/** The whole body. Throws 413 above `maxBytes`. @public */
+/** The whole body. Throws 413 above `maxBytes`. */
 export async function readBody(
   request: IncomingMessage,
   maxBytes: number = MAX_RESOURCE_BYTES,

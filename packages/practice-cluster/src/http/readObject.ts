@@ -10,7 +10,6 @@ import { parseYaml } from './parseYaml';
 import { decodeProtobuf, PROTOBUF } from './protobuf/decodeProtobuf';
 import { readBody } from './readBody';
 
-/** @public */
 export interface ReadObject {
   value: unknown;
   /** Lists the text's duplicate fields. */
@@ -20,8 +19,6 @@ export interface ReadObject {
 /**
  * A body of JSON, YAML or Kubernetes' protobuf. Throws 400 and 415 with the
  * real API's message.
- *
- * @public
  */
 export async function readObject(
   request: IncomingMessage,

@@ -10,11 +10,7 @@ const gzipAsync = promisify(gzip);
 const GZIP_FROM_BYTES = 128 * 1024;
 const PEOPLE = /^(curl|wget|mozilla)\b/i;
 
-/**
- * Ways to answer a request.
- *
- * @public
- */
+/** Ways to answer a request. */
 export const respond = {
   /** JSON or YAML of a value. */
   async value(

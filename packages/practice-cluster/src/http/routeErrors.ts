@@ -1,10 +1,6 @@
 import { ApiError } from '../types';
 
-/**
- * Refusals of paths and methods, with the real API's message.
- *
- * @public
- */
+/** Refusals of paths and methods, with the real API's message. */
 export const routeErrors = {
   notServed() {
     return new ApiError(

@@ -10,11 +10,7 @@ import { routeErrors } from './routeErrors';
 const AGGREGATED =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 
-/**
- * Serves the non-resource paths: discovery, OpenAPI, health, version.
- *
- * @public
- */
+/** Serves the non-resource paths: discovery, OpenAPI, health, version. */
 export async function servePath(
   context: RequestContext<PathTarget>,
 ): Promise<void> {

@@ -1,12 +1,10 @@
-/** The path below which a request carries its token in the URL. @public */
+/** The path below which a request carries its token in the URL. */
 export const TOKEN_PATH = '/token/';
 
 /**
  * Takes a token out of the beginning of a URL: `/token/TOKEN/api/v1/pods`.
  * kubectl sends no bearer token over plain HTTP, but it keeps the path of the
  * `server` in its kubeconfig.
- *
- * @public
  */
 export function splitTokenPath(url: string): { url: string; token?: string } {
   if (!url.startsWith(TOKEN_PATH)) return { url };

@@ -4,8 +4,6 @@ import { TOKEN_PATH } from './splitTokenPath';
 /**
  * A kubeconfig for one user of one cluster. The token is also in the server's
  * path, because kubectl sends none in a header over plain HTTP.
- *
- * @public
  */
 export function writeKubeconfig(options: {
   url: string;

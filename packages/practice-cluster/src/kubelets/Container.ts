@@ -12,8 +12,6 @@ const KILLED = 137;
 /**
  * One container: its processes and its log. It exits when its first process
  * does.
- *
- * @public
  */
 export class Container {
   readonly log: LogBuffer;

@@ -24,11 +24,7 @@ const FORGIVEN_MS = 600_000;
 const CREATE_MS = [250, 450] as const;
 const START_ERROR = 128;
 
-/**
- * One container of a pod's spec, across its restarts.
- *
- * @public
- */
+/** One container of a pod's spec, across its restarts. */
 export class ContainerSlot {
   /** Why the container waits; undefined once it is created. */
   waiting: { reason: string; message?: string } | undefined;

@@ -3,13 +3,12 @@ import { ProcessContext } from '../programs/Command';
 import { ContainerFiles } from '../programs/ContainerFiles';
 import { Image } from '../programs/Image';
 
-/** What a container shares with its pod. @public */
+/** What a container shares with its pod. */
 export type Surroundings = Pick<
   ProcessContext,
   'pod' | 'network' | 'api' | 'random'
 > & { clock: ScopedClock };
 
-/** @public */
 export interface ContainerSpec {
   id: string;
   name: string;

@@ -8,8 +8,6 @@ const MINIMUM_MS = 2_000;
 /**
  * Stops one container: the preStop hook, then the image's stop signal, then
  * the kill when the grace period is over.
- *
- * @public
  */
 export class ContainerStop {
   private readonly deadlines = new Set<() => void>();

@@ -7,7 +7,6 @@ import { Machines } from './Machines';
 
 const BOOT_MS = [1_500, 2_500] as const;
 
-/** @public */
 export class DefaultMachines implements Machines {
   static create(
     nodes: ReadonlyMap<string, RuntimeNode>,

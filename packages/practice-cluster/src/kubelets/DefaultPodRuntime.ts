@@ -21,17 +21,12 @@ import { statsSummary } from './statsSummary';
 const DIAL_TIMEOUT_MS = 30_000;
 const KUBELET_PORT = 10250;
 
-/** @public */
 export interface RuntimeNode {
   kubelet: Kubelet;
   machine: Machine;
 }
 
-/**
- * Connects the API server to kubelets and pods.
- *
- * @public
- */
+/** Connects the API server to kubelets and pods. */
 export class DefaultPodRuntime implements PodRuntime {
   static create(
     store: ObjectStore,

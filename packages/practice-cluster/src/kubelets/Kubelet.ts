@@ -14,11 +14,7 @@ const STATUS_MS = 5 * 60_000;
 /** The grace period of a force-deleted pod. */
 const FORCED_GRACE_MS = 2_000;
 
-/**
- * One node's kubelet: runs the node's pods and sends heartbeats.
- *
- * @public
- */
+/** One node's kubelet: runs the node's pods and sends heartbeats. */
 export class Kubelet {
   private readonly workers = new Map<string, PodWorker>();
   private work: ScopedClock | undefined;

@@ -8,11 +8,7 @@ const STEP = 617;
 /** Stands in for containerd's 10 MiB log limit. */
 const MAX_LINES = 20_000;
 
-/**
- * What one container wrote, by lines.
- *
- * @public
- */
+/** What one container wrote, by lines. */
 export class LogBuffer {
   private readonly kept: LogLine[] = [];
   private readonly followers = new Set<{

@@ -1,7 +1,6 @@
 import { Volume } from '../programs/Volume';
 import { Clock } from '../types';
 
-/** @public */
 export interface MachineSpec {
   name: string;
   zone: string;
@@ -17,8 +16,6 @@ const DISK_INODES = 2_621_440;
 /**
  * A node's host: its disk and its pod IP addresses. The disk survives a power
  * cut.
- *
- * @public
  */
 export class Machine {
   /** Images on the disk, by reference. */

@@ -1,8 +1,4 @@
-/**
- * Failures of nodes on demand. Unknown names throw.
- *
- * @public
- */
+/** Failures of nodes on demand. Unknown names throw. */
 export interface Machines {
   names(): string[];
   /** Stops the kubelet; the node's containers keep running. */

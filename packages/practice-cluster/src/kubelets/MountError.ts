@@ -1,2 +1,2 @@
-/** Why a volume cannot be mounted; the kubelet tries again. @public */
+/** Why a volume cannot be mounted; the kubelet tries again. */
 export class MountError extends Error {}

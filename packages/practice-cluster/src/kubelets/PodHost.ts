@@ -4,7 +4,7 @@ import { Clock, KubeObject, ObjectStore, Random } from '../types';
 import { Surroundings } from './ContainerSpec';
 import { Machine } from './Machine';
 
-/** What a container needs of the pod around it. @public */
+/** What a container needs of the pod around it. */
 export interface PodHost {
   /** The pod as it was last seen in the API. */
   pod(): KubeObject;

@@ -14,7 +14,6 @@ import { MountError } from './MountError';
 import { podDirectory, podVolumes } from './podVolumes';
 import { refreshVolumes } from './refreshVolumes';
 
-/** @public */
 export interface WorkerDependencies {
   store: ObjectStore;
   clock: Clock;
@@ -37,8 +36,6 @@ const MOUNT_RETRY_MS = [500, 1_000, 2_000, 4_000, 8_000, 16_000] as const;
 /**
  * Runs one pod on its node, from mounting volumes until the last container
  * exits. A later pod with the same name has another UID and another worker.
- *
- * @public
  */
 export class PodWorker implements PodHost {
   readonly init: ContainerSlot[];

@@ -24,8 +24,6 @@ interface Entry {
 /**
  * The processes of one container. PID 1 ignores signals that it does not
  * handle, and cannot be killed from inside the container.
- *
- * @public
  */
 export class Processes {
   private readonly entries = new Map<number, Entry>();

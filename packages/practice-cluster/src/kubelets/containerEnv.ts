@@ -1,13 +1,11 @@
 import { KubeObject, ObjectStore } from '../types';
 
-/** Why a container cannot be created yet; the kubelet tries again. @public */
+/** Why a container cannot be created yet; the kubelet tries again. */
 export class ContainerConfigError extends Error {}
 
 /**
  * The environment of a container: the image's, the pod's host name, then the
  * container's own, in which `$(NAME)` refers to earlier variables.
- *
- * @public
  */
 export function containerEnv(
   container: any,
@@ -38,7 +36,7 @@ export function containerEnv(
   return env;
 }
 
-/** Replaces `$(NAME)` where NAME is known; `$$(NAME)` stays as `$(NAME)`. @public */
+/** Replaces `$(NAME)` where NAME is known; `$$(NAME)` stays as `$(NAME)`. */
 export function expandReferences(
   text: string,
   env: ReadonlyMap<string, string>,

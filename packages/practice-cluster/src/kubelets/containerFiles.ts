@@ -10,8 +10,6 @@ const DATA_SOURCES = ['configMap', 'secret', 'projected'];
 /**
  * The file system of a new container: a fresh layer and fresh image volumes,
  * which go with it, under the pod's own volumes.
- *
- * @public
  */
 export function containerFiles(
   container: any,

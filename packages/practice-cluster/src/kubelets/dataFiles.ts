@@ -4,8 +4,6 @@ import { MountError } from './MountError';
 /**
  * The files of a ConfigMap or a Secret in a volume, by their paths. Throws
  * {@link MountError}.
- *
- * @public
  */
 export function dataFiles(
   source: any,

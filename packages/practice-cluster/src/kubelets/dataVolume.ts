@@ -5,8 +5,6 @@ import { dataFiles } from './dataFiles';
 /**
  * A volume of a ConfigMap's or a Secret's keys: all of them, or those that
  * `items` names under other paths. Throws {@link MountError}.
- *
- * @public
  */
 export function dataVolume(
   source: any,

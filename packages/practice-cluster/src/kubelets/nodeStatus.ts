@@ -32,7 +32,7 @@ const RESOURCES = {
   pods: '110',
 };
 
-/** The status that a running kubelet reports for its node. @public */
+/** The status that a running kubelet reports for its node. */
 export function nodeStatus(node: KubeObject, machine: Machine, now: number) {
   const heartbeat = timestamps.seconds(now);
   return {

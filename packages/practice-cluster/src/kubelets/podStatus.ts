@@ -3,7 +3,6 @@ import { findImage } from '../programs/findImage';
 import { KubeObject } from '../types';
 import { ContainerSlot } from './ContainerSlot';
 
-/** @public */
 export interface PodState {
   init: readonly ContainerSlot[];
   main: readonly ContainerSlot[];
@@ -17,7 +16,7 @@ export interface PodState {
   terminated: boolean;
 }
 
-/** The status that a kubelet reports for a pod. @public */
+/** The status that a kubelet reports for a pod. */
 export function podStatus(pod: KubeObject, state: PodState, now: number): any {
   const unready = [...state.init.filter(slot => slot.isSidecar), ...state.main]
     .filter(slot => !slot.ready)

@@ -5,10 +5,10 @@ import { Machine } from './Machine';
 import { MountError } from './MountError';
 import { projectedVolume } from './projectedVolume';
 
-/** Where a node keeps what belongs to its pods. @public */
+/** Where a node keeps what belongs to its pods. */
 export const PODS_DIRECTORY = '/var/lib/kubelet/pods/';
 
-/** Directory of a pod's emptyDirs on its node. @public */
+/** Directory of a pod's emptyDirs on its node. */
 export function podDirectory(uid: string): string {
   return `${PODS_DIRECTORY}${uid}/`;
 }
@@ -16,8 +16,6 @@ export function podDirectory(uid: string): string {
 /**
  * The pod's volumes by their names. Throws {@link MountError} while one of them
  * is unavailable.
- *
- * @public
  */
 export function podVolumes(
   pod: KubeObject,

@@ -11,8 +11,6 @@ const ROOT_CA = 'kube-root-ca.crt';
 /**
  * A projected volume, such as the one with each pod's API credentials. Throws
  * {@link MountError}.
- *
- * @public
  */
 export function projectedVolume(
   source: any,

@@ -13,8 +13,6 @@ const MAX_BACK_OFF_MS = 300_000;
 /**
  * Pulls a container's image according to its pull policy, retrying
  * indefinitely.
- *
- * @public
  */
 export function pullImage(
   container: any,

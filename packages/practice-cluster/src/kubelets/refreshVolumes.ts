@@ -7,8 +7,6 @@ import { projectedVolume } from './projectedVolume';
 /**
  * Brings the files of a running pod's ConfigMaps and Secrets up to date. If the
  * object was deleted, the files stay unchanged.
- *
- * @public
  */
 export function refreshVolumes(
   pod: KubeObject,

@@ -2,7 +2,6 @@ import { Network } from '../programs/Network';
 import { speakHttp } from '../programs/speakHttp';
 import { Container } from './Container';
 
-/** @public */
 export interface HandlerOutcome {
   ok: boolean;
   /** The kubelet's failure message. */
@@ -12,8 +11,6 @@ export interface HandlerOutcome {
 /**
  * Runs what a probe or a hook names: a command in the container, a request or
  * a connection to the pod.
- *
- * @public
  */
 export function runHandler(
   handler: any,

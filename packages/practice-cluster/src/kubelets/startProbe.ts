@@ -1,11 +1,7 @@
 import { ScopedClock } from '../clock/ScopedClock';
 import { HandlerOutcome } from './runHandler';
 
-/**
- * Runs one probe periodically.
- *
- * @public
- */
+/** Runs one probe periodically. */
 export function startProbe(
   probe: any,
   clock: ScopedClock,

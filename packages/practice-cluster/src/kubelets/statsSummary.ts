@@ -7,8 +7,6 @@ import { PodWorker } from './PodWorker';
 /**
  * The disk usage in a kubelet's `/stats/summary`: the node's disk and each
  * pod's volumes. CPU, memory and network are not simulated.
- *
- * @public
  */
 export function statsSummary(kubelet: Kubelet, machine: Machine, clock: Clock) {
   const time = timestamps.seconds(clock.now());

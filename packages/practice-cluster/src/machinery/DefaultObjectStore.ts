@@ -31,8 +31,6 @@ type Listener = (event: StoreEvent, resource: string) => void;
  * versions of all resources, as etcd's revision does. Dependents of what is
  * deleted, and the contents of a deleted namespace, are deleted as the clock
  * advances.
- *
- * @public
  */
 export class DefaultObjectStore implements ObjectStore {
   /** Resource, then namespace (`''` for cluster-scoped objects), then name. */

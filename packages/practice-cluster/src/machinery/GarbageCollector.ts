@@ -13,8 +13,6 @@ const ORPHAN = 'orphan';
  * Deletes objects whose owners are all gone, and carries out foreground and
  * orphaning deletions. Works a moment after the change that calls for it, as
  * the real collector does.
- *
- * @public
  */
 export class GarbageCollector {
   private readonly places = new Map<string, Place>();

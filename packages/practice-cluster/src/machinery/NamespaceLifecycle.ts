@@ -11,8 +11,6 @@ const DEFAULT = 'default';
 /**
  * Gives each namespace its ServiceAccount `default`. Empties a namespace that
  * is being deleted, and removes it once it is empty.
- *
- * @public
  */
 export class NamespaceLifecycle {
   private readonly planned = new Set<string>();

@@ -1,8 +1,4 @@
-/**
- * How one resource is served.
- *
- * @public
- */
+/** How one resource is served. */
 export interface ResourceDefinition {
   /** Plural name, unique over all groups. */
   name: string;

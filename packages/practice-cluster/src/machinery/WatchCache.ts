@@ -1,7 +1,6 @@
 import { KubeObject, ObjectStore, StoreEvent } from '../types';
 import { apiErrors } from './apiErrors';
 
-/** @public */
 export interface CachedEvent extends StoreEvent {
   revision: number;
 }
@@ -9,8 +8,6 @@ export interface CachedEvent extends StoreEvent {
 /**
  * Keeps each resource's latest changes, so that watches and lists can use an
  * earlier resource version.
- *
- * @public
  */
 export class WatchCache {
   private readonly windows = new Map<string, CachedEvent[]>();

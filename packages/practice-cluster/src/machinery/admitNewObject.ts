@@ -8,8 +8,6 @@ const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';
  * What a new object gets from the state of the cluster: a Service its address,
  * a PVC the default storage class, a pod the token of its ServiceAccount, a
  * namespace the finalizer that lets it be emptied first.
- *
- * @public
  */
 export function admitNewObject(
   store: Pick<ObjectStore, 'list'>,

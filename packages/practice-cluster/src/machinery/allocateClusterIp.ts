@@ -8,8 +8,6 @@ const LAST_BYTE = 254;
 /**
  * Gives a Service its IP family and an unused address of 10.96.0.0/16, unless
  * it is headless or an external name, or names its address itself.
- *
- * @public
  */
 export function allocateClusterIp(
   service: KubeObject,

@@ -2,11 +2,7 @@ import { ApiError } from '../types';
 import { groupResource } from './groupResource';
 import { ResourceDefinition } from './ResourceDefinition';
 
-/**
- * API errors, with Kubernetes' own messages.
- *
- * @public
- */
+/** API errors, with Kubernetes' own messages. */
 export const apiErrors = {
   notFound(definition: ResourceDefinition, name: string) {
     return new ApiError(

@@ -6,8 +6,6 @@ import { formatTime } from './formatTime';
  * Wraps the store for one cluster component. If an object has field managers,
  * the component's changes are recorded under its name. Objects that the cluster
  * creates itself have no managers.
- *
- * @public
  */
 export function asComponent(
   store: ObjectStore,

@@ -2,7 +2,7 @@ import { KubeObject } from '../types';
 import { apiErrors } from './apiErrors';
 import { resourceByName } from './resourceByName';
 
-/** The UID and resource version that a write expects. @public */
+/** The UID and resource version that a write expects. */
 export interface Preconditions {
   uid?: string;
   resourceVersion?: string;
@@ -11,8 +11,6 @@ export interface Preconditions {
 /**
  * Refuses, with 409 with the real API's message, a write that was meant for
  * another object or another state of it.
- *
- * @public
  */
 export function checkPreconditions(
   resource: string,

@@ -1,13 +1,12 @@
 import { apiErrors } from './apiErrors';
 
-/** Where the next page of a list begins. @public */
+/** Where the next page of a list begins. */
 export interface ContinuePosition {
   revision: number;
   /** Namespace and name of the last object that was given. */
   after: [namespace: string, name: string];
 }
 
-/** @public */
 export function encodeContinueToken({
   revision,
   after,
@@ -18,7 +17,7 @@ export function encodeContinueToken({
   ).toString('base64url');
 }
 
-/** Throws 400 for a token that this server did not make. @public */
+/** Throws 400 for a token that this server did not make. */
 export function decodeContinueToken(token: string): ContinuePosition {
   try {
     const { rv, start } = JSON.parse(

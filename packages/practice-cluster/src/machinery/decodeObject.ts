@@ -11,7 +11,6 @@ import { schema } from './schema/schema';
  *
  * @param report - Collects unknown fields.
  * @param subject - The start of the error message.
- * @public
  */
 export function decodeObject(
   definition: ResourceDefinition,

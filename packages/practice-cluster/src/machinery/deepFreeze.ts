@@ -1,4 +1,4 @@
-/** Freezes a JSON value and all that it holds. @public */
+/** Freezes a JSON value and all that it holds. */
 export function deepFreeze<T>(value: T): T {
   if (typeof value === 'object' && value !== null && !Object.isFrozen(value)) {
     Object.freeze(value);

@@ -6,11 +6,7 @@ const ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 const SUFFIX_LENGTH = 5;
 const MAX_BASE_LENGTH = 63 - SUFFIX_LENGTH;
 
-/**
- * A name made from `metadata.generateName`.
- *
- * @public
- */
+/** A name made from `metadata.generateName`. */
 export function generateName(base: unknown, random: Random): string {
   if (typeof base !== 'string' || base === '') {
     throw apiErrors.badRequest('name or generateName is required');

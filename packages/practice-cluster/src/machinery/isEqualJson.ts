@@ -1,4 +1,4 @@
-/** Whether two JSON values are the same, whatever the order of their fields. @public */
+/** Whether two JSON values are the same, whatever the order of their fields. */
 export function isEqualJson(one: unknown, other: unknown): boolean {
   if (one === other) return true;
   if (typeof one !== 'object' || typeof other !== 'object') return false;

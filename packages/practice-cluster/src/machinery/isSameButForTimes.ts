@@ -1,7 +1,7 @@
 import { KubeObject } from '../types';
 import { isEqualJson } from './isEqualJson';
 
-/** Whether two objects differ in no more than the times of their managers. @public */
+/** Whether two objects differ in no more than the times of their managers. */
 export function isSameButForTimes(one: KubeObject, other: KubeObject): boolean {
   return isEqualJson(withoutTimes(one), withoutTimes(other));
 }

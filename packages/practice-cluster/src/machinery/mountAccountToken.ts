@@ -10,8 +10,6 @@ const ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
  * Mounts the ServiceAccount token into a new pod at the standard path, unless
  * the pod or the ServiceAccount disables automounting. Throws if the
  * ServiceAccount does not exist.
- *
- * @public
  */
 export function mountAccountToken(
   pod: KubeObject,

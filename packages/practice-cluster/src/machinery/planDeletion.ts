@@ -1,12 +1,10 @@
 import { KubeObject } from '../types';
 
-/** @public */
 export interface DeletionOptions {
   gracePeriodSeconds?: number;
   propagationPolicy?: 'Orphan' | 'Background' | 'Foreground';
 }
 
-/** @public */
 export interface DeletionPlan {
   /** Seconds that the pod remains, so that its kubelet can stop it. */
   graceSeconds: number;
@@ -23,8 +21,6 @@ const FOREGROUND = 'foregroundDeletion';
 /**
  * What a delete request does to an object: how long it may stay, and which
  * finalizers its propagation policy adds.
- *
- * @public
  */
 export function planDeletion(
   resource: string,
@@ -43,7 +39,7 @@ export function planDeletion(
   return { graceSeconds, finalizers, immediate: graceSeconds === 0 && !held };
 }
 
-/** Whether an object that is being deleted may go now. @public */
+/** Whether an object that is being deleted may go now. */
 export function isDeletionComplete(
   resource: string,
   object: KubeObject,

@@ -5,11 +5,7 @@ const PROTECTION = new Map([
   ['persistentvolumes', 'kubernetes.io/pv-protection'],
 ]);
 
-/**
- * Gives a new PVC or volume the finalizer that keeps it while it is used.
- *
- * @public
- */
+/** Gives a new PVC or volume the finalizer that keeps it while it is used. */
 export function protectStorage(
   resource: string,
   { metadata }: KubeObject,

@@ -31,11 +31,7 @@ const ALWAYS_EMPTY = { alwaysEmpty: true };
 const WORKLOAD = { ...ALWAYS_EMPTY, categories: ['all'] };
 const RBAC = 'rbac.authorization.k8s.io';
 
-/**
- * Every resource that can be listed, in the order of discovery.
- *
- * @public
- */
+/** Every resource that can be listed, in the order of discovery. */
 export const RESOURCE_DEFINITIONS: readonly ResourceDefinition[] = [
   core('configmaps', 'ConfigMap', { shortNames: ['cm'] }),
   core('endpoints', 'Endpoints', { shortNames: ['ep'], singular: 'endpoints' }),

@@ -1,6 +1,6 @@
 import { ApiError } from '../types';
 
-/** An error as the API's Status object. @public */
+/** An error as the API's Status object. */
 export function toStatus(error: ApiError) {
   return {
     kind: 'Status',

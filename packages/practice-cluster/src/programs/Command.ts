@@ -4,11 +4,7 @@ import { ContainerFiles } from './ContainerFiles';
 import { Network } from './Network';
 import { Output } from './Output';
 
-/**
- * The identity that the downward API and the sandbox give a container.
- *
- * @public
- */
+/** The identity that the downward API and the sandbox give a container. */
 export interface PodIdentity {
   name: string;
   namespace: string;
@@ -19,18 +15,16 @@ export interface PodIdentity {
   serviceAccountName: string;
 }
 
-/** Signals that reach a process. @public */
+/** Signals that reach a process. */
 export type Signal = 'TERM' | 'INT' | 'QUIT' | 'HUP';
 
 /**
  * Includes signals that cannot be handled: `KILL` ends a process, and `STOP`
  * suspends it until `CONT`.
- *
- * @public
  */
 export type AnySignal = Signal | 'KILL' | 'STOP' | 'CONT';
 
-/** A handle to a running process. @public */
+/** A handle to a running process. */
 export interface Process {
   /**
    * Absent if the process has no handlers. PID 1 then ignores signals; other
@@ -42,8 +36,6 @@ export interface Process {
 /**
  * Everything that a process can access. Its clock stops with it, and `onEnd`
  * fires when it exits or is killed.
- *
- * @public
  */
 export interface ProcessContext {
   readonly argv: readonly string[];
@@ -69,7 +61,6 @@ export interface ProcessContext {
   kill(pid: number, signal: AnySignal): boolean;
 }
 
-/** @public */
 export interface SpawnOptions {
   argv: readonly string[];
   env?: ReadonlyMap<string, string>;
@@ -82,5 +73,5 @@ export interface SpawnOptions {
   onExit(code: number): void;
 }
 
-/** A program: starts, and calls `context.exit` when it is done. @public */
+/** A program: starts, and calls `context.exit` when it is done. */
 export type Command = (context: ProcessContext) => Process;

@@ -3,7 +3,6 @@ import { Output } from './Output';
 import { OutputBuffer } from './OutputBuffer';
 import { Volume } from './Volume';
 
-/** @public */
 export interface Mount {
   /** Absolute, without a slash at its end. */
   path: string;
@@ -18,8 +17,6 @@ const NO_DISK = { capacity: 0, used: 0 };
 /**
  * The files that a container sees: its image's layer with volumes mounted
  * over it. Paths are absolute.
- *
- * @public
  */
 export class ContainerFiles {
   private readonly mounts: Mount[];

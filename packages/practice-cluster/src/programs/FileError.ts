@@ -1,4 +1,4 @@
-/** A refused file operation, in the words of `strerror`. @public */
+/** A refused file operation, in the words of `strerror`. */
 export class FileError extends Error {
   constructor(
     readonly path: string,

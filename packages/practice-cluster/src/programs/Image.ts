@@ -1,6 +1,5 @@
 import { Command } from './Command';
 
-/** @public */
 export interface Image {
   /** Full name without tag, for example `docker.io/library/nginx`. */
   name: string;

@@ -1,6 +1,6 @@
 import { ProxyRequest, ProxyResponse } from '../types';
 
-/** Answers HTTP requests that arrive at a port. @public */
+/** Answers HTTP requests that arrive at a port. */
 export type HttpHandler = (
   request: ProxyRequest,
   respond: (response: ProxyResponse) => void,
@@ -9,26 +9,16 @@ export type HttpHandler = (
 /**
  * The result of connecting: open, refused, or silent (no such address, no
  * power).
- *
- * @public
  */
 export type Connection =
   | { kind: 'open'; listener: unknown }
   | { kind: 'refused' }
   | { kind: 'silent' };
 
-/**
- * The source address of the API server and of clients outside the cluster.
- *
- * @public
- */
+/** The source address of the API server and of clients outside the cluster. */
 export const OUTSIDE = 'outside';
 
-/**
- * Pod addresses, and the listeners on their ports.
- *
- * @public
- */
+/** Pod addresses, and the listeners on their ports. */
 export class Network {
   private readonly nodeOf = new Map<string, string>();
   private readonly listeners = new Map<string, unknown>();

@@ -1,2 +1,2 @@
-/** What a process writes: text or binary data. @public */
+/** What a process writes: text or binary data. */
 export type Output = string | Uint8Array;

@@ -1,6 +1,6 @@
 import { Output } from './Output';
 
-/** Collects what processes write. @public */
+/** Collects what processes write. */
 export class OutputBuffer {
   private readonly parts: Uint8Array[] = [];
 

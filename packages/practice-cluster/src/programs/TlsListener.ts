@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { HttpHandler } from './Network';
 
-/** A port's TLS certificate and client verification settings. @public */
+/** A port's TLS certificate and client verification settings. */
 export interface ListenerTls {
   /** Undefined if the server has none; every handshake then fails. */
   certificate: X509Certificate | undefined;
@@ -15,8 +15,6 @@ export interface ListenerTls {
 
 /**
  * An HTTPS port. It uses the current TLS settings, which a reload can change.
- *
- * @public
  */
 export class TlsListener {
   constructor(

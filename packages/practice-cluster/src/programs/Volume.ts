@@ -1,6 +1,5 @@
 import { Clock } from '../types';
 
-/** @public */
 export interface VolumeFile {
   bytes: Uint8Array;
   /** Milliseconds since the epoch. */
@@ -14,8 +13,6 @@ const BLOCK = 4096;
 /**
  * One directory tree: an image's layer, an emptyDir or a local volume. Paths
  * are relative, with `/` between names; `''` is the root.
- *
- * @public
  */
 export class Volume {
   /** Size in bytes. Absent for a directory that shares its node's disk. */

@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto';
 import { Image } from './Image';
 import { images } from './images';
 
-/** @public */
 export interface ResolvedImage {
   /** With registry and tag, as containerd names it. */
   reference: string;
@@ -12,7 +11,7 @@ export interface ResolvedImage {
   image: Image | undefined;
 }
 
-/** What an image's name in a pod stands for. @public */
+/** What an image's name in a pod stands for. */
 export function findImage(text: string): ResolvedImage {
   const [path, tag = 'latest'] = splitTag(text.split('@')[0]);
   const name = withRegistry(path);

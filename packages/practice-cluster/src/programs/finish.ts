@@ -4,8 +4,6 @@ import { Output } from './Output';
 /**
  * Ends a command that is done at once. The exit comes a moment later, as a
  * process cannot have ended before it was started.
- *
- * @public
  */
 export function finish(
   context: ProcessContext,

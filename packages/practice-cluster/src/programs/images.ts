@@ -39,11 +39,7 @@ const apk: Command = context => {
       });
 };
 
-/**
- * Every image that can be pulled. Any other fails as an unknown one does.
- *
- * @public
- */
+/** Every image that can be pulled. Any other fails as an unknown one does. */
 export const images: readonly Image[] = [
   {
     ...base,

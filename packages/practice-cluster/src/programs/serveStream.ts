@@ -16,8 +16,6 @@ const servers = new WeakMap<object, Server>();
 /**
  * Connects a stream of bytes to what listens on a port: HTTP, within TLS where
  * the port speaks it. Ports of other protocols end the connection.
- *
- * @public
  */
 export function serveStream(
   listener: unknown,

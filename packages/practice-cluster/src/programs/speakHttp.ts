@@ -1,7 +1,7 @@
 import { HttpHandler } from './Network';
 import { TlsListener } from './TlsListener';
 
-/** What comes of HTTP over an open connection: a handler that answers, or an error in the words of a Go client. @public */
+/** What comes of HTTP over an open connection: a handler that answers, or an error in the words of a Go client. */
 export type HttpConversation =
   | { kind: 'handler'; handler: HttpHandler }
   | { kind: 'failed'; why: string };
@@ -19,8 +19,6 @@ const refusePlainText: HttpHandler = (_, respond) =>
 /**
  * Starts HTTP or HTTPS with a listener. The client sends no certificate, and
  * the caller must verify the server's.
- *
- * @public
  */
 export function speakHttp(
   listener: unknown,

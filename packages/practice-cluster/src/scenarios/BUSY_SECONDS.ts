@@ -1,7 +1,5 @@
 /**
  * Extra seconds allowed for a status when a real cluster and the backend share
  * two cores.
- *
- * @public
  */
 export const BUSY_SECONDS = 30;

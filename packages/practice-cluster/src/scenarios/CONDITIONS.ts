@@ -1,4 +1,4 @@
-/** An app that is configured to have a specific status. @public */
+/** An app that is configured to have a specific status. */
 export interface Condition {
   /**
    * The status reason that the plugin's API must report. Also names the
@@ -57,8 +57,6 @@ const consul = (...args: string[]) => ({
  * Statuses that need only a manifest and a minute or two. Each deadline is a
  * measured time plus a margin. Failures of healthy apps are in
  * {@link SCENARIOS}.
- *
- * @public
  */
 export const CONDITIONS: readonly Condition[] = [
   { mode: 'ScaledToZero', within: 5, spec: { replicas: 0 } },

@@ -11,8 +11,6 @@ const LIMIT_MS = 3_000;
  * Checks the plugin's API against the servers. An app must not be healthy while
  * a server knows no leader, or while all have lost the data. The API must also
  * not report a false loss of data, quorum, leader or voter.
- *
- * @public
  */
 export class HealthWatch {
   /** What was wrong, one sentence each. */

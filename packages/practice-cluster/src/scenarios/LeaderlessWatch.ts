@@ -3,8 +3,6 @@ import { Look } from './Look';
 /**
  * Measures how long the plugin's API still reports healthy while no server
  * knows a leader.
- *
- * @public
  */
 export class LeaderlessWatch {
   /** The longest, in seconds; undefined while there was a leader all the time. */

@@ -2,13 +2,13 @@ import { KubeObject } from '../types';
 import { Role, ROLES } from './Scenario';
 import { ClusterStage, StageView } from './Stage';
 
-/** The key that is written before anything happens. @public */
+/** The key that is written before anything happens. */
 export const KEY = 'scenario/before';
 
 /** Longer than it takes to detect a silent server. */
 const BUSY_MS = 5_000;
 
-/** What one server says of itself and the others. @public */
+/** What one server says of itself and the others. */
 export interface ServerLook {
   /** The server's Raft ID. */
   id: string;
@@ -30,7 +30,7 @@ export interface ServerLook {
   key: number | undefined;
 }
 
-/** One observation of the pods, the servers and the plugin's API. @public */
+/** One observation of the pods, the servers and the plugin's API. */
 export interface Look {
   /** Milliseconds since the scenario began. */
   at: number;
@@ -45,10 +45,10 @@ export interface Look {
   isBlind?: boolean;
 }
 
-/** Names of the pods by role. @public */
+/** Names of the pods by role. */
 export type Cast = ReadonlyMap<Role, string>;
 
-/** Takes one observation. @public */
+/** Takes one observation. */
 export async function takeLook(
   stage: ClusterStage,
   cast: Cast,

@@ -68,8 +68,6 @@ function budgetOf(set: string): Partial<KubeObject> {
 /**
  * A practice cluster whose clock only this stage advances. It has no backend,
  * so it reports no status.
- *
- * @public
  */
 export class PracticeClusterStage implements ClusterStage {
   readonly world: PracticeWorld;

@@ -1,7 +1,7 @@
 import recorded from './recorded.json';
 import { Recording } from './Recording';
 
-/** Recordings from a real cluster, by scenario name. @public */
+/** Recordings from a real cluster, by scenario name. */
 export const RECORDED: ReadonlyMap<string, Recording> = new Map(
   // The JSON's inferred type depends on its contents, and may name tracks that
   // only some recordings have.

@@ -1,4 +1,4 @@
-/** One state of a subject, and when it began. @public */
+/** One state of a subject, and when it began. */
 export interface Phase {
   value: string;
   /** Seconds since the scenario began. */
@@ -7,7 +7,7 @@ export interface Phase {
   until?: number;
 }
 
-/** What was seen while a scenario was played, by subject. @public */
+/** What was seen while a scenario was played, by subject. */
 export interface Recording {
   scenario: string;
   /** Seconds. */

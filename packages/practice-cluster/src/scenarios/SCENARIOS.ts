@@ -5,11 +5,7 @@ import { RECOVERIES } from './played/RECOVERIES';
 import { REPAIRS } from './played/REPAIRS';
 import { Scenario } from './Scenario';
 
-/**
- * All scenarios. A smoke run plays a few of them on the real cluster.
- *
- * @public
- */
+/** All scenarios. A smoke run plays a few of them on the real cluster. */
 export const SCENARIOS: readonly Scenario[] = [
   ...LOSSES,
   ...MACHINES,

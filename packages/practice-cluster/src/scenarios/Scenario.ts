@@ -1,15 +1,13 @@
 import { NodeVerb } from './Stage';
 
-/** The three servers, by their role when a scenario begins. @public */
+/** The three servers, by their role when a scenario begins. */
 export type Role = 'leader' | 'follower-1' | 'follower-2';
 
-/** @public */
 export const ROLES: readonly Role[] = ['leader', 'follower-1', 'follower-2'];
 
-/** Where the servers have their data. @public */
+/** Where the servers have their data. */
 export type DataPlace = 'container' | 'emptyDir' | 'claim';
 
-/** @public */
 export type Step =
   | { do: 'delete'; who: Role[]; graceSeconds?: number }
   | {
@@ -36,23 +34,19 @@ export type Step =
   /** Observes the cluster for this many seconds. */
   | { do: 'watch'; seconds: number };
 
-/** A repair request, with roles in place of pod names. @public */
+/** A repair request, with roles in place of pod names. */
 export type ScenarioRepair =
   | { repair: 'quorum' | 'restart' | 'roll-back' }
   | { repair: 'restart-pod' | 'refresh-volume'; of: Role };
 
-/**
- * The scenario as a forecast request, with roles in place of pod names.
- *
- * @public
- */
+/** The scenario as a forecast request, with roles in place of pod names. */
 export type ScenarioQuestion =
   | { type: 'lose-pods' | 'delete-pods'; who: Role[] }
   | { type: 'lose-node' | 'drain-node'; of: Role }
   | { type: 'scale'; replicas: number }
   | { type: 'roll-out' };
 
-/** A status reason that the plugin's API must report. @public */
+/** A status reason that the plugin's API must report. */
 export interface Telling {
   reason: string;
   /**
@@ -66,7 +60,7 @@ export interface Telling {
   within?: number;
 }
 
-/** The statuses that the plugin's API must report in a scenario. @public */
+/** The statuses that the plugin's API must report in a scenario. */
 export interface Verdicts {
   /** The required reasons, in order. The last one must persist. */
   tells: readonly Telling[];
@@ -80,8 +74,6 @@ export interface Verdicts {
 /**
  * Something that happens to three Consul servers, written once and played on
  * the practice cluster and on a real one.
- *
- * @public
  */
 export interface Scenario extends Verdicts {
   /** Names its recording, too. */

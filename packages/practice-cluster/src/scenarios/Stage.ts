@@ -1,6 +1,6 @@
 import { KubeObject } from '../types';
 
-/** What a server answers to one request. @public */
+/** What a server answers to one request. */
 export interface StageAnswer {
   status: number;
   text: string;
@@ -9,8 +9,6 @@ export interface StageAnswer {
 /**
  * The app's status from the plugin's API, reduced to the fields that scenarios
  * use.
- *
- * @public
  */
 export interface StageView {
   verdict: {
@@ -23,7 +21,7 @@ export interface StageView {
   quorum?: { voters?: number; aliveVoters?: number };
 }
 
-/** A repair plan, reduced to the fields that scenarios use. @public */
+/** A repair plan, reduced to the fields that scenarios use. */
 export interface StagePlan {
   /** The precheck that failed. */
   refusedBy?: string;
@@ -31,13 +29,13 @@ export interface StagePlan {
   steps: Array<{ commands: string[] }>;
 }
 
-/** The result of an operator's command. @public */
+/** The result of an operator's command. */
 export interface StageResult {
   code: number;
   output: string;
 }
 
-/** A forecast, reduced to the fields that scenarios use. @public */
+/** A forecast, reduced to the fields that scenarios use. */
 export interface StageForecast {
   outcome: string;
   sentence: string;
@@ -52,15 +50,13 @@ export interface StageForecast {
 /**
  * The recommended order for draining the app's nodes, reduced to the fields
  * that scenarios use.
- *
- * @public
  */
 export interface StageDrainOrder {
   /** Each with the names of its pods, the first to drain first. */
   nodes: ReadonlyArray<{ node: string; identities: readonly string[] }>;
 }
 
-/** Something that is done to a cluster. @public */
+/** Something that is done to a cluster. */
 export type Deed =
   /** A grace period of 0 force-deletes. Default: the pod's own grace period. */
   | { kind: 'delete-pods'; pods: readonly string[]; graceSeconds?: number }
@@ -77,7 +73,6 @@ export type Deed =
   /** A strategic merge patch of the StatefulSet. */
   | { kind: 'patch-set'; patch: object };
 
-/** @public */
 export type NodeVerb =
   | 'stop'
   | 'power-cut'
@@ -90,8 +85,6 @@ export type NodeVerb =
 /**
  * A cluster with one app, on which scenarios run. It is implemented for the
  * practice cluster and for a real cluster.
- *
- * @public
  */
 export interface ClusterStage {
   /**

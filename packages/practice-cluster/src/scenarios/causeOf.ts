@@ -1,4 +1,4 @@
-/** The reason of the first cause in the details of an API error. @public */
+/** The reason of the first cause in the details of an API error. */
 export function causeOf(details: unknown): string {
   const { causes } = details as { causes: Array<{ reason: string }> };
   return causes[0].reason;

@@ -33,8 +33,6 @@ const CONCLUDED = 'verdict';
 /**
  * The differences between two runs of a scenario: in each subject's phases, and
  * in the order of changes across subjects. Durations are ignored.
- *
- * @public
  */
 export function compareRecordings(one: Recording, other: Recording): string[] {
   const subjects = new Set([

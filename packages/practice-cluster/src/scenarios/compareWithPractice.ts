@@ -18,7 +18,6 @@ const prepareAlone: Prepare = (seed, data) =>
  * Plays a scenario with different seeds until a run matches the real recording.
  *
  * @returns the differences of the closest run; empty if one matched.
- * @public
  */
 export async function compareWithPractice(
   scenario: Scenario,

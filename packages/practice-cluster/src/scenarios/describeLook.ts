@@ -21,8 +21,6 @@ const KEYS: ReadonlyMap<number | undefined, string> = new Map([
 /**
  * Describes one observation as facts by subject, without names, addresses or
  * numbers that differ from run to run.
- *
- * @public
  */
 export function describeLook(look: Look, first: Look): Map<string, string> {
   const facts = new Map<string, string>();

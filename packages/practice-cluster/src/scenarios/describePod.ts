@@ -9,7 +9,7 @@ const SAME: ReadonlyMap<string, string> = new Map([
   ['CrashLoopBackOff', 'crashes'],
 ]);
 
-/** A pod in a few words; `first` is the one that had the name at the beginning. @public */
+/** A pod in a few words; `first` is the one that had the name at the beginning. */
 export function describePod(
   pod: KubeObject | undefined,
   first: KubeObject | undefined,

@@ -7,7 +7,7 @@ function rank(name: string, first: KubeObject | undefined): number {
   return name === first?.metadata.name ? 0 : 1;
 }
 
-/** Assigns the roles to pods before a scenario begins. @public */
+/** Assigns the roles to pods before a scenario begins. */
 export async function findCast(stage: ClusterStage): Promise<Cast> {
   const pods = await stage.pods();
   const names = pods.map(({ metadata }) => metadata.name).sort();

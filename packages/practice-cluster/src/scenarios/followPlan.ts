@@ -10,7 +10,6 @@ const PATIENCE_MS = 300_000;
  *
  * @param request - the plan's query string.
  * @param look - waits briefly, then takes an observation.
- * @public
  */
 export async function followPlan(
   stage: ClusterStage,

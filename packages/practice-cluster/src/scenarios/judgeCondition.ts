@@ -11,7 +11,6 @@ const FORMING = 'Forming';
  * @param seconds - how long that took.
  * @param slack - extra seconds allowed on a busy host.
  * @returns what was wrong, one sentence each.
- * @public
  */
 export function judgeCondition(
   { mode, may = [], within }: Condition,

@@ -11,7 +11,6 @@ const BRIEF_SECONDS = 5;
  * many voters, whether the data survives, and what blocks the operation.
  *
  * @returns what was forecast wrongly, one sentence each.
- * @public
  */
 export function judgeForecast(
   forecast: StageForecast,

@@ -27,7 +27,6 @@ export const UNFOUNDED = 'without evidence';
  *
  * @param slack - extra seconds allowed on a busy host.
  * @returns what was wrong, one sentence each.
- * @public
  */
 export function judgeVerdicts(
   { tells, may, otherwise }: Scenario,

@@ -4,11 +4,7 @@ import { Condition } from './CONDITIONS';
 /** The API server fills in everything except the name. */
 const named = (name: string) => ({ name } as ObjectMeta);
 
-/**
- * The objects of a condition, in the order in which they are created.
- *
- * @public
- */
+/** The objects of a condition, in the order in which they are created. */
 export function objectsOf(condition: Condition): KubeObject[] {
   const { mode, spec, pod, container, isNameTaken } = condition;
   const name = mode.toLowerCase();

@@ -17,7 +17,7 @@ const SETTLE_MS = 60_000;
  */
 const REJOIN_MS = 240_000;
 
-/** What came of a scenario. @public */
+/** What came of a scenario. */
 export interface Played {
   recording: Recording;
   /** The forecast for the scenario's question. */
@@ -27,8 +27,6 @@ export interface Played {
 /**
  * Plays a scenario on a stage whose app is healthy, and records what is seen.
  * `onLook` gets each observation as it is taken, and the scenario waits for it.
- *
- * @public
  */
 export async function runScenario(
   scenario: Scenario,

@@ -1,7 +1,7 @@
 import { Phase, Recording } from './Recording';
 import { Telling } from './Scenario';
 
-/** An expected status, with the time at which it was reported. @public */
+/** An expected status, with the time at which it was reported. */
 export interface TimedTelling extends Telling {
   /** Seconds from its cause until it was first seen; absent if it never was. */
   seconds?: number;
@@ -14,11 +14,7 @@ export function reasonOf({ value }: Phase): string {
   return value.split(' ')[1];
 }
 
-/**
- * Finds the expected statuses in order, skipping the initial healthy phase.
- *
- * @public
- */
+/** Finds the expected statuses in order, skipping the initial healthy phase. */
 export function timeVerdicts(
   tells: readonly Telling[],
   { tracks }: Recording,

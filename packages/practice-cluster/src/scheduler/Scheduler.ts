@@ -23,8 +23,6 @@ const CLAIMS = 'persistentvolumeclaims';
 /**
  * Gives each pod a node, and each PVC that waits for its first consumer the
  * same one.
- *
- * @public
  */
 export class Scheduler {
   private readonly waiting = new Set<string>();

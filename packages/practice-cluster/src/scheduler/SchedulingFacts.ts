@@ -1,6 +1,6 @@
 import { KubeObject } from '../types';
 
-/** What the scheduler knows when it looks at a node. @public */
+/** What the scheduler knows when it looks at a node. */
 export interface SchedulingFacts {
   pod: KubeObject;
   /** Pods that have a node and have not ended. */
@@ -12,7 +12,7 @@ export interface SchedulingFacts {
   selectedNode?: string;
 }
 
-/** Why a pod cannot run on a node, in the scheduler's words; undefined when it can. @public */
+/** Why a pod cannot run on a node, in the scheduler's words; undefined when it can. */
 export interface NodeRefusal {
   reasons: readonly string[];
   /** Whether evicting others could help. */

@@ -10,8 +10,6 @@ const SIBLING = 1_000;
  * The best of the nodes that fit: the one that least violates the pod's
  * preferred anti-affinity, then with the fewest pods of the same controller,
  * then with the fewest pods.
- *
- * @public
  */
 export function chooseNode(
   facts: SchedulingFacts,

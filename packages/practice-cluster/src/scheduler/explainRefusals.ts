@@ -1,6 +1,6 @@
 import { NodeRefusal } from './SchedulingFacts';
 
-/** The scheduler's message for a pod that fits nowhere. @public */
+/** The scheduler's message for a pod that fits nowhere. */
 export function explainRefusals(refusals: readonly NodeRefusal[]): string {
   const total = refusals.length;
   const resolvable = refusals.filter(refusal => refusal.resolvable).length;

@@ -11,7 +11,7 @@ const UNSCHEDULABLE = {
   effect: 'NoSchedule',
 };
 
-/** Filters one node, in the order of Kubernetes' own plugins. @public */
+/** Filters one node, in the order of Kubernetes' own plugins. */
 export function filterNode(
   facts: SchedulingFacts,
   node: KubeObject,

@@ -2,7 +2,7 @@ import { KubeObject } from '../types';
 import { amount, podRequests } from './podRequests';
 import { NodeRefusal } from './SchedulingFacts';
 
-/** Whether a node has room for a pod beside those that are on it. @public */
+/** Whether a node has room for a pod beside those that are on it. */
 export function insufficientResources(
   pod: KubeObject,
   node: KubeObject,

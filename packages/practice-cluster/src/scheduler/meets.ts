@@ -5,8 +5,6 @@ import { selects } from './selects';
  * Whether a term of `holder`'s pod affinity selects `target`, and the node is
  * in the same domain of the term's topology as the one of the two that is
  * `placed`.
- *
- * @public
  */
 export function meets(
   term: any,

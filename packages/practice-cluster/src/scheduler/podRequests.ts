@@ -1,13 +1,13 @@
 import { quantity } from '../controllers/storage/quantity';
 import { KubeObject } from '../types';
 
-/** What a pod asks of its node: cores and bytes. @public */
+/** What a pod asks of its node: cores and bytes. */
 export interface PodRequests {
   cpu: number;
   memory: number;
 }
 
-/** All containers that run beside each other, or the largest init container where that is more. @public */
+/** All containers that run beside each other, or the largest init container where that is more. */
 export function podRequests({ spec }: KubeObject): PodRequests {
   const { initContainers = [] } = spec;
   const lasting = initContainers.filter(
@@ -27,7 +27,7 @@ export function podRequests({ spec }: KubeObject): PodRequests {
   return { cpu: sum('cpu'), memory: sum('memory') };
 }
 
-/** A quantity as a number; `m` stands for thousandths. Nothing asked for is 0. @public */
+/** A quantity as a number; `m` stands for thousandths. Nothing asked for is 0. */
 export function amount(text: unknown): number {
   if (text === undefined) return 0;
   const milli = /^(\d+(?:\.\d+)?)m$/.exec(String(text));

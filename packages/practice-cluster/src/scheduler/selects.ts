@@ -1,7 +1,7 @@
 import { matchesSelector } from '../controllers/matchesSelector';
 import { KubeObject } from '../types';
 
-/** Whether a term of `holder`'s pod affinity is about `target`. @public */
+/** Whether a term of `holder`'s pod affinity is about `target`. */
 export function selects(
   term: any,
   holder: KubeObject,

@@ -8,7 +8,6 @@ const REASON = "node(s) didn't match pod topology spread constraints";
  * Why the pod's `DoNotSchedule` spread constraints exclude a node.
  *
  * @param facts - with only the nodes that are eligible for the pod.
- * @public
  */
 export function unevenSpread(
   facts: SchedulingFacts,

@@ -41,7 +41,6 @@ const NODE_STATES = new Map<string, { break: Switch; mend: Switch }>([
   ],
 ]);
 
-/** @public */
 export interface Switches {
   machines: Machines;
   setStorage(on: boolean): void;
@@ -54,8 +53,6 @@ export interface Switches {
  * `kube-system/failures` has one key per node and one for the storage
  * provisioner. Invalid values are reverted, so it always shows the actual
  * state.
- *
- * @public
  */
 export class Switchboard {
   private readonly states = new Map<string, string>();

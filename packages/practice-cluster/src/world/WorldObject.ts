@@ -1,4 +1,4 @@
-/** An object to create, with the plural name of its kind. @public */
+/** An object to create, with the plural name of its kind. */
 export interface WorldObject {
   resource: string;
   object: {

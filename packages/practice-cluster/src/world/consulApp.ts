@@ -16,8 +16,6 @@ const DATA_CLAIM = {
  * Three Consul servers that find each other by label, as the course has them:
  * one per node, leaving gracefully when stopped, behind a Service that is not
  * headless. With `persistent` each has a PVC for its data.
- *
- * @public
  */
 export function consulApp(
   namespace: string,

@@ -10,14 +10,12 @@ const SYSTEM_NAMESPACES = [
   'kube-system',
 ];
 
-/** Namespace of the default world's apps. @public */
+/** Namespace of the default world's apps. */
 export const FIRST_NAMESPACE = 'course';
 
 /**
  * Writes the objects of the default world: the course's two apps, and Consul
  * with PVCs. They come up by themselves when the clock runs.
- *
- * @public
  */
 export function createFirstWorld(store: ObjectStore): void {
   for (const name of [...SYSTEM_NAMESPACES, FIRST_NAMESPACE]) {

@@ -1,8 +1,6 @@
 /**
  * Labels and annotations by which a StatefulSet is linked to its catalog
  * entity.
- *
- * @public
  */
 export function entityMarks(component: string) {
   return {

@@ -6,7 +6,7 @@ const LABELS = { app: 'web' };
 const PAGE_SCRIPT =
   'echo "<!doctype html><title>Site ${HOSTNAME##*-}</title><h1>This is the site of $HOSTNAME</h1>" > /www/index.html';
 
-/** nginx with two replicas, each with its own PVC and pages. @public */
+/** nginx with two replicas, each with its own PVC and pages. */
 export function webApp(namespace: string): WorldObject[] {
   const { labels, annotations } = entityMarks('web');
   return [

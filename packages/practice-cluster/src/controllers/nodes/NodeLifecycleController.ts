@@ -15,8 +15,6 @@ const NOT_READY = 'node.kubernetes.io/not-ready';
  * Taints nodes that stop sending heartbeats, and evicts their pods when the
  * tolerations expire. While no node is Ready it evicts nothing, because the
  * control plane is more likely the one that is cut off.
- *
- * @public
  */
 export class NodeLifecycleController {
   /** Each node's last heartbeat, and when it was lost. */

@@ -5,7 +5,6 @@ import { revisionHash } from './revisionHash';
 const RESOURCE = 'controllerrevisions';
 const HASH_LABEL = 'controller.kubernetes.io/hash';
 
-/** @public */
 export interface SetRevisions {
   /** The revision that pods below the partition keep. */
   current: KubeObject;
@@ -14,11 +13,7 @@ export interface SetRevisions {
   collisionCount: number;
 }
 
-/**
- * The history of a StatefulSet's pod template.
- *
- * @public
- */
+/** The history of a StatefulSet's pod template. */
 export class Revisions {
   constructor(private readonly store: ObjectStore) {}
 

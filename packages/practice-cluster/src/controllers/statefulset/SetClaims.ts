@@ -8,8 +8,6 @@ const SOURCE = { component: 'statefulset-controller' };
 /**
  * Manages a StatefulSet's PVCs: creates them before their pod, keeps them when
  * the pod is deleted, and sets owners according to the retention policy.
- *
- * @public
  */
 export class SetClaims {
   constructor(

@@ -14,11 +14,7 @@ import { setStatus } from './setStatus';
 
 const SOURCE = { component: 'statefulset-controller' };
 
-/**
- * Keeps one pod for each ordinal of each StatefulSet.
- *
- * @public
- */
+/** Keeps one pod for each ordinal of each StatefulSet. */
 export class StatefulSetController {
   private readonly queue: WorkQueue;
   private readonly revisions: Revisions;

@@ -7,8 +7,6 @@ const TOLERATION_SECONDS = 20;
 /**
  * The pod of one ordinal, from the template of one revision, with the defaults
  * that the API gives to pods.
- *
- * @public
  */
 export function newPod(
   set: KubeObject,

@@ -2,8 +2,6 @@ import { KubeObject } from '../../types';
 
 /**
  * The ordinal in a pod's name, or -1 if the name does not fit the StatefulSet.
- *
- * @public
  */
 export function ordinalOf(set: KubeObject, pod: KubeObject): number {
   const prefix = `${set.metadata.name}-`;

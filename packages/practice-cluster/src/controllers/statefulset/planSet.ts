@@ -4,7 +4,6 @@ import { KubeObject } from '../../types';
 import { ordinalOf } from './ordinalOf';
 import { setSpec } from './setSpec';
 
-/** @public */
 export interface SetFacts {
   set: KubeObject;
   /** Pods that the StatefulSet controls. */
@@ -15,7 +14,7 @@ export interface SetFacts {
   now: number;
 }
 
-/** One write to the cluster. @public */
+/** One write to the cluster. */
 export type SetAction =
   | { kind: 'create'; ordinal: number; revision: 'current' | 'update' }
   | {
@@ -24,7 +23,6 @@ export type SetAction =
       why: 'ended' | 'condemned' | 'outdated';
     };
 
-/** @public */
 export interface SetPlan {
   actions: SetAction[];
   /**
@@ -42,8 +40,6 @@ export interface SetPlan {
  * replicas from the lowest ordinal, then condemned pods from the highest, then
  * the update from the highest. With OrderedReady it does one thing at a time
  * and waits for each pod to be available.
- *
- * @public
  */
 export function planSet(facts: SetFacts): SetPlan {
   const { set, pods } = facts;

@@ -3,8 +3,6 @@ const ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 /**
  * Kubernetes' hash of a pod template: 32-bit FNV-1a in decimal, mapped to
  * characters that cannot spell words.
- *
- * @public
  */
 export function revisionHash(data: unknown, collisionCount: number): string {
   let hash = 0x811c9dc5;

@@ -1,10 +1,6 @@
 import { KubeObject } from '../../types';
 
-/**
- * A StatefulSet's specification with the API's defaults.
- *
- * @public
- */
+/** A StatefulSet's specification with the API's defaults. */
 export const setSpec = {
   replicas: (set: KubeObject): number => set.spec.replicas ?? 1,
   start: (set: KubeObject): number => set.spec.ordinals?.start ?? 0,

@@ -4,7 +4,7 @@ import { KubeObject } from '../../types';
 import { SetFacts } from './planSet';
 import { setSpec } from './setSpec';
 
-/** The status that the controller writes; revisions move on when an update is complete. @public */
+/** The status that the controller writes; revisions move on when an update is complete. */
 export function setStatus(facts: SetFacts, collisionCount: number) {
   const { set, pods, currentRevision, updateRevision, now } = facts;
   const has = (revision: string) => (pod: KubeObject) =>

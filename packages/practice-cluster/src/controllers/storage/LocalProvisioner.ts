@@ -17,8 +17,6 @@ const PROVISION_MS = [60, 160] as const;
  * Provisions the StorageClass `standard`: a directory on the node that the
  * scheduler chose, and a volume pinned to that node. When it is disabled, the
  * StorageClass is deleted and PVCs stay Pending.
- *
- * @public
  */
 export class LocalProvisioner {
   private readonly queue: WorkQueue;

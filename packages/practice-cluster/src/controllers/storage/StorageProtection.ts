@@ -9,8 +9,6 @@ const VOLUMES = 'persistentvolumes';
 
 /**
  * Blocks the deletion of PVCs that a pod uses, and of volumes bound to a PVC.
- *
- * @public
  */
 export class StorageProtection {
   private readonly queue: WorkQueue;

@@ -13,11 +13,7 @@ const VOLUMES = 'persistentvolumes';
 const SOURCE = { component: 'persistentvolume-controller' };
 const RESYNC_MS = 15_000;
 
-/**
- * Binds PVCs to volumes, and reports why a PVC is not bound.
- *
- * @public
- */
+/** Binds PVCs to volumes, and reports why a PVC is not bound. */
 export class VolumeBinder {
   private readonly claimQueue: WorkQueue;
   private readonly volumeQueue: WorkQueue;

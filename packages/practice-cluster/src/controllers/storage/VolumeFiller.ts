@@ -13,8 +13,6 @@ const FILE = 'fill';
  * Fills a volume to the percentage in its PVC's annotation
  * `practice-cluster/fill`, with one file. It then removes the annotation, so
  * that an expanded volume is not filled again.
- *
- * @public
  */
 export class VolumeFiller {
   private readonly queue: WorkQueue;

@@ -15,8 +15,6 @@ const NODE_RESIZE_MS = 3_000;
 /**
  * Expands a volume when its PVC requests more, with the conditions that the
  * external-resizer and the kubelet set. The pod keeps running.
- *
- * @public
  */
 export class VolumeResizer {
   private readonly queue: WorkQueue;

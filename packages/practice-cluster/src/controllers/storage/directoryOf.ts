@@ -2,7 +2,7 @@ import { Machine } from '../../kubelets/Machine';
 import { Volume } from '../../programs/Volume';
 import { KubeObject, ObjectStore } from '../../types';
 
-/** The files of a bound PVC, on whichever node has them. @public */
+/** The files of a bound PVC, on whichever node has them. */
 export function directoryOf(
   claim: KubeObject,
   store: ObjectStore,

@@ -10,7 +10,7 @@ const UNITS = new Map([
   ['Ti', 2 ** 40],
 ]);
 
-/** Bytes of a quantity such as `1Gi`; NaN for anything else. @public */
+/** Bytes of a quantity such as `1Gi`; NaN for anything else. */
 export function quantity(text: unknown): number {
   const match = /^(\d+(?:\.\d+)?)([A-Za-z]*)$/.exec(String(text));
   return match ? Number(match[1]) * (UNITS.get(match[2]) ?? NaN) : NaN;

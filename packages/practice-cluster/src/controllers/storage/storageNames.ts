@@ -1,4 +1,4 @@
-/** Annotations, finalizers and names that the parts of storage share. @public */
+/** Annotations, finalizers and names that the parts of storage share. */
 export const storageNames = {
   className: 'standard',
   provisioner: 'practice-cluster/local',

@@ -3,11 +3,7 @@ import { SERVED_GROUPS, SERVED_RESOURCES } from './servedResources';
 import { subresourcesOf } from './subresourcesOf';
 import { verbsOf } from './verbsOf';
 
-/**
- * The documents by which clients learn what is served.
- *
- * @public
- */
+/** The documents by which clients learn what is served. */
 export const discoveryDocuments = {
   coreVersions(serverAddress: string) {
     return {

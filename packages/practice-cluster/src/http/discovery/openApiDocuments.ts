@@ -22,8 +22,6 @@ const OBJECT = {
  * OpenAPI v3 paths, methods and kinds, without object schemas. Resources that
  * cannot be created also list write methods: kubectl checks for them first, and
  * would otherwise report their absence instead of the server's refusal.
- *
- * @public
  */
 export const openApiDocuments = {
   index() {

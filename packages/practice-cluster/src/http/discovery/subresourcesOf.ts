@@ -1,6 +1,5 @@
 import { ResourceDefinition } from '../../machinery/ResourceDefinition';
 
-/** @public */
 export interface SubresourceDescription {
   name: string;
   group: string;
@@ -12,7 +11,7 @@ export interface SubresourceDescription {
 const WRITABLE = ['get', 'patch', 'update'];
 const PROXY_VERBS = ['create', 'delete', 'get', 'patch', 'update'];
 
-/** The subresources of a resource, as discovery names them. @public */
+/** The subresources of a resource, as discovery names them. */
 export function subresourcesOf({
   kind,
   subresources,

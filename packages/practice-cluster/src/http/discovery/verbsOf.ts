@@ -13,7 +13,7 @@ const VERBS = [
   'watch',
 ];
 
-/** The verbs that a resource supports. @public */
+/** The verbs that a resource supports. */
 export function verbsOf(definition: ResourceDefinition): string[] {
   if (VIRTUAL_RESOURCES.includes(definition)) return ['create'];
   if (definition.alwaysEmpty) return READ;

@@ -1,8 +1,4 @@
-/**
- * The `/version` response: the Kubernetes version that is simulated.
- *
- * @public
- */
+/** The `/version` response: the Kubernetes version that is simulated. */
 export function versionDocument() {
   return {
     major: '1',

@@ -1,10 +1,6 @@
 import { ResourceDefinition } from '../../machinery/ResourceDefinition';
 
-/**
- * Review resources, which answer a query and are never stored.
- *
- * @public
- */
+/** Review resources, which answer a query and are never stored. */
 export const VIRTUAL_RESOURCES: readonly ResourceDefinition[] = [
   {
     name: 'selfsubjectreviews',

@@ -5,7 +5,7 @@ import { chooseContainer } from './chooseContainer';
 import { findPod } from './findPod';
 import { queryParameters } from './queryParameters';
 
-/** The parameters of `pods/NAME/exec`. @public */
+/** The parameters of `pods/NAME/exec`. */
 export interface ExecRequest {
   namespace: string;
   pod: string;
@@ -16,7 +16,7 @@ export interface ExecRequest {
   stderr: boolean;
 }
 
-/** Throws 400, 404 and 422 with the real API's message. @public */
+/** Throws 400, 404 and 422 with the real API's message. */
 export function parseExecRequest(context: ResourceContext): ExecRequest {
   const query = context.url.searchParams;
   const pod = findPod(context);

@@ -16,8 +16,6 @@ const V4_PAUSE_MS = 200;
 /**
  * One exec over a WebSocket: collects standard input, runs the command, sends
  * its output and exit status.
- *
- * @public
  */
 export class ExecSession {
   private readonly stdin: Buffer[] = [];

@@ -11,8 +11,6 @@ const CHANNELS = 2;
 /**
  * Port-forward over a WebSocket, as kubelets have it: each port has two
  * channels, and each of them begins with the port's number.
- *
- * @public
  */
 export class PortForwardSession {
   private readonly connections = new Map<number, Duplex>();

@@ -12,8 +12,6 @@ const MAX_BACKLOG_BYTES = 64 * 1024 * 1024;
 /**
  * The response of one watch. It stays open until the client disconnects, the
  * timeout expires or a fault ends it.
- *
- * @public
  */
 export class WatchStream {
   private readonly endings: Array<() => void> = [];

@@ -11,7 +11,7 @@ import { readWriteOptions } from './readWriteOptions';
 import { reportFieldProblems } from './reportFieldProblems';
 import { strictDecodingError } from './strictDecodingError';
 
-/** Reports the requesting user's permissions or identity. @public */
+/** Reports the requesting user's permissions or identity. */
 export async function accessReviews(context: ResourceContext): Promise<void> {
   const { definition, user, services } = context;
   const options = readWriteOptions(context);

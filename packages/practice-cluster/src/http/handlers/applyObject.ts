@@ -22,7 +22,7 @@ import { writeOrigin } from './writeOrigin';
 /** The manager of fields that were written before managers were tracked. */
 const BEFORE_FIRST_APPLY = 'before-first-apply';
 
-/** `PATCH` with server-side apply. @public */
+/** `PATCH` with server-side apply. */
 export async function applyObject(
   context: ResourceContext,
   options: WriteOptions,

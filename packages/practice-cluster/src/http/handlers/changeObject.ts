@@ -23,11 +23,7 @@ export interface Change {
   describe?(made: unknown): string;
 }
 
-/**
- * Stores a change from a PUT, or from a patch other than server-side apply.
- *
- * @public
- */
+/** Stores a change from a PUT, or from a patch other than server-side apply. */
 export function changeObject(
   context: ResourceContext,
   options: WriteOptions,

@@ -7,7 +7,7 @@ import { changeObject } from './changeObject';
 import { WriteOptions } from './readWriteOptions';
 import { scaleOf } from './scaleOf';
 
-/** Stores a client's change to the Scale. @public */
+/** Stores a client's change to the Scale. */
 export function changeScale(
   context: ResourceContext,
   options: WriteOptions,

@@ -4,8 +4,6 @@ import { KubeObject } from '../../types';
 /**
  * The container that is named, or the only one. Throws 400 with the real API's
  * message.
- *
- * @public
  */
 export function chooseContainer(
   { metadata, spec }: KubeObject,

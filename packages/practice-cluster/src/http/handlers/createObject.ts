@@ -10,7 +10,7 @@ import { storeNewObject } from './storeNewObject';
 import { strictDecodingError } from './strictDecodingError';
 import { writeOrigin } from './writeOrigin';
 
-/** `POST` to a collection. @public */
+/** `POST` to a collection. */
 export async function createObject(context: ResourceContext): Promise<void> {
   const { definition } = context;
   const options = readWriteOptions(context);

@@ -4,7 +4,7 @@ import { listJson } from './listJson';
 import { parseListOptions } from './parseListOptions';
 import { readDeleteOptions } from './readDeleteOptions';
 
-/** `DELETE` of a collection. @public */
+/** `DELETE` of a collection. */
 export async function deleteCollection(
   context: ResourceContext,
 ): Promise<void> {

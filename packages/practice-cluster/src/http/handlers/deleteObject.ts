@@ -12,7 +12,7 @@ const ANSWERED_WITH_OBJECT = [
   'services',
 ];
 
-/** `DELETE` of one object. @public */
+/** `DELETE` of one object. */
 export async function deleteObject(context: ResourceContext): Promise<void> {
   const { definition, target, services } = context;
   const options = await readDeleteOptions(context);

@@ -2,7 +2,7 @@ import { apiErrors } from '../../machinery/apiErrors';
 import { KubeObject } from '../../types';
 import { ResourceContext } from '../RequestContext';
 
-/** The pod that a subresource belongs to. Throws 404. @public */
+/** The pod that a subresource belongs to. Throws 404. */
 export function findPod(
   { services, target, definition }: ResourceContext,
   name: string = target.name!,

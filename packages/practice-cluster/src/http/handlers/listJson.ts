@@ -2,7 +2,7 @@ import { ResourceDefinition } from '../../machinery/ResourceDefinition';
 import { KubeObject } from '../../types';
 import { itemJson } from '../objectJson';
 
-/** The JSON of a typed list. @public */
+/** The JSON of a typed list. */
 export function listJson(
   { kind, group, version }: ResourceDefinition,
   objects: readonly KubeObject[],

@@ -22,7 +22,7 @@ interface Page {
   };
 }
 
-/** `GET` of a collection. @public */
+/** `GET` of a collection. */
 export async function listObjects(context: ResourceContext): Promise<void> {
   const { definition } = context;
   const { objects, metadata } = readPage(context, parseListOptions(context));

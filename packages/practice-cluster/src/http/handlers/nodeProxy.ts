@@ -6,8 +6,6 @@ import { routeErrors } from '../routeErrors';
 /**
  * `GET nodes/NAME/proxy/stats/summary`: the only kubelet endpoint that is
  * simulated.
- *
- * @public
  */
 export async function nodeProxy(context: ResourceContext): Promise<void> {
   const { services, target, definition } = context;

@@ -7,7 +7,6 @@ import { invalidOptions } from './invalidOptions';
 
 const POLICIES = ['Orphan', 'Background', 'Foreground'] as const;
 
-/** @public */
 export type DeleteOptions = DeletionOptions & {
   preconditions?: Preconditions;
   dryRun: boolean;
@@ -15,8 +14,6 @@ export type DeleteOptions = DeletionOptions & {
 
 /**
  * Parses `DeleteOptions` from a body or from query strings. Throws 400 and 422.
- *
- * @public
  */
 export function parseDeleteOptions(
   given: Readonly<Record<string, unknown>>,

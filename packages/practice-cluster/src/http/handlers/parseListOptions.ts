@@ -7,7 +7,7 @@ import { ApiError, KubeObject } from '../../types';
 import { ResourceContext } from '../RequestContext';
 import { queryParameters } from './queryParameters';
 
-/** Parameters of lists and watches. @public */
+/** Parameters of lists and watches. */
 export interface ListOptions {
   /** Namespace and both selectors. */
   matches(object: KubeObject): boolean;
@@ -21,7 +21,7 @@ export interface ListOptions {
   timeoutSeconds?: number;
 }
 
-/** Throws 400 and 422 with the real API's message. @public */
+/** Throws 400 and 422 with the real API's message. */
 export function parseListOptions(context: ResourceContext): ListOptions {
   const { url, target, definition } = context;
   const query = url.searchParams;

@@ -3,7 +3,6 @@ import { FieldError } from '../../machinery/validation/FieldError';
 import { invalid } from '../../machinery/validation/invalid';
 import { queryParameters } from './queryParameters';
 
-/** @public */
 export interface LogOptions {
   follow: boolean;
   previous: boolean;
@@ -14,11 +13,7 @@ export interface LogOptions {
   since?: number;
 }
 
-/**
- * Query of `pods/log`. Throws 400 and 422 with the real API's message.
- *
- * @public
- */
+/** Query of `pods/log`. Throws 400 and 422 with the real API's message. */
 export function parseLogOptions(
   pod: string,
   query: URLSearchParams,

@@ -2,14 +2,14 @@ import { apiErrors } from '../../machinery/apiErrors';
 import { ResourceContext } from '../RequestContext';
 import { findPod } from './findPod';
 
-/** The parameters of `pods/NAME/portforward`. @public */
+/** The parameters of `pods/NAME/portforward`. */
 export interface PortForwardRequest {
   namespace: string;
   pod: string;
   ports: number[];
 }
 
-/** Throws 400 and 404 with the real API's message. @public */
+/** Throws 400 and 404 with the real API's message. */
 export function parsePortForward(context: ResourceContext): PortForwardRequest {
   const { metadata, spec } = findPod(context);
   const { name: pod, namespace = '' } = metadata;

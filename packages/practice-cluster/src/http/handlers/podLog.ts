@@ -4,7 +4,7 @@ import { chooseContainer } from './chooseContainer';
 import { findPod } from './findPod';
 import { LogOptions, parseLogOptions } from './parseLogOptions';
 
-/** `GET pods/NAME/log`. @public */
+/** `GET pods/NAME/log`. */
 export function podLog(context: ResourceContext): void {
   const { services, target, url, response } = context;
   const { runtime, counters, clock } = services;

@@ -17,7 +17,7 @@ const NOT_PASSED_ON = new Set([
   'upgrade',
 ]);
 
-/** Any method on `pods/[SCHEME:]NAME[:PORT]/proxy/PATH`. @public */
+/** Any method on `pods/[SCHEME:]NAME[:PORT]/proxy/PATH`. */
 export async function podProxy(context: ResourceContext): Promise<void> {
   const { services, target, request, response, url } = context;
   const { scheme, name, port } = parseTarget(target.name!);

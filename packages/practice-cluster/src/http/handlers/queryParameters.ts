@@ -1,10 +1,6 @@
 import { apiErrors } from '../../machinery/apiErrors';
 
-/**
- * Parameters of a query, parsed as the API parses them.
- *
- * @public
- */
+/** Parameters of a query, parsed as the API parses them. */
 export const queryParameters = {
   /** Throws 400 if the value is not an integer. */
   integer(query: URLSearchParams, name: string): number | undefined {

@@ -10,8 +10,6 @@ import { reportFieldProblems } from './reportFieldProblems';
 /**
  * The configuration that a request applies. Throws 400 and 500 with the real
  * API's message.
- *
- * @public
  */
 export async function readConfiguration(
   context: ResourceContext,

@@ -4,7 +4,7 @@ import { readBody } from '../readBody';
 import { ResourceContext } from '../RequestContext';
 import { DeleteOptions, parseDeleteOptions } from './parseDeleteOptions';
 
-/** `DeleteOptions` of the body, or of the query where there is none. Throws 400. @public */
+/** `DeleteOptions` of the body, or of the query where there is none. Throws 400. */
 export async function readDeleteOptions(
   context: ResourceContext,
 ): Promise<DeleteOptions> {

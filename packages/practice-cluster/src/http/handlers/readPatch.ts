@@ -19,7 +19,6 @@ const PATCHES = new Map<string, (target: unknown, patch: unknown) => unknown>([
   ['application/strategic-merge-patch+json', strategicMergePatch],
 ]);
 
-/** @public */
 export interface ReadPatch {
   /** Applies the patch. */
   make(target: unknown): unknown;
@@ -29,11 +28,7 @@ export interface ReadPatch {
   describe(made: unknown): string;
 }
 
-/**
- * Reads the patch in a request. Throws 400 and 415.
- *
- * @public
- */
+/** Reads the patch in a request. Throws 400 and 415. */
 export async function readPatch(context: ResourceContext): Promise<ReadPatch> {
   const type = mediaTypeOf(context.request);
   const apply = PATCHES.get(type);

@@ -4,13 +4,13 @@ import { RequestContext } from '../RequestContext';
 import { invalidOptions } from './invalidOptions';
 import { queryParameters } from './queryParameters';
 
-/** The media type of server-side apply. Its JSON is YAML, too. @public */
+/** The media type of server-side apply. Its JSON is YAML, too. */
 export const APPLY_PATCH = 'application/apply-patch+yaml';
 
 const MAX_MANAGER_BYTES = 128;
 const VALIDATIONS = ['', 'Ignore', 'Strict', 'Warn'];
 
-/** The query options of a create, update or patch. @public */
+/** The query options of a create, update or patch. */
 export interface WriteOptions {
   /** Runs all checks and defaults and responds, but stores nothing. */
   dryRun: boolean;
@@ -22,7 +22,7 @@ export interface WriteOptions {
   fieldValidation: 'Ignore' | 'Warn' | 'Strict';
 }
 
-/** Throws 422 with the real API's message. @public */
+/** Throws 422 with the real API's message. */
 export function readWriteOptions(
   context: Pick<RequestContext, 'request' | 'url'> & {
     target: { verb: string };

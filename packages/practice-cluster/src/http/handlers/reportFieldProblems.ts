@@ -7,7 +7,6 @@ import { WriteOptions } from './readWriteOptions';
  * with 400, warns, or ignores them.
  *
  * @param refuse - Builds the error from its reason.
- * @public
  */
 export function reportFieldProblems(
   { response }: Pick<RequestContext, 'response'>,

@@ -1,7 +1,7 @@
 import { labelText } from '../../machinery/tables/columns';
 import { KubeObject } from '../../types';
 
-/** The `autoscaling/v1` Scale of an object. @public */
+/** The `autoscaling/v1` Scale of an object. */
 export function scaleOf({ metadata, spec, status }: KubeObject) {
   const { name, namespace, uid, resourceVersion, creationTimestamp } = metadata;
   return {

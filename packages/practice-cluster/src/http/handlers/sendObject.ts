@@ -7,7 +7,7 @@ import { ResourceContext } from '../RequestContext';
 import { respond } from '../respond';
 import { tableOptions } from './tableOptions';
 
-/** Sends one object in the representation that the client accepts. @public */
+/** Sends one object in the representation that the client accepts. */
 export async function sendObject(
   context: ResourceContext,
   status: number,

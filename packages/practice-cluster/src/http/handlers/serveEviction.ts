@@ -8,7 +8,7 @@ import { routeErrors } from '../routeErrors';
 import { findPod } from './findPod';
 import { parseDeleteOptions } from './parseDeleteOptions';
 
-/** `POST pods/NAME/eviction`. @public */
+/** `POST pods/NAME/eviction`. */
 export async function serveEviction(context: ResourceContext): Promise<void> {
   const { target, services, request, url } = context;
   if (target.verb !== 'create') throw routeErrors.methodNotAllowed();

@@ -9,7 +9,7 @@ import { readPatch } from './readPatch';
 import { APPLY_PATCH, readWriteOptions } from './readWriteOptions';
 import { sendObject } from './sendObject';
 
-/** `GET`, `PUT` and `PATCH` of one object or of its `status`. @public */
+/** `GET`, `PUT` and `PATCH` of one object or of its `status`. */
 export async function serveObject(context: ResourceContext): Promise<void> {
   const { definition, target, services, request } = context;
   const name = target.name!;

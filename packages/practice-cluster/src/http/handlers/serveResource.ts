@@ -39,7 +39,7 @@ const SUBRESOURCES = new Map<string, Handler>([
   ['statefulsets/scale', serveScale],
 ]);
 
-/** Routes a resource request to its handler. Throws 404 and 405. @public */
+/** Routes a resource request to its handler. Throws 404 and 405. */
 export async function serveResource(context: ResourceContext): Promise<void> {
   const { definition, target } = context;
   await handlerOf(definition, target)(context);

@@ -8,7 +8,7 @@ import { readPatch } from './readPatch';
 import { readWriteOptions } from './readWriteOptions';
 import { scaleOf } from './scaleOf';
 
-/** `GET`, `PUT` and `PATCH` of `statefulsets/NAME/scale`. @public */
+/** `GET`, `PUT` and `PATCH` of `statefulsets/NAME/scale`. */
 export async function serveScale(context: ResourceContext): Promise<void> {
   const { definition, target, services, request } = context;
   const name = target.name!;

@@ -13,7 +13,6 @@ import { WriteOptions } from './readWriteOptions';
  * `status`, and it writes nothing else.
  *
  * @param track - Sets the field managers, after defaults are applied.
- * @public
  */
 export function storeChange(
   context: ResourceContext,

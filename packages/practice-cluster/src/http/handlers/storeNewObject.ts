@@ -13,7 +13,6 @@ import { WriteOptions } from './readWriteOptions';
  * Admits and stores an object that a client has created or applied.
  *
  * @param track - Sets the field managers, after defaults are applied.
- * @public
  */
 export function storeNewObject(
   context: ResourceContext,

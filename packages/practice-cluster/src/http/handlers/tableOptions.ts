@@ -2,7 +2,7 @@ import { apiErrors } from '../../machinery/apiErrors';
 import { TableOptions } from '../../machinery/tables/renderTable';
 import { ResourceContext } from '../RequestContext';
 
-/** Reads the Table's `includeObject` parameter. @public */
+/** Reads the Table's `includeObject` parameter. */
 export function tableOptions(context: ResourceContext): TableOptions {
   const includeObject =
     context.url.searchParams.get('includeObject') || 'Metadata';

@@ -6,11 +6,7 @@ import { objectJson } from '../objectJson';
 import { ResourceContext } from '../RequestContext';
 import { tableOptions } from './tableOptions';
 
-/**
- * Encodes a watch's objects in the representation that the client accepts.
- *
- * @public
- */
+/** Encodes a watch's objects in the representation that the client accepts. */
 export function watchEncoder(
   context: ResourceContext,
 ): (object: KubeObject) => string {

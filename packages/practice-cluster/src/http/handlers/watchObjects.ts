@@ -7,7 +7,7 @@ import { WatchStream } from './WatchStream';
 
 const INITIAL_EVENTS_END = 'k8s.io/initial-events-end';
 
-/** `GET` of a collection with `watch=true`. @public */
+/** `GET` of a collection with `watch=true`. */
 export function watchObjects(context: ResourceContext): void {
   const { services, definition } = context;
   const { store, watchCache } = services;

@@ -8,8 +8,6 @@ import { PortForwardSession } from './PortForwardSession';
 /**
  * WebSocket subresources. Each handler validates the request, throws 4xx with
  * the real API's message, and returns a function that serves the socket.
- *
- * @public
  */
 export const webSocketHandlers: ReadonlyMap<
   string,

@@ -3,7 +3,7 @@ import { formatTime } from '../../machinery/formatTime';
 import { ResourceContext } from '../RequestContext';
 import { WriteOptions } from './readWriteOptions';
 
-/** The manager, subresource and time of a write. @public */
+/** The manager, subresource and time of a write. */
 export function writeOrigin(
   { definition, target, services }: ResourceContext,
   { fieldManager }: Pick<WriteOptions, 'fieldManager'>,

@@ -4,8 +4,6 @@ import { readFields } from './readFields';
 /**
  * A protobuf message as the JSON of the API has it. Fields that the schema
  * does not name, and empty strings, are left out.
- *
- * @public
  */
 export function decodeMessage(
   message: Buffer,

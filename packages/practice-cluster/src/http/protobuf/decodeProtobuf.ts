@@ -5,7 +5,7 @@ import { MESSAGE_SCHEMAS } from './messageSchemas';
 import { MessageSchema } from './MessageSchema';
 import { readFields } from './readFields';
 
-/** The media type of Kubernetes' protobuf. @public */
+/** The media type of Kubernetes' protobuf. */
 export const PROTOBUF = 'application/vnd.kubernetes.protobuf';
 
 /** The prefix of every protobuf body. */
@@ -18,8 +18,6 @@ const TYPE_META: MessageSchema = {
 /**
  * Decodes a body in Kubernetes' protobuf. Throws 415 for kinds that this server
  * accepts only as JSON or YAML, and 400 for an invalid body.
- *
- * @public
  */
 export function decodeProtobuf(body: Buffer): unknown {
   try {

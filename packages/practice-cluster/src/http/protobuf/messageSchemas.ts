@@ -76,8 +76,6 @@ const SERVICE_SPEC: MessageSchema = {
 /**
  * The messages that kubectl sends in protobuf, by kind: those of `kubectl
  * create` and `kubectl auth`. All its other commands send JSON.
- *
- * @public
  */
 export const MESSAGE_SCHEMAS: ReadonlyMap<string, MessageSchema> = new Map<
   string,

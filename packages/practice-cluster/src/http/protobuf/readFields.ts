@@ -1,4 +1,4 @@
-/** One field of a protobuf message: a number, or bytes. @public */
+/** One field of a protobuf message: a number, or bytes. */
 export interface WireField {
   number: number;
   value: number | Buffer;
@@ -12,8 +12,6 @@ const FIXED_32 = 5;
 /**
  * The fields of a protobuf message, in their order. Throws on an invalid
  * message.
- *
- * @public
  */
 export function* readFields(message: Buffer): Generator<WireField> {
   let at = 0;

@@ -69,5 +69,4 @@ export async function startTestCluster(options: PracticeClusterOptions = {}) {
   };
 }
 
-/** @public */
 export type TestCluster = Awaited<ReturnType<typeof startTestCluster>>;

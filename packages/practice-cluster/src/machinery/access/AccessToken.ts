@@ -1,10 +1,6 @@
 import { PolicyRule } from './PolicyRule';
 
-/**
- * A bearer token, with its user and that user's RBAC rules.
- *
- * @public
- */
+/** A bearer token, with its user and that user's RBAC rules. */
 export interface AccessToken {
   token: string;
   user: string;

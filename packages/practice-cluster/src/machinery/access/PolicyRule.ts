@@ -1,8 +1,4 @@
-/**
- * A rule of a Role, as in the API; `*` stands for everything.
- *
- * @public
- */
+/** A rule of a Role, as in the API; `*` stands for everything. */
 export interface PolicyRule {
   verbs: string[];
   apiGroups?: string[];

@@ -8,8 +8,6 @@ const SERVICE_ACCOUNT = 'system:serviceaccount:';
 /**
  * What a user may do by the bindings in the cluster: everywhere by
  * ClusterRoleBindings, in their own namespace by RoleBindings.
- *
- * @public
  */
 export function boundRules(
   store: Pick<ObjectStore, 'get' | 'list'>,

@@ -14,8 +14,6 @@ const MASTERS = 'system:masters';
  * Throws 403 if a role or binding would grant RBAC permissions that the user
  * lacks, unless the user may `escalate` or `bind`. Throws 404 if the role to
  * bind does not exist.
- *
- * @public
  */
 export function checkEscalation(
   store: Pick<ObjectStore, 'get'>,

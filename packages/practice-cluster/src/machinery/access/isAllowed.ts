@@ -1,6 +1,6 @@
 import { PolicyRule } from './PolicyRule';
 
-/** What a request wants to do. @public */
+/** What a request wants to do. */
 export type AccessRequest =
   | {
       verb: string;
@@ -12,7 +12,7 @@ export type AccessRequest =
     }
   | { verb: string; path: string };
 
-/** Whether one of the rules allows the request. @public */
+/** Whether one of the rules allows the request. */
 export function isAllowed(
   rules: readonly PolicyRule[],
   request: AccessRequest,

@@ -13,8 +13,6 @@ interface Right {
 /**
  * The permissions in `wanted` that `held` does not grant in a namespace
  * (undefined: cluster-wide), formatted as the API lists them.
- *
- * @public
  */
 export function missingRights(
   held: readonly PolicyRule[],

@@ -3,8 +3,6 @@ import { PolicyRule } from './PolicyRule';
 
 /**
  * The rules of the role that a binding refers to; `undefined` if there is none.
- *
- * @public
  */
 export function roleRules(
   store: Pick<ObjectStore, 'get'>,

@@ -77,8 +77,6 @@ const MANAGE = ['get', 'list', 'create', 'patch', 'delete'];
  * may query kubelets for disk usage. `create`, `repair` and `backup` have the
  * manifest of that name in two namespaces; `create` also has `preflight.yaml`
  * there, and may create namespaces. `admin` may do everything.
- *
- * @public
  */
 export const STANDARD_RULES: Record<'discovery' | StandardUser, PolicyRule[]> =
   {

@@ -1,4 +1,4 @@
-/** Problems that decoding tolerates but strict validation refuses. @public */
+/** Problems that decoding tolerates but strict validation refuses. */
 export interface DecodeReport {
   /** Paths that the text names twice. */
   duplicates: ReadonlySet<string>;

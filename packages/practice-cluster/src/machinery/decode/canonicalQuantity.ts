@@ -8,8 +8,6 @@ const BILLION = 1_000_000_000n;
  * A quantity in its one canonical form: the largest unit that leaves a whole
  * number, in the family of units in which it was written (`1024Mi` is `1Gi`,
  * `0.5` is `500m`). `undefined` for an invalid quantity.
- *
- * @public
  */
 export function canonicalQuantity(text: string): string | undefined {
   const signed = quantityNanos(text);

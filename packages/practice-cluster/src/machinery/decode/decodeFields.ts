@@ -23,7 +23,6 @@ interface Place {
  * a value of the wrong type.
  *
  * @param subject - The start of the error message.
- * @public
  */
 export function decodeFields(
   type: FieldType,

@@ -4,14 +4,12 @@ import { canonicalQuantity } from './canonicalQuantity';
 const INT_32 = 2 ** 31;
 const QUANTITY = /^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$/;
 
-/** @public */
 export interface DecodedScalar {
   decoded?: unknown;
   /** `type`: the value is of another type; else why it cannot be read. */
   problem?: string;
 }
 
-/** @public */
 export function decodeScalar(name: ScalarName, value: unknown): DecodedScalar {
   switch (name) {
     case 'any':

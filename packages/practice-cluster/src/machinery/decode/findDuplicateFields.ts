@@ -12,8 +12,6 @@ const TOKEN = /"(?:[^"\\]|\\.)*"|[{}[\],:]/gs;
 /**
  * The paths of duplicate fields in valid JSON, such as
  * `spec.containers[0].image`. `JSON.parse` silently keeps the last value.
- *
- * @public
  */
 export function findDuplicateFields(json: string): Set<string> {
   const duplicates = new Set<string>();

@@ -10,7 +10,7 @@ const SCALARS = new Map<string, string>([
   ['any', 'interface {}'],
 ]);
 
-/** A type as the API's decoder names it. @public */
+/** A type as the API's decoder names it. */
 export function goTypeName(type: FieldType): string {
   switch (type.is) {
     case 'scalar':

@@ -1,4 +1,4 @@
-/** The type of a JSON value, as Go's decoder names it. @public */
+/** The type of a JSON value, as Go's decoder names it. */
 export function jsonTypeName(value: unknown): string {
   if (Array.isArray(value)) return 'array';
   if (value === null) return 'null';

@@ -5,11 +5,7 @@ const DECIMAL = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
 /** No real quantity needs a larger exponent. */
 const MAX_EXPONENT = 40;
 
-/**
- * A quantity in billionths, rounded up; `undefined` if it is invalid.
- *
- * @public
- */
+/** A quantity in billionths, rounded up; `undefined` if it is invalid. */
 export function quantityNanos(text: string): bigint | undefined {
   const match = QUANTITY.exec(text);
   if (!match) return undefined;

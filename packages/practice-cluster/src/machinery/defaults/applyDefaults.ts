@@ -22,11 +22,7 @@ const DEFAULTS = new Map<string, (object: KubeObject) => void>([
   ['clusterrolebindings', defaultBinding],
 ]);
 
-/**
- * Applies the API's defaults. Idempotent.
- *
- * @public
- */
+/** Applies the API's defaults. Idempotent. */
 export function applyDefaults(resource: string, object: KubeObject): void {
   DEFAULTS.get(resource)?.(object);
 }

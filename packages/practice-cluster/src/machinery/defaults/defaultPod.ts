@@ -8,7 +8,6 @@ const EVICTION_TAINTS = [
 ];
 const EVICTION_SECONDS = 300;
 
-/** @public */
 export function defaultPod(pod: KubeObject): void {
   pod.spec ??= {};
   defaultPodSpec(pod.spec);

@@ -2,11 +2,7 @@ import { fillMissing } from './fillMissing';
 
 const FILE_MODE = 0o644;
 
-/**
- * Applies the API's defaults to the spec of a pod or pod template.
- *
- * @public
- */
+/** Applies the API's defaults to the spec of a pod or pod template. */
 export function defaultPodSpec(spec: Record<string, any>): void {
   fillMissing(spec, {
     restartPolicy: 'Always',

@@ -1,7 +1,7 @@
 import { KubeObject } from '../../types';
 import { fillMissing } from './fillMissing';
 
-/** Text in `stringData` becomes data; it is never shown again as text. @public */
+/** Text in `stringData` becomes data; it is never shown again as text. */
 export function defaultSecret(secret: KubeObject): void {
   const { stringData } = secret;
   delete secret.stringData;

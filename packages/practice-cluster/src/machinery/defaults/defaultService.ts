@@ -1,7 +1,6 @@
 import { KubeObject } from '../../types';
 import { fillMissing } from './fillMissing';
 
-/** @public */
 export function defaultService(service: KubeObject): void {
   service.spec ??= {};
   const { spec } = service;

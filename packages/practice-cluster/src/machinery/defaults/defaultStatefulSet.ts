@@ -3,7 +3,6 @@ import { defaultClaim } from './defaultClaim';
 import { defaultPodSpec } from './defaultPodSpec';
 import { fillMissing } from './fillMissing';
 
-/** @public */
 export function defaultStatefulSet(statefulSet: KubeObject): void {
   statefulSet.spec ??= {};
   const { spec } = statefulSet;

@@ -1,4 +1,4 @@
-/** Sets the fields of `defaults` that `target` does not have. @public */
+/** Sets the fields of `defaults` that `target` does not have. */
 export function fillMissing(
   target: Record<string, any>,
   defaults: Record<string, unknown>,

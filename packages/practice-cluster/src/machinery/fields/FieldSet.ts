@@ -2,8 +2,6 @@
  * A set of fields, as a tree: the names of its branches are path elements as
  * `fieldsV1` writes them (`f:spec`, `k:{"name":"web"}`, `v:"value"`).
  * Immutable.
- *
- * @public
  */
 export class FieldSet {
   static readonly EMPTY = new FieldSet(false, new Map());

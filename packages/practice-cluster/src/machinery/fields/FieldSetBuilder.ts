@@ -1,6 +1,6 @@
 import { FieldSet } from './FieldSet';
 
-/** Collects paths for a {@link FieldSet}. @public */
+/** Collects paths for a {@link FieldSet}. */
 export class FieldSetBuilder {
   private isMember = false;
   private readonly children = new Map<string, FieldSetBuilder>();

@@ -1,6 +1,6 @@
 import { FieldSet } from './FieldSet';
 
-/** A field manager and the fields that it owns. @public */
+/** A field manager and the fields that it owns. */
 export interface Manager {
   name: string;
   operation: 'Apply' | 'Update';

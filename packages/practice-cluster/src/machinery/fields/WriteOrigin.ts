@@ -1,4 +1,4 @@
-/** The manager, subresource and time of a write. @public */
+/** The manager, subresource and time of a write. */
 export interface WriteOrigin {
   /** Plural name of the resource. */
   resource: string;

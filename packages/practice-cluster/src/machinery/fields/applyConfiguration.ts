@@ -13,13 +13,11 @@ import { toFieldSet } from './toFieldSet';
 import { withNamedFields } from './withNamedFields';
 import { WriteOrigin } from './WriteOrigin';
 
-/** @public */
 export interface Conflict {
   manager: Manager;
   path: readonly string[];
 }
 
-/** @public */
 export interface ApplyResult {
   /** The object as applied, without defaults for what is new. */
   object: Record<string, any>;
@@ -32,8 +30,6 @@ export interface ApplyResult {
  * Server-side apply: merges a configuration into an object, and removes fields
  * that its manager no longer applies. Reports changes to other managers' fields
  * as conflicts; in the result those managers no longer own them.
- *
- * @public
  */
 export function applyConfiguration(
   origin: WriteOrigin,

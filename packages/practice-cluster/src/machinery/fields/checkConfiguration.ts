@@ -8,8 +8,6 @@ import { pathText } from './pathText';
 /**
  * Refuses a configuration with unknown fields, wrong types or duplicate list
  * entries. Like the real API, it returns 500.
- *
- * @public
  */
 export function checkConfiguration(
   resource: string,

@@ -8,14 +8,13 @@ import { isAtomic } from './isAtomic';
 import { isEmptyValue } from './isEmptyValue';
 import { listElements } from './listElements';
 
-/** @public */
 export interface Comparison {
   /** Fields that are new or have another value. */
   written: FieldSet;
   removed: FieldSet;
 }
 
-/** What differs between two values of a type. @public */
+/** What differs between two values of a type. */
 export function compareValues(
   type: FieldType,
   before: unknown,

@@ -6,8 +6,6 @@ import { pathText } from './pathText';
 /**
  * 409 for an apply that would change fields of others, with the real API's
  * message.
- *
- * @public
  */
 export function conflictError(conflicts: readonly Conflict[]): ApiError {
   const causes = conflicts.map(({ manager, path }) => ({

@@ -3,7 +3,7 @@ import { FieldSet } from './FieldSet';
 
 const SELF = '.';
 
-/** {@link FieldSet}s as the API writes them. @public */
+/** {@link FieldSet}s as the API writes them. */
 export const fieldsV1 = {
   encode(set: FieldSet): Record<string, unknown> {
     const below = [...set.children].map(

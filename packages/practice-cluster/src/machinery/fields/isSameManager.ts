@@ -1,6 +1,6 @@
 import { Manager } from './Manager';
 
-/** Whether two entries of `managedFields` are of the same manager. @public */
+/** Whether two entries of `managedFields` are of the same manager. */
 export function isSameManager(one: Manager, other: Manager): boolean {
   return (
     one.name === other.name &&

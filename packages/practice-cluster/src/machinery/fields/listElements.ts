@@ -7,8 +7,6 @@ type ListType = Extract<FieldType, { is: 'list' }>;
 /**
  * The entries of a set, or of a list whose entries have keys, each with its
  * path element. Invalid entries are omitted.
- *
- * @public
  */
 export function listElements(
   type: ListType,

@@ -3,7 +3,7 @@ import { isPlainObject } from '../patch/isPlainObject';
 import { fieldsV1 } from './fieldsV1';
 import { Manager } from './Manager';
 
-/** `metadata.managedFields`, read and written. @public */
+/** `metadata.managedFields`, read and written. */
 export const managedFields = {
   /** `undefined` if an entry cannot be read. */
   decode(entries: unknown): Manager[] | undefined {

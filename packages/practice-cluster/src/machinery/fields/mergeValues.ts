@@ -8,8 +8,6 @@ import { listElements } from './listElements';
  * Merges applied values into live ones, removing nothing. Applied list entries
  * take the applied order; each other entry stays before the entry that it
  * preceded.
- *
- * @public
  */
 export function mergeValues(
   type: FieldType,

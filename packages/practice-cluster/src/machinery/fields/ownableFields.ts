@@ -23,8 +23,6 @@ const SYSTEM = FieldSetBuilder.from(SYSTEM_FIELDS);
 /**
  * Removes system fields and fields that this path cannot write: `spec` on the
  * `status` subresource, and `status` elsewhere.
- *
- * @public
  */
 export function ownableFields(
   set: FieldSet,

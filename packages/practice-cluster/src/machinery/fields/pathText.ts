@@ -1,4 +1,4 @@
-/** A path as conflicts name it: `.spec.ports[port=80,protocol="TCP"].name`. @public */
+/** A path as conflicts name it: `.spec.ports[port=80,protocol="TCP"].name`. */
 export function pathText(path: readonly string[]): string {
   return path.map(elementText).join('');
 }

@@ -5,11 +5,7 @@ import { FieldSet } from './FieldSet';
 import { isAtomic } from './isAtomic';
 import { listElements } from './listElements';
 
-/**
- * Removes a set's fields from a value, and any parent that becomes empty.
- *
- * @public
- */
+/** Removes a set's fields from a value, and any parent that becomes empty. */
 export function removeFields(
   type: FieldType,
   value: unknown,

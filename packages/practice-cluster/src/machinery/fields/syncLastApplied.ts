@@ -7,8 +7,6 @@ const KUBECTL = 'kubectl';
 /**
  * If kubectl moves from client-side to server-side apply, keeps its
  * last-applied annotation current, so that it can move back.
- *
- * @public
  */
 export function syncLastApplied(
   manager: string,

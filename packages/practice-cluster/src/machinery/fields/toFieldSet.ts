@@ -7,7 +7,7 @@ import { isAtomic } from './isAtomic';
 import { isEmptyValue } from './isEmptyValue';
 import { listElements } from './listElements';
 
-/** All fields that a value has: what an applier owns. @public */
+/** All fields that a value has: what an applier owns. */
 export function toFieldSet(type: FieldType, value: unknown): FieldSet {
   const builder = new FieldSetBuilder();
   collect(type, value, [], builder);

@@ -12,7 +12,6 @@ import { WriteOrigin } from './WriteOrigin';
  * every changed field.
  *
  * @param before - The previous object, or `emptyObject` for a new one.
- * @public
  */
 export function trackUpdate(
   origin: WriteOrigin,

@@ -12,7 +12,6 @@ import { WriteOrigin } from './WriteOrigin';
  * managers are not known stays so until it is applied.
  *
  * @param current - The object before; omitted for a new one.
- * @public
  */
 export function updateManagedFields(
   origin: WriteOrigin,

@@ -5,8 +5,6 @@ import { FieldSet } from './FieldSet';
 /**
  * Adds the struct fields that are ancestors of the set's members. A manager
  * implicitly owns the ancestors of its fields.
- *
- * @public
  */
 export function withNamedFields(type: FieldType, set: FieldSet): FieldSet {
   const children = new Map<string, FieldSet>();

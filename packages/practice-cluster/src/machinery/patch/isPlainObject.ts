@@ -1,4 +1,3 @@
-/** @public */
 export function isPlainObject(
   value: unknown,
 ): value is Record<string, unknown> {

@@ -8,8 +8,6 @@ const MAX_OPERATIONS = 10_000;
 /**
  * JSON patch (RFC 6902) of a copy of `target`. Throws 422 if an operation
  * cannot be done, 400 if the patch is malformed.
- *
- * @public
  */
 export function jsonPatch(target: unknown, patch: unknown): unknown {
   if (!Array.isArray(patch)) {

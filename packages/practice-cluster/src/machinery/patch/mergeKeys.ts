@@ -2,8 +2,6 @@
  * How strategic merge patch treats the lists of the kinds served: the field
  * by which entries are matched, or `''` for sets of plain values. The last
  * fields of the path decide; lists that are not here are replaced as a whole.
- *
- * @public
  */
 export const MERGE_KEYS: ReadonlyArray<[path: string, key: string]> = [
   ['metadata.ownerReferences', 'uid'],

@@ -3,8 +3,6 @@ import { isPlainObject } from './isPlainObject';
 /**
  * JSON merge patch (RFC 7386). Makes a new value; foreign keys such as
  * `__proto__` are keys like all others.
- *
- * @public
  */
 export function mergePatch(target: unknown, patch: unknown): unknown {
   if (!isPlainObject(patch)) return patch;

@@ -12,8 +12,6 @@ const RETAIN = '$retainKeys';
  * lists in {@link MERGE_KEYS} are matched by their key. Knows the directives
  * `$patch` (delete, replace, merge), `$retainKeys`, `$setElementOrder` and
  * `$deleteFromPrimitiveList`.
- *
- * @public
  */
 export function strategicMergePatch(target: unknown, patch: unknown): unknown {
   return mergeObject(target, patch, []);

@@ -1,4 +1,4 @@
-/** Names of the values that have no fields. @public */
+/** Names of the values that have no fields. */
 export type ScalarName =
   | 'string'
   | 'bool'
@@ -15,8 +15,6 @@ export type ScalarName =
 /**
  * The type of a field, with what server-side apply has to know of it. What is
  * `atomic` has one owner as a whole.
- *
- * @public
  */
 export type FieldType =
   | { is: 'scalar'; name: ScalarName }
@@ -30,7 +28,6 @@ export type FieldType =
       keys: string[];
     };
 
-/** @public */
 export interface Field {
   type: FieldType;
   /** The value used in list keys if the field is omitted. */
@@ -39,5 +36,5 @@ export interface Field {
   alwaysThere: boolean;
 }
 
-/** The fields of a struct by their names. @public */
+/** The fields of a struct by their names. */
 export type Struct = ReadonlyMap<string, Field>;

@@ -1,7 +1,7 @@
 import { FieldType } from './FieldType';
 import { schema } from './schema';
 
-/** An object of the resource with only its `alwaysThere` fields. @public */
+/** An object of the resource with only its `alwaysThere` fields. */
 export function emptyObject(resource: string): Record<string, unknown> {
   return emptyStruct(schema.ofResource(resource));
 }

@@ -23,8 +23,6 @@ const SCALARS: readonly string[] = [
  * - `{T}` a map from strings; `!` behind a struct or a map: it has one owner;
  * - `~` behind a type: the field is there, empty, also where nothing is said of it;
  * - `=V` behind a scalar: what stands for it in keys where it is left out.
- *
- * @public
  */
 export function parseTypes(text: string): Map<string, Struct> {
   const structs = new Map<string, Struct>();

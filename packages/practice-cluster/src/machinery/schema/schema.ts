@@ -20,8 +20,6 @@ const STRUCTS = parseTypes(
 /**
  * The types of all objects served: fields, what lists are told apart by, what
  * has one owner. They are those of Kubernetes 1.34's own OpenAPI.
- *
- * @public
  */
 export const schema = {
   /** The type of the objects of a resource. */

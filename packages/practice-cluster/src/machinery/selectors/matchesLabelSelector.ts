@@ -1,4 +1,4 @@
-/** A `LabelSelector` of the API. @public */
+/** A `LabelSelector` of the API. */
 export interface LabelSelector {
   matchLabels?: Record<string, string>;
   matchExpressions?: Array<{
@@ -8,11 +8,7 @@ export interface LabelSelector {
   }>;
 }
 
-/**
- * Whether labels match a `LabelSelector`; an empty one matches everything.
- *
- * @public
- */
+/** Whether labels match a `LabelSelector`; an empty one matches everything. */
 export function matchesLabelSelector(
   labels: Readonly<Record<string, string>>,
   selector: LabelSelector,

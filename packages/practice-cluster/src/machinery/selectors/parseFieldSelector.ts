@@ -44,8 +44,6 @@ const SELECTABLE = new Map<string, readonly string[]>([
  * Parses the query parameter `fieldSelector`:
  * `status.phase!=Running, metadata.name=x`. Throws 400 with the real API's
  * message.
- *
- * @public
  */
 export function parseFieldSelector(
   resource: string,

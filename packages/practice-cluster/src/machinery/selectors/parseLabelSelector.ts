@@ -10,8 +10,6 @@ const KEY = /^([a-z0-9.-]+\/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/;
  * Parses the query parameter `labelSelector`:
  * `a=b,c!=d,e in (f,g),h notin (i),j,!k,l>1`. Throws 400 with the real API's
  * message.
- *
- * @public
  */
 export function parseLabelSelector(text: string): (labels: Labels) => boolean {
   const tokens = tokenize(text);

@@ -1,6 +1,5 @@
 import { KubeObject } from '../../types';
 
-/** @public */
 export interface TableColumn {
   name: string;
   /** Default: `string`. */
@@ -11,7 +10,7 @@ export interface TableColumn {
   priority?: 0 | 1;
 }
 
-/** The columns of one resource, and the cells of one object. @public */
+/** The columns of one resource, and the cells of one object. */
 export interface TableDefinition {
   columns: TableColumn[];
   /** `now`: milliseconds, for ages. */

@@ -2,7 +2,6 @@ import { ageOf, columns, NAME } from './columns';
 import { POD_TABLE } from './podTable';
 import { TableDefinition } from './TableDefinition';
 
-/** @public */
 export const APP_TABLES: ReadonlyArray<[string, TableDefinition]> = [
   ['pods', POD_TABLE],
   [

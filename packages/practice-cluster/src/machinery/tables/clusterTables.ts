@@ -9,7 +9,6 @@ const READINESS = new Map([
 ]);
 const ROLE_LABEL = 'node-role.kubernetes.io/';
 
-/** @public */
 export const CLUSTER_TABLES: ReadonlyArray<[string, TableDefinition]> = [
   [
     'namespaces',

@@ -2,10 +2,10 @@ import { KubeObject } from '../../types';
 import { formatDuration } from './formatDuration';
 import { TableColumn } from './TableDefinition';
 
-/** The column of the object's name. @public */
+/** The column of the object's name. */
 export const NAME: TableColumn = { name: 'Name', format: 'name' };
 
-/** Columns by their names; those after the first list are for `-o wide`. @public */
+/** Columns by their names; those after the first list are for `-o wide`. */
 export function columns(
   names: readonly string[],
   wideNames: readonly string[] = [],
@@ -17,22 +17,19 @@ export function columns(
   ];
 }
 
-/** @public */
 export function ageOf({ metadata }: KubeObject, now: number): string {
   return ageSince(metadata.creationTimestamp, now);
 }
 
-/** @public */
 export function ageSince(time: string | undefined, now: number): string {
   return time ? formatDuration(now - Date.parse(time)) : '<unknown>';
 }
 
-/** @public */
 export function orNone(text: string | undefined): string {
   return text || '<none>';
 }
 
-/** `a=b,c=d`. @public */
+/** `a=b,c=d`. */
 export function labelText(labels: Record<string, string> | undefined): string {
   return Object.entries(labels ?? {})
     .map(([key, value]) => `${key}=${value}`)

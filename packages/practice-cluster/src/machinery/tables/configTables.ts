@@ -15,7 +15,6 @@ const BINDING: TableDefinition = {
   ],
 };
 
-/** @public */
 export const CONFIG_TABLES: ReadonlyArray<[string, TableDefinition]> = [
   [
     'configmaps',

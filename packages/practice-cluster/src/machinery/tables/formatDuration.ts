@@ -7,8 +7,6 @@ const YEAR = 365 * DAY;
 /**
  * A duration as `kubectl get` shows ages: two units at most, fewer as it
  * grows.
- *
- * @public
  */
 export function formatDuration(milliseconds: number): string {
   const whole = Math.floor(milliseconds / SECOND);

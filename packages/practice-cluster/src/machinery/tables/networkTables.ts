@@ -4,7 +4,6 @@ import { TableDefinition } from './TableDefinition';
 
 const MAX_SHOWN = 3;
 
-/** @public */
 export const NETWORK_TABLES: ReadonlyArray<[string, TableDefinition]> = [
   [
     'services',

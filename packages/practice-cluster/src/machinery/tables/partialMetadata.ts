@@ -1,6 +1,6 @@
 import { KubeObject } from '../../types';
 
-/** An object's metadata alone. @public */
+/** An object's metadata alone. */
 export function partialMetadata({ metadata }: KubeObject) {
   return {
     kind: 'PartialObjectMetadata',

@@ -4,8 +4,6 @@ import { sidecarsOf } from './sidecarsOf';
 /**
  * The status column of `kubectl get pods`: what matters most about a pod, in
  * one word.
- *
- * @public
  */
 export function podStatus(pod: KubeObject): string {
   const status = pod.status ?? {};

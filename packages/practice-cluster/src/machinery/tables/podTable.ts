@@ -4,7 +4,6 @@ import { podStatus } from './podStatus';
 import { sidecarsOf } from './sidecarsOf';
 import { TableDefinition } from './TableDefinition';
 
-/** @public */
 export const POD_TABLE: TableDefinition = {
   columns: columns(
     ['Ready', 'Status', 'Restarts', 'Age'],

@@ -17,7 +17,6 @@ const TABLES = new Map<string, TableDefinition>([
   ...STORAGE_TABLES,
 ]);
 
-/** @public */
 export interface TableOptions {
   /** Milliseconds, for ages. */
   now: number;
@@ -27,11 +26,7 @@ export interface TableOptions {
   withColumns: boolean;
 }
 
-/**
- * A `meta.k8s.io/v1` Table, as `kubectl get` asks for.
- *
- * @public
- */
+/** A `meta.k8s.io/v1` Table, as `kubectl get` asks for. */
 export function renderTable(
   resource: string,
   objects: readonly KubeObject[],

@@ -1,6 +1,6 @@
 import { KubeObject } from '../../types';
 
-/** Names of the init containers that run on beside the others. @public */
+/** Names of the init containers that run on beside the others. */
 export function sidecarsOf({ spec }: KubeObject): Set<string> {
   const all: any[] = spec?.initContainers ?? [];
   return new Set(

@@ -10,7 +10,6 @@ const SHORT_MODES = new Map([
 ]);
 const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';
 
-/** @public */
 export const STORAGE_TABLES: ReadonlyArray<[string, TableDefinition]> = [
   [
     'persistentvolumeclaims',

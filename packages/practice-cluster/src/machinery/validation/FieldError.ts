@@ -1,8 +1,6 @@
 /**
  * One thing that is wrong with one field, in the words of Kubernetes'
  * `field.Error`.
- *
- * @public
  */
 export class FieldError {
   static required(field: string, detail = ''): FieldError {

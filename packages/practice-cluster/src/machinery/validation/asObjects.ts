@@ -1,4 +1,4 @@
-/** A list of objects, or none. @public */
+/** A list of objects, or none. */
 export function asObjects(value: unknown): Array<Record<string, any>> {
   return Array.isArray(value) ? value : [];
 }

@@ -1,7 +1,7 @@
 import { ApiError } from '../../types';
 import { FieldError } from './FieldError';
 
-/** 422 with every field that is wrong. @public */
+/** 422 with every field that is wrong. */
 export function invalid(
   type: { group: string; kind: string },
   name: string,

@@ -3,7 +3,7 @@ import { resourceByName } from '../resourceByName';
 import { FieldError } from './FieldError';
 import { invalid } from './invalid';
 
-/** 422 for an object of a stored resource. @public */
+/** 422 for an object of a stored resource. */
 export function invalidObject(
   resource: string,
   name: string,

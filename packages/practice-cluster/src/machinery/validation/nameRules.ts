@@ -47,11 +47,7 @@ const RULES = new Map<string, NameRule>([
   ['clusterrolebindings', PATH_SEGMENT],
 ]);
 
-/**
- * What is wrong with a name for an object of this resource, or `undefined`.
- *
- * @public
- */
+/** What is wrong with a name for an object of this resource, or `undefined`. */
 export function nameProblem(
   resource: string,
   name: string,
@@ -63,7 +59,7 @@ export function nameProblem(
     : undefined;
 }
 
-/** What is wrong with a DNS-1123 label, such as a container's name. @public */
+/** What is wrong with a DNS-1123 label, such as a container's name. */
 export function labelProblem(name: string): string | undefined {
   return LABEL.pattern.test(name) && name.length <= LABEL.maxLength
     ? undefined

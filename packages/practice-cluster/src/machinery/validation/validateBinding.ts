@@ -5,7 +5,7 @@ import { FieldError } from './FieldError';
 const GROUP = 'rbac.authorization.k8s.io';
 const SUBJECTS = ['ServiceAccount', 'User', 'Group'];
 
-/** A RoleBinding or a ClusterRoleBinding. @public */
+/** A RoleBinding or a ClusterRoleBinding. */
 export function validateBinding(binding: KubeObject): FieldError[] {
   const { roleRef = {}, subjects = [], metadata } = binding;
   const { apiGroup = '', kind = '', name } = roleRef;
@@ -27,7 +27,6 @@ export function validateBinding(binding: KubeObject): FieldError[] {
   return errors;
 }
 
-/** @public */
 export function validateBindingUpdate(
   next: KubeObject,
   current: KubeObject,

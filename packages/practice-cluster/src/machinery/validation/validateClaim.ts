@@ -11,12 +11,11 @@ const ACCESS_MODES = [
 ];
 const VOLUME_MODES = ['Block', 'Filesystem'];
 
-/** @public */
 export function validateClaim({ spec }: KubeObject): FieldError[] {
   return validateClaimSpec('spec', spec);
 }
 
-/** The spec of a PVC, or of a template of PVCs. @public */
+/** The spec of a PVC, or of a template of PVCs. */
 export function validateClaimSpec(
   field: string,
   spec: Record<string, any>,
@@ -60,7 +59,6 @@ export function validateClaimSpec(
   return errors;
 }
 
-/** @public */
 export function validateClaimUpdate(
   next: KubeObject,
   current: KubeObject,

@@ -8,7 +8,7 @@ const KEY_WORDS =
 const MAX_KEY = 253;
 const MAX_BYTES = 1024 * 1024;
 
-/** Keys and size of the data of a ConfigMap or a Secret. @public */
+/** Keys and size of the data of a ConfigMap or a Secret. */
 export function validateConfigData(object: KubeObject): FieldError[] {
   const { data = {}, binaryData = {} } = object;
   const errors: FieldError[] = [];
@@ -34,7 +34,7 @@ export function validateConfigData(object: KubeObject): FieldError[] {
   return errors;
 }
 
-/** An immutable object can change neither its data nor `immutable`. @public */
+/** An immutable object can change neither its data nor `immutable`. */
 export function validateConfigDataUpdate(
   next: KubeObject,
   current: KubeObject,

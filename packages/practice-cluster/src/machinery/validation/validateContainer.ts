@@ -12,7 +12,6 @@ const STANDARD_RESOURCES = /^(cpu|memory|ephemeral-storage|hugepages-.+)$/;
  * A container of a pod.
  *
  * @param volumes - Names of the pod's volumes.
- * @public
  */
 export function validateContainer(
   field: string,

@@ -4,7 +4,7 @@ import { FieldError } from './FieldError';
 const POLICIES = ['AlwaysAllow', 'IfHealthyBudget'];
 const PERCENT = /^[0-9]+%$/;
 
-/** A PodDisruptionBudget. @public */
+/** A PodDisruptionBudget. */
 export function validateDisruptionBudget({ spec }: KubeObject): FieldError[] {
   const { minAvailable, maxUnavailable, unhealthyPodEvictionPolicy } = spec;
   const errors: FieldError[] = [];

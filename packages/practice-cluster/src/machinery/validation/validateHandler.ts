@@ -3,7 +3,7 @@ import { FieldError } from './FieldError';
 const HANDLERS = ['exec', 'grpc', 'httpGet', 'sleep', 'tcpSocket'];
 const SCHEMES = ['HTTP', 'HTTPS'];
 
-/** A probe or a hook of a container, where there is one. @public */
+/** A probe or a hook of a container, where there is one. */
 export function validateHandler(
   field: string,
   handler: Record<string, any> | undefined,

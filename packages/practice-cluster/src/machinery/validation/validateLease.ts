@@ -1,7 +1,7 @@
 import { KubeObject } from '../../types';
 import { FieldError } from './FieldError';
 
-/** A Lease. @public */
+/** A Lease. */
 export function validateLease({ spec = {} }: KubeObject): FieldError[] {
   const { leaseDurationSeconds: seconds, leaseTransitions: count } = spec;
   const errors: FieldError[] = [];

@@ -9,7 +9,6 @@ const VALUE_WORDS = `a valid label must be an empty string or consist of alphanu
 const MAX_LABEL = 63;
 const MAX_ANNOTATION_BYTES = 256 * 1024;
 
-/** @public */
 export function validateMetadata(
   resource: string,
   { metadata }: KubeObject,
@@ -30,7 +29,6 @@ export function validateMetadata(
   return errors;
 }
 
-/** @public */
 export function validateLabels(field: string, labels: unknown): FieldError[] {
   const errors: FieldError[] = [];
   for (const [key, value] of Object.entries(labels ?? {})) {

@@ -55,8 +55,6 @@ const VALIDATORS = new Map<string, Validator>([
 /**
  * Refuses, with 422 and every fault by name, what the API would refuse.
  * Defaults must have been applied.
- *
- * @public
  */
 export function validateObject(
   resource: string,

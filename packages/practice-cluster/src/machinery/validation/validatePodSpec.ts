@@ -8,7 +8,6 @@ import { validateVolume } from './validateVolume';
 const MAX_ID = 2 ** 31 - 1;
 const RESTART_POLICIES = ['Always', 'OnFailure', 'Never'];
 
-/** @public */
 export function validatePodSpec(
   field: string,
   spec: Record<string, any>,

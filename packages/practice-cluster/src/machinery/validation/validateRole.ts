@@ -1,7 +1,7 @@
 import { KubeObject } from '../../types';
 import { FieldError } from './FieldError';
 
-/** A Role or a ClusterRole. @public */
+/** A Role or a ClusterRole. */
 export function validateRole({ rules, metadata }: KubeObject): FieldError[] {
   const list: Array<Record<string, string[] | undefined>> = rules ?? [];
   return list.flatMap((rule, index) =>

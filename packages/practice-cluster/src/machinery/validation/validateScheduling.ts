@@ -6,7 +6,7 @@ const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 const OPERATORS = ['Equal', 'Exists'];
 
-/** Where a pod may run: its affinity to pods, and its tolerations. @public */
+/** Where a pod may run: its affinity to pods, and its tolerations. */
 export function validateScheduling(
   field: string,
   { affinity = {}, tolerations }: Record<string, any>,

@@ -15,7 +15,6 @@ const REQUIRED_KEYS = new Map([
 const BASIC_AUTH = 'kubernetes.io/basic-auth';
 const BASIC_AUTH_KEYS = ['username', 'password'];
 
-/** @public */
 export function validateSecret(secret: KubeObject): FieldError[] {
   const { data = {}, type } = secret;
   const missing = (keys: readonly string[]) =>
@@ -32,7 +31,6 @@ export function validateSecret(secret: KubeObject): FieldError[] {
   return errors;
 }
 
-/** @public */
 export function validateSecretUpdate(
   next: KubeObject,
   current: KubeObject,

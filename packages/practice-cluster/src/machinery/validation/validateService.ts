@@ -7,7 +7,6 @@ import { validateLabels } from './validateMetadata';
 const PROTOCOLS = ['SCTP', 'TCP', 'UDP'];
 const TYPES = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'];
 
-/** @public */
 export function validateService({ spec }: KubeObject): FieldError[] {
   const errors: FieldError[] = [];
   const ports: any[] = spec.ports ?? [];
@@ -52,7 +51,6 @@ export function validateService({ spec }: KubeObject): FieldError[] {
   return errors;
 }
 
-/** @public */
 export function validateServiceUpdate(
   next: KubeObject,
   current: KubeObject,

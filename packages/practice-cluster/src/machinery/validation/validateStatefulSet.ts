@@ -18,7 +18,6 @@ const MUTABLE_FIELDS = [
   'minReadySeconds',
 ];
 
-/** @public */
 export function validateStatefulSet({ spec }: KubeObject): FieldError[] {
   const errors: FieldError[] = [];
   if (!['OrderedReady', 'Parallel'].includes(spec.podManagementPolicy)) {
@@ -118,7 +117,6 @@ export function validateStatefulSet({ spec }: KubeObject): FieldError[] {
   return errors;
 }
 
-/** @public */
 export function validateStatefulSetUpdate(
   next: KubeObject,
   current: KubeObject,

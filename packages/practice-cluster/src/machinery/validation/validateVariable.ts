@@ -15,7 +15,7 @@ const POD_FIELDS = [
 ];
 const MAP_ENTRY = /^metadata\.(labels|annotations)\['[^']+'\]$/;
 
-/** A variable of a container's environment. @public */
+/** A variable of a container's environment. */
 export function validateVariable(
   field: string,
   { name, value, valueFrom }: Record<string, any>,

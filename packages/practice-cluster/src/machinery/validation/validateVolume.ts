@@ -8,7 +8,7 @@ const NAMED_BY = new Map([
   ['persistentVolumeClaim', 'claimName'],
 ]);
 
-/** The source of a pod's volume. @public */
+/** The source of a pod's volume. */
 export function validateVolume(
   field: string,
   { name: _name, ...sources }: Record<string, any>,

@@ -1,4 +1,4 @@
-/** One directory or file of an archive. @public */
+/** One directory or file of an archive. */
 export interface ArchiveEntry {
   /** With `/` between names, and none at either end. */
   path: string;

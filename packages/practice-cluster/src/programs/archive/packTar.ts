@@ -6,7 +6,7 @@ const BLOCK = 512;
  */
 const CHECKSUM = { from: 148, length: 8 };
 
-/** An archive as `tar` writes it, in the format `ustar`. @public */
+/** An archive as `tar` writes it, in the format `ustar`. */
 export function packTar(entries: readonly ArchiveEntry[]): Uint8Array {
   const blocks = entries.flatMap(entry => {
     const { bytes } = entry;

@@ -1,6 +1,5 @@
 import { readLetters } from '../shell/readLetters';
 
-/** @public */
 export interface TarOptions {
   mode: 'c' | 't' | 'x';
   /** `-` for a standard stream. */
@@ -16,7 +15,7 @@ const MODES = ['c', 't', 'x'] as const;
 const VALUED = ['f', 'C'];
 const KNOWN = [...MODES, ...VALUED, ...'zOvpho'];
 
-/** Parses the arguments of `tar`, or returns an error message. @public */
+/** Parses the arguments of `tar`, or returns an error message. */
 export function readTarOptions(args: readonly string[]): TarOptions | string {
   const [first = '', ...others] = args;
   const { letters, operands: names } = readLetters(

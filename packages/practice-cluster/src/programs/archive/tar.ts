@@ -9,7 +9,7 @@ import { packTar } from './packTar';
 import { readTarOptions, TarOptions } from './readTarOptions';
 import { unpackTar } from './unpackTar';
 
-/** `tar` with `-c`, `-t` and `-x`, of a file or of the standard streams, with `-z`, `-C` and `-O`. @public */
+/** `tar` with `-c`, `-t` and `-x`, of a file or of the standard streams, with `-z`, `-C` and `-O`. */
 export const tar: Command = context => {
   const options = readTarOptions(context.argv.slice(1));
   if (typeof options === 'string') {

@@ -7,8 +7,6 @@ const FILES = ['0', '\0'];
 /**
  * What is in a tar archive: its directories and files. Undefined if it is
  * invalid or truncated.
- *
- * @public
  */
 export function unpackTar(archive: Uint8Array): ArchiveEntry[] | undefined {
   const bytes = Buffer.from(archive);

@@ -41,11 +41,7 @@ const DRAIN_MS = 5_000;
 const REMOVAL_GRACE_MS = 5_000;
 const SHUTDOWN_MS = [150, 500] as const;
 
-/**
- * One Consul agent: a server, or a client that forwards requests to one.
- *
- * @public
- */
+/** One Consul agent: a server, or a client that forwards requests to one. */
 export class Agent implements LocalAgent {
   readonly log: AgentLog;
   readonly nodeId: string;

@@ -1,7 +1,7 @@
 import { AutopilotSettings } from './raft/StateData';
 import { TlsSettings } from './tls/TlsSettings';
 
-/** Settings of an agent, as its arguments and files give them. @public */
+/** Settings of an agent, as its arguments and files give them. */
 export interface AgentConfig {
   server: boolean;
   /** 0 for a client. */
@@ -31,7 +31,6 @@ export interface AgentConfig {
   autopilot: AutopilotSettings;
 }
 
-/** @public */
 export interface AclSettings {
   enabled: boolean;
   /** Whether the default ACL policy is `deny`. */

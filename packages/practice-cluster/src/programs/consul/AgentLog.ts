@@ -1,14 +1,9 @@
 import { timestamps } from '../../clock/timestamps';
 import { Clock } from '../../types';
 
-/** @public */
 export type LogLevel = 'INFO' | 'WARN' | 'ERROR';
 
-/**
- * The agent's log in Consul's own format.
- *
- * @public
- */
+/** The agent's log in Consul's own format. */
 export class AgentLog {
   constructor(
     private readonly clock: Clock,

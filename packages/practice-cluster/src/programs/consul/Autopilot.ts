@@ -19,7 +19,7 @@ const AFTER_FAILURE_MS = 4_000;
 const AFTER_ELECTION_MS = 3_000;
 const LOGGER = 'agent.server.autopilot';
 
-/** One server in `operator/autopilot/health`. @public */
+/** One server in `operator/autopilot/health`. */
 export interface ServerHealth {
   ID: string;
   Name: string;
@@ -35,7 +35,6 @@ export interface ServerHealth {
   StableSince: string;
 }
 
-/** @public */
 export interface ClusterHealth {
   Healthy: boolean;
   FailureTolerance: number;
@@ -45,8 +44,6 @@ export interface ClusterHealth {
 /**
  * Runs on the leader: monitors server health, promotes stable servers to
  * voters, and removes dead servers as far as the quorum allows.
- *
- * @public
  */
 export class Autopilot {
   private readonly clock: ScopedClock;

@@ -16,8 +16,6 @@ const CALL_MS = 60;
 /**
  * Creates the first Raft configuration once `bootstrap-expect` servers are
  * known and none of them has one.
- *
- * @public
  */
 export class Bootstrap {
   private done = false;

@@ -7,8 +7,6 @@ const KEYRING = 'serf/local.keyring';
 /**
  * A server's data directory, with its node ID and state. It outlives the
  * container only if a volume is mounted there.
- *
- * @public
  */
 export class DataDirectory {
   constructor(

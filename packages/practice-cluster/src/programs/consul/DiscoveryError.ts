@@ -1,2 +1,2 @@
-/** Why addresses to join could not be found. @public */
+/** Why addresses to join could not be found. */
 export class DiscoveryError extends Error {}

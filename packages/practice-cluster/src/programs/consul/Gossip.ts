@@ -17,10 +17,8 @@ const RECONNECT_MS = 30_000;
 const RECLAIM_MS = 30_000;
 const EPHEMERAL_PORTS = [32_768, 61_000] as const;
 
-/** @public */
 export type MemberEvent = 'join' | 'update' | 'leave' | 'failed';
 
-/** @public */
 export interface GossipDependencies {
   clock: ScopedClock;
   random: Random;
@@ -35,8 +33,6 @@ export interface GossipDependencies {
 /**
  * One agent's view of the members, kept by probes, broadcasts and full state
  * syncs, as serf and memberlist do it. Views of two agents may differ.
- *
- * @public
  */
 export class Gossip implements GossipPeer {
   private readonly known = new Map<string, Member>();

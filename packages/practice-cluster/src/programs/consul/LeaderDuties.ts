@@ -20,8 +20,6 @@ const CHECKPOINT_MS = 60_000;
 /**
  * The leader's member reconciliation: adds joining servers to Raft, removes
  * servers that left, and updates the catalog.
- *
- * @public
  */
 export class LeaderDuties {
   readonly autopilot: Autopilot;

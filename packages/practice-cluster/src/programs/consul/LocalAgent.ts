@@ -3,11 +3,7 @@ import { AgentConfig } from './AgentConfig';
 import { AgentLog } from './AgentLog';
 import { ServerPeer } from './ServerPeer';
 
-/**
- * The agent as its own parts see it, such as the HTTP handlers.
- *
- * @public
- */
+/** The agent as its own parts see it, such as the HTTP handlers. */
 export interface LocalAgent extends ServerPeer {
   readonly config: AgentConfig;
   readonly context: ProcessContext;

@@ -1,7 +1,6 @@
-/** @public */
 export type MemberStatus = 'alive' | 'leaving' | 'left' | 'failed';
 
-/** One agent, as seen by another. @public */
+/** One agent, as seen by another. */
 export interface Member {
   name: string;
   address: string;
@@ -17,7 +16,7 @@ export interface Member {
   saidGoodbye: boolean;
 }
 
-/** What agents tell each other. @public */
+/** What agents tell each other. */
 export type GossipMessage =
   | { kind: 'alive'; member: Member }
   | { kind: 'leaving'; name: string; incarnation: number }
@@ -25,7 +24,7 @@ export type GossipMessage =
   | { kind: 'dead'; name: string; incarnation: number }
   | { kind: 'removed'; name: string };
 
-/** An agent's gossip endpoint, on port 8301. @public */
+/** An agent's gossip endpoint, on port 8301. */
 export interface GossipPeer {
   readonly name: string;
   /** Key of the encryption, in base64; undefined without encryption. */

@@ -11,8 +11,6 @@ const AFTER_FAILURE_MS = 18_000;
 /**
  * Keeps an agent's own catalog node current (anti-entropy). A healthy node with
  * the same name blocks registration until it is removed.
- *
- * @public
  */
 export class NodeSync {
   private clock: ScopedClock | undefined;

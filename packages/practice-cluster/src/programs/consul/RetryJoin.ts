@@ -8,11 +8,7 @@ import { Gossip } from './Gossip';
 const INTERVAL_MS = 30_000;
 const API_SERVER_SILENT = 'dial tcp 10.96.0.1:443: i/o timeout';
 
-/**
- * Looks for other agents and joins them, until one of them answers.
- *
- * @public
- */
+/** Looks for other agents and joins them, until one of them answers. */
 export class RetryJoin {
   constructor(
     private readonly targets: readonly string[],

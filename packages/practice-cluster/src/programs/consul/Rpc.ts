@@ -9,11 +9,7 @@ import { TlsSettings } from './tls/TlsSettings';
 /** Callers retry many times a second, so each is logged at most this often. */
 const LOG_AGAIN_MS = 10_000;
 
-/**
- * An agent's outgoing and incoming RPC connections.
- *
- * @public
- */
+/** An agent's outgoing and incoming RPC connections. */
 export class Rpc {
   private readonly loggedAt = new Map<string, number>();
 

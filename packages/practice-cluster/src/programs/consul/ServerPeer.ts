@@ -4,7 +4,7 @@ import { Raft } from './raft/Raft';
 import { RaftPeer } from './raft/RaftPeer';
 import { TlsSettings } from './tls/TlsSettings';
 
-/** A server, as other agents reach it on port 8300. @public */
+/** A server, as other agents reach it on port 8300. */
 export interface ServerPeer {
   readonly raft: (Raft & RaftPeer) | undefined;
   readonly gossip: Gossip;

@@ -57,7 +57,7 @@ const LOAD_MS = 60;
 /** How long it takes to print all goroutines. */
 const DUMP_MS = 20;
 
-/** The program `consul`: the agent, and the commands that ask it. @public */
+/** The program `consul`: the agent, and the commands that ask it. */
 export const consul: Command = context => {
   const args = context.argv.slice(1);
   if (args[0] === 'agent') return startAgent(context, args.slice(1));

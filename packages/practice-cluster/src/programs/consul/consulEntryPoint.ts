@@ -16,8 +16,6 @@ const SUBCOMMANDS = new Set([
 /**
  * The image's entry point, under an init that passes signals on: `agent` gets
  * the image's data directory, other commands of Consul run as they are.
- *
- * @public
  */
 export const consulEntryPoint: Command = context =>
   context.spawn({

@@ -1,4 +1,4 @@
-/** Consul's default ports. @public */
+/** Consul's default ports. */
 export const consulPorts = {
   server: 8300,
   serfLan: 8301,

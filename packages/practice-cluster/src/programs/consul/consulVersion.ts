@@ -1,2 +1,2 @@
-/** The Consul version that is simulated. @public */
+/** The Consul version that is simulated. */
 export const CONSUL_VERSION = '1.22.5';

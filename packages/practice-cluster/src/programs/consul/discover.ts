@@ -11,8 +11,6 @@ import { mayListPods } from './mayListPods';
  * running pods of a label selector, in one namespace or, where none is named,
  * in all. Else an address, or a name below a headless Service. Throws
  * {@link DiscoveryError}.
- *
- * @public
  */
 export function discover(
   target: string,

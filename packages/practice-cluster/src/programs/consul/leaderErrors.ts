@@ -1,8 +1,4 @@
-/**
- * Consul's errors for a request that cannot be forwarded to the leader.
- *
- * @public
- */
+/** Consul's errors for a request that cannot be forwarded to the leader. */
 export const leaderErrors = {
   noServers: 'No known Consul servers',
   none: 'No cluster leader',

@@ -3,8 +3,6 @@ import { KubeObject, ObjectStore } from '../../types';
 /**
  * Whether a pod's ServiceAccount may list the pods of a namespace (undefined:
  * of all). Without that RBAC permission `provider=k8s` finds nothing.
- *
- * @public
  */
 export function mayListPods(
   api: ObjectStore,

@@ -2,7 +2,7 @@ import { AgentConfig } from './AgentConfig';
 import { consulPorts } from './consulPorts';
 import { CONSUL_VERSION } from './consulVersion';
 
-/** The tags by which an agent is known in gossip. @public */
+/** The tags by which an agent is known in gossip. */
 export function memberTags(
   config: AgentConfig,
   nodeId: string,

@@ -4,7 +4,7 @@ import { consulPorts } from './consulPorts';
 import { CONSUL_VERSION } from './consulVersion';
 import { TlsSettings } from './tls/TlsSettings';
 
-/** What an agent prints before its log begins. @public */
+/** What an agent prints before its log begins. */
 export function startBanner(agent: LocalAgent): void {
   const { config, context, log, nodeId, gossipKey } = agent;
   const segment = config.server ? '<all>' : '';

@@ -1,4 +1,4 @@
-/** What git refuses, in its words. @public */
+/** What git refuses, in its words. */
 export class GitError extends Error {
   constructor(message: string, readonly exitCode: number) {
     super(message);

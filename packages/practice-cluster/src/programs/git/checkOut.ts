@@ -2,7 +2,7 @@ import { ContainerFiles } from '../ContainerFiles';
 import { GitError } from './GitError';
 import { Repository } from './repositories';
 
-/** Writes the files of a repository, or those below the paths that are named. Throws {@link GitError}. @public */
+/** Writes the files of a repository, or those below the paths that are named. Throws {@link GitError}. */
 export function checkOut(
   repository: Repository,
   paths: readonly string[],

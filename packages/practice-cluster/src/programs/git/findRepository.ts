@@ -1,7 +1,7 @@
 import { GitError } from './GitError';
 import { Repository, repositories } from './repositories';
 
-/** The repository at a URL that has the branch, tag or commit `ref`. Throws {@link GitError}. @public */
+/** The repository at a URL that has the branch, tag or commit `ref`. Throws {@link GitError}. */
 export function findRepository(url: string, ref: string): Repository {
   const repository = repositories.get(url.replace(/(\.git)?\/*$/, ''));
   if (!repository) {

@@ -141,8 +141,6 @@ const SUBCOMMANDS: ReadonlyMap<string, Subcommand> = new Map([
 /**
  * `git clone`, and the commands for a partial checkout: `init`, `fetch` and
  * `checkout`.
- *
- * @public
  */
 export const git: Command = context => {
   const [subcommand = '', ...operands] = context.argv.slice(1);

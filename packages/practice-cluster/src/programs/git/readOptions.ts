@@ -7,7 +7,7 @@ const WITH_VALUE: ReadonlyMap<string, string> = new Map([
   ['--origin', 'origin'],
 ]);
 
-/** Options and operands of a subcommand; behind `--` there are operands only. @public */
+/** Options and operands of a subcommand; behind `--` there are operands only. */
 export function readOptions(operands: readonly string[]): {
   values: Map<string, string>;
   rest: string[];

@@ -1,4 +1,3 @@
-/** @public */
 export interface Repository {
   branch: string;
   /** The hash of the newest commit. */
@@ -19,8 +18,6 @@ function page(title: string, sentence: string): string {
 /**
  * The repositories that git finds, by URL. The practice cluster has no internet
  * access, so other URLs fail.
- *
- * @public
  */
 export const repositories: ReadonlyMap<string, Repository> = new Map([
   [

@@ -1,4 +1,4 @@
-/** `mime.types`, the part that a web site of a course needs. @public */
+/** `mime.types`, the part that a web site of a course needs. */
 export const contentTypes: ReadonlyMap<string, string> = new Map([
   ['css', 'text/css'],
   ['gif', 'image/gif'],

@@ -8,7 +8,7 @@ const PORT = 80;
 const GRACEFUL_MS = 60;
 const FAST_MS = 20;
 
-/** nginx with the configuration of its image: files on port 80. @public */
+/** nginx with the configuration of its image: files on port 80. */
 export const nginx: Command = context => {
   if (context.argv.includes('-v')) {
     return finish(context, 0, {
@@ -42,7 +42,7 @@ export const nginx: Command = context => {
   return { signal: signal => stop(context, signal) };
 };
 
-/** The image's entry point, which says what it does and starts nginx. @public */
+/** The image's entry point, which says what it does and starts nginx. */
 export const nginxEntryPoint: Command = context => {
   const argv = context.argv.slice(1);
   if (argv[0] === 'nginx') {

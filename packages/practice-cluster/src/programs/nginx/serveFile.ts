@@ -4,10 +4,10 @@ import { contentTypes } from './contentTypes';
 
 const ROOT = '/usr/share/nginx/html';
 
-/** Version that the `Server` header names. @public */
+/** Version that the `Server` header names. */
 export const NGINX_VERSION = '1.29.3';
 
-/** nginx' answer with its default configuration. @public */
+/** nginx' answer with its default configuration. */
 export function serveFile(
   files: ContainerFiles,
   request: ProxyRequest,

@@ -1,13 +1,11 @@
-/** A piece of a word; unquoted pieces are split at blanks and matched with files. @public */
+/** A piece of a word; unquoted pieces are split at blanks and matched with files. */
 export type Piece =
   | { kind: 'text'; text: string; quoted: boolean }
   | { kind: 'variable'; expression: string; quoted: boolean }
   | { kind: 'substitution'; script: string; quoted: boolean };
 
-/** @public */
 export type Word = Piece[];
 
-/** @public */
 export interface Redirect {
   /** `<<` carries the text of a here-document, `>&` the number of another stream. */
   operator: '>' | '>>' | '<' | '>&' | '<<';
@@ -15,7 +13,6 @@ export interface Redirect {
   target: Word;
 }
 
-/** @public */
 export type ScriptCommand = { redirects: Redirect[] } & (
   | { kind: 'simple'; words: Word[] }
   | { kind: 'if'; branches: IfBranch[]; otherwise: Pipeline[] }
@@ -25,13 +22,12 @@ export type ScriptCommand = { redirects: Redirect[] } & (
   | { kind: 'group'; subshell: boolean; body: Pipeline[] }
 );
 
-/** @public */
 export interface IfBranch {
   condition: Pipeline[];
   body: Pipeline[];
 }
 
-/** Commands joined by pipes; runs after the one before as `when` says. @public */
+/** Commands joined by pipes; runs after the one before as `when` says. */
 export interface Pipeline {
   when: 'always' | 'success' | 'failure';
   negated: boolean;

@@ -16,8 +16,6 @@ type Done = (code: number) => void;
 /**
  * Runs scripts, one command after the other. Everything is a callback, as
  * commands take their time on the virtual clock.
- *
- * @public
  */
 export class Shell implements ShellState {
   readonly variables: Map<string, string>;

@@ -1,6 +1,6 @@
 import { Output } from '../Output';
 
-/** Where a command's input comes from and its output goes. @public */
+/** Where a command's input comes from and its output goes. */
 export interface ShellStreams {
   stdin: Uint8Array;
   stdout(output: Output): void;

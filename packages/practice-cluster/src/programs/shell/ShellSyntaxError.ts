@@ -1,2 +1,2 @@
-/** What the shell cannot read. @public */
+/** What the shell cannot read. */
 export class ShellSyntaxError extends Error {}

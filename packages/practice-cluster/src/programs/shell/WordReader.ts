@@ -4,8 +4,6 @@ import { ShellSyntaxError } from './ShellSyntaxError';
 /**
  * Reads a script's characters: blanks, operators and words with quotes,
  * variables and `$(...)`.
- *
- * @public
  */
 export class WordReader {
   protected at = 0;

@@ -203,11 +203,7 @@ const kill: Command = context => {
   });
 };
 
-/**
- * The commands of the small images: a shell, files, `sleep` and `kill`.
- *
- * @public
- */
+/** The commands of the small images: a shell, files, `sleep` and `kill`. */
 export const busybox: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['sh', sh],
   ['ash', sh],

@@ -3,7 +3,7 @@ import { ContainerFiles } from '../ContainerFiles';
 import { FileError } from '../FileError';
 import { resolvePath } from '../resolvePath';
 
-/** `cp [-r] SOURCE... TARGET`; returns its output, which is empty. @public */
+/** `cp [-r] SOURCE... TARGET`; returns its output, which is empty. */
 export function copyFiles(context: ProcessContext, operands: string[]): string {
   const { files, workingDirectory } = context;
   const recursive = operands.some(operand => /^-[a-z]*[ra]/i.test(operand));

@@ -1,8 +1,6 @@
 /**
  * What `test` and `[` decide: files, empty and equal strings, numbers, and `!`
  * before any of them.
- *
- * @public
  */
 export function evaluateTest(
   operands: readonly string[],

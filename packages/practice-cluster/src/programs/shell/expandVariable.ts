@@ -2,8 +2,6 @@
  * The value of `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME:+other}`, `${NAME##pattern}`,
  * `${NAME#pattern}`, `${NAME%%pattern}` and `${NAME%pattern}`, where a pattern
  * may hold `*`.
- *
- * @public
  */
 export function expandVariable(
   expression: string,
@@ -36,7 +34,7 @@ export function expandVariable(
   }
 }
 
-/** Whether nothing was ever assigned and the expression gives no other value. @public */
+/** Whether nothing was ever assigned and the expression gives no other value. */
 export function isUnset(
   expression: string,
   variables: ReadonlyMap<string, string>,

@@ -5,7 +5,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '\\': '\\',
 };
 
-/** What `printf FORMAT [ARGUMENT...]` prints; the format is used again while arguments are left. @public */
+/** What `printf FORMAT [ARGUMENT...]` prints; the format is used again while arguments are left. */
 export function formatText([
   format = '',
   ...values

@@ -251,8 +251,6 @@ class Parser extends WordReader {
  * Reads a script: commands with quotes, variables, `$(...)`, pipes,
  * redirections, here-documents, `if`, `for`, `while`, groups and comments.
  * There is no `case`, and there are no functions and no arithmetic.
- *
- * @public
  */
 export function parseScript(script: string): Pipeline[] {
   return new Parser(script).parse();

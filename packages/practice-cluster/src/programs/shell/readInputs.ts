@@ -1,7 +1,7 @@
 import { ProcessContext } from '../Command';
 import { resolvePath } from '../resolvePath';
 
-/** The files that are named, `-` and none for standard input. Throws `FileError`. @public */
+/** The files that are named, `-` and none for standard input. Throws `FileError`. */
 export function readInputs(
   { files, stdin, workingDirectory }: ProcessContext,
   names: readonly string[],

@@ -1,8 +1,6 @@
 /**
  * The one-letter options before and between a command's operands; those in
  * `valued` have a value, in the same word or the next one.
- *
- * @public
  */
 export function readLetters(
   words: readonly string[],

@@ -6,7 +6,7 @@ import { ShellStreams } from './ShellStreams';
 
 const NOWHERE = '/dev/null';
 
-/** A command's streams after its redirections, one after the other. Throws `FileError`. @public */
+/** A command's streams after its redirections, one after the other. Throws `FileError`. */
 export function redirectStreams(
   shell: ShellState,
   redirects: readonly Redirect[],

@@ -3,11 +3,7 @@ import { evaluateTest } from './evaluateTest';
 import { ShellState } from './ShellState';
 import { ShellStreams } from './ShellStreams';
 
-/**
- * Runs a shell builtin. Returns undefined for any other command.
- *
- * @public
- */
+/** Runs a shell builtin. Returns undefined for any other command. */
 export function runBuiltin(
   shell: ShellState,
   [name, ...operands]: string[],

@@ -3,7 +3,7 @@ import { finish } from '../finish';
 import { resolvePath } from '../resolvePath';
 import { Shell } from './Shell';
 
-/** `sh -c SCRIPT [NAME [ARGUMENT...]]`, `sh FILE`, or a script on standard input. @public */
+/** `sh -c SCRIPT [NAME [ARGUMENT...]]`, `sh FILE`, or a script on standard input. */
 export const sh: Command = context => {
   const operands = context.argv.slice(1);
   const shell = new Shell(context);

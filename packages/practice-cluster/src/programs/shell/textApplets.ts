@@ -43,7 +43,7 @@ function toPattern(text: string, letters: ReadonlyMap<string, string>): RegExp {
   return new RegExp(extended, flags);
 }
 
-/** Commands that read text, or bytes, and write what they make of it. @public */
+/** Commands that read text, or bytes, and write what they make of it. */
 export const textApplets: Readonly<Record<string, Applet>> = {
   sha256sum: digest('sha256'),
   md5sum: digest('md5'),

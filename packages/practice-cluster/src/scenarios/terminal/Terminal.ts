@@ -14,8 +14,6 @@ const HOME = '/root';
 /**
  * An operator's host outside the cluster: a shell with `kubectl`, and files
  * that persist between commands. It uses the cluster's clock.
- *
- * @public
  */
 export class Terminal {
   private readonly machine: Container;

@@ -109,8 +109,6 @@ const VERBS: Readonly<Record<string, Verb>> = {
 /**
  * `kubectl`, as far as the plans of repairs use it. It goes to the cluster
  * without HTTP in between, so that one clock decides when things happen.
- *
- * @public
  */
 export function kubectl(cluster: Cluster): Command {
   return context => {

@@ -1,4 +1,3 @@
-/** @public */
 export interface KubectlWords {
   verb: string;
   namespace: string;
@@ -12,7 +11,7 @@ export interface KubectlWords {
 /** Flags whose value is the next word. */
 const VALUED = ['n', 'namespace', 'c', 'container', 'p', 'f', 'raw'];
 
-/** Takes the arguments of `kubectl` apart. @public */
+/** Takes the arguments of `kubectl` apart. */
 export function readKubectlWords(args: readonly string[]): KubectlWords {
   const end = args.indexOf('--');
   const words = end < 0 ? [...args] : args.slice(0, end);

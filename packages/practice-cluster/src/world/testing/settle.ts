@@ -10,8 +10,6 @@ const REST_MS = 60_000;
  * Lets the world come up at once: moves the clock on until every StatefulSet
  * is complete, and a minute more for what runs in it. False when it is not
  * complete after ten minutes.
- *
- * @public
  */
 export function settle(clock: VirtualClock, store: ObjectStore): boolean {
   const settled = clock.advanceUntil(() => isSettled(store), LIMIT_MS, 1_000);

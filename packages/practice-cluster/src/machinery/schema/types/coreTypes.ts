@@ -1,8 +1,4 @@
-/**
- * The kinds of the core group. See `parseTypes` for the notation.
- *
- * @public
- */
+/** The kinds of the core group. See `parseTypes` for the notation. */
 export const CORE_TYPES = `
 AttachedVolume
   devicePath string, name string

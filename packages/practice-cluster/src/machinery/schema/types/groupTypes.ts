@@ -1,7 +1,5 @@
 /**
  * The kinds of the groups besides the core group. See `parseTypes` for the notation.
- *
- * @public
  */
 export const GROUP_TYPES = `
 AggregationRule

@@ -1,8 +1,4 @@
-/**
- * What all objects have. See `parseTypes` for the notation.
- *
- * @public
- */
+/** What all objects have. See `parseTypes` for the notation. */
 export const META_TYPES = `
 Condition
   lastTransitionTime time, message string, observedGeneration int64,

@@ -1,7 +1,5 @@
 /**
  * Pods and what their containers are made of. See `parseTypes` for the notation.
- *
- * @public
  */
 export const POD_TYPES = `
 Affinity

@@ -1,8 +1,4 @@
-/**
- * Access reviews. See `parseTypes` for the notation.
- *
- * @public
- */
+/** Access reviews. See `parseTypes` for the notation. */
 export const REVIEW_TYPES = `
 FieldSelectorAttributes
   rawSelector string, requirements [FieldSelectorRequirement]

@@ -1,8 +1,4 @@
-/**
- * Volumes, PVCs and their sources. See `parseTypes` for the notation.
- *
- * @public
- */
+/** Volumes, PVCs and their sources. See `parseTypes` for the notation. */
 export const VOLUME_TYPES = `
 AWSElasticBlockStoreVolumeSource
   fsType string, partition int32, readOnly bool, volumeID string

@@ -1,2 +1,2 @@
-/** An error that occurs before a command can contact an agent. @public */
+/** An error that occurs before a command can contact an agent. */
 export class ClientError extends Error {}

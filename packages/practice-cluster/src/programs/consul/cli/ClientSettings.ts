@@ -1,4 +1,4 @@
-/** How a command reaches an agent. @public */
+/** How a command reaches an agent. */
 export interface ClientSettings {
   scheme: 'http' | 'https';
   host: string;

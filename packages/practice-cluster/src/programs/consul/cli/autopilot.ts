@@ -21,7 +21,7 @@ const SHOWN = [
 ];
 const QUOTED = ['RedundancyZoneTag', 'UpgradeVersionTag'];
 
-/** `consul operator autopilot get-config`. @public */
+/** `consul operator autopilot get-config`. */
 export function getAutopilotConfig(
   context: ProcessContext,
   _: readonly string[],
@@ -36,7 +36,7 @@ export function getAutopilotConfig(
   });
 }
 
-/** `consul operator autopilot set-config [-min-quorum=N] [-cleanup-dead-servers=BOOL]`. @public */
+/** `consul operator autopilot set-config [-min-quorum=N] [-cleanup-dead-servers=BOOL]`. */
 export function setAutopilotConfig(
   context: ProcessContext,
   args: readonly string[],
@@ -66,7 +66,7 @@ export function setAutopilotConfig(
   });
 }
 
-/** `consul operator autopilot state`. @public */
+/** `consul operator autopilot state`. */
 export function showAutopilotState(
   context: ProcessContext,
   _: readonly string[],

@@ -8,14 +8,12 @@ import { verifyCertificate } from '../tls/verifyCertificate';
 import { ClientError } from './ClientError';
 import { ClientSettings } from './ClientSettings';
 
-/** @public */
 export interface AgentAnswer {
   status: number;
   text: string;
   body: Uint8Array;
 }
 
-/** @public */
 export interface AgentCall {
   method: 'GET' | 'PUT' | 'POST' | 'DELETE';
   path: string;
@@ -27,8 +25,6 @@ export interface AgentCall {
 /**
  * Sends a request to an agent, like the CLI. If it is unreachable, the command
  * prints the error and exits.
- *
- * @public
  */
 export function callAgent(
   context: ProcessContext,

@@ -7,8 +7,6 @@ import { unexpected } from './unexpected';
 /**
  * Sends a write request to an agent, and prints the success message or the
  * error.
- *
- * @public
  */
 export function change(
   context: ProcessContext,

@@ -7,8 +7,6 @@ const WIDTHS = [28, 11];
 /**
  * What `consul snapshot inspect` prints: the metadata, and the count and size
  * of each record type.
- *
- * @public
  */
 export function describeSnapshot({ meta, data }: SavedSnapshot): string {
   const bytesOf = (part: object) =>

@@ -3,7 +3,7 @@ import { change } from './change';
 import { ClientSettings } from './ClientSettings';
 import { fail } from './fail';
 
-/** `consul force-leave NODE`. @public */
+/** `consul force-leave NODE`. */
 export function forceLeave(
   context: ProcessContext,
   args: readonly string[],

@@ -2,7 +2,7 @@ import { ProcessContext } from '../../Command';
 import { ClientSettings } from './ClientSettings';
 import { readAgent } from './readAgent';
 
-/** `consul info`. @public */
+/** `consul info`. */
 export function info(
   context: ProcessContext,
   _: readonly string[],

@@ -5,7 +5,7 @@ import { fail } from './fail';
 import { kvExport } from './kvExport';
 import { unexpected } from './unexpected';
 
-/** `consul kv get|put|delete|export`. @public */
+/** `consul kv get|put|delete|export`. */
 export function kv(
   context: ProcessContext,
   args: readonly string[],

@@ -4,7 +4,7 @@ import { ClientSettings } from './ClientSettings';
 import { fail } from './fail';
 import { unexpected } from './unexpected';
 
-/** `consul kv export [-stale] [PREFIX]`. @public */
+/** `consul kv export [-stale] [PREFIX]`. */
 export function kvExport(
   context: ProcessContext,
   settings: ClientSettings,

@@ -2,7 +2,7 @@ import { ProcessContext } from '../../Command';
 import { callAgent } from './callAgent';
 import { ClientSettings } from './ClientSettings';
 
-/** `consul leave`: returns when the agent has left. @public */
+/** `consul leave`: returns when the agent has left. */
 export function leave(
   context: ProcessContext,
   _: readonly string[],

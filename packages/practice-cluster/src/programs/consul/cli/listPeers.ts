@@ -3,7 +3,7 @@ import { ClientSettings } from './ClientSettings';
 import { readAgent } from './readAgent';
 import { table } from './table';
 
-/** `consul operator raft list-peers [-stale=true]`. @public */
+/** `consul operator raft list-peers [-stale=true]`. */
 export function listPeers(
   context: ProcessContext,
   args: readonly string[],

@@ -17,7 +17,7 @@ const HEAD = [
   'Segment',
 ];
 
-/** `consul members [-detailed]`. @public */
+/** `consul members [-detailed]`. */
 export function members(
   context: ProcessContext,
   args: readonly string[],

@@ -3,7 +3,7 @@ import { change } from './change';
 import { ClientSettings } from './ClientSettings';
 import { valueOf } from './valueOf';
 
-/** `consul operator raft remove-peer -id=ID` or `-address=ADDRESS`. @public */
+/** `consul operator raft remove-peer -id=ID` or `-address=ADDRESS`. */
 export function removePeer(
   context: ProcessContext,
   args: readonly string[],
@@ -19,7 +19,7 @@ export function removePeer(
   change(context, settings, { method: 'DELETE', path, failure }, done);
 }
 
-/** `consul operator raft transfer-leader [-id=ID]`. @public */
+/** `consul operator raft transfer-leader [-id=ID]`. */
 export function transferLeader(
   context: ProcessContext,
   args: readonly string[],

@@ -5,8 +5,6 @@ import { ClientSettings } from './ClientSettings';
 /**
  * Reads JSON from the agent; anything but 200 ends the command with the agent's
  * error.
- *
- * @public
  */
 export function readAgent(
   context: ProcessContext,

@@ -8,8 +8,6 @@ const FLAGS = ['http-addr', 'token', 'token-file', 'ca-file'];
 /**
  * The settings that all commands share, from their flags and else from the
  * environment, and the arguments that are left. Throws {@link ClientError}.
- *
- * @public
  */
 export function readClientSettings(
   context: ProcessContext,

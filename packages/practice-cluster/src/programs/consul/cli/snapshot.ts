@@ -8,7 +8,7 @@ import { describeSnapshot } from './describeSnapshot';
 import { fail } from './fail';
 import { unexpected } from './unexpected';
 
-/** `consul snapshot save [-stale]|inspect|restore FILE`. @public */
+/** `consul snapshot save [-stale]|inspect|restore FILE`. */
 export function snapshot(
   context: ProcessContext,
   args: readonly string[],

@@ -1,6 +1,6 @@
 const GAP = '  ';
 
-/** Columns as wide as their widest cell, the last one as it is. @public */
+/** Columns as wide as their widest cell, the last one as it is. */
 export function table(rows: readonly (readonly string[])[]): string {
   const widths = rows[0].map((_, column) =>
     Math.max(...rows.map(row => row[column].length)),

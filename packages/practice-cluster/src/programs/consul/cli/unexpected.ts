@@ -1,6 +1,6 @@
 import { AgentAnswer } from './callAgent';
 
-/** The CLI's message for a status other than 200. @public */
+/** The CLI's message for a status other than 200. */
 export function unexpected(
   failure: string,
   { status, text }: AgentAnswer,

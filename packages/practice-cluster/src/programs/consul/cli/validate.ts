@@ -3,7 +3,7 @@ import { finish } from '../../finish';
 import { AgentConfigError } from '../config/AgentConfigError';
 import { loadAgentConfig } from '../config/loadAgentConfig';
 
-/** `consul validate [-quiet] PATH...`: reads configurations as an agent would. @public */
+/** `consul validate [-quiet] PATH...`: reads configurations as an agent would. */
 export const validate: Command = context => {
   const operands = context.argv.slice(2);
   const quiet = operands.some(operand => /^--?quiet$/.test(operand));

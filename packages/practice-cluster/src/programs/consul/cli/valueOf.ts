@@ -1,4 +1,4 @@
-/** The value of `-name=VALUE` or `-name VALUE`. @public */
+/** The value of `-name=VALUE` or `-name VALUE`. */
 export function valueOf(
   args: readonly string[],
   name: string,

@@ -1,6 +1,2 @@
-/**
- * A configuration error that prevents startup, with Consul's message.
- *
- * @public
- */
+/** A configuration error that prevents startup, with Consul's message. */
 export class AgentConfigError extends Error {}

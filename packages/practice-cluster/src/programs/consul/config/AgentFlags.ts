@@ -1,6 +1,6 @@
 import { ConfigTree } from './ConfigTree';
 
-/** The arguments of `consul agent`, grouped by how they are merged. @public */
+/** The arguments of `consul agent`, grouped by how they are merged. */
 export interface AgentFlags {
   /** List settings, to which each flag appends a value. */
   lists: ConfigTree;

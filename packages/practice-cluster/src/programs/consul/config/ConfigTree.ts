@@ -1,4 +1,4 @@
-/** A parsed configuration whose keys are not validated yet. @public */
+/** A parsed configuration whose keys are not validated yet. */
 export type ConfigValue =
   | string
   | number
@@ -6,5 +6,4 @@ export type ConfigValue =
   | readonly ConfigValue[]
   | ConfigTree;
 
-/** @public */
 export type ConfigTree = Map<string, ConfigValue>;

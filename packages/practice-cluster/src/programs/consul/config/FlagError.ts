@@ -1,2 +1,2 @@
-/** A flag that the command line does not know or cannot read. @public */
+/** A flag that the command line does not know or cannot read. */
 export class FlagError extends Error {}

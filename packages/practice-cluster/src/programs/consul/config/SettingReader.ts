@@ -3,8 +3,6 @@ import { ConfigTree, ConfigValue } from './ConfigTree';
 /**
  * Reads settings of a merged configuration whose kinds have been checked, by
  * paths such as `acl.tokens.agent`.
- *
- * @public
  */
 export class SettingReader {
   constructor(private readonly tree: ConfigTree) {}

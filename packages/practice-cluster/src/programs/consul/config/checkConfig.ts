@@ -2,7 +2,7 @@ import { AgentConfigError } from './AgentConfigError';
 import { configSchema, SettingKind, SettingSchema } from './configSchema';
 import { ConfigTree, ConfigValue } from './ConfigTree';
 
-/** Refuses keys and values that are not of the schema. Throws {@link AgentConfigError}. @public */
+/** Refuses keys and values that are not of the schema. Throws {@link AgentConfigError}. */
 export function checkConfig(tree: ConfigTree): void {
   const unknown: string[] = [];
   const unfit: string[] = [];

@@ -1,8 +1,4 @@
-/**
- * Value types of settings. `any` is accepted but has no effect here.
- *
- * @public
- */
+/** Value types of settings. `any` is accepted but has no effect here. */
 export type SettingKind =
   | 'string'
   | 'bool'
@@ -12,7 +8,6 @@ export type SettingKind =
   | 'any'
   | SettingSchema;
 
-/** @public */
 export interface SettingSchema {
   readonly [key: string]: SettingKind;
 }
@@ -30,8 +25,6 @@ const TLS_SECTION: SettingSchema = {
 /**
  * The settings that are simulated. Consul has more, but a key outside this
  * table is refused as unknown.
- *
- * @public
  */
 export const configSchema: SettingSchema = {
   acl: {

@@ -13,8 +13,6 @@ const HTTP_PORT = 8500;
 /**
  * The settings of an agent: lists of flags, then files, then single flags, then
  * `-hcl`, with later values taking precedence. Throws {@link AgentConfigError}.
- *
- * @public
  */
 export function loadAgentConfig(
   flags: AgentFlags,

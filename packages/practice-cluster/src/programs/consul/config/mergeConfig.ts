@@ -1,10 +1,6 @@
 import { ConfigTree, ConfigValue } from './ConfigTree';
 
-/**
- * Merges configurations: later values override, and lists are concatenated.
- *
- * @public
- */
+/** Merges configurations: later values override, and lists are concatenated. */
 export function mergeConfig(trees: readonly ConfigTree[]): ConfigTree {
   const merged: ConfigTree = new Map();
   for (const tree of trees) {

@@ -33,7 +33,7 @@ const FLAGS: ReadonlyMap<string, readonly [FlagKind, string]> = new Map<
   ['ui', ['switch', 'ui']],
 ]);
 
-/** Reads the arguments of `consul agent`. Throws {@link FlagError} and {@link AgentConfigError}. @public */
+/** Reads the arguments of `consul agent`. Throws {@link FlagError} and {@link AgentConfigError}. */
 export function parseAgentFlags(args: readonly string[]): AgentFlags {
   const lists = new Map<string, string[]>();
   const values: ConfigTree = new Map();

@@ -4,7 +4,7 @@ import { ConfigTree } from './ConfigTree';
 import { parseHcl } from './parseHcl';
 import { parseJson } from './parseJson';
 
-/** One configuration; errors begin with the `name` it goes by. Throws {@link AgentConfigError}. @public */
+/** One configuration; errors begin with the `name` it goes by. Throws {@link AgentConfigError}. */
 export function parseConfig(
   name: string,
   isJson: boolean,

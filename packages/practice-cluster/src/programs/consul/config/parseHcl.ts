@@ -142,8 +142,6 @@ class Parser {
  * Reads HCL as people write it for Consul: strings, numbers, booleans, lists,
  * blocks and comments. There are no here-documents and no expressions. Throws
  * {@link AgentConfigError}.
- *
- * @public
  */
 export function parseHcl(text: string): ConfigTree {
   return new Parser(text).parse();

@@ -1,7 +1,7 @@
 import { AgentConfigError } from './AgentConfigError';
 import { ConfigTree, ConfigValue } from './ConfigTree';
 
-/** Reads a configuration in JSON. Throws {@link AgentConfigError}. @public */
+/** Reads a configuration in JSON. Throws {@link AgentConfigError}. */
 export function parseJson(text: string): ConfigTree {
   let value: unknown;
   try {

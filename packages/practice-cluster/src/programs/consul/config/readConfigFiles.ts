@@ -7,8 +7,6 @@ import { parseConfig } from './parseConfig';
  * The configurations at a path, as `-config-file` and `-config-dir` name it:
  * a file, or all files of a directory in the order of their names. Throws
  * {@link AgentConfigError}.
- *
- * @public
  */
 export function readConfigFiles(
   path: string,

@@ -1,8 +1,4 @@
-/**
- * A request's ACL access: full, anonymous, or none if its token is unknown.
- *
- * @public
- */
+/** A request's ACL access: full, anonymous, or none if its token is unknown. */
 export type Access =
   | { kind: 'all' }
   | { kind: 'anonymous' }

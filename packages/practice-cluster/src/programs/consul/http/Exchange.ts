@@ -24,11 +24,7 @@ const WAIT = '5m';
 /** How soon a blocking query returns after a change. */
 const WAKE_MS = 5;
 
-/**
- * One request to the HTTP API, with the ways to answer it.
- *
- * @public
- */
+/** One request to the HTTP API, with the ways to answer it. */
 export class Exchange {
   readonly path: string;
   readonly query: URLSearchParams;

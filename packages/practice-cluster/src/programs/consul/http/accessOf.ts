@@ -4,8 +4,6 @@ import { Access } from './Access';
 /**
  * What a token allows. ACLs restrict nothing here unless the default policy is
  * `deny`.
- *
- * @public
  */
 export function accessOf(agent: LocalAgent, token: string): Access {
   const { enabled, deny } = agent.config.acl;

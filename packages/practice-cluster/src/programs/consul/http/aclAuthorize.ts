@@ -4,8 +4,6 @@ import { readJson } from './readJson';
 /**
  * `POST /v1/internal/acl/authorize`: which of the listed permissions the token
  * has. Works without a leader.
- *
- * @public
  */
 export function aclAuthorize(exchange: Exchange): void {
   const { access } = exchange;

@@ -12,11 +12,7 @@ const READ_ONLY = {
   Name: 'builtin/global-read-only',
 };
 
-/**
- * `GET /v1/acl/tokens`, `policies` or `roles`, including the built-in ones.
- *
- * @public
- */
+/** `GET /v1/acl/tokens`, `policies` or `roles`, including the built-in ones. */
 export function aclList(exchange: Exchange): void {
   if (!exchange.agent.config.acl.enabled) {
     exchange.text(401, 'ACL support disabled');
@@ -33,7 +29,7 @@ export function aclList(exchange: Exchange): void {
   });
 }
 
-/** `GET /v1/acl/token/self`. @public */
+/** `GET /v1/acl/token/self`. */
 export function aclTokenSelf(exchange: Exchange): void {
   if (!exchange.agent.config.acl.enabled) {
     exchange.text(401, 'ACL support disabled');

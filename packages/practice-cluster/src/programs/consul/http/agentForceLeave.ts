@@ -3,8 +3,6 @@ import { Exchange } from './Exchange';
 /**
  * `PUT /v1/agent/force-leave/NAME`: a failed member counts as left; a live
  * member refutes it.
- *
- * @public
  */
 export function agentForceLeave(exchange: Exchange): void {
   if (!exchange.mayOrRefuse('operator:write')) return;

@@ -1,6 +1,6 @@
 import { Exchange } from './Exchange';
 
-/** `PUT /v1/agent/join/ADDRESS[:PORT]`: exchanges gossip state with that agent. @public */
+/** `PUT /v1/agent/join/ADDRESS[:PORT]`: exchanges gossip state with that agent. */
 export function agentJoin(exchange: Exchange): void {
   if (!exchange.mayOrRefuse('agent:write')) return;
   const given = exchange.path.slice('/v1/agent/join/'.length);

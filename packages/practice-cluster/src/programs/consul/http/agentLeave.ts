@@ -3,8 +3,6 @@ import { Exchange } from './Exchange';
 /**
  * `PUT /v1/agent/leave`: responds once the agent has left; the agent then
  * exits.
- *
- * @public
  */
 export function agentLeave(exchange: Exchange): void {
   const { nodeName } = exchange.agent.config;

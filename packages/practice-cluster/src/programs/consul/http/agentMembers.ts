@@ -1,7 +1,7 @@
 import { Exchange } from './Exchange';
 import { memberJson } from './memberJson';
 
-/** `GET /v1/agent/members`: this agent's own view. @public */
+/** `GET /v1/agent/members`: this agent's own view. */
 export function agentMembers(exchange: Exchange): void {
   const { access, agent } = exchange;
   if (access.kind === 'refused') {

@@ -6,8 +6,6 @@ import { memberJson } from './memberJson';
 /**
  * `GET /v1/agent/self`. `DebugConfig` has only the settings that the agent's
  * arguments can give here.
- *
- * @public
  */
 export function agentSelf(exchange: Exchange): void {
   const { agent } = exchange;

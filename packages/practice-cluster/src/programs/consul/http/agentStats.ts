@@ -4,7 +4,7 @@ import { describeServers } from '../raft/describeServers';
 
 type Section = Record<string, string>;
 
-/** The numbers that `consul info` and `agent/self` show. @public */
+/** The numbers that `consul info` and `agent/self` show. */
 export function agentStats(agent: LocalAgent): Record<string, Section> {
   const members = agent.gossip.members();
   const count = (status: string) =>

@@ -13,7 +13,7 @@ function ask(exchange: Exchange, use: (leader: ServerPeer) => void) {
   });
 }
 
-/** `GET /v1/operator/autopilot/health`: 429 with the whole body when unhealthy. @public */
+/** `GET /v1/operator/autopilot/health`: 429 with the whole body when unhealthy. */
 export function autopilotHealth(exchange: Exchange): void {
   ask(exchange, leader => {
     const health = leader.health();
@@ -22,7 +22,7 @@ export function autopilotHealth(exchange: Exchange): void {
   });
 }
 
-/** `GET /v1/operator/autopilot/state`. @public */
+/** `GET /v1/operator/autopilot/state`. */
 export function autopilotState(exchange: Exchange): void {
   ask(exchange, leader => {
     const health = leader.health();
@@ -52,8 +52,6 @@ function stateOf({ SerfStatus, Leader, Voter, ...server }: ServerHealth) {
 /**
  * `GET /v1/operator/autopilot/configuration`, with the simulated settings and
  * Consul's defaults.
- *
- * @public
  */
 export function autopilotConfiguration(exchange: Exchange): void {
   ask(exchange, ({ raft }) => {
@@ -80,8 +78,6 @@ export function autopilotConfiguration(exchange: Exchange): void {
 /**
  * `PUT /v1/operator/autopilot/configuration[?cas=INDEX]`: settings that are not
  * simulated are ignored.
- *
- * @public
  */
 export function setAutopilotConfiguration(exchange: Exchange): void {
   const body = readJson(exchange);

@@ -4,8 +4,6 @@ import { readJson } from './readJson';
 /**
  * `PUT /v1/catalog/deregister` of a whole node, selected by name, whatever its
  * ID.
- *
- * @public
  */
 export function catalogDeregister(exchange: Exchange): void {
   const name = readJson(exchange)?.Node;

@@ -1,7 +1,7 @@
 import { Exchange } from './Exchange';
 import { nodeJson } from './nodeJson';
 
-/** `GET /v1/catalog/nodes`. @public */
+/** `GET /v1/catalog/nodes`. */
 export function catalogNodes(exchange: Exchange): void {
   exchange.withReader(server => {
     const { raft } = server;

@@ -5,8 +5,6 @@ import { nodeJson } from './nodeJson';
 /**
  * `GET /v1/catalog/service/consul`: the servers, as far as the catalog knows.
  * No other service is simulated.
- *
- * @public
  */
 export function catalogService(exchange: Exchange): void {
   exchange.withReader(server => {

@@ -3,8 +3,6 @@ import { Exchange } from './Exchange';
 /**
  * `GET /v1/catalog/services`: the names of services, with their tags. Only
  * `consul` exists here.
- *
- * @public
  */
 export function catalogServices(exchange: Exchange): void {
   exchange.withReader(server => {

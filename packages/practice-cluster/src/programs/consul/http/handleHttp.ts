@@ -92,7 +92,7 @@ const ROUTES: readonly Route[] = [
   { pattern: /^\/v1\/kv\//, methods: { GET: kv, PUT: kv, DELETE: kv } },
 ];
 
-/** Answers one request as a real agent would. @public */
+/** Answers one request as a real agent would. */
 export function handleHttp(
   agent: LocalAgent,
   request: ProxyRequest,

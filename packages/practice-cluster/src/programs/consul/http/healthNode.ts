@@ -1,6 +1,6 @@
 import { Exchange } from './Exchange';
 
-/** `GET /v1/health/node/NAME`: the Serf health check. @public */
+/** `GET /v1/health/node/NAME`: the Serf health check. */
 export function healthNode(exchange: Exchange): void {
   const name = exchange.path.slice('/v1/health/node/'.length);
   exchange.withReader(({ raft }) => {

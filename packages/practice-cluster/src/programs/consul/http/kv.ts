@@ -7,7 +7,7 @@ import { write } from './write';
 
 const MAX_VALUE_BYTES = 512 * 1024;
 
-/** `GET`, `PUT` and `DELETE /v1/kv/KEY`. @public */
+/** `GET`, `PUT` and `DELETE /v1/kv/KEY`. */
 export function kv(exchange: Exchange): void {
   const key = decode(exchange.path.slice('/v1/kv/'.length));
   if (key === undefined) {

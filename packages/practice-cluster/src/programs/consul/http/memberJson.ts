@@ -3,7 +3,7 @@ import { Member } from '../Member';
 
 const STATUS = { alive: 1, leaving: 2, left: 3, failed: 4 };
 
-/** A member as `agent/members` shows it. @public */
+/** A member as `agent/members` shows it. */
 export function memberJson({ name, address, tags, status }: Member) {
   return {
     Name: name,

@@ -1,7 +1,7 @@
 import { CONSUL_VERSION } from '../consulVersion';
 import { CatalogNode } from '../raft/StateData';
 
-/** A node as the catalog shows it. @public */
+/** A node as the catalog shows it. */
 export function nodeJson(name: string, node: CatalogNode, datacenter: string) {
   const { id, address, createIndex, modifyIndex } = node;
   return {

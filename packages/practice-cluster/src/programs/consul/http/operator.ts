@@ -1,6 +1,6 @@
 import { Exchange } from './Exchange';
 
-/** `GET /v1/operator/raft/configuration[?stale]`. @public */
+/** `GET /v1/operator/raft/configuration[?stale]`. */
 export function raftConfiguration(exchange: Exchange): void {
   exchange.withReader(server => {
     const { raft, gossip } = server;

@@ -1,6 +1,6 @@
 import { Exchange } from './Exchange';
 
-/** `DELETE /v1/operator/raft/peer?id=ID` or `?address=ADDRESS`. @public */
+/** `DELETE /v1/operator/raft/peer?id=ID` or `?address=ADDRESS`. */
 export function removePeer(exchange: Exchange): void {
   const id = exchange.query.get('id');
   const address = exchange.query.get('address');
@@ -20,7 +20,7 @@ export function removePeer(exchange: Exchange): void {
   });
 }
 
-/** `POST /v1/operator/raft/transfer-leader[?id=ID]`. @public */
+/** `POST /v1/operator/raft/transfer-leader[?id=ID]`. */
 export function transferLeader(exchange: Exchange): void {
   const id = exchange.query.get('id') || undefined;
   exchange.withLeader(({ raft }) => {

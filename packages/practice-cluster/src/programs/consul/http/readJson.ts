@@ -2,8 +2,6 @@ import { Exchange } from './Exchange';
 
 /**
  * Parses the body. For invalid JSON, responds with 400 and returns undefined.
- *
- * @public
  */
 export function readJson(exchange: Exchange): any {
   try {

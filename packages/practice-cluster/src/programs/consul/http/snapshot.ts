@@ -6,8 +6,6 @@ import { Exchange } from './Exchange';
 /**
  * `GET /v1/snapshot[?stale]`: the leader's applied state, or with `stale` the
  * queried server's. It does not wait for a leader.
- *
- * @public
  */
 export function saveSnapshot(exchange: Exchange): void {
   const { agent, query } = exchange;
@@ -33,7 +31,7 @@ export function saveSnapshot(exchange: Exchange): void {
   });
 }
 
-/** `PUT /v1/snapshot`: replaces the data on all servers. @public */
+/** `PUT /v1/snapshot`: replaces the data on all servers. */
 export function restoreSnapshot(exchange: Exchange): void {
   const leader = exchange.agent.leaderServer();
   if (typeof leader === 'string') {

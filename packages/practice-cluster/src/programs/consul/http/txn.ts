@@ -24,8 +24,6 @@ const MAX_BYTES = 512 * 1024;
  * `PUT /v1/txn` with operations on nodes: `get`, `delete` and `delete-cas`, all
  * of them or none. Deletes select a node by name; only `get` uses the ID. On
  * keys it supports `set`, `cas`, `delete` and `delete-cas`.
- *
- * @public
  */
 export function txn(exchange: Exchange): void {
   const body = readJson(exchange);

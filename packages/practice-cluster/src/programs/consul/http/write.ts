@@ -3,8 +3,6 @@ import { Exchange } from './Exchange';
 
 /**
  * Writes a log entry on the leader, and responds with whether it took effect.
- *
- * @public
  */
 export function write(
   exchange: Exchange,

@@ -1,16 +1,12 @@
 import { StateCommand, StateData } from './StateData';
 
-/**
- * One entry of the log: a change of the state, or a new Raft configuration.
- *
- * @public
- */
+/** One entry of the log: a change of the state, or a new Raft configuration. */
 export type LogEntry = { index: number; term: number } & (
   | { kind: 'command'; command: StateCommand }
   | { kind: 'configuration'; servers: readonly RaftServer[] }
 );
 
-/** The state that replaces all entries up to `index`. @public */
+/** The state that replaces all entries up to `index`. */
 export interface RaftSnapshot {
   index: number;
   term: number;
@@ -20,7 +16,6 @@ export interface RaftSnapshot {
   data: StateData;
 }
 
-/** @public */
 export interface RaftServer {
   id: string;
   /** `ip:8300`. */

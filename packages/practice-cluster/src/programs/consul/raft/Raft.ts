@@ -1,23 +1,18 @@
 import { RaftServer, RaftSnapshot } from './LogEntry';
 import { StateCommand, StateData } from './StateData';
 
-/** @public */
 export type RaftState = 'Follower' | 'Candidate' | 'Leader' | 'Shutdown';
 
-/** @public */
 export type ConfigurationChange =
   | { kind: 'add'; server: RaftServer }
   | { kind: 'promote'; id: string }
   | { kind: 'remove'; id: string };
 
-/** @public */
 export type ApplyOutcome = 'done' | 'refused' | 'no-leader';
 
 /**
  * One server's Raft interface. The agent, autopilot and the HTTP API use Raft
  * only through it, so the implementation can be replaced.
- *
- * @public
  */
 export interface Raft {
   readonly id: string;

@@ -5,7 +5,7 @@ import { RaftServer } from './LogEntry';
 import { RaftFiles } from './RaftFiles';
 import { RaftPeer } from './RaftPeer';
 
-/** Another server's Raft, or why it is unreachable. @public */
+/** Another server's Raft, or why it is unreachable. */
 export interface Reached {
   peer?: RaftPeer;
   error?: string;
@@ -13,7 +13,7 @@ export interface Reached {
   silent?: boolean;
 }
 
-/** What a Raft server needs of the agent around it. @public */
+/** What a Raft server needs of the agent around it. */
 export interface RaftDependencies {
   id: string;
   /** `ip:8300`. */

@@ -19,8 +19,6 @@ while all servers are stopped, the same on each of them.
 /**
  * A server's `raft` directory. Term and vote, log and snapshots are separate
  * files, which can be copied, restored or changed while the server is stopped.
- *
- * @public
  */
 export class RaftFiles {
   constructor(

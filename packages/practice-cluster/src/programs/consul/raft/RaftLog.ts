@@ -1,6 +1,6 @@
 import { LogEntry, RaftServer, RaftSnapshot } from './LogEntry';
 
-/** Persists the log. @public */
+/** Persists the log. */
 export interface LogStorage {
   saveEntries(entries: readonly LogEntry[]): void;
   saveSnapshot(snapshot: RaftSnapshot): void;
@@ -9,8 +9,6 @@ export interface LogStorage {
 /**
  * A server's log: a snapshot and the entries after it. Entries have no gaps,
  * and only uncommitted entries are ever removed.
- *
- * @public
  */
 export class RaftLog {
   /**

@@ -33,8 +33,6 @@ const DIAL_MS = 3_000;
  * One Raft server, with pre-vote elections and a log that only a quorum can
  * commit. Calls between servers take no time here; calls to a lost server fail
  * after the same delay as real ones.
- *
- * @public
  */
 export class RaftNode implements Raft, RaftPeer {
   readonly id: string;

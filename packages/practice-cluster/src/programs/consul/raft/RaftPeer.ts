@@ -1,6 +1,6 @@
 import { LogEntry, RaftSnapshot } from './LogEntry';
 
-/** Log position of a server that asks for votes. @public */
+/** Log position of a server that asks for votes. */
 export interface VoteRequest {
   candidate: string;
   /** `ip:8300`. */
@@ -14,14 +14,13 @@ export interface VoteRequest {
   transfer: boolean;
 }
 
-/** @public */
 export interface VoteAnswer {
   granted: boolean;
   /** The voter's term. */
   term: number;
 }
 
-/** The server that asserts it is the leader. @public */
+/** The server that asserts it is the leader. */
 export interface LeaderClaim {
   leader: string;
   /** `ip:8300`. */
@@ -29,7 +28,7 @@ export interface LeaderClaim {
   term: number;
 }
 
-/** Entries to append. Without entries it is a heartbeat. @public */
+/** Entries to append. Without entries it is a heartbeat. */
 export interface AppendRequest extends LeaderClaim {
   /** The entry before the first one sent. */
   previousIndex: number;
@@ -38,7 +37,6 @@ export interface AppendRequest extends LeaderClaim {
   commitIndex: number;
 }
 
-/** @public */
 export interface AppendAnswer {
   accepted: boolean;
   term: number;
@@ -47,8 +45,6 @@ export interface AppendAnswer {
 
 /**
  * The Raft RPCs on port 8300. A server that has shut down returns undefined.
- *
- * @public
  */
 export interface RaftPeer {
   readonly id: string;

@@ -9,16 +9,11 @@ import { RaftTerm } from './StoredRaft';
 /** Real servers keep 16 384 entries before they make a snapshot of them. */
 const MAX_ENTRIES = 1_024;
 
-/** @public */
 export type NewEntry =
   | { kind: 'command'; command: StateCommand }
   | { kind: 'configuration'; servers: readonly RaftServer[] };
 
-/**
- * What one server has on its disk, and what of it is committed and applied.
- *
- * @public
- */
+/** What one server has on its disk, and what of it is committed and applied. */
 export class RaftRecord {
   vote: RaftTerm;
   /** Not persisted: after a restart the leader supplies it. */

@@ -21,11 +21,7 @@ const NO_CAMPAIGN = {
     'heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election',
 };
 
-/**
- * Writes Raft's messages to Consul's log.
- *
- * @public
- */
+/** Writes Raft's messages to Consul's log. */
 export class RaftReport {
   private saidWhyNot = false;
 

@@ -1,2 +1,2 @@
-/** An error in the Raft data that prevents startup. @public */
+/** An error in the Raft data that prevents startup. */
 export class RaftStartError extends Error {}

@@ -6,7 +6,6 @@ import { RaftDependencies } from './RaftDependencies';
 import { RaftLog } from './RaftLog';
 import { AppendAnswer, LeaderClaim } from './RaftPeer';
 
-/** @public */
 export interface ReplicationDependencies {
   claim: LeaderClaim;
   log: RaftLog;
@@ -25,11 +24,7 @@ interface Progress {
   answered: boolean;
 }
 
-/**
- * The leader's replication to its followers, with the progress of each.
- *
- * @public
- */
+/** The leader's replication to its followers, with the progress of each. */
 export class Replication {
   private readonly progress = new Map<string, Progress>();
 

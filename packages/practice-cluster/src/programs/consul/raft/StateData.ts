@@ -1,4 +1,3 @@
-/** @public */
 export interface KvEntry {
   /** Base64. */
   value: string;
@@ -7,7 +6,6 @@ export interface KvEntry {
   modifyIndex: number;
 }
 
-/** @public */
 export interface CatalogNode {
   id: string;
   address: string;
@@ -17,20 +15,19 @@ export interface CatalogNode {
   modifyIndex: number;
 }
 
-/** The autopilot settings that are simulated. @public */
+/** The autopilot settings that are simulated. */
 export interface AutopilotSettings {
   cleanupDeadServers: boolean;
   /** Cleanup never leaves fewer voters than this; 0 for no limit. */
   minQuorum: number;
 }
 
-/** @public */
 export interface KeptAutopilotSettings extends AutopilotSettings {
   createIndex: number;
   modifyIndex: number;
 }
 
-/** What Raft replicates: all of it is immutable. @public */
+/** What Raft replicates: all of it is immutable. */
 export interface StateData {
   kv: ReadonlyMap<string, KvEntry>;
   /** Index of the last entry that changed or deleted a key. */
@@ -49,7 +46,7 @@ export interface StateData {
   foreign?: { records: readonly Uint8Array[]; secrets: readonly string[] };
 }
 
-/** One entry of the log. @public */
+/** One entry of the log. */
 export type StateCommand =
   | { kind: 'noop' }
   | { kind: 'kv-set'; key: string; value: string; flags: number; cas?: number }
@@ -60,7 +57,6 @@ export type StateCommand =
   | { kind: 'acl-bootstrap'; secret: string }
   | { kind: 'autopilot'; settings: AutopilotSettings; cas?: number };
 
-/** @public */
 export const EMPTY_STATE: StateData = {
   kv: new Map(),
   kvIndex: 0,

@@ -6,8 +6,6 @@ import { EMPTY_STATE, StateData } from './StateData';
 /**
  * The state built from committed entries. After a restart it equals the last
  * snapshot, until a leader supplies the commit index.
- *
- * @public
  */
 export class StateMachine {
   data: StateData;

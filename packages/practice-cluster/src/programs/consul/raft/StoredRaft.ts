@@ -1,6 +1,6 @@
 import { LogEntry, RaftSnapshot } from './LogEntry';
 
-/** Newest term that a server knows, and whom it voted for in which one. @public */
+/** Newest term that a server knows, and whom it voted for in which one. */
 export interface RaftTerm {
   current: number;
   votedIn: number;
@@ -8,7 +8,7 @@ export interface RaftTerm {
   votedFor: string;
 }
 
-/** All that outlives a server's process. @public */
+/** All that outlives a server's process. */
 export interface StoredRaft {
   term: RaftTerm;
   snapshot?: RaftSnapshot;

@@ -4,8 +4,6 @@ import { StateCommand, StateData } from './StateData';
 /**
  * The state machine: what one log entry makes of the state. `done` is false
  * when a compare-and-set found another index, or another node has the name.
- *
- * @public
  */
 export function applyCommand(
   data: StateData,

@@ -1,7 +1,7 @@
 import { RaftServer } from './LogEntry';
 import { ConfigurationChange } from './Raft';
 
-/** A configuration with one change. @public */
+/** A configuration with one change. */
 export function changeConfiguration(
   configuration: readonly RaftServer[],
   change: ConfigurationChange,

@@ -5,8 +5,6 @@ const RECENT_MS = 1_000;
  * Milliseconds since a contact. Real leaders contact followers every 50 to 100
  * ms, more often than simulated ones, so a recent contact gets such an age.
  * `salt` varies it per server.
- *
- * @public
  */
 export function contactAge(at: number, now: number, salt: string): number {
   const since = now - at;

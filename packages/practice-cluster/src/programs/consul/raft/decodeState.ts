@@ -7,7 +7,7 @@ import {
 } from './encodeState';
 import { CatalogNode, EMPTY_STATE, KvEntry, StateData } from './StateData';
 
-/** Reads `state.bin` of this cluster or of a real Consul. Throws if it is invalid. @public */
+/** Reads `state.bin` of this cluster or of a real Consul. Throws if it is invalid. */
 export function decodeState(state: Uint8Array): StateData {
   const bytes = Buffer.from(state);
   if (bytes.toString('latin1', 0, 1) === '{') return decodeJson(String(bytes));

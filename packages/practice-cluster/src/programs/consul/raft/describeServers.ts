@@ -1,6 +1,6 @@
 import { RaftServer } from './LogEntry';
 
-/** A configuration as Raft prints it in its log and statistics. @public */
+/** A configuration as Raft prints it in its log and statistics. */
 export function describeServers(servers: readonly RaftServer[]): string {
   const texts = servers.map(
     ({ id, address, voter }) =>

@@ -15,7 +15,7 @@ export const TABLES = {
 
 export const MANAGEMENT_POLICY_ID = '00000000-0000-0000-0000-000000000001';
 
-/** `state.bin` in Consul's layout: a msgpack header, then a type byte and a msgpack value per record. @public */
+/** `state.bin` in Consul's layout: a msgpack header, then a type byte and a msgpack value per record. */
 export function encodeState(state: StateData, datacenter = ''): Buffer {
   const { kvIndex, catalogIndex, aclIndex, autopilot, foreign } = state;
   const lastIndex = Math.max(kvIndex, catalogIndex, aclIndex);

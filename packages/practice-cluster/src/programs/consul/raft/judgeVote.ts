@@ -2,7 +2,7 @@ import { RaftServer } from './LogEntry';
 import { VoteRequest } from './RaftPeer';
 import { RaftTerm } from './StoredRaft';
 
-/** What a server knows when it is asked for its vote. @public */
+/** What a server knows when it is asked for its vote. */
 export interface Voter {
   readonly term: RaftTerm;
   readonly lastIndex: number;
@@ -12,7 +12,6 @@ export interface Voter {
   readonly leader: string | undefined;
 }
 
-/** @public */
 export interface VoteVerdict {
   granted: boolean;
   /**
@@ -27,8 +26,6 @@ export interface VoteVerdict {
  * Whether a server votes for a candidate. It refuses while it knows a leader,
  * unless that leader is transferring leadership. It never votes twice in a
  * term, or for a candidate whose log is behind its own.
- *
- * @public
  */
 export function judgeVote(request: VoteRequest, voter: Voter): VoteVerdict {
   const { candidate, term, lastIndex, lastTerm, pre, transfer } = request;

@@ -3,8 +3,6 @@ import { CatalogNode, StateData } from './StateData';
 /**
  * The other node that holds a name. It holds the name until its health check is
  * critical, even if it is dead.
- *
- * @public
  */
 export function nameHolder(
   { nodes }: StateData,

@@ -10,8 +10,6 @@ const LOGGER = 'agent.server';
  * Prepares the `raft` directory at startup. If the server has run before,
  * `peers.json` replaces its configuration; otherwise the file is deleted
  * unread. Throws {@link RaftStartError}.
- *
- * @public
  */
 export function openRaft(files: RaftFiles, log: AgentLog, now: number): void {
   const peers = files.peers();

@@ -4,8 +4,6 @@ import { RaftStartError } from './RaftStartError';
 /**
  * Reads `peers.json`: an array of `{"id", "address", "non_voter"}`. Throws
  * {@link RaftStartError}.
- *
- * @public
  */
 export function parsePeers(text: string): RaftServer[] {
   const servers: RaftServer[] = [];

@@ -2,7 +2,6 @@ import { RaftServer } from './LogEntry';
 import { Reached } from './RaftDependencies';
 import { VoteRequest } from './RaftPeer';
 
-/** @public */
 export interface Poll {
   granted: number;
   refused: number;
@@ -12,7 +11,7 @@ export interface Poll {
   newest: number;
 }
 
-/** Asks all voters for their vote; the candidate's own is granted. @public */
+/** Asks all voters for their vote; the candidate's own is granted. */
 export function pollVoters(
   request: VoteRequest,
   configuration: readonly RaftServer[],

@@ -1,7 +1,7 @@
 import { RaftServer } from './LogEntry';
 import { quorumOf } from './quorumOf';
 
-/** The last index that a quorum of the voters has. @public */
+/** The last index that a quorum of the voters has. */
 export function quorumIndex(
   configuration: readonly RaftServer[],
   /** Last index that a server is known to have. */

@@ -6,8 +6,6 @@ import { StoredRaft } from './StoredRaft';
 /**
  * A server's state under a new configuration. It is unknown which entries a
  * quorum had stored, so all count as committed. The term is unchanged.
- *
- * @public
  */
 export function recoverCluster(
   { snapshot, entries }: StoredRaft,

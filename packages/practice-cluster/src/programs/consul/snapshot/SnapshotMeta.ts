@@ -1,4 +1,4 @@
-/** `meta.json` of a saved snapshot. @public */
+/** `meta.json` of a saved snapshot. */
 export interface SnapshotMeta {
   Version: number;
   /** Term, index and timestamp. */

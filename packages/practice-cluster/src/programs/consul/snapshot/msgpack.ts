@@ -1,8 +1,6 @@
 /**
  * msgpack as Consul writes it: text and binary data is both strings. Undefined
  * fields are omitted.
- *
- * @public
  */
 export function encodeMsgpack(value: unknown): Buffer {
   if (value === null) return Buffer.of(0xc0);

@@ -7,8 +7,6 @@ import { SnapshotMeta } from './SnapshotMeta';
 
 /**
  * A snapshot in Consul's format: an archive of metadata, state and checksums.
- *
- * @public
  */
 export function packSnapshot(
   snapshot: RaftSnapshot,

@@ -5,13 +5,12 @@ import { decodeState } from '../raft/decodeState';
 import { StateData } from '../raft/StateData';
 import { SnapshotMeta } from './SnapshotMeta';
 
-/** @public */
 export interface SavedSnapshot {
   meta: SnapshotMeta;
   data: StateData;
 }
 
-/** The contents of a saved snapshot, or why it is invalid. @public */
+/** The contents of a saved snapshot, or why it is invalid. */
 export function unpackSnapshot(archive: Uint8Array): SavedSnapshot | string {
   if (archive[0] !== 0x1f || archive[1] !== 0x8b) {
     return 'failed to decompress snapshot: gzip: invalid header';

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 
-/** How one kind of connection uses TLS. @public */
+/** How one kind of connection uses TLS. */
 export interface TlsSettings {
   /** The trusted CAs. */
   authorities: readonly X509Certificate[];

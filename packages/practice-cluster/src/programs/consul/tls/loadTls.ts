@@ -8,8 +8,6 @@ import { TlsSettings } from './TlsSettings';
 /**
  * The settings of `tls.<section>`, each laid over that of `tls.defaults`.
  * Throws {@link AgentConfigError} where files are missing or do not fit.
- *
- * @public
  */
 export function loadTls(
   read: SettingReader,

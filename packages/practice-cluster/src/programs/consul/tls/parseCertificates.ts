@@ -5,8 +5,6 @@ const BLOCK = /-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g;
 /**
  * The certificates of a PEM text in their order; invalid blocks are skipped, as
  * Go does.
- *
- * @public
  */
 export function parseCertificates(pem: string): X509Certificate[] {
   return (pem.match(BLOCK) ?? []).flatMap(block => {

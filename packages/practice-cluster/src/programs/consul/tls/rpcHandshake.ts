@@ -1,7 +1,7 @@
 import { TlsSettings } from './TlsSettings';
 import { verifyCertificate } from './verifyCertificate';
 
-/** The error that each side of a failed handshake sees. @public */
+/** The error that each side of a failed handshake sees. */
 export interface HandshakeFailure {
   client: string;
   server: string;
@@ -10,8 +10,6 @@ export interface HandshakeFailure {
 /**
  * Connects a client to a server's RPC port, as both are configured; undefined
  * when they agree. `serverName` is the name that the server must have.
- *
- * @public
  */
 export function rpcHandshake(
   client: TlsSettings,

@@ -10,8 +10,6 @@ const signatures = new WeakMap<
 /**
  * Why a certificate is not trusted, in Go's words; undefined when it is. Also
  * checks `host`, if given.
- *
- * @public
  */
 export function verifyCertificate(
   certificate: X509Certificate,
