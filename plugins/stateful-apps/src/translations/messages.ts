@@ -1,25 +1,25 @@
-import { appMessages } from '../features/app/messages';
-import { overviewMessages } from '../features/board/messages';
-import { annotationErrorMessages } from '../features/entity/messages';
-import { historyMessages } from '../features/history/messages';
-import { manualMessages } from '../features/manual/messages';
-import { setupMessages } from '../features/setup/messages';
-import { trendsMessages } from '../features/trends/messages';
-import { volumesMessages } from '../features/volumes/messages';
 import { adviceMessages } from './advice';
+import { annotationErrorMessages } from './annotationError';
+import { appMessages } from './app';
 import { backupsMessages } from './backups';
 import { boardMessages } from './board';
 import { createMessages } from './create';
 import { diagnosisMessages } from './diagnosis';
 import { fleetMessages } from './fleet';
 import { nodesMessages, whatIfMessages } from './forecast';
+import { historyMessages } from './history';
 import { logsMessages } from './logs';
+import { manualMessages } from './manual';
+import { overviewMessages } from './overview';
 import { placesMessages } from './placement';
 import { recoveryFormMessages } from './recoveryForm';
 import { repairMessages } from './repair';
 import { serverViewsMessages } from './serverViews';
+import { setupMessages } from './setup';
 import { timelineMessages } from './timeline';
 import { titles } from './titles';
+import { trendsMessages } from './trends';
+import { volumesMessages } from './volumes';
 
 /** The English text of the plugin, grouped by feature. */
 export const messages = {
