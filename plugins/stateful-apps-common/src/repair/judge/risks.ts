@@ -215,7 +215,7 @@ const CHECKS: Record<JudgedRisk, RiskCheck> = {
 };
 
 /** Calls that lose no data ran before these risks existed, and must keep running. */
-const ADVISORY: readonly JudgedRisk[] = [
+const NEVER_REQUIRED: readonly JudgedRisk[] = [
   'ManualFailover',
   'ShardRemoved',
   'SharedClaim',
@@ -251,7 +251,7 @@ export function risksOf(
       ? {
           code,
           ...found,
-          ...(isRequired && !ADVISORY.includes(code) && { isRequired }),
+          ...(isRequired && !NEVER_REQUIRED.includes(code) && { isRequired }),
         }
       : [];
   });
