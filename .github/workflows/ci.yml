@@ -33,7 +33,7 @@ jobs:
       - name: Trust the checkout, which another user owns
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Install micromamba, for kubectl and SeaweedFS
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
@@ -44,7 +44,7 @@ jobs:
         run: |
           apt-get update
           apt-get install -y --no-install-recommends chromium chromium-headless-shell \
-            fonts-dejavu-core postgresql curl jq age prometheus
+            fonts-dejavu-core postgresql curl jq git-lfs age prometheus
           micromamba create -y -p /opt/conda --override-channels -c conda-forge \
             seaweedfs kubernetes-client=1.34
           ln -s /opt/conda/bin/weed /opt/conda/bin/kubectl /usr/local/bin/
@@ -52,7 +52,7 @@ jobs:
       - run: npm run ${{ matrix.script }}
       - name: Keep the reports and screenshots
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: test-results-${{ strategy.job-index }}
           include-hidden-files: true

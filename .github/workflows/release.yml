@@ -11,12 +11,12 @@ permissions:
 jobs:
   pack:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v6
         with:
           node-version: 22
       - name: Check that the tag matches every package's version
@@ -27,13 +27,14 @@ jobs:
               exit 1
             fi
           done
-      - run: npm run pack
+      - run: npm run pack -- --dynamic
       - name: Collect the tarballs and their checksums
         working-directory: dist
         run: |
           cp ../dist-packages/*.tgz .
-          sha256sum -- *.tgz >SHA256SUMS
-      - uses: actions/upload-artifact@v4
+          mv dynamic/* .
+          sha256sum -- *.tgz dynamic-plugins.yaml >SHA256SUMS
+      - uses: actions/upload-artifact@v6
         with:
           name: packages
           path: dist
@@ -47,7 +48,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with:
           name: packages
       - name: Attach the files to a draft release
@@ -55,6 +56,6 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
         run: |
-          gh release create "$GITHUB_REF_NAME" ./*.tgz SHA256SUMS \
+          gh release create "$GITHUB_REF_NAME" ./*.tgz dynamic-plugins.yaml SHA256SUMS \
             --draft --verify-tag --title "$GITHUB_REF_NAME" \
             --notes "See the [changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md)."

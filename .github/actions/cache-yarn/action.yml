@@ -4,7 +4,7 @@ description: Keeps Yarn's global cache. setup-node cannot, because the scripts f
 runs:
   using: composite
   steps:
-    - uses: actions/cache@v4
+    - uses: actions/cache@v5
       with:
         path: ~/.yarn/berry/cache
         key: yarn-${{ runner.os }}-${{ hashFiles('yarn.lock') }}
