@@ -68,7 +68,7 @@ export class ApiServer {
   }
 
   private constructor(private readonly options: ApiServerOptions) {
-    const { watchCache, counters } = options.services;
+    const { watchCache } = options.services;
     this.services = {
       ...options.services,
       faults: Faults.create({
@@ -85,7 +85,6 @@ export class ApiServer {
     });
     this.server.on('connection', socket => {
       this.sockets.add(socket);
-      counters.countConnection(socket);
       socket.on('close', () => this.sockets.delete(socket));
     });
   }
@@ -168,7 +167,6 @@ export class ApiServer {
       response.setHeader('Cache-Control', 'no-cache, private');
       response.setHeader('Date', new Date(services.clock.now()).toUTCString());
       const target = parseRequestTarget(request.method ?? 'GET', url);
-      services.counters.countRequest(target);
       const { store, tokens } = services;
       const sender = withBoundRules(
         store,

@@ -29,9 +29,6 @@ export interface RequestFault {
 
 /** The operations that faults can perform on an open watch. @internal */
 export interface WatchHandle {
-  resource: string;
-  write(line: string): void;
-  fail(error: ApiError): void;
   setStalled(stalled: boolean): void;
 }
 
@@ -108,24 +105,6 @@ export class Faults {
     this.hooks.forgetHistory();
   }
 
-  /**
-   * Ends the open watches of a resource, or of all, with an ERROR event: 410 by
-   * default.
-   */
-  failWatches(resource?: string, error?: ApiError): void {
-    for (const watch of this.watchesOf(resource)) {
-      watch.fail(
-        error ??
-          new ApiError(410, 'Expired', 'too old resource version: 1 (2)'),
-      );
-    }
-  }
-
-  /** Writes a raw line to the open watches of a resource. */
-  writeToWatches(resource: string, line: string): void {
-    for (const watch of this.watchesOf(resource)) watch.write(line);
-  }
-
   /** Ends all faults. */
   clear(): void {
     this.requestFaults.clear();
@@ -165,12 +144,6 @@ export class Faults {
     this.watches.add(watch);
     if (this.stalled) watch.setStalled(true);
     return () => this.watches.delete(watch);
-  }
-
-  private watchesOf(resource: string | undefined): WatchHandle[] {
-    return [...this.watches].filter(
-      watch => resource === undefined || watch.resource === resource,
-    );
   }
 
   private setStalled(stalled: boolean) {

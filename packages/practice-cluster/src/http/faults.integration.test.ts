@@ -72,24 +72,15 @@ describe('faults', () => {
     watch.leave();
   });
 
-  it('ends watches with 410, and forgets what was', async () => {
+  it('responds with 410 to a watch from a discarded version', async () => {
     const { metadata } = cluster.createPod('a');
     cluster.createPod('b');
     const path = `${PODS}?watch=1&resourceVersion=${metadata.resourceVersion}`;
     const watch = await openWatch(cluster, path);
     expect((await watch.next()).type).toBe('ADDED');
-    cluster.faults.failWatches('pods');
-    expect((await watch.next()).object.code).toBe(410);
-    expect(await watch.next()).toBeUndefined();
+    watch.leave();
     cluster.faults.forgetHistory();
     const again = await openWatch(cluster, path);
     expect((await again.next()).object.code).toBe(410);
-  });
-
-  it('writes nonsense into watches', async () => {
-    const watch = await openWatch(cluster, `${PODS}?watch=1`);
-    cluster.faults.writeToWatches('pods', '{"type":');
-    expect(await watch.next()).toBe('{"type":');
-    watch.leave();
   });
 });

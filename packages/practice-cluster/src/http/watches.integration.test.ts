@@ -139,12 +139,10 @@ describe('watches', () => {
     expect(await watch.next()).toBeUndefined();
   });
 
-  it('ends when its time is up, and is then no longer counted', async () => {
+  it('closes after timeoutSeconds', async () => {
     const watch = await openWatch(cluster, `${PODS}?watch=1&timeoutSeconds=1`);
     expect(await watch.next()).toBeUndefined();
     await waitFor(() => cluster.counters.openStreams === 0);
-    expect(cluster.counters.requestsByKind.get('watch pods')).toBe(1);
-    expect(cluster.counters.bytesSent).toBeGreaterThan(0);
   });
 
   it('leaves nothing behind when clients go away', async () => {

@@ -18,11 +18,10 @@ export class WatchStream {
   private held: string[] | undefined;
 
   static open(context: ResourceContext, timeoutSeconds?: number): WatchStream {
-    const { response, services, definition } = context;
+    const { response, services } = context;
     return new WatchStream(
       response,
       services,
-      definition.name,
       timeoutSeconds || DEFAULT_SECONDS,
     );
   }
@@ -30,7 +29,6 @@ export class WatchStream {
   private constructor(
     private readonly response: ServerResponse,
     { counters, faults }: ApiServices,
-    resource: string,
     timeoutSeconds: number,
   ) {
     response.writeHead(200, { 'Content-Type': 'application/json' });
@@ -41,9 +39,6 @@ export class WatchStream {
     this.onEnd(() => clearTimeout(timer));
     this.onEnd(
       faults.registerWatch({
-        resource,
-        write: line => this.write(`${line}\n`),
-        fail: error => this.fail(error),
         setStalled: stalled => this.setStalled(stalled),
       }),
     );
