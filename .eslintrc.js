@@ -1,6 +1,6 @@
 // Workspace-wide lint rules, on top of Backstage's rules in each package: which
 // package or folder may import which, and how long a file may be.
-// "Import rules" in CONTRIBUTING.md explains the layers.
+// "Import rules" in contributing/code.md explains the layers.
 
 const PACKAGES = {
   common: 'plugins/stateful-apps-common',

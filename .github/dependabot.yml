@@ -9,7 +9,7 @@ updates:
     groups:
       minor-and-patch:
         update-types: [minor, patch]
-    # "Dependencies" in CONTRIBUTING.md explains how these are updated.
+    # "Dependencies" in contributing/releasing.md explains how these are updated.
     ignore:
       - dependency-name: '@backstage/*'
       - dependency-name: better-sqlite3

@@ -6,18 +6,19 @@ import { root } from '../lib/paths.mjs';
 import { readSurface } from './readSurface.mjs';
 
 const RELEASES = {
-  '5f86ef7': ['export', 'config', 'reason', 'script'],
-  fe085bea: ['export', 'config', 'reason', 'script', 'metric'],
-  e308f2c3: ['export', 'config', 'reason', 'script', 'metric'],
-  f9bda465: ['export', 'config', 'reason', 'script', 'metric'],
-  '0f6091ba': ['export', 'config', 'reason', 'script', 'metric'],
-  ea66afcb: ['export', 'config', 'reason', 'script', 'metric'],
-  '78c6d437': ['export', 'config', 'reason', 'script', 'metric'],
+  '0.1.0 (first)': '5f86ef7',
+  '0.1.0 (second)': 'fe085bea',
+  '0.2.0': 'e308f2c3',
+  '0.3.0': 'f9bda465',
+  '0.4.0': '0f6091ba',
+  '0.5.0': 'ea66afcb',
+  '0.6.0': '78c6d437',
 };
+const KINDS = ['export', 'config', 'reason', 'script'];
 
-/** `readSurface` of a released commit: one `subject: words` per line. Do not edit these files. */
-const readReleased = commit =>
-  readFileSync(new URL(`${commit}.txt`, import.meta.url), 'utf8')
+/** `readSurface` of a release: one `subject: words` per line. Do not edit these files. */
+const readReleased = version =>
+  readFileSync(new URL(`${RELEASES[version]}.txt`, import.meta.url), 'utf8')
     .trim()
     .split('\n')
     .map(line => /^(.+?):(?: (.*))?$/.exec(line))
@@ -25,10 +26,11 @@ const readReleased = commit =>
 
 const surface = readSurface(root);
 
-for (const [commit, kinds] of Object.entries(RELEASES)) {
-  const released = readReleased(commit);
+for (const version of Object.keys(RELEASES)) {
+  const released = readReleased(version);
+  const kinds = version === '0.1.0 (first)' ? KINDS : [...KINDS, 'metric'];
   for (const kind of kinds) {
-    test(`every ${kind} of ${commit} still exists, with its members and values`, () => {
+    test(`every ${kind} of ${version} still exists, with its members and values`, () => {
       const subjects = released.filter(([subject]) => subject.startsWith(kind));
       assert.ok(subjects.length > 0);
       const missing = subjects.flatMap(([subject, words]) => {
@@ -51,8 +53,8 @@ function statementsOf(name) {
 
 const isInternal = statement => statement.getFullText().includes('@internal');
 
-test('compat.ts exports only names that 0f6091ba exported', () => {
-  const released = new Map(readReleased('0f6091ba'));
+test('compat.ts exports only names that 0.4.0 exported', () => {
+  const released = new Map(readReleased('0.4.0'));
   const added = statementsOf('compat.ts')
     .flatMap(
       it => it.exportClause?.elements.map(({ name }) => name.text) ?? '*',

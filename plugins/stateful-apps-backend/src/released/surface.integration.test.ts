@@ -78,13 +78,13 @@ beforeAll(async () => {
 });
 
 describe.each([
-  ['5f86ef7', first],
-  ['fe085bea', second],
-  ['e308f2c3', third],
-  ['f9bda465', fourth],
-  ['0f6091ba', fifth],
-  ['ea66afcb', sixth],
-  ['78c6d437', seventh],
+  ['0.1.0 (first)', first],
+  ['0.1.0 (second)', second],
+  ['0.2.0', third],
+  ['0.3.0', fourth],
+  ['0.4.0', fifth],
+  ['0.5.0', sixth],
+  ['0.6.0', seventh],
 ])('the backend keeps what %s released', (_, released) => {
   it.each(['routes', 'gatewayRoutes', 'permissions', 'permissionRules'])(
     '%s',

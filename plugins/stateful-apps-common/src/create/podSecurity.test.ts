@@ -23,7 +23,7 @@ const build = (kind, input) => buildApp(requestOf(kind, input)).objects;
 
 const templateOf = (kind, input) => build(kind, input).at(-1).spec.template;
 
-// The fixture was written from the released commit, 5f86ef7. Do not edit it:
+// The fixture was written from the first release of 0.1.0. Do not edit it:
 // any difference in a pod template restarts the app when its request is rerun.
 describe.each(released)('$kind with $input', ({ kind, input, template }) => {
   it.each([{}, { podSecurity: 'default' }])(
