@@ -17,7 +17,7 @@ const postgres = databases
 
 // These tests need a PostgreSQL server, so they are skipped without one.
 (postgres ? describe : describe.skip)(
-  'a database that is down at the start',
+  'a database that is down at the start (requires PostgreSQL)',
   () => {
     let sockets;
     let proxy;

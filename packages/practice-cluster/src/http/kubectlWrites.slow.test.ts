@@ -33,7 +33,7 @@ spec:
 jest.setTimeout(180_000);
 
 const describeKubectl = kubectl ? describe : describe.skip;
-const title = kubectl ?? 'kubectl: none on PATH nor in KUBECTL, not tested';
+const title = kubectl ?? 'a client (requires kubectl on PATH or in KUBECTL)';
 
 /** The expected output is that of a real Kubernetes 1.34 cluster. */
 describeKubectl(`${title} that writes`, () => {

@@ -181,7 +181,7 @@ const hasTools = ['curl', 'jq'].every(
 );
 
 (hasTools ? describe : describe.skip)(
-  "the manual's script, which requires curl and jq,",
+  "the manual's script (requires curl and jq)",
   () => {
     const script = readFileSync(
       resolve(__dirname, '../released/__fixtures__/wait-for-node.sh'),

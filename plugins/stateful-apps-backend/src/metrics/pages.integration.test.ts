@@ -26,49 +26,52 @@ const MINUTES = {
 };
 
 // These tests need promtool, so they are skipped without Prometheus.
-(hasPrometheus ? describe : describe.skip)('the page for an app', () => {
-  it.each([
-    ['stays while it is unknown', 'AAAUUUUUUUUUUAAHHHH', 2, 17],
-    ['stays while the API server hangs', 'AAACCCCCCCCCCAAHHHH', 2, 17],
-    ['stays while Backstage is stopped', 'AAABBBBBSSSSSAAHHHH', 2, 17],
-    ['resolves if it recovered meanwhile', 'AAABBBBBBBBHHHH', 2, 13],
-    ['resolves if it is deleted', 'AAADDDDD', 2, 5],
-    ['resolves if it is deleted and its series stays', 'AAAddddd', 2, 5],
-    ['does not start with an unknown state', 'HAUUUUCCCCBBBB', 0, -1],
-  ])('%s', (_, minutes, first, last) => {
-    const test = {
-      interval: '1m',
-      input_series: [
-        `stateful_apps_app_state{${APP},owner="shop"}`,
-        `stateful_apps_apps{${CLUSTER},state="unknown"}`,
-        `stateful_apps_cluster_up{${CLUSTER}}`,
-        'stateful_apps_gateway_up',
-      ].map((series, index) => ({
-        series,
-        values: [...minutes].map(it => MINUTES[it][index]).join(' '),
-      })),
-      promql_expr_test: [...minutes].map((__, minute) => ({
-        eval_time: `${minute}m`,
-        expr: `count by (owner) (ALERTS{alertstate="firing",${APP}})`,
-        exp_samples:
-          minute >= first && minute <= last
-            ? [{ labels: '{owner="shop"}', value: 1 }]
-            : [],
-      })),
-    };
-    directory.setContent({
-      'alerts.yaml': readDoc('prometheus/alerts.yaml'),
-      'test.json': JSON.stringify({
-        rule_files: ['alerts.yaml'],
-        evaluation_interval: '1m',
-        tests: [test],
-      }),
+(hasPrometheus ? describe : describe.skip)(
+  'paging (requires Prometheus)',
+  () => {
+    it.each([
+      ['stays while it is unknown', 'AAAUUUUUUUUUUAAHHHH', 2, 17],
+      ['stays while the API server hangs', 'AAACCCCCCCCCCAAHHHH', 2, 17],
+      ['stays while Backstage is stopped', 'AAABBBBBSSSSSAAHHHH', 2, 17],
+      ['resolves if it recovered meanwhile', 'AAABBBBBBBBHHHH', 2, 13],
+      ['resolves if it is deleted', 'AAADDDDD', 2, 5],
+      ['resolves if it is deleted and its series stays', 'AAAddddd', 2, 5],
+      ['does not start with an unknown state', 'HAUUUUCCCCBBBB', 0, -1],
+    ])('%s', (_, minutes, first, last) => {
+      const test = {
+        interval: '1m',
+        input_series: [
+          `stateful_apps_app_state{${APP},owner="shop"}`,
+          `stateful_apps_apps{${CLUSTER},state="unknown"}`,
+          `stateful_apps_cluster_up{${CLUSTER}}`,
+          'stateful_apps_gateway_up',
+        ].map((series, index) => ({
+          series,
+          values: [...minutes].map(it => MINUTES[it][index]).join(' '),
+        })),
+        promql_expr_test: [...minutes].map((__, minute) => ({
+          eval_time: `${minute}m`,
+          expr: `count by (owner) (ALERTS{alertstate="firing",${APP}})`,
+          exp_samples:
+            minute >= first && minute <= last
+              ? [{ labels: '{owner="shop"}', value: 1 }]
+              : [],
+        })),
+      };
+      directory.setContent({
+        'alerts.yaml': readDoc('prometheus/alerts.yaml'),
+        'test.json': JSON.stringify({
+          rule_files: ['alerts.yaml'],
+          evaluation_interval: '1m',
+          tests: [test],
+        }),
+      });
+      const { stdout, stderr } = spawnSync(
+        'promtool',
+        ['test', 'rules', directory.resolve('test.json')],
+        { encoding: 'utf8' },
+      );
+      expect(stdout + stderr).toContain('SUCCESS');
     });
-    const { stdout, stderr } = spawnSync(
-      'promtool',
-      ['test', 'rules', directory.resolve('test.json')],
-      { encoding: 'utf8' },
-    );
-    expect(stdout + stderr).toContain('SUCCESS');
-  });
-});
+  },
+);

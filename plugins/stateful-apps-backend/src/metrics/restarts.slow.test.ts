@@ -89,7 +89,7 @@ describe(`two replicas on ${id}`, () => {
 
   // This test needs promtool, so it is skipped without Prometheus.
   (hasPrometheus ? it : it.skip)(
-    'page once through Prometheus, until the app is deleted',
+    'page once, until the app is deleted (requires Prometheus)',
     async () => {
       const deletedAt = scrapes;
       stage.world.store.delete('statefulsets', 'course', stage.set);

@@ -104,7 +104,7 @@ describe('volume usage from Prometheus', () => {
   });
 
   (hasPrometheus ? describe : describe.skip)(
-    hasPrometheus ? 'with Prometheus' : 'with Prometheus, which is not on PATH',
+    'a real scrape (requires Prometheus)',
     () => {
       let directory: string;
       let prometheus: ChildProcess;

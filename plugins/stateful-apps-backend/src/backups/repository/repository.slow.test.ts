@@ -72,7 +72,7 @@ describe.each(databases.eachSupportedId())('backup repository, %p', id => {
   });
 
   (hasAge ? describe : describe.skip)(
-    hasAge ? 'with age' : 'with age, which is not on PATH',
+    'manual decryption (requires age)',
     () => {
       it('writes a file that age -d decrypts', async () => {
         const bytes = await randomSnapshot();

@@ -49,7 +49,7 @@ async function freePorts(count: number): Promise<number[]> {
 }
 
 (hasWeed ? describe : describe.skip)(
-  `the S3 store on SeaweedFS${hasWeed ? '' : ' (weed is not on PATH)'}`,
+  "the S3 store (requires SeaweedFS's weed)",
   () => {
     let directory: string;
     let weed: ChildProcess;

@@ -59,7 +59,7 @@ describe.each(databases.eachSupportedId())('the database on %s', id => {
 
 // These tests need a PostgreSQL server, so they are skipped without one.
 (postgres ? describe : describe.skip)(
-  'PostgreSQL connections that go silent',
+  'connections that go silent (requires PostgreSQL)',
   () => {
     let clock;
     let knex;

@@ -40,12 +40,8 @@ export class ReleasedDriver extends PracticeClusterStage {
     return stage;
   }
 
-  /**
-   * Replaces the backend with one on this database, or on an empty one.
-   *
-   * @param wrap - lets the recorder observe the calls of a repair.
-   */
-  async startBackend(knex?: Knex, wrap = gateway => gateway): Promise<void> {
+  /** Replaces the backend with one on this database, or on an empty one. */
+  async startBackend(knex?: Knex): Promise<void> {
     if (this.#backend) await this.during(this.#backend.stop());
     const { clock } = this.world;
     const database = knex && { knex, migrations: { skip: false } };
@@ -59,7 +55,7 @@ export class ReleasedDriver extends PracticeClusterStage {
           deps: { auth: coreServices.auth, discovery: coreServices.discovery },
           factory: deps => {
             this.gateway = RepairGatewayClient.create(deps);
-            return wrap(this.gateway);
+            return this.gateway;
           },
         }),
         createServiceFactory({

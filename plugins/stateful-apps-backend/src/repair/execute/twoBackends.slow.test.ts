@@ -23,9 +23,7 @@ async function until(isMet: () => boolean | Promise<boolean>): Promise<void> {
 }
 
 (postgres.length > 0 ? describe : describe.skip)(
-  postgres.length > 0
-    ? 'two backends on one PostgreSQL'
-    : 'two backends: no PostgreSQL is installed, not tested',
+  'two backends on one database (requires PostgreSQL)',
   () => {
     it('start one of fifty repairs; a backend that was suspended during a takeover changes nothing', async () => {
       const knex = await databases.init(postgres[0]);

@@ -14,9 +14,7 @@ const postgres = databases
 jest.setTimeout(60_000);
 
 (postgres.length > 0 ? describe : describe.skip)(
-  postgres.length > 0
-    ? 'withRepairLock, on PostgreSQL'
-    : 'withRepairLock: no PostgreSQL is installed, not tested',
+  'withRepairLock (requires PostgreSQL)',
   () => {
     it('allows a takeover if the holder is suspended inside a transaction', async () => {
       const knex = await databases.init(postgres[0]);

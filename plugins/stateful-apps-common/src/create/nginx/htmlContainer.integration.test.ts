@@ -135,7 +135,7 @@ describe('a replica’s volume', () => {
     });
 
     (hasLfs ? describe : describe.skip)(
-      'with a file that requires git-lfs',
+      'with a file in Git LFS (requires git-lfs)',
       () => {
         it.each([undefined, 'main'])('gets its content at the ref %s', ref => {
           run('lfs', 'install', '--local');

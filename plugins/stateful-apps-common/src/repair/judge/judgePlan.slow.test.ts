@@ -1,0 +1,49 @@
+import fc from 'fast-check';
+import { SHARED_CHECKS, SharedCheck } from './judgePlan';
+import {
+  APP_NAMES,
+  EXAMPLES,
+  harmIn,
+  HAZARD_NAMES,
+} from './__testUtils__/situations';
+
+function checkProperty(checks: readonly SharedCheck[], examples = EXAMPLES) {
+  return fc.check(
+    fc.property(
+      fc.constantFrom(...APP_NAMES),
+      fc.array(fc.tuple(fc.constantFrom(...HAZARD_NAMES), fc.nat(2)), {
+        minLength: 2,
+        maxLength: 3,
+      }),
+      (...situation) => {
+        expect(harmIn(situation, checks)).toEqual([]);
+      },
+    ),
+    {
+      examples,
+      numRuns: examples.length + 40,
+      endOnFailure: true,
+    },
+  );
+}
+
+describe('a plan that can be approved', () => {
+  it('does no unnamed harm under random hazards', () => {
+    const { counterexample, errorInstance } = checkProperty(SHARED_CHECKS, []);
+    expect({ counterexample, errorInstance }).toEqual({
+      counterexample: null,
+      errorInstance: null,
+    });
+  }, 60_000);
+
+  it.each(SHARED_CHECKS)(
+    'can do harm without the check $guard',
+    removed => {
+      const others = SHARED_CHECKS.filter(check => check !== removed);
+      const { errorInstance } = checkProperty(others);
+      // An exception in the planner would fail the property too.
+      expect(errorInstance).toHaveProperty('matcherResult');
+    },
+    60_000,
+  );
+});
