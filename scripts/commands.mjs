@@ -34,7 +34,7 @@ export const commands = new Map([
   [
     'test',
     {
-      summary: 'run type checks, lint, unit and integration tests',
+      summary: 'run type checks, unit tests and the main flows',
       load: () => import('./commands/test.mjs'),
     },
   ],
@@ -45,7 +45,8 @@ export const commands = new Map([
   [
     'test:slow',
     {
-      summary: 'run model checks, all scenarios, builds and browser tests',
+      summary:
+        'run lint, slow tests, PostgreSQL tests, builds and browser tests',
       load: () => loadTier('slow'),
     },
   ],

@@ -20,26 +20,38 @@ export function describeCounts({ passed, failed, skipped }) {
 /**
  * Counts a `jest --json` report. A test file that fails to load counts as one
  * failed test.
+ *
+ * @param {string} file
+ * @param {(path: string, name: string) => boolean} [isRepeated] - Whether
+ * another tier counts a test. Its failure still counts here.
  */
-export function countJest(file) {
-  const report = JSON.parse(readFileSync(file, 'utf8'));
+export function countJest(file, isRepeated = () => false) {
+  const { testResults = [], ...report } = JSON.parse(
+    readFileSync(file, 'utf8'),
+  );
+  const repeated = testResults.flatMap(({ name, assertionResults }) =>
+    assertionResults.filter(
+      it => it.status === 'passed' && isRepeated(name, it.fullName),
+    ),
+  );
   return {
-    passed: report.numPassedTests,
+    passed: report.numPassedTests - repeated.length,
     failed: report.numFailedTests + report.numRuntimeErrorTestSuites,
     skipped: report.numPendingTests + report.numTodoTests,
   };
 }
 
 /**
- * The names of the skipped Jest tests, which state the reason. Tests in one
- * outermost `describe` are listed once, under its name.
+ * The skipped Jest tests, listed once under the title that says "(requires …)",
+ * or else under their outermost title.
  */
 export function skippedByJest(file) {
   const { testResults } = JSON.parse(readFileSync(file, 'utf8'));
   const titles = testResults
     .flatMap(({ assertionResults }) => assertionResults)
     .filter(({ status }) => status === 'pending' || status === 'todo')
-    .map(({ ancestorTitles: [outermost], title }) => outermost ?? title);
+    .map(({ ancestorTitles, title }) => [...ancestorTitles, title])
+    .map(all => all.find(it => it.includes('(requires ')) ?? all[0]);
   return [...new Set(titles)];
 }
 

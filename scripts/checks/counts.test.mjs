@@ -38,7 +38,23 @@ test('a file of tests that does not load counts as failed', () => {
   );
 });
 
-test('what jest left out is named once, by what it stands in', () => {
+test('a repeated test counts only if it fails', () => {
+  const assertionResults = [
+    { status: 'passed', fullName: 'new' },
+    { status: 'passed', fullName: 'repeated' },
+    { status: 'failed', fullName: 'repeated' },
+  ];
+  const file = report({
+    numPassedTests: 2,
+    numFailedTests: 1,
+    numRuntimeErrorTestSuites: 0,
+    testResults: [{ assertionResults }],
+  });
+  const { passed, failed } = countJest(file, (_, name) => name === 'repeated');
+  assert.deepEqual([passed, failed], [1, 1]);
+});
+
+test('skipped Jest tests are listed once, with what they require', () => {
   const left = (...ancestorTitles) => ({
     status: 'pending',
     ancestorTitles,
@@ -48,11 +64,12 @@ test('what jest left out is named once, by what it stands in', () => {
     left('kubectl: none on PATH', 'get'),
     left('kubectl: none on PATH'),
     { ...left('other'), status: 'passed' },
+    left('backups', 'decryption (requires age)'),
     left(),
   ];
   assert.deepEqual(
     skippedByJest(report({ testResults: [{ assertionResults }] })),
-    ['kubectl: none on PATH', 'lists pods'],
+    ['kubectl: none on PATH', 'decryption (requires age)', 'lists pods'],
   );
 });
 

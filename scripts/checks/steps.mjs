@@ -1,6 +1,5 @@
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { cache, root } from '../lib/paths.mjs';
+import { cache } from '../lib/paths.mjs';
 import { runTool } from './runTool.mjs';
 import { browserTests, scriptTests, unitTests } from './testRunners.mjs';
 
@@ -28,27 +27,26 @@ const yarn = (commands, options) =>
   inTurn(...commands.map(args => () => runTool(['yarn', ...args], options)));
 
 /** CI trusts no cache: a file's result can depend on files that a cache ignores. */
-const usesCaches = !process.env.CI;
-const cached = (...flags) => (usesCaches ? flags : []);
-const inCache = name => join(cache, 'checks', name);
 const fileCache = name =>
-  cached(
-    '--cache',
-    '--cache-strategy=content',
-    `--cache-location=${inCache(name)}`,
-  );
+  process.env.CI
+    ? []
+    : [
+        '--cache',
+        '--cache-strategy=content',
+        `--cache-location=${join(cache, 'checks', name)}`,
+      ];
 
-/** It writes no declarations, because their order would change the API reports. */
-const incremental = cached(
-  '--noEmit',
-  // With stripped declarations, the cache would miss every change to an internal export.
-  '--stripInternal',
-  'false',
-  '--incremental',
-  'true',
-  '--tsBuildInfoFile',
-  inCache('types'),
-);
+/** The native compiler is called by path, because `tsc` is TypeScript 5. */
+const checkTypes = () =>
+  runTool([
+    process.execPath,
+    'node_modules/@typescript/native/bin/tsc',
+    '--project',
+    'tsconfig.check.json',
+    // Each checker has its own copy of the types.
+    '--checkers',
+    '2',
+  ]);
 
 /** Tests have time limits, so the checks beside them take only spare CPU time. */
 const SPARE = { whenIdle: true };
@@ -67,11 +65,7 @@ function once(task) {
 /** Browser tests need only the app, because they run the backend from source. */
 const buildApp = once(yarn([['workspace', 'app', 'build']]));
 
-/** In CI, the step `types` of `npm test` has already written them. */
-const writeDeclarations = once(() => {
-  const exist = !usesCaches && existsSync(join(root, 'dist-types'));
-  return yarn(exist ? [] : [['tsc']], SPARE)();
-});
+const writeDeclarations = once(yarn([['tsc']], SPARE));
 
 const apiReports = inTurn(
   writeDeclarations,
@@ -98,27 +92,29 @@ const buildPackages = inTurn(
  * @param {string} [needs] - The step that must pass first.
  */
 const step = (name, lanes, execute, needs) => ({ name, lanes, execute, needs });
+const optional = it => ({ ...it, isOptional: true });
 
-const ALL_LANES = ['types', 'lint', 'prettier', 'tests'];
+/** @param {{ whenIdle?: boolean }} [options] */
+const styleChecks = options =>
+  Object.entries({
+    lint: ['lint', ...fileCache('lint')],
+    prettier: ['prettier:check', ...fileCache('prettier')],
+    openapi: ['openapi:lint'],
+    manifests: ['backstage-cli', 'repo', 'fix', '--check', '--publish'],
+  }).map(([name, args]) => step(name, ['lint'], yarn([args], options)));
+
+const ALL_LANES = ['types', 'lint', 'tests'];
 
 /** The steps of each tier. */
 export const steps = {
   quick: [step('unit', ['tests'], () => unitTests('quick'))],
   standard: [
-    step('types', ['types'], yarn([['tsc', ...incremental]])),
-    step('lint', ['lint'], yarn([['lint', ...fileCache('lint')]])),
-    step(
-      'prettier',
-      ['prettier'],
-      yarn([['prettier:check', ...fileCache('prettier')]]),
-    ),
-    step('scripts', ['tests'], () => scriptTests('standard')),
-    step('openapi', ['tests'], yarn([['openapi:lint']])),
-    step(
-      'manifests',
-      ['tests'],
-      yarn([['backstage-cli', 'repo', 'fix', '--check', '--publish']]),
-    ),
+    step('types', ['types'], checkTypes),
+    step('released', ['tests'], () => scriptTests('released')),
+    ...[
+      ...styleChecks(),
+      step('scripts', ['tests'], () => scriptTests('standard')),
+    ].map(optional),
     step('unit', ALL_LANES, () => unitTests('standard')),
     ...[
       step('api-reports', ['types'], apiReports),
@@ -130,11 +126,11 @@ export const steps = {
         inTurn(buildApp, () => browserTests('standard')),
         'build',
       ),
-    ].map(it => ({ ...it, isOptional: true })),
+    ].map(optional),
   ],
   slow: [
     step('build', ['tests'], buildApp),
-    step('scripts', ['tests'], () => scriptTests('slow')),
+    step('scripts', ['tests'], () => scriptTests('standard', 'slow')),
     step('unit', ['tests'], () => unitTests('slow')),
     step(
       'browser',
@@ -142,8 +138,10 @@ export const steps = {
       inTurn(buildApp, () => browserTests('slow')),
       'build',
     ),
+    ...styleChecks(SPARE),
     step('api-reports', ['checks'], apiReports),
     step('knip', ['checks'], yarn([['knip']], SPARE)),
-    step('packages', ['checks'], buildPackages, 'build'),
+    // Packing rewrites each package.json, which the style checks read.
+    step('packages', ['checks', 'lint'], buildPackages, 'build'),
   ],
 };

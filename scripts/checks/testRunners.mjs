@@ -8,8 +8,9 @@ import {
 import { join, relative } from 'node:path';
 import { cache, root } from '../lib/paths.mjs';
 import { freePort } from '../lib/ports.mjs';
-import { selectTests } from '../testing/tiers.js';
+import { scriptGroupOf, isRepeated } from '../testing/tiers.js';
 import {
+  addCounts,
   countJest,
   countPlaywright,
   countTap,
@@ -34,9 +35,11 @@ function freshReport(name) {
 
 /** @typedef {'quick' | 'standard' | 'slow'} Tier */
 
-/** @param {Tier} tier */
-export async function scriptTests(tier) {
-  const tap = freshReport(`scripts-${tier}.tap`);
+/** @typedef {'released' | 'standard' | 'slow'} ScriptGroup */
+
+/** @param {ScriptGroup} group */
+async function runScriptGroup(group) {
+  const tap = freshReport(`scripts-${group}.tap`);
   const folder = join(root, 'scripts');
   const files = readdirSync(folder, { recursive: true })
     .filter(name => name.endsWith('.test.mjs'))
@@ -50,7 +53,9 @@ export async function scriptTests(tier) {
     '--test-reporter-destination=stdout',
     '--test-reporter=tap',
     `--test-reporter-destination=${tap}`,
-    ...selectTests(tier, files).map(file => relative(root, file)),
+    ...files
+      .filter(file => scriptGroupOf(file) === group)
+      .map(file => relative(root, file)),
   ]);
   const text = existsSync(tap) ? readFileSync(tap, 'utf8') : '';
   return {
@@ -60,17 +65,32 @@ export async function scriptTests(tier) {
   };
 }
 
+/**
+ * Runs the groups in turn, because the slow one starts Backstage on all cores.
+ *
+ * @param {...ScriptGroup} groups
+ */
+export async function scriptTests(...groups) {
+  const results = [];
+  for (const group of groups) results.push(await runScriptGroup(group));
+  return {
+    ok: results.every(it => it.ok),
+    counts: results.map(it => it.counts).reduce(addCounts),
+    reasons: results.flatMap(it => it.reasons),
+  };
+}
+
 /** @param {Tier} tier */
 export async function unitTests(tier) {
   const file = freshReport(`jest-${tier}.json`);
-  const isQuick = tier === 'quick';
-  const postgres = isQuick ? undefined : await startPostgres();
+  const isSlow = tier === 'slow';
+  const postgres = isSlow ? await startPostgres() : undefined;
   const { ok } = await runTool(
     [
       'yarn',
       'test:unit',
-      // Sized for two cores. Tests with servers often wait, so they get a third worker.
-      `--maxWorkers=${isQuick ? 2 : 3}`,
+      // Sized for two cores. Slow tests often wait, so they get a third worker.
+      `--maxWorkers=${isSlow ? 3 : 2}`,
       // A restarted worker loads and compiles every module again.
       '--workerIdleMemoryLimit=1500M',
       `--reporters=${join(root, 'scripts/testing/QuietReporter.js')}`,
@@ -81,7 +101,8 @@ export async function unitTests(tier) {
   );
   await postgres?.stop();
   if (!existsSync(file)) return { ok };
-  return { ok, counts: countJest(file), reasons: skippedByJest(file) };
+  const counts = countJest(file, isSlow ? isRepeated : undefined);
+  return { ok, counts, reasons: skippedByJest(file) };
 }
 
 /** @param {Tier} tier - `slow` runs all tests, and `standard` those tagged `@main`. */

@@ -36,8 +36,36 @@ function countsOf({ state, counts = NONE }) {
     : counts;
 }
 
-/** Prints the results of `runSteps`, and returns the exit code. */
-export function report(results) {
+/** What a run of the `chosen` steps leaves out, each with the command that runs it. */
+export function describeOmitted(tier, chosen) {
+  const others = all =>
+    all
+      .filter(
+        it => !it.isOptional && !chosen.some(({ name }) => name === it.name),
+      )
+      .map(({ name }) => name);
+  const omitted = {
+    'npm test': [
+      ...others(steps.standard),
+      ...{ quick: ['integration tests'], standard: [], slow: ['fast tests'] }[
+        tier
+      ],
+    ],
+    'npm run test:slow': [
+      ...others(steps.slow),
+      ...(tier === 'slow' ? [] : ['slow tests', 'PostgreSQL tests']),
+    ],
+  };
+  return Object.entries(omitted)
+    .filter(([, names]) => names.length > 0)
+    .map(
+      ([command, names]) =>
+        `Not run: ${names.join(', ')}.\n  To run them: ${command}`,
+    );
+}
+
+/** Prints the results of `runSteps` and the `notes`, and returns the exit code. */
+export function report(results, notes = []) {
   const lines = results.map(({ name, state, seconds, reason, counts }) => {
     const details = [counts && describeCounts(counts), reason];
     return [
@@ -54,7 +82,12 @@ export function report(results) {
       process.stdout.write(`skipped in ${name}: ${each}\n`);
   }
   const total = results.map(countsOf).reduce(addCounts, NONE);
-  process.stdout.write(`${describeCounts(total)}\n`);
+  if (results.some(({ reasons }) => reasons?.length)) {
+    process.stdout.write(
+      '  To run them, install what they require: contributing/testing.md#skipped-tests\n',
+    );
+  }
+  process.stdout.write(`${[...notes, describeCounts(total)].join('\n')}\n`);
   return results.some(({ state }) => state === 'failed') ? 1 : 0;
 }
 
@@ -64,5 +97,6 @@ export default async function test(args, tier = 'standard') {
     only: { type: 'string' },
     skip: { type: 'string' },
   });
-  return report(await runSteps(chooseSteps(steps[tier], options), say));
+  const chosen = chooseSteps(steps[tier], options);
+  return report(await runSteps(chosen, say), describeOmitted(tier, chosen));
 }

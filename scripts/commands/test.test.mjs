@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { steps } from '../checks/steps.mjs';
-import { chooseSteps } from './test.mjs';
+import { chooseSteps, describeOmitted } from './test.mjs';
 
 const chosen = (tier, options) =>
   chooseSteps(steps[tier], options).map(({ name }) => name);
@@ -18,14 +18,28 @@ test('--skip leaves all other steps', () => {
     'scripts',
     'unit',
     'browser',
+    'lint',
+    'prettier',
+    'openapi',
+    'manifests',
     'api-reports',
     'knip',
     'packages',
   ]);
 });
 
-test('npm test leaves four steps to the slow tier, but still accepts their names', () => {
-  const moved = ['api-reports', 'knip', 'build', 'browser'];
+test('npm test leaves steps to the slow tier, but still accepts their names', () => {
+  const moved = [
+    'lint',
+    'prettier',
+    'openapi',
+    'manifests',
+    'scripts',
+    'api-reports',
+    'knip',
+    'build',
+    'browser',
+  ];
   for (const name of moved) {
     assert.ok(!chosen('standard', {}).includes(name));
     assert.ok(chosen('slow', {}).includes(name));
@@ -42,4 +56,14 @@ test('a step that the tier lacks is refused with those that it has', () => {
     () => chosen('quick', { only: 'lint' }),
     /Unknown step "lint"\. Use one of: unit\./,
   );
+});
+
+test('the summary names what did not run, and its command', () => {
+  const summary = options =>
+    describeOmitted('standard', chooseSteps(steps.standard, options)).join(
+      '\n',
+    );
+  assert.match(summary({}), /^Not run: .*lint.*PostgreSQL.*\n.*test:slow$/);
+  assert.match(summary({ skip: 'types' }), /^Not run: types\.\n.*npm test\n/);
+  assert.doesNotMatch(summary({ only: 'lint' }), /lint/);
 });

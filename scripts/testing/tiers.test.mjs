@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { root } from '../lib/paths.mjs';
-import { selectTests, tierOf } from './tiers.js';
+import { isRepeated, scriptGroupOf, selectTests, tierOf } from './tiers.js';
 
 for (const [path, tier] of [
   ['/src/some.test.ts', 'quick'],
@@ -21,7 +21,7 @@ for (const [path, tier] of [
   });
 }
 
-test('standard and slow run every test file once, and standard includes quick', () => {
+test('standard and slow run every test file, and share only database tests', () => {
   const folder = join(root, 'plugins', 'stateful-apps-backend', 'src');
   const all = readdirSync(folder, { recursive: true })
     .filter(name => name.endsWith('.test.ts'))
@@ -29,7 +29,10 @@ test('standard and slow run every test file once, and standard includes quick', 
   const [quick, standard, slow] = ['quick', 'standard', 'slow'].map(tier =>
     selectTests(tier, all),
   );
-  assert.deepEqual([...standard, ...slow].sort(), all.sort());
+  assert.deepEqual(new Set([...standard, ...slow]), new Set(all));
+  const shared = slow.filter(file => standard.includes(file));
+  assert.ok(shared.some(file => file.includes('released/formats')));
+  assert.ok(!shared.some(file => file.includes('mainFlow')));
   assert.ok(quick.every(file => standard.includes(file)));
   assert.ok(quick.length > 0 && quick.length < standard.length);
   assert.ok(slow.length > 0);
@@ -37,4 +40,19 @@ test('standard and slow run every test file once, and standard includes quick', 
 
 test('an unknown tier is refused', () => {
   assert.throws(() => selectTests('fast', []), /Unknown tier "fast"/);
+});
+
+test('the slow tier counts its own files, and the PostgreSQL tests of others', () => {
+  assert.ok(isRepeated('a.integration.test.ts', 'opens SQLITE_3'));
+  assert.ok(!isRepeated('a.integration.test.ts', 'opens POSTGRES_17'));
+  assert.ok(!isRepeated('a.slow.test.ts', 'opens SQLITE_3'));
+});
+
+test("each of the scripts' tests is in one group", () => {
+  assert.deepEqual(
+    ['released/a', 'a', 'a.integration', 'a.slow'].map(it =>
+      scriptGroupOf(`/scripts/${it}.test.mjs`),
+    ),
+    ['released', 'standard', 'standard', 'slow'],
+  );
 });
