@@ -52,7 +52,7 @@ export function describeOmitted(tier, chosen) {
       ],
     ],
     'npm run test:slow': [
-      ...others(steps.slow),
+      ...others(steps.slow).filter(it => tier === 'slow' || it !== 'unit'),
       ...(tier === 'slow' ? [] : ['slow tests', 'PostgreSQL tests']),
     ],
   };

@@ -29,6 +29,7 @@ const NO_TIMELINE: TimelineStore = {
   load: async () => ({ marks: new Map(), last: 0 }),
   keep: async () => ({ news: [], last: 0 }),
   add: async () => 0,
+  listUnknown: async () => [],
   list: async () => ({ items: [] }),
   prune: async () => {},
 };

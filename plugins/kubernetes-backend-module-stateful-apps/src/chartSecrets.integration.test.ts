@@ -161,6 +161,25 @@ describe("the Secrets of Consul's Helm chart", () => {
     },
   );
 
+  it('are found among other containers, variables and files', async () => {
+    const { containers, volumes } = pod.spec;
+    containers[0].env.push({ name: 'OTHER' });
+    containers.unshift({ name: 'sidecar', env: [{ name: 'OTHER' }] });
+    volumes[0].secret.items.unshift({ key: 'other', path: 'other' });
+    pod.status.containerStatuses.unshift({ name: 'sidecar', state: {} });
+    await ask();
+    expect(tokensSent()).toEqual([TOKEN]);
+  });
+
+  it('are used once a waiting container runs', async () => {
+    const [status] = pod.status.containerStatuses;
+    status.state = {};
+    await ask();
+    status.state = { running: {} };
+    await ask();
+    expect(tokensSent()).toEqual([TOKEN]);
+  });
+
   it('are used as soon as a starting server listens', async () => {
     exec.mockResolvedValueOnce({ exitCode: 0, stdout: '', stderr: '' });
     expect(await ask()).toMatchObject({ status: 200 });
@@ -169,6 +188,11 @@ describe("the Secrets of Consul's Helm chart", () => {
   it.each([
     ['was replaced', () => (pod.metadata.uid = 'other')],
     ['has no owner', () => (pod.metadata.ownerReferences = [])],
+    ['belongs to a Job', () => (pod.metadata.ownerReferences[0].kind = 'Job')],
+    [
+      'belongs to another app',
+      () => (pod.metadata.ownerReferences[0].name = 'other'),
+    ],
     ['uses the host network', () => (pod.spec.hostNetwork = true)],
     [
       'has another variable',
@@ -185,6 +209,11 @@ describe("the Secrets of Consul's Helm chart", () => {
     ['is not the initial_management', () => (running = 'another')],
     ['is not the initial_management', () => (running = '')],
     ['cannot be read, so', () => (running = undefined)],
+    ['is not running', () => (pod.status.containerStatuses[0].state = {})],
+    [
+      'is not running',
+      () => delete pod.status.containerStatuses[0].containerID,
+    ],
     ['get secrets', () => (secrets = {})],
     ['has no key id', () => (secrets.root.data = {})],
     ['trusted CA', () => (secrets.ca.data.pem = btoa(makeCertificates().ca))],

@@ -1,4 +1,5 @@
 import { parseConsulInput } from '@stateful-apps/backstage-plugin-common';
+import { BackupDriver } from './__testUtils__/BackupDriver';
 import { RepairDriver } from './__testUtils__/RepairDriver';
 
 // Uses real HTTP to the practice cluster, and minutes of simulated time.
@@ -31,4 +32,18 @@ it('creates a Consul cluster, and recovers its data after it loses two servers',
     why: expect.stringMatching(/^Recovered the data of shop-0/),
   });
   for (const pod of servers) expect(await read(pod)).toBe('paid');
+});
+
+it('backs up a Consul cluster, and restores an overwritten key', async () => {
+  stage = await BackupDriver.start({ data: 'claim' });
+  await stage.put('order', 'paid');
+  await stage.backUp();
+  const [{ id }] = (await stage.list()).items;
+  await stage.put('order', 'overwritten');
+
+  const run = await stage.repair({ repair: 'restore', backup: id });
+
+  expect(run).toMatchObject({ state: 'done' });
+  const { text } = await stage.ask(`${stage.set}-0`, '/v1/kv/order?raw');
+  expect(text).toBe('paid');
 });

@@ -5,7 +5,7 @@ import { AppObjects } from './advise/__testUtils__/AppObjects';
 import { askedInputs } from './advise/__testUtils__/askedInputs';
 import { advise } from './advise/advise';
 import { assessApp } from './assess/assessApp';
-import { chartAccessFix } from './assess/consul/chartAccess';
+import { chartAccessFix, consulAccessStep } from './assess/consul/chartAccess';
 import { bootstrapTokenStep, rerunJobStep } from './assess/consul/helmChart';
 import { approvedRun } from './repair/__testUtils__';
 import {
@@ -80,6 +80,14 @@ describe('the bootstrapToken step', () => {
     ).toMatch(/operator:read, agent:read and node:read.*consul-access/);
   });
 
+  it('is not the fix for another app, or for missing RBAC permissions', () => {
+    expect(chartAccessFix(loadFixture('consul-acl'))).toBeUndefined();
+    const inputs = asChart(loadFixture('consul-acl'));
+    for (const { errors } of inputs.probes.values())
+      for (const error of errors) error.kind = 'forbidden';
+    expect(consulAccessStep({ inputs }).sentence).not.toContain(VALUE);
+  });
+
   it('is not the fix for a revoked token', () => {
     const inputs = asChart(loadFixture('consul-acl'));
     for (const { errors } of inputs.probes.values())
@@ -147,6 +155,14 @@ describe("the chart's ACL Job", () => {
       { ordinal: 0, at: inputs.now, from: on('old'), to: on(claim.uid) },
     ];
     expect(advice().remedy).toMatch(UPGRADE);
+    for (const change of [
+      { statefulSet: { ...inputs.statefulSet, labels: {} } },
+      { claims: [{ ...claim, hasDataSource: true }] },
+      { probes: new Map() },
+    ])
+      expect(
+        adviceOn({ ...inputs, ...change }, 'AgentTokenLost'),
+      ).toBeUndefined();
     claim.annotations = Object.fromEntries([
       advice().commands[0].split(' ').pop().split('='),
     ]);

@@ -1,81 +1,24 @@
 import { loadFixture } from './__fixtures__';
+import {
+  allNew,
+  answering,
+  later,
+  led,
+  NEW_PEERS,
+  oneLeft,
+  restarted,
+  Volume,
+} from './__testUtils__/rejectedTokens';
 import { assessApp } from './assess/assessApp';
-import { nextRaftRecord } from './assess/consul/history/nextRaftRecord';
 import { createContext } from './assess/createContext';
-import { nextHistory } from './assess/history';
 import { lastingCopies } from './assess/volumes/copies';
-import { aclError } from './members/consul/aclError';
-import { AppInputs, ConsulProbe, ProbeError } from './model';
+import { AppInputs, ProbeError } from './model';
 import { runOf } from './repair/__testUtils__/runOf';
 import { nextMove } from './repair/nextMove';
 import { whyNoConsent } from './repair/plan/consent';
 import { planRepair } from './repair/planRepair';
 import { describeRun } from './repair/run/describeRun';
 
-const REJECTIONS = (
-  ['consul-agent-self', 'consul-raft-configuration'] as const
-).map(it => aclError(it, 'ACL not found', true));
-const NEW_PEERS = [0, 1, 2].map(it => `10.9.0.${it}:8300`);
-
-type Volume = 'kept' | 'empty' | 'restored';
-
-const later = (at: string, minutes: number) =>
-  new Date(Date.parse(at) + minutes * 60_000).toISOString();
-
-/** A recorded, healthy cluster, five minutes after all its pods were replaced. No server has a leader. */
-function restarted(...volumes: Volume[]): AppInputs {
-  const inputs = loadFixture('consul-persistent-healthy');
-  const raft = nextRaftRecord(undefined, inputs)!;
-  const before = nextHistory({}, inputs).incarnations;
-  const [since, now] = [later(inputs.now, 1), later(inputs.now, 6)];
-  const probes = new Map<string, ConsulProbe>();
-  for (const [ordinal, volume] of volumes.entries()) {
-    const podUid = `new-${ordinal}`;
-    const created = { uid: podUid, creationTimestamp: since };
-    Object.assign(inputs.pods[ordinal], created, {
-      podIP: `10.9.0.${ordinal}`,
-    });
-    if (volume !== 'kept')
-      Object.assign(inputs.claims[ordinal], created, {
-        volumeName: `pvc-${podUid}`,
-        hasDataSource: volume === 'restored',
-      });
-    const peers = volume === 'empty' ? [] : raft.servers.map(it => it.address);
-    probes.set(podUid, {
-      kind: 'consul',
-      podUid,
-      at: now,
-      leader: '',
-      peers,
-      errors: REJECTIONS,
-    });
-  }
-  const { incarnations, changes } = nextHistory(before, {
-    ...inputs,
-    probes,
-    now: since,
-  });
-  return {
-    ...{ ...inputs, now, probes, raft, incarnations, history: changes },
-    nodeLeases: inputs.nodes.map(it => ({ node: it.name, renewedAt: now })),
-    previous: { verdict: { reason: 'QuorumLost', since }, identities: [] },
-  };
-}
-
-function answering(
-  inputs: AppInputs,
-  change: Partial<ConsulProbe>,
-  ordinals = [0, 1, 2],
-): AppInputs {
-  for (const it of ordinals)
-    Object.assign(inputs.probes.get(`new-${it}`)!, change);
-  return inputs;
-}
-
-const led = (inputs: AppInputs) =>
-  answering(inputs, { leader: NEW_PEERS[0], peers: NEW_PEERS });
-const oneLeft = () => restarted('kept', 'empty', 'empty');
-const allNew = () => restarted('empty', 'empty', 'empty');
 const marksOf = (inputs: AppInputs) =>
   assessApp(inputs, 0).identities.map(it => it.data);
 
@@ -235,6 +178,12 @@ describe('the repair of a survivor that cannot check tokens', () => {
     const { strategy, leftOut, steps, survivors } = run.plan;
     expect(strategy).toBe('restart-in-place');
     expect(leftOut).toHaveLength(2);
+    expect(
+      run.plan.guards.find(it => it.guard === 'BestSurvivor'),
+    ).toMatchObject({
+      sentence: expect.stringContaining('checks its node-id file'),
+      evidence: [{ value: 'not empty' }],
+    });
     expect(steps[0].commands[0]).toContain(
       `grep -qxF ${survivors[0].nodeId} node-id`,
     );
@@ -304,6 +253,20 @@ describe('the repair of a survivor that cannot check tokens', () => {
     expect(moveOf(answering(led(oneLeft()), { leader: '' }, [2])).move).toBe(
       'wait',
     );
+    expect(
+      moveOf(answering(led(oneLeft()), { peers: NEW_PEERS.slice(0, 2) })).move,
+    ).toBe('wait');
+    expect(
+      moveOf(
+        answering(
+          led(oneLeft()),
+          { errors: [], nodeId: run.plan.survivors[0].nodeId },
+          [0],
+        ),
+      ).move,
+    ).toBe('wait');
     expect(moveOf(led(allNew()))).toMatchObject({ state: 'needs-person' });
+    run.plan.survivors[0].isLogHidden = false;
+    expect(moveOf(led(oneLeft())).move).toBe('wait');
   });
 });

@@ -22,6 +22,7 @@ it.each<[object, any, boolean | undefined]>([
   [{ appSecretNamespaces: ['team-*'] }, secret, true],
   [{ appSecretNamespaces: ['team-*'] }, readOnly, false],
   [{ appSecretNamespaces: ['team-*'] }, silent, undefined],
+  [{ chartSecretNamespaces: ['team-*'] }, secret, true],
   [{ appSecretNamespaces: ['shop'] }, secret, false],
 ])(
   'finds the snapshot token with %j (%#)',

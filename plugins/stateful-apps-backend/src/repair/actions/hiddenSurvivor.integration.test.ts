@@ -8,6 +8,7 @@ import { RepairHarness } from '../../__testUtils__/RepairHarness';
 import { pinOf, planOf } from '../../__testUtils__/repairPlans';
 import { findMissingAclPermission } from '../clusterAccess';
 import { requireFormerData } from './requireFormerData';
+import { checkDeferredToken } from './servers';
 
 jest.setTimeout(60_000);
 
@@ -32,9 +33,9 @@ describe('the repair of a survivor that cannot check tokens', () => {
     return plan;
   }
 
-  async function ended(actions: RepairAction[]) {
+  async function ended(actions: RepairAction[], planFor = hiddenPlan) {
     rig.start();
-    const plan = hiddenPlan(actions);
+    const plan = planFor(actions);
     return rig.ended((await rig.journal.add(approvedRun(inputs, { plan }))).id);
   }
 
@@ -66,6 +67,30 @@ describe('the repair of a survivor that cannot check tokens', () => {
       expect(rig.gateway.changes).toEqual([]);
     },
   );
+
+  it('accepts a token that works again, and checks only a deferred one', async () => {
+    const check = (plan, stderr) =>
+      checkDeferredToken(
+        {
+          run: approvedRun(inputs, { plan }),
+          inputs: () => inputs,
+          gateway: { run: async () => ({ stderr }) },
+        },
+        '',
+      );
+    await expect(check(hiddenPlan(WITH_TOKEN), '')).resolves.toBeUndefined();
+    await expect(
+      check(planOf(inputs, WITH_TOKEN), 'ACL not found'),
+    ).resolves.toBeUndefined();
+  });
+
+  it("passes the node ID with an ordinary survivor's copy", async () => {
+    const save = jest.spyOn(rig.gateway, 'save');
+    await ended([{ type: 'save-data', servers: [server] }], it =>
+      planOf(inputs, it),
+    );
+    expect(save.mock.calls[0][0].nodeId).toBe(server.nodeId);
+  });
 
   it('does not take a new cluster for the survivor', async () => {
     const plan = hiddenPlan(WITH_TOKEN);

@@ -1,7 +1,7 @@
 import { loadFixture } from '../../__fixtures__';
 import { approvedRunsOf } from '../__testUtils__/everyOperation';
 import { planRepair } from '../planRepair';
-import { typedConsent } from './consent';
+import { typedConsent, whyNoConsent } from './consent';
 
 it.each([
   ['none', 'snapshot-volumes'],
@@ -29,4 +29,45 @@ it.each([
   const request = { repair: 'scale', replicas };
   const plan = planRepair(loadFixture('web-two-identities'), request);
   expect(typedConsent(request, plan)).toBe(typed);
+});
+
+it.each([{ risks: [{ code: 'Autoscaled' }] }, { wait: {} }])(
+  'asks for the name to approve a plan with %j',
+  plan => {
+    expect(typedConsent({ repair: 'restart' }, plan)).toBe('name');
+  },
+);
+
+describe('an approval', () => {
+  const why = (plan, approval) =>
+    whyNoConsent('db', plan, { name: 'db', ...approval });
+  const risk = code => ({ risks: [{ code }] });
+
+  it('must name the StatefulSet', () => {
+    expect(why({}, { name: 'other' })).toContain('Type db.');
+  });
+
+  it.each([{ loss: {} }, risk('EmptyDirCleared')])(
+    'must accept the loss of %j',
+    plan => {
+      expect(why(plan)).toContain('acceptsLoss');
+      expect(why(plan, { acceptsLoss: true })).toBeUndefined();
+    },
+  );
+
+  it('must accept a stale survivor separately', () => {
+    const plan = { loss: { isSurvivorStale: true, highest: {} } };
+    expect(why(plan, { acceptsLoss: true })).toMatch(
+      /later leader.*acceptsStaleSurvivor/,
+    );
+    expect(
+      why(plan, { acceptsLoss: true, acceptsStaleSurvivor: true }),
+    ).toBeUndefined();
+  });
+
+  it('may omit only an advisory risk from its list', () => {
+    const approval = { acceptsRisks: [] };
+    expect(why(risk('ReplicasMayDiffer'), approval)).toBeUndefined();
+    expect(why(risk('Autoscaled'), approval)).toContain('acceptsRisks');
+  });
 });
