@@ -92,7 +92,7 @@ export async function unitTests(tier) {
       // Sized for two cores. Slow tests often wait, so they get a third worker.
       `--maxWorkers=${isSlow ? 3 : 2}`,
       // A restarted worker loads and compiles every module again.
-      '--workerIdleMemoryLimit=1500M',
+      `--workerIdleMemoryLimit=${isSlow ? 1500 : 1000}M`,
       `--reporters=${join(root, 'scripts/testing/QuietReporter.js')}`,
       '--json',
       `--outputFile=${file}`,

@@ -76,7 +76,11 @@ async function runJest(runtime, settings = {}) {
   const { stdout } = await promisify(execFile)(
     process.execPath,
     [require.resolve('jest/bin/jest'), '--runInBand', '--config', config],
-    { cwd: root, env: { ...process.env, RUNTIME: require.resolve(runtime) } },
+    {
+      cwd: root,
+      timeout: 120_000,
+      env: { ...process.env, RUNTIME: require.resolve(runtime) },
+    },
   );
   return stdout.trim().split('\n');
 }
@@ -130,3 +134,16 @@ for (const [when, code] of [
     );
   });
 }
+
+test('Jest exits although a SQLite pool is still open', async () => {
+  writeFileSync(
+    join(folder, 'pool.open.ts'),
+    `const knex = require(${JSON.stringify(join(root, 'node_modules/knex'))});
+const config = { client: 'better-sqlite3', connection: { filename: ':memory:' }, useNullAsDefault: true };
+it('queries', async () => { await knex(config).raw('select 1'); }, 60_000);`,
+  );
+  await runJest('./NodeRuntime', {
+    testMatch: ['**/pool.open.ts'],
+    testEnvironment: require.resolve('./NodeEnvironment'),
+  });
+});
