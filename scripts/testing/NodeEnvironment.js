@@ -32,25 +32,32 @@ const BUILT_INS = [
  */
 module.exports = class NodeEnvironment extends TestEnvironment {
   /**
-   * Backstage never closes a backend's SQLite pool. The pool's timer would keep
-   * the worker running, and all modules of the test file in memory.
+   * Timers end with their test file, as in jsdom. A stopped Backstage leaves
+   * those of its SQLite pools and scaffolder tasks, which would keep the worker
+   * running and the file's modules in memory.
+   *
+   * @type {WeakRef<NodeJS.Timeout>[] | undefined} `undefined` after teardown.
    */
-  #poolTimers = [];
+  #timers = [];
 
   constructor(config, context) {
     super(config, context);
     runInContext(`const { ${BUILT_INS} } = globalThis;`, this.getVmContext());
-    this.global.setInterval = (...args) => {
-      const timer = setInterval(...args);
-      // Only Knex's pool, so that Jest still reports a timer that our code leaks.
-      if (new Error().stack.includes('/node_modules/tarn/'))
-        this.#poolTimers.push(timer);
-      return timer;
-    };
+    for (const name of ['setTimeout', 'setInterval']) {
+      this.global[name] = new Proxy(globalThis[name], {
+        apply: (start, _, args) => {
+          const timer = start(...args);
+          if (this.#timers) this.#timers.push(new WeakRef(timer));
+          else clearTimeout(timer);
+          return timer;
+        },
+      });
+    }
   }
 
   teardown() {
-    this.#poolTimers.forEach(clearInterval);
+    for (const timer of this.#timers ?? []) clearTimeout(timer.deref());
+    this.#timers = undefined;
     return super.teardown();
   }
 };
