@@ -1,6 +1,10 @@
 const { runInContext } = require('node:vm');
 const { TestEnvironment } = require('jest-environment-node');
 
+// Jest gives a worker 500 ms to exit, too little to free a large heap in order.
+// An open socket prevents this event, so Jest still reports that leak.
+if (process.send) process.once('beforeExit', () => process.exit());
+
 /**
  * Built-ins that no test replaces. `Date` is missing because fake timers
  * replace it.
