@@ -35,7 +35,6 @@ const CHANNEL_PROTOCOLS = ['v5.channel.k8s.io', 'v4.channel.k8s.io'];
 /** Longer than clients keep connections, so that none is closed under a request. */
 const KEEP_ALIVE_MS = 120_000;
 
-/** @public */
 export interface ApiServerOptions {
   /** All services except the faults, which the server creates. */
   services: Omit<ApiServices, 'faults'>;
@@ -47,11 +46,7 @@ export interface ApiServerOptions {
   onError(error: unknown): void;
 }
 
-/**
- * The HTTP side of the practice cluster: Kubernetes' API on loopback.
- *
- * @public
- */
+/** The HTTP side of the practice cluster: Kubernetes' API on loopback. */
 export class ApiServer {
   readonly services: ApiServices;
   private readonly server: Server;
@@ -73,7 +68,7 @@ export class ApiServer {
   }
 
   private constructor(private readonly options: ApiServerOptions) {
-    const { watchCache, counters } = options.services;
+    const { watchCache } = options.services;
     this.services = {
       ...options.services,
       faults: Faults.create({
@@ -90,7 +85,6 @@ export class ApiServer {
     });
     this.server.on('connection', socket => {
       this.sockets.add(socket);
-      counters.countConnection(socket);
       socket.on('close', () => this.sockets.delete(socket));
     });
   }
@@ -173,7 +167,6 @@ export class ApiServer {
       response.setHeader('Cache-Control', 'no-cache, private');
       response.setHeader('Date', new Date(services.clock.now()).toUTCString());
       const target = parseRequestTarget(request.method ?? 'GET', url);
-      services.counters.countRequest(target);
       const { store, tokens } = services;
       const sender = withBoundRules(
         store,

@@ -12,19 +12,16 @@ const MAX_BACKLOG_BYTES = 64 * 1024 * 1024;
 /**
  * The response of one watch. It stays open until the client disconnects, the
  * timeout expires or a fault ends it.
- *
- * @public
  */
 export class WatchStream {
   private readonly endings: Array<() => void> = [];
   private held: string[] | undefined;
 
   static open(context: ResourceContext, timeoutSeconds?: number): WatchStream {
-    const { response, services, definition } = context;
+    const { response, services } = context;
     return new WatchStream(
       response,
       services,
-      definition.name,
       timeoutSeconds || DEFAULT_SECONDS,
     );
   }
@@ -32,7 +29,6 @@ export class WatchStream {
   private constructor(
     private readonly response: ServerResponse,
     { counters, faults }: ApiServices,
-    resource: string,
     timeoutSeconds: number,
   ) {
     response.writeHead(200, { 'Content-Type': 'application/json' });
@@ -43,9 +39,6 @@ export class WatchStream {
     this.onEnd(() => clearTimeout(timer));
     this.onEnd(
       faults.registerWatch({
-        resource,
-        write: line => this.write(`${line}\n`),
-        fail: error => this.fail(error),
         setStalled: stalled => this.setStalled(stalled),
       }),
     );

@@ -219,7 +219,7 @@ const CHECKS: Record<JudgedRisk, RiskCheck> = {
 };
 
 /** Calls that lose no data ran before these risks existed, and must keep running. */
-const ADVISORY: readonly JudgedRisk[] = [
+const NEVER_REQUIRED: readonly JudgedRisk[] = [
   'ManualFailover',
   'ShardRemoved',
   'SharedClaim',
@@ -255,7 +255,7 @@ export function risksOf(
       ? {
           code,
           ...found,
-          ...(isRequired && !ADVISORY.includes(code) && { isRequired }),
+          ...(isRequired && !NEVER_REQUIRED.includes(code) && { isRequired }),
         }
       : [];
   });
