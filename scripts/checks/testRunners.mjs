@@ -102,7 +102,11 @@ export async function unitTests(tier) {
   await postgres?.stop();
   if (!existsSync(file)) return { ok };
   const counts = countJest(file, isSlow ? isRepeated : undefined);
-  return { ok, counts, reasons: skippedByJest(file) };
+  const reasons = skippedByJest(file);
+  // Backstage omits these tests instead of skipping them.
+  if (isSlow && !postgres && !process.env.BACKSTAGE_TEST_DATABASE_POSTGRES)
+    reasons.push('the database tests (requires PostgreSQL)');
+  return { ok, counts, reasons };
 }
 
 /** @param {Tier} tier - `slow` runs all tests, and `standard` those tagged `@main`. */
