@@ -103,8 +103,11 @@ export async function unitTests(tier) {
   if (!existsSync(file)) return { ok };
   const counts = countJest(file, isSlow ? isRepeated : undefined);
   const reasons = skippedByJest(file);
+  const hasOwnServer = Object.keys(process.env).some(it =>
+    it.startsWith('BACKSTAGE_TEST_DATABASE_POSTGRES'),
+  );
   // Backstage omits these tests instead of skipping them.
-  if (isSlow && !postgres && !process.env.BACKSTAGE_TEST_DATABASE_POSTGRES)
+  if (isSlow && !postgres && !hasOwnServer)
     reasons.push('the database tests (requires PostgreSQL)');
   return { ok, counts, reasons };
 }
