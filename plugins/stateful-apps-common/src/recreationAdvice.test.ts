@@ -136,3 +136,10 @@ it("compares an expansion only with its own PVCs' template", () => {
   });
   expect(why).not.toContain('template');
 });
+
+it('does not send a new size to the resource of an operator', () => {
+  const { where } = item('VolumeSizeDrift')(
+    underSource('operator', expanded()),
+  );
+  expect(where).toBe("In the operator's own procedure.");
+});

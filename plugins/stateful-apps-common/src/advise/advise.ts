@@ -313,7 +313,8 @@ function toItem(
     patch.remakes && patch.object.kind === 'StatefulSet'
       ? adviseRecreation(subject.context)
       : undefined;
-  if (recreation?.isLeftToOperator) return item;
+  if (recreation?.isLeftToOperator)
+    return { ...item, where: "In the operator's own procedure." };
   const { body, ...target } = patch;
   item.patch = {
     ...target,

@@ -64,7 +64,7 @@ describe('if Argo CD may prune', () => {
   it('still warns for the pods if no PVC is exposed', () => {
     const inputs = web('label');
     const warning = {
-      sentence: expect.stringMatching(/is deleted\. Keep .* prune nothing/),
+      sentence: expect.stringMatching(/is deleted\. Pause .* prune nothing/),
       exposesClaims: false,
     };
     for (const it of inputs.claims) it.ownerAnnotations = NOT_PRUNED;
@@ -104,18 +104,16 @@ describe('if Argo CD may prune', () => {
 
 it('asks only for a pause under Flux, and for nothing without a marker', () => {
   expect(adviceFor(web('flux'))).toEqual({
-    sentence: expect.stringMatching(
-      /^Keep the sync paused[^.]+\. Delete it\.$/,
-    ),
+    sentence: expect.stringMatching(/^Pause the sync[^.]+\. Delete it\.$/),
   });
   expect(adviceFor(loadFixture('web-two-identities'))).toEqual({
     sentence: 'Delete it.',
   });
 });
 
-it('warns of an implied recreation only under a detected source', () => {
+it('warns of an implied recreation under a source or a label', () => {
   const advice = source =>
     withPrecautions(createContext(web(source)), 'Add a PVC.');
-  expect(advice('label')).toBe('Add a PVC.');
+  expect(advice('label')).toMatch(/^Add a PVC\. .*If Argo CD/);
   expect(advice('operator')).toMatch(/^Add a PVC\. .*own procedure/);
 });

@@ -93,7 +93,7 @@ export function adviseRecreation(
   const tool = findSource(set)?.source.tool;
   if (tool === 'Flux')
     return {
-      sentence: after('Keep the sync paused while the StatefulSet is deleted.'),
+      sentence: after('Pause the sync until the StatefulSet is back.'),
     };
   const isArgo = tool === 'Argo CD';
   const isTracked = ({ labels }: Partial<Pick<ClaimFacts, 'labels'>>) =>
@@ -111,17 +111,16 @@ export function adviseRecreation(
         isArgo ? 'Argo CD' : 'If Argo CD deploys this app, it'
       } may prune the pods and PVCs, with their data, while the StatefulSet is deleted.`,
       protect && `First protect the PVCs: \`${protect}\`.`,
-      'Keep automatic sync paused, and prune nothing until the StatefulSet is back.',
+      'Pause automatic sync, and prune nothing until the StatefulSet is back.',
     ),
     protect,
     exposesClaims: isArgo && exposed?.some(isTracked),
   };
 }
 
-/** Adds the precautions under a detected source to advice that only implies a new StatefulSet. */
+/** Adds the precautions to advice that only implies a new StatefulSet. */
 export function withPrecautions(subject: Subject, advice: string): string {
-  const precautions =
-    findSource(subject.set) && adviseRecreation(subject).sentence;
+  const precautions = adviseRecreation(subject).sentence;
   return precautions
     ? `${advice} That change requires a new StatefulSet. ${precautions}`
     : advice;

@@ -1,4 +1,5 @@
 import { advise } from '../advise';
+import { underSource } from '../../lib/__testUtils__/underSource';
 import { managedApp } from '../../repair/__testUtils__/managedApp';
 import { withSnapshots } from '../../repair/__testUtils__/withSnapshots';
 import { loadFixture } from '../../testUtils';
@@ -186,3 +187,20 @@ it('does not record a volume that a restore has replaced', () => {
   const claims = [{ ...app.claims[0], name: 'data-db-0-replaced-v1' }];
   expect(nextClaimRecord(undefined, { ...app, claims })).toBeUndefined();
 });
+
+it.each([
+  ['label', 'argoByLabel', ALL],
+  ['helm', 'argoByLabel', ALL],
+  ['label', 'argoByAnnotation', undefined],
+] as const)(
+  'follows the instance label from %s to %s',
+  (before, after, expected) => {
+    recreate('none');
+    record = nextClaimRecord(
+      undefined,
+      underSource(before, managedApp('none')),
+    );
+    app = underSource(after, app);
+    expect(loss()).toBe(expected);
+  },
+);

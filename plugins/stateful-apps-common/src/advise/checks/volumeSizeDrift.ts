@@ -13,7 +13,7 @@ export function adviseAlignment(context: AssessContext): string {
     context,
     findSource(context.set)
       ? 'Do not change only the size in the source: the sync would fail, and forcing it can delete the pods. If the source lacks anything in the live pod template, such as the annotation of a restart, all pods are replaced. Follow dist-packages/docs/helm-gitops.md#grow-a-disk.'
-      : 'Recreate it with --cascade=orphan and the new size. No pod restarts.',
+      : 'Recreate the StatefulSet with --cascade=orphan and the new size. No pod restarts.',
   );
   return `Aligning the template is optional, and requires a new StatefulSet. ${sentence}`;
 }

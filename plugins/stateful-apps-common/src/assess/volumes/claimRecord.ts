@@ -1,6 +1,7 @@
+import { LABEL_INSTANCE } from '../../annotations';
 import { AppInputs, StatefulSetFacts } from '../../model';
 import { parseAsideClaim } from '../../model/snapshots';
-import { findSource } from '../findSource';
+import { findSource, mayBeTracked } from '../findSource';
 import { replicaOfClaim } from './snapshots';
 
 /** A name that returns later than this belongs to a new app. */
@@ -24,6 +25,8 @@ export interface ClaimRecord {
   setUid: string;
   /** Empty if no tool is known to manage the StatefulSet. */
   source: string;
+  /** The source that a label suggests. Argo CD may first mark an app when it recreates it. */
+  possibleSource?: string;
   claims: RecordedClaim[];
   /** When the StatefulSet was first found missing. */
   goneAt?: string;
@@ -49,7 +52,7 @@ function inheritedClaims(
 ): RecordedClaim[] {
   const isSameApp =
     record.setUid === set.uid ||
-    (record.source === sourceKey(set) &&
+    ([record.source, record.possibleSource].includes(sourceKey(set)) &&
       !isRecordExpired(record, set.creationTimestamp));
   return isSameApp ? record.claims : [];
 }
@@ -95,9 +98,11 @@ export function nextClaimRecord(
   // Consul's lineage and status report its losses.
   if (!before && (known.size === 0 || set.app.kind === 'consul'))
     return undefined;
+  const instance = mayBeTracked(set, set.labels) && set.labels[LABEL_INSTANCE];
   return {
     setUid: set.uid,
     source: sourceKey(set),
+    ...(instance ? { possibleSource: `Argo CD ${instance}` } : {}),
     claims: [...known.values()],
   };
 }

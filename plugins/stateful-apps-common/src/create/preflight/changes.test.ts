@@ -184,7 +184,7 @@ describe('a preflight of a change', () => {
       expect.objectContaining({
         level: 'refusal',
         sentence: expect.stringMatching(words),
-        next: expect.stringMatching(/snapshot/),
+        next: expect.stringMatching(/snapshot.*If Argo CD/),
       }),
     );
     const kept = factsOf(consul({ ...more, ...NEWER }), consul(more));

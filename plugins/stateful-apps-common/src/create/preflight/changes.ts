@@ -1,3 +1,4 @@
+import { withPrecautions } from '../../assess/adviseRecreation';
 import { whyPauseIsIgnored } from '../../assess/workload';
 import { projectObject } from '../../kubernetes/projectObject';
 import { listNames } from '../../lib/format';
@@ -235,7 +236,10 @@ function dataFindings(
             ? 'The only server would be replaced'
             : 'The servers would be replaced without leaving first'
         }, and all data would be lost, because it is not on a PVC.`,
-        next: 'Deleting the app destroys its data too. Save a snapshot, delete the app, recreate it with the new settings, and restore the snapshot.',
+        next: withPrecautions(
+          { set },
+          'Deleting the app destroys its data too. Save a snapshot, delete the app, recreate it with the new settings, and restore the snapshot.',
+        ),
       },
     ];
   }

@@ -94,7 +94,7 @@ export function afterRefusal(
       return 'Conflicts are not forced. Revert the other change, or request the current values.';
     case 'invalid':
       return kind === 'StatefulSet'
-        ? 'Some StatefulSet fields are immutable. Keep their current values, or back up the app and recreate it: deleting it destroys all data that is not on a retained PVC.'
+        ? 'Some StatefulSet fields are immutable. Keep their current values, or back up the app and recreate it: deleting it destroys all data that is not on a retained PVC. Argo CD or an operator can delete that too: first read dist-packages/docs/helm-gitops.md#recreate-a-statefulset.'
         : 'Change the input to values that the API server accepts.';
     default:
       return 'Retry once the cluster responds.';

@@ -57,7 +57,7 @@ function storageHint(existing: StatefulSetFacts): string {
   if (existing.claimTemplates.length === 0) {
     return existing.app.kind === 'consul'
       ? "Deleting the app destroys all its data, because it has no PVCs. Use Move Consul onto PVCs (add-storage) on the app's page instead."
-      : describeRecreation(existing);
+      : withPrecautions({ set: existing }, describeRecreation(existing));
   }
   const [{ storageClassName, accessModes, requestedBytes = 0 }] =
     existing.claimTemplates;
@@ -118,16 +118,14 @@ function switchProblems(
       claims ||
       existing.claimTemplates.length === 0 ||
       existing.claimRetention.whenDeleted === 'Delete';
+    const advice = `Create a second cluster and move the data with a snapshot, or delete this cluster first${claims}.${
+      isLost ? ' That deletion destroys all its data.' : ''
+    }`;
     return {
       sentence: `${name} would be ${
         isOn ? 'enabled' : 'disabled'
       } on the running Consul cluster. Updated and old servers could not communicate during the rollout.`,
-      next: withPrecautions(
-        { set: existing },
-        `Create a second cluster and move the data with a snapshot, or delete this cluster first${claims}.${
-          isLost ? ' That deletion destroys all its data.' : ''
-        }`,
-      ),
+      next: claims ? advice : withPrecautions({ set: existing }, advice),
     };
   });
 }

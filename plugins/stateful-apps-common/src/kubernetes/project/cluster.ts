@@ -130,7 +130,15 @@ export function projectDisruptionBudget(
     disruptionsAllowed: isOutdated ? 0 : asCount(status?.disruptionsAllowed),
   };
   const expectedPods = asCount(status?.expectedPods);
-  if (expectedPods > 0) facts.expectedPods = expectedPods;
+  // After a failed count or during an eviction, Kubernetes allows no disruption on purpose.
+  // Without `expectedPods`, no recount overrides that.
+  const isHeld =
+    facts.disruptionsAllowed === 0 &&
+    (Object.keys(asRecord(status?.disruptedPods) ?? {}).length > 0 ||
+      asList(status?.conditions, 16).some(
+        it => asRecord(it)?.reason === 'SyncFailed',
+      ));
+  if (expectedPods > 0 && !isHeld) facts.expectedPods = expectedPods;
   const desired = asCount(status?.desiredHealthy);
   const isMet = desired > 0 && asCount(status?.currentHealthy) >= desired;
   if (

@@ -21,8 +21,12 @@ export function confirmCommand(
   set: Parameters<typeof annotateCommand>[0],
   annotation: string,
   words: string,
+  flags: readonly string[] = [],
 ): string {
-  const annotate = annotateCommand(set, shellCommand`${annotation}`);
+  const annotate = annotateCommand(
+    set,
+    shellCommand`${[...flags, annotation]}`,
+  );
   return `${WHO} && ${annotate}=${words}"$who"`;
 }
 

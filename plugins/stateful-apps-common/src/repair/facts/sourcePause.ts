@@ -114,6 +114,8 @@ export function missingPause(
     { name, namespace },
     ANNOTATION_SOURCE_PAUSED,
     words,
+    // A field manager has one time, so any later `kubectl annotate` would renew a shared one.
+    source.tool === 'Argo CD' ? ['--field-manager=kubectl-confirm-pause'] : [],
   );
   return {
     guard: 'NobodyElseActs',

@@ -26,9 +26,9 @@ function leaveToSource(
   set: StatefulSetFacts,
   source: AdviceSource,
 ): DeletionJudgement {
-  const losesClaims =
-    set.claimRetention.whenDeleted === 'Delete' ||
-    (source.tool === 'Argo CD' && mayBeTracked(set, set.matchLabels));
+  const isPruned =
+    source.tool === 'Argo CD' && mayBeTracked(set, set.matchLabels);
+  const losesClaims = set.claimRetention.whenDeleted === 'Delete' || isPruned;
   return {
     refusal: {
       message: `${nameSource(source)} manages ${
@@ -36,6 +36,10 @@ function leaveToSource(
       }, so it was left unchanged.`,
       next: `Remove the app in ${describeSource(source)}.${
         losesClaims ? ' That can also delete its PVCs and their data.' : ''
+      }${
+        isPruned && set.claimRetention.whenDeleted !== 'Delete'
+          ? ' To keep them, first follow dist-packages/docs/helm-gitops.md#protect-pvcs-and-secrets-from-pruning.'
+          : ''
       }`,
     },
     followUp: [],

@@ -126,6 +126,12 @@ describe('a change to a StatefulSet that a source applies', () => {
     ).toContain('flux resume');
   });
 
+  it('gives a confirmation its own field manager under Argo CD', () => {
+    expect(pauseCommand(under(ARGO), SCALE)).toContain(
+      ' --field-manager=kubectl-confirm-pause ',
+    );
+  });
+
   it('lets a sync remove the confirmation', () => {
     expect(pauseCommand(under(FLUX), SCALE)).not.toContain('--field-manager');
   });

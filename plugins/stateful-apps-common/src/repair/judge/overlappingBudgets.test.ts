@@ -66,3 +66,14 @@ it('prints the whole selector', () => {
     }),
   ).toContain("'--selector=app=db,k in (a,b),k notin (a,b),k,!k'");
 });
+
+it.each([
+  [{}, /^$/],
+  [{ conditions: [{ reason: 'SyncFailed' }] }, /pdb-1 allows 0/],
+  [{ disruptedPods: { 'db-0': '2026-11-22T09:00:00Z' } }, /pdb-1 allows 0/],
+])('overrides a zero only if it is not deliberate: %j', (status, refusal) => {
+  const others = budgets(1, 0);
+  Object.assign(others[1].status, { expectedPods: 3 }, status);
+  const app = managedApp('flux', { others });
+  expect(refusalOf(planRepair(app, { repair: 'restart' }))).toMatch(refusal);
+});

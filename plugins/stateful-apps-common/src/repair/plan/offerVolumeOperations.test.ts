@@ -1,5 +1,6 @@
 import { FixtureName, loadFixture } from '../../__fixtures__';
 import { assessApp } from '../../assess/assessApp';
+import { underSource } from '../../lib/__testUtils__/underSource';
 import { offerVolumeOperations } from './offerVolumeOperations';
 
 it.each<[FixtureName, string[]]>([
@@ -12,4 +13,9 @@ it.each<[FixtureName, string[]]>([
 ])('offers for %s: %j', (name, offered) => {
   const requests = offerVolumeOperations(assessApp(loadFixture(name), 1));
   expect(requests.map(({ repair }) => repair)).toEqual(offered);
+});
+
+it('offers no move onto PVCs under an operator', () => {
+  const inputs = underSource('operator', loadFixture('consul-no-volume'));
+  expect(offerVolumeOperations(assessApp(inputs, 1))).toEqual([]);
 });

@@ -103,7 +103,10 @@ export function offerVolumeOperations(view: AppView): RepairRequest[] {
     })),
     ...expansions(view),
     ...snapshotOperations(view),
-    ...(kind === 'consul' && quorum?.leader && lacksClaim
+    ...(kind === 'consul' &&
+    quorum?.leader &&
+    lacksClaim &&
+    view.set.source?.tool !== 'Operator'
       ? [{ repair: 'add-storage' as const, size: FIRST_SIZE }]
       : []),
     ...leftoverClaims

@@ -84,6 +84,14 @@ export const readyCondition: Condition = {
     const keepsRevision = (ordinal: number) =>
       set.updateStrategy === 'OnDelete' ||
       ordinal < set.startOrdinal + set.partition;
+    const due = run.plan.steps[currentStep(run)]?.action;
+    // A new pod may need those that are still down. A later step waits for all.
+    const starting =
+      due?.type === 'await' &&
+      due.except &&
+      set.podManagementPolicy === 'Parallel'
+        ? deletedPods(run).map(it => it.pod)
+        : [];
     const waiting = targets.filter(
       ({ role, pod, ordinal }) =>
         role === 'condemned' ||
@@ -91,7 +99,9 @@ export const readyCondition: Condition = {
         pod.deletionTimestamp ||
         deleted.has(pod.uid) ||
         (pod.revision !== status.updateRevision && !keepsRevision(ordinal)) ||
-        !isAvailable(context, pod),
+        (starting.includes(pod.name)
+          ? pod.phase !== 'Running'
+          : !isAvailable(context, pod)),
     );
     const failover = pendingPrimary(run, context, targets);
     if (failover) return { isMet: false, sentence: failover };
@@ -102,7 +112,13 @@ export const readyCondition: Condition = {
     const pending = pendingMembers(context, targets);
     if (pending) return { isMet: false, sentence: pending };
     return (status.observedGeneration ?? 0) >= generation
-      ? { isMet: true, sentence: 'All pods are ready.' }
+      ? {
+          isMet: true,
+          sentence:
+            starting.length > 0
+              ? 'The new pod is running.'
+              : 'All pods are ready.',
+        }
       : {
           isMet: false,
           sentence: 'The controller is still processing the change.',

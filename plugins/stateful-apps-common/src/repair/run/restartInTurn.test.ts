@@ -3,6 +3,7 @@ import { approvedRun } from '../__testUtils__/approvedRun';
 import { budgets, managedApp } from '../__testUtils__/managedApp';
 import { nextMove } from '../nextMove';
 import { planRepair } from '../planRepair';
+import { pendingTurn } from './restartInTurn';
 
 let app;
 let run;
@@ -165,4 +166,26 @@ it('deletes a recovered pod although PDBs cannot be read', () => {
   app.freshness.find(it => it.resource === 'poddisruptionbudgets').state =
     'forbidden';
   expect(moveAfter(1).move).toBe('do');
+});
+
+it.each([
+  ['missing', () => app.pods.shift()],
+  ['unready', () => makeUnready(app, 0)],
+])('stops no ready pod while another is %s', (_, harm) => {
+  approve('flux', { replicas: 2 });
+  harm();
+  expect(pendingTurn(run, 0, app)).toMatch(/^db-0 is not ready/);
+  expect(moveAfter(1).move).not.toBe('do');
+});
+
+it('replaces down pods that need each other, and then waits for all', () => {
+  approve('operator', { spec: ON_DELETE }, { unready: [0, 1, 2] });
+  for (const ordinal of [0, 1, 2]) {
+    expect(moveAfter(1)).toEqual({ move: 'do', step: ordinal * 2 });
+    finish(ordinal * 2);
+    expect(moveAfter(5).move).toBe('wait');
+    app.pods[ordinal].uid += '-new';
+    expect(moveAfter(5).move).toBe(ordinal < 2 ? 'pass' : 'wait');
+    finish(ordinal * 2 + 1);
+  }
 });

@@ -1,7 +1,7 @@
 import { isLive, unknownReason } from '../../assess/contextQueries';
-import { createContext } from '../../assess/createContext';
 import { isAvailable, isReady } from '../../assess/identityState';
 import { AppInputs, RepairRun, StatefulSetFacts } from '../../model';
+import { createOperationCase } from '../facts/OperationCase';
 import { activeSource } from '../facts/sourcePause';
 
 /** Whether a run restarts all pods itself, under GitOps or an operator. */
@@ -48,7 +48,14 @@ export function pendingTurn(
     action.pods.every(pin => pin.podUid !== it.uid),
   );
   if (staying.length === ready.length) return undefined;
-  const context = createContext(inputs);
+  const { context, consul, members } = createOperationCase(inputs);
+  const absent = context.slots.find(
+    ({ role, pod }) =>
+      role === 'replica' && !ready.some(it => it.uid === pod?.uid),
+  );
+  // The prechecks count the votes of queried members.
+  if (absent && !consul && !members)
+    return `${absent.name} is not ready, so the restart stops no ready pod.`;
   // Without an eviction, only the watched PDBs protect the app.
   if (
     !action.evict &&

@@ -177,3 +177,16 @@ describe('a source adds no refusal and no required risk', () => {
     expect(added).toEqual([]);
   });
 });
+
+it.each([
+  ['unready', app => makeUnready(app, 2)],
+  ['outdated', app => (app.pods[2].revision = 'old')],
+])('warns of an operator under OnDelete while a pod is %s', (_, harm) => {
+  const app = managedApp('operator', { spec: ON_DELETE });
+  expect(restart(app).why).not.toContain('operator');
+  harm(app);
+  expect(restart(app).refusedBy).toBeUndefined();
+  expect(restart(app).why).toContain('may be replacing pods too');
+  confirmPause(app);
+  expect(restart(app).why).not.toContain('operator');
+});

@@ -108,6 +108,21 @@ function missingOperatorPause(subject: OperationCase): GuardResult | undefined {
     : undefined;
 }
 
+/** An operator can roll its own pods, which no rollout status shows. */
+function operatorWarning({ context, source }: OperationCase): string {
+  const { updateRevision } = context.set.status;
+  const isUnsettled = context.slots.some(
+    ({ pod }) =>
+      !pod ||
+      pod.deletionTimestamp ||
+      !isReady(pod) ||
+      pod.revision !== updateRevision,
+  );
+  return isUnsettled && source?.tool === 'Operator' && missingPause(context)
+    ? ` Some pods are outdated or not ready, so the operator of ${source.name} may be replacing pods too. If it is, let it finish or pause it first.`
+    : '';
+}
+
 /** Stands in for a rolling restart. A source can revert its annotation, which starts a second rollout without prechecks. */
 function restartBesideSource(
   subject: OperationCase,
@@ -158,7 +173,7 @@ function planRestart(subject: OperationCase): OperationResult {
         noOtherActorGuard(subject),
         ...(consul ? [hasLeaderGuard(subject)] : []),
       ],
-      why,
+      why: why + operatorWarning(subject),
       allowsSeveralBudgets: source && !hasLeftPartition(context.set),
       untouched: [
         resume.length > 0

@@ -91,12 +91,15 @@ export function replaceInTurn(
       pod: (isUpdate ? turn[0] : other)?.name,
     });
     const updated = turn.map(({ name }) => name);
-    const awaitOwn = shellCommand`until kubectl -n ${context.set.namespace} wait --for=condition=Ready pod ${updated}; do sleep 2; done`;
+    const awaitOwn = (condition = 'condition=Ready') =>
+      shellCommand`until kubectl -n ${
+        context.set.namespace
+      } wait ${`--for=${condition}`} pod ${updated}; do sleep 2; done`;
     if (isUpdate && wait.action?.type === 'await') {
       wait.action.updated = updated;
       // `rollout status` fails under `OnDelete`.
       if (subject.consul) wait.commands.shift();
-      else wait.commands[0] = awaitOwn;
+      else wait.commands[0] = awaitOwn();
     }
     const except = first
       .slice(index + 1)
@@ -104,9 +107,14 @@ export function replaceInTurn(
       .map(({ name }) => name);
     if (except.length > 0 && wait.action?.type === 'await') {
       wait.action.except = except;
-      wait.sentence = `Wait until ${turn[0].name} is ready.`;
-      wait.commands[0] = awaitOwn;
-      wait.expects = 'The new pod is ready. Other pods are still down.';
+      // With `OrderedReady`, the next pod is not recreated until this one is ready.
+      const [state, condition] =
+        context.set.podManagementPolicy === 'Parallel'
+          ? ['running', 'jsonpath={.status.phase}=Running']
+          : ['ready', 'condition=Ready'];
+      wait.sentence = `Wait until ${turn[0].name} is ${state}.`;
+      wait.commands[0] = awaitOwn(condition);
+      wait.expects = `The new pod is ${state}. Other pods are still down.`;
     }
     // No command of kubectl waits for `minReadySeconds`.
     if (!subject.consul && context.set.minReadySeconds > 0)
