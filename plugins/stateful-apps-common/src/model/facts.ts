@@ -385,4 +385,6 @@ export interface DisruptionBudgetFacts extends ObjectFacts {
   expectedPods?: number;
   /** Set if a running pod that is not ready cannot be evicted at the moment. */
   holdsUnreadyPods?: true;
+  /** Set if it allows no disruption on purpose: during an eviction, or after a failed count. */
+  isHeld?: true;
 }

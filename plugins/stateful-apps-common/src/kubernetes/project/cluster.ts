@@ -130,15 +130,14 @@ export function projectDisruptionBudget(
     disruptionsAllowed: isOutdated ? 0 : asCount(status?.disruptionsAllowed),
   };
   const expectedPods = asCount(status?.expectedPods);
-  // After a failed count or during an eviction, Kubernetes allows no disruption on purpose.
-  // Without `expectedPods`, no recount overrides that.
+  if (expectedPods > 0) facts.expectedPods = expectedPods;
   const isHeld =
     facts.disruptionsAllowed === 0 &&
     (Object.keys(asRecord(status?.disruptedPods) ?? {}).length > 0 ||
       asList(status?.conditions, 16).some(
         it => asRecord(it)?.reason === 'SyncFailed',
       ));
-  if (expectedPods > 0 && !isHeld) facts.expectedPods = expectedPods;
+  if (isHeld) facts.isHeld = true;
   const desired = asCount(status?.desiredHealthy);
   const isMet = desired > 0 && asCount(status?.currentHealthy) >= desired;
   if (

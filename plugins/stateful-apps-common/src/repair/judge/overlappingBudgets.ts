@@ -24,7 +24,7 @@ export function recountBudget(
     maxUnavailable,
     disruptionsAllowed,
   } = budget;
-  if (!expectedPods) return disruptionsAllowed;
+  if (!expectedPods || budget.isHeld) return disruptionsAllowed;
   const pods = Math.max(expectedPods, set.replicas);
   const desired = maxUnavailable
     ? pods - countOf(maxUnavailable, pods)
