@@ -48,7 +48,20 @@ function parseSecrets(text) {
 
 /** The variables in the secrets file that have a value. */
 export function readSecrets(root) {
-  const found = parseSecrets(readText(join(root, SECRETS_FILE)) ?? '');
+  const text = readText(join(root, SECRETS_FILE)) ?? '';
+  const found = parseSecrets(text);
+  const words = new Map(
+    [...text.matchAll(ASSIGNMENT)].map(([, , name, word]) => [name, word]),
+  );
+  for (const [name, word] of words) {
+    // A key that reads as empty would be generated, and replace the reference.
+    const isKey = /^STATEFUL_APPS_(AGE|BACKUP)_KEY/.test(name);
+    const source = word.match(/\$\{?(\w+)/)?.[1];
+    if (isKey && source && !found[name] && !process.env[name])
+      throw new InstallError(
+        `${name} in ${SECRETS_FILE} refers to ${source}, which is not set. Export ${source}, and run the command again.`,
+      );
+  }
   return Object.fromEntries(Object.entries(found).filter(([, value]) => value));
 }
 

@@ -36,6 +36,13 @@ for (const text of [
   });
 }
 
+test('refuses a key that refers to an unset variable', () => {
+  assert.throws(
+    () => read('STATEFUL_APPS_AGE_KEY=$FROM_VAULT'),
+    /FROM_VAULT, which is not set/,
+  );
+});
+
 test('tolerates what an editor adds', () => {
   assert.equal(read('\uFEFFKEY = a\r\n'), 'a');
 });

@@ -65,6 +65,8 @@ async function renamed(app: ChangedApp, backend: Backend): Promise<void> {
 }
 
 /** Renames the cluster in the config between a backup and its restore. */
-export function clusterRenamed(run: Run): Promise<void> {
-  return playStories(run, 'renamed', { renamed });
+export async function clusterRenamed(run: Run): Promise<void> {
+  // A selection of stories is meant for another stage.
+  if ((process.env.CHANGE_STORIES ?? 'renamed') !== 'renamed') return;
+  await playStories(run, 'renamed', { renamed });
 }

@@ -260,7 +260,12 @@ export class ClusterForecasts {
     const { clusters, fleet, store } = this.options;
     const status =
       mayKnow?.(cluster) ?? true ? clusters.status(cluster) : undefined;
-    if (!status && (clusters.isLoading() || clusters.problems().length > 0))
+    // A caller with limited access must not learn which hidden names exist.
+    const named = mayKnow?.() ?? true ? cluster : undefined;
+    if (
+      !status &&
+      (clusters.isLoading(named) || clusters.problems().length > 0)
+    )
       throw new ServiceUnavailableError(
         `Cluster ${cluster} is not known yet. Try again in a moment.`,
       );

@@ -119,6 +119,14 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     const ofEach = directory
       .statuses()
       .map(({ name }) => ({ name, ...progressOf(directory, name) }));
+    const asked = ofEach.filter(it => request.clusters?.includes(it.name));
+    const ofAsked =
+      asked.length === 0
+        ? ofFleet
+        : {
+            asOf: asked.map(it => it.asOf).sort()[0],
+            isLoading: asked.some(it => it.isLoading),
+          };
     const clusters = visibleClusters(directory, mayKnow);
     // Bare pods are not apps, so they are hidden from callers with limited
     // access.
@@ -135,7 +143,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     const {
       records,
       problems,
-      progress = ofFleet,
+      progress = ofAsked,
     } = entityRef
       ? await selectForEntity(catalog, credentials, entityRef, among)
       : { records: all, problems: [] };

@@ -168,6 +168,7 @@ export class EntityLinks {
     }
     const state = await this.#store(link);
     if (!state) return;
+    await this.#keepForRename(link, state);
     const entity = link.expected ? undefined : this.#entityOf(link, state);
     const isRefused =
       typeof entity === 'object' &&
@@ -212,6 +213,28 @@ export class EntityLinks {
     }
   }
 
+  /** Copies the state to a row that a renamed cluster finds. A failure must not cost recorded owners their access. */
+  async #keepForRename(link: Link, current: LinkState): Promise<void> {
+    const { knex, clock, logger, graceMs } = this.options;
+    if (graceMs === undefined) return;
+    const key = keyInAnyCluster(link);
+    const state = JSON.stringify(current);
+    try {
+      if ((await knex(TABLE).where(key).first())?.state === state) return;
+      await knex(TABLE)
+        .insert({ ...key, state, created_at: clock.now() })
+        .onConflict(['link', 'set_uid'])
+        .merge(['state']);
+    } catch (error) {
+      logger.warn(
+        `Cannot record the owners of ${stringifyAppRef(
+          link.ref,
+        )} for a cluster rename. Restart the backend before you rename its cluster.`,
+        { error: String(error) },
+      );
+    }
+  }
+
   async #lastState(
     link: Pick<Link, 'ref' | 'entityRef'>,
   ): Promise<LinkState | undefined> {
@@ -223,9 +246,17 @@ export class EntityLinks {
     return row && JSON.parse(row.state);
   }
 
-  /** A label's match, or its lack of one, outlives the StatefulSet, so a late claimant gains nothing when it is recreated. */
+  /**
+   * A link outlives its cluster's name, and a label's match, or its lack of one,
+   * also outlives the StatefulSet. A late claimant gains nothing from either change.
+   */
   async #inherited(link: Link): Promise<LinkState | undefined> {
-    const last = link.kubernetesId ? await this.#lastState(link) : undefined;
+    const row = await this.options
+      .knex(TABLE)
+      .where(keyInAnyCluster(link))
+      .first();
+    let last: LinkState | undefined = row && JSON.parse(row.state);
+    if (!last && link.kubernetesId) last = await this.#lastState(link);
     return last?.type === 'bound' ? last : undefined;
   }
 
@@ -264,10 +295,13 @@ function whyRefused(
   state: LinkState | undefined,
 ): string {
   if (owners.length === 0) return 'has no owner';
-  if (state?.type !== 'bound') return 'has not been recorded yet';
+  if (state?.type !== 'bound')
+    return "is not yet recorded in Backstage's database";
   if (state.location === undefined) return 'came late, after the grace period';
   if (state.uid === uid)
-    return 'belongs to a newer app, or its owner has not been recorded yet';
+    return isSame(state.owners, owners)
+      ? 'belongs to a newer app'
+      : "has an owner that is not yet recorded in Backstage's database";
   return state.location === location
     ? 'was registered again with another owner'
     : 'was moved to another catalog location, and its owner has changed';
@@ -283,6 +317,16 @@ function isSame(one: unknown, other: unknown): boolean {
 
 function cacheKey({ ref, setUid, entityRef }: Link): string {
   return JSON.stringify([stringifyAppRef(ref), setUid, entityRef]);
+}
+
+function keyInAnyCluster({ ref, entityRef, setUid }: Link): {
+  link: string;
+  set_uid: string;
+} {
+  return {
+    link: digest({ ref: { ...ref, cluster: '*' }, entityRef }),
+    set_uid: setUid,
+  };
 }
 
 /** An entity reference is outside text of any length, so it cannot be a key itself. */

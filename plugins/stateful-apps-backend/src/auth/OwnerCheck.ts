@@ -19,10 +19,12 @@ export type NamedOwners = MissingOwners['owners'];
 
 /**
  * Finds owners that the catalog lacks. Backstage accepts a notification for such
- * a group, and delivers it to nobody. An alert is sent once, so no answer is cached.
+ * a group, and delivers it to nobody. An alert is sent once, so each one asks again.
  */
 export class OwnerCheck {
   readonly #admins: string[];
+  /** The owners that the catalog lacked when it last responded. */
+  readonly #lacking = new Set<string>();
 
   constructor(
     private readonly options: {
@@ -46,6 +48,10 @@ export class OwnerCheck {
       CATALOG_MS,
       this.#find([...new Set([...refs, ...this.#admins])]),
     );
+    for (const ref of refs) {
+      if (found.has(ref)) this.#lacking.delete(ref);
+      else this.#lacking.add(ref);
+    }
     const fallback = this.#admins.some(it => found.has(it))
       ? 'administrators'
       : 'nobody';
@@ -67,7 +73,18 @@ export class OwnerCheck {
 
   /** Who gets an alert besides the app's owners. */
   async standIns(app: string, owners: NamedOwners): Promise<string[]> {
-    const missing = await this.of(owners);
+    let missing: MissingOwners | undefined;
+    try {
+      [missing] = await this.ofAll([owners]);
+    } catch (error) {
+      this.options.logger.info(
+        `Cannot check that the catalog has the owners of ${app}, so its notification uses the last known result.`,
+        { error: String(error) },
+      );
+      return owners.every(it => this.#lacking.has(it.owner))
+        ? this.#admins
+        : [];
+    }
     if (!missing || missing.alertsGoTo === 'owners') return [];
     const places = owners.map(it => `${it.owner} in ${it.namedIn}`).join(', ');
     this.options.logger.warn(

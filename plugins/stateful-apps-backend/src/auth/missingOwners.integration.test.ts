@@ -46,6 +46,7 @@ beforeAll(async () => {
 afterEach(() => knex('entity_links').delete());
 
 function prepare({
+  cluster = ref.cluster,
   entityRefs = [],
   ownership = {},
   adminGroups = ['ops'],
@@ -56,7 +57,7 @@ function prepare({
   const catalog = catalogServiceMock.mock();
   const store = new AppStore(clock);
   store.put(
-    makeView({ ref, entityRefs }),
+    makeView({ ref: { ...ref, cluster }, entityRefs }),
     makeStatefulSet({ annotations: {}, ...set }),
   );
   const { owners, authorizer } = createAppAccess({
@@ -79,7 +80,7 @@ function prepare({
   });
   return {
     ...{ owners, catalog, clock, logger },
-    record: store.get(ref),
+    record: store.get({ ...ref, cluster }),
     access: () => authorizer.accessOf(ref, mockCredentials.user()),
     register(...entities) {
       const filled = catalogServiceMock({ entities });
@@ -141,6 +142,14 @@ describe('an owner that the catalog lacks', () => {
     expect(await owners.recipientsOf(record)).not.toContain(OPS);
   });
 
+  it('still alerts administrators if the catalog fails later', async () => {
+    const { owners, record, catalog, register } = prepare(EXPECTED);
+    register(group('ops'));
+    await owners.listMissing();
+    catalog.getEntitiesByRefs.mockRejectedValue(new Error('down'));
+    expect(await owners.recipientsOf(record)).toEqual([SHOP, OPS]);
+  });
+
   it('is not assumed if the catalog fails or hangs', async () => {
     const { owners, record, catalog, clock, access } = prepare(EXPECTED);
     catalog.getEntitiesByRefs.mockRejectedValue(new Error('down'));
@@ -179,6 +188,23 @@ describe.each([
     expect(await owners.listUnowned()).toMatchObject([
       { why: expect.stringContaining(why) },
     ]);
+  });
+
+  it('still refuses a replaced entity after a cluster rename', async () => {
+    const before = prepare(app);
+    before.register(component());
+    await before.owners.load([before.record]);
+    const { owners, record, register, clock } = prepare({
+      ...app,
+      cluster: 'renamed',
+    });
+    register(component(OPS, 'new'));
+    await owners.load([record]);
+    expect(owners.of(record)).toEqual([]);
+    register(component());
+    await clock.advance(10 * 60_000);
+    await owners.load([record]);
+    expect(owners.of(record)).toEqual([SHOP]);
   });
 
   it('is not listed while the catalog fails', async () => {

@@ -95,7 +95,9 @@ export class AppOwners {
         app: stringifyAppRef(it.view.ref),
         why: this.whyUnowned(it),
       }));
-    return unowned.some(it => it.why === CATALOG_SILENT) ? 'unknown' : unowned;
+    return unowned.some(it => it.why?.includes(CATALOG_SILENT))
+      ? 'unknown'
+      : unowned;
   }
 
   /** The watched apps with an owner that the catalog lacks. Rejects if the catalog does not respond. */

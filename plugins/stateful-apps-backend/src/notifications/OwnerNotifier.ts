@@ -23,6 +23,15 @@ import { hasRecipients, notifyOwners, Recipients } from './notifyOwners';
 /** An owner that comes from the catalog appears without a change of the app. */
 const UNOWNED_MS = 15_000;
 
+/** An open alert that reached nobody, because the catalog lacks its recipients. */
+interface Undelivered {
+  notice: Notice;
+  incident?: string;
+  /** The app's owners at the last attempt. */
+  owners?: string;
+  retryAt?: number;
+}
+
 interface WatchedApp {
   /** UID of its StatefulSet. */
   uid: string;
@@ -32,6 +41,7 @@ interface WatchedApp {
   wasKnown: boolean;
   told: SentNotice;
   isBusy: boolean;
+  undelivered?: Undelivered;
   /** Failed attempts in a row, and when the next one is due, by `Clock.elapsed`. */
   retry?: { failures: number; at: number };
   /** Cancels the next scheduled check. */
@@ -142,7 +152,38 @@ export class OwnerNotifier {
     }
     if (notice) void this.#notify(app, notice);
     else app.retry = undefined;
-    if (againMs !== undefined) this.#scheduleCheck(app, againMs);
+    if (!notice && app.undelivered) {
+      this.#scheduleCheck(app, Math.min(againMs ?? Infinity, UNOWNED_MS));
+      void this.#redeliver(app, app.undelivered);
+    } else if (againMs !== undefined) this.#scheduleCheck(app, againMs);
+  }
+
+  /** Sends an alert again once the app's owners are corrected. */
+  async #redeliver(app: WatchedApp, alert: Undelivered): Promise<void> {
+    const { apps, owners, clock } = this.options;
+    const record = apps.get(app.view.ref);
+    const current = owners.of?.(record).join();
+    if (!record || !current || current === alert.owners) return;
+    if (clock.elapsed() < (alert.retryAt ?? -Infinity)) return;
+    app.isBusy = true;
+    try {
+      if ((await owners.missingOf?.(record))?.alertsGoTo !== 'nobody') {
+        await notifyOwners(
+          this.options,
+          record,
+          alert.notice,
+          'verdict',
+          alert.incident,
+        );
+        app.undelivered = undefined;
+      }
+      alert.owners = current;
+    } catch (error) {
+      this.#warn(error as Error);
+      alert.retryAt = clock.elapsed() + UNOWNED_MS;
+    }
+    app.isBusy = false;
+    this.#check(app);
   }
 
   #scheduleCheck(app: WatchedApp, delayMs: number): void {
@@ -160,7 +201,9 @@ export class OwnerNotifier {
         from === undefined ? at : await store.incidentOf(subject);
       const change = { from, to: notice.told, at, incident };
       const isFirst = await store.change(subject, change);
-      if (isFirst) await this.#send({ uid, view }, notice, change);
+      app.undelivered = isFirst
+        ? await this.#send({ uid, view }, notice, change)
+        : undefined;
       app.told = isFirst ? notice.told : await store.find(subject);
       this.#isFailing = false;
       app.retry = undefined;
@@ -183,11 +226,11 @@ export class OwnerNotifier {
     { uid, view }: Pick<WatchedApp, 'uid' | 'view'>,
     notice: Notice,
     change: Parameters<NoticeStore['change']>[1],
-  ): Promise<void> {
+  ): Promise<Undelivered | undefined> {
     const { apps, notifications, owners, store } = this.options;
     try {
       const statefulSet = apps.get(view.ref)?.statefulSet;
-      if (!statefulSet || appUidOf(statefulSet) !== uid) return;
+      if (!statefulSet || appUidOf(statefulSet) !== uid) return undefined;
       const to = {
         notifications,
         owners,
@@ -199,6 +242,12 @@ export class OwnerNotifier {
         'verdict',
         change.incident,
       );
+      if (notice.told === undefined) return undefined;
+      const named = owners.of?.({ view, statefulSet }).join();
+      const missing = await owners.missingOf?.({ view, statefulSet });
+      return missing?.alertsGoTo === 'nobody'
+        ? { notice, incident: change.incident, owners: named }
+        : undefined;
     } catch (error) {
       const subject = { ref: view.ref, uid };
       await store.change(subject, {

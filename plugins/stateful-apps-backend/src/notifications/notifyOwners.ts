@@ -20,7 +20,7 @@ const MAX_SCOPE = 255;
 
 /** Resolves an app to the recipients of its notifications. */
 export type Recipients = Pick<AppOwners, 'recipientsOf'> &
-  Partial<Pick<AppOwners, 'of'>>;
+  Partial<Pick<AppOwners, 'of' | 'missingOf'>>;
 
 /** Whether a notice would reach anyone. Until then, it must not be recorded as sent. */
 export function hasRecipients(

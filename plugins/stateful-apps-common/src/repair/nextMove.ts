@@ -66,7 +66,7 @@ export function nextMove(
 }
 
 /** What an ended run leaves to do in the source. A sync must not resume while a change is half done. */
-function remainingTasks(
+export function remainingTasks(
   run: RepairRun,
   state: RepairRun['state'],
   inputs: AppInputs | undefined,

@@ -12,6 +12,15 @@ export function assessOwners({
   missingOwners = [],
 }: Pick<SetupFacts, 'unowned' | 'missingOwners'>): Finding {
   if (unowned === 'unknown' || missingOwners === 'unknown') {
+    const known = assessOwners({
+      unowned: unowned === 'unknown' ? [] : unowned,
+      missingOwners: missingOwners === 'unknown' ? [] : missingOwners,
+    });
+    if (known.status === 'warning')
+      return {
+        ...known,
+        message: `${known.message} The catalog did not respond, so more apps may be affected.`,
+      };
     return {
       status: 'not-tested',
       message: 'The catalog did not respond, so the owners are unknown.',
@@ -52,18 +61,23 @@ export function assessOwners({
   };
 }
 
-/** Groups by owner, so that one team's many apps do not hide another team. */
+/** Groups by owner and setting, so that many apps with one cause do not hide another. */
 function describeMissing(apps: AffectedApp[]): string {
-  const places = new Map<string, string[]>();
+  const places = new Map<string, Map<string, string[]>>();
   for (const { app, owners } of apps) {
     for (const { owner, namedIn } of owners) {
-      if (!places.has(owner)) places.set(owner, []);
-      places.get(owner)!.push(`${app}: ${namedIn}`);
+      if (!places.has(owner)) places.set(owner, new Map());
+      const settings = places.get(owner)!;
+      if (!settings.has(namedIn)) settings.set(namedIn, []);
+      settings.get(namedIn)!.push(app);
     }
   }
-  const owners = [...places].map(
-    ([owner, all]) => `${owner} (${listSome(all.sort())})`,
-  );
+  const owners = [...places].map(([owner, settings]) => {
+    const all = [...settings].map(
+      ([namedIn, names]) => `${listSome(names.sort())}: ${namedIn}`,
+    );
+    return `${owner} (${list(all)})`;
+  });
   return `The catalog lacks these owners: ${list(owners)}.`;
 }
 

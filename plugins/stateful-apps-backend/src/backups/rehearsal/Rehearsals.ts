@@ -123,6 +123,7 @@ export class Rehearsals {
         [...clusters].map(it => this.#sweepCluster(it, leftovers)),
       );
     } catch (error) {
+      if (this.#shutdown.signal.aborted) return;
       this.#warn('Cannot clean up after rehearsals', error);
     }
   }

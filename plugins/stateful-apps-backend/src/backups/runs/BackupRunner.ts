@@ -279,7 +279,9 @@ export class BackupRunner implements BackupTaker {
     if (appUidOf(inputs.statefulSet) !== setUid) {
       throw new Error('The StatefulSet was recreated during the backup.');
     }
-    const { request, endedAt } = (await repairs.lastRestore(ref)) ?? {};
+    const clusters = backups.map(it => it.app.cluster);
+    const { request, endedAt } =
+      (await repairs.lastRestore(ref, clusters)) ?? {};
     // A rebuild continues the data that it found, including an earlier loss.
     const source =
       request?.repair === 'restore'

@@ -34,9 +34,20 @@ it('leaves a cluster a slot while the transfers of three others stall', async ()
   await expect(fill('healthy')[0].transfer()).resolves.toBeUndefined();
 });
 
+it('requests 8 snapshots at once, and reaches a cluster behind 30 silent ones', async () => {
+  const { clock, slots, fill } = open();
+  expect(THIRTY.flatMap(fill)).toHaveLength(8);
+  // The worst order: the silent clusters go first in every tick.
+  for (let tick = 0; tick < 15; tick++) {
+    await clock.advance(5_000);
+    THIRTY.forEach(fill);
+  }
+  expect(slots.isFree('healthy', 'schedule')).toBe(true);
+});
+
 it('transfers 8 snapshots at once if 30 clusters respond together', async () => {
-  const { clock, fill } = open();
-  const started = THIRTY.flatMap(fill);
+  const { clock, start } = open();
+  const started = THIRTY.map(it => start(it));
   const reading = [];
   for (const backup of started)
     void backup.transfer().then(() => reading.push(backup));

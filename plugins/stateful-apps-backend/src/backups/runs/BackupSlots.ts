@@ -41,9 +41,7 @@ export class BackupSlots {
     // Recent requests count, because Consul cuts off a response that waits too long.
     const recent = this.clock.elapsed() - SILENT_MS;
     const busy = all.filter(({ phase, startedAt }) =>
-      phase === 'requested'
-        ? own.length > 0 && startedAt > recent
-        : phase !== 'exempt',
+      phase === 'requested' ? startedAt > recent : phase !== 'exempt',
     );
     return (
       own.length < MAX_PER_CLUSTER &&

@@ -27,13 +27,16 @@ export class RepairActivity {
     );
   }
 
-  /** The latest completed rebuild or full restore under the app's name. */
-  async lastRestore({
-    cluster,
-    namespace,
-    name,
-  }: AppRef): Promise<RepairSummary | undefined> {
-    const done = await read(this.#done().where({ cluster, namespace, name }));
+  /** The latest completed rebuild or full restore under the app's name, also under its cluster's former names. */
+  async lastRestore(
+    { cluster, namespace, name }: AppRef,
+    formerClusters: string[],
+  ): Promise<RepairSummary | undefined> {
+    const done = await read(
+      this.#done()
+        .where({ namespace, name })
+        .whereIn('cluster', [...new Set([cluster, ...formerClusters])]),
+    );
     return done.find(
       ({ request }) =>
         request.repair === 'quorum' ||

@@ -4,6 +4,7 @@ import {
   ANNOTATION_UPDATE_STRATEGY,
   awaitsHandBack,
   BorrowedField,
+  isForwardOnly,
   ManagedMeta,
   patchOf,
   PatchRequest,
@@ -14,6 +15,7 @@ import {
   selectorPatch,
   strategyPatch,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { requireInputs, sendPatch } from '../volumes/objects';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { objectRef } from './pods';
@@ -148,7 +150,17 @@ export const unblockClients: ActionHandler<'release-clients'> = async (
 ) => {
   for (const name of services) {
     const patch = selectorPatch(name, false);
-    const service = await sendPatch<Managed>(context, patch);
+    const service = await sendPatch<Managed>(context, patch).catch(error => {
+      // A deleted Service leaves nothing to roll back, and must not keep the others blocked.
+      const isGone =
+        error instanceof GatewayError && error.reason === 'not-found';
+      if (!isGone || isForwardOnly(context.run)) throw error;
+      return undefined;
+    });
+    if (!service) {
+      await context.note(`Service ${name} no longer exists.`);
+      continue;
+    }
     // The data is back and the clients are served, so this must not fail the repair.
     await handBack(context, patch, service, 'selector', true).catch(error =>
       context.note(

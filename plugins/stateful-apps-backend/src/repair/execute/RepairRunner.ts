@@ -16,11 +16,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { isoTime, sleep } from '../../lib/clock';
 import { ActionContext } from '../actions/ActionContext';
 import { blockAgain } from '../actions/borrowedFields';
-import {
-  ActionUndoneError,
-  isOutcomeUnknown,
-  UnfinishedError,
-} from '../actions/errors';
+import { ActionUndoneError, UnfinishedError } from '../actions/errors';
 import { performAction } from '../actions/perform';
 import { undoAction } from '../actions/undoAction';
 import { LockLostError, UnconfirmedError } from '../journal/RepairJournal';
@@ -29,7 +25,7 @@ import { LockCheckingGateway } from '../lock/LockCheckingGateway';
 import { RepairLock } from '../lock/RepairLock';
 import { asContinued } from '../withStoppedRuns';
 import { RepairDependencies } from './RepairDependencies';
-import { backoffMs, Retries } from './Retries';
+import { backoffMs, isRetried, Retries } from './Retries';
 import { RunAuditor, runAuditor } from './runAuditor';
 import {
   asPassed,
@@ -59,6 +55,7 @@ export class RepairRunner {
   #isSeen = true;
   /** Whether the last move gave a reason. */
   #hasWhy = false;
+  #lacksLease = false;
 
   constructor(
     ref: AppRef,
@@ -117,7 +114,7 @@ export class RepairRunner {
       const workedMs = this.#workedMs(known !== undefined);
       const seen = known && (await leases.addTo(known, run.request, run));
       const due = decide(run, seen && { ...seen, writeRefusal }, workedMs);
-      const move = this.#retries.limit(run, due, seen !== undefined);
+      const move = this.#retries.limit(run, due, seen);
       if (move.move === 'end') {
         await this.#end(run, move);
         return true;
@@ -146,12 +143,13 @@ export class RepairRunner {
     if (!isPausing) {
       const isChange = move.move === 'do' || move.move === 'take-back';
       const refusal = isChange && (await this.#requireLease(run, move));
+      this.#lacksLease = Boolean(refusal);
       if (refusal) return refusal;
       const why = 'why' in move ? move.why : undefined;
       if (why !== run.why)
         await this.#tools.journal.writeWhy(this.#lock.hold, why);
     }
-    if (seen) await this.#keepBlocked(run, seen);
+    if (seen && !this.#lacksLease) await this.#keepBlocked(run, seen);
     if (isPausing) return 'later';
     const at = isoTime(this.#tools.clock);
     switch (move.move) {
@@ -323,7 +321,7 @@ export class RepairRunner {
       this.#signal.throwIfAborted();
       if (error instanceof LockLostError) throw error;
       const { message } = toError(error);
-      if (isOutcomeUnknown(error)) {
+      if (isRetried(error, run, step, this.#hasWhy)) {
         this.#retries.fail(step, toError(error));
         await note(message, { code: retryCode(error) });
         return false;

@@ -1,12 +1,13 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
+  AppInputs,
   limitRetries,
   RepairMove,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { Clock } from '../../lib/clock';
-import { isOutcomeUnknown } from '../actions/errors';
+import { isObstacle, isOutcomeUnknown } from '../actions/errors';
 
 /** Clients can be blocked meanwhile, so the pause stays short. */
 const MAX_PAUSE_MS = 15_000;
@@ -15,6 +16,26 @@ const MAX_LOGGED = 20;
 /** The pause before the next attempt. It grows with the time that attempts have been failing. */
 export function backoffMs(failingMs: number): number {
   return Math.min(failingMs / 4, MAX_PAUSE_MS);
+}
+
+/**
+ * Whether a failed step is tried again. A rollback outlasts a refusal to unblock
+ * clients, unless blocking them failed too: that refusal may never end.
+ */
+export function isRetried(
+  error: unknown,
+  { plan, steps }: RepairRun,
+  step: number,
+  isRollback: boolean,
+): boolean {
+  if (isOutcomeUnknown(error)) return true;
+  const types = plan.steps.map(it => it.action?.type);
+  return (
+    isRollback &&
+    types[step] === 'release-clients' &&
+    steps[types.indexOf('hold-clients')]?.outcome !== 'failed' &&
+    isObstacle(error)
+  );
 }
 
 /** Paces, limits and logs the failed attempts of one run. */
@@ -38,7 +59,11 @@ export class Retries {
   }
 
   /** The move, or the end of the run if the move has failed for too long. Another move starts afresh. */
-  limit(run: RepairRun, move: RepairMove, isSeen: boolean): RepairMove {
+  limit(
+    run: RepairRun,
+    move: RepairMove,
+    inputs: AppInputs | undefined,
+  ): RepairMove {
     const isChange = move.move === 'do' || move.move === 'take-back';
     if (!isChange || move.step !== this.#failures?.step) {
       this.#failures = undefined;
@@ -48,7 +73,8 @@ export class Retries {
     return limitRetries(run, move, {
       failingMs: last - first,
       message: error.message,
-      isAppGone: !isSeen && isRefusal(error),
+      isAppGone: !inputs && isRefusal(error),
+      inputs,
     });
   }
 
@@ -68,11 +94,10 @@ export class Retries {
   }
 }
 
-/** An expired token says nothing about the app. */
+/** An expired token or an untrusted certificate says nothing about the app. */
 function isRefusal(error: Error): boolean {
   return (
     error instanceof GatewayError &&
-    error.reason !== 'unauthorized' &&
-    !isOutcomeUnknown(error)
+    ['forbidden', 'not-found'].includes(error.reason)
   );
 }

@@ -20,7 +20,7 @@ beforeEach(async () => {
 });
 afterEach(() => rig.close());
 
-/** Resumes a run that was cancelled during a step, while each read of one resource fails. */
+/** Resumes a run that was cancelled during a step, while each read or patch of one resource fails. */
 async function resume(
   actions,
   { step = 0, resource = 'leases', reason = 'forbidden', isSeen = false } = {},
@@ -46,6 +46,12 @@ async function resume(
     if (!isBroken || ref.resource !== resource) return getObject(ref);
     attempts.push(clock.elapsed());
     throw new GatewayError(reason, `Request ${attempts.length} failed`);
+  };
+  const patchObject = gateway.patchObject.bind(gateway);
+  gateway.patchObject = async (ref, ...rest) => {
+    if (!isBroken || ref.resource !== resource)
+      return patchObject(ref, ...rest);
+    throw new GatewayError(reason, 'The patch failed');
   };
   const { logger } = rig.start({ decide: nextMove, isSeen: () => isSeen });
   const start = clock.elapsed();
@@ -78,6 +84,15 @@ it('says why a cleanup gets no Lease, backs off, logs once, and ends with the na
   });
 });
 
+it('finishes a rollback whose Service was deleted', async () => {
+  const { atMinute } = await resume([HOLD, RELEASE], {
+    resource: 'services',
+    reason: 'not-found',
+    isSeen: true,
+  });
+  expect((await atMinute(0.5)).state).toBe('stopped');
+});
+
 it('unblocks clients before a cleanup that starts and never succeeds', async () => {
   const { atMinute } = await resume([PROVE, HOLD, RELEASE, REMOVE], {
     step: 1,
@@ -91,6 +106,11 @@ it('unblocks clients before a cleanup that starts and never succeeds', async () 
 
 it.each([
   ['is visible', { isSeen: true }],
+  [
+    'has a Service that refuses patches',
+    { isSeen: true, resource: 'services' },
+  ],
+  ['may exist behind an untrusted certificate', { reason: 'untrusted' }],
   ['may exist in a silent cluster', { reason: 'unreachable' }],
 ])(
   'keeps trying to unblock the clients of an app that %s',

@@ -1,5 +1,6 @@
 import { asSentence } from '../../lib/json';
-import { RepairMove, RepairRun } from '../../model';
+import { AppInputs, RepairMove, RepairRun } from '../../model';
+import { remainingTasks } from '../nextMove';
 import { describeLeftovers, requireOperator } from './instructions';
 import { INVISIBLE_MS } from './interruptions';
 import { HOW_TO_RECREATE } from './recreationMove';
@@ -15,6 +16,8 @@ interface FailedAttempts {
   message: string;
   /** The app is not visible, and the last attempt was refused. A silent cluster proves nothing. */
   isAppGone: boolean;
+  /** Absent while the app is not visible. */
+  inputs?: AppInputs;
 }
 
 /**
@@ -26,14 +29,18 @@ interface FailedAttempts {
 export function limitRetries(
   run: RepairRun,
   move: Extract<RepairMove, { move: 'do' | 'take-back' }>,
-  { failingMs, message, isAppGone }: FailedAttempts,
+  { failingMs, message, isAppGone, inputs }: FailedAttempts,
 ): RepairMove {
   const { action, commands } = run.plan.steps[move.step];
   const error = asSentence(message);
   const end = (...sentences: string[]): RepairMove => ({
     move: 'end',
     state: 'needs-person',
-    why: [...(move.why ? [asSentence(move.why)] : []), ...sentences].join(' '),
+    why: [
+      ...(move.why ? [asSentence(move.why)] : []),
+      ...sentences,
+      ...remainingTasks(run, 'needs-person', inputs),
+    ].join(' '),
   });
   if (action?.type === 'remove-rescue' && move.why) {
     if (failingMs < CLEANUP_MS) return move;
