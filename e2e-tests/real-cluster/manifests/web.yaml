@@ -40,7 +40,7 @@ spec:
               mountPath: /html
       containers:
         - name: nginx
-          image: nginx
+          image: nginx:alpine
           ports:
             - name: http
               containerPort: 80
