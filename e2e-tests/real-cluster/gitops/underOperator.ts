@@ -162,7 +162,7 @@ export async function underOperator(app: ChangedApp): Promise<void> {
       const sentence = await until(async () => {
         const { sentence: text = '' } =
           (await adviceOf(app, 'VolumeLost')) ?? {};
-        assert.match(text, /data-app-0, data-app-1 was replaced/);
+        assert.match(text, /data-app-0, data-app-1 were replaced/);
         return text;
       });
       await inEachPod(app, 'test ! -e /data/file');

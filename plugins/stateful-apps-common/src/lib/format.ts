@@ -8,6 +8,16 @@ export function listFirst(names: readonly string[]): string {
   return more > 0 ? `${first} and ${more} more` : first;
 }
 
+/** `PVC a was replaced`, `PVCs a, b were replaced`. Empty without names. */
+export function describeClaims(
+  names: readonly string[],
+  one: string,
+  several: string,
+): string {
+  if (names.length > 1) return `PVCs ${listFirst(names)} ${several}`;
+  return names.length === 1 ? `PVC ${names[0]} ${one}` : '';
+}
+
 /** `a`, `a and b`, `a, b and c`. */
 export function listNames(names: readonly string[]): string {
   const [last, ...others] = [...names].reverse();

@@ -9,7 +9,7 @@ import {
 } from '../../assess/volumes/claimRecord';
 
 const RETURNED = '2026-11-22T09:00:00Z';
-const ALL = 'PVC data-db-0, data-db-1, data-db-2 was replaced by an empty one.';
+const ALL = 'PVCs data-db-0, data-db-1, data-db-2 were replaced by empty ones.';
 
 let record;
 let app;

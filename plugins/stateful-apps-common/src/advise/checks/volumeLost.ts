@@ -18,7 +18,7 @@ import {
   whyNeverRestored,
 } from '../../assess/volumes/snapshots';
 import { appearsToVote } from '../../assess/workload';
-import { listFirst, wholeSeconds } from '../../lib/format';
+import { describeClaims, wholeSeconds } from '../../lib/format';
 import { ClaimFacts, RepairRequest, VolumeSnapshotFacts } from '../../model';
 import { AdviceCheck } from '../AdviceCheck';
 
@@ -183,9 +183,7 @@ export const volumeLost: AdviceCheck = {
     const losses = findLosses(context).filter(it => !isDismissed(it));
     if (losses.length === 0) return undefined;
     const [emptied, gone] = [true, false].map(exists =>
-      listFirst(
-        losses.flatMap(it => (Boolean(it.claim) === exists ? it.name : [])),
-      ),
+      losses.flatMap(it => (Boolean(it.claim) === exists ? it.name : [])),
     );
     const saved = whyNeverRestored(set)
       ? []
@@ -210,8 +208,12 @@ export const volumeLost: AdviceCheck = {
     return {
       severity: 'high',
       sentence: [
-        emptied && `PVC ${emptied} was replaced by an empty one.`,
-        gone && `PVC ${gone} is gone.`,
+        describeClaims(
+          emptied,
+          'was replaced by an empty one.',
+          'were replaced by empty ones.',
+        ),
+        describeClaims(gone, 'is gone.', 'are gone.'),
         snapshot &&
           `VolumeSnapshot ${snapshot.name} has the data from ${snapshot.takenAt}.`,
       ]

@@ -3,7 +3,7 @@ import { evidence } from '../../assess/checks/check';
 import { assessConsul } from '../../assess/consul/assessConsul';
 import { rerunJobStep } from '../../assess/consul/helmChart';
 import { startedEmpty } from '../../assess/volumes/lostData';
-import { listFirst } from '../../lib/format';
+import { describeClaims } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import { hasChartTokens } from '../../repair/judge/chartTasks';
 import { AdviceCheck } from '../AdviceCheck';
@@ -42,9 +42,11 @@ export const agentTokenLost: AdviceCheck = {
     const names = claims.map(it => it.name);
     return {
       severity: 'low',
-      sentence: `PVC ${listFirst(
+      sentence: `${describeClaims(
         names,
-      )} was replaced. A server on a new PVC has no agent token until the chart's ACL Job runs again.`,
+        'was',
+        'were',
+      )} replaced. A server on a new PVC has no agent token until the chart's ACL Job runs again.`,
       risk: 'The server votes, but cannot update its catalog entry or its coordinates, and logs "blocked by ACLs".',
       remedy: `${rerunJobStep(
         set,

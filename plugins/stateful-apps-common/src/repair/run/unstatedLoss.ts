@@ -1,6 +1,6 @@
 import { findLosses } from '../../advise/checks/volumeLost';
 import { createContext } from '../../assess/createContext';
-import { listFirst } from '../../lib/format';
+import { describeClaims } from '../../lib/format';
 import { AppInputs, RepairRun } from '../../model';
 import { isRecovery } from '../steps/progress';
 
@@ -30,8 +30,10 @@ export function findUnstatedLoss(
       ordinal < (plan.nextOrdinal ?? Infinity),
   );
   return emptied.length > 0
-    ? `All steps have run, but PVC ${listFirst(
+    ? `All steps have run, but ${describeClaims(
         emptied.map(it => it.name),
-      )} was replaced by an empty one meanwhile. See the recommendation VolumeLost.`
+        'was replaced by an empty one',
+        'were replaced by empty ones',
+      )} meanwhile. See the recommendation VolumeLost.`
     : undefined;
 }
