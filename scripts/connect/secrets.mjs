@@ -49,6 +49,14 @@ function parseSecrets(text) {
 /** The variables in the secrets file that have a value. */
 export function readSecrets(root) {
   const text = readText(join(root, SECRETS_FILE)) ?? '';
+  // A key that goes unread would be generated, and override the existing one.
+  const unread = text
+    .replace(ASSIGNMENT, '')
+    .match(/^[^#\n]*?\b(STATEFUL_APPS_\w+)=/m)?.[1];
+  if (unread)
+    throw new InstallError(
+      `${unread} in ${SECRETS_FILE} follows other text. Start a line with it, and run the command again.`,
+    );
   const found = parseSecrets(text);
   const words = new Map(
     [...text.matchAll(ASSIGNMENT)].map(([, , name, word]) => [name, word]),

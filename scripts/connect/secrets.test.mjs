@@ -43,6 +43,15 @@ test('refuses a key that refers to an unset variable', () => {
   );
 });
 
+test('refuses a variable that does not start its line, except in a comment or a value', () => {
+  for (const start of ['A=1;', 'export A="#1"', 'readonly'])
+    assert.throws(
+      () => read(`${start} STATEFUL_APPS_AGE_KEY=a`),
+      /STATEFUL_APPS_AGE_KEY in .* follows other text/,
+    );
+  assert.equal(read('KEY=a # STATEFUL_APPS_A=b\nB=" STATEFUL_APPS_A=c"'), 'a');
+});
+
 test('tolerates what an editor adds', () => {
   assert.equal(read('\uFEFFKEY = a\r\n'), 'a');
 });
