@@ -49,6 +49,7 @@ nav:
       - Architecture: architecture.md
       - Add member health for your app: add-member-health.md
       - Benchmarks: benchmarks.md
+      - Load and latency: load-benchmark.md
   - Decisions:
       - adr/index.md
       - adr/0001-reach-clusters-through-a-kubernetes-plugin-module.md

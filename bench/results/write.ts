@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { cpus, loadavg, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { readCommit } from '../../e2e-tests/real-cluster/readCommit';
@@ -6,28 +6,14 @@ import { Options } from '../options';
 import { toMarkdown } from './format';
 import { Result } from './Result';
 
-const START_OF_GENERATED = '## Load and latency';
-
-/** Figures from other commands, such as those of a real cluster, follow this line. */
-const END_OF_GENERATED =
-  '<!-- End of the generated part. `npm run bench -- --write` keeps everything below. -->';
-
-/** Rewrites the generated part of `docs/benchmarks.md`, and returns the file's path. */
+/** Writes `docs/load-benchmark.md`, and returns the file's path. */
 export async function write(
   checkout: string,
   results: Result[],
   options: Options,
 ): Promise<string> {
-  const file = join(checkout, 'docs', 'benchmarks.md');
-  const before = await readFile(file, 'utf8');
-  const end = before.indexOf(END_OF_GENERATED);
-  if (end < 0) {
-    throw new Error(
-      `${file} was not written, because its other figures would be lost. Restore this line above them: ${END_OF_GENERATED}`,
-    );
-  }
-  const [summary] = before.slice(0, end).split(START_OF_GENERATED);
-  const text = `${summary}${START_OF_GENERATED}
+  const file = join(checkout, 'docs', 'load-benchmark.md');
+  const text = `# Load and latency
 
 Measured with \`npm run bench -- --write\` at ${await circumstances(
     checkout,
@@ -35,11 +21,10 @@ Measured with \`npm run bench -- --write\` at ${await circumstances(
 
 ${toMarkdown(results)}
 
-### Method
+## Method
 
 ${method(options)}
-
-${before.slice(end)}`;
+`;
   await writeFile(file, text);
   return file;
 }
