@@ -21,12 +21,38 @@ import { asTranslate } from '../../translations/Translate';
 import { statefulAppsTranslationRef } from '../../translations/translationRef';
 import { stripModel } from '../app/stripModel';
 import { boardModel } from './model/board';
+import { volumeFacts } from './model/volumes';
 
 const snapshot = mockApis
   .translation()
   .getTranslation(statefulAppsTranslationRef);
 if (!snapshot.ready) throw new Error('The English text is there at once');
 const t = asTranslate(snapshot.t);
+
+it.each([
+  ['consul', '/tmp', true, 'quiet'],
+  ['consul', '/consul/data/raft', true, 'warn'],
+  ['consul', '/tmp', undefined, 'warn'],
+  ['other', '/tmp', true, 'warn'],
+])(
+  "shows %s's emptyDir at %s, with holdsData %s on its PVC, as %s",
+  (kind, mountPath, holdsData, tone) => {
+    const view = assessApp(loadFixture('consul-persistent-healthy'));
+    const [identity] = view.identities;
+    const volumes = [
+      { ...identity.volumes[0], holdsData },
+      {
+        name: 'extra',
+        source: 'emptyDir',
+        survival: 'dies-with-pod',
+        mountPath,
+      },
+    ];
+    expect(volumeFacts({ ...identity, volumes }, { kind }, t)).toContainEqual(
+      expect.objectContaining({ key: 'extra/survival', tone }),
+    );
+  },
+);
 
 describe('visibleText', () => {
   it('shows deceptive characters as code points, and keeps other text', () => {

@@ -49,7 +49,7 @@ function volumeRow(
   t: Translate,
 ): VolumeRow {
   const { claim, name, source } = volume;
-  const all = volumeFacts({ ...identity, volumes: [volume] }, view, t);
+  const all = volumeFacts(identity, view, t, [volume]);
   const pick = (...keys: string[]) =>
     keys.flatMap(key => all.filter(fact => fact.key === `${name}/${key}`));
   const [path] = pick('path');

@@ -48,8 +48,9 @@ function durability(
 /** A replica's volumes, each with its durability. */
 export function volumeFacts(
   identity: IdentityView,
-  { usageUnknown, copies }: Pick<AppView, 'usageUnknown' | 'copies'>,
+  view: Pick<AppView, 'kind' | 'usageUnknown' | 'copies'>,
   t: Translate,
+  volumes = identity.volumes,
 ): Fact[] {
   const object = `Pod/${identity.name}`;
   if (identity.volumes.length === 0) {
@@ -58,18 +59,34 @@ export function volumeFacts(
       createFact('none', t('board.volumes.none'), source, { tone: 'quiet' }),
     ];
   }
-  return identity.volumes.flatMap(volume => [
+  return volumes.flatMap(volume => [
     ...factsOfVolume(volume, object, t).map(fact =>
-      // Other nodes have the data too, so nobody needs to act.
-      copies &&
-      volume.holdsData &&
-      volume.survival === 'dies-with-node' &&
       fact.key.endsWith('/survival')
-        ? { ...fact, tone: 'plain' as const }
+        ? { ...fact, tone: harmlessTone(volume, identity, view) ?? fact.tone }
         : fact,
     ),
-    ...(identity.pod ? unknownUsageFacts(volume, object, usageUnknown, t) : []),
+    ...(identity.pod
+      ? unknownUsageFacts(volume, object, view.usageUnknown, t)
+      : []),
   ]);
+}
+
+/** The tone of a volume whose loss destroys no data of the app, so that nobody needs to act. */
+function harmlessTone(
+  { holdsData, survival, mountPath }: VolumeView,
+  { volumes }: IdentityView,
+  { kind, copies }: Pick<AppView, 'kind' | 'copies'>,
+): Tone | undefined {
+  // Other nodes have the data too.
+  if (holdsData)
+    return copies && survival === 'dies-with-node' ? 'plain' : undefined;
+  // Consul keeps all its data in one directory.
+  const dataPath = volumes.find(it => it.holdsData && it.claim)?.mountPath;
+  const isOutsideData =
+    dataPath && mountPath && !mountPath.startsWith(dataPath);
+  return kind === 'consul' && survival === 'dies-with-pod' && isOutsideData
+    ? 'quiet'
+    : undefined;
 }
 
 function factsOfVolume(
