@@ -77,11 +77,11 @@ export function unreachableError(
       { cause: error },
     );
   }
+  // A timeout is a DOMException, whose code is a bare number.
+  const reason = code && typeof code === 'string' ? code : message;
   return new GatewayError(
     'unreachable',
-    `Cannot connect to the API server at ${host} (${
-      code || message
-    }). Check that it is running and reachable from this backend.`,
+    `Cannot connect to the API server at ${host} (${reason}). Check that it is running and reachable from this backend.`,
     { cause: error },
   );
 }
