@@ -21,6 +21,9 @@ describe("the Secrets of Consul's Helm chart", () => {
   let secrets;
   let running;
   let connection;
+  let consulStatus;
+  let consulBody;
+  let revoked;
   let uids = 0;
   let skipped = 0;
   const ports = forwardPorts(() => Number(new URL(consul.url).port));
@@ -31,12 +34,12 @@ describe("the Secrets of Consul's Helm chart", () => {
     consul = await startUpstream(server);
     consul.answer = ({ headers }, response) =>
       response
-        .setHeader('connection', connection)
-        .end(headers['x-consul-token']);
+        .writeHead(consulStatus, { connection })
+        .end(consulBody ?? headers['x-consul-token']);
     api = await startUpstream();
     api.upgrade = ports.upgrade;
-    api.answer = ({ url }, response) => {
-      if (url.includes('/proxy/'))
+    api.answer = ({ url, headers }, response) => {
+      if (url.includes('/proxy/') || headers.authorization === revoked)
         return response.writeHead(403).end('Permission denied');
       const body = url.includes('/pods/') ? pod : secrets[url.split('/').pop()];
       return body
@@ -57,12 +60,12 @@ describe("the Secrets of Consul's Helm chart", () => {
         permission: { enabled: true },
         statefulApps: {
           create: use({
-            namespaces: '*',
+            namespaces: ['shop', 'unlisted', 'viewed'],
             serviceAccountToken: 'creating',
             useAppSecrets: true,
           }),
           repair: use({
-            namespaces: ['shop', 'unlisted'],
+            namespaces: ['shop', 'shed', 'unlisted'],
             serviceAccountToken: 'repairing',
           }),
           clusters: [
@@ -75,6 +78,7 @@ describe("the Secrets of Consul's Helm chart", () => {
                   namespace: 'shop',
                   name: 'listed',
                   token: 'own',
+                  snapshotToken: 'management',
                   ca,
                   serverName: 'kv',
                 },
@@ -89,6 +93,8 @@ describe("the Secrets of Consul's Helm chart", () => {
     for (const { seen } of [api, consul]) seen.length = 0;
     running = TOKEN;
     connection = 'close';
+    [consulStatus, consulBody] = [200, undefined];
+    revoked = 'none';
     exec.mockReset().mockImplementation(async (_, { command }) => ({
       exitCode: running === undefined ? 1 : 0,
       stdout: command.join().includes('cmdline')
@@ -257,8 +263,32 @@ describe("the Secrets of Consul's Helm chart", () => {
     expect([secretReads(), tokensSent()]).toEqual([[], []]);
   });
 
-  it('yield to an entry', async () => {
-    await ask({ app: 'listed' });
-    expect([secretReads(), tokensSent()]).toEqual([[], ['own']]);
+  it.each(['shop', 'shed'])(
+    'need no create credential in %s',
+    async namespace => {
+      revoked = 'Bearer creating';
+      await ask({ namespace });
+      expect(tokensSent()).toEqual([TOKEN]);
+    },
+  );
+
+  it('are named only if Consul rejects their token', async () => {
+    expect((await ask()).tokenSecret).toBeUndefined();
+    consulStatus = 403;
+    expect((await ask()).tokenSecret).toContain('shop/root');
+    expect((await ask({ app: 'listed' })).tokenSecret).toBeUndefined();
   });
+
+  it.each([
+    [200, 'ACL not found', ['own']],
+    [403, 'Permission denied', ['own']],
+    [403, 'ACL not found', ['own', 'management']],
+  ])(
+    'yield to an entry, which after %d "%s" has sent %j',
+    async (status, body, sent) => {
+      [consulStatus, consulBody] = [status, body];
+      await ask({ app: 'listed' });
+      expect([secretReads(), tokensSent()]).toEqual([[], sent]);
+    },
+  );
 });

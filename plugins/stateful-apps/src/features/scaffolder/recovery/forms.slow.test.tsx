@@ -72,7 +72,7 @@ function Secret() {
   return null;
 }
 
-function show(name, extensions = LEGACY_FIELDS) {
+function show(name, extensions = LEGACY_FIELDS, initialState = { app }) {
   const path = `../../../../../../templates/${name}-consul-cluster/template.yaml`;
   const { spec } = parse(readFileSync(`${__dirname}/${path}`, 'utf8'));
   const steps = spec.parameters.map(schema => ({
@@ -84,7 +84,7 @@ function show(name, extensions = LEGACY_FIELDS) {
       <Stepper
         manifest={{ title: name, steps }}
         extensions={extensions}
-        initialState={{ app }}
+        initialState={initialState}
         onCreate={created}
       />
       <Secret />
@@ -113,7 +113,7 @@ async function replan(change) {
   backend.repairPlan = { ...plan, why, ...change };
   const view = {
     ...backend.views[0],
-    revision: `${backend.views[0].revision}1`,
+    revision: backend.views[0].revision + 1,
   };
   backend.views[0] = view;
   await act(async () =>
@@ -166,6 +166,84 @@ it('forgets the consent when the plan changes, also if it changes back or has no
   }
 });
 
+it('keeps the name and the reason for a new plan whose loss must be accepted', async () => {
+  await openPlan();
+  await type();
+  await replan({ id: 'refused', refusedBy: 'NoWayBack', loss: undefined });
+  expect(screen.queryByLabelText(/^Reason/)).toBeNull();
+  expect(secret).toBe('');
+  await replan({ id: 'other' });
+  await accept();
+  expect(secret).toContain('other');
+});
+
+it('has no consent to an expired plan', async () => {
+  backend.repairPlan = { ...plan, expiresAt: '2026-11-22T09:00:00Z' };
+  await openPlan();
+  await type();
+  await accept();
+  await screen.findByText(/The plan has expired/);
+  expect(secret).toBe('');
+});
+
+it.each([/^Name of the/, /^Reason/, 'I accept this data loss'])(
+  'stops at a consent that has only %s',
+  async label => {
+    await openPlan();
+    await user.type(await screen.findByLabelText(label), 'c');
+    await click('Review');
+    expect(await screen.findAllByText(/^Complete your consent/)).not.toEqual(
+      [],
+    );
+  },
+);
+
+it.each([
+  ['later', 'the user enters nothing', /^Name of the/, () => {}],
+  [
+    'none',
+    'the plan is refused',
+    /Refused here/,
+    () =>
+      (backend.repairPlan = {
+        ...plan,
+        refusedBy: 'NoWayBack',
+        why: 'Refused here.',
+      }),
+  ],
+  [
+    'none',
+    'repairs are disabled',
+    /Disabled here/,
+    () =>
+      (backend.repairs = {
+        repairs: [],
+        off: 'Disabled here.',
+        isOffForAll: true,
+      }),
+  ],
+  [
+    'none',
+    'an operation runs',
+    /already running/,
+    () => (backend.views[0].operation = { state: 'running' }),
+  ],
+  [
+    'none',
+    'the app needs a restore',
+    /needs a restore/,
+    () => (backend.views[0].verdict.reason = 'RecreatedEmpty'),
+  ],
+])('submits the approval "%s" if %s', async (approval, _, text, arrange) => {
+  arrange();
+  await openPlan();
+  await screen.findAllByText(text);
+  await click('Review');
+  await click('Create');
+  expect(created).toHaveBeenCalledWith({ app, approval });
+  expect(secret).toBe('');
+});
+
 it('has no consent during the wait, and keeps what was typed', async () => {
   const wait = { ...plan, until: expiresAt, sentence: 'Fencing.' };
   backend.repairPlan = {
@@ -210,6 +288,7 @@ it.each([
 
 it('preselects the backup from before the loss, and compares it above the consent', async () => {
   backups.view.recovery = { backupId: 'old', message: 'An hour is lost.' };
+  backend.views[0].verdict.reason = 'RecreatedEmpty';
   backend.repairPlan = restorePlanView();
   show('restore');
   await screen.findByText('An hour is lost.');
@@ -223,6 +302,16 @@ it('preselects the backup from before the loss, and compares it above the consen
     backup: 'old',
     prefix: 'app/',
   });
+});
+
+it('consents to the chosen backup instead of the preselected one', async () => {
+  backend.repairPlan = restorePlanView();
+  show('restore', LEGACY_FIELDS, { app, backup: 'old' });
+  await screen.findByText(/^Open course/);
+  await click('Next');
+  await type();
+  await accept();
+  expect(JSON.parse(secret).approval.request.backup).toBe('old');
 });
 
 it('marks a backup from after the loss, and does not preselect it', async () => {
