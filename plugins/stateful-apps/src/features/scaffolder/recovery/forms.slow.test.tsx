@@ -164,6 +164,7 @@ it('forgets the consent when the plan changes, also if it changes back or has no
     await replan(change);
     await waitFor(isBlank);
   }
+  expect(screen.getByLabelText(/^Reason/)).toHaveValue('');
 });
 
 it('keeps the name and the reason for a new plan whose loss must be accepted', async () => {
