@@ -38,7 +38,11 @@ export async function disastersSurvived(run: Run): Promise<void> {
 }
 
 /** Plays each story in its own namespace, on a backend in which the guest is a plain owner. */
-export async function playAsOwner(run: Run, rounds: Rounds): Promise<void> {
+export async function playAsOwner(
+  run: Run,
+  rounds: Rounds,
+  configs?: object[],
+): Promise<void> {
   const { kubectl, prefix } = run;
   const stories =
     process.env.DISASTER_STORIES?.split(',') ?? rounds.flatMap(Object.keys);
@@ -58,6 +62,7 @@ export async function playAsOwner(run: Run, rounds: Rounds): Promise<void> {
       // Staging pods and PVCs must get their label from the app.
       hasDefaultLabel: false,
       watched: [CLUSTER],
+      configs,
     });
   let current = await start();
   const backend: OwnersBackend = {

@@ -61,5 +61,15 @@ async function postgres(app: OwnedApp): Promise<void> {
 
 /** Renews the manual's images of apps that the practice cluster cannot run. */
 export function screenshotsTaken(run: Run): Promise<void> {
-  return playAsOwner(run, [{ patroni, postgres }]);
+  // The tab warns of an owner that the catalog lacks.
+  const org = {
+    type: 'file',
+    target: join(run.checkout, 'examples', 'org.yaml'),
+    rules: [{ allow: ['User', 'Group'] }],
+  };
+  return playAsOwner(
+    run,
+    [{ patroni, postgres }],
+    [{ catalog: { locations: [org] } }],
+  );
 }
