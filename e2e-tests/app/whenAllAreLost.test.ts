@@ -57,6 +57,8 @@ test('what happens if we lose a pod, two, three', async ({
   });
 
   await test.step('two: the last server has the data, and action is required', async () => {
+    // Consul refuses the backup at a quorum loss if its last entry changed the peers.
+    await cluster.putKey('course', 'consul-0', KEY, 'yes');
     await lose('consul-1', 'consul-2');
     await expect(board.reason('QuorumLost')).toBeVisible(NOTICED);
     await expect(board.root).toContainText('Do not delete or restart consul-0');
@@ -108,7 +110,8 @@ test('what happens if we lose a pod, two, three', async ({
   await test.step('three: a new cluster looks healthy but is empty', async () => {
     await lose('consul-0', 'consul-1', 'consul-2');
     await expect(board.reason('(AllLost|RecreatedEmpty)')).toBeVisible(NOTICED);
-    await expect(board.cell('Member', 0)).toContainText('voter', NOTICED);
+    // A new server that has met an old one bootstraps about 90 seconds later.
+    await expect(board.cell('Member', 0)).toContainText('voter', HEALED);
     await expect(board.cell('Volumes', 0)).toContainText(
       'Started empty',
       NOTICED,
