@@ -234,7 +234,7 @@ it.each([
   ['README.md', /WAN links and ACL replication are not checked/],
   [
     'docs/consul-access.md',
-    /^\d\. Set `global.acls.bootstrapToken`.*extraLabels/ms,
+    /^\d\. Set `global.acls.bootstrapToken`(.*\n+ )*.*extraLabels/m,
   ],
   [
     'docs/consul-access.md',
