@@ -199,6 +199,19 @@ describe('agreedGossip', () => {
     );
   });
 
+  it('counts older observations as alive, unless a newer one differs', () => {
+    // The servers of an app that nobody views are polled 20 s apart.
+    const seenBy = (newest: Said[1], oldest: Said[1]) =>
+      of2([
+        [0, newest],
+        [1, oldest, NEW, 40_000],
+        [2, 'alive', NEW, 20_000],
+      ]).seenAliveBy;
+    expect(seenBy('alive', 'alive')).toEqual([0, 1, 2]);
+    expect(seenBy('alive', 'failed')).toEqual([0, 2]);
+    expect(seenBy('failed', 'alive')).toEqual([]);
+  });
+
   it('reports a partitioned server as failed, whatever it reports itself', () => {
     expect(
       of2(

@@ -160,10 +160,10 @@ export function agreedGossip(
   const selfReport = self === undefined ? undefined : observations.get(self);
   // A server may advertise an address other than its pod's.
   const here = selfReport?.address ?? podIP;
-  const others = [...observations].filter(
-    ([ordinal, { address }]) =>
-      ordinal !== self && (here === undefined || address === here),
+  const all = [...observations].filter(
+    ([, { address }]) => here === undefined || address === here,
   );
+  const others = all.filter(([ordinal]) => ordinal !== self);
   if (others.length === 0) return aloneAt(here, [...observations]);
 
   const since = newest(others) - SPREAD_MS;
@@ -172,7 +172,11 @@ export function agreedGossip(
     selfReport && self !== undefined && selfReport.at >= since
       ? [self, selfReport]
       : undefined;
-  const seenAliveBy = whoSeesItAlive(own ? [...now, own] : now);
+  const recent = own ? [...now, own] : now;
+  // Unviewed apps are polled 20 s apart, so age alone overrides no "alive".
+  const seenAliveBy = whoSeesItAlive(
+    recent.every(([, { status }]) => status === 'alive') ? all : recent,
+  );
   const ownStatus = own?.[1].status;
   if (ownStatus === 'leaving' || ownStatus === 'left') {
     return { status: ownStatus, seenAliveBy };
@@ -185,7 +189,7 @@ export function agreedGossip(
   const status =
     standing.length > 0 ? decide(standing, own, led, before) : 'alive';
   let reported = now;
-  if (own && standing.length < now.length) reported = [...now, own];
+  if (standing.length < now.length) reported = recent;
   if (status === undefined) reported = others;
   return {
     status: status ?? 'unknown',
