@@ -112,11 +112,13 @@ async function openManual(app: ChangedApp): Promise<Manual> {
       .replaceAll('<namespace>', app.ref.namespace)
       .replaceAll('<statefulset>', 'app')
       .replaceAll('<pod>', pod);
+  // The manual replaces `in_pod` before its first use.
+  const preparation = section('Prepare').replace(
+    /^ *POD=/m,
+    first => `${section('Commands with ACLs')}\n${first}`,
+  );
   const follow = (commands: string) =>
-    inTerminal(
-      app,
-      [section('Prepare'), section('Commands with ACLs'), commands].join('\n'),
-    );
+    inTerminal(app, `${preparation}\n${commands}`);
   return { section, follow };
 }
 
