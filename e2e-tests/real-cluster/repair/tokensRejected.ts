@@ -163,7 +163,7 @@ async function rebuiltByManual(app: ChangedApp): Promise<void> {
     const commands = `${section('Convert a data copy')}\n${section('Rebuild')}`
       .replace('<image>', image)
       .replace('<node name> <datacenter>', 'app-0 dc1')
-      .replace('<empty pods>', 'app-1 app-2');
+      .replace('<other pods>', 'app-1 app-2');
     assert.match(await follow(commands), /state\.bin[^]*Restored snapshot/);
     return follow(section('Deregister former servers'));
   });
