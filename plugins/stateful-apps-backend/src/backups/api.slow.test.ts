@@ -188,6 +188,40 @@ describe('the backups API', () => {
     );
   });
 
+  it('dates a delayed backup before the writes that it lacks', async () => {
+    const before = await stage.backUp();
+    let release;
+    stage.onSnapshot = answer =>
+      new Promise(resolve => {
+        release = () => resolve(answer);
+      });
+    const { body: delayed } = await stage.api('/backups', {});
+    await stage.until(() => release);
+    stage.onSnapshot = undefined;
+    for (let i = 0; i < 10; i++) await stage.put(`later-${i}`, 'value');
+    const writtenAt = stage.now();
+    const newer = await stage.backUp();
+    release();
+    const backupId = await stage.until(
+      async () =>
+        (
+          await stage.api(`/backups/runs/${delayed.id}`)
+        ).body.backupId,
+    );
+
+    const { items } = await stage.list();
+    expect(items.slice(0, 3).map(({ id }) => id)).toEqual([
+      newer.backupId,
+      backupId,
+      before.backupId,
+    ]);
+    expect(items[1].counts!.keys).toBe(items[2].counts!.keys);
+    expect(Date.parse(items[1].createdAt)).toBeLessThan(writtenAt);
+    // The later keys are not missing from it.
+    expect(items[1].beforeDrop).toBeUndefined();
+    expect(items[1].afterLossAt).toBeUndefined();
+  });
+
   it('does not complete the download of a damaged file', async () => {
     // Random values do not compress, so the file has several age chunks.
     await stage.put('large', randomBytes(300_000).toString('base64'));

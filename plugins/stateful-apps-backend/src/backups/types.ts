@@ -13,6 +13,8 @@ export type NewBackup = Pick<
   'app' | 'setUid' | 'owners' | 'trigger' | 'createdBy' | 'afterLossAt'
 > & {
   consul: Omit<BackupManifest['consul'], 'index' | 'term'>;
+  /** Default: when saving starts. */
+  createdAt?: string;
   /** When the latest full restore ended. Keys that it removed are no loss. */
   restoredAt?: string;
 };

@@ -104,6 +104,10 @@ describe('a drop in keys', () => {
     expect(backupBeforeDrop(backup(2, 1), [uncounted, full])?.id).toBe('b0');
   });
 
+  it('ignores a newer backup that was saved first', () => {
+    expect(backupBeforeDrop(backup(1, 1), [backup(2, 300)])).toBeUndefined();
+  });
+
   it('is reported until the loss is accepted, or for 30 days', () => {
     const kept = history([301, 1, 1, 2]);
     expect(missing(kept, { acceptedAt: at(0) })?.since).toBe(at(1));

@@ -72,7 +72,10 @@ export function backupBeforeDrop(
   earlier: readonly BackupManifest[],
   restoredAt = '',
 ): BackupManifest['beforeDrop'] {
-  const since = earlier.filter(({ createdAt }) => createdAt >= restoredAt);
+  // A newer backup can be saved first, while this one waits for its transfer.
+  const since = earlier.filter(
+    ({ createdAt }) => createdAt >= restoredAt && createdAt <= backup.createdAt,
+  );
   const [drop] = findKeyDrops([backup, ...since]);
   if (drop?.after !== backup) return undefined;
   const { id, createdAt } = drop.before;

@@ -55,7 +55,7 @@ export class DefaultBackupRepository implements BackupRepository {
   ): Promise<BackupManifest> {
     const { files, index, clock, maxBytes } = this.#options;
     signal?.throwIfAborted();
-    const createdAt = isoTime(clock);
+    const { createdAt = isoTime(clock) } = backup;
     const id = newBackupId(createdAt);
     const app = appColumns(backup.app);
     const isUpload = backup.trigger === 'upload';

@@ -251,7 +251,7 @@ export class BackupRunner implements BackupTaker {
     if (owners.length === 0 && usesCatalog) {
       owners = earlier.find(it => it.setUid === setUid)?.owners ?? [];
     }
-    const { head, bytes } = await snapshots.open(ref, {
+    const { head, bytes, createdAt } = await snapshots.open(ref, {
       stale,
       signal,
       onWait,
@@ -263,7 +263,7 @@ export class BackupRunner implements BackupTaker {
     );
     await slot.transfer();
     return repository.save(
-      { app: ref, setUid, owners, trigger, createdBy, ...source },
+      { app: ref, setUid, owners, trigger, createdBy, createdAt, ...source },
       bytes,
       { signal },
     );

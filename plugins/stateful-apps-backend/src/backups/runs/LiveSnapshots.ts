@@ -10,7 +10,7 @@ import {
   isPeerChangeRefusal,
   PEER_CHANGE_MS,
 } from '../../gateway/snapshotRefusal';
-import { Clock, sleep } from '../../lib/clock';
+import { Clock, isoTime, sleep } from '../../lib/clock';
 import { probeTargets } from '../../probe/probeTargets';
 import { AppLookup } from '../../state/AppLookup';
 
@@ -28,6 +28,11 @@ const OF_ONE_SERVER: ReadonlySet<string> = new Set([
   'timeout',
   'unreachable',
 ]);
+
+interface LiveSnapshot extends OpenSnapshot {
+  /** When it was requested. Its response can arrive after writes that it lacks. */
+  createdAt: string;
+}
 
 /** Snapshots of running apps. */
 export class LiveSnapshots {
@@ -52,7 +57,7 @@ export class LiveSnapshots {
       signal: AbortSignal;
       onWait?: () => Promise<void>;
     },
-  ): Promise<OpenSnapshot> {
+  ): Promise<LiveSnapshot> {
     const { clock } = this.options;
     const { stale, signal, onWait } = options;
     let refusedAt: number | undefined;
@@ -74,13 +79,15 @@ export class LiveSnapshots {
   async #openFromAny(
     ref: AppRef,
     options: { stale: boolean; signal: AbortSignal },
-  ): Promise<OpenSnapshot> {
+  ): Promise<LiveSnapshot> {
     const { apps, gateway, clock } = this.options;
     for (let round = 0; ; round++) {
       const errors: GatewayError[] = [];
       for (const server of candidates(apps.inputsOf(ref), options.stale)) {
         try {
-          return await gateway.openSnapshot(server, options);
+          const createdAt = isoTime(clock);
+          const snapshot = await gateway.openSnapshot(server, options);
+          return { ...snapshot, createdAt };
         } catch (error) {
           options.signal.throwIfAborted();
           const isOfOne =
