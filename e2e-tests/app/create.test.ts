@@ -87,7 +87,7 @@ test('a template creates a Consul cluster with three live servers @main', async 
   await expectAccessible();
   await form.next();
 
-  await form.pickNamespace('lab');
+  await form.pick(/^Namespace/, 'lab');
   await expect(
     page.getByText('The namespace does not exist yet; it will be created.'),
   ).toBeVisible();
@@ -155,7 +155,7 @@ test('a name that is already taken is refused before anything is written', async
   const form = new TemplateForm(page);
   await form.nameApp('web');
   await form.next();
-  await form.pickNamespace('course');
+  await form.pick(/^Namespace/, 'course');
   await form.next();
   await expect(page.getByText('The app cannot be created')).toBeVisible();
   await expect(
@@ -177,7 +177,7 @@ test('a task with a mistyped image names the fix, and finishes after it', async 
   await form.field('Show all settings').check();
   await form.field(/^Image$/).fill('nginx:stabel');
   await form.next();
-  await form.pickNamespace('course');
+  await form.pick(/^Namespace/, 'course');
   await form.next();
   await form.next('Review');
   await form.start();
@@ -218,7 +218,7 @@ test('a created app is changed on its tab, and then deleted', async ({
     await open('/create/templates/default/nginx-with-identities');
     await form.nameApp('notes');
     await form.next();
-    await form.pickNamespace('course');
+    await form.pick(/^Namespace/, 'course');
     await form.next();
   };
   await fillForm();

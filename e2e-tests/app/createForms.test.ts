@@ -22,7 +22,7 @@ test('the Consul form has at most 8 fields and 200 words', async ({
   await form.nameApp('shop');
   await count('Show all settings');
   await form.next();
-  await form.pickNamespace('course');
+  await form.pick(/^Namespace/, 'course');
   await count('Size of each volume');
   await form.next();
   await count('All checks passed');
@@ -46,7 +46,7 @@ test('settings that are hidden again reach the preflight and the review', async 
   await form.field('Show all settings').uncheck();
   await expect(form.field('CPU request')).toHaveCount(0);
   await form.next();
-  await form.pickNamespace('course');
+  await form.pick(/^Namespace/, 'course');
   await form.next();
   await expect(
     page.getByRole('list', { name: 'Findings' }).getByRole('listitem'),

@@ -17,16 +17,6 @@ export class TemplateForm {
     await expect(this.page.locator('.MuiPopover-root')).toHaveCount(0);
   }
 
-  /** Chooses a namespace. Next is refused until the storage options, which load separately, are there too. */
-  async pickNamespace(name: string): Promise<void> {
-    await this.pick(/^Namespace/, name);
-    await expect(
-      this.page
-        .getByRole('group', { name: 'Storage' })
-        .getByRole('radio', { checked: true }),
-    ).toHaveCount(1);
-  }
-
   /** The first page of both templates. */
   async nameApp(name: string): Promise<void> {
     await this.field(/^Name/).fill(name);

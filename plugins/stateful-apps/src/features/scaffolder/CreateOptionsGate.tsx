@@ -5,16 +5,22 @@ import {
   ClusterChoice,
   CreateOptionsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { ReactNode } from 'react';
+import { ReactNode, useEffect, useState } from 'react';
 import useAsyncRetry from 'react-use/esm/useAsyncRetry';
-import { statefulAppsApiRef } from '../../api';
+import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
 import { Button } from '../../components/Button';
 import { StateMessage } from '../../components/StateMessage';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
 import { createFailure } from './createFailure';
 
-/** Where the user may create apps. Loaded once per mounted field. */
+/** The choices that a mounted field has loaded. */
+const shown = new WeakMap<StatefulAppsApi, CreateOptionsView>();
+
+/**
+ * Where the user may create apps. A field that appears later reuses the choices,
+ * because the form refuses Next until that field has set its default.
+ */
 function useCreateOptions(): {
   value?: CreateOptionsView;
   error?: Error;
@@ -22,7 +28,17 @@ function useCreateOptions(): {
   retry: () => void;
 } {
   const api = useApi(statefulAppsApiRef);
-  return useAsyncRetry(() => api.getCreateOptions(), [api]);
+  const [shared] = useState(() => shown.get(api));
+  const own = useAsyncRetry(
+    async () => (shared ? undefined : api.getCreateOptions()),
+    [api, shared],
+  );
+  useEffect(() => {
+    if (!own.value?.clusters.length) return undefined;
+    shown.set(api, own.value);
+    return () => void shown.delete(api);
+  }, [api, own.value]);
+  return shared ? { ...own, value: shared, loading: false } : own;
 }
 
 /**

@@ -6,6 +6,7 @@ import {
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { delay, http, HttpResponse } from 'msw';
+import { useState } from 'react';
 import { consulView } from '../../__testUtils__/appView';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
 import { FakeBackend } from '../../__testUtils__/FakeBackend';
@@ -251,6 +252,45 @@ describe('the scaffolder fields', () => {
         'The StorageClass gone does not exist in bare.',
       );
       expect(data().storage.storageClass).toBe('gone');
+    });
+
+    it('reuses the choices of the cluster field, but not those of a closed form', async () => {
+      let requests = 0;
+      server.use(
+        http.get(`${BASE}/create/options`, () => {
+          requests++;
+          return HttpResponse.json({ clusters: [east] });
+        }),
+      );
+      function Form() {
+        const [clicks, setClicks] = useState(0);
+        return (
+          <>
+            <button onClick={() => setClicks(clicks + 1)}>Next</button>
+            {clicks < 2 && (
+              <FieldHarness name="place" field={ClusterNamespacePicker} />
+            )}
+            {clicks % 2 === 1 && (
+              <FieldHarness
+                name="storage"
+                field={StorageClassPicker}
+                data={{ place: { cluster: 'east' } }}
+              />
+            )}
+          </>
+        );
+      }
+      await renderWithBackend(<Form />);
+      const next = () => userEvent.click(screen.getByText('Next'));
+      await screen.findByRole('button', { name: /^Namespace/ });
+      await next();
+      expect(screen.getAllByRole('radio')[0]).toBeChecked();
+      expect(requests).toBe(1);
+
+      await next();
+      await next();
+      await screen.findAllByRole('radio');
+      expect(requests).toBe(2);
     });
 
     it('needs the cluster first', async () => {
