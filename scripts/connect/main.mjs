@@ -1,4 +1,5 @@
-import { confirm, InstallError } from '../install/system.mjs';
+import { join } from 'node:path';
+import { confirm, InstallError, readText } from '../install/system.mjs';
 import { applyChanges, planChanges, readTokens } from './applyObjects.mjs';
 import { CONFIG_FILE, findRoot, readBackstage } from './backstage.mjs';
 import { checkAccess } from './checkAccess.mjs';
@@ -129,6 +130,7 @@ async function prepare(kubectl, options) {
     all.clusters
       .flatMap(({ features }) => features)
       .filter(feature => !backstage.keys[feature]),
+    readText(join(root, SECRETS_FILE)),
   );
   all.keys = keys.keys;
   const roles = selectRoles(loadGrants(), cluster, namespaces);

@@ -6,7 +6,7 @@ import { identityToRecipient } from 'age-encryption';
 import { parseAllDocuments } from 'yaml';
 import { setUp } from './__testUtils__/setUp.mjs';
 import { ALLOW_ALL, CONFIG_FILE } from './backstage.mjs';
-import { readSecrets, SECRETS_FILE } from './secrets.mjs';
+import { fingerprint, readSecrets, SECRETS_FILE } from './secrets.mjs';
 
 const ALL = '--namespaces shop,course --features create,repair,backups,volumes';
 const BACKUPS = '--namespaces shop --features repair,backups';
@@ -226,6 +226,25 @@ test('never replaces a backup key, but can add one', t => {
     '${STATEFUL_APPS_AGE_KEY}',
     '${STATEFUL_APPS_AGE_KEY_OLD}',
   ]);
+});
+
+test('accepts a key that 0.6.0 recorded with its comment', t => {
+  const { repo, connect } = setUp(t);
+  connect(`${BACKUPS} --write`);
+  const file = 'stateful-apps-setup/choices.json';
+  const choices = repo.read(file);
+  const text = repo.read(SECRETS_FILE);
+  const key = readSecrets(repo.path).STATEFUL_APPS_AGE_KEY;
+  for (const written of [`${key} # also in the vault`, `"${key}" # vault`]) {
+    repo.write(file, choices.replace(fingerprint(key), fingerprint(written)));
+    repo.write(SECRETS_FILE, text.replace(key, written.replace('-1', '-1X')));
+    assert.match(connect('--write').stderr, /has changed: STATEFUL_APPS_AGE/);
+
+    repo.write(SECRETS_FILE, text.replace(key, written));
+    assert.equal(connect('--write').status, 0);
+    assert.equal(repo.read(file), choices);
+    assert.equal(readSecrets(repo.path).STATEFUL_APPS_AGE_KEY, key);
+  }
 });
 
 test('regenerates all saved clusters, with their own settings', t => {

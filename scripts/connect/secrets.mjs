@@ -125,15 +125,26 @@ const KEYS = {
 export const fingerprint = text =>
   createHash('sha256').update(text).digest('hex').slice(0, 16);
 
+/** Earlier records have the fingerprint of the rest of the key's line, including a comment. */
+function isOnLine(text, name, recorded) {
+  const line = new RegExp(
+    String.raw`^\s*(?:export\s+)?${name}[ \t]*=[ \t]*(['"]?)(.*?)\1[ \t]*$`,
+    'gm',
+  );
+  const value = [...text.matchAll(line)].at(-1)?.[2];
+  return value !== undefined && fingerprint(value.trim()) === recorded;
+}
+
 /**
  * Finds the backup keys, and generates those that never existed.
  *
  * @param known - the variables of the environment and the secrets file.
  * @param recorded - for each feature, the fingerprints of its keys by variable.
  * @param features - the features that need a key.
+ * @param text - the secrets file.
  * @returns the new secrets, the new record, and an error if a recorded key is missing.
  */
-export function planKeys(known, recorded = {}, features) {
+export function planKeys(known, recorded = {}, features, text = '') {
   const [generated, keys, missing] = [{}, {}, []];
   for (const [feature, { variable, generate }] of Object.entries(KEYS)) {
     const before = Object.entries(recorded[feature] ?? {});
@@ -150,7 +161,10 @@ export function planKeys(known, recorded = {}, features) {
     const found = [variable, ...older]
       .filter(valueOf)
       .map(name => [name, fingerprint(valueOf(name))]);
-    const lost = before.filter(([, it]) => !found.some(([, f]) => f === it));
+    const lost = before.filter(
+      ([, it]) =>
+        !found.some(([name, now]) => now === it || isOnLine(text, name, it)),
+    );
     missing.push(...lost.map(([name, it]) => `${name} (fingerprint ${it})`));
     keys[feature] = Object.fromEntries(lost.length > 0 ? before : found);
   }
