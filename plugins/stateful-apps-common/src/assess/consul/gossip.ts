@@ -89,17 +89,13 @@ function distinctObservations(observations: readonly Observation[]): string {
  * know it at another address.
  */
 function aloneAt(
-  address: string | undefined,
+  here: readonly Observation[],
   observations: readonly Observation[],
 ): AgreedGossip {
-  const here: Observation[] = [];
-  let elsewhere: GossipObservation | undefined;
-  for (const [ordinal, observation] of observations) {
-    if (address === undefined || observation.address === address) {
-      here.push([ordinal, observation]);
-    } else if (!elsewhere || observation.at > elsewhere.at)
-      elsewhere = observation;
-  }
+  const [elsewhere] = observations
+    .filter(([ordinal]) => !here.some(([it]) => it === ordinal))
+    .map(([, observation]) => observation)
+    .sort((a, b) => b.at - a.at);
   const seenAliveBy = whoSeesItAlive(here);
   return elsewhere
     ? { status: 'unknown', seenAliveBy, knownAt: elsewhere.address }
@@ -164,7 +160,7 @@ export function agreedGossip(
     ([, { address }]) => here === undefined || address === here,
   );
   const others = all.filter(([ordinal]) => ordinal !== self);
-  if (others.length === 0) return aloneAt(here, [...observations]);
+  if (others.length === 0) return aloneAt(all, [...observations]);
 
   const since = newest(others) - SPREAD_MS;
   const now = others.filter(([, { at }]) => at >= since);
