@@ -108,6 +108,20 @@ describe('a drop in keys', () => {
     expect(backupBeforeDrop(backup(1, 1), [backup(2, 300)])).toBeUndefined();
   });
 
+  it.each([1, 300])(
+    'names a backup that was saved late, after one with %i keys',
+    keys => {
+      const first = backup(0, keys);
+      const late = backup(1, 300, { verifiedAt: at(3) });
+      const after = backup(2, 1);
+      after.beforeDrop = backupBeforeDrop(after, [first]);
+      const all = [backup(4, 1), after, late, first];
+      expect(missing(all)).toMatchObject({ backupId: 'b1', since: at(2) });
+      const expired = expiredBackups(all, ONLY_ONE, Date.parse(at(4)));
+      expect(expired).toEqual([first]);
+    },
+  );
+
   it('is reported until the loss is accepted, or for 30 days', () => {
     const kept = history([301, 1, 1, 2]);
     expect(missing(kept, { acceptedAt: at(0) })?.since).toBe(at(1));

@@ -2,7 +2,7 @@ import { isLossAccepted } from '../assess/consul/history/raftMarks';
 import { appUidOf } from '../lib/appUid';
 import { wholeSeconds } from '../lib/format';
 import { AppInputs, BackupManifest, BackupStatus } from '../model';
-import { isCounted, isSharpDrop, keysOf } from './keyDrops';
+import { findKeyDrops, isCounted, isSharpDrop, keysOf } from './keyDrops';
 import { sharesServer } from './loss';
 
 /** A loss that nobody has undone by then is taken to be intended. */
@@ -35,7 +35,13 @@ export function findMissingData(
 
 /** The drops whose keys have not returned, newest first. */
 function droppedKeys(own: BackupManifest[]): MissingData[] {
-  return own.flatMap(({ beforeDrop: before, ...after }, position) => {
+  // `beforeDrop` cannot name a backup that was still being saved.
+  const unrecorded = findKeyDrops(own).filter(
+    ({ before, after }) => before.verifiedAt > after.createdAt,
+  );
+  return own.flatMap((after, position) => {
+    const late = unrecorded.find(it => it.after === after)?.before;
+    const before = late ? { ...late, keys: keysOf(late) } : after.beforeDrop;
     const hasLasted =
       before &&
       own.slice(0, position).every(it => isSharpDrop(before.keys, keysOf(it)));
