@@ -132,9 +132,13 @@ export const acceptLoss: ActionHandler<'accept-loss'> = async (
   const lostAt = inputs()?.raft?.lost?.at;
   if (lostAt === undefined) return 'The app has no data loss status.';
   const { afterLossAt, createdAt = '', counts } = run.plan.backup ?? {};
+  // The loss can be detected between the request for a snapshot and its response.
   const isOfEmptyCluster =
     afterLossAt !== undefined &&
-    (Date.parse(createdAt) >= Date.parse(lostAt) || counts?.keys === 0);
+    (counts?.keys === 0 ||
+      [createdAt, afterLossAt].some(
+        at => Date.parse(at) >= Date.parse(lostAt),
+      ));
   if (isOfEmptyCluster) {
     return 'The backup lacks the lost data, so the data loss status stays.';
   }
