@@ -2,7 +2,13 @@ import { isLossAccepted } from '../assess/consul/history/raftMarks';
 import { appUidOf } from '../lib/appUid';
 import { wholeSeconds } from '../lib/format';
 import { AppInputs, BackupManifest, BackupStatus } from '../model';
-import { findKeyDrops, isCounted, isSharpDrop, keysOf } from './keyDrops';
+import {
+  findKeyDrops,
+  isCounted,
+  isSharpDrop,
+  KeyDrop,
+  keysOf,
+} from './keyDrops';
 import { sharesServer } from './loss';
 
 /** A loss that nobody has undone by then is taken to be intended. */
@@ -35,10 +41,7 @@ export function findMissingData(
 
 /** The drops whose keys have not returned, newest first. */
 function droppedKeys(own: BackupManifest[]): MissingData[] {
-  // `beforeDrop` cannot name a backup that was still being saved.
-  const unrecorded = findKeyDrops(own).filter(
-    ({ before, after }) => before.verifiedAt > after.createdAt,
-  );
+  const unrecorded = unrecordedDrops(own);
   return own.flatMap((after, position) => {
     const late = unrecorded.find(it => it.after === after)?.before;
     const before = late ? { ...late, keys: keysOf(late) } : after.beforeDrop;
@@ -56,6 +59,16 @@ function droppedKeys(own: BackupManifest[]): MissingData[] {
       backupId: before.id,
     };
   });
+}
+
+/** `beforeDrop` cannot name a backup that was still being saved. */
+function unrecordedDrops(own: BackupManifest[]): KeyDrop[] {
+  const overlaps = (older: BackupManifest, newer: BackupManifest) =>
+    older.verifiedAt > newer.createdAt;
+  // Each poll of each app gets here, and backups rarely overlap.
+  if (!own.slice(1).some((it, position) => overlaps(it, own[position])))
+    return [];
+  return findKeyDrops(own).filter(it => overlaps(it.before, it.after));
 }
 
 /** The backup of an earlier StatefulSet, if this one has started without that data. */
