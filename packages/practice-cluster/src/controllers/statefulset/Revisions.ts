@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { KubeObject, ObjectStore } from '../../types';
+import { matchesSelector } from '../matchesSelector';
 import { revisionHash } from './revisionHash';
 
 const RESOURCE = 'controllerrevisions';
@@ -19,6 +20,7 @@ export class Revisions {
 
   /** Finds or creates the revision of the StatefulSet's template. */
   ensure(set: KubeObject): SetRevisions {
+    this.adopt(set);
     const all = this.list(set);
     const data = { spec: { template: patchOf(set) } };
     const collisionCount = set.status?.collisionCount ?? 0;
@@ -64,6 +66,19 @@ export class Revisions {
     }
   }
 
+  /** `kubectl delete --cascade=orphan` leaves revisions without an owner. */
+  private adopt(set: KubeObject): void {
+    const { namespace, deletionTimestamp } = set.metadata;
+    if (deletionTimestamp) return;
+    for (const { metadata } of this.store.list(RESOURCE, namespace)) {
+      if (metadata.ownerReferences?.some(it => it.controller)) continue;
+      if (!matchesSelector(set.spec.selector, metadata.labels)) continue;
+      this.store.update(RESOURCE, namespace, metadata.name, draft => {
+        draft.metadata.ownerReferences = [ownerReferenceTo(set)];
+      });
+    }
+  }
+
   private list(set: KubeObject): KubeObject[] {
     return this.store
       .list(RESOURCE, set.metadata.namespace)
@@ -80,24 +95,19 @@ export class Revisions {
     collisionCount: number,
   ): KubeObject {
     const hash = revisionHash(data, collisionCount);
+    const name = `${set.metadata.name}-${hash}`;
+    // The garbage collector may not have reached a deleted StatefulSet's revision.
+    const existing = this.store.get(RESOURCE, set.metadata.namespace, name);
+    if (existing) return existing;
     return this.store.create(RESOURCE, {
       metadata: {
-        name: `${set.metadata.name}-${hash}`,
+        name,
         namespace: set.metadata.namespace,
         labels: {
           ...set.spec.template.metadata?.labels,
           [HASH_LABEL]: hash,
         },
-        ownerReferences: [
-          {
-            apiVersion: 'apps/v1',
-            kind: 'StatefulSet',
-            name: set.metadata.name,
-            uid: set.metadata.uid,
-            controller: true,
-            blockOwnerDeletion: true,
-          },
-        ],
+        ownerReferences: [ownerReferenceTo(set)],
       } as unknown as KubeObject['metadata'],
       data,
       revision,
@@ -107,4 +117,15 @@ export class Revisions {
 
 function patchOf(set: KubeObject) {
   return { ...set.spec.template, $patch: 'replace' };
+}
+
+function ownerReferenceTo({ metadata }: KubeObject) {
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'StatefulSet',
+    name: metadata.name,
+    uid: metadata.uid,
+    controller: true,
+    blockOwnerDeletion: true,
+  };
 }

@@ -3,6 +3,7 @@ import { KubeObject } from '../../types';
 import { sleeperSet } from '../../world/testing/sleeperSet';
 import { TestCluster } from '../../world/testing/TestCluster';
 import { isPodReady } from '../isPodReady';
+import { readyCondition } from '../readyCondition';
 import { ordinalOf } from './ordinalOf';
 
 const SET = 'sleepers';
@@ -338,5 +339,79 @@ describe('StatefulSetController', () => {
     expect(leaving.sort()).toEqual(['wide-1', 'wide-2', 'wide-3', 'wide-4']);
     cluster.advance(20);
     expect(names()).toEqual(['wide-0']);
+  });
+
+  it.each(['Orphan', 'Background'] as const)(
+    'survives a StatefulSet that is deleted with %s and created again',
+    propagationPolicy => {
+      const cluster = start();
+      cluster.secondsUntil(hasAll(cluster, 3), 60);
+      const { uid } = cluster.pod(`${SET}-2`)!.metadata;
+      cluster.store.delete('statefulsets', 'course', SET, {
+        propagationPolicy,
+      });
+      if (propagationPolicy === 'Orphan') cluster.advance(5);
+      cluster.apply('statefulsets', sleeperSet(SET));
+      cluster.advance(60);
+      expect(hasAll(cluster, 3)()).toBe(true);
+      expect(cluster.pod(`${SET}-2`)!.metadata.uid === uid).toBe(
+        propagationPolicy === 'Orphan',
+      );
+      const revisions = cluster.store.list('controllerrevisions', 'course');
+      expect(revisions.map(it => it.metadata.ownerReferences)).toMatchObject([
+        [{ uid: set(cluster).metadata.uid }],
+      ]);
+    },
+  );
+});
+
+describe('a rollout with Parallel', () => {
+  const rolling = (rollingUpdate: object) => ({
+    updateStrategy: { type: 'RollingUpdate', rollingUpdate },
+  });
+
+  it.each([
+    ['one available pod', {}, [2]],
+    [
+      'all pods that are not yet available',
+      { minReadySeconds: 600 },
+      [0, 1, 2],
+    ],
+    [
+      'no pod below the partition',
+      { minReadySeconds: 600, ...rolling({ partition: 1 }) },
+      [1, 2],
+    ],
+    ['up to maxUnavailable pods', rolling({ maxUnavailable: '70%' }), [1, 2]],
+  ])('starts with %s', (_, spec, deleted) => {
+    const cluster = start({ podManagementPolicy: 'Parallel', ...spec });
+    cluster.secondsUntil(hasAll(cluster, 3), 60);
+    change(cluster, draft => {
+      draft.spec.template.metadata.annotations = { version: '2' };
+    });
+    cluster.advance(0.5);
+    expect(
+      cluster
+        .pods(SET)
+        .filter(({ metadata }) => metadata.deletionTimestamp)
+        .map(pod => ordinalOf(set(cluster), pod)),
+    ).toEqual(deleted);
+  });
+
+  it('gives a broken template to a pod that turns unready later', () => {
+    const cluster = start({ podManagementPolicy: 'Parallel' });
+    cluster.secondsUntil(hasAll(cluster, 3), 60);
+    const old = revisionOf(cluster, `${SET}-0`);
+    change(cluster, draft => {
+      draft.spec.template.spec.containers[0].image = 'no-such-image';
+    });
+    cluster.advance(60);
+    expect(revisionOf(cluster, `${SET}-0`)).toBe(old);
+    cluster.store.update('pods', 'course', `${SET}-0`, draft => {
+      readyCondition(draft).status = 'False';
+    });
+    cluster.advance(30);
+    expect(revisionOf(cluster, `${SET}-0`)).not.toBe(old);
+    expect(revisionOf(cluster, `${SET}-1`)).toBe(old);
   });
 });

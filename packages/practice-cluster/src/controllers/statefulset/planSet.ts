@@ -105,6 +105,11 @@ function planReplica(
   return true;
 }
 
+/**
+ * The rule of Kubernetes 1.37. An outdated pod that is not available is deleted
+ * at once. Available pods follow, as far as `maxUnavailable` allows. With
+ * OrderedReady, the controller gets here only while all pods are available.
+ */
 function planUpdate(
   facts: SetFacts,
   byOrdinal: ReadonlyMap<number, KubeObject>,
@@ -112,18 +117,28 @@ function planUpdate(
 ) {
   const { set, updateRevision } = facts;
   const start = setSpec.start(set);
-  const lowest = start + setSpec.partition(set);
-  const highest = start + setSpec.replicas(set) - 1;
-  for (let ordinal = highest; ordinal >= lowest; ordinal -= 1) {
-    const pod = byOrdinal.get(ordinal);
-    if (!pod) return;
-    const terminating = pod.metadata.deletionTimestamp !== undefined;
-    if (revisionOf(pod) !== updateRevision && !terminating) {
-      plan.actions.push({ kind: 'delete', pod, why: 'outdated' });
-      return;
-    }
-    const healthy = isRunningAndReady(pod) && !terminating;
-    if (!healthy || untilAvailable(facts, pod) > 0) return;
+  const replicas = Array.from(
+    { length: setSpec.replicas(set) },
+    (_, index) => byOrdinal.get(start + index)!,
+  );
+  const isAvailable = (pod: KubeObject) =>
+    !pod.metadata.deletionTimestamp &&
+    isRunningAndReady(pod) &&
+    untilAvailable(facts, pod) <= 0;
+  const outdated = replicas
+    .slice(setSpec.partition(set))
+    .filter(
+      pod =>
+        revisionOf(pod) !== updateRevision && !pod.metadata.deletionTimestamp,
+    )
+    .reverse();
+  const unavailable = replicas.filter(pod => !isAvailable(pod)).length;
+  const allowed = Math.max(0, setSpec.maxUnavailable(set) - unavailable);
+  for (const pod of [
+    ...outdated.filter(it => !isAvailable(it)),
+    ...outdated.filter(isAvailable).slice(0, allowed),
+  ]) {
+    plan.actions.push({ kind: 'delete', pod, why: 'outdated' });
   }
 }
 

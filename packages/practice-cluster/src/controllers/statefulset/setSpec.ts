@@ -10,6 +10,15 @@ export const setSpec = {
     set.spec.updateStrategy?.type === 'OnDelete',
   partition: (set: KubeObject): number =>
     set.spec.updateStrategy?.rollingUpdate?.partition ?? 0,
+  /** Unlike a PDB's, this percentage is rounded down. */
+  maxUnavailable: (set: KubeObject): number => {
+    const given = set.spec.updateStrategy?.rollingUpdate?.maxUnavailable ?? 1;
+    const pods =
+      typeof given === 'string'
+        ? Math.floor((parseInt(given, 10) * setSpec.replicas(set)) / 100)
+        : given;
+    return pods || 1;
+  },
   minReadyMs: (set: KubeObject): number =>
     (set.spec.minReadySeconds ?? 0) * 1000,
   claimTemplates: (set: KubeObject): any[] =>
