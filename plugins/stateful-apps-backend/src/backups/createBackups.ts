@@ -152,6 +152,7 @@ async function startBackups(
     forRestore: {
       repository,
       taker: runner,
+      readLive: (...parameters) => parts.snapshots.read(...parameters),
       resolveBackup: (...parameters) => access.resolve(...parameters),
     },
     storage,

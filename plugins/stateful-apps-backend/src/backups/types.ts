@@ -103,6 +103,11 @@ export interface BackupTaker {
 export interface RestoreSource {
   repository: BackupRepository;
   taker: BackupTaker;
+  /** The app's current snapshot, without storing it. */
+  readLive(
+    ref: AppRef,
+    options: { signal: AbortSignal },
+  ): AsyncIterable<Uint8Array>;
   /**
    * A backup that the caller may use for this app, with `isForeign` set.
    *

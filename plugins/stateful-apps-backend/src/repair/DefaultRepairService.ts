@@ -56,6 +56,7 @@ import { PlanInputs } from './PlanInputs';
 import { RepairCall, RepairService } from './RepairService';
 import { planWithMemory } from './restore/planWithMemory';
 import { RestorePathCheck } from './restore/RestorePathCheck';
+import { SelectionCheck } from './restore/SelectionCheck';
 
 const PAGE_SIZE = 20;
 
@@ -73,6 +74,7 @@ function refusalOf({ refusedBy, guards }: RepairPlan): string {
  */
 export class DefaultRepairService implements RepairService {
   readonly #restorePath: RestorePathCheck;
+  readonly #selection: SelectionCheck;
 
   constructor(
     private readonly options: {
@@ -96,6 +98,7 @@ export class DefaultRepairService implements RepairService {
       options.repairGateway,
       options.restoreSource,
     );
+    this.#selection = new SelectionCheck(options.clock, options.restoreSource);
   }
 
   async plan(
@@ -327,7 +330,9 @@ export class DefaultRepairService implements RepairService {
       request,
       backup,
     );
-    return plan && this.#restorePath.addTo(plan, inputs, backup);
+    const check =
+      request.keys || request.prefix ? this.#selection : this.#restorePath;
+    return plan && check.addTo(plan, inputs, backup);
   }
 
   /** Checks the caller's access to the backup for the plan, and again for the approval. */

@@ -34,6 +34,7 @@ export interface RepairNote {
    * - `safety-backup-taken`, `safety-backup-failed`: the result of the backup before a restore.
    * - `restore-compared`: the backup was compared with the cluster just before the restore.
    * - `keys-held`: a restore of selected keys left locked keys alone.
+   * - `keys-unchanged`: a restore of selected keys wrote and deleted no key.
    * - `clients-unknown`: after a restore into new servers, client agents may lack a server.
    * - `token-rejected`: Consul no longer accepts the `repairToken` after a restore.
    * - `restore-sent`: a backup is about to be sent to Consul.
@@ -53,6 +54,7 @@ export interface RepairNote {
     | 'safety-backup-failed'
     | 'restore-compared'
     | 'keys-held'
+    | 'keys-unchanged'
     | 'clients-unknown'
     | 'token-rejected'
     | 'restore-sent'

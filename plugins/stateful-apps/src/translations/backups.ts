@@ -155,6 +155,7 @@ export const backupsMessages = {
       'The comparison could not be refreshed: {{message}} It shows the keys as of {{time}}.',
     totals:
       'Keys after a restore: {{added}} added, {{changed}} changed, {{removed}} removed, {{unchanged}} unchanged.',
+    noKeys: 'No matching key exists, in the backup or in the cluster.',
     asOf: 'Compared at {{time}}.',
     refresh: 'Compare again',
     truncated:

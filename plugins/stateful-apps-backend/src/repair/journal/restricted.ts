@@ -23,7 +23,7 @@ export interface JournalNote extends RepairNote {
     /** The free memory that the restore needs on each server. */
     memoryBytes?: number;
     /** What a restore of selected keys set out to do. */
-    keyCounts?: { writes: number; deletes: number; held: number };
+    keyCounts?: { writes: number; deletes: number };
   };
 }
 

@@ -45,6 +45,13 @@ export function planKeys(saved: SnapshotState, live: SnapshotState): KeyPlan {
   return plan;
 }
 
+/** The refusal of a selection that matches no key on either side. */
+export function describeEmptySelection({ prefix }: KeySelection): string {
+  return prefix === undefined
+    ? 'Neither the backup nor the cluster has any of the selected keys. Check their names, which are case-sensitive.'
+    : `No key in the backup or in the cluster starts with "${prefix}". Check the prefix, which is case-sensitive.`;
+}
+
 /**
  * Plans a restore of selected keys, and proves that Consul can take each
  * change. Changes nothing.

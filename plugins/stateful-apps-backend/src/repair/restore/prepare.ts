@@ -23,7 +23,7 @@ import {
   pickServer,
   requireSource,
 } from './backupSource';
-import { checkKeys } from './checkKeys';
+import { checkKeys, describeEmptySelection } from './checkKeys';
 
 /** Covers a server that restarts during the check, without delaying a refusal for long. */
 const CHECK_RETRY_MS = 5_000;
@@ -57,7 +57,11 @@ export const checkRestore: ActionHandler<'check-restore'> = async (
     });
 
   if (keys !== undefined || prefix !== undefined) {
-    const { plan, sizes } = await checkKeys(context, backup, { keys, prefix });
+    const selection = { keys, prefix };
+    const { saved, plan, sizes } = await checkKeys(context, backup, selection);
+    // A key that only the cluster has is deleted, or held.
+    if (saved.records.keys.size + plan.deletes.size + plan.held.length === 0)
+      throw new Error(describeEmptySelection(selection));
     await checkMemory(context, memoryToWrite(sizes));
     return `The backup is intact, and Consul can accept every change. Keys to write: ${plan.writes.size}, to delete: ${plan.deletes.size}, locked and left alone: ${plan.held.length}.`;
   }

@@ -69,10 +69,10 @@ export const reconcileNodes: ActionHandler<'reconcile-nodes'> = async (
   );
 
   // One connected client would spread the new servers to all others by gossip.
+  // Most such clusters have no agents, so the note has no code and stays out of the result.
   if (!willRestart && isNewPool && clients.length + unreached.length === 0) {
     await context.note(
       'No client agent was found. If any joined after the backup, restart those that log "No known Consul servers".',
-      { code: 'clients-unknown' },
     );
   }
 

@@ -99,11 +99,12 @@ describe('restoring a backup', () => {
     const run = await restore(backup);
     expect(run).toMatchObject({
       state: 'done',
-      why: 'The data was restored and matches the backup. No client agent was found. If any joined after the backup, restart those that log "No known Consul servers".',
+      why: 'The backup was restored and verified. Keys added: 1, changed: 0, removed: 0.',
     });
     expectDescribed(`${APP}/repairs/{id}`, 200, run);
     expect(await read()).toEqual({ kept: 'before the loss' });
     expect(JSON.stringify(run.steps)).toContain('deregistered: 3');
+    expect(JSON.stringify(run.steps)).toContain('No client agent was found');
     await stage.verdict('Healthy');
   });
 
@@ -125,7 +126,10 @@ describe('restoring a backup', () => {
     await stage.put('other', 'new');
 
     const run = await restore(backup, { prefix: 'app/' });
-    expect(run.state).toBe('done');
+    expect(run).toMatchObject({
+      state: 'done',
+      why: 'The selected keys were restored and verified. Keys written: 1. Keys deleted: 1.',
+    });
     expect(await read('app/')).toEqual({ 'app/changed': 'old' });
     expect(await read('other')).toEqual({ other: 'new' });
 
@@ -137,6 +141,24 @@ describe('restoring a backup', () => {
     });
     expect(await read('other')).toEqual({ other: 'newest' });
     expect(loads).toBe(0);
+  });
+
+  it('refuses a prefix without keys, but not one whose keys match', async () => {
+    await stage.put('shop/url', 'old');
+    const backup = await backUp();
+    const refused = await approve(
+      { repair: 'restore', backup, prefix: 'Shop/' },
+      `repair=restore&backup=${backup}&prefix=Shop/`,
+    );
+    expect(refused.status).toBe(409);
+    expect(refused.body.error.message).toContain('starts with "Shop/"');
+
+    const run = await restore(backup, { prefix: 'shop/' });
+    expect(run).toMatchObject({
+      state: 'done',
+      why: 'No key was changed: the selected keys already match the backup. Keys written: 0. Keys deleted: 0.',
+    });
+    expectDescribed(`${APP}/repairs/{id}`, 200, run);
   });
 
   it('restores selected keys, in whatever order they are named', async () => {

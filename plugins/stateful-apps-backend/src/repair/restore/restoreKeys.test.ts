@@ -22,7 +22,7 @@ describe('a restore of selected keys', () => {
     const extra = keyRecord('k/z', '', { ModifyIndex: 5 });
     const rig = rigOf(backup, [...locks, extra]);
     expect(await rig.perform(RESTORE)).toBe(
-      'Keys written: 1. Keys deleted: 1. Locked keys left alone: 2.',
+      'Keys written: 1. Keys deleted: 1.',
     );
     expect(rig.sent('write-keys')).toMatchObject([
       { keys: [{ key: 'k/a' }], deletes: ['k/z'], indexes: [0, 5] },
@@ -48,6 +48,23 @@ describe('a restore of selected keys', () => {
     );
     expect(await rig.perform(RESTORE)).toContain(`Keys written: ${count}.`);
     expect(rig.sent('write-keys')).toHaveLength(count);
+    expect(rig.report.includes('No key was changed.')).toBe(count === 0);
+  });
+
+  it('stops at its check only if neither side has a matching key', async () => {
+    const check = (backup, live) =>
+      rigOf(backup, live).perform({ ...RESTORE, type: 'check-restore' });
+    const [other, key] = [keyRecord('K/a', 'x'), keyRecord('k/a', 'x')];
+    await expect(check([other], [other])).rejects.toThrow(
+      'No key in the backup or in the cluster starts with "k/".',
+    );
+    for (const sides of [
+      [[key], [key]],
+      [[key], []],
+      [[], [key]],
+      [[], [held('k/a')]],
+    ])
+      expect(await check(...sides)).toMatch(/^The backup is intact/);
   });
 
   it('skips a key that is locked meanwhile, and rewrites one that changed', async () => {
@@ -57,7 +74,7 @@ describe('a restore of selected keys', () => {
       return indexes[0] === 0 ? [0, 1] : '';
     };
     expect(await rig.perform(RESTORE)).toBe(
-      'Keys written: 1. Keys deleted: 0. Locked keys left alone: 1.',
+      'Keys written: 1. Keys deleted: 0.',
     );
     expect(rig.sent('write-keys')[1]).toMatchObject({
       keys: [{ key: 'k/b' }],

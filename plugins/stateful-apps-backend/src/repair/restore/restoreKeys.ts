@@ -40,7 +40,6 @@ export const restoreKeys: ActionHandler<'restore-keys'> = async (
   const planned = begun?.restricted?.keyCounts ?? {
     writes: plan.writes.size,
     deletes: plan.deletes.size,
-    held: plan.held.length,
   };
   if (!begun) {
     await context.note(
@@ -63,11 +62,10 @@ export const restoreKeys: ActionHandler<'restore-keys'> = async (
       }
     }
   };
-  const counts = () => {
-    const done = (kind: 'writes' | 'deletes') =>
-      Math.max(0, planned[kind] - plan[kind].size - skipped[kind]);
-    return `Keys written: ${done('writes')}. Keys deleted: ${done('deletes')}.`;
-  };
+  const done = (kind: 'writes' | 'deletes') =>
+    Math.max(0, planned[kind] - plan[kind].size - skipped[kind]);
+  const counts = () =>
+    `Keys written: ${done('writes')}. Keys deleted: ${done('deletes')}.`;
   const left = () => plan.writes.size + plan.deletes.size;
 
   try {
@@ -81,14 +79,12 @@ export const restoreKeys: ActionHandler<'restore-keys'> = async (
       `${errorSentence(error)} ${counts()} Keys not restored: ${left()}.`,
     );
   }
-  const held = planned.held + skipped.writes + skipped.deletes;
-  return [
-    counts(),
-    held > 0 && `Locked keys left alone: ${held}.`,
-    left() > 0 && `Keys that a client kept changing: ${left()}.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
+  if (done('writes') + done('deletes') === 0)
+    await context.note('No key was changed.', { code: 'keys-unchanged' });
+  // The run's result quotes this. The next step reports the locked keys.
+  return left() > 0
+    ? `${counts()} Keys that a client kept changing: ${left()}.`
+    : counts();
 };
 
 /** Sends the plan's changes, and removes from it each that Consul has applied. */

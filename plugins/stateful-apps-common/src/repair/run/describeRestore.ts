@@ -4,8 +4,16 @@ import {
   CA_ADVICE,
   VAULT_DELETED,
 } from '../../backups/restoreWarnings';
-import { AppInputs, RepairNote, RepairRun, RestoreWarning } from '../../model';
+import {
+  AppInputs,
+  RepairNote,
+  RepairRun,
+  RestoreRequest,
+  RestoreWarning,
+} from '../../model';
 import { oomKilledSince } from '../operations/restore/memory';
+import { changedNoKey } from '../operations/restore/restoreLoss';
+import { isPartial } from '../operations/restore/restoreSteps';
 import { unfinishedWork } from '../steps/progress';
 
 type ByWarning = Partial<Record<RestoreWarning['code'], string>>;
@@ -61,9 +69,40 @@ export function describeEffects({ changes, plan }: RepairRun): string[] {
   );
 }
 
+/** A restore of selected keys counts its own writes. A whole restore has only the comparison before it. */
+function countKeys({ plan, steps, changes }: RepairRun): string | undefined {
+  const at = plan.steps.findIndex(it => it.action?.type === 'restore-keys');
+  if (at >= 0) return steps[at].notes.at(-1)?.text;
+  const keys = changes?.keys;
+  return (
+    keys &&
+    `Keys added: ${keys.added}, changed: ${keys.changed}, removed: ${keys.removed}.`
+  );
+}
+
+/** The first sentence of a result, by what it asks of an operator. */
+const OPENINGS = {
+  whole: {
+    work: 'The data was restored, but work is left to do.',
+    review: 'The data was restored and matches the backup.',
+    nothing: 'The backup was restored and verified.',
+  },
+  partial: {
+    work: 'Keys were restored, but work is left to do.',
+    review: 'The selected keys were restored and match the backup.',
+    nothing: 'The selected keys were restored and verified.',
+  },
+  unchanged: {
+    work: 'No key was changed, and work is left to do.',
+    review: 'No key was changed: the selected keys already match the backup.',
+    nothing: 'No key was changed: the selected keys already match the backup.',
+  },
+};
+
 /** The result of a restore whose steps have all ended. It says "verified" only if it asks nothing of an operator. */
 export function describeResult(
   run: RepairRun,
+  request: RestoreRequest,
   inputs: AppInputs | undefined,
 ): string {
   const notes = run.steps.flatMap(step => step.notes);
@@ -81,14 +120,21 @@ export function describeResult(
   const reviews = [noted('clients-unknown'), ...warned(REVIEWS)].filter(
     Boolean,
   );
-  // Last, because it ends with commands.
   const unfinished = unfinishedWork(run);
-  const details = [...work, ...reviews, unfinished].join(' ').trim();
-  if (work.length > 0 || unfinished || followUp)
-    return `The data was restored, but work is left to do. ${details}`.trim();
-  return details
-    ? `The data was restored and matches the backup. ${details}`
-    : 'The backup was restored and verified.';
+  const scope = isPartial(request) ? 'partial' : 'whole';
+  const openings = OPENINGS[changedNoKey(run) ? 'unchanged' : scope];
+  const hasWork = work.length > 0 || unfinished || followUp;
+  const withoutWork = reviews.length > 0 ? 'review' : 'nothing';
+  return [
+    openings[hasWork ? 'work' : withoutWork],
+    countKeys(run),
+    ...work,
+    ...reviews,
+    // Last, because it ends with commands.
+    unfinished,
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /** A sentence if servers ran out of memory during the restore. */

@@ -5,6 +5,7 @@ import { nextMove } from '../nextMove';
 import { planRestore } from '../operations/restore/planRestore';
 import { planRepair } from '../planRepair';
 import { caveatsOfRun } from './describeResult';
+import { describeRun } from './describeRun';
 
 const AT = '2026-11-22T10:00:00Z';
 const healthy = loadFixture('consul-persistent-healthy');
@@ -27,6 +28,34 @@ function restored({ selection = {}, backup = {}, warnings = [] }) {
   });
   return completed(plan, { request, changes: { warnings, records: [] } });
 }
+
+describe('the result of a restore of selected keys', () => {
+  const COUNTS = 'Keys written: 0. Keys deleted: 0.';
+  const HELD = { at: AT, text: 'Locked keys: 1.', code: 'keys-held' };
+
+  it.each([
+    [
+      [],
+      `No key was changed: the selected keys already match the backup. ${COUNTS}`,
+    ],
+    [
+      [HELD],
+      `No key was changed, and work is left to do. ${COUNTS} ${HELD.text}`,
+    ],
+  ])('says first that no key changed, with the notes %j', (notes, why) => {
+    const run = restored({ selection: { prefix: 'shop/' } });
+    run.steps.at(-2).notes = [
+      { at: AT, text: 'No key was changed.', code: 'keys-unchanged' },
+      { at: AT, text: COUNTS },
+    ];
+    run.steps.at(-1).notes = notes;
+    expect(nextMove(run, undefined)).toMatchObject({ state: 'done', why });
+    expect(caveatsOfRun(run)).toEqual([]);
+    expect(describeRun({ ...run, changes: undefined })).toContain(
+      'Nothing was lost',
+    );
+  });
+});
 
 describe('the caveats of a restore', () => {
   it.each([

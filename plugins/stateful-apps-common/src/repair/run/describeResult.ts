@@ -10,7 +10,10 @@ import {
 import { Planner } from '../facts/OperationCase';
 import { endsWithRun } from '../judge/notes';
 import { knownLosses } from '../operations/quorum/dataLoss';
-import { describePastLoss } from '../operations/restore/restoreLoss';
+import {
+  changedNoKey,
+  describePastLoss,
+} from '../operations/restore/restoreLoss';
 import { PLANNERS } from '../plan/planners';
 import { describeEffects } from './describeRestore';
 
@@ -47,7 +50,7 @@ export function describeResult(
 function remainingLoss(run: RepairRun): string[] {
   const { request, why = '' } = run;
   const { loss } = run.plan;
-  if (!loss) return [];
+  if (!loss || changedNoKey(run)) return [];
   if (request.repair === 'restore')
     return [describePastLoss(run, request) ?? loss.sentence];
   // The results of these operations name the emptied volume.

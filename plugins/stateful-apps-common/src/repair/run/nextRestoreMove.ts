@@ -33,7 +33,7 @@ export function nextRestoreMove(
         run.steps[index].outcome === 'done',
     );
     const state = isVerified ? 'done' : 'needs-person';
-    return { move: 'end', state, why: describeResult(run, inputs) };
+    return { move: 'end', state, why: describeResult(run, request, inputs) };
   }
   const { startedAt, notes } = run.steps[step];
   const lastNote = notes.at(-1)?.text ?? '';

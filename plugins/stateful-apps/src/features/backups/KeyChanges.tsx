@@ -8,7 +8,7 @@ import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
-import { decodeValue } from './model';
+import { decodeValue, hasNoKeys } from './model';
 import { RecordTable, RestoreWarnings } from './StateChanges';
 import { useBackupStyles } from './useBackupStyles';
 
@@ -76,12 +76,14 @@ export function KeyChanges(props: {
       {diff.changes && <RestoreWarnings warnings={diff.changes.warnings} />}
       <div className={shared.row}>
         <p role="status" className={shared.text}>
-          {t('backups.diff.totals', {
-            added: totals.added.toLocaleString(),
-            changed: totals.changed.toLocaleString(),
-            removed: totals.removed.toLocaleString(),
-            unchanged: totals.unchanged.toLocaleString(),
-          })}
+          {hasNoKeys(diff)
+            ? t('backups.diff.noKeys')
+            : t('backups.diff.totals', {
+                added: totals.added.toLocaleString(),
+                changed: totals.changed.toLocaleString(),
+                removed: totals.removed.toLocaleString(),
+                unchanged: totals.unchanged.toLocaleString(),
+              })}
         </p>
         <span className={shared.note}>
           {t('backups.diff.asOf', { time: formatTime(diff.asOf) })}

@@ -14,7 +14,7 @@ import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { KeyChanges } from './KeyChanges';
-import { commonPrefix, narrowDiff } from './model';
+import { commonPrefix, hasNoKeys, narrowDiff } from './model';
 import { useBackupDiff } from './useBackups';
 import { useBackupStyles } from './useBackupStyles';
 
@@ -76,7 +76,7 @@ export function RestorePreview(props: {
       )}
       <AsyncContent answer={answer} of="backups.diff">
         {all => {
-          const diff = keys ? narrowDiff(all, keys) : all;
+          const diff = keys && !hasNoKeys(all) ? narrowDiff(all, keys) : all;
           return diff ? (
             <KeyChanges
               diff={diff}

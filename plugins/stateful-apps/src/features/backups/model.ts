@@ -121,6 +121,14 @@ export function narrowDiff(
   return { ...diff, items, totals, isTruncated: false };
 }
 
+/** Whether a comparison has no key on either side. Its totals leave out a locked key that only the cluster has. */
+export function hasNoKeys({ totals, changes }: BackupDiff): boolean {
+  return (
+    Object.values(totals).every(count => count === 0) &&
+    !changes?.warnings.some(it => it.code === 'held-keys')
+  );
+}
+
 /** A Base64 value as text, or `undefined` if it is not UTF-8. */
 export function decodeValue(
   base64: string,

@@ -3,6 +3,7 @@ import { listNames } from '../../../lib/format';
 import { LossStatement, RepairRun, RepairStep } from '../../../model';
 import { RepairFacts } from '../../facts/RepairFacts';
 import { isForwardOnly } from '../../steps/progress';
+import { changedNoKey } from '../restore/restoreLoss';
 import { blockableServices, openServices } from './steps/clients';
 
 /**
@@ -114,6 +115,7 @@ export function lossOfRun(run: RepairRun): string {
       ? 'Nothing is lost so far: no step that could lose data has started.'
       : 'The repair lost nothing: it ended before any step that could lose data.';
   }
+  if (changedNoKey(run)) return 'Nothing was lost: no key was changed.';
   // A restore discards data by design, and the Raft log does not count it.
   if (run.request.repair === 'restore') return loss.sentence;
   const known = knownLosses(run);

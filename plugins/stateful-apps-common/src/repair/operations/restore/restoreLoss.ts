@@ -111,6 +111,13 @@ export function describeLoss(
   };
 }
 
+/** Whether a restore of selected keys wrote and deleted none. @internal */
+export function changedNoKey({ steps }: RepairRun): boolean {
+  return steps.some(({ notes }) =>
+    notes.some(it => it.code === 'keys-unchanged'),
+  );
+}
+
 /**
  * The accepted loss after the restore. A run stores it only as text, so a
  * sentence without a known wording stays as it is.

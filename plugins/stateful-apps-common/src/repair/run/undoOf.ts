@@ -1,0 +1,21 @@
+import { RepairRun, RestoreRequest } from '../../model';
+import { changedNoKey } from '../operations/restore/restoreLoss';
+
+/**
+ * The request that undoes a finished restore, if the restore has a safety
+ * backup and may have changed data.
+ *
+ * @internal
+ */
+export function undoOf(run: RepairRun): RestoreRequest | undefined {
+  const { request, safetyBackup, state } = run;
+  if (request.repair !== 'restore' || !safetyBackup || state === 'running')
+    return undefined;
+  const hasBegun = run.plan.steps.some(
+    (step, at) => step.isPointOfNoReturn && run.steps[at]?.startedAt,
+  );
+  const isUnchanged =
+    changedNoKey(run) ||
+    (state === 'stopped' && (run.isBackupRefused || !hasBegun));
+  return isUnchanged ? undefined : { ...request, backup: safetyBackup };
+}
