@@ -43,6 +43,8 @@ export {
   recordedDefaults,
 } from './create/companyDefaults';
 /** @internal */
+export { DEFAULT_IMAGES } from './create/defaultImages';
+/** @internal */
 export { whyNotApplied } from './create/existing/resolveUpdate';
 /** @internal */
 export {

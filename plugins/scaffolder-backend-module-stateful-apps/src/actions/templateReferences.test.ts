@@ -8,7 +8,13 @@ const FILES = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter(
 );
 
 /** These fields control the form, and no step reads their value. */
-const FORM_ONLY = ['allSettings', 'delivery', 'preflight', 'approval'];
+const FORM_ONLY = [
+  'allSettings',
+  'delivery',
+  'preflight',
+  'resolvedImage',
+  'approval',
+];
 
 /** The fields of a form, including the conditional ones. */
 function fieldsOf(schema): string[] {
