@@ -1,6 +1,7 @@
 import { ANNOTATION_KIND, ANNOTATION_PORT } from '../../annotations';
 import { connectCommand } from '../../lib/connectCommand';
 import { wholeSeconds } from '../../lib/format';
+import { GATEWAY_PHRASES } from '../../lib/gatewayPhrases';
 import { shellCommand } from '../../lib/shell';
 import { DetectedApp, NextStep, RepairRequest } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
@@ -72,9 +73,6 @@ const LOOPBACK = /^(?:127\.[\d.]+|::1|localhost)$/;
 /** Matches the message that `parseConsulAnswer` gives for a 404. */
 const NOT_FOUND = /^Consul returned status 404 /;
 
-/** The gateway adds this when the proxy failed and RBAC denied its fallback. */
-const FORWARD_DENIED = /port-forward is not permitted/;
-
 function whyRefused(
   { kind, settings, consul }: DetectedApp,
   port: number,
@@ -121,7 +119,7 @@ export function unreachableStep(
     return operatorStep(whyRefused(set.app, port), logs);
   if (error?.kind !== 'timeout' && error?.kind !== 'unreachable')
     return undefined;
-  if (FORWARD_DENIED.test(error.message)) {
+  if (error.message.includes(GATEWAY_PHRASES.forwardDenied)) {
     const cause = `a firewall, NetworkPolicy or service mesh blocks pods/proxy from the API server to port ${port}`;
     const fix = `Allow that traffic, or bind the Role stateful-apps-probe-connect in namespace ${
       set.namespace
@@ -131,7 +129,9 @@ export function unreachableStep(
     )}".`;
     // One silent member among members that answer is more likely down than blocked.
     const isAllSilent = [...inputs.probes.values()].every(({ errors }) =>
-      errors.some(({ message }) => FORWARD_DENIED.test(message)),
+      errors.some(({ message }) =>
+        message.includes(GATEWAY_PHRASES.forwardDenied),
+      ),
     );
     return isAllSilent && pod && isReady(pod)
       ? operatorStep(`${name} is Ready, so probably ${cause}. ${fix}`)
