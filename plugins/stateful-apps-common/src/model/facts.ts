@@ -172,6 +172,12 @@ export interface ContainerFacts {
   message?: string;
   exitCode?: number;
   startedAt?: string;
+  /** When it terminated. Absent for an ordinary init container. */
+  finishedAt?: string;
+  /** Its own `restartPolicy`, unless that is `Always`. Absent for an init container. */
+  restartPolicy?: 'Never' | 'OnFailure';
+  /** The `restartPolicyRules` that restart it despite `restartPolicy`. */
+  restartRules?: Array<{ operator: 'In' | 'NotIn'; exitCodes: number[] }>;
   /** The container's last termination. */
   lastTermination?: { reason?: string; exitCode?: number; finishedAt?: string };
 }
@@ -215,6 +221,8 @@ export interface PodFacts extends ObjectFacts {
    * never evicted.
    */
   toleratesUnreachableSeconds?: number;
+  /** The limit in the pod's own `resources`, which its containers share. */
+  memoryLimitBytes?: number;
   /** `.spec.securityContext.fsGroup`. */
   fsGroup?: number;
   /** Set if a security context keeps the pod, or a container, from starting as root. */

@@ -46,6 +46,27 @@ function addState(facts: ContainerFacts, status: Record<string, unknown>) {
   if (exitCode !== undefined) facts.exitCode = exitCode;
   const startedAt = asTimestamp(details?.startedAt);
   if (startedAt) facts.startedAt = startedAt;
+  const finishedAt = asTimestamp(details?.finishedAt);
+  if (finishedAt && (!facts.init || facts.sidecar))
+    facts.finishedAt = finishedAt;
+}
+
+const RESTARTS: readonly unknown[] = ['Restart', 'RestartAllContainers'];
+
+function addRestartPolicy(
+  facts: ContainerFacts,
+  { restartPolicy, restartPolicyRules }: Record<string, unknown>,
+) {
+  if (restartPolicy !== 'Never' && restartPolicy !== 'OnFailure') return;
+  facts.restartPolicy = restartPolicy;
+  facts.restartRules = asList(restartPolicyRules, 20).flatMap(item => {
+    const { action, exitCodes } = asRecord(item) ?? {};
+    const { operator, values } = asRecord(exitCodes) ?? {};
+    if (!RESTARTS.includes(action)) return [];
+    if (operator !== 'In' && operator !== 'NotIn') return [];
+    const codes = asList(values, 255).flatMap(it => asInteger(it) ?? []);
+    return { operator, exitCodes: codes };
+  });
 }
 
 function addLastTermination(
@@ -85,6 +106,7 @@ function projectContainer(
     asRecord(asRecord(container.resources)?.limits)?.memory,
   );
   if (limit) facts.memoryLimitBytes = limit;
+  if (!init) addRestartPolicy(facts, container);
   const status = statuses.get(name);
   if (!status) return facts;
   const containerId = asName(status.containerID, 256);
