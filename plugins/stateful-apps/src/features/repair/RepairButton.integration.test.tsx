@@ -1,10 +1,18 @@
-import { render } from '@testing-library/react';
-import { appView } from '../../__testUtils__/appView';
+import { screen } from '@testing-library/react';
+import { consulView } from '../../__testUtils__/appView';
+import { renderWithBackend } from '../../__testUtils__/renderWithBackend';
 import { RepairButton } from './RepairButton';
 
-it("does not offer Consul's quorum repair to an app with a provider", () => {
-  const view = appView(3, { provider: 'etcd' });
-  const verdict = { ...view.verdict, reason: 'QuorumAway' as const };
-  const { container } = render(<RepairButton view={{ ...view, verdict }} />);
-  expect(container).toBeEmptyDOMElement();
+it.each([
+  ['needs-person', 1],
+  ['healing', 0],
+])('offers the repair of QuorumAway as %s %i times', async (state, count) => {
+  const verdict = { state, reason: 'QuorumAway', sentence: '', evidence: [] };
+  await renderWithBackend(
+    <main>
+      <RepairButton view={consulView(3, { verdict })} />
+    </main>,
+  );
+  await screen.findByRole('main');
+  expect(screen.queryAllByText(/^Review the repair/)).toHaveLength(count);
 });

@@ -23,12 +23,15 @@ const useStyles = makeStyles(
 );
 
 /**
- * Opens the plan of the quorum repair. Hidden while a repair is running.
+ * Opens the plan of the quorum repair. Hidden while a repair is running, or
+ * while the cluster can still recover automatically.
  */
 export function RepairButton(props: { view: AppView; repairs?: RepairsView }) {
   const { view, repairs } = props;
   if (view.kind !== 'consul' || runningRepair(repairs)) return null;
-  if (!REPAIRABLE_REASONS.includes(view.verdict.reason)) return null;
+  const { state, reason } = view.verdict;
+  if (state !== 'needs-person' || !REPAIRABLE_REASONS.includes(reason))
+    return null;
   return <ReviewButton view={view} />;
 }
 
