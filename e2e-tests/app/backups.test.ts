@@ -71,7 +71,17 @@ test('a backup brings the data back after all three servers are lost', async ({
     await dialog.getByRole('checkbox', { name: 'Show values' }).check();
     await expect(row).toContainText(`a mistake${VALUE}`);
     await expectAccessible('[role=dialog]');
-    await page.keyboard.press('Escape');
+  });
+
+  await test.step('a mistyped prefix is refused', async () => {
+    await dialog.getByLabel('Key prefix').fill('Shop/');
+    await expect(dialog).toContainText('No matching key exists');
+    await dialog.getByRole('button', { name: /^Restore the keys/ }).click();
+    await expect(dialog.getByRole('alert')).toContainText(
+      'No key in the backup or in the cluster starts with "Shop/"',
+    );
+    await expect(dialog).not.toContainText(/0 added|All prechecks passed/);
+    await expect(dialog.getByLabel(/^Reason/)).toHaveCount(0);
   });
 
   await test.step('plan to restore it into another app', async () => {
@@ -81,7 +91,7 @@ test('a backup brings the data back after all three servers are lost', async ({
       .click();
     await dialog.getByRole('button', { name: /^App that has/ }).click();
     await page
-      .getByRole('option', { name: 'practice/course/consul', exact: true })
+      .getByRole('option', { name: 'course/consul on practice', exact: true })
       .click();
     await dialog.getByRole('button', { name: /^Backup/ }).click();
     await page
@@ -125,6 +135,7 @@ test('a backup brings the data back after all three servers are lost', async ({
     await dialog.getByRole('button', { name: 'Restore the backup' }).click();
     await expect(repair).toContainText('Done.', RECOVERED);
     await expect(repair).toContainText('any later changes were lost.');
+    await expect(repair).toContainText(/Keys added: [1-9]/);
     await expect(repair).not.toContainText('The restore replaces');
   });
 

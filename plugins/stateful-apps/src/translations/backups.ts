@@ -64,7 +64,7 @@ export const backupsMessages = {
   trigger: {
     manual: 'Manual',
     schedule: 'Scheduled',
-    'after-repair': 'After a repair',
+    'after-repair': 'After an operation',
     'quorum-lost': 'Quorum lost',
     safety: 'Safety backup',
     upload: 'Uploaded',

@@ -88,6 +88,8 @@ export function OtherBackupDialog(props: {
   const others = list?.items.filter(
     it => it.id !== stringifyAppRef(props.target),
   );
+  const nameOf = (appId: string) =>
+    t('board.subtitle', { ...parseAppId(appId) });
   return (
     <Dialog open fullWidth onClose={props.onClose} aria-labelledby={id}>
       <DialogTitle id={id}>{t('backups.other.title')}</DialogTitle>
@@ -97,11 +99,14 @@ export function OtherBackupDialog(props: {
           label={t('backups.other.app')}
           value={app}
           choices={[
-            ...(others ?? []).map(it => ({ value: it.id, label: it.id })),
+            ...(others ?? []).map(it => ({
+              value: it.id,
+              label: nameOf(it.id),
+            })),
             ...deletedIds.map(value => ({
               value,
               label: t('backups.other.deleted', {
-                app: value.slice(DELETED.length),
+                app: nameOf(value.slice(DELETED.length)),
               }),
             })),
           ]}

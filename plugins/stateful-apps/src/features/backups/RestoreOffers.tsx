@@ -5,14 +5,17 @@ import {
   RepairRun,
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
-import { DATA_LOST } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  DATA_LOST,
+  undoOf,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { ReactNode, useId } from 'react';
 import { errorMessage } from '../../api/errors';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleSentence } from '../../model/text';
 import { useOpenRepair } from '../repair/useOpenRepair';
-import { canUndo, previousBackup } from './model';
+import { previousBackup } from './model';
 import { useBackups } from './useBackups';
 import { useBackupStyles } from './useBackupStyles';
 
@@ -73,6 +76,7 @@ export function RestoreFollowUp(props: {
     value && run.plan.backup && previousBackup(value.items, run.plan.backup);
   // The next restore takes its own safety backup, even if this restore skipped it.
   const { safetyBackup: _skipped, ...sameKeys } = request;
+  const undo = undoOf(run);
   return (
     <>
       {run.isSafetyBackupFailed && (
@@ -103,10 +107,10 @@ export function RestoreFollowUp(props: {
           })}
         </p>
       )}
-      {run.safetyBackup && canUndo(run) && (
+      {undo && (
         <Offer
           app={run.ref}
-          request={{ ...sameKeys, backup: run.safetyBackup }}
+          request={undo}
           label={t('backups.restore.undo')}
           help={t(
             request.keys || request.prefix

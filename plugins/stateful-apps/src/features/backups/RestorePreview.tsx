@@ -5,7 +5,6 @@ import {
   AppView,
   RepairPlan,
   RestoreRequest,
-  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { isAgeUnknown } from '@stateful-apps/backstage-plugin-common/internal';
 import { useId } from 'react';
@@ -69,7 +68,7 @@ export function RestorePreview(props: {
             {
               time: formatTime(backup.createdAt),
               trigger: t(`backups.trigger.${backup.trigger}`),
-              app: visibleText(stringifyAppRef(backup.app)),
+              app: visibleText(t('board.subtitle', { ...backup.app })),
             },
           )}
         </p>

@@ -1,14 +1,10 @@
-import {
-  approvedRun,
-  backupView,
-  restorePlanView,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { backupView } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { readOpenRepair, writeOpenRepair } from '../repair/useOpenRepair';
 import {
-  canUndo,
   commonPrefix,
   decodeValue,
   fitsOneRestore,
+  hasNoKeys,
   longestGapMs,
   narrowDiff,
   previousBackup,
@@ -86,20 +82,15 @@ describe('decodeValue', () => {
   });
 });
 
-describe('canUndo', () => {
-  const begun = [{ startedAt: at(1) }, { startedAt: at(2) }];
+describe('hasNoKeys', () => {
+  const totals = { added: 0, changed: 0, removed: 0, unchanged: 0 };
 
   it.each([
-    [true, { state: 'done' }],
-    [true, { state: 'needs-person' }],
-    [true, { state: 'stopped', steps: begun }],
-    [false, { state: 'stopped', steps: begun, isBackupRefused: true }],
-    [false, { state: 'stopped', steps: [begun[0], {}] }],
-    [false, { state: 'running' }],
-    [false, { state: 'done', safetyBackup: undefined }],
-  ])('is %s for %j', (expected, more) => {
-    const run = approvedRun(restorePlanView(), { safetyBackup: 's', ...more });
-    expect(canUndo(run)).toBe(expected);
+    [true, { totals }],
+    [false, { totals: { ...totals, unchanged: 1 } }],
+    [false, { totals, changes: { warnings: [{ code: 'held-keys' }] } }],
+  ])('is %s for %j', (expected, diff) => {
+    expect(hasNoKeys(diff)).toBe(expected);
   });
 });
 

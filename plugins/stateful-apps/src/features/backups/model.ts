@@ -3,7 +3,6 @@ import {
   BackupRun,
   BackupStatus,
   BackupView,
-  RepairRun,
   RestoreRequest,
 } from '@stateful-apps/backstage-plugin-common';
 import { isAgeUnknown } from '@stateful-apps/backstage-plugin-common/internal';
@@ -144,18 +143,6 @@ export function decodeValue(
   } catch {
     return undefined;
   }
-}
-
-/** Whether a finished restore has a safety backup and may have changed data. */
-export function canUndo(run: RepairRun): boolean {
-  if (!run.safetyBackup || run.state === 'running') return false;
-  if (run.state !== 'stopped') return true;
-  return (
-    !run.isBackupRefused &&
-    run.plan.steps.some(
-      (step, at) => step.isPointOfNoReturn && run.steps[at]?.startedAt,
-    )
-  );
 }
 
 /**
