@@ -159,8 +159,8 @@ test('a name that is already taken is refused before anything is written', async
   await form.next();
   await expect(page.getByText('The app cannot be created')).toBeVisible();
   await expect(
-    page.getByRole('list', { name: 'Findings' }).getByText('refused').first(),
-  ).toBeVisible();
+    page.getByRole('list', { name: 'Findings' }).getByRole('listitem'),
+  ).toHaveText([/course\/web exists already.*Open the existing app/]);
   await form.next('Review');
   await expect(
     page.getByText('A preflight check refused the request.').first(),

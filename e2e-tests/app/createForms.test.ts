@@ -25,9 +25,13 @@ test('the Consul form has at most 8 fields and 200 words', async ({
   await form.pick(/^Namespace/, 'course');
   await count('Size of each volume');
   await form.next();
-  await count('All checks passed');
+  await count('hashicorp/consul:1.22 no longer gets fixes');
   await form.next('Review');
   await count('Encrypt gossip');
+  await expect(content.getByRole('row').first()).toHaveText(/^Name\s*shop$/);
+  for (const name of ['Image hashicorp/consul:1.22', 'Storage type PVC']) {
+    await expect(page.getByRole('row', { name })).toBeVisible();
+  }
   expect(fields).toBeLessThanOrEqual(8);
   expect(words).toBeLessThanOrEqual(200);
 });
@@ -52,7 +56,11 @@ test('settings that are hidden again reach the preflight and the review', async 
     page.getByRole('list', { name: 'Findings' }).getByRole('listitem'),
   ).toHaveText([/CPU request is 100 cores/, /Enable TLS/]);
   await form.next('Review');
-  for (const name of ['CPU request 100', 'Image 1.22', 'ACLs ✅']) {
+  for (const name of [
+    'CPU request 100',
+    'Image hashicorp/consul:1.22',
+    'ACLs ✅',
+  ]) {
     await expect(page.getByRole('row', { name })).toBeVisible();
   }
 });
@@ -67,6 +75,9 @@ test('a mistake is named at its field, in words', async ({
   await form.nameApp('shop');
   await form.field('Show all settings').check();
   await form.field(/^Open a pull request/).check();
+  const top = async (label: RegExp) =>
+    (await form.field(label).boundingBox())!.y;
+  expect(await top(/^Repository for/)).toBeLessThan(await top(/^Description/));
   const mistakes = [
     [/^Name/, 'My Shop', /lowercase letters/, ' shop '],
     [/^Repository for/, 'https://github.com/a/b', /owner\/repository/, 'a/b '],

@@ -14,11 +14,25 @@ spec:
   parameters:
     - title: App
       required: [name, owner]
+      # Keeps a repository's field below Delivery.
+      ui:order:
+        [
+          name,
+          owner,
+          servers,
+          allSettings,
+          delivery,
+          repository,
+          pullRequest,
+          '*',
+        ]
       properties:
         name:
           title: Name
           description: Lowercase letters, digits and hyphens.
           type: string
+          # The review lists the values with a default first.
+          default: ''
           pattern: '^\s*[a-z]([-a-z0-9]{0,50}[a-z0-9])?\s*$'
           errorMessage:
             pattern: must be up to 52 lowercase letters, digits and hyphens, such as my-shop. Start with a letter, and do not end with a hyphen.
@@ -55,6 +69,16 @@ spec:
               - required: [pullRequest]
           then:
             properties: &settings
+              delivery:
+                title: Delivery
+                type: string
+                default: apply
+                enum: [apply, repository, pullRequest]
+                enumNames:
+                  - Apply to the cluster
+                  - Apply, and keep catalog-info.yaml in a new repository
+                  - Open a pull request, and change no cluster
+                ui:widget: radio
               description:
                 title: Description
                 description: What the app is for, in one sentence.
@@ -154,16 +178,6 @@ spec:
                   - Pod Security restricted
                   - Restricted, with a UID that the platform assigns (OpenShift)
                 ui:widget: radio
-              delivery:
-                title: Delivery
-                type: string
-                default: apply
-                enum: [apply, repository, pullRequest]
-                enumNames:
-                  - Apply to the cluster
-                  - Apply, and keep catalog-info.yaml in a new repository
-                  - Open a pull request, and change no cluster
-                ui:widget: radio
         # The steps go by these two fields, which API callers can send alone.
         - if:
             anyOf:
@@ -241,7 +255,11 @@ spec:
             detailsField: allSettings
             renderField: pullRequest
           properties:
-            type: { title: Storage type, type: string }
+            type:
+              title: Storage type
+              type: string
+              enum: [claim, emptyDir, none]
+              enumNames: [PVC, Pod volume (emptyDir), No volume]
             storageClass: { title: StorageClass, type: string }
             size: { title: Size of each volume, type: string }
             accessMode: { title: Access mode, type: string }
@@ -290,6 +308,13 @@ spec:
               resources.requests.cpu: CPU request
               resources.requests.memory: Memory request
               imagePullSecrets.0: Image pull Secret
+        # Only for the review, where it replaces the typed image.
+        resolvedImage:
+          title: Image
+          type: string
+          ui:field: StatefulAppImage
+          ui:widget: hidden
+          ui:options: { kind: consul }
       # The settings again, without a condition. Shown or not, each one gets its
       # default, is validated, and has its title in the review.
       allOf:

@@ -57,6 +57,15 @@ export const formFieldExtensions = [
     },
   }),
   FormFieldBlueprint.make({
+    name: 'image',
+    params: {
+      field: () =>
+        import('./features/scaffolder/imageField').then(
+          module => module.imageField,
+        ),
+    },
+  }),
+  FormFieldBlueprint.make({
     name: 'backup-picker',
     params: {
       field: () =>

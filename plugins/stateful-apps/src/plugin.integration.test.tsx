@@ -108,6 +108,7 @@ describe('the plugin', () => {
     ['owner-picker', 'StatefulAppOwnerPicker'],
     ['storage-class-picker', 'StorageClassPicker'],
     ['identity-pages-picker', 'IdentityPagesPicker'],
+    ['image', 'StatefulAppImage'],
     ['preflight-review', 'PreflightReview'],
   ] as const)('has the form field %s', async (name, field) => {
     const extension = createExtensionTester(

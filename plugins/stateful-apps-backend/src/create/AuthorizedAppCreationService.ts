@@ -86,8 +86,8 @@ export class AuthorizedAppCreationService implements AppCreationService {
     call: CreationCall,
   ): Promise<CreateOptionsView> {
     const { settings, authorizer, inner } = this.options;
-    const { off } = settings;
-    if (off) return { clusters: [], message: off };
+    const { off, defaultImages } = settings;
+    if (off) return { clusters: [], message: off, defaultImages };
     this.#requireUser(call);
     const permission = statefulAppsAppCreatePermission;
     const decision = await authorizer.decide(permission, call.credentials);
@@ -100,13 +100,14 @@ export class AuthorizedAppCreationService implements AppCreationService {
       { ...request, creatable, permitted: namespacesInDecision(decision) },
       call,
     );
-    if (view.clusters.length > 0 || view.message) return view;
+    if (view.clusters.length > 0 || view.message)
+      return { ...view, defaultImages };
     const message = `Permission denied: your ${
       permission.name
     } permission covers none of the clusters and namespaces in which apps can be created. Ask your Backstage administrator for access.${authorizer.hint(
       permission,
     )}`;
-    return { ...view, message };
+    return { ...view, message, defaultImages };
   }
 
   async preflight(

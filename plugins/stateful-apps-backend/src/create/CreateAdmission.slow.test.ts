@@ -76,6 +76,18 @@ async function expectNameTaken(app: object) {
 afterEach(() => creator.stop());
 
 describe('creating an app whose name is in use', () => {
+  it('links to it with `ifExists: refuse`, for users who may read it', async () => {
+    await start();
+    await createAs('creator', OTHERS, original);
+    const refusing = { ...changed, ifExists: 'refuse' };
+    await expectNameTaken(refusing);
+    readsAll = true;
+    const { preflight } = await createAs('other', OTHERS, refusing);
+    expect(preflight.findings).toMatchObject([
+      { level: 'refusal', page: expect.stringContaining('course/consul') },
+    ]);
+  });
+
   it('changes it for its creator and its owners only', async () => {
     await start();
     await createAs('creator', OTHERS, original);

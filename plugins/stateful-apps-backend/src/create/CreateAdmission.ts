@@ -120,6 +120,8 @@ export class CreateAdmission {
 
     let shown = findings;
     if ((isBlocked || isTaken) && !isVisible) shown = [nameTaken(ref)];
+    // The link to an existing app that `ifExists` refuses needs no other finding.
+    else if (report.findings.some(it => it.page)) shown = report.findings;
     else if (isBlocked) shown = [notYours(ref)];
     else if (!mayChange && isUnchecked) shown = [...findings, unchecked(ref)];
     return {

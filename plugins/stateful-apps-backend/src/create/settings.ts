@@ -57,6 +57,15 @@ const PATH = 'statefulApps.create';
  * watched, because any other app would never be shown or backed up.
  */
 export function readCreateSettings(config: Config): CreateSettings {
+  // A pull request gets these images even if creation is disabled.
+  const images = config.has(`${PATH}.defaultImages`) && {
+    defaultImages: readDefaultImages(config),
+  };
+  const off = (reason: string): CreateSettings => ({
+    off: reason,
+    clusters: new Map(),
+    ...images,
+  });
   if (config.getOptionalBoolean(`${PATH}.enabled`) !== true) {
     return off(
       withConfigProblems(
@@ -109,9 +118,7 @@ export function readCreateSettings(config: Config): CreateSettings {
       senderOnlyPolicies: config.getOptionalStringArray(
         'statefulApps.senderOnlyPolicies',
       ),
-      ...(config.has(`${PATH}.defaultImages`) && {
-        defaultImages: readDefaultImages(config),
-      }),
+      ...images,
     };
   return off(
     withConfigProblems(
@@ -162,8 +169,4 @@ function readList(config: Config, key: string): string[] | undefined {
   return typeof value === 'string'
     ? splitList(value)
     : config.getOptionalStringArray(key)?.flatMap(splitList);
-}
-
-function off(reason: string): CreateSettings {
-  return { off: reason, clusters: new Map() };
 }

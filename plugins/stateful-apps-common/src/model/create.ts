@@ -281,6 +281,8 @@ export interface CreateOptionsView {
    * not empty.
    */
   message?: string;
+  /** The images of `statefulApps.create.defaultImages`. Absent if that is not set. */
+  defaultImages?: { consul?: string; nginx?: string; git?: string };
 }
 
 /** Response of `GET /apps/{cluster}/{namespace}/{name}/consul-members`. @public */

@@ -12,6 +12,7 @@ import {
 } from '../features/scaffolder/recovery/definitions';
 import {
   appSchema,
+  imageSchema,
   pagesSchema,
   placeSchema,
   preflightSchema,
@@ -55,6 +56,11 @@ const LazyStorageClassPicker = lazy(() =>
 const LazyIdentityPagesPicker = lazy(() =>
   import('../features/scaffolder/IdentityPagesPicker').then(module => ({
     default: module.IdentityPagesPicker,
+  })),
+);
+const LazyResolvedImage = lazy(() =>
+  import('../features/scaffolder/ResolvedImage').then(module => ({
+    default: module.ResolvedImage,
   })),
 );
 const LazyBackupPicker = lazy(() =>
@@ -155,6 +161,22 @@ export const PreflightReviewFieldExtension: FieldExtensionComponent<
     ),
     validation: validatePreflight,
     schema: preflightSchema.schema,
+  }),
+);
+
+/** The field StatefulAppImage; put it into `ScaffolderFieldExtensions`. @public */
+export const StatefulAppImageFieldExtension: FieldExtensionComponent<
+  string,
+  {}
+> = statefulAppsPlugin.provide(
+  createScaffolderFieldExtension({
+    name: 'StatefulAppImage',
+    component: props => (
+      <Suspense fallback={null}>
+        <LazyResolvedImage {...props} />
+      </Suspense>
+    ),
+    schema: imageSchema.schema,
   }),
 );
 

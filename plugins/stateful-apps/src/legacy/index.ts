@@ -11,6 +11,7 @@ export {
   IdentityPagesPickerFieldExtension,
   PreflightReviewFieldExtension,
   StatefulAppBackupPickerFieldExtension,
+  StatefulAppImageFieldExtension,
   StatefulAppOwnerPickerFieldExtension,
   StatefulAppPickerFieldExtension,
   StatefulAppPlanReviewFieldExtension,

@@ -25,6 +25,21 @@ const DENIED = new GatewayError(
   'denied request: The label team is required.',
 );
 
+it.each([
+  [{}, 'warning'],
+  [{ nginx: 'nginx:1.29' }, 'warning'],
+  [{ consul: 'hashicorp/consul:1.22' }, 'pass'],
+])('with the default images %j, Consul’s is a %s', async (images, level) => {
+  const { facts } = await prepareRequest(parseConsulInput(ref), {
+    gateway: new FakeCreateGateway(),
+    settings: { clusters: new Map(), defaultImages: images },
+    store: { get: () => undefined },
+  });
+  expect(assessPreflight(facts).findings).toContainEqual(
+    expect.objectContaining({ check: 'image', level }),
+  );
+});
+
 describe.each([
   ['Consul', parseConsulInput({ ...ref, tls: true, backupSchedule: 'off' })],
   ['nginx', parseNginxInput(ref)],

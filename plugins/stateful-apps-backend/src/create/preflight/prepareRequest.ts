@@ -92,6 +92,8 @@ export async function prepareRequest(
       current: app && readOptions(app),
       observed,
       refusals: brokenRules(request, app, sources),
+      hasOwnDefaultImage:
+        settings.defaultImages?.[request.options.kind] !== undefined,
     },
     manifests,
     app,

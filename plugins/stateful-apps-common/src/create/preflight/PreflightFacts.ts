@@ -102,6 +102,8 @@ export interface PreflightFacts {
   request: CreateAppRequest;
   /** The request's settings that config does not allow. */
   refusals?: PreflightFinding[];
+  /** Whether `statefulApps.create.defaultImages` has an image for this kind of app. */
+  hasOwnDefaultImage?: boolean;
   cluster: {
     /** Whether the config allows creating apps in this cluster. */
     enabled: boolean;

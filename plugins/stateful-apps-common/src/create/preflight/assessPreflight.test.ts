@@ -24,7 +24,9 @@ function find(
 
 describe('a preflight', () => {
   it('allows a valid request, and lists the passed checks', () => {
-    const { allowed, findings } = assessPreflight(preflightFacts(consul()));
+    const { allowed, findings } = assessPreflight(
+      preflightFacts(consul(), { hasOwnDefaultImage: true }),
+    );
     expect(allowed).toBe(true);
     expect(findings.map(({ check, level }) => `${check} ${level}`)).toEqual([
       'cluster pass',
@@ -272,6 +274,49 @@ describe('a preflight', () => {
     expect(levels('hashicorp/consul:latest')).toBe('warning');
     expect(levels('hashicorp/consul:1.22')).toBe('pass');
     expect(levels(`consul@sha256:${'0'.repeat(64)}`)).toBe('pass');
+  });
+
+  it('warns that the built-in Consul image gets no fixes, until the app exists', () => {
+    expect(find(preflightFacts(consul()), 'image')).toMatchObject([
+      {
+        level: 'warning',
+        sentence: expect.stringMatching(
+          /hashicorp\/consul:1.22 no longer gets fixes/,
+        ),
+      },
+    ]);
+    const objects = existingObjects(consul());
+    for (const facts of [
+      preflightFacts(consul(), { objects }),
+      preflightFacts(nginx()),
+    ])
+      expect(find(facts, 'image')).toMatchObject([{ level: 'pass' }]);
+  });
+
+  it.each([
+    ['of another kind', nginx(), () => {}],
+    [
+      'with smaller volumes',
+      consul({ persistence: { type: 'claim', size: '1Gi' } }),
+      () => {},
+    ],
+    ['of another tool', consul(), set => (set.metadata.labels = {})],
+  ])('reports only the taken name of an app %s', (_, before, change) => {
+    const request = consul({
+      ifExists: 'refuse',
+      persistence: { type: 'claim', size: '2Gi' },
+    });
+    const objects = existingObjects(before, change);
+    expect(assessPreflight(preflightFacts(request, { objects }))).toEqual({
+      allowed: false,
+      findings: [
+        expect.objectContaining({
+          level: 'refusal',
+          sentence: expect.stringContaining('exists already'),
+          page: expect.stringContaining(request.ref.name),
+        }),
+      ],
+    });
   });
 
   it('refuses each invalid image', () => {

@@ -5,7 +5,7 @@ import { changeFindings, schedulesNoPod } from './changes';
 import { clusterFindings, namespaceFindings } from './cluster';
 import { imageFindings } from './images';
 import { leftoverFindings } from './leftovers';
-import { foreignObjectFindings, namesFindings } from './names';
+import { existsFinding, foreignObjectFindings, namesFindings } from './names';
 import { newAppFindings } from './newApp';
 import { nodesFindings } from './nodes';
 import { permissionFindings } from './permissions';
@@ -69,11 +69,14 @@ function capacityFindings(facts: PreflightFacts): PreflightFinding[] {
 
 /**
  * Reports everything that blocks the creation of an app, and all warnings, at
- * once.
+ * once. If `ifExists` refuses an existing app, that is the only finding.
  *
  * @public
  */
 export function assessPreflight(facts: PreflightFacts): PreflightReport {
+  const exists = existsFinding(facts);
+  // The other checks would judge a change of that app, which nobody requested.
+  if (exists?.page) return { findings: [exists], allowed: false };
   const findings = [
     ...clusterFindings(facts),
     ...namespaceFindings(facts),
@@ -84,6 +87,7 @@ export function assessPreflight(facts: PreflightFacts): PreflightReport {
     ...entityFindings(facts),
     ...ownerFindings(facts),
     ...changeFindings(facts),
+    ...(exists ? [exists] : []),
     ...rerunFindings(facts),
     ...imageFindings(facts),
     ...capacityFindings(facts),

@@ -2,6 +2,7 @@ import { PreflightFinding } from '../../model';
 import { DEFAULT_IMAGES } from '../defaultImages';
 import { checkImageReference } from '../input/checkPodSettings';
 import { imagesOf } from '../manifests';
+import { statefulSetExists } from './existingObjects';
 import { PreflightFacts } from './PreflightFacts';
 
 const check = 'image';
@@ -14,7 +15,17 @@ function isFloating(image: string): boolean {
   return !image.includes('@') && (!name.includes(':') || /:latest$/.test(name));
 }
 
-export function imageFindings({ request }: PreflightFacts): PreflightFinding[] {
+/** Whether a new app gets an image that neither its creator nor an administrator chose. */
+function getsBuiltInImage(facts: PreflightFacts): boolean {
+  return (
+    Boolean(facts.request.defaultedImages?.includes('app')) &&
+    !facts.hasOwnDefaultImage &&
+    !statefulSetExists(facts)
+  );
+}
+
+export function imageFindings(facts: PreflightFacts): PreflightFinding[] {
+  const { request } = facts;
   return imagesOf(request.options).map(({ path, image }) => {
     const problem = checkImageReference(image);
     if (problem) {
@@ -32,6 +43,14 @@ export function imageFindings({ request }: PreflightFacts): PreflightFinding[] {
         check,
         level: 'pass',
         sentence: `The pages are cloned with the built-in image ${image}. An administrator can pin a version in \`statefulApps.create.defaultImages.git\`.`,
+      };
+    }
+    if (image === DEFAULT_IMAGES.consul && getsBuiltInImage(facts)) {
+      return {
+        check,
+        level: 'warning',
+        sentence: `The built-in image ${image} no longer gets fixes.`,
+        next: 'For production, qualify a newer one: see dist-packages/docs/support.md#the-default-consul-image.',
       };
     }
     const { kind } = request.options;

@@ -1,6 +1,9 @@
 import { changeThere, describeSource } from '../../advise/source';
+import { ANNOTATION_TASK } from '../../annotations';
 import { markedSource } from '../../assess/findSource';
+import { appPagePath } from '../../entities/paths';
 import { ARGO_MANAGER } from '../../kubernetes/argoCd';
+import { projectObject } from '../../kubernetes/projectObject';
 import { listFirst } from '../../lib/format';
 import { asRecord } from '../../lib/json';
 import { PreflightFinding } from '../../model';
@@ -64,6 +67,37 @@ function problemsOf(
       next: afterRefusal(tried.refused, object.kind),
     },
   ];
+}
+
+/** The refusal of `ifExists: refuse`. A retry of the task that created the app gets none. */
+export function existsFinding({
+  request: { ref, ifExists, taskId },
+  objects,
+}: PreflightFacts): PreflightFinding | undefined {
+  const set = objects.find(({ object }) => object.kind === 'StatefulSet');
+  if (ifExists !== 'refuse' || !set || set.state === 'absent') return undefined;
+  const app = `${ref.namespace}/${ref.name}`;
+  if (set.state === 'unknown') {
+    return {
+      check,
+      level: 'refusal',
+      sentence: `The app ${app} may exist already.`,
+      next: 'Retry once its StatefulSet can be read.',
+    };
+  }
+  const isCreatedHere = isOurs(set.found, ref.name);
+  const { annotations = {} } = projectObject('statefulsets', set.found) ?? {};
+  if (isCreatedHere && taskId && annotations[ANNOTATION_TASK] === taskId)
+    return undefined;
+  return {
+    check,
+    level: 'refusal',
+    sentence: `The app ${app} exists already.`,
+    next: isCreatedHere
+      ? "Choose another name, or use Change settings on the app's tab."
+      : 'Choose another name.',
+    page: appPagePath(ref),
+  };
 }
 
 export function namesFindings({

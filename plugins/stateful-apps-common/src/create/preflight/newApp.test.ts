@@ -16,7 +16,11 @@ const small = ['a', 'b', 'c'].map(it => nodeFacts(it, { allocatable }));
 
 function warnings(request, facts = {}) {
   const { allowed, findings } = assessPreflight(
-    preflightFacts(request, { nodes: { known: true, items: small }, ...facts }),
+    preflightFacts(request, {
+      nodes: { known: true, items: small },
+      hasOwnDefaultImage: true,
+      ...facts,
+    }),
   );
   expect(allowed).toBe(true);
   return findings

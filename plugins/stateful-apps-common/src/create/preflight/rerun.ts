@@ -1,8 +1,6 @@
 import { describeSource } from '../../advise/source';
-import { ANNOTATION_TASK } from '../../annotations';
 import { findSource } from '../../assess/findSource';
 import { isReady } from '../../assess/identityState';
-import { appPagePath } from '../../entities/paths';
 import { projectObject } from '../../kubernetes/projectObject';
 import { listFirst } from '../../lib/format';
 import { majorityOf } from '../../lib/majority';
@@ -140,41 +138,6 @@ function versionFindings(
   return sentence ? [{ check: 'image', level: 'warning', sentence, next }] : [];
 }
 
-function existsFindings({
-  request,
-  objects,
-}: PreflightFacts): PreflightFinding[] {
-  const { ref, ifExists, taskId } = request;
-  const set = objects.find(({ object }) => object.kind === 'StatefulSet');
-  if (ifExists !== 'refuse' || !set || set.state === 'absent') return [];
-  const app = `${ref.namespace}/${ref.name}`;
-  if (set.state === 'unknown') {
-    return [
-      {
-        check: 'names',
-        level: 'refusal',
-        sentence: `The app ${app} may exist already.`,
-        next: 'Retry once its StatefulSet can be read.',
-      },
-    ];
-  }
-  const { annotations = {} } = projectObject('statefulsets', set.found) ?? {};
-  if (
-    !isOurs(set.found, ref.name) ||
-    (taskId && annotations[ANNOTATION_TASK] === taskId)
-  )
-    return [];
-  return [
-    {
-      check: 'names',
-      level: 'refusal',
-      sentence: `The app ${app} exists already.`,
-      next: "Choose another name, or use Change settings on the app's tab.",
-      page: appPagePath(ref),
-    },
-  ];
-}
-
 /** A deleted app has no pods for the judge to count, but its PVCs still hold its voters or pages. */
 function reuseFindings({
   request: { ref, options },
@@ -258,16 +221,14 @@ export function rerunFindings(facts: PreflightFacts): PreflightFinding[] {
     current,
     request: { ref, options },
   } = facts;
-  const exists = existsFindings(facts);
-  if (!statefulSetExists(facts)) return [...exists, ...reuseFindings(facts)];
-  if (current?.kind !== options.kind) return exists;
+  if (!statefulSetExists(facts)) return reuseFindings(facts);
+  if (current?.kind !== options.kind) return [];
   const overwritten = overwrittenReplicas(ref.name, current, options);
   const pages: PreflightFinding[] =
     overwritten.length > 0
       ? [{ check, level: 'warning', sentence: describeOverwrite(overwritten) }]
       : [];
   return [
-    ...exists,
     ...pages,
     ...sourceFindings(facts),
     ...settingFindings(current, appliedOptions(facts)),

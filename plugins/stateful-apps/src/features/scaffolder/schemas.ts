@@ -23,6 +23,24 @@ export const appSchema = makeFieldSchema({
     }),
 });
 
+/** The output and options of StatefulAppImage. */
+export const imageSchema = makeFieldSchema({
+  output: z => z.string().describe('The image that a new app would get'),
+  uiOptions: z =>
+    z.object({
+      kind: z
+        .enum(['consul', 'nginx'])
+        .optional()
+        .describe('Whose default image applies. Default: consul'),
+      imageField: z
+        .string()
+        .optional()
+        .describe(
+          'Path of the typed image or version in the form data. Default: image',
+        ),
+    }),
+});
+
 /** The output and options of IdentityPagesPicker. */
 export const pagesSchema = makeFieldSchema({
   output: z =>

@@ -48,6 +48,14 @@ export interface StorageOptions extends RenderOptions {
   size?: string;
 }
 
+/** `ui:options` of the field StatefulAppImage. */
+export interface ImageOptions {
+  /** Whose default image applies. Default: `consul`. */
+  kind?: 'consul' | 'nginx';
+  /** Path of the typed image or version in the form data. Default: `image`. */
+  imageField?: string;
+}
+
 /** The actions that have preflight checks. */
 export type CreateActionId =
   | 'stateful-apps:nginx:create'
