@@ -120,6 +120,8 @@ export { isPullStuck } from './kubernetes/pullFailures';
 /** @internal */
 export { CONNECT } from './lib/connectCommand';
 /** @internal */
+export { GATEWAY_PHRASES } from './lib/gatewayPhrases';
+/** @internal */
 export { asRecord } from './lib/json';
 /** @internal */
 export * from './model';
