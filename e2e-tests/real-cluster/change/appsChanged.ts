@@ -26,6 +26,7 @@ import {
   storageAdded,
 } from './reruns';
 import { outgrownAndLost, unreadableAndRestored } from './restores';
+import { selectionsRestored } from './selections';
 import { changedInTurn, resized } from './sequences';
 import { volumesRestored } from './snapshots';
 import { corrected, upgraded, upgradedUnderHelm } from './upgrades';
@@ -82,6 +83,7 @@ const STORIES: Stories = {
   unreadable: unreadableAndRestored,
   'no-namespace': namespaceDeleted,
   git: repositoryCorrected,
+  selections: selectionsRestored,
 };
 
 const NO_VOLUME = { persistence: { type: 'none' } };
