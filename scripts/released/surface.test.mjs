@@ -13,6 +13,7 @@ const RELEASES = {
   '0.4.0': '0f6091ba',
   '0.5.0': 'ea66afcb',
   '0.6.0': '78c6d437',
+  '0.7.0': '874f409f',
 };
 const KINDS = ['export', 'config', 'reason', 'script'];
 

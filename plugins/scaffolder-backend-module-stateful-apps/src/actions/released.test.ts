@@ -1,6 +1,7 @@
 import fifth from './__fixtures__/releasedActions-0f6091ba.json';
 import first from './__fixtures__/releasedActions-5f86ef7.json';
 import seventh from './__fixtures__/releasedActions-78c6d437.json';
+import eighth from './__fixtures__/releasedActions-874f409f.json';
 import third from './__fixtures__/releasedActions-e308f2c3.json';
 import sixth from './__fixtures__/releasedActions-ea66afcb.json';
 import fourth from './__fixtures__/releasedActions-f9bda465.json';
@@ -29,8 +30,8 @@ const actions = Object.fromEntries(
 
 // Each fixture was written from a released commit. Do not edit them.
 it.each(
-  [first, second, third, fourth, fifth, sixth, seventh].flatMap(released =>
-    Object.entries(released),
+  [first, second, third, fourth, fifth, sixth, seventh, eighth].flatMap(
+    released => Object.entries(released),
   ),
 )(
   '%s keeps its released inputs and outputs, and requires no new input',

@@ -3,6 +3,9 @@ import {
   loadFixture,
   withSnapshots,
 } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { ManualClock } from '../__testUtils__/ManualClock';
+import { eventually } from '../gateway/__testUtils__/gatewayUtils';
+import { ClaimRecords } from '../history/ClaimRecords';
 import { openDatabase } from '../lib/database/openDatabase';
 import { emptyDatabases } from './__testUtils__/emptyDatabases';
 import {
@@ -19,6 +22,7 @@ const FORMATS = [
   { format: 2, tables: 16 },
   { format: 3, tables: 19 },
   { format: 4, tables: 20 },
+  { format: 5, tables: 21 },
 ];
 
 it.each(
@@ -62,6 +66,34 @@ it.each(databases.eachSupportedId())(
     );
     expect(await seeSnapshots(knex, recreated, ['group:default/shop'])).toEqual(
       app.snapshots.items.map(it => it.uid),
+    );
+  },
+);
+
+it.each(databases.eachSupportedId())(
+  'notices that the PVCs in a format 5 database were replaced, in %s',
+  async id => {
+    const knex = await databases.init(id);
+    const recording = readSnapshot(5);
+    await loadSnapshot(knex, recording);
+    await openDatabase(mockServices.database({ knex, migrations: {} }));
+    const records = await ClaimRecords.load({
+      knex,
+      clock: new ManualClock(),
+      logger: mockServices.logger.mock(),
+    });
+    const [{ record, deleted: _, ...ref }] = recording.tables.claim_records;
+    const recreated = { ...loadFixture('web-two-identities'), ref };
+    records.observe(recreated, () => {});
+    expect(records.of(ref)).toEqual(
+      JSON.parse(record).claims.map(({ createdAt }, index) => ({
+        uid: recreated.claims[index].uid,
+        formerCreatedAt: createdAt,
+      })),
+    );
+    await eventually(
+      async () => (await knex('claim_records').first()).record !== record,
+      'the new record in the database',
     );
   },
 );

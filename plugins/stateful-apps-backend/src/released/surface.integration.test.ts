@@ -11,6 +11,7 @@ import { startChain } from '../__testUtils__/startChain';
 import fifth from './__fixtures__/surface-0f6091ba.json';
 import first from './__fixtures__/surface-5f86ef7.json';
 import seventh from './__fixtures__/surface-78c6d437.json';
+import eighth from './__fixtures__/surface-874f409f.json';
 import third from './__fixtures__/surface-e308f2c3.json';
 import sixth from './__fixtures__/surface-ea66afcb.json';
 import fourth from './__fixtures__/surface-f9bda465.json';
@@ -85,6 +86,7 @@ describe.each([
   ['0.4.0', fifth],
   ['0.5.0', sixth],
   ['0.6.0', seventh],
+  ['0.7.0', eighth],
 ])('the backend keeps what %s released', (_, released) => {
   it.each(['routes', 'gatewayRoutes', 'permissions', 'permissionRules'])(
     '%s',

@@ -1,4 +1,4 @@
-// Writes format-4.json. Runs on the released code: see ../__fixtures__/README.md.
+// Writes format-5.json. Runs on the released code: see ../__fixtures__/README.md.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -21,7 +21,7 @@ import {
 
 jest.setTimeout(600_000);
 
-it('records a database of format 4 and its backup store', async () => {
+it('records a database of format 5 and its backup store', async () => {
   const stage = await BackupDriver.start({
     data: 'claim',
     entities: [OWNED_ENTITY],
@@ -118,7 +118,7 @@ it('records a database of format 4 and its backup store', async () => {
     downloads,
   };
   writeFileSync(
-    join(__dirname, '../__fixtures__/format-4.json'),
+    join(__dirname, '../__fixtures__/format-5.json'),
     `${JSON.stringify(recording)}\n`,
   );
   await stage.stop();
