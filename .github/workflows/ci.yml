@@ -32,7 +32,7 @@ jobs:
           persist-credentials: false
       - name: Trust the checkout, which another user owns
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - name: Install micromamba, for kubectl and SeaweedFS
+      - name: Install micromamba, for Kubernetes, etcd and SeaweedFS
         uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
@@ -46,8 +46,10 @@ jobs:
           apt-get install -y --no-install-recommends chromium chromium-headless-shell \
             fonts-dejavu-core postgresql curl jq git-lfs age prometheus
           micromamba create -y -p /opt/conda --override-channels -c conda-forge \
-            seaweedfs kubernetes-client=1.34
-          ln -s /opt/conda/bin/weed /opt/conda/bin/kubectl /usr/local/bin/
+            seaweedfs kubernetes-client=1.34 kubernetes-server=1.34.3 etcd=3.4.16
+          for program in weed kubectl kube-apiserver kube-controller-manager etcd; do
+            ln -s "/opt/conda/bin/$program" /usr/local/bin/
+          done
       - uses: ./.github/actions/cache-yarn
       - run: npm run ${{ matrix.script }}
       - name: Keep the reports and screenshots

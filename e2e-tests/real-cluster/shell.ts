@@ -12,6 +12,7 @@ export interface ShellOptions {
   input?: string;
   timeoutMs?: number;
   env?: NodeJS.ProcessEnv;
+  cwd?: string;
   /** Forwards the program's standard error as it arrives. */
   echo?: boolean;
 }
@@ -27,6 +28,7 @@ export function shell(
   return new Promise((resolve, reject) => {
     const child = spawn(program, args, {
       env: options.env ?? process.env,
+      cwd: options.cwd,
       timeout: options.timeoutMs ?? 60_000,
       killSignal: 'SIGKILL',
     });

@@ -18,6 +18,17 @@ export function describeCounts({ passed, failed, skipped }) {
 }
 
 /**
+ * Reads that line from a run's output.
+ *
+ * @param {string} output
+ */
+export function parseCounts(output) {
+  const line = /^(\d+) passed, (\d+) failed, (\d+) skipped$/m.exec(output);
+  const [passed, failed, skipped] = line?.slice(1).map(Number) ?? [0, 0, 0];
+  return { passed, failed, skipped };
+}
+
+/**
  * Counts a `jest --json` report. A test file that fails to load counts as one
  * failed test.
  *

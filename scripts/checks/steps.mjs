@@ -1,7 +1,12 @@
 import { join } from 'node:path';
 import { cache } from '../lib/paths.mjs';
 import { runTool } from './runTool.mjs';
-import { browserTests, scriptTests, unitTests } from './testRunners.mjs';
+import {
+  browserTests,
+  controlPlaneTests,
+  scriptTests,
+  unitTests,
+} from './testRunners.mjs';
 
 /** @typedef {() => Promise<{ ok: boolean }>} Task */
 
@@ -131,6 +136,7 @@ export const steps = {
   slow: [
     step('build', ['tests'], buildApp),
     step('scripts', ['tests'], () => scriptTests('standard', 'slow')),
+    step('control-plane', ['tests'], controlPlaneTests),
     step('unit', ['tests'], () => unitTests('slow')),
     step(
       'browser',

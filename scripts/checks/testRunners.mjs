@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import {
   existsSync,
   mkdirSync,
@@ -8,6 +9,8 @@ import {
 import { join, relative } from 'node:path';
 import { cache, root } from '../lib/paths.mjs';
 import { freePort } from '../lib/ports.mjs';
+import { run } from '../lib/run.mjs';
+import { typeScriptArguments } from '../lib/typeScriptArguments.mjs';
 import { scriptGroupOf, isRepeated } from '../testing/tiers.js';
 import {
   addCounts,
@@ -16,6 +19,7 @@ import {
   countTap,
   listPlaywright,
   NONE,
+  parseCounts,
   skippedByJest,
   skippedByPlaywright,
   skippedByTap,
@@ -140,4 +144,26 @@ export async function browserTests(tier) {
     counts: countPlaywright(file),
     reasons: skippedByPlaywright(file),
   };
+}
+
+/** Runs the backend against a real API server, controller manager and etcd. */
+export async function controlPlaneTests() {
+  const missing = [
+    'kube-apiserver',
+    'kube-controller-manager',
+    'etcd',
+    'kubectl',
+  ].filter(
+    program => spawnSync(program, ['--help'], { stdio: 'ignore' }).error,
+  );
+  if (missing.length > 0) {
+    const skipped = `requires ${missing.join(', ')}`;
+    return { ok: true, skipped, counts: { ...NONE, skipped: 1 } };
+  }
+  const { code, output } = await run(
+    process.execPath,
+    [...typeScriptArguments(), 'e2e-tests/control-plane/main.ts'],
+    { cwd: root },
+  );
+  return { ok: code === 0, counts: parseCounts(output) };
 }

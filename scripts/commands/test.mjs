@@ -69,7 +69,7 @@ export function report(results, notes = []) {
   const lines = results.map(({ name, state, seconds, reason, counts }) => {
     const details = [counts && describeCounts(counts), reason];
     return [
-      name.padEnd(12),
+      name.padEnd(13),
       state.padEnd(8),
       `${seconds} s`.padStart(6),
       `  ${details.filter(Boolean).join('; ')}`,

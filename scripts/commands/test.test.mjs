@@ -16,6 +16,7 @@ test('--only keeps the order of the steps, whatever the spaces and case', () => 
 test('--skip leaves all other steps', () => {
   assert.deepEqual(chosen('slow', { skip: 'build' }), [
     'scripts',
+    'control-plane',
     'unit',
     'browser',
     'lint',

@@ -1,0 +1,102 @@
+import { openSync } from 'node:fs';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { parseEnv } from 'node:util';
+import { startChild } from '../../scripts/lib/children.mjs';
+import { freePort } from '../../scripts/lib/ports.mjs';
+import { typeScriptArguments } from '../../scripts/lib/typeScriptArguments.mjs';
+import { Api } from '../real-cluster/backend/Api';
+import { CLUSTER } from '../real-cluster/backend/settings';
+import { signIn } from '../real-cluster/backend/signIn';
+import { Kubectl } from '../real-cluster/cluster/Kubectl';
+import { manifest } from '../real-cluster/cluster/manifest';
+import { eventually, Final } from '../real-cluster/settle';
+import { shell } from '../real-cluster/shell';
+
+export const checkout = resolve(__dirname, '..', '..');
+
+/** The files by which `connect` recognizes a Backstage repository. */
+const REPOSITORY = {
+  'backstage.json': '{}',
+  'package.json': '{ "workspaces": ["packages/*"] }',
+};
+
+/** Runs the README's `connect` command, and returns the secrets that it saves. */
+export async function connect(
+  kubectl: Kubectl,
+  directory: string,
+  namespaces: string[],
+): Promise<NodeJS.ProcessEnv> {
+  for (const [name, text] of Object.entries(REPOSITORY))
+    await writeFile(join(directory, name), text);
+  const { code, stdout, stderr } = await shell(
+    process.execPath,
+    [
+      join(checkout, 'scripts', 'connect.mjs'),
+      ...['--kubeconfig', kubectl.kubeconfig, '--name', CLUSTER],
+      ...['--admin-groups', 'guests', '--read-all'],
+      ...['--namespaces', namespaces.join()],
+      ...['--features', 'create,repair,backups', '--apply', '--yes'],
+      ...['--backup-store', join(directory, 'backups')],
+    ],
+    { cwd: directory, timeoutMs: 180_000 },
+  );
+  if (code !== 0) throw new Error(`connect failed:\n${stdout}${stderr}`);
+  const secrets = join(directory, 'stateful-apps-setup', 'secrets.env');
+  return parseEnv(await readFile(secrets, 'utf8'));
+}
+
+/** Starts the example backend with the config of `connect`. Returns its API as the guest. */
+export async function startBackend(
+  directory: string,
+  name: string,
+  secrets: NodeJS.ProcessEnv,
+  templates: object[],
+): Promise<Api> {
+  const own = join(directory, name);
+  const port = await freePort();
+  const baseUrl = `http://127.0.0.1:${port}`;
+  const locations = [
+    join(checkout, 'examples', 'org.yaml'),
+    join(own, 'templates.yaml'),
+  ].map(target => ({
+    type: 'file',
+    target,
+    rules: [{ allow: ['User', 'Group', 'Template'] }],
+  }));
+  const database = { connection: { directory: own } };
+  await mkdir(own);
+  await writeFile(join(own, 'templates.yaml'), manifest(templates));
+  await writeFile(
+    join(own, 'config.yaml'),
+    manifest([
+      {
+        backend: { baseUrl, listen: { port }, database },
+        catalog: { locations },
+      },
+    ]),
+  );
+  const log = openSync(`${own}.log`, 'a');
+  const child = startChild(
+    process.execPath,
+    [
+      ...[...typeScriptArguments(), 'src/index.ts'],
+      ...['--config', join(checkout, 'app-config.yaml')],
+      ...['--config', join(directory, 'app-config.stateful-apps.yaml')],
+      ...['--config', join(own, 'config.yaml')],
+    ],
+    {
+      cwd: join(checkout, 'packages', 'backend'),
+      env: { ...process.env, ...secrets, NODE_ENV: 'development' },
+      stdio: ['ignore', log, log],
+    },
+  );
+  return eventually(300_000, async () => {
+    if (child.exitCode !== null)
+      throw new Final(new Error('The backend has exited.'));
+    const api = new Api(baseUrl, await signIn(baseUrl));
+    const [cluster] = (await api.apps('limit=1')).clusters;
+    if (cluster?.state !== 'live') throw new Error(JSON.stringify(cluster));
+    return api;
+  });
+}
