@@ -127,11 +127,61 @@ describe('recognizing an image', () => {
       RUNS,
     );
   });
+
+  it.each([...images, 'example/db'])(
+    'promises no service for %s, whatever its arguments are',
+    image => {
+      const args = fc.array(
+        fc.oneof(
+          fc.constantFrom(
+            '--cluster-enabled',
+            'yes',
+            '--replSet=rs0',
+            '--replicaof',
+            '--cluster.peer=db-0.db',
+            '--configsvr',
+            'server',
+          ),
+          fc.string(),
+        ),
+        { maxLength: 3 },
+      );
+      fc.assert(
+        fc.property(shapes, args, fc.nat(4), (shape, words, ordinal) => {
+          const app = chartApp({
+            ...shape,
+            image,
+            metadata: {},
+            container: { args: words },
+          });
+          app.nodes[0].zone = 'a';
+          const promises = [
+            { type: 'lose-pods', ordinals: [ordinal % shape.replicas] },
+            { type: 'zone-outage', zone: 'a' },
+            { type: 'roll-out' },
+          ]
+            .map(question => forecast(app, question))
+            .filter(
+              it =>
+                it.staysAvailable ||
+                it.outcome === 'continues' ||
+                /keeps? serving|writes continue|without interruption/i.test(
+                  it.sentence,
+                ),
+            );
+          expect(promises).toEqual([]);
+        }),
+        RUNS,
+      );
+    },
+  );
 });
 
 describe('a forecast', () => {
   it.each([
-    [{ replicas: 3 }, [0], true],
+    [{ replicas: 3 }, [0], undefined],
+    [{ replicas: 3, ...stated('quorum') }, [0], true],
+    [{ replicas: 3, ...stated('primary') }, [0], true],
     [{ replicas: 3 }, [0, 1], undefined],
     [{ replicas: 4 }, [0, 1], undefined],
     [{ replicas: 2, image: 'prom/alertmanager' }, [0], undefined],
@@ -174,6 +224,7 @@ describe('a forecast', () => {
     function named(...targets) {
       const app = chartApp({
         replicas: 3,
+        ...stated('quorum'),
         others: targets.map(([name, pod]) =>
           service(name, { selector: { ...LABELS, [POD_NAME]: pod } }),
         ),

@@ -237,15 +237,20 @@ export class ClusterForecasts {
         outcome: 'unknown',
         sentence: 'The app is reloading. Try again in a moment.',
       };
-    const { outcome, sentence, summary, staysAvailable, staysDown } = forecast(
-      inputs,
-      question,
-    );
+    const {
+      outcome,
+      sentence,
+      summary,
+      staysAvailable,
+      mayStayAvailable,
+      staysDown,
+    } = forecast(inputs, question);
     return {
       outcome,
       sentence: summary ?? sentence,
       details: summary && sentence,
       staysAvailable,
+      mayStayAvailable,
       staysDown,
     };
   }

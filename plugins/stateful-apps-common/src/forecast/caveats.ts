@@ -4,6 +4,7 @@ import { whyPauseIsIgnored } from '../assess/workload';
 import { ForecastQuestion } from '../model/forecast';
 import {
   describeDoubtfulFiles,
+  describeMissingEvidence,
   describeReactions,
   stoppedSlots,
 } from './describePods';
@@ -74,6 +75,7 @@ export function summarizeAnswer(
     ...caveats,
     describeDoubtfulFiles(simulation) ?? '',
     ...describeReactions(simulation).reverse(),
+    describeMissingEvidence(simulation) ?? '',
   ].map(firstOf);
   const chosen = [
     ...new Set([

@@ -3,7 +3,12 @@ import { isDataInferred } from '../assess/volumes/volumeViews';
 import { ForecastOutcome, ForecastQuestion } from '../model';
 import { hasQuorum, quorumOf } from './consul/raftState';
 import { memberSentences } from './describeMembers';
-import { describeFiles, describeOutage, describePods } from './describePods';
+import {
+  describeFiles,
+  describeMissingEvidence,
+  describeOutage,
+  describePods,
+} from './describePods';
 import { ForecastCase } from './ForecastCase';
 import { keepsData } from './replicaFacts';
 import { describeUnaffected } from './selectNodes';
@@ -189,14 +194,18 @@ const HEADLINES: Partial<Record<ForecastOutcome, string>> = {
 
 /** Summarizes a scenario that names the causes of its outcome itself. */
 export function describeCauses(
-  { subject }: Simulation,
+  simulation: Simulation,
   outcome: ForecastOutcome,
   causes: string[],
 ): string {
-  const doubt = outcome === 'unknown' && subject.view.quorum?.sentence;
-  return [...new Set([HEADLINES[outcome], doubt, ...causes])]
-    .filter(Boolean)
-    .join(' ');
+  const { quorum } = simulation.subject.view;
+  const sentences = [
+    HEADLINES[outcome],
+    outcome === 'unknown' && quorum?.sentence,
+    ...causes,
+    describeMissingEvidence(simulation),
+  ];
+  return [...new Set(sentences)].filter(Boolean).join(' ');
 }
 
 /** Why nothing would happen. */

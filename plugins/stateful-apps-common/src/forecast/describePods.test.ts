@@ -46,20 +46,66 @@ describe('data in parts', () => {
   });
 });
 
-it('names the annotation that confirms independent replicas', () => {
-  const shape = {
-    replicas: 2,
-    image: 'prom/prometheus',
-    claims: { data: '/prometheus' },
+describe('an app that is not queried', () => {
+  const ANNOTATION = 'stateful-apps.io/replication';
+  const QUESTIONS = [
+    DELETE,
+    DRAIN,
+    { type: 'roll-out' },
+    { type: 'zone-outage', zone: 'zone-0' },
+    { type: 'replace-nodes', nodeSelector: 'kubernetes.io/hostname=node-0' },
+  ];
+  const REDIS_CLUSTER = {
+    replicas: 6,
+    image: 'bitnami/redis-cluster',
+    claims: { data: '/bitnami/redis/data' },
   };
-  const { sentence, staysAvailable } = ask(shape);
-  expect(staysAvailable).toBeUndefined();
-  expect(sentence).toContain('stateful-apps.io/replication=independent');
-  expect(sentence).not.toContain('majority');
-  expect(ask({ ...shape, ...stated('independent') }).staysAvailable).toBe(true);
-  for (const other of [stated('independent'), { replicas: 1 }, { replicas: 3 }])
-    expect(ask({ ...shape, ...other }).sentence).not.toContain('annotate');
-  expect(ask({ replicas: 2 }).sentence).toContain('needs a majority');
+
+  it.each([...QUESTIONS, { type: 'lose-pods', ordinals: [0, 3] }])(
+    'gets neither a promise nor an outage in a $type, until it is annotated',
+    question => {
+      const answer = ask(REDIS_CLUSTER, question);
+      expect(answer).toMatchObject({
+        outcome: 'interrupted',
+        mayStayAvailable: true,
+      });
+      expect(answer.staysAvailable).toBeUndefined();
+      expect(answer.summary ?? answer.sentence).toContain(ANNOTATION);
+
+      for (const value of ['independent', 'quorum']) {
+        const settled = ask({ ...REDIS_CLUSTER, ...stated(value) }, question);
+        expect(settled.staysAvailable).toBe(true);
+        expect(settled.mayStayAvailable).toBeUndefined();
+        expect(settled.sentence).not.toContain(ANNOTATION);
+      }
+    },
+  );
+
+  it('has an outage if no pod is left', () => {
+    const { outcome, mayStayAvailable, sentence } = ask({ replicas: 1 });
+    expect([outcome, mayStayAvailable]).toEqual(['interrupted', undefined]);
+    expect(sentence).not.toContain(ANNOTATION);
+  });
+
+  it('is warned of a lost majority, unless its image suggests none', () => {
+    const prometheus = {
+      image: 'prom/prometheus',
+      claims: { data: '/prometheus' },
+    };
+    expect(ask({ replicas: 2 }).sentence).toContain('needs a majority');
+    expect(ask({ replicas: 2, ...prometheus }).sentence).not.toContain(
+      'majority',
+    );
+  });
+
+  it('may lose a stated primary that no label shows', () => {
+    expect(ask(stated('primary')).sentence).toContain(
+      'writes pause if its pod stops',
+    );
+    expect(
+      ask(stated('primary'), { type: 'roll-out' }).staysAvailable,
+    ).toBeUndefined();
+  });
 });
 
 it.each([

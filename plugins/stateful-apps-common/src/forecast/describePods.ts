@@ -8,9 +8,13 @@ import {
 } from '../assess/replication/description';
 import { describeLostServices, roleOf } from '../assess/replication/roles';
 import {
+  hasSoleServer,
+  othersKeepServing,
+  remainingServers,
+} from '../assess/replication/service';
+import {
   describeSharedService,
   servingElsewhere,
-  servingPods,
   sharingSiblings,
   whyNoSharedMajority,
 } from '../assess/replication/siblings';
@@ -18,7 +22,7 @@ import { whyNoSuccessor } from '../assess/replication/succession';
 import { describeApp } from '../assess/volumes/copies';
 import { apparentQuorum, isOpaque } from '../assess/workload';
 import { majorityOf } from '../lib/majority';
-import { ForecastOutcome, VolumeView } from '../model';
+import { Forecast, ForecastOutcome, VolumeView } from '../model';
 import { describeHostPaths } from './hostPaths';
 import { reportNoReturn, Simulation } from './simulation/Simulation';
 import { describeScratch, pluralizeVerb } from './wording';
@@ -50,67 +54,63 @@ function lostWrites(simulation: Simulation): string | undefined {
   return groups.map(it => whyNoSuccessor(context, it)).find(Boolean)?.sentence;
 }
 
-/** The ready pods that serve the app's clients, and whether they are a majority. */
-function remainingServers(
-  { subject: { context }, set, fewestReady }: Simulation,
-  countsVoters: boolean,
-): { left: number; isMajority: boolean } {
-  let [left, all] = [fewestReady, set.replicas];
-  for (const sibling of context.inputs.siblings ?? []) {
-    const serving = servingPods(context, sibling, countsVoters);
-    left += serving;
-    // A sibling without a ready pod has no labels to show whether it served.
-    if (serving > 0 || sibling.ready.length === 0) all += sibling.replicas;
-  }
-  return { left, isMajority: left >= majorityOf(all) };
+/** Whether some pods stop while others stay ready. */
+function isPartlyStopped({
+  subject,
+  stopped,
+  fewestReady,
+}: Simulation): boolean {
+  return (
+    stopped.size > 0 &&
+    remainingServers(subject.context, fewestReady, true).left > 0
+  );
 }
 
-/** Whether a minority of the replicas is known to serve: they do not vote, and no unlabeled one is the primary. */
-function needsNoMajority({ subject: { context } }: Simulation): boolean {
-  const { votes, primary } = replicationEvidence(context).known;
-  return (
-    votes?.value === false &&
-    (!primary || context.slots.some(it => roleOf(context, it)?.isPrimary))
-  );
+/** What the clients get while pods stop briefly. Empty if service stops, or if the app has a quorum. */
+export function describeInterruption(
+  simulation: Simulation,
+): Pick<Forecast, 'staysAvailable' | 'mayStayAvailable'> {
+  const { context, view } = simulation.subject;
+  const slots = stoppedSlots(simulation);
+  if (view.quorum) return {};
+  if (othersKeepServing(context, slots, simulation.fewestReady))
+    return { staysAvailable: true };
+  return isPartlyStopped(simulation) && !hasSoleServer(context, slots)
+    ? { mayStayAvailable: true }
+    : {};
+}
+
+/** Names the annotation that a promise of service requires, if nothing shows how the replicas relate. */
+export function describeMissingEvidence(
+  simulation: Simulation,
+): string | undefined {
+  return isOpaque(simulation.set) &&
+    isPartlyStopped(simulation) &&
+    !replicationEvidence(simulation.subject.context).known.data
+    ? `How the app itself reacts is unknown: the annotation ${ANNOTATION_REPLICATION} (quorum, primary, shards or independent) settles whether the other replicas can serve.`
+    : undefined;
 }
 
 /** The caveat of an app whose remaining replicas have only a part of the data. */
 function missingShards(simulation: Simulation): string | undefined {
-  const { subject, stopped } = simulation;
-  return stopped.size > 0 &&
-    remainingServers(simulation, false).left > 0 &&
-    describeApp(subject.context).data?.value === 'part'
+  return isPartlyStopped(simulation) &&
+    describeApp(simulation.subject.context).data?.value === 'part'
     ? 'Data that is only on a stopped pod is unavailable.'
     : undefined;
 }
 
-/** Whether a replica or a sibling serves every client throughout. */
-export function staysAvailable(simulation: Simulation): boolean {
-  const { context, view } = simulation.subject;
-  const { votes } = replicationEvidence(context).known;
-  const { left, isMajority } = remainingServers(
-    simulation,
-    votes?.value === true,
-  );
-  const slots = stoppedSlots(simulation);
-  return (
-    !view.quorum &&
-    left > 0 &&
-    !missingShards(simulation) &&
-    (isMajority || needsNoMajority(simulation)) &&
-    !slots.some(it => roleOf(context, it)?.isPrimary) &&
-    describeLostServices(context, slots).length === 0
-  );
-}
-
 /** The caveat of a forecast that leaves only a minority of replicas whose votes are unknown. */
-function doubtfulMajority(simulation: Simulation): string | undefined {
-  const { context } = simulation.subject;
-  const { left, isMajority } = remainingServers(simulation, true);
+function doubtfulMajority({
+  subject: { context },
+  fewestReady,
+}: Simulation): string | undefined {
+  const { left, isMajority } = remainingServers(context, fewestReady, true);
   const { known, apparent } = replicationEvidence(context);
-  if (left === 0 || isMajority || known.votes) return undefined;
-  return apparent.data?.value === 'own'
-    ? `The image suggests independent replicas: to confirm that, annotate the StatefulSet with ${ANNOTATION_REPLICATION}=independent.`
+  return left === 0 ||
+    isMajority ||
+    known.votes ||
+    apparent.data?.value === 'own'
+    ? undefined
     : 'If the app needs a majority of its replicas, writes stop.';
 }
 
@@ -160,9 +160,17 @@ function describeFailover(simulation: Simulation): string | undefined {
     simulation.replicas > 0
       ? stoppedSlots(simulation).find(it => roleOf(context, it)?.isPrimary)
       : undefined;
+  const isUnlabeled =
+    isPartlyStopped(simulation) &&
+    !assessPatroni(context) &&
+    replicationEvidence(context).known.primary === 'inside' &&
+    !context.slots.some(it => roleOf(context, it)?.isPrimary);
   return (
     lostWrites(simulation) ??
-    (primary && `${primary.name} is the primary, so writes pause.`)
+    (primary && `${primary.name} is the primary, so writes pause.`) ??
+    (isUnlabeled
+      ? 'No label shows the primary: writes pause if its pod stops.'
+      : undefined)
   );
 }
 
@@ -307,7 +315,8 @@ export function describePods(simulation: Simulation): string {
     ...describeReactions(simulation),
     isChanged &&
       !assessPatroni(context) &&
-      'How the app itself reacts is unknown.',
+      (describeMissingEvidence(simulation) ??
+        'How the app itself reacts is unknown.'),
   ];
   return [...new Set(sentences.filter(Boolean))].join(' ');
 }

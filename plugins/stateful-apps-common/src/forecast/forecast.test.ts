@@ -386,7 +386,7 @@ describe('forecast', () => {
       inputs.statefulSet.app = { kind: 'other', settings: [] };
       const result = forecast(inputs, lose(1));
       expect(result.sentence).toMatch(
-        /^web-1 stops.*How the app itself reacts is unknown\.$/,
+        /^web-1 stops.*How the app itself reacts is unknown/,
       );
       expect(result.verdict).toBeUndefined();
       expect(forecast(inputs, drain('node-3')).outcome).toBe('unaffected');

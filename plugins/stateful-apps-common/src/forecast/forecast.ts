@@ -10,7 +10,7 @@ import {
   describeNoEffect,
   describeOutcome,
 } from './describeOutcome';
-import { staysAvailable, staysDown } from './describePods';
+import { describeInterruption, staysDown } from './describePods';
 import { createForecastCase, ForecastCase } from './ForecastCase';
 import { classifyOutcome, predictVerdict } from './outcome';
 import { simulateDrain } from './questions/drain';
@@ -90,8 +90,7 @@ export function runQuestion(
     ...(summary && { summary }),
     ...(outcome === 'reduced' && staysDown(simulation) && { staysDown: true }),
     ...(verdict && { verdict }),
-    ...(outcome === 'interrupted' &&
-      staysAvailable(simulation) && { staysAvailable: true }),
+    ...(outcome === 'interrupted' && describeInterruption(simulation)),
     steps: simulation.steps,
     notKnown: [...simulation.notKnown],
   };

@@ -28,7 +28,7 @@ export interface ClusterCoverage {
 export interface AppForecast
   extends Pick<
     Forecast,
-    'outcome' | 'sentence' | 'staysAvailable' | 'staysDown'
+    'outcome' | 'sentence' | 'staysAvailable' | 'mayStayAvailable' | 'staysDown'
   > {
   /** The whole answer, if `sentence` is its summary. */
   details?: string;

@@ -43,13 +43,12 @@ export const FORECAST_OUTCOMES = {
   unaffected: 'The app is not affected.',
   continues: 'The app stays available and recovers automatically.',
   interrupted:
-    'The app is interrupted and recovers automatically. No data is lost.',
+    'Pods stop and return automatically, with their data. Service may stop meanwhile.',
   reduced:
-    'The app keeps running with reduced capacity until an operator acts.',
+    'The app has fewer pods or a lower failure tolerance until an operator acts.',
   'at-risk':
     'The app may become unavailable: the result depends on timing, or on a quorum that cannot be counted.',
-  blocked:
-    'The operation does not finish without intervention. The app keeps running.',
+  blocked: 'The operation does not finish without intervention.',
   unknown: 'The outcome depends on something unknown.',
   'quorum-lost':
     'Writes fail until an operator acts. The surviving servers still have the data.',
@@ -108,8 +107,10 @@ export interface Forecast {
   sentence: string;
   /** The reason code that the app would then have. Absent if unknown. @remarks `type: string` */
   verdict?: FailureMode;
-  /** With `interrupted`: set if other replicas serve throughout. */
+  /** With `interrupted`: set if other replicas are observed or stated to serve throughout. */
   staysAvailable?: true;
+  /** With `interrupted`: set if other pods stay ready, and it is unknown whether they serve. */
+  mayStayAvailable?: true;
   /** Set if the outcome is `reduced`, and no replica is left to serve. */
   staysDown?: true;
   /** At most three sentences of a longer `sentence`. */

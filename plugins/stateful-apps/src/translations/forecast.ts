@@ -54,6 +54,7 @@ export const whatIfMessages = {
   staysDown: 'Down until you act',
   wholeAnswer: 'Whole answer',
   staysAvailable: 'Other replicas keep serving',
+  mayStayAvailable: 'Some pods stop',
   steps: 'Forecast steps',
   step: 'Step',
   what: 'What happens',

@@ -72,18 +72,22 @@ const TONES: Record<ForecastOutcome, Tone> = {
   'data-lost': 'bad',
 };
 
+/** The fields of a forecast that decide its label. */
+export type LabeledOutcome = Pick<
+  Forecast,
+  'outcome' | 'staysAvailable' | 'mayStayAvailable' | 'staysDown'
+>;
+
 /** The label and tone of an outcome. */
 export function outcomeAppearance(
-  {
-    outcome,
-    staysAvailable,
-    staysDown,
-  }: Pick<Forecast, 'outcome' | 'staysAvailable' | 'staysDown'>,
+  { outcome, staysAvailable, mayStayAvailable, staysDown }: LabeledOutcome,
   t: Translate,
 ): { word: string; tone: Tone } {
   if (staysDown) return { word: t('whatIf.staysDown'), tone: TONES['at-risk'] };
   if (staysAvailable)
     return { word: t('whatIf.staysAvailable'), tone: TONES.continues };
+  if (mayStayAvailable && outcome === 'interrupted')
+    return { word: t('whatIf.mayStayAvailable'), tone: TONES.interrupted };
   return { word: t(`whatIf.outcome.${outcome}`), tone: TONES[outcome] };
 }
 

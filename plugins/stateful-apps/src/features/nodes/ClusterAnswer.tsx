@@ -18,7 +18,12 @@ import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
 import { boardPath, subjectOf, UrlQuestion } from './model';
-import { Outcome, PartialWarning, useNodesStyles } from './parts';
+import {
+  Outcome,
+  PartialWarning,
+  SharedOutcome,
+  useNodesStyles,
+} from './parts';
 import { usePolled } from './usePolled';
 
 const WORST_FIRST = Object.keys(
@@ -134,7 +139,11 @@ export function ClusterAnswer(props: {
                 {WORST_FIRST.filter(
                   it => view.counts[it] > 0 || it === view.outcome,
                 ).map(it => (
-                  <Outcome key={it} outcome={it} count={view.counts[it]} />
+                  <SharedOutcome
+                    key={it}
+                    outcome={it}
+                    count={view.counts[it]}
+                  />
                 ))}
                 {view.unhealthy > 0 &&
                   t('nodes.unhealthy', { count: view.unhealthy })}

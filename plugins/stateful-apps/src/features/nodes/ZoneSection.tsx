@@ -8,7 +8,7 @@ import { TextButton } from '../../components/TextButton';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
 import { boardPath, UrlQuestion } from './model';
-import { Outcome, useNodesStyles } from './parts';
+import { SharedOutcome, useNodesStyles } from './parts';
 
 const NODES_PER_PAGE = 20;
 const REPLICAS_PER_NODE = 8;
@@ -88,7 +88,7 @@ export function ZoneSection(props: {
           cells: [
             node.condition ? `${node.name} (${node.condition})` : node.name,
             <Replicas cluster={cluster} node={node} />,
-            <Outcome outcome={node.drain} />,
+            <SharedOutcome outcome={node.drain} />,
             <div className={classes.list}>
               {ask(t('nodes.drain'), node.name, {
                 type: 'drain-node',

@@ -2,14 +2,14 @@ import { makeStyles } from '@material-ui/core/styles';
 import Alert from '@material-ui/lab/Alert';
 import {
   ClusterCoverage,
-  Forecast,
+  ForecastOutcome,
 } from '@stateful-apps/backstage-plugin-common';
 import { NARROW } from '../../components/DataTable';
 import { ToneIcon } from '../../components/ToneIcon';
 import { useToneStyles } from '../../components/useToneStyles';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
-import { outcomeAppearance } from '../forecast/model';
+import { LabeledOutcome, outcomeAppearance } from '../forecast/model';
 
 /** Styles that the parts of the Nodes view share. */
 export const useNodesStyles = makeStyles(
@@ -46,7 +46,7 @@ export const useNodesStyles = makeStyles(
 
 /** The icon and label of an outcome, optionally with a number of apps. */
 export function Outcome(
-  props: Pick<Forecast, 'outcome' | 'staysAvailable' | 'staysDown'> & {
+  props: LabeledOutcome & {
     count?: number;
   },
 ) {
@@ -59,6 +59,14 @@ export function Outcome(
       {props.count ? `${word}: ${props.count}` : word}
     </span>
   );
+}
+
+/** An outcome that several apps share. Their service differs, so it claims no outage. */
+export function SharedOutcome(props: {
+  outcome: ForecastOutcome;
+  count?: number;
+}) {
+  return <Outcome {...props} mayStayAvailable />;
 }
 
 /** Warns if an answer is partial. */
