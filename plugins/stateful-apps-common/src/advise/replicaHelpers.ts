@@ -1,3 +1,4 @@
+import { replacesUnavailable } from '../assess/replacement';
 import { updatesAtOnce } from '../assess/rollout';
 import { quote } from '../lib/shell';
 import { StatefulSetFacts } from '../model';
@@ -23,9 +24,13 @@ export function describeRolloutEffect(set: StatefulSetFacts): string {
   const atOnce = updatesAtOnce(set);
   const pace =
     atOnce > 1 ? `${atOnce} at a time (maxUnavailable)` : 'one by one';
+  const early =
+    set.minReadySeconds > 0
+      ? `, or have been ready for less than ${set.minReadySeconds} s,`
+      : '';
   const unready =
-    set.podManagementPolicy === 'Parallel' && set.replicas > 1
-      ? ' From Kubernetes 1.37, pods that are not ready are replaced all at once.'
+    replacesUnavailable(set) && set.replicas > 1
+      ? ` From Kubernetes 1.37, pods that are not ready${early} are replaced all at once.`
       : '';
   return set.updateStrategy === 'OnDelete'
     ? 'The change applies to a pod when you delete it (update strategy OnDelete).'

@@ -2,6 +2,7 @@ import { ANNOTATION_UPDATE_STRATEGY } from '../annotations';
 import { PodFacts, StatefulSetFacts, TurnView } from '../model';
 import { AssessContext, IdentitySlot } from './context';
 import { isGenerationObserved, isAvailable, isReady } from './identityState';
+import { awaitingUpdate, getsNewestTemplate } from './replacement';
 
 /** The pods that a rolling update replaces together. The controller rounds a percentage down. */
 export function updatesAtOnce({
@@ -33,29 +34,6 @@ export function fewestDuringRollout(
     for (const ordinal of batch) ready.add(ordinal);
   }
   return fewest;
-}
-
-/**
- * The pods that a template change may delete at once, whatever `maxUnavailable`
- * is. Kubernetes does that from 1.37, and its version is not known here.
- */
-export function unreadyReplacedTogether({
-  set,
-  slots,
-}: AssessContext): IdentitySlot[] {
-  if (
-    set.podManagementPolicy !== 'Parallel' ||
-    set.updateStrategy === 'OnDelete'
-  )
-    return [];
-  const unready = slots.filter(
-    ({ role, pod, ordinal }) =>
-      role === 'replica' &&
-      pod &&
-      !isReady(pod) &&
-      ordinal >= set.startOrdinal + set.partition,
-  );
-  return unready.length > 1 ? unready : [];
 }
 
 /** Why the pod template must not be changed under this update strategy. */
@@ -146,8 +124,7 @@ function waitForUpdate(
   waitsFor: Map<number, string>,
   blocker: string | undefined,
 ) {
-  const { updateStrategy, partition, startOrdinal } = context.set;
-  const lowest = startOrdinal + partition;
+  const { updateStrategy, partition } = context.set;
   let higher: string | undefined;
   for (const slot of [...context.slots].reverse()) {
     const { pod, ordinal, role, name } = slot;
@@ -155,7 +132,7 @@ function waitForUpdate(
     if (pod && !pod.deletionTimestamp && hasOldRevision(context, pod)) {
       if (updateStrategy === 'OnDelete') {
         waitsFor.set(ordinal, waitUnderOnDelete(context));
-      } else if (ordinal < lowest) {
+      } else if (!getsNewestTemplate(context.set, ordinal)) {
         waitsFor.set(ordinal, `partition ${partition} to be lowered`);
       } else if (blocker ?? higher) {
         waitsFor.set(ordinal, (blocker ?? higher)!);
@@ -179,12 +156,9 @@ function outdated(context: AssessContext): IdentitySlot[] {
  * The highest ordinal is updated first; those below the partition never are.
  */
 function takeTurns(context: AssessContext): Map<number, TurnView> {
-  const { updateStrategy, partition, startOrdinal } = context.set;
   const turns = new Map<number, TurnView>();
-  if (updateStrategy === 'OnDelete') return turns;
-  const waiting = outdated(context).filter(
-    ({ ordinal }) => ordinal >= startOrdinal + partition,
-  );
+  if (context.set.updateStrategy === 'OnDelete') return turns;
+  const waiting = awaitingUpdate(context);
   for (const [index, { ordinal }] of waiting.entries()) {
     turns.set(ordinal, { at: waiting.length - index, of: waiting.length });
   }
@@ -192,7 +166,7 @@ function takeTurns(context: AssessContext): Map<number, TurnView> {
 }
 
 function describe(context: AssessContext): Omit<Rollout, 'waitsFor' | 'turns'> {
-  const { updateStrategy, partition, replicas, startOrdinal } = context.set;
+  const { updateStrategy, partition, replicas } = context.set;
   if (!isGenerationObserved(context.set)) {
     return {
       moving: true,
@@ -209,8 +183,7 @@ function describe(context: AssessContext): Omit<Rollout, 'waitsFor' | 'turns'> {
       sentence: `${keep} until they are deleted (OnDelete).`,
     };
   }
-  const movable = old.some(slot => slot.ordinal >= startOrdinal + partition);
-  if (!movable) {
+  if (awaitingUpdate(context).length === 0) {
     const readsConfigMap = context.set.templateVolumes.some(
       it => it.source === 'configMap',
     );

@@ -1,7 +1,8 @@
 import { assessWithClock } from '../assess/assessApp';
 import { assessConsul, ConsulFinding } from '../assess/consul/assessConsul';
 import { OutsideServer, outsideServers } from '../assess/consul/outsideServers';
-import { AssessContext } from '../assess/context';
+import { AssessContext, IdentitySlot } from '../assess/context';
+import { isReady } from '../assess/identityState';
 import { assessMembers, MembersFinding } from '../assess/members/assessMembers';
 import { AppInputs, AppView, IdentityView } from '../model';
 
@@ -17,12 +18,17 @@ export interface ForecastCase {
   members?: MembersFinding;
   /** Voters of the same Consul cluster that this StatefulSet does not run. */
   outside: readonly OutsideServer[];
+  /** The replicas that fail with the newest template. Empty if any pod works with it. */
+  failedUpdates: readonly IdentitySlot[];
   /** For plans: a new pod gets a node unless a modeled constraint excludes all, or even then. */
   assumesNode?: 'unless-excluded' | 'always';
 }
 
 export function createForecastCase(inputs: AppInputs): ForecastCase {
-  const { context, view } = assessWithClock(inputs, 0);
+  const { context, view, replicas } = assessWithClock(inputs, 0);
+  const isUpdated = ({ pod }: IdentitySlot) =>
+    pod !== undefined && pod.revision === context.set.status.updateRevision;
+  const isProven = context.slots.some(it => isUpdated(it) && isReady(it.pod!));
   const consul = view.kind === 'consul' ? assessConsul(context) : undefined;
   return {
     context,
@@ -31,5 +37,9 @@ export function createForecastCase(inputs: AppInputs): ForecastCase {
     ...(consul && { consul }),
     members: assessMembers(context),
     outside: consul ? outsideServers(context, consul) : [],
+    failedUpdates: context.slots.filter(
+      (slot, index) =>
+        !isProven && isUpdated(slot) && replicas[index].mode === 'RolloutStuck',
+    ),
   };
 }

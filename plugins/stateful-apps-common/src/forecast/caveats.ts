@@ -1,3 +1,4 @@
+import { awaitingUpdate } from '../assess/replacement';
 import { isOperatorBudget } from '../assess/replication/selectors';
 import { boundVolumes } from '../assess/scheduler';
 import { whyPauseIsIgnored } from '../assess/workload';
@@ -9,9 +10,32 @@ import {
   stoppedSlots,
 } from './describePods';
 import { budgetsOf } from './simulation/evictions';
+import { templateBlocker } from './simulation/placePods';
 import { Simulation } from './simulation/Simulation';
+import { joinNames, pluralizeVerb } from './wording';
 
 const SUMMARY_SENTENCES = 3;
+
+/** Says which template the stopped pods get, if it is not the one that they have. */
+export function describeNextTemplate(
+  simulation: Simulation,
+): string | undefined {
+  const { subject, stopped, waiting, pods } = simulation;
+  const failure = [...waiting.keys()]
+    .map(it => templateBlocker(simulation, it))
+    .find(Boolean);
+  if (failure) return failure.sentence;
+  const names = awaitingUpdate(subject.context)
+    .filter(it => stopped.has(it.ordinal) && pods.has(it.ordinal))
+    .map(it => it.name);
+  return names.length > 0
+    ? `${joinNames(names)} ${pluralizeVerb(
+        names,
+        'gets',
+        'get',
+      )} the pending pod template, which is assumed to work.`
+    : undefined;
+}
 
 /** What an operator, an autoscaler or an older Kubernetes would change about an answer. */
 export function describeCaveats(

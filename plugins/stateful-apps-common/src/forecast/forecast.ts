@@ -4,7 +4,11 @@ import { isPolicyDenial } from '../kubernetes/admission';
 import { asSentence } from '../lib/json';
 import { matchesLabels } from '../lib/labels';
 import { AppInputs, Forecast, ForecastQuestion } from '../model';
-import { describeCaveats, summarizeAnswer } from './caveats';
+import {
+  describeCaveats,
+  describeNextTemplate,
+  summarizeAnswer,
+} from './caveats';
 import {
   describeCauses,
   describeNoEffect,
@@ -75,14 +79,18 @@ export function runQuestion(
   const causes = simulate(simulation, question);
   const outcome = classifyOutcome(simulation);
   const verdict = predictVerdict(simulation, outcome);
-  const caveats = describeCaveats(simulation, question);
-  const sentence = [
+  const result =
     outcome === 'unaffected'
       ? describeNoEffect(subject, question)
       : (causes && describeCauses(simulation, outcome, causes)) ||
-        describeOutcome(simulation, outcome),
-    ...caveats,
-  ].join(' ');
+        describeOutcome(simulation, outcome);
+  const caveats = [
+    describeNextTemplate(simulation) ?? [],
+    describeCaveats(simulation, question),
+  ].flat();
+  const sentence = [result, ...caveats.filter(it => !result.includes(it))].join(
+    ' ',
+  );
   const summary = summarizeAnswer(simulation, sentence, caveats);
   const answer: Forecast = {
     outcome,

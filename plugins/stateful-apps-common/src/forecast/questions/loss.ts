@@ -133,5 +133,6 @@ export function simulateNodeLoss(simulation: Simulation, node: string): void {
     },
     ordinals,
   );
+  startPods(simulation, []);
   settle(simulation);
 }

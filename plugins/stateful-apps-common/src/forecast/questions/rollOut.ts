@@ -1,14 +1,16 @@
 import {
-  fewestDuringRollout,
-  unreadyReplacedTogether,
-  updatesAtOnce,
-} from '../../assess/rollout';
+  describeReplacedTogether,
+  getsNewestTemplate,
+  replacedTogether,
+} from '../../assess/replacement';
+import { fewestDuringRollout, updatesAtOnce } from '../../assess/rollout';
 import { isUnpaced } from '../../assess/workload';
 import { ForecastBlocker } from '../../model';
 import { advance } from '../consul/raftEvents';
 import { findPlacement } from '../placement';
 import { isReadyWhenRecovered } from '../replicaFacts';
 import { terminatePods } from '../simulation/endPods';
+import { templateBlocker } from '../simulation/placePods';
 import { settle, Simulation } from '../simulation/Simulation';
 import { startPods } from '../simulation/startPods';
 import { joinNames } from '../wording';
@@ -67,9 +69,6 @@ function notReady({ set }: Simulation, ordinal: number): ForecastBlocker {
   };
 }
 
-const UNREADY_AT_ONCE =
-  'From Kubernetes 1.37, a rollout with podManagementPolicy Parallel deletes all unready pods at once.';
-
 /**
  * Replaces `maxUnavailable` servers at a time. The rollout continues once a pod
  * is ready, even if it is not yet a voter (consul-k8s#1929).
@@ -82,17 +81,23 @@ function replaceServers(
   simulation.remedy = `With ${
     atOnce > 1 ? 'maxUnavailable: 1 and ' : ''
   }minReadySeconds: 30, each server becomes a voter before the next is replaced.`;
+  simulation.expose(true);
   let left = [...ordinals];
-  let unready = unreadyReplacedTogether(simulation.subject.context).map(
-    it => it.ordinal,
-  );
-  if (unready.length > 0 && simulation.assume('unknown', UNREADY_AT_ONCE))
-    unready = [];
+  const together = replacedTogether(simulation.subject.context);
+  let first =
+    together.length === 0 ||
+    simulation.assume(
+      'unknown',
+      describeReplacedTogether(simulation.set, together),
+    )
+      ? undefined
+      : together.map(it => it.ordinal);
   while (left.length > 0) {
-    const batch = unready.length > 0 ? unready : left.slice(0, atOnce);
-    unready = [];
+    const turn = first ?? left.slice(0, atOnce);
+    first = undefined;
+    terminatePods(simulation, turn, 'deleted');
+    const batch = [...turn, ...simulation.outOfTurn];
     left = left.filter(ordinal => !batch.includes(ordinal));
-    terminatePods(simulation, batch, 'deleted');
     startPods(simulation, batch);
     const stuck = batch.findLast(
       it => simulation.waiting.has(it) || !simulation.pods.has(it),
@@ -115,35 +120,51 @@ function replaceServers(
   }
 }
 
-/** Without a known quorum, one step covers all pods up to the first that cannot be scheduled again. */
+/** Without a known quorum, one step covers all pods up to the first that does not return. */
 function replacePods(simulation: Simulation, ordinals: number[]): void {
-  const { set, pods, subject } = simulation;
+  const { set, pods, subject, ready } = simulation;
   const atOnce = updatesAtOnce(set);
+  const together = replacedTogether(subject.context);
+  const isEarly = (ordinal: number) =>
+    together.some(it => it.ordinal === ordinal);
   const stuck = ordinals.findIndex(
-    it => findPlacement(subject.context, it, simulation).found === 'no',
+    it =>
+      templateBlocker(simulation, it) ||
+      findPlacement(subject.context, it, simulation).found === 'no',
   );
-  const reached = stuck < 0 ? ordinals : ordinals.slice(0, stuck + atOnce);
+  const reached = ordinals.filter(
+    (it, index) => stuck < 0 || index < stuck + atOnce || isEarly(it),
+  );
   const names = joinNames(reached.map(ordinal => simulation.nameOf(ordinal)));
   const pace =
     (set.unknownStrategy &&
       `possibly all at once (update strategy ${set.unknownStrategy})`) ||
+    (together.length > atOnce && `possibly ${together.length} at a time`) ||
     (atOnce > 1 ? `${atOnce} at a time (maxUnavailable)` : 'one at a time');
   const sentences = [
     reached.length > 1
       ? `${names} are replaced, ${pace}.`
       : `${names} is replaced.`,
   ];
-  if (unreadyReplacedTogether(subject.context).length > 0)
-    sentences.push(UNREADY_AT_ONCE);
+  if (together.length > 0)
+    sentences.push(describeReplacedTogether(set, together));
   simulation.marks.add('stopped');
   if (isUnpaced(set) && reached.length > 1) simulation.marks.add('narrow');
-  simulation.fewestReady = fewestDuringRollout(set, reached, simulation.ready);
+  simulation.fewestReady = Math.min(
+    fewestDuringRollout(set, reached, ready),
+    ready.filter(it => !isEarly(it)).length,
+  );
   for (const ordinal of reached) simulation.stopped.add(ordinal);
   simulation.addStep({ sentence: sentences.join(' ') }, reached);
   startPods(simulation, reached);
   for (const ordinal of simulation.waiting.keys()) pods.delete(ordinal);
   const [blocker] = simulation.waiting.values();
-  if (blocker) hold(simulation, ordinals.slice(reached.length), blocker);
+  if (blocker)
+    hold(
+      simulation,
+      ordinals.filter(it => !reached.includes(it)),
+      blocker,
+    );
 }
 
 /** All pods are replaced, the highest ordinal first, as `kubectl rollout restart` does. */
@@ -164,8 +185,7 @@ export function simulateRollout(simulation: Simulation): void {
     hold(simulation, all, blocker);
     return;
   }
-  const lowest = set.startOrdinal + set.partition;
-  const moving = all.filter(ordinal => ordinal >= lowest);
+  const moving = all.filter(ordinal => getsNewestTemplate(set, ordinal));
   const { members } = simulation;
   const isPaced =
     set.app.provider?.hasReadinessProbe || set.minReadySeconds > 0;
@@ -174,7 +194,7 @@ export function simulateRollout(simulation: Simulation): void {
   else if (moving.length > 0) replacePods(simulation, moving);
   hold(
     simulation,
-    all.filter(ordinal => ordinal < lowest),
+    all.filter(ordinal => !moving.includes(ordinal)),
     {
       reason: 'Partition',
       sentence: `Partition ${set.partition} keeps these pods at their current revision until you lower it.`,

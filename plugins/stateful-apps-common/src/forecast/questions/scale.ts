@@ -138,6 +138,7 @@ function simulateScaleDown(simulation: Simulation, replicas: number): void {
     isOrdered && simulation.isConsul ? removed.map(each => [each]) : [removed];
   for (const ordinals of turns) terminatePods(simulation, ordinals, 'deleted');
   reportDataLoss(simulation, removed, replicas);
+  startPods(simulation, []);
   settle(simulation);
 }
 

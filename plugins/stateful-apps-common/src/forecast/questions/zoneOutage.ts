@@ -64,6 +64,7 @@ export function simulateZoneOutage(
   const ordinals = there.map(it => it.ordinal);
   loseOutsideVoters(simulation);
   terminatePods(simulation, ordinals, 'lost');
+  startPods(simulation, []);
   settle(simulation);
   const during = [
     `${joinNames(there.map(it => it.name))} ${pluralizeVerb(

@@ -1,3 +1,4 @@
+import { awaitingUpdate, replacesUnavailable } from '../../assess/replacement';
 import { assessPatroni } from '../../assess/replication/patroni';
 import {
   ForecastBlocker,
@@ -54,6 +55,10 @@ export class Simulation {
   readonly waiting = new Map<number, ForecastBlocker>();
   /** The ordinals of the pods that stop. */
   readonly stopped = new Set<number>();
+  /** The outdated pods that a rollout deletes as soon as they turn unready. */
+  readonly exposed = new Set<number>();
+  /** The pods that a rollout deleted for that reason, until `startPods` recreates them. */
+  readonly outOfTurn: number[] = [];
   /** The fewest pods that were ready at any time after a pod stopped. */
   fewestReady = Infinity;
   /** The desired number of pods. */
@@ -82,6 +87,14 @@ export class Simulation {
       ({ member, health }) => (member?.raft ?? health?.role) === 'leader',
     );
     this.leader = leads?.ordinal;
+    this.expose(false);
+  }
+
+  /** @param isChanging - Whether a new rollout starts, which outdates every pod. */
+  expose(isChanging: boolean): void {
+    if (!replacesUnavailable(this.set)) return;
+    for (const { ordinal } of awaitingUpdate(this.subject.context, isChanging))
+      this.exposed.add(ordinal);
   }
 
   get set(): StatefulSetFacts {

@@ -1,4 +1,5 @@
 import { LEAVE_SECONDS } from '../../assess/consul/leave';
+import { UNREADY_IS_REPLACED } from '../../assess/replacement';
 import { ForecastStep } from '../../model';
 import { advance, leaveServers, loseServers } from '../consul/raftEvents';
 import { hasQuorum } from '../consul/raftState';
@@ -109,6 +110,39 @@ function endServers(
   };
 }
 
+/** Whether the readiness probes fail while the app has no leader. */
+function turnsUnready({ set, members, steps }: Simulation): boolean {
+  const { consul, provider } = set.app;
+  const needsLeader = members
+    ? provider?.hasReadinessProbe && !provider.isReadyByPort
+    : consul?.readyBy !== undefined;
+  return Boolean(needsLeader) && steps.at(-1)?.writes === 'no';
+}
+
+/** Deletes the outdated pods that the last step has made unready. */
+function replaceOutOfTurn(simulation: Simulation): void {
+  const unready = [...simulation.exposed];
+  if (
+    unready.length === 0 ||
+    !turnsUnready(simulation) ||
+    simulation.assume('unknown', UNREADY_IS_REPLACED)
+  )
+    return;
+  const names = unready.map(it => simulation.nameOf(it));
+  simulation.addStep(
+    {
+      sentence: `Without a leader, ${joinNames(names)} ${pluralizeVerb(
+        names,
+        'turns',
+        'turn',
+      )} unready. ${UNREADY_IS_REPLACED}`,
+    },
+    unready,
+  );
+  simulation.outOfTurn.push(...unready);
+  terminatePods(simulation, unready, 'deleted');
+}
+
 /**
  * Stops pods, all at the same time.
  *
@@ -132,6 +166,7 @@ export function terminatePods(
       };
   for (const ordinal of ordinals) {
     simulation.pods.delete(ordinal);
+    simulation.exposed.delete(ordinal);
     simulation.stopped.add(ordinal);
   }
   simulation.fewestReady = Math.min(
@@ -155,4 +190,5 @@ export function terminatePods(
       simulation.raft.at + report.seconds[0],
     );
   }
+  replaceOutOfTurn(simulation);
 }

@@ -1,3 +1,4 @@
+import { getsNewestTemplate } from '../../assess/replacement';
 import { ForecastBlocker } from '../../model';
 import { findPlacement } from '../placement';
 import { Simulation } from './Simulation';
@@ -24,6 +25,25 @@ function orderingBlocker(
     };
   }
   return undefined;
+}
+
+/** A pod that gets the template of a stuck rollout fails like the pods that have it. */
+export function templateBlocker(
+  simulation: Simulation,
+  ordinal: number,
+): ForecastBlocker | undefined {
+  const { set, subject } = simulation;
+  const [failed] = subject.failedUpdates;
+  if (!failed || !getsNewestTemplate(set, ordinal)) return undefined;
+  // A pod can lack a node whatever its template is.
+  const why = `Unknown whether the new pod template keeps ${failed.name} from being scheduled.`;
+  if (simulation.assume(failed.pod?.nodeName ? 'no' : 'unknown', why))
+    return undefined;
+  return {
+    reason: 'NotReady',
+    object: `StatefulSet/${set.name}`,
+    sentence: `A new pod gets the template with which ${failed.name} fails. Roll back or fix the template first.`,
+  };
 }
 
 function schedulingBlocker(
@@ -63,6 +83,7 @@ export function placePods(
   return ordinals.filter(ordinal => {
     const blocker =
       orderingBlocker(simulation, ordinal) ??
+      templateBlocker(simulation, ordinal) ??
       schedulingBlocker(simulation, ordinal);
     if (blocker) simulation.waiting.set(ordinal, blocker);
     else simulation.waiting.delete(ordinal);

@@ -264,12 +264,13 @@ function reportWaiting(simulation: Simulation, ordinals: number[]): void {
     simulateBootstrap(simulation);
 }
 
-/** Creates the pods that can be scheduled, lowest ordinal first. */
+/** Creates the pods that can be scheduled, lowest ordinal first, and those that a rollout deleted meanwhile. */
 export function startPods(
   simulation: Simulation,
   ordinals: readonly number[],
 ): void {
-  const sorted = [...ordinals].sort((a, b) => a - b);
+  const due = new Set([...ordinals, ...simulation.outOfTurn.splice(0)]);
+  const sorted = [...due].sort((a, b) => a - b);
   const isOrdered = simulation.set.podManagementPolicy === 'OrderedReady';
   // No pod is created after one that does not become ready.
   const turns =

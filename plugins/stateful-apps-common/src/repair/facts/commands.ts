@@ -2,12 +2,7 @@ import { LeftoverMember } from '../../assess/consul/leave';
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { remainingCopies } from '../../assess/deletionCost';
 import { locateData } from '../../assess/volumes/dataLocation';
-import {
-  execCommand,
-  patchSpecCommand,
-  quote,
-  shellCommand,
-} from '../../lib/shell';
+import { execCommand, quote, shellCommand } from '../../lib/shell';
 import { StatefulSetFacts } from '../../model';
 import { dataVolumeOf, isClaimRecreated, isOnLostNode } from './serverState';
 
@@ -22,19 +17,6 @@ export function showStatefulSetCommand({
   name,
 }: StatefulSetFacts): string {
   return shellCommand`kubectl -n ${namespace} get statefulset ${name} -o yaml`;
-}
-
-/**
- * The command that sets the rollout partition, which pauses or resumes a
- * rollout.
- */
-export function partitionCommand(
-  set: StatefulSetFacts,
-  partition: number,
-): string {
-  return patchSpecCommand(set, {
-    updateStrategy: { rollingUpdate: { partition } },
-  });
 }
 
 /** This patch is idempotent. */

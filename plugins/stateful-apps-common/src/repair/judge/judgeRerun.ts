@@ -5,6 +5,7 @@ import { answerQuestion } from '../../forecast/forecast';
 import { createForecastCase } from '../../forecast/ForecastCase';
 import { AppInputs, RepairAction, StatefulSetFacts } from '../../model';
 import { createOperationCase } from '../facts/OperationCase';
+import { refuseEarlyRollout } from './earlyRollout';
 import { noOtherActorGuard } from './guards';
 import { judgePlan, SHARED_CHECKS } from './judgePlan';
 import { roundsOf } from './Round';
@@ -77,7 +78,8 @@ export function podsToCorrect(inputs: AppInputs): string[] {
 
 /**
  * Gives a create request the prechecks of an operation. Its callers cannot
- * accept a risk, so only the loss of a PVC or of the quorum refuses it.
+ * accept a risk, so only the loss of a PVC or of the quorum, or a rollout that
+ * would stop several working pods at once, refuses it.
  */
 export function judgeRerun(
   inputs: AppInputs,
@@ -117,7 +119,7 @@ export function judgeRerun(
     rounds.some(({ stopped, isRolling }) => {
       if (stopped.length === 0) return false;
       const { outcome } = answerQuestion(
-        subject,
+        { ...subject, failedUpdates: [] },
         isRolling ? { type: 'roll-out' } : { type: 'scale', replicas },
       );
       return outcome === 'quorum-lost' || outcome === 'data-lost';
@@ -130,8 +132,14 @@ export function judgeRerun(
   warnings.push(...notes);
   if (actions.length > 0 && !isCorrection)
     guards.push(noOtherActorGuard(subject));
+  const early = refuseEarlyRollout(subject, rounds)?.sentence;
+  const isFix =
+    isCorrection ||
+    subject.view.verdict.reason === 'RolloutStuck' ||
+    subject.failedUpdates.length > 0;
+  if (early) (isFix ? warnings : refusals).push(early);
   for (const { guard, outcome, sentence } of guards) {
-    if (outcome === 'pass') continue;
+    if (outcome === 'pass' || sentence === early) continue;
     const isLoss =
       guard === 'DataKept' ||
       guard === 'OthersHaveData' ||

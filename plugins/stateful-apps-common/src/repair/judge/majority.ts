@@ -11,6 +11,7 @@ import { Forecast, ForecastQuestion, GuardResult } from '../../model';
 import { OperationCase } from '../facts/OperationCase';
 import { volumesClearedWith, withoutDoubtfulLosses } from './clearedVolumes';
 import { emptiedReplicas } from './copies';
+import { refuseEarlyRollout } from './earlyRollout';
 import {
   describeObstacles,
   describePassed,
@@ -145,6 +146,7 @@ function withClaimsOf(subject: ForecastCase, round: Round): ForecastCase {
   return {
     ...rescued,
     assumesNode,
+    failedUpdates: subject.failedUpdates,
     context: { ...rescued.context, set, claims },
   };
 }
@@ -250,6 +252,21 @@ function checkRound(
     : atOnce;
 }
 
+/** Whether a plan stops a working pod, and neither changes nor first retries the template of a stuck rollout. */
+function risksFailedTemplate(
+  subject: OperationCase,
+  rounds: readonly Round[],
+): boolean {
+  const stopped = rounds.flatMap(it => it.stopped);
+  return (
+    rounds.every(it => !it.revision) &&
+    stopped.some(it => isUp(subject, it)) &&
+    !subject.failedUpdates.some(({ ordinal }) =>
+      stopped.some(it => it.ordinal === ordinal),
+    )
+  );
+}
+
 /**
  * Checks that each round keeps the quorum and the data, and that its new pods
  * can be scheduled.
@@ -258,8 +275,12 @@ export function checkMajority(
   subject: OperationCase,
   rounds: readonly Round[],
 ): Finding {
-  const results = rounds.flatMap(round => checkRound(subject, round) ?? []);
+  const app = risksFailedTemplate(subject, rounds)
+    ? subject
+    : { ...subject, failedUpdates: [] };
+  const results = rounds.flatMap(round => checkRound(app, round) ?? []);
   const guard =
+    refuseEarlyRollout(subject, rounds) ??
     rounds.map(it => refuseBlockedStop(subject, it)).find(Boolean) ??
     results.find(it => it.outcome !== 'pass') ??
     rounds.map(it => refuseUnconfirmedMajority(subject, it)).find(Boolean) ??

@@ -10,10 +10,15 @@ import { AssessContext, IdentitySlot } from '../../assess/context';
 import { serverContainer } from '../../assess/contextQueries';
 import { findSource } from '../../assess/findSource';
 import { isGenerationObserved } from '../../assess/identityState';
+import {
+  partitionCommand,
+  replacesUnavailable,
+  UNREADY_IS_REPLACED,
+} from '../../assess/replacement';
 import { listNames } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import { GuardResult, StatefulSetFacts } from '../../model';
-import { partitionCommand, showStatefulSetCommand } from '../facts/commands';
+import { showStatefulSetCommand } from '../facts/commands';
 import { RepairFacts, Survivor } from '../facts/RepairFacts';
 import { dataVolumeOf } from '../facts/serverState';
 import { missingPause, pausedBy } from '../facts/sourcePause';
@@ -73,10 +78,10 @@ function isSafeToDelete(
 }
 
 /**
- * Instructions to pause a rollout for a quorum repair. A stuck rollout would
- * resume as soon as there is a leader, and replace the survivor. Pods below the
- * partition are recreated from the previous template, including those that the
- * new template broke.
+ * Instructions to pause a rollout for a quorum repair. A stuck rollout replaces
+ * the survivor once there is a leader or, with `Parallel`, once it is unready.
+ * Pods below the partition are recreated from the previous template, including
+ * those that the new template broke.
  */
 function pauseRolloutHint(
   subject: RolloutSubject,
@@ -96,8 +101,9 @@ function pauseRolloutHint(
   const remade = names
     ? `, which also deletes ${names} to be recreated from the previous template`
     : '';
+  const danger = replacesUnavailable(set) ? ` ${UNREADY_IS_REPLACED}` : '';
   return {
-    sentence: `The rollout would replace servers during the repair. Pause it with the command${remade}. After the repair, fix the template and resume the rollout: “${resume}”.`,
+    sentence: `The rollout would replace servers during the repair.${danger} Pause the rollout now with the command${remade}. After the repair, fix the template and resume the rollout: “${resume}”.`,
     command: names
       ? [hold, shellCommand`kubectl -n ${namespace} delete pod ${pods}`].join(
           ' && ',

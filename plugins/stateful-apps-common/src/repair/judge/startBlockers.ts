@@ -3,6 +3,7 @@ import { AssessContext } from '../../assess/context';
 import { isLive, timeSince } from '../../assess/contextQueries';
 import { isReady } from '../../assess/identityState';
 import { identityVolumes } from '../../assess/volumes/dataLocation';
+import { getsNewestTemplate } from '../../assess/replacement';
 import { PULL_FAILURES } from '../../kubernetes/pullFailures';
 import { listNames } from '../../lib/format';
 import { asSentence } from '../../lib/json';
@@ -17,12 +18,11 @@ export type Blocker = Pick<GuardResult, 'sentence' | 'evidence' | 'command'>;
 
 /** The revision that the next pod with this ordinal will have. */
 export function nextRevision(
-  { updateStrategy, startOrdinal, partition, status }: StatefulSetFacts,
+  set: StatefulSetFacts,
   ordinal: number,
 ): string | undefined {
-  const isHeld =
-    updateStrategy === 'RollingUpdate' && ordinal < startOrdinal + partition;
-  return isHeld ? status.currentRevision : status.updateRevision;
+  const { currentRevision, updateRevision } = set.status;
+  return getsNewestTemplate(set, ordinal) ? updateRevision : currentRevision;
 }
 
 /** The revisions of a round's new pods. */

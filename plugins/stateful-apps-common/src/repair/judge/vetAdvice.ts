@@ -2,14 +2,14 @@ import { nameVolumes } from '../../assess/dataSurvival';
 import { losesMemory } from '../../assess/replication/description';
 import { whyNoSuccessor } from '../../assess/replication/succession';
 import {
-  unreadyReplacedTogether,
-  whyStrategyRefuses,
-} from '../../assess/rollout';
+  describeReplacedTogether,
+  replacedTogether,
+} from '../../assess/replacement';
+import { whyStrategyRefuses } from '../../assess/rollout';
 import { scratchHint } from '../../assess/volumes/scratchHint';
 import { isUnpaced } from '../../assess/workload';
 import { runQuestion } from '../../forecast/forecast';
 import { createForecastCase } from '../../forecast/ForecastCase';
-import { listNames } from '../../lib/format';
 import { AppInputs } from '../../model';
 import { isDoubtfulLoss, volumesClearedWith } from './clearedVolumes';
 import { checkDataKept } from './dataKept';
@@ -30,7 +30,7 @@ export function whyNotReplacePods(
   inputs: AppInputs,
   isLossStated: boolean,
 ): string | undefined {
-  const app = createForecastCase(inputs);
+  const app = { ...createForecastCase(inputs), failedUpdates: [] };
   const { context } = app;
   const unsupported = whyStrategyRefuses(context.set);
   if (unsupported) return unsupported;
@@ -68,22 +68,19 @@ export function whyNotReplacePods(
   if (isLossStated) return undefined;
   if (up.length > 1 && isUnpaced(context.set))
     return 'Nothing paces the rollout, so all replicas may be down at once. Add a readiness probe, or set minReadySeconds.';
-  const unready = unreadyReplacedTogether(context).filter(
+  const together = replacedTogether(context).filter(
     ({ pod }) => pod?.phase === 'Running',
   );
-  const together = {
-    type: 'delete-pods' as const,
-    ordinals: unready.map(it => it.ordinal),
-  };
-  if (runQuestion(app, together, true).outcome === 'data-lost') {
-    return `From Kubernetes 1.37, the unready pods ${listNames(
-      unready.map(it => it.name),
-    )} would be deleted at once, with their data. Get them ready first.`;
+  const losesData = (ordinals: number[]) =>
+    runQuestion(app, { type: 'delete-pods', ordinals }, true).outcome ===
+    'data-lost';
+  if (losesData(together.map(it => it.ordinal))) {
+    return `${describeReplacedTogether(
+      context.set,
+      together,
+    )} That destroys their data. Wait until they are available.`;
   }
-  const last = up.find(({ ordinal }) => {
-    const question = { type: 'delete-pods' as const, ordinals: [ordinal] };
-    return runQuestion(app, question, true).outcome === 'data-lost';
-  });
+  const last = up.find(({ ordinal }) => losesData([ordinal]));
   if (last)
     return `Replacing ${last.name} would destroy the only copy of its data. Back it up, and move it to a PVC first.`;
   const moved = hostPathRisk(app, rounds);

@@ -47,7 +47,7 @@ import {
   checkScaledToZero,
 } from './availability';
 import { checkHealthy, checkIdentities } from './identities';
-import { checkChanging, checkRollout } from './rollout';
+import { checkChanging, checkRollout, withRolloutDanger } from './rollout';
 
 /**
  * The checks in the order of `FAILURE_MODES`. Every unknown state is caught
@@ -133,7 +133,7 @@ function findVerdict(item: AppCase): AppVerdict {
 export function assessVerdict(item: AppCase): AppVerdict {
   const verdict = withSilentApiServer(
     item,
-    withAppCause(item, findVerdict(item)),
+    withRolloutDanger(item, withAppCause(item, findVerdict(item))),
   );
   const notes = [
     ...(assessPatroni(item.context)?.isPaused

@@ -9,6 +9,11 @@ import { AssessContext } from '../../context';
 import { seenSince, timeSince } from '../../contextQueries';
 import { isGenerationObserved } from '../../identityState';
 import { isAccessDenied } from '../../probeAccess';
+import {
+  describeRolloutDanger,
+  replacesUnavailable,
+  UNREADY_IS_REPLACED,
+} from '../../replacement';
 import { THRESHOLDS } from '../../thresholds';
 import { evidence } from '../check';
 import { nextStep, operatorStep } from '../nextStep';
@@ -64,12 +69,15 @@ export const checkRollout: AppCheck = {
     if (!isGenerationObserved(context.set)) return unobservedChange(context);
     if (!rollout.moving || !rollout.sentence) return undefined;
     const { name, status } = context.set;
+    const early = replacesUnavailable(context.set)
+      ? ` ${UNREADY_IS_REPLACED}`
+      : '';
     return {
       state: 'healing',
       reason: 'RollingUpdate',
       sentence: rollout.sentence,
       next: nextStep(
-        'The next pod is replaced once all others are ready.',
+        `The next pod is replaced once all others are ready.${early}`,
         seenSince(context, ['RollingUpdate']),
       ),
       evidence: [
@@ -82,6 +90,27 @@ export const checkRollout: AppCheck = {
     };
   },
 };
+
+/** A stuck rollout endangers the other pods whichever fault the status names, so every status says that. */
+export function withRolloutDanger(
+  { context, identities }: AppCase,
+  verdict: AppVerdict,
+): AppVerdict {
+  const { status } = context.set;
+  const failed = identities.find(
+    (it, index) =>
+      it.verdict.mode === 'RolloutStuck' &&
+      context.slots[index].pod?.revision === status.updateRevision,
+  );
+  const danger = failed && describeRolloutDanger(context);
+  if (!danger || verdict.state !== 'needs-person') return verdict;
+  const isOwn =
+    verdict.reason === 'RolloutStuck' || verdict.reason === 'QuorumAway';
+  const next = isOwn ? failed.verdict.next : verdict.next;
+  return next?.sentence.includes(danger)
+    ? { ...verdict, next }
+    : { ...verdict, next, sentence: `${verdict.sentence} ${danger}` };
+}
 
 /** Whether fewer voters responded directly than an election needs. */
 function hasTooFewResponses(consul: ConsulFinding): boolean {

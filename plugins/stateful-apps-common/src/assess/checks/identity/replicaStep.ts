@@ -3,6 +3,7 @@ import { NextStep, VolumeSnapshotFacts } from '../../../model';
 import { isLive } from '../../contextQueries';
 import { podDeletionWarning } from '../../deletionCost';
 import { isReady } from '../../identityState';
+import { describeRolloutDanger, partitionCommand } from '../../replacement';
 import { nodesOfVolumes } from '../../scheduler';
 import { appearsToReplicate, dataClaims } from '../../volumes/copies';
 import { rebindCommand } from '../../volumes/explainClaim';
@@ -11,18 +12,52 @@ import { usableSnapshots, whyNeverRestored } from '../../volumes/snapshots';
 import { operatorStep } from '../nextStep';
 import { IdentityCase, IdentityVerdict } from './IdentityCheck';
 
-/** Fixing the template does not replace a pod that blocks a rollout, because the controller waits for it first (kubernetes#67250). */
-function rolloutStep({ context, slot }: IdentityCase): NextStep {
-  const { pod, name } = slot;
+/** The step for a pod that fails with the newest template. It first protects the pods that the rollout has not reached. */
+function failedUpdateStep({ context, slot }: IdentityCase): NextStep {
+  const { set } = context;
   const warning = podDeletionWarning(context, slot);
-  const isUpdated = pod?.revision === context.set.status.updateRevision;
-  const sentence = isUpdated
-    ? `Roll back, or fix the pod template and then delete pod ${name}: it is not replaced automatically. Keep the other pods.`
-    : `Delete pod ${name}: the template has changed, but the StatefulSet waits for this pod before it continues.`;
-  if (warning) return operatorStep(warning + sentence);
-  return operatorStep(sentence, undefined, {
-    repair: isUpdated ? 'roll-back' : 'free-rollout',
-  });
+  const danger = describeRolloutDanger(context);
+  const rollBack = warning ? undefined : ({ repair: 'roll-back' } as const);
+  // The controller may wait for the broken pod even after the fix (kubernetes#67250).
+  const fix = `fix the pod template, and then delete pod ${slot.name} unless Kubernetes replaces it.`;
+  if (!danger || set.updateStrategy === 'OnDelete')
+    return operatorStep(
+      `${warning}Roll back, or ${fix} Keep the other pods.`,
+      undefined,
+      rollBack,
+    );
+  const pause = `the partition to ${set.replicas} with the command`;
+  return operatorStep(
+    warning
+      ? `Raise ${pause} now. ${danger} ${warning}Afterwards, roll back and restore the partition.`
+      : `Roll back now, or raise ${pause} until the template is fixed. ${danger}`,
+    partitionCommand(set, set.replicas),
+    rollBack,
+  );
+}
+
+/** The step for a pod that blocks a rollout. */
+function rolloutStep(item: IdentityCase): NextStep {
+  const { context, slot } = item;
+  const { currentRevision, updateRevision } = context.set.status;
+  const updated = context.slots.filter(
+    it => it.pod?.revision === updateRevision,
+  );
+  if (updated.includes(slot)) return failedUpdateStep(item);
+  const isUnproven =
+    currentRevision !== updateRevision &&
+    updated.length > 0 &&
+    !updated.some(({ pod }) => pod && isReady(pod));
+  if (isUnproven)
+    return operatorStep(
+      `Keep pod ${slot.name} until ${updated[0].name} is ready with the new template. If that fails, roll back.`,
+    );
+  const warning = podDeletionWarning(context, slot);
+  return operatorStep(
+    `${warning}Delete pod ${slot.name}: the template has changed, but the StatefulSet waits for this pod before it continues.`,
+    undefined,
+    warning ? undefined : { repair: 'free-rollout' },
+  );
 }
 
 /** The snapshot of a volume that is lost, or whose node or zone is, unless other replicas still serve the data. */
