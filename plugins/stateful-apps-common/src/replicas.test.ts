@@ -112,7 +112,7 @@ describe('siblings', () => {
       expect.stringContaining('2 of 3 pods stay ready'),
     ]);
     expect(risks(inputs)).toEqual([]);
-    expect(forecast(inputs, ROLLOUT).staysAvailable).toBe(true);
+    expect(forecast(inputs, ROLLOUT).mayStayAvailable).toBe(true);
   });
 
   it.each([{ env: ZONES }, { image: 'hashicorp/vault' }])(
@@ -225,7 +225,7 @@ describe('a rollout forecast', () => {
   it('tells an outage from replicas that stay ready', () => {
     expect(
       [1, 3].map(
-        replicas => forecast(chartApp({ replicas }), ROLLOUT).staysAvailable,
+        replicas => forecast(chartApp({ replicas }), ROLLOUT).mayStayAvailable,
       ),
     ).toEqual([undefined, true]);
   });

@@ -131,7 +131,7 @@ export const repairMessages = {
     GoneForGood: 'The target is permanently gone',
     DataKept: 'No PVC is lost',
     OthersHaveData: 'The other servers have the data',
-    QuorumKept: 'Quorum and data are preserved',
+    QuorumKept: 'No loss of quorum or data is forecast',
     Admitted: 'The API server admits the writes',
     PrimaryKept: 'A replica can succeed the primary',
     DisruptionAllowed: 'PodDisruptionBudgets allow it',
