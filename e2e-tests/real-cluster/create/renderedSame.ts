@@ -99,10 +99,12 @@ async function objectsIn(
 
 function decided({ metadata, ...object }: KubernetesObject): object {
   const { clusterIP, clusterIPs, ...spec } = object.spec ?? {};
-  // kubectl and the backend each add an annotation that is in no manifest.
+  // kubectl and the backend add annotations that are in no manifest.
   const {
     [LAST_APPLIED]: _applied,
     [ANNOTATION_CREATED_BY]: _creator,
+    'argocd.argoproj.io/sync-options': _sync,
+    'argocd.argoproj.io/compare-options': _compare,
     ...annotations
   } = metadata.annotations ?? {};
   return {

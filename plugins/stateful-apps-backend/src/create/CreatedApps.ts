@@ -38,7 +38,7 @@ import { readExistingApp } from './readExistingApp';
 import { SecretProvisioner } from './secrets/SecretProvisioner';
 import { readSecretValues } from './secrets/values';
 import { CreateSettings, readAllowedImages } from './settings';
-import { readKubeObject } from './write/objects';
+import { readKubeObject, withProtection } from './write/objects';
 import { writeObject } from './write/writeObject';
 
 type Settings = Record<string, unknown>;
@@ -161,7 +161,7 @@ export class CreatedApps {
         changes.push({
           object,
           change: 'created',
-          diff: diffObject(undefined, wanted),
+          diff: diffObject(undefined, wanted && withProtection(wanted)),
         });
       } else if (it.tried && 'after' in it.tried) {
         const diff = diffObject(it.found, it.tried.after);

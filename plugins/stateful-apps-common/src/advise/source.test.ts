@@ -1,4 +1,5 @@
 import { findSource, markedSource } from '../assess/findSource';
+import { NOT_PRUNED } from '../kubernetes/argoCd';
 import { AppObjects } from './__testUtils__/AppObjects';
 import { advise } from './advise';
 
@@ -55,7 +56,17 @@ it.each([
   const { items } = advise(appWith({ labels: own, managedFields: [ARGO] }));
   expect(items.find(it => it.reason === 'ManagedBySource')).toMatchObject({
     sentence: expect.stringContaining('field manager'),
-    remedy: expect.stringContaining('Note its sync policy'),
-    commands: [`argocd app set ${name} --sync-policy none`],
+    remedy: expect.stringContaining(`this app: \`argocd app get ${name}\``),
+    commands: [expect.stringContaining(`argocd app set ${name} --sync-policy`)],
   });
+});
+
+it.each([
+  [{}, undefined],
+  [{ 'argocd.argoproj.io/sync-wave': '1' }, INFERRED],
+  [{ 'argocd.argoproj.io/sync-options': 'Replace=true' }, INFERRED],
+])('takes its own protection for no source, but %j', (more, source) => {
+  const annotations = { ...NOT_PRUNED, ...more };
+  const { statefulSet } = appWith({ labels, annotations });
+  expect(findSource(statefulSet)?.source).toEqual(source);
 });

@@ -23,12 +23,32 @@ export function nameSource(source: AdviceSource): string {
   }`;
 }
 
-/** Pausing overwrites the sync policy, and this plugin reads no Application. */
-export const BEFORE_ARGO_PAUSE =
-  'Note its sync policy before you pause it, to restore it afterwards. An ApplicationSet or a self-healing parent Application reverts the pause, so prevent that first: see dist-packages/docs/helm-gitops.md#pause-gitops-sync.';
+/** The Application as a shell word for `argocd`. */
+function applicationOf(set: StatefulSetFacts, source: AdviceSource): string {
+  // A guessed name could be that of another team's Application.
+  const isGuess = source.isInferred && !set.labels[LABEL_INSTANCE];
+  // An Application outside Argo CD's own namespace is tracked as namespace_name.
+  return quote(isGuess ? '<application>' : source.name.replace('_', '/'));
+}
+
+/** What the user must check before pausing Argo CD, because this plugin reads no Application. */
+export function beforeArgoPause(
+  set: StatefulSetFacts,
+  source: AdviceSource,
+): string {
+  const check = source.isInferred
+    ? `First check that the Application deploys this app: \`argocd app get ${applicationOf(
+        set,
+        source,
+      )}\` must show this cluster and StatefulSet ${set.namespace}/${
+        set.name
+      }. `
+    : '';
+  return `${check}Note its sync policy, to restore it afterwards. The pause aborts a running sync of the whole Application. An ApplicationSet or a self-healing parent Application reverts the pause, so prevent that first: see dist-packages/docs/helm-gitops.md#pause-gitops-sync.`;
+}
 
 /**
- * The command that pauses GitOps sync.
+ * The command that pauses GitOps sync. For Argo CD, it succeeds only once no sync runs.
  *
  * @param source - from `findSource`; only Argo CD and Flux have such a command.
  */
@@ -37,11 +57,14 @@ export function pauseCommand(
   source: AdviceSource,
 ): string {
   if (source.tool !== 'Argo CD') return fluxCommand('suspend', set, source);
-  // A guessed name could be that of another team's Application.
-  const isGuess = source.isInferred && !set.labels[LABEL_INSTANCE];
-  // An Application outside Argo CD's own namespace is tracked as namespace_name.
-  const application = isGuess ? '<application>' : source.name.replace('_', '/');
-  return `argocd app set ${quote(application)} --sync-policy none`;
+  const application = applicationOf(set, source);
+  return [
+    // Several sources require a position, and validation would render them.
+    `argocd app set ${application} --sync-policy none --source-position 1 --validate=false`,
+    // A retry can overwrite one termination, and `app wait` also waits for a comparison, which a broken source delays.
+    `while out=$(argocd app terminate-op ${application} 2>&1); do echo "$out"; sleep 2; done`,
+    `case $out in *'No operation is in progress'*) ;; *) echo "$out" >&2; false ;; esac`,
+  ].join(' && ');
 }
 
 /** Flux keeps its settings during a pause, so only Flux has a command that resumes. */

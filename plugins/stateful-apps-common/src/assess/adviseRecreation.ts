@@ -1,3 +1,4 @@
+import { LABEL_INSTANCE } from '../annotations';
 import { isProtected, protectCommand } from '../kubernetes/argoCd';
 import { listFirst } from '../lib/format';
 import { ClaimFacts, StatefulSetFacts } from '../model';
@@ -108,10 +109,12 @@ export function adviseRecreation(
   return {
     sentence: after(
       `${
-        isArgo ? 'Argo CD' : 'If Argo CD deploys this app, it'
+        isArgo
+          ? 'Argo CD'
+          : `If Argo CD has an Application named ${set.labels[LABEL_INSTANCE]}, it`
       } may prune the pods and PVCs, with their data, while the StatefulSet is deleted.`,
       protect && `First protect the PVCs: \`${protect}\`.`,
-      'Pause automatic sync, and prune nothing until the StatefulSet is back.',
+      `Pause the sync, and prune nothing until the StatefulSet is back: see dist-packages/docs/helm-gitops.md#pause-gitops-sync.`,
     ),
     protect,
     exposesClaims: isArgo && exposed?.some(isTracked),

@@ -1,5 +1,9 @@
 import { LABEL_INSTANCE, LABEL_MANAGED_BY, MANAGED_BY } from '../annotations';
-import { ARGO_MANAGER, projectArgoWrites } from '../kubernetes/argoCd';
+import {
+  ARGO_MANAGER,
+  projectArgoWrites,
+  suggestsArgo,
+} from '../kubernetes/argoCd';
 import { AdviceSource, ClaimFacts, Evidence, StatefulSetFacts } from '../model';
 import { evidence } from './checks/check';
 
@@ -65,10 +69,7 @@ function isTrackedByLabel({
   const manager = labels[LABEL_MANAGED_BY];
   if (!labels[LABEL_INSTANCE]) return false;
   if (inTemplate && inTemplate !== labels[LABEL_INSTANCE]) return true;
-  if (
-    Object.keys(annotations).some(key => key.startsWith('argocd.argoproj.io/'))
-  )
-    return true;
+  if (suggestsArgo(annotations)) return true;
   if (annotations[HELM_RELEASE] || manager === MANAGED_BY) return false;
   return !inTemplate || manager === 'Helm';
 }

@@ -21,11 +21,12 @@ it.each([
 });
 
 it.each([
-  ['Prune=false', true],
-  ['Replace=true, Prune=false', true],
+  ['Prune=false,Delete=false', true],
+  ['Delete=false, Replace=true, Prune=false', true],
+  ['Prune=false', false],
   ['Delete=false', false],
-  ['Prune=confirm', false],
-  ['NoPrune=false', false],
+  ['Prune=confirm,Delete=false', false],
+  ['NoPrune=false,Delete=false', false],
   [undefined, false],
 ])('reads the sync options %s', (options, expected) => {
   expect(isProtected({ 'argocd.argoproj.io/sync-options': options })).toBe(

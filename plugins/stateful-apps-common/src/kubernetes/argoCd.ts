@@ -14,13 +14,23 @@ export const NOT_PRUNED = {
   'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
 };
 
-/** Whether a sync with pruning keeps an object that Git lacks. */
+/** Whether an object that Git lacks outlives both a sync with pruning and the deletion of the Application. */
 export function isProtected(
   annotations: Readonly<Record<string, string>> = {},
 ): boolean {
-  return (annotations[SYNC_OPTIONS] ?? '')
-    .split(',')
-    .some(option => option.trim() === 'Prune=false');
+  const options = annotations[SYNC_OPTIONS]?.split(',').map(it => it.trim());
+  return NOT_PRUNED[SYNC_OPTIONS].split(',').every(it => options?.includes(it));
+}
+
+/** Whether an annotation is meant for Argo CD. This plugin sets `NOT_PRUNED` on every app that it creates, so those values show nothing. */
+export function suggestsArgo(
+  annotations: Readonly<Record<string, string>>,
+): boolean {
+  const own: Record<string, string> = NOT_PRUNED;
+  return Object.entries(annotations).some(
+    ([key, value]) =>
+      key.startsWith('argocd.argoproj.io/') && own[key] !== value,
+  );
 }
 
 /**

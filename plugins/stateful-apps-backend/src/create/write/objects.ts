@@ -2,7 +2,10 @@ import {
   KubernetesObject,
   ObjectRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { keepClaimTemplates } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  keepClaimTemplates,
+  NOT_PRUNED,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   GatewayObjectRef,
@@ -72,6 +75,26 @@ export function gatewayRef(
 const UNUSED_RESOURCE_VERSION = '1';
 
 /**
+ * Protects a new object, because Argo CD can prune whatever has an Application's
+ * name as its instance label. An existing object only keeps the protection that
+ * it has: it may be in Git by now, or have its owner's sync options.
+ */
+export function withProtection<
+  T extends { metadata: { annotations?: Record<string, string> } },
+>(object: T, existing?: KubeObject): T {
+  const protection = Object.entries(NOT_PRUNED).filter(
+    ([key, value]) =>
+      !existing || existing.metadata.annotations?.[key] === value,
+  );
+  if (protection.length === 0) return object;
+  const annotations = {
+    ...object.metadata.annotations,
+    ...Object.fromEntries(protection),
+  };
+  return { ...object, metadata: { ...object.metadata, annotations } };
+}
+
+/**
  * The object to apply. An existing object is pinned by its UID, so the write
  * fails if another object has taken the name. For a new object, the write fails
  * if one was created in the meantime.
@@ -83,9 +106,12 @@ export function desiredObject(
   existing: KubeObject | undefined,
   resourceVersion?: string,
 ): object {
-  if (!existing) return createOnly(object);
+  if (!existing) return createOnly(withProtection(object));
   const { uid } = existing.metadata;
-  const fitting = keepClaimTemplates(object, existing);
+  const fitting = keepClaimTemplates(
+    withProtection(object, existing),
+    existing,
+  );
   return {
     ...fitting,
     metadata: {

@@ -18,7 +18,7 @@ import { Clock } from '../../lib/clock';
 import { placeholderSecret, secretRef } from '../secrets/objects';
 import { SecretProvisioner } from '../secrets/SecretProvisioner';
 import { explainFailure } from './errors';
-import { createOnly, gatewayRef, objectRef } from './objects';
+import { createOnly, gatewayRef, objectRef, withProtection } from './objects';
 import { requireValid, requireNotAborted } from './preconditions';
 import { writeObject } from './writeObject';
 
@@ -178,7 +178,7 @@ function objectSteps(options: WriteAppOptions): Step[] {
 function predictChange(object: KubernetesObject | SecretObject): ObjectChange {
   const ref = objectRef(object);
   requireValid(object, ref);
-  const diff = diffObject(undefined, object);
+  const diff = diffObject(undefined, withProtection(object));
   return { object: ref, change: 'created', diff };
 }
 

@@ -18,6 +18,7 @@ import {
   KubeObject,
   objectRef,
   readKubeObject,
+  withProtection,
 } from './objects';
 import { requireManaged } from './preconditions';
 
@@ -98,7 +99,7 @@ async function apply(
     return {
       object: ref,
       change: 'created',
-      diff: diffObject(undefined, object),
+      diff: diffObject(undefined, withProtection(object)),
     };
   }
   const diff = diffObject(before, after);

@@ -14,7 +14,7 @@ describe('ManagedBySource', () => {
     [
       'Argo CD',
       meta('labels', { 'argocd.argoproj.io/instance': 'shop' }),
-      'argocd app set shop --sync-policy none',
+      expect.stringMatching(/^argocd app set shop .*terminate-op shop/),
     ],
     [
       'Flux',

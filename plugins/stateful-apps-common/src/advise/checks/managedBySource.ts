@@ -1,6 +1,6 @@
 import { findSource } from '../../assess/findSource';
 import { AdviceCheck } from '../AdviceCheck';
-import { BEFORE_ARGO_PAUSE, describeSource, pauseCommand } from '../source';
+import { beforeArgoPause, describeSource, pauseCommand } from '../source';
 
 /**
  * Argo CD, Flux, Helm or an operator manages the StatefulSet and reverts
@@ -39,7 +39,7 @@ export const managedBySource: AdviceCheck = {
         isHelm
           ? 'Do not upgrade the release during a manual repair.'
           : 'Pause the sync before a manual repair, and resume it afterwards.'
-      }${source.tool === 'Argo CD' ? ` ${BEFORE_ARGO_PAUSE}` : ''}`,
+      }${source.tool === 'Argo CD' ? ` ${beforeArgoPause(set, source)}` : ''}`,
       evidence: [found.evidence],
       // Helm has no sync to pause.
       ...(!isHelm && { commands: [pauseCommand(set, source)] }),

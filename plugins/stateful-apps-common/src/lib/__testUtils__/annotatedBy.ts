@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 
 /**
  * Shell stubs. `kubectl` answers `whoami` and otherwise prints its last
- * argument; `date` prints a fixed time.
+ * argument; `date` prints a fixed time; `argocd` has no sync to terminate.
  */
 const PROGRAMS = `kubectl() {
   if [ "$2" = whoami ]; then echo "$WHO"; return; fi
@@ -11,7 +11,9 @@ const PROGRAMS = `kubectl() {
   printf %s "$1"
 }
 date() { echo "$NOW"; }
-argocd() { :; }
+argocd() {
+  if [ "$2" = terminate-op ]; then echo 'No operation is in progress' >&2; return 20; fi
+}
 flux() { :; }`;
 
 /** The annotation that a command sets when this user runs it at this time. */

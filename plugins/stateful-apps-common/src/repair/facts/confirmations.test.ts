@@ -38,13 +38,17 @@ describe('a confirmation that GitOps sync is paused', () => {
   });
 
   it.each([
-    ['an Application', argo, 'argocd app set shop --sync-policy none'],
+    [
+      'an Application',
+      argo,
+      'argocd app set shop --sync-policy none --source-position 1 --validate=false',
+    ],
     [
       'an Application in its own namespace',
       madeBy('annotations', {
         [TRACKING]: 'team_shop:apps/StatefulSet:course/consul',
       }),
-      'argocd app set team/shop --sync-policy none',
+      'argocd app set team/shop --sync-policy none --source-position 1 --validate=false',
     ],
     [
       'a Kustomization',

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { loadFixture } from '../../__fixtures__';
 import { annotatedBy } from '../../lib/__testUtils__/annotatedBy';
 import { underSource } from '../../lib/__testUtils__/underSource';
@@ -33,4 +34,40 @@ it('names the label if no field manager shows Argo CD', () => {
   const subject = subjectOf('label');
   subject.set.templateLabels = {};
   expect(missingPause(subject).sentence).toMatch(/^The label /);
+});
+
+describe.each(['argoByAnnotation', 'argoByLabel'])('the pause of %s', name => {
+  const { sentence, command } = missingPause(subjectOf(name));
+  const pause = /confirm that: `(.+?)`/.exec(sentence)?.[1] ?? command;
+  const IDLE = 'Unable to terminate operation. No operation is in progress';
+
+  /** Runs the command. A sync ends after two terminations, and `terminate-op` then fails with this error. */
+  function run(error, setExitsWith = 0) {
+    const programs = `sleep() { waits=$((waits + 1)); }
+kubectl() { [ "$2" = whoami ] || echo "confirmed after $waits waits"; }
+argocd() {
+  [ "$2" != set ] || return ${setExitsWith}
+  [ "$waits" -lt 2 ] || { echo '${error}' >&2; return 20; }
+}`;
+    return spawnSync('sh', ['-c', `waits=0\n${programs}\n${pause}`], {
+      encoding: 'utf8',
+    });
+  }
+
+  it('is confirmed once the sync has ended', () => {
+    expect(run(IDLE).stdout).toContain('confirmed after 2 waits');
+    expect(sentence).toContain('aborts a running sync of the whole');
+  });
+
+  it('is not confirmed after any other failure', () => {
+    const denied = run('permission denied');
+    expect(denied).toMatchObject({ status: 1, stderr: 'permission denied\n' });
+    expect(denied.stdout + run(IDLE, 20).stdout).not.toContain('confirmed');
+  });
+
+  it('starts with a check only if the name is inferred', () => {
+    expect(/`argocd app get web`.*`argocd app set/.test(sentence)).toBe(
+      name === 'argoByLabel',
+    );
+  });
 });

@@ -1,5 +1,5 @@
 import {
-  BEFORE_ARGO_PAUSE,
+  beforeArgoPause,
   describeSource,
   fluxCommand,
   pauseCommand,
@@ -33,11 +33,6 @@ export function activeSource(set: StatefulSetFacts): AdviceSource | undefined {
   return source?.tool === 'Helm' ? undefined : source;
 }
 
-/** No command pauses every operator, and an inferred Application may not exist. */
-function hasCommand({ tool, isInferred }: AdviceSource): boolean {
-  return tool !== 'Operator' && !isInferred;
-}
-
 /** The user who confirmed a pause of this source within the last hour. */
 function confirmedBy({ set, now }: PauseCase): string | undefined {
   const [, name, at, who] =
@@ -68,6 +63,7 @@ function whyNotPaused(
   set: StatefulSetFacts,
   source: AdviceSource,
   fitsSource: boolean,
+  pauseAndConfirm: string | undefined,
 ): string {
   const tool = describeSource(source);
   if (source.tool === 'Operator') {
@@ -82,14 +78,13 @@ function whyNotPaused(
     hasSyncedSince(set) &&
       'Argo CD has changed the StatefulSet since the last confirmation of a pause.',
     source.isInferred
-      ? `The ${marker} suggests that ${tool} manages the StatefulSet and would revert changes. If it does, pause it first: "${pauseCommand(
-          set,
-          source,
-        )}". Then confirm with the command.`
+      ? `The ${marker} suggests that ${tool} manages the StatefulSet and would revert changes.`
       : `${tool} reverts changes when it syncs. Pause it and confirm that with the command${
           fitsSource ? ', or make the change in its source' : ''
         }.`,
-    source.tool === 'Argo CD' && BEFORE_ARGO_PAUSE,
+    source.tool === 'Argo CD' && beforeArgoPause(set, source),
+    source.isInferred &&
+      `Then pause it and confirm that: \`${pauseAndConfirm}\`. If no Application deploys this app, only confirm, with the command.`,
   ]
     .filter(Boolean)
     .join(' ');
@@ -117,10 +112,15 @@ export function missingPause(
     // A field manager has one time, so any later `kubectl annotate` would renew a shared one.
     source.tool === 'Argo CD' ? ['--field-manager=kubectl-confirm-pause'] : [],
   );
+  // No command pauses every operator.
+  const pauseAndConfirm =
+    source.tool === 'Operator'
+      ? undefined
+      : `${pauseCommand(set, source)} && ${confirm}`;
   return {
     guard: 'NobodyElseActs',
     outcome: source.isInferred ? 'unknown' : 'fail',
-    sentence: whyNotPaused(set, source, fitsSource),
+    sentence: whyNotPaused(set, source, fitsSource, pauseAndConfirm),
     evidence: [
       evidence(
         `StatefulSet/${name}`,
@@ -128,9 +128,8 @@ export function missingPause(
         `${source.tool} ${source.name}`,
       ),
     ],
-    command: hasCommand(source)
-      ? `${pauseCommand(set, source)} && ${confirm}`
-      : confirm,
+    // An inferred Application may not exist, or be another team's.
+    command: source.isInferred ? confirm : pauseAndConfirm ?? confirm,
   };
 }
 

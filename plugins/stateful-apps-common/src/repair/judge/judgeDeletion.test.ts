@@ -18,6 +18,7 @@ const kept = (kind, more = {}) => ({
 const CLAIM = kept('PersistentVolumeClaim');
 const SECRET = kept('Secret');
 const DELETED = { ...CLAIM, isKept: false };
+const ONLY_NOT_PRUNED = { 'argocd.argoproj.io/sync-options': 'Prune=false' };
 const REMOVE = expect.stringContaining('remove the app web');
 
 function judge(source, state, change = _ => {}) {
@@ -35,6 +36,7 @@ describe('kept PVCs and Secrets', () => {
   it.each([
     [[CLAIM, SECRET], 'persistentvolumeclaim/a secret/a'],
     [[DELETED, SECRET], 'secret/a'],
+    [[kept('Secret', { annotations: ONLY_NOT_PRUNED })], 'secret/a'],
   ])('must be protected if Argo CD may track them (%#)', (state, names) => {
     const { refusal, followUp } = judge('argoByLabel', state);
     expect(refusal.next).toContain(`annotate ${names} --overwrite`);

@@ -92,7 +92,7 @@ export function judgeDeletion(
     },
     followUp: [
       protect &&
-        `Only if Argo CD deploys ${set.name}: it can prune the kept PVCs or Secrets. Protect them before its next sync: \`${protect}\`.`,
+        `Only if Argo CD has an Application named ${set.name}, even for another namespace: it can prune the kept PVCs or Secrets. Protect them before its next sync: \`${protect}\`.`,
       source &&
         `In ${nameSource(source)}, remove the app ${
           set.name
