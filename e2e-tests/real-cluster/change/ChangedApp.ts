@@ -24,17 +24,17 @@ const writer = (service: string) => `i=0; while true; do i=$((i + 1))
 status=$(curl -s -m 2 -o /dev/null -w '%{http_code}' -X PUT -d $i http://${service}:8500/v1/kv/w/${service}/$i)
 read now rest </proc/uptime; echo "$now w/${service}/$i $status"; sleep 0.2; done`;
 
-/** One app named `app`, alone in its namespace, changed through the API and checked with kubectl. */
+/** One app, by default named `app`, alone in its namespace, changed through the API and checked with kubectl. */
 export class ChangedApp {
   readonly ref: AppRef;
   isReinstalled = false;
   #hasFailed = false;
 
-  constructor(readonly run: Run, private readonly story: string) {
+  constructor(readonly run: Run, private readonly story: string, name = 'app') {
     this.ref = {
       cluster: CLUSTER,
       namespace: `${run.prefix}-${story}`,
-      name: 'app',
+      name,
     };
   }
 
@@ -73,7 +73,7 @@ export class ChangedApp {
       '-n',
       this.ref.namespace,
       'exec',
-      `app-${ordinal}`,
+      `${this.ref.name}-${ordinal}`,
       '--',
       'sh',
       '-c',
@@ -86,7 +86,11 @@ export class ChangedApp {
 
   /** A field of the StatefulSet. */
   field(path: string): Promise<string> {
-    return this.kubectl('get', 'statefulset/app', `-o=jsonpath={${path}}`);
+    return this.kubectl(
+      'get',
+      `statefulset/${this.ref.name}`,
+      `-o=jsonpath={${path}}`,
+    );
   }
 
   /** A field of each pod. */
@@ -95,7 +99,7 @@ export class ChangedApp {
       await this.kubectl(
         'get',
         'pods',
-        '-l=app=app',
+        `-l=app=${this.ref.name}`,
         `-o=jsonpath={.items[*]${path}}`,
       )
     ).split(' ');
@@ -108,7 +112,12 @@ export class ChangedApp {
       await this.rules({ probes: 'off' });
     const result = await createApp(this.run, request);
     await eventually(480_000, () =>
-      this.kubectl('rollout', 'status', 'statefulset/app', '--timeout=20s'),
+      this.kubectl(
+        'rollout',
+        'status',
+        `statefulset/${this.ref.name}`,
+        '--timeout=20s',
+      ),
     );
     await untilHealthy(this.run, this.ref);
     return result;
@@ -133,7 +142,7 @@ export class ChangedApp {
   post<T>(path: string, body: object): Promise<T> {
     return post(
       this.run,
-      `apps/${CLUSTER}/${this.ref.namespace}/app/${path}`,
+      `apps/${CLUSTER}/${this.ref.namespace}/${this.ref.name}/${path}`,
       body,
     );
   }
@@ -181,7 +190,7 @@ export class ChangedApp {
       request,
       planId: plan.id,
       expiresAt: plan.expiresAt,
-      name: 'app',
+      name: this.ref.name,
       acceptsLoss: true,
       acceptsStaleSurvivor: true,
       // An app without an owner does not inherit the backups of its predecessor.

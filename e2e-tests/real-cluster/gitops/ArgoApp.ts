@@ -1,125 +1,56 @@
+import { GuardResult } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
+import { quote } from '../../../plugins/stateful-apps-common/src/lib/shell';
 import { ChangedApp } from '../change/ChangedApp';
 import { manifest } from '../cluster/manifest';
 import { eventually } from '../settle';
+import { ArgoCd } from './ArgoCd';
+import { manualCommands } from './nginx';
 import { Manifest, SyncedApp } from './SyncedApp';
 
-/** The Application is named like the app, as is usual for charts. */
-const APPLICATION = 'app';
-const INSTANCE = 'app.kubernetes.io/instance';
-const TRACKING_ID = 'argocd.argoproj.io/tracking-id';
-
-const PRUNABLE = [
-  'statefulsets',
-  'controllerrevisions',
-  'pods',
-  'persistentvolumeclaims',
-  'secrets',
-  'configmaps',
-  'services',
-  'poddisruptionbudgets',
-  'leases',
-  'serviceaccounts',
-  'roles',
-  'rolebindings',
-];
-
-/** How the Application is set up. */
-export interface ArgoOptions {
-  tracking: 'label' | 'annotation';
-  isServerSide?: boolean;
+/** The commands that a text quotes. */
+export function commandsQuoted(text = ''): string[] {
+  const commands = [...text.matchAll(/`(.+?)`/g)].map(([, it]) => it);
+  assert(commands.length > 0, text);
+  return commands;
 }
 
-const nameOf = ({ kind, metadata }: Manifest) => `${kind}/${metadata.name}`;
-
-function trackingId({ apiVersion, kind, metadata }: Manifest): string {
-  const group = apiVersion.split('/').at(-2) ?? '';
-  return `${APPLICATION}:${group}/${kind}:${metadata.namespace}/${metadata.name}`;
-}
-
-/** Argo CD counts a StatefulSet as the owner of the PVCs that are named after it. */
-function hasOwner({ kind, metadata }: Manifest, live: Manifest[]): boolean {
-  const stems = live.flatMap(set =>
-    (set.spec?.volumeClaimTemplates ?? []).map(
-      (it: Manifest) => `${it.metadata.name}-${set.metadata.name}`,
-    ),
-  );
-  return (
-    metadata.ownerReferences?.length > 0 ||
-    (kind === 'PersistentVolumeClaim' &&
-      stems.includes(metadata.name.replace(/-\d+$/, '')))
-  );
-}
-
-/** An app that kubectl prunes and applies as Argo CD does. Argo CD itself does not run. */
+/** An app, and the Application of the same name. */
 export class ArgoApp extends SyncedApp {
   protected readonly resume = 'restoring the sync policy that you noted';
+  /** The Application as its owner wants it. Each `sync` restores that. */
+  application: Manifest;
+  readonly name: string;
 
-  constructor(app: ChangedApp, readonly options: ArgoOptions) {
-    super(app, app.run.kubectl.program);
+  constructor(app: ChangedApp, readonly argoCd: ArgoCd) {
+    super(app, argoCd.program);
+    this.name = app.ref.name;
+    this.application = argoCd.application(this.name, app.ref.namespace);
   }
 
-  /** The objects that a sync with pruning would delete now. */
-  async extraneous(): Promise<string[]> {
-    const { run, ref } = this.app;
-    const snapshots = await run.kubectl.try([
-      'get',
-      'crd/volumesnapshots.snapshot.storage.k8s.io',
-    ]);
-    const kinds = [...PRUNABLE, ...(snapshots.code ? [] : ['volumesnapshots'])];
-    const live: Manifest[] = await run.kubectl.get([
-      '-n',
-      ref.namespace,
-      kinds.join(),
-    ]);
-    return live
-      .filter(it => {
-        const { labels = {}, annotations = {} } = it.metadata;
-        const isTracked =
-          this.options.tracking === 'label'
-            ? labels[INSTANCE] === APPLICATION
-            : annotations[TRACKING_ID] === trackingId(it);
-        const options = annotations['argocd.argoproj.io/sync-options'] ?? '';
-        return (
-          isTracked && !hasOwner(it, live) && !options.includes('Prune=false')
-        );
-      })
-      .map(nameOf)
-      .filter(name => !this.source.some(it => nameOf(it) === name));
-  }
-
-  /** A sync without pruning. */
-  async apply(): Promise<void> {
-    const { tracking, isServerSide } = this.options;
-    const objects = this.source.map(it => {
-      const metadata = structuredClone(it.metadata);
-      if (tracking === 'label')
-        (metadata.labels ??= {})[INSTANCE] = APPLICATION;
-      else (metadata.annotations ??= {})[TRACKING_ID] = trackingId(it);
-      return { ...it, metadata };
-    });
-    await this.app.run.kubectl.run(
-      [
-        'apply',
-        '--field-manager=argocd-controller',
-        ...(isServerSide ? ['--server-side', '--force-conflicts'] : []),
-        '-f-',
-      ],
-      { input: manifest(objects) },
+  script(commands: string): Promise<string> {
+    return super.script(
+      `argocd() { command ${quote(
+        this.argoCd.program,
+      )} cli "$@"; }\n${commands}`,
     );
   }
 
-  /** Argo CD prunes before it applies. */
+  async push(): Promise<void> {
+    await this.argoCd.push(this.name, manifest(this.source));
+  }
+
+  /** Commits the source, ends any pause, and waits for a sync with pruning. */
   async sync(): Promise<void> {
-    const pruned = await this.extraneous();
-    if (pruned.length > 0)
-      await this.app.kubectl(
-        'delete',
-        '--wait=false',
-        '--ignore-not-found',
-        ...pruned,
-      );
-    if (this.source.length > 0) await this.apply();
+    await this.push();
+    await this.argoCd.declare(this.application);
+    // Argo CD refuses while an automated sync runs.
+    await eventually(
+      180_000,
+      () =>
+        this.argoCd.cli('app', 'sync', this.name, '--prune', '--timeout=150'),
+      3_000,
+    );
   }
 
   /** Fails unless the pause has ended, and a sync prunes and replaces nothing. */
@@ -129,9 +60,57 @@ export class ArgoApp extends SyncedApp {
       await this.app.field('.metadata.annotations'),
       /source-paused/,
     );
-    assert.deepEqual(await this.extraneous(), []);
     await this.sync();
     assert.deepEqual(await this.identity(), before);
     await eventually(60_000, this.checkData, 2_000);
+  }
+
+  /** Deletes the Application with all that it tracks. */
+  async remove(): Promise<void> {
+    await this.argoCd.cli('app', 'delete', this.name, '--yes');
+    await eventually(
+      180_000,
+      async () => {
+        const names = await this.argoCd.cli('app', 'list', '-o=name');
+        assert(!names.split('\n').some(it => it.endsWith(`/${this.name}`)));
+      },
+      4_000,
+    );
+  }
+
+  /** Whether Argo CD tracks by label, judged by an object that it has applied. */
+  async tracksByLabel(): Promise<boolean> {
+    const [{ kind, metadata }] = this.source;
+    const [live] = await this.app.run.kubectl.get([
+      `--namespace=${metadata.namespace}`,
+      `${kind}/${metadata.name}`,
+    ]);
+    return !live.metadata.annotations?.['argocd.argoproj.io/tracking-id'];
+  }
+
+  /** Runs the manual's pause. Returns whether it holds, by the manual's check. */
+  async pauseByManual(application = this.name): Promise<boolean> {
+    const [show, pause] = (await manualCommands(this, 'Pause GitOps sync')).map(
+      it => it.replaceAll(this.name, application),
+    );
+    return /Sync Policy: +Manual/.test(await this.script(`${pause}\n${show}`));
+  }
+
+  protected async pauseAs({ sentence, command }: GuardResult): Promise<void> {
+    const isInferred = await this.tracksByLabel();
+    const [check, pause] = isInferred
+      ? commandsQuoted(sentence)
+      : ['', command];
+    if (check)
+      assert.match(
+        await this.script(check),
+        new RegExp(`StatefulSet +${this.app.ref.namespace} +${this.name} `),
+      );
+    await this.script(pause!);
+    const { spec, operation } = await this.argoCd.get(this.name);
+    assert.deepEqual(
+      [spec.syncPolicy?.automated, operation],
+      [undefined, undefined],
+    );
   }
 }

@@ -1,6 +1,7 @@
 import {
   buildApp,
   CreateAppRequest,
+  GuardResult,
   renderYaml,
   RepairRequest,
 } from '@stateful-apps/backstage-plugin-common';
@@ -84,18 +85,20 @@ export class SyncedApp {
   async settle(): Promise<void> {
     const { app } = this;
     await eventually(480_000, () =>
-      app.kubectl('rollout', 'status', 'statefulset/app', '--timeout=20s'),
+      app.kubectl(
+        'rollout',
+        'status',
+        `statefulset/${app.ref.name}`,
+        '--timeout=20s',
+      ),
     );
     await untilHealthy(app.run, app.ref);
     await eventually(60_000, this.checkData, 2_000);
   }
 
-  /** Runs printed commands. `flux` and `argocd` have nothing to suspend, because only `sync` syncs. */
+  /** Runs printed commands. `flux` has nothing to suspend, because only `sync` syncs. */
   script(commands: string): Promise<string> {
-    return this.app.run.kubectl.script(
-      `flux() { :; }; argocd() { :; }\n${commands}`,
-      240_000,
-    );
+    return this.app.run.kubectl.script(`flux() { :; }\n${commands}`, 240_000);
   }
 
   /** The UIDs of the pods and PVCs, and what would replace them a moment later. */
@@ -133,16 +136,20 @@ export class SyncedApp {
 
   /** Waits until the plan asks for a pause, and runs its command. */
   async pauseFor(request: RepairRequest): Promise<void> {
-    const command = await eventually(
+    const guard = await eventually(
       180_000,
       async () => {
         const { guards } = await this.app.plan(request);
         const found = guards.find(it => it.command?.includes('source-paused='));
-        return found?.command ?? assert.fail(JSON.stringify(guards));
+        return found ?? assert.fail(JSON.stringify(guards));
       },
       2_000,
     );
-    await this.script(command);
+    await this.pauseAs(guard);
+  }
+
+  protected async pauseAs({ command }: GuardResult): Promise<void> {
+    await this.script(command!);
   }
 
   /** Runs an operation, follows its result, and syncs. Returns the result. */

@@ -1,73 +1,53 @@
-import {
-  AdviceView,
-  DeleteAppResult,
-} from '@stateful-apps/backstage-plugin-common';
+import { DeleteAppResult } from '@stateful-apps/backstage-plugin-common';
 import assert from 'node:assert/strict';
-import { appPath } from '../backend/appPath';
+import { Stories } from '../change/appsChanged';
 import { ChangedApp } from '../change/ChangedApp';
-import { eventually } from '../settle';
-import { ArgoApp, ArgoOptions } from './ArgoApp';
+import { ArgoApp, commandsQuoted } from './ArgoApp';
+import { ArgoCd } from './ArgoCd';
+import { consulBesideStranger, movedIntoGit, STRANGER } from './argoCreated';
+import { grownDespiteRetries, pausedUnderParents } from './argoPaused';
 import { deployConsul, moveOntoClaims } from './consul';
-import { deployNginx, FILE, manualCommands, orphanForSize } from './nginx';
+import { deployNginx, manualCommands } from './nginx';
 
-const commandIn = (text = '') => /`(.+?)`/.exec(text)?.[1] ?? assert.fail(text);
+const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 
-/** Deletes the app but keeps its state, removes it from Git, and brings it back. */
+/** Deletes the app but keeps its state, deletes its Application, and brings both back. */
 function deleteAndReturn(synced: ArgoApp): Promise<void> {
-  const { app, source } = synced;
+  const { app } = synced;
   const remove = () =>
     app.post<DeleteAppResult>('deletion', {
       deleteClaims: false,
       deleteSecrets: false,
     });
   return app.step('kept PVCs and Secrets outlive a deletion', async () => {
-    if (synced.options.tracking === 'label') {
+    // This option alone does not hold when the Application is deleted.
+    await app.kubectl(
+      'annotate',
+      'pvc',
+      '--all',
+      `${SYNC_OPTIONS}=Prune=false`,
+    );
+    if (await synced.tracksByLabel()) {
       await app.changesNothing(async () =>
-        synced.script(commandIn((await remove()).failure?.next)),
+        synced.script(commandsQuoted((await remove()).failure?.next)[0]),
       );
     }
     const { outcome, failure, followUp = [] } = await remove();
     assert.equal(outcome, 'done', failure?.message);
     assert.match(followUp.join(), /^In Argo CD.*remove the app/);
-    await eventually(
-      120_000,
-      async () => assert.deepEqual(await app.pods(), ['']),
-      2_000,
-    );
-    synced.source = [];
-    assert.deepEqual(await synced.extraneous(), []);
-    await synced.sync();
-    synced.source = source;
+    await synced.remove();
     await synced.rollOut();
   });
 }
 
-async function alignTemplate(synced: ArgoApp, size: string): Promise<string> {
-  const { app } = synced;
-  const before = await synced.identity();
-  const { items } = (await app.run.api.get(
-    `${appPath(app.ref)}/advice`,
-  )) as AdviceView;
-  const { remedy } = items.find(it => it.reason === 'VolumeSizeDrift')!;
-  await synced.script(commandIn(remedy));
-  await orphanForSize(synced, size);
-  // The annotation protects only the PVCs, which is why this sync must not prune.
-  const exposed = (await synced.extraneous()).join();
-  assert.doesNotMatch(exposed, /PersistentVolumeClaim/);
-  assert.equal(exposed.includes('Pod/'), synced.options.tracking === 'label');
-  await synced.apply();
-  await synced.settle();
-  await synced.syncsQuietly();
-  assert.deepEqual(await synced.identity(), before);
-  return remedy;
-}
-
-/** A rendered nginx is restarted, scaled, expanded, restored and deleted. */
+/** A rendered nginx with two sources is restarted, scaled and deleted. */
 async function nginxMaintained(synced: ArgoApp): Promise<void> {
-  const { app } = synced;
-  const { storageClass } = app.run.storage;
+  const { app, application } = synced;
+  const { source, ...spec } = application.spec;
+  const values = { ...source, path: undefined, ref: 'values' };
+  application.spec = { ...spec, sources: [source, values] };
   await app.step('nginx is synced, with a restart in Git', async () => {
-    await deployNginx(synced, { type: 'claim', storageClass, size: '100Mi' });
+    await deployNginx(synced, { type: 'claim', size: '100Mi' });
     const { metadata } = synced.set.spec.template;
     metadata.annotations = {
       ...metadata.annotations,
@@ -104,22 +84,16 @@ async function nginxMaintained(synced: ArgoApp): Promise<void> {
     );
   });
   await synced.scale(1);
-  await synced.step({ repair: 'expand-volumes', size: '200Mi' });
-  await app.step('the advice aligns the PVC template', () =>
-    alignTemplate(synced, '200Mi'),
-  );
-  await synced.step({ repair: 'snapshot-volumes', name: 'first' });
-  await app.step('a file is deleted', () => app.sh(0, `rm ${FILE}`));
-  await synced.step({ repair: 'restore-volumes', snapshot: 'first' });
   await deleteAndReturn(synced);
 }
 
 /** A rendered Consul without volumes is rebuilt, and moved onto PVCs. */
 async function consulRecovered(synced: ArgoApp): Promise<void> {
-  const { app } = synced;
+  const { app, name } = synced;
+  synced.application.spec.syncPolicy.syncOptions = ['ServerSideApply=true'];
   await deployConsul(synced, { preset: 'course', readinessProbe: true });
   await app.step('a rebuild', async () => {
-    await app.kubectl('delete', 'pod/app-1', 'pod/app-2', '--force');
+    await app.kubectl('delete', 'pod', `${name}-1`, `${name}-2`, '--force');
     return synced.operate({ repair: 'quorum' }, { needsPause: true });
   });
   await moveOntoClaims(synced);
@@ -127,43 +101,66 @@ async function consulRecovered(synced: ArgoApp): Promise<void> {
 
 /** A Consul's Secrets outlive every sync, and a user's own sync options do not block a renewal. */
 async function secretsProtected(synced: ArgoApp): Promise<void> {
-  const { app } = synced;
-  const key = 'argocd.argoproj.io/sync-options';
+  const { app, name } = synced;
   await deployConsul(synced, { servers: 1, tls: true });
   await deleteAndReturn(synced);
   await app.step('the manual protects existing Secrets', async () => {
-    await app.kubectl('annotate', 'secrets', '--all', `${key}-`);
-    assert.match((await synced.extraneous()).join(), /Secret\/app-ca/);
-    await synced.script(
-      await manualCommands(synced, 'Protect PVCs and Secrets from pruning'),
+    const before = await app.kubectl('get', 'secrets', '-o=name');
+    assert(await synced.pauseByManual());
+    await app.kubectl('annotate', 'secrets', '--all', `${SYNC_OPTIONS}-`);
+    const [, protect] = await manualCommands(
+      synced,
+      'Protect PVCs and Secrets from pruning',
     );
+    await synced.script(protect);
     await synced.syncsQuietly();
+    assert.equal(await app.kubectl('get', 'secrets', '-o=name'), before);
     await app.kubectl(
       'annotate',
-      'secret/app-tls',
+      `secret/${name}-tls`,
       '--overwrite',
-      `${key}=Prune=false`,
+      `${SYNC_OPTIONS}=Prune=false`,
     );
   });
   await synced.step({ repair: 'renew-certificate' });
 }
 
-const under =
-  (story: (synced: ArgoApp) => Promise<void>, options: ArgoOptions) =>
-  (app: ChangedApp) =>
-    story(new ArgoApp(app, options));
-
-/** Each tracking method meets both client-side and server-side apply. */
-export const ARGO_STORIES = {
-  'argo-label': under(consulRecovered, {
-    tracking: 'label',
-    isServerSide: true,
-  }),
-  'snapshots-argo-label': under(nginxMaintained, { tracking: 'label' }),
-  'argo-id': under(consulRecovered, { tracking: 'annotation' }),
-  'snapshots-argo-id': under(nginxMaintained, {
-    tracking: 'annotation',
-    isServerSide: true,
-  }),
-  'argo-secrets': under(secretsProtected, { tracking: 'label' }),
+/** Long stories come first. */
+const STORIES = {
+  'argo-consul': consulRecovered,
+  'argo-nginx': nginxMaintained,
+  'snapshots-argo': grownDespiteRetries,
+  'argo-created': movedIntoGit,
+  'argo-secrets': secretsProtected,
+  'argo-beside': consulBesideStranger,
+  'argo-parents': pausedUnderParents,
 };
+
+/** The Argo CD that manages the namespaces of these stories, and no other. */
+export function argoCdFor(prefix: string): ArgoCd {
+  return new ArgoCd(
+    [...Object.keys(STORIES), STRANGER].map(it => `${prefix}-${it}`),
+  );
+}
+
+/** Each app is named after its story, because tracking by label confuses apps of one name. */
+export function argoStories(argoCd: ArgoCd): Stories {
+  return Object.fromEntries(
+    Object.entries(STORIES).map(([name, story]) => [
+      name,
+      async ({ run }: ChangedApp) => {
+        if (
+          !(await run.report.check(`${name}: Argo CD runs`, () =>
+            argoCd.start(),
+          ))
+        )
+          return;
+        await story(new ArgoApp(new ChangedApp(run, name, name), argoCd));
+        // Its syncs would keep failing in the deleted namespace.
+        await argoCd
+          .cli('app', 'delete', name, '--cascade=false', '--yes')
+          .catch(() => {});
+      },
+    ]),
+  );
+}

@@ -9,21 +9,25 @@ export const FILE = '/usr/share/nginx/html/kept';
 export async function deployNginx(
   synced: SyncedApp,
   volume?: object,
+  replicas = 2,
 ): Promise<void> {
   const { app } = synced;
-  await synced.render(app.nginx({ replicas: 2, volume }));
+  await synced.render(app.nginx({ replicas, volume }));
   await app.sh(0, `echo kept >${FILE}`);
   synced.checkData = async () =>
     assert.equal(await app.sh(0, `cat ${FILE}`), 'kept');
 }
 
+/** The code blocks below a heading of the manual. An Application is named like its app. */
 export async function manualCommands(
   { app }: SyncedApp,
   heading: string,
-): Promise<string> {
+): Promise<string[]> {
   return (await documentedCommands(app.run.checkout, 'helm-gitops.md', heading))
     .replaceAll('<namespace>', app.ref.namespace)
-    .replaceAll('<name>', 'app');
+    .replaceAll(/<name>|<application>/g, app.ref.name)
+    .trim()
+    .split(/\n\s*\n/);
 }
 
 /** Follows the manual's "Grow a disk" until the StatefulSet is deleted. */
@@ -32,9 +36,7 @@ export async function orphanForSize(
   size: string,
 ): Promise<void> {
   await synced.app.rules({ owners: 'off' });
-  const [show, remove] = (await manualCommands(synced, 'Grow a disk'))
-    .split('\n')
-    .filter(it => it.trim());
+  const [show, remove] = await manualCommands(synced, 'Grow a disk');
   const { template, volumeClaimTemplates } = synced.set.spec;
   const annotations = await synced.script(show);
   if (annotations) template.metadata.annotations = JSON.parse(annotations);
@@ -90,9 +92,11 @@ export async function nginxChanged(synced: SyncedApp): Promise<void> {
       ['apply', '--server-side', '--field-manager=stateful-apps', '-f-'],
       { input: manifest([applied]) },
     );
-    await synced.script(
-      await manualCommands(synced, 'Release fields to the source'),
+    const [release] = await manualCommands(
+      synced,
+      'Release fields to the source',
     );
+    await synced.script(release);
     await synced.syncsQuietly();
     assert.equal(await app.field('.spec.revisionHistoryLimit'), '7');
   });

@@ -3,10 +3,11 @@ import { join } from 'node:path';
 import { playStories } from '../change/appsChanged';
 import { ChangedApp } from '../change/ChangedApp';
 import { allowChangingVolumes } from '../cluster/accounts';
+import { disturb } from '../cluster/disturb';
 import { Skip } from '../Report';
 import { Run } from '../Run';
 import { shell } from '../shell';
-import { ARGO_STORIES } from './argoStories';
+import { argoCdFor, argoStories } from './argoStories';
 import { claimInGit } from './claimInGit';
 import {
   consulChanged,
@@ -32,7 +33,7 @@ function buildEngine(run: Run, program: string): Promise<boolean> {
   });
 }
 
-/** Runs the operations beside Flux's apply engine and imitations of Argo CD and an operator, and follows their advice. */
+/** Runs the operations beside Flux's apply engine, Argo CD and an imitated operator, and follows their advice. */
 export async function syncedWithFlux(run: Run): Promise<void> {
   const program = join(run.checkout, '.cache', 'flux-sync');
   await allowChangingVolumes(run);
@@ -43,7 +44,8 @@ export async function syncedWithFlux(run: Run): Promise<void> {
       built ??= buildEngine(run, program);
       if (await built) await story(new SyncedApp(app, program));
     };
-  await playStories(run, 'gitops', {
+  const argoCd = argoCdFor(run.prefix);
+  const stories = {
     'flux-consul': synced(consulChanged),
     'flux-maintained': synced(consulMaintained),
     'snapshots-flux': synced(nginxVolumesChanged),
@@ -51,7 +53,11 @@ export async function syncedWithFlux(run: Run): Promise<void> {
     'snapshots-git-pvc': synced(claimInGit),
     'flux-formed': synced(consulFormed),
     'flux-nginx': synced(nginxChanged),
-    ...ARGO_STORIES,
+    ...argoStories(argoCd),
     'expanded-operator': underOperator,
-  });
+  };
+  await disturb(
+    () => playStories(run, 'gitops', stories),
+    () => argoCd.stop(),
+  );
 }
