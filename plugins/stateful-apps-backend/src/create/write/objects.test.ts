@@ -14,7 +14,9 @@ describe('protection from pruning', () => {
   it.each(manifests.objects)('covers a new $kind, but no template', object => {
     const { metadata, ...rest } = desiredObject(object, undefined) as any;
     expect(metadata.annotations).toMatchObject(NOT_PRUNED);
-    expect(JSON.stringify([rest, renderYaml(manifests)[0]])).not.toMatch('argocd');
+    expect(JSON.stringify([rest, renderYaml(manifests)[0]])).not.toMatch(
+      'argocd',
+    );
   });
 
   it.each([
