@@ -85,8 +85,7 @@ export const FAILURE_MODES = {
   Electing: 'Enough servers are running, and they are electing a leader.',
   LeaveCutShort:
     'A server was killed before it left the cluster. Its replacement waits until the others release its place.',
-  Healing:
-    'A replica failed. The others keep running, and it recovers automatically.',
+  Healing: 'A replica failed, and recovers automatically.',
   Scaling: 'Replicas are being removed by a scale-down.',
   RollingUpdate: 'Pods are being updated to a new revision.',
   VolumeResizing: 'A PVC is being expanded.',
