@@ -36,7 +36,7 @@ export function operatorStep(
   request?: RepairRequest,
 ): NextStep {
   return {
-    sentence,
+    sentence: sentence.trimEnd(),
     ...(command !== undefined && { command }),
     ...(request && { requests: [request] }),
   };
