@@ -84,7 +84,8 @@ async function expanded(
   const uids = () =>
     app.kubectl('get', 'pods,pvc', '-o=jsonpath={.items[*].metadata.uid}');
   const before = await uids();
-  const { why } = await until(() => app.plan(EXPAND));
+  const { why, risks = [] } = await until(() => app.plan(EXPAND));
+  assert(risks.some(it => it.code === 'OperatorBypassed'));
   await app.operate(EXPAND);
   const {
     remedy,

@@ -36,6 +36,7 @@ export const REPAIR_RISKS = {
   VoterNotRemoved: { isLoss: false, isAdvisory: true },
   ReplicasMayDiffer: { isLoss: false, isAdvisory: true },
   ClaimManaged: { isLoss: false, isAdvisory: true },
+  OperatorBypassed: { isLoss: false, isAdvisory: true },
 } as const;
 
 /** The code of a risk, stable across versions. @public */

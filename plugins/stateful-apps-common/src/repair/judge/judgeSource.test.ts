@@ -9,6 +9,7 @@ import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
 import { nextMove } from '../nextMove';
 import { unacceptedRisks } from '../plan/consent';
+import { unacceptedRisks } from '../plan/consent';
 import { planRepair } from '../planRepair';
 import { judgeSource } from './judgeSource';
 
@@ -349,7 +350,10 @@ describe('a plan that recreates the StatefulSet', () => {
 
 describe('the PVC template', () => {
   it.each([
-    ['operator', /completes the expansion.*optional.*own procedure\.$/],
+    [
+      'operator',
+      /completes the expansion.*own procedure.*check its conditions/,
+    ],
     [
       'argoByLabel',
       /completes the expansion.*optional.*annotate pvc.*#grow-a-disk/,
@@ -357,6 +361,21 @@ describe('the PVC template', () => {
     ['label', /gets the old size\.$/],
   ])('need not follow an expansion under %s', (source, why) => {
     expect(planRepair(underSource(source, web()), EXPAND).why).toMatch(why);
+  });
+
+  it('is a risk under an operator, which stops no caller', () => {
+    const inputs = underSource('operator', web());
+    const { risks } = planRepair(inputs, EXPAND);
+    expect(risks).toEqual([
+      {
+        code: 'OperatorBypassed',
+        sentence: expect.stringMatching(/there instead.*may reject that size/),
+      },
+    ]);
+    expect(unacceptedRisks(risks, [])).toEqual([]);
+    expect(planRepair(web(), EXPAND).risks).toBeUndefined();
+    inputs.statefulSet.claimTemplates[0].requestedBytes = 2 ** 40;
+    expect(planRepair(inputs, EXPAND).risks).toBeUndefined();
   });
 
   it('rules out an undo if the source has raised it', () => {

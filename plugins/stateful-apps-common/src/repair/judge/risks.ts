@@ -184,6 +184,7 @@ const pendingRevision: RiskCheck = (subject, rounds) => {
 type JudgedRisk = Exclude<
   RepairRiskCode,
   | 'ClaimManaged'
+  | 'OperatorBypassed'
   | 'LowMemory'
   | 'LicenseUnverified'
   | 'PartialRestore'

@@ -9,7 +9,12 @@ import { didYouMean, normalizeQuantity } from '../../../input/text';
 import { parseQuantity } from '../../../kubernetes/parseQuantity';
 import { listFirst, listNames } from '../../../lib/format';
 import { shellCommand } from '../../../lib/shell';
-import { ClaimFacts, GuardResult, RepairStep } from '../../../model';
+import {
+  ClaimFacts,
+  GuardResult,
+  RepairRisk,
+  RepairStep,
+} from '../../../model';
 import {
   OperationCase,
   OperationResult,
@@ -178,20 +183,39 @@ function manifestTasks(
   });
 }
 
-/** A user with a source would next change the size there, so the plan says what that causes. */
-function templateNote(
-  { context, source }: OperationCase,
+/** Whether the PVCs become larger than their template. */
+function outgrowTemplate(
+  { context }: OperationCase,
   claims: string[],
   bytes: number,
-): string {
+): boolean {
   const { name, startOrdinal, claimTemplates } = context.set;
   const template = claimTemplates.find(it =>
     claims.includes(`${it.name}-${name}-${startOrdinal}`),
   );
-  if (!template || (template.requestedBytes ?? 0) >= bytes) return '';
+  return template !== undefined && (template.requestedBytes ?? 0) < bytes;
+}
+
+/** A user with a source would next change the size there, so the plan says what that causes. */
+function templateNote({ context, source }: OperationCase): string {
   return ` That completes the expansion. The PVC template is immutable, so only a later PVC that is created without an operation gets the old size.${
     source ? ` ${adviseAlignment(context)}` : ''
   }`;
+}
+
+/** An operator may recreate the StatefulSet only while a PVC is smaller, and otherwise fail on the immutable template. */
+function operatorRisks(
+  { context: { set } }: OperationCase,
+  size: string,
+): RepairRisk[] {
+  if (!set.owner) return [];
+  const { kind, name } = set.owner;
+  return [
+    {
+      code: 'OperatorBypassed',
+      sentence: `If the operator of ${kind} ${name} documents that it can expand volumes, set ${size} there instead of running this operation. Once the PVCs have grown, the operator may reject that size, and then apply no further change to the StatefulSet.`,
+    },
+  ];
 }
 
 /**
@@ -255,16 +279,16 @@ function planExpandVolumes(
   }
 
   const skipped = names.filter(name => !bound.some(it => it.name === name));
+  const isOutgrown = outgrowTemplate(subject, names, bytes);
   const byClass = classGuard(subject, smaller);
   return {
     guards: [
       (byClass.outcome === 'pass' && driverGuard(subject, smaller)) || byClass,
     ],
-    why: `The volumes grow under their running pods if the storage driver supports that.${templateNote(
-      subject,
-      names,
-      bytes,
-    )}`,
+    why: `The volumes grow under their running pods if the storage driver supports that.${
+      isOutgrown ? templateNote(subject) : ''
+    }`,
+    risks: isOutgrown ? operatorRisks(subject, size) : [],
     followUp: manifestTasks(subject, smaller, size),
     notes: blockingSnapshotNotes(subject, smaller, 'expand'),
     untouched: [
