@@ -176,6 +176,25 @@ describe('scaling', () => {
     );
   });
 
+  it.each([
+    [3, scale(2), 'db-2, which the StatefulSet will not have'],
+    [2, RESTART, 'db-2, which the StatefulSet does not have'],
+    [1, { repair: 'restart-pod', ordinal: 0 }, 'db-1, db-2, which'],
+    [1, scale(2), 'db-2, which'],
+    [3, RESTART, undefined],
+    [2, scale(3), undefined],
+    [3, scale(0), undefined],
+  ])(
+    'with %d of three listed peers, %j notes %s',
+    (replicas, request, text) => {
+      const plan = planRepair(chartApp({ replicas, env: PEERS }), request);
+      expect(refusalOf(plan)).toBe('');
+      expect(plan.notes?.find(it => it.includes('peer list'))).toEqual(
+        text && expect.stringContaining(text),
+      );
+    },
+  );
+
   it('up warns of a PVC that all pods mount', () => {
     const inputs = chartApp({
       spec: { volumeClaimTemplates: [] },

@@ -5,6 +5,7 @@ import {
   whyPauseIsIgnored,
 } from '../../assess/workload';
 import { describeScratch, joinNames } from '../../forecast/wording';
+import { listFirst } from '../../lib/format';
 import { OperationCase } from '../facts/OperationCase';
 import { volumesClearedWith } from './clearedVolumes';
 import { roleNotes } from './primary';
@@ -45,6 +46,29 @@ function downtime(
   return undefined;
 }
 
+/** A start script may wait until each name in the peer list resolves, which no precheck can see. */
+function absentPeers(
+  { context: { set } }: OperationCase,
+  rounds: readonly Round[],
+): string | undefined {
+  const { peers = 0 } = set.workload ?? {};
+  const replicas =
+    rounds.findLast(it => it.replicas !== undefined)?.replicas ?? set.replicas;
+  const isAffected =
+    replicas < set.replicas || rounds.some(it => it.started.length > 0);
+  if (!isOpaque(set) || !isAffected || replicas === 0 || peers <= replicas)
+    return undefined;
+  const names = Array.from(
+    { length: peers - replicas },
+    (_, index) => `${set.name}-${set.startOrdinal + replicas + index}`,
+  );
+  return `The peer list of the pod template names ${listFirst(names)}, which ${
+    replicas === set.replicas
+      ? 'the StatefulSet does not have'
+      : 'the StatefulSet will not have'
+  }. A new pod may wait for each listed peer, and not start until you shorten that list.`;
+}
+
 /** The expected effects of a plan that need no consent. */
 export function notesOf(
   subject: OperationCase,
@@ -82,6 +106,7 @@ export function notesOf(
       `${joinNames(unlisted.map(it => it.name))} ${
         unlisted.length > 1 ? 'are' : 'is'
       } not in the peer list of the pod template, and may not join until you extend that list.`,
+    absentPeers(subject, rounds),
     rounds.some(it => it.started.length > 0) &&
       set.workload?.image?.restartNote,
   ].flatMap(note => note || []);
