@@ -8,11 +8,8 @@ import {
 import {
   AppInputs,
   describeRepair,
-  isForwardOnly,
-  reopenedServices,
   RepairMove,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { isoTime, sleep } from '../../lib/clock';
 import { ActionContext } from '../actions/ActionContext';
 import { blockAgain } from '../actions/borrowedFields';
@@ -24,6 +21,7 @@ import { OutdatedRunError } from '../lock/ClusterLease';
 import { LockCheckingGateway } from '../lock/LockCheckingGateway';
 import { RepairLock } from '../lock/RepairLock';
 import { asContinued } from '../withStoppedRuns';
+import { ClientBlock } from './ClientBlock';
 import { RepairDependencies } from './RepairDependencies';
 import { backoffMs, isRetried, Retries } from './Retries';
 import { RunAuditor, runAuditor } from './runAuditor';
@@ -49,6 +47,7 @@ export class RepairRunner {
   readonly #signal: AbortSignal;
   readonly #writes: WriteRecheck;
   readonly #retries: Retries;
+  readonly #block: ClientBlock;
   readonly #audit: RunAuditor;
   /** When the app last appeared or disappeared. */
   #since: number;
@@ -71,6 +70,12 @@ export class RepairRunner {
     this.#retries = new Retries(tools);
     this.#audit = runAuditor(tools.auditor, lock);
     this.#signal = AbortSignal.any([lock.signal, stop]);
+    this.#block = new ClientBlock({
+      clock: tools.clock,
+      signal: this.#signal,
+      onFailure: (service, error) =>
+        this.#retries.warnOnce(`Cannot block Service ${service} again`, error),
+    });
     this.#since = tools.clock.elapsed();
   }
 
@@ -198,27 +203,22 @@ export class RepairRunner {
     return 'later';
   }
 
-  /** Blocks the clients again if a deployment has reverted their Service. The rebuild continues even if that fails. */
-  async #keepBlocked(run: RepairRun, inputs: AppInputs): Promise<void> {
-    const services = reopenedServices(run, inputs);
-    // Before the point of no return there is no leader, so no write is acknowledged.
-    if (services.length === 0 || !(isForwardOnly(run) || run.plan.finishes))
-      return;
+  #keepBlocked(run: RepairRun, inputs: AppInputs): Promise<void> {
     const step = run.plan.steps.findIndex(
       it => it.action?.type === 'hold-clients',
     );
-    const held = run.steps[step];
-    const context = this.#context(run, step, (text, more) =>
-      this.#write(step, {
-        ...held,
-        notes: withNote(held.notes, { at: inputs.now, text, ...more }),
-      }),
+    let held = run.steps[step];
+    const note: ActionContext['note'] = async (text, more) => {
+      if (held.notes.some(it => it.text === text)) return;
+      const notes = [...held.notes, { at: inputs.now, text, ...more }];
+      held = { ...held, notes };
+      await this.#write(step, held);
+    };
+    return this.#block.keep(run, inputs, service =>
+      this.#audit(run, { actionType: 'hold-clients' }, () =>
+        blockAgain([service], this.#context(run, step, note)),
+      ),
     );
-    await this.#audit(run, { actionType: 'hold-clients' }, () =>
-      blockAgain(services, context),
-    ).catch(error => {
-      if (!(error instanceof GatewayError)) throw error;
-    });
   }
 
   #workedMs(isSeen: boolean): number {
@@ -276,20 +276,25 @@ export class RepairRunner {
     const about = { actionType: 'take-back', step: step + 1 };
     const undone = await this.#audit(run, about, () =>
       undoAction(action, context),
-    );
+    ).catch(async error => {
+      if (error instanceof LockLostError || this.#signal.aborted) throw error;
+      await this.#reportWaitReason(toError(error));
+      return toError(error);
+    });
+    if (!undone || typeof undone === 'object') {
+      this.#retries.fail(step, undone || new Error(why));
+      return false;
+    }
     if (typeof undone === 'string') {
       const state = 'needs-person';
       await this.#end(run, { move: 'end', state, why: `${why} ${undone}` });
       return true;
     }
-    if (undone) {
-      const endedAt = isoTime(this.#tools.clock);
-      await this.#write(step, {
-        endedAt,
-        outcome: 'failed',
-        notes: withNotes({ text: why }),
-      });
-    }
+    await this.#write(step, {
+      endedAt: isoTime(this.#tools.clock),
+      outcome: 'failed',
+      notes: withNotes({ text: why }),
+    });
     return false;
   }
 

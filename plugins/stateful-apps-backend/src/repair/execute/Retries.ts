@@ -38,9 +38,26 @@ export function isRetried(
   );
 }
 
+/** The times of an unbroken series of failures. */
+export interface FailureTimes {
+  first: number;
+  last: number;
+}
+
+/** Whether it is too early for the next attempt. */
+export function isBackingOff(
+  times: FailureTimes | undefined,
+  now: number,
+): boolean {
+  return (
+    times !== undefined &&
+    now - times.last < backoffMs(times.last - times.first)
+  );
+}
+
 /** Paces, limits and logs the failed attempts of one run. */
 export class Retries {
-  #failures?: { step: number; first: number; last: number; error: Error };
+  #failures?: FailureTimes & { step: number; error: Error };
   readonly #logged = new Set<string>();
 
   constructor(
@@ -78,11 +95,9 @@ export class Retries {
     });
   }
 
-  /** Whether it is too early for the next attempt. */
+  /** Whether the due move has to wait. */
   get isPausing(): boolean {
-    if (!this.#failures) return false;
-    const { first, last } = this.#failures;
-    return this.tools.clock.elapsed() - last < backoffMs(last - first);
+    return isBackingOff(this.#failures, this.tools.clock.elapsed());
   }
 
   /** Errors that differ only in numbers, such as a port or a request ID, count as one. */

@@ -139,3 +139,31 @@ it.each([
     });
   },
 );
+
+it.each(['fails', 'finds a changed pod'])(
+  'backs off an undo that %s, and still notices the end',
+  async fault => {
+    const pods = [{ pod: 'consul-0', podUid: 'another' }];
+    const id = await rig.approve([{ type: 'delete-pods', pods }]);
+    const { gateway, clock } = rig;
+    const getObject = gateway.getObject.bind(gateway);
+    let attempts = 0;
+    gateway.getObject = async ref => {
+      if (ref.resource !== 'pods') return getObject(ref);
+      attempts += 1;
+      if (fault === 'fails') throw new GatewayError('timeout', 'No answer');
+      return getObject(ref);
+    };
+    const end = clock.elapsed() + 2 * MINUTE;
+    rig.start({
+      decide: () =>
+        clock.elapsed() < end
+          ? { move: 'take-back', step: 0, why: 'It was refused.' }
+          : { move: 'end', state: 'stopped', why: 'It is over.' },
+    });
+    await rig.ended(id);
+    expect(attempts).toBeGreaterThan(8);
+    expect(attempts).toBeLessThan(25);
+    expect(clock.elapsed() - end).toBeLessThan(4_000);
+  },
+);
