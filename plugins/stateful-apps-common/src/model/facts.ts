@@ -161,6 +161,8 @@ export interface ContainerFacts {
   init: boolean;
   /** Set for an init container with `restartPolicy: Always`. */
   sidecar?: true;
+  /** Set if it has a preStop hook, of any type. */
+  hasPreStop?: true;
   memoryLimitBytes?: number;
   /** `containerStatuses[].containerID`. Absent before the container exists. */
   containerId?: string;

@@ -258,6 +258,8 @@ export type RepairAction =
       swaps: VolumeSwap[];
       /** For `swap-volumes`: the replica count that the plan saw. */
       replicas?: number;
+      /** For `swap-volumes`: the longest grace period of a pod with a preStop hook. Default: the pod's own. */
+      graceLimitSeconds?: number;
     }
   | {
       type: 'await';

@@ -1,4 +1,4 @@
-import { ClaimFacts, ObjectFacts } from './facts';
+import { ClaimFacts, ObjectFacts, PodFacts } from './facts';
 
 /** @public */
 export interface VolumeSnapshotFacts extends ObjectFacts {
@@ -162,6 +162,13 @@ export const SNAPSHOT_KEYS = {
 /** The pods that stop for a swap. @internal */
 export function podsOfSwap({ pod, sharedBy }: VolumeSwap): string[] {
   return sharedBy ?? [pod];
+}
+
+/** Whether a swap's `graceLimitSeconds` shortens the grace period of a pod. @internal */
+export function exceedsGraceLimit(pod: PodFacts, limit = Infinity): boolean {
+  const seconds =
+    pod.deletionGracePeriodSeconds ?? pod.terminationGracePeriodSeconds ?? 0;
+  return seconds > limit && pod.containers.some(it => it.hasPreStop);
 }
 
 /** The command of a staging pod. No runtime can execute it, so the volumes are mounted and nothing runs. @internal */

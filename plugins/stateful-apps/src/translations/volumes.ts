@@ -32,7 +32,7 @@ export const volumesMessages = {
     pending: 'Not ready',
     deleting: 'Being deleted',
     otherTool: 'from another tool',
-    foreign: 'from an earlier app of this name',
+    foreign: 'from an earlier StatefulSet of this name',
     restore: 'Restore',
     restoreAll: 'Restore all',
     deleteSet: 'Delete set',

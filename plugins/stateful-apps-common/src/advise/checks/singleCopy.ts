@@ -7,7 +7,7 @@ import {
   singleCopies,
 } from '../../assess/volumes/copies';
 import {
-  hasForeignSnapshot,
+  findForeignSnapshot,
   snapshotClassFor,
   usableSnapshots,
   whyNeverRestored,
@@ -87,7 +87,7 @@ export const singleCopy: AdviceCheck = {
             ? 'apply this schedule, which keeps seven'
             : 'give the PVC a label for a SnapshotSchedule to select'
         }.`;
-    const unsaved = hasForeignSnapshot(context, claims)
+    const unsaved = findForeignSnapshot(context, claims)
       ? 'only snapshots of an earlier StatefulSet of this name'
       : 'no known snapshot or backup';
     return {

@@ -137,12 +137,18 @@ it.each([
   expect(loss()).toMatch(/^PVC data-db-0 was/);
 });
 
-it('mentions a foreign snapshot, but neither names nor offers it', () => {
+it('names a foreign snapshot and its origin, but does not offer it', () => {
   app.snapshots = withSnapshots(managedApp('operator')).snapshots;
   for (const it of app.snapshots.items) it.appUid = 'db';
   const { remedy, sentence, requests } = adviceOf(observe(app));
   expect([sentence, requests]).toEqual([ALL, undefined]);
-  expect(remedy).toMatch(/^A snapshot of an earlier StatefulSet/);
+  const origin = /operator of .* recreated the StatefulSet.*catalog owner/;
+  expect(remedy).toMatch(/^Snapshot first may have the data/);
+  expect(remedy).toMatch(origin);
+  const statefulSet = { ...app.statefulSet, owner: undefined };
+  expect(adviceOf({ ...observe(app), statefulSet }).remedy).toContain(
+    'from an earlier StatefulSet',
+  );
   const single = { ...scaled(app, 1), pods: app.pods.slice(0, 1) };
   expect(adviceOf(single, 'SingleCopy').sentence).toContain(
     'snapshots of an earlier',

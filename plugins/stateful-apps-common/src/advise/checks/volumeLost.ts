@@ -10,7 +10,8 @@ import { sharingSiblings } from '../../assess/replication/siblings';
 import { dataClaims, appearsToReplicate } from '../../assess/volumes/copies';
 import { restoreRequest, startedEmpty } from '../../assess/volumes/lostData';
 import {
-  hasForeignSnapshot,
+  describeForeignOrigin,
+  findForeignSnapshot,
   newestFirst,
   replicaOfClaim,
   setNameOf,
@@ -163,8 +164,13 @@ function withoutOwnSnapshot(
   context: AssessContext,
   losses: readonly Loss[],
 ): string {
-  return hasForeignSnapshot(context, losses) && !whyNeverRestored(context.set)
-    ? 'A snapshot of an earlier StatefulSet of this name may have the data. Restoring it requires the permission stateful-apps.snapshot.download. Otherwise restore the data from your own backup.'
+  const found = findForeignSnapshot(context, losses);
+  return found && !whyNeverRestored(context.set)
+    ? `Snapshot ${setNameOf(
+        found,
+      )} may have the data. It is from ${describeForeignOrigin(
+        context.set,
+      )} Restoring this one requires the permission stateful-apps.snapshot.download. Otherwise restore the data from your own backup.`
     : 'No snapshot can bring it back here. Restore the data from your own backup.';
 }
 

@@ -92,6 +92,13 @@ export function isForeign(
   );
 }
 
+/** Where a foreign snapshot is from, as the end of "It is from". */
+export function describeForeignOrigin({ owner }: StatefulSetFacts): string {
+  return owner
+    ? `before the operator of ${owner.kind} ${owner.name} recreated the StatefulSet, so it counts as another app's. An app keeps access to the snapshots that are taken while it has its catalog owner.`
+    : 'an earlier StatefulSet of this name.';
+}
+
 export function newestFirst(
   items: readonly VolumeSnapshotFacts[],
 ): VolumeSnapshotFacts[] {
@@ -109,12 +116,12 @@ export function usableSnapshots(context: AssessContext): VolumeSnapshotFacts[] {
   );
 }
 
-/** Whether one of these PVCs has a ready snapshot that `usableSnapshots` omits as foreign. */
-export function hasForeignSnapshot(
+/** The newest ready snapshot of these PVCs that `usableSnapshots` omits as foreign. */
+export function findForeignSnapshot(
   context: AssessContext,
   claims: ReadonlyArray<{ name: string }>,
-): boolean {
-  return (context.inputs.snapshots?.items ?? []).some(
+): VolumeSnapshotFacts | undefined {
+  return newestFirst(context.inputs.snapshots?.items ?? []).find(
     it =>
       it.isReady &&
       !it.deletionTimestamp &&

@@ -102,6 +102,7 @@ function projectContainer(
     state: 'unknown',
   };
   if (init && container.restartPolicy === 'Always') facts.sidecar = true;
+  if (asRecord(container.lifecycle)?.preStop) facts.hasPreStop = true;
   const limit = parseQuantity(
     asRecord(asRecord(container.resources)?.limits)?.memory,
   );

@@ -14,6 +14,7 @@ import {
 import { readRejection } from '../../assess/consul/tokenRejection';
 import { AssessContext } from '../../assess/context';
 import { createContext } from '../../assess/createContext';
+import { describeStopping } from '../../assess/describeStopping';
 import { isAvailable, isReady } from '../../assess/identityState';
 import { ConsulProbe, PodPin, podsOfSwap, RepairRun } from '../../model';
 import { defersTokenCheck } from '../steps/aclPermissions';
@@ -107,7 +108,12 @@ export const readyCondition: Condition = {
     if (failover) return { isMet: false, sentence: failover };
     if (waiting.length > 0) {
       const names = waiting.map(({ name }) => name).join(' and ');
-      return { isMet: false, sentence: `Waiting for pods: ${names}.` };
+      const pods = waiting.flatMap(it => it.pod ?? []);
+      return {
+        isMet: false,
+        sentence:
+          describeStopping(pods, inputs.now) || `Waiting for pods: ${names}.`,
+      };
     }
     const pending = pendingMembers(context, targets);
     if (pending) return { isMet: false, sentence: pending };

@@ -1,3 +1,4 @@
+import { describeStopping } from '../../assess/describeStopping';
 import { AppInputs, ConsulProbe, RepairAction, RepairRun } from '../../model';
 import { isObserved } from '../steps/STEPS';
 
@@ -28,8 +29,12 @@ export function pendingChange(
   switch (action.type) {
     case 'delete-pods': {
       const uids = new Set(action.pods.map(({ podUid }) => podUid));
-      const left = inputs.pods.find(({ uid }) => uids.has(uid));
-      return left && `${left.name} has not terminated yet.`;
+      const left = inputs.pods.filter(({ uid }) => uids.has(uid));
+      if (left.length === 0) return undefined;
+      return (
+        describeStopping(left, inputs.now) ||
+        `${left[0].name} has not terminated yet.`
+      );
     }
     case 'delete-claim':
       return inputs.claims.some(({ uid }) => uid === action.claimUid)

@@ -1,12 +1,16 @@
 import { asSentence } from '../../lib/json';
 import { AppInputs, RepairMove, RepairRun } from '../../model';
 import { remainingTasks } from '../nextMove';
+import { describeAbandonedRestore } from './abandonedRestore';
 import { describeLeftovers, requireOperator } from './instructions';
 import { INVISIBLE_MS } from './interruptions';
 import { HOW_TO_RECREATE } from './recreationMove';
 
 /** A leftover pod harms no client, and its run keeps every other operation waiting. */
 const CLEANUP_MS = 2 * 60_000;
+
+/** The API server's refusal to create an object, such as the Lease, in a namespace that is being deleted. */
+const NAMESPACE_TERMINATING = /in namespace \S+ because it is being terminated/;
 
 /** The failed attempts at a step, including those that got no Lease and so never started it. */
 interface FailedAttempts {
@@ -51,12 +55,21 @@ export function limitRetries(
       )}”.`,
     );
   }
+  const isDeleted = NAMESPACE_TERMINATING.test(message);
+  const abandoned = describeAbandonedRestore(run, isDeleted);
+  if (isDeleted && abandoned) return end(abandoned);
   if (failingMs < INVISIBLE_MS) return move;
   const failed = `Step ${move.step + 1} has failed for ten minutes: ${error}`;
   if (action?.type === 'remove-rescue')
     return requireOperator(run, move.step, failed);
   if (!isAppGone) return move;
   const gone = `${failed} The app is not visible, so its namespace or cluster may have been removed.`;
+  if (abandoned)
+    return end(
+      gone,
+      abandoned,
+      `If the namespace remains, continue manually with step ${move.step + 1}.`,
+    );
   if (move.why)
     return end(
       gone,

@@ -1,4 +1,5 @@
 import { isLive } from '../../assess/contextQueries';
+import { describeStopping } from '../../assess/describeStopping';
 import { isReady } from '../../assess/identityState';
 import { isSameVersion } from '../../members/consul/versionStep';
 import { AppInputs, RepairRun } from '../../model';
@@ -41,12 +42,11 @@ export function checkPacedStep(
   // A pod that is deleted too early would return with the old template.
   const unseen = pendingEffect(run, index, inputs);
   if (unseen) return { wait: unseen };
-  const ending = pods.find(
-    it =>
-      it.deletionTimestamp &&
-      (it.ordinal ?? 0) >= set.startOrdinal + set.replicas,
+  const ending = describeStopping(
+    pods.filter(it => (it.ordinal ?? 0) >= set.startOrdinal + set.replicas),
+    inputs.now,
   );
-  if (ending) return { wait: `${ending.name} has not terminated yet.` };
+  if (ending) return { wait: ending };
   if (isDeletion && set.updateStrategy !== 'OnDelete')
     return {
       wait: 'The update strategy is not OnDelete, so Kubernetes may replace pods too.',

@@ -12,6 +12,7 @@ import { judgePlan } from '../judge/judgePlan';
 import { unreadGuard } from '../operations/shared/claimGuards';
 import { findSwapBlocker } from '../operations/snapshots/swapBlockers';
 import { hasTimedOut, isForwardOnly, timeTried } from '../steps/progress';
+import { describeAbandonedRestore } from './abandonedRestore';
 import { abortHalfway, isAborting } from './abort';
 import { awaitNext } from './awaitNext';
 import { requireOperator } from './instructions';
@@ -149,8 +150,11 @@ export function snapshotMove(
     return inputs && awaitRestored(run, step, inputs, workedMs);
   }
   const failure = whyHopeless(run.steps[step], inputs, workedMs);
-  if (isForwardOnly(run))
-    return failure ? requireOperator(run, step, failure) : { move: 'do', step };
+  if (isForwardOnly(run)) {
+    if (!failure) return { move: 'do', step };
+    const abandoned = inputs ? '' : describeAbandonedRestore(run, false);
+    return requireOperator(run, step, `${failure} ${abandoned}`.trim());
+  }
   const why =
     (isAborting(run, step) && (run.why ?? 'The restore was stopped.')) ||
     (isCancelledInTime(run) && 'The operation was cancelled.') ||

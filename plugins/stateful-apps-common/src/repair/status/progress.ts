@@ -98,6 +98,8 @@ export function describeClients(
 
 function minutesFor(action: RepairAction | undefined): number {
   if (action && STEPS[action.type]?.isTransfer) return 20;
+  if (action?.type === 'swap-volumes')
+    return 5 + Math.ceil((action.graceLimitSeconds ?? 0) / 60);
   // One such wait can cover the rollout of every pod.
   return action?.type === 'await' &&
     ['ready', 'expanded'].includes(action.until)

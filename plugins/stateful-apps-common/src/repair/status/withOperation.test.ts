@@ -74,8 +74,7 @@ describe('during a restart', () => {
     expect(status(app.inputs, { latest }).verdict).toMatchObject({
       state: 'healing',
       reason: 'OperationRunning',
-      sentence:
-        'Restarting a pod, step 2 of 2. Clients are served by 1 of 2 replicas.',
+      sentence: `Restarting a pod, step 2 of 2. Clients are served by 1 of 2 replicas. Waiting for web-1 to stop. The grace period ended at ${app.inputs.now}.`,
     });
   });
 

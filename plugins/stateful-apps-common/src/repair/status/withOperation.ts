@@ -2,6 +2,7 @@ import { Assessment } from '../../assess/assessApp';
 import { evidence } from '../../assess/checks/check';
 import { nextStep, operatorStep } from '../../assess/checks/nextStep';
 import { createContext } from '../../assess/createContext';
+import { describeStopping } from '../../assess/describeStopping';
 import { THRESHOLDS } from '../../assess/thresholds';
 import { appUidOf } from '../../lib/appUid';
 import { wholeSeconds } from '../../lib/format';
@@ -131,7 +132,11 @@ function duringRun(
   const { inputs, view, replicas } = assessment;
   const { stall, isBlocked } = facts;
   const obstacle = whyBlocked(run, inputs.now);
-  const expected = expectedEffects(run, assessment, createContext(inputs));
+  const context = createContext(inputs);
+  const expected = expectedEffects(run, assessment, context);
+  const affected = context.slots.flatMap(({ ordinal, pod }) =>
+    pod && expected.replaced.has(ordinal) ? pod : [],
+  );
   const fault = findFault(assessment, expected);
   const step = currentStep(run);
   // After a fault, what the journal says about the data may no longer be true.
@@ -140,6 +145,7 @@ function duringRun(
     stall,
     fault ? undefined : describeData(run),
     describeClients(run, view, isBlocked),
+    describeStopping(affected, inputs.now),
   );
   const own = {
     since: wholeSeconds(run.approvedAt),

@@ -1,9 +1,11 @@
+import { listNames } from '../../../lib/format';
 import { shellCommand } from '../../../lib/shell';
 import { EventFacts, NextStep, PodFacts } from '../../../model';
 import { returnMode } from '../../consul/checks/memberFailureModes';
 import { deletionRequestedAt } from '../../consul/checks/memberState';
 import { AssessContext } from '../../context';
 import { seenSince, timeSince } from '../../contextQueries';
+import { describeStopping, hookedContainers } from '../../describeStopping';
 import { EXPECTED_DURATIONS, THRESHOLDS } from '../../thresholds';
 import { evidence } from '../check';
 import { nextStep, operatorStep } from '../nextStep';
@@ -29,6 +31,39 @@ export function failedCreate(
 
 /** The reason while a new pod is due immediately. */
 const REASON = 'PodMissing';
+
+/** The controller creates no pod while a finalizer holds its deleted PVC. */
+const checkHeldClaim: IdentityCheck = item => {
+  const { context, slot } = item;
+  const claim = context.set.claimTemplates
+    .map(it => context.claims.get(`${it.name}-${slot.name}`))
+    .find(it => it?.deletionTimestamp && it.finalizers);
+  if (!claim) return undefined;
+  const { name, namespace, deletionTimestamp, finalizers = [] } = claim;
+  const isOverdue =
+    (timeSince(context, deletionTimestamp) ?? 0) > THRESHOLDS.pending;
+  return {
+    state: isOverdue ? 'needs-person' : 'healing',
+    mode: isOverdue ? 'VolumeTerminating' : returnMode(item),
+    reason: 'ClaimTerminating',
+    sentence: `No pod is created while PVC ${name} is Terminating. The finalizer ${listNames(
+      finalizers,
+    )} holds it.`,
+    next: isOverdue
+      ? operatorStep(
+          "Check what the finalizer's owner waits for. Removing the finalizer deletes the PVC.",
+          shellCommand`kubectl -n ${namespace} describe pvc ${name}`,
+        )
+      : nextStep('The pod is created once the PVC is gone.'),
+    evidence: [
+      evidence(
+        `PersistentVolumeClaim/${name}`,
+        'metadata.finalizers',
+        finalizers.join(', '),
+      ),
+    ],
+  };
+};
 
 /** A replica without a pod. */
 export const checkMissing: IdentityCheck = item => {
@@ -65,6 +100,8 @@ export const checkMissing: IdentityCheck = item => {
       evidence: facts,
     };
   }
+  const held = checkHeldClaim(item);
+  if (held) return held;
   const since = seenSince(context, [REASON], slot.ordinal);
   if ((timeSince(context, since) ?? 0) > THRESHOLDS.pending) {
     const { namespace, name } = context.set;
@@ -128,11 +165,16 @@ export const checkTerminating: IdentityCheck = item => {
   const { pod } = item.slot;
   if (!pod?.deletionTimestamp) return undefined;
   const { deletionTimestamp, deletionGracePeriodSeconds: grace } = pod;
+  const isLong =
+    (grace ?? 0) * 1000 > THRESHOLDS.pending &&
+    hookedContainers(pod).length > 0;
   return {
     state: 'healing',
     mode: returnMode(item),
     reason: 'Terminating',
-    sentence: 'The pod is terminating and will be replaced.',
+    sentence: isLong
+      ? describeStopping([pod], item.context.inputs.now)
+      : 'The pod is terminating and will be replaced.',
     next: nextStep(
       'The old pod terminates, then a new one starts.',
       deletionRequestedAt(deletionTimestamp, grace),

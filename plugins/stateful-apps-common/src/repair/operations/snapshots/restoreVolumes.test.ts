@@ -24,6 +24,18 @@ const swapsOf = more => restore(more).steps[0].action.swaps;
 beforeEach(() => use());
 
 describe('the plan', () => {
+  it('says that an operator has recreated the StatefulSet, and still requires consent', () => {
+    app.statefulSet.owner = { kind: 'Broker', name: 'mq', uid: 'mq' };
+    for (const it of app.snapshots.items) it.appUid = 'earlier';
+    app.statefulSet.annotations = {
+      'stateful-apps.io/source-paused': `Broker/mq@${app.now} by ada`,
+    };
+    expect(restore().loss).toMatchObject({
+      isForeignBackup: true,
+      sentence: expect.stringMatching(/Broker mq recreated.*catalog owner/),
+    });
+  });
+
   it('replaces all PVCs of all replicas, without a loss', () => {
     use({
       claims: { data: '/data', wal: '/wal' },

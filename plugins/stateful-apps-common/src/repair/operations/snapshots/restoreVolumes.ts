@@ -1,7 +1,10 @@
 import { AssessContext } from '../../../assess/context';
 import { replicationEvidence } from '../../../assess/replication/description';
 import { isUnavailable } from '../../../assess/volumes/lostData';
-import { whyNeverRestored } from '../../../assess/volumes/snapshots';
+import {
+  describeForeignOrigin,
+  whyNeverRestored,
+} from '../../../assess/volumes/snapshots';
 import { mayBeMisbound } from '../../../assess/volumes/survival';
 import { listFirst } from '../../../lib/format';
 import {
@@ -22,6 +25,7 @@ import {
   whyVolumeDoesNotFit,
 } from '../shared/claimGuards';
 import { awaitHealthyStep } from '../shared/steps';
+import { graceLimitNotes } from './graceLimit';
 import { planSwaps } from './planSwaps';
 import { terminatingGuard } from './replicaClaims';
 import { restoreRisks } from './restoreRisks';
@@ -107,6 +111,7 @@ function notesOf(
           canUndo ? ` ${describeUndo(context, kept)}` : ''
         }`,
     ),
+    ...graceLimitNotes(context, swaps),
     ...note(
       misfits.map(it => it.name),
       list =>
@@ -155,6 +160,7 @@ function notesOf(
 }
 
 function lossOf(
+  { set }: AssessContext,
   { targets }: RestoreScope,
   snapshot: string,
   replicas: string[],
@@ -166,7 +172,9 @@ function lossOf(
   );
   const sentence = [
     hasForeign &&
-      `${snapshot} is from an earlier app of this name, whose data takes the place of this app's.`,
+      `The data of ${snapshot} takes the place of this app's. It is from ${describeForeignOrigin(
+        set,
+      )}`,
     mounted.length > 0 &&
       `The volume of PVC ${listFirst(
         mounted.map(it => it.name),
@@ -258,7 +266,7 @@ export function planRestoreVolumes(
     }${takenAt ? `, from ${takenAt}` : ''}.`,
     risks: restoreRisks(context, scope, swaps),
     notes: notesOf(context, scope, swaps),
-    loss: lossOf(scope, request.snapshot, pods),
+    loss: lossOf(context, scope, request.snapshot, pods),
     untouched: [
       "the StatefulSet's spec",
       'the snapshots',

@@ -1,5 +1,6 @@
 import { snapshotOfLostData } from '../../../assess/volumes/lostData';
 import {
+  describeForeignOrigin,
   isForeign,
   setNameOf,
   snapshotClassFor,
@@ -292,11 +293,11 @@ function planDeleteSnapshot(
     ],
     ...((hasForeign || isLastCopy) && {
       loss: {
-        sentence: `${
-          hasForeign
-            ? 'The snapshot is from an earlier app of this name'
-            : 'The volume of the snapshot is gone or unreachable'
-        }, so it may be the last copy of its data.`,
+        sentence: hasForeign
+          ? `The snapshot may be the last copy of its data. It is from ${describeForeignOrigin(
+              set,
+            )}`
+          : 'The volume of the snapshot is gone or unreachable, so it may be the last copy of its data.',
         atLeast: 0,
         ...(hasForeign && { isForeignBackup: true }),
       },

@@ -6,6 +6,7 @@ import { GuardResult, podsOfSwap, VolumeSwap } from '../../../model';
 import { OperationCase } from '../../facts/OperationCase';
 import { hostOffGuard } from '../pods/releasePod';
 import { mountedGuard, storageGuard } from '../shared/claimGuards';
+import { whyLimitComesLate } from './graceLimit';
 
 /** The snapshot controller holds a PVC while any of its snapshots is not ready, even one that has failed. */
 function unreadySnapshotGuard(
@@ -130,6 +131,7 @@ export function findSwapBlocker(
   const why = [
     ...swaps.map(swap => claimBlocker(context, swap)),
     ...slots.map(slot => podBlocker(context, slot, lostUids)),
+    whyLimitComesLate(context, swaps),
   ].find(Boolean);
   if (why) return storageGuard(subject, 'fail', why);
   const order = orderBlocker(context, slots);

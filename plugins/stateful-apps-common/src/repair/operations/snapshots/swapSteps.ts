@@ -16,6 +16,7 @@ import {
   restoredMetadata,
 } from '../../steps/objects/swapClaims';
 import { VolumeChange, volumePatch } from '../../steps/writes/requests';
+import { GRACE_LIMIT_SECONDS, limitedPods } from './graceLimit';
 import { withAppResources } from './staging';
 
 /** The incoming volume has no name until it is provisioned, so the commands keep it in a variable. */
@@ -80,10 +81,38 @@ function createIfMissing(
   )}; } | ${kubectl} create -f - || ${exists}; }`;
 }
 
-function swapStep(
-  { set, slots }: AssessContext,
-  swaps: VolumeSwap[],
-): RepairStep {
+/** @param kubectl - With its namespace. */
+export function finalizerCommand(
+  kubectl: string,
+  claims: string[],
+  change: 'add' | 'remove',
+): string {
+  const key =
+    change === 'add' ? 'finalizers' : '$deleteFromPrimitiveList/finalizers';
+  const patch = JSON.stringify({
+    metadata: { [key]: [SNAPSHOT_KEYS.finalizer] },
+  });
+  return kubectl + shellCommand` patch pvc ${claims} -p ${patch}`;
+}
+
+/** Stops all pods together, and waits for them. A second deletion keeps the grace period of the first. */
+function deletePods(
+  kubectl: string,
+  pods: string[],
+  limited: string[],
+): string[] {
+  if (pods.length === 0) return [];
+  const remove = (names: string[]) =>
+    kubectl + shellCommand` delete pod ${names} --ignore-not-found`;
+  if (limited.length === 0) return [remove(pods)];
+  const first = `${remove(limited)} --grace-period=${GRACE_LIMIT_SECONDS}`;
+  return limited.length === pods.length
+    ? [first]
+    : [`${first} --wait=false`, remove(pods)];
+}
+
+function swapStep(context: AssessContext, swaps: VolumeSwap[]): RepairStep {
+  const { set, slots } = context;
   const kubectl = shellCommand`kubectl -n ${set.namespace}`;
   const claims = swaps.flatMap(it => (it.claimUid ? it.claim : []));
   const vacant = swaps.flatMap(it => (it.claimUid ? [] : it.claim));
@@ -98,6 +127,7 @@ function swapStep(
   const pods = [...new Set([...holders, ...podsWith('stalePodUids')])].filter(
     it => !lost.includes(it),
   );
+  const limited = limitedPods(context, swaps).map(it => it.name);
   const ifAny = (names: string[], text: string) =>
     names.length > 0 ? [text] : [];
   const handOvers = (when: 'first' | 'last') =>
@@ -105,15 +135,8 @@ function swapStep(
       handOver(kubectl, it, swaps.indexOf(it)),
     );
   const isHeld = needsFinalizer(swaps);
-  const finalizers = (key: string) =>
-    isHeld
-      ? [
-          kubectl +
-            shellCommand` patch pvc ${claims} -p ${JSON.stringify({
-              metadata: { [key]: [SNAPSHOT_KEYS.finalizer] },
-            })}`,
-        ]
-      : [];
+  const finalizers = (change: 'add' | 'remove') =>
+    isHeld ? [finalizerCommand(kubectl, claims, change)] : [];
   const state = `-o 'jsonpath={.spec.persistentVolumeReclaimPolicy}/{.status.phase}'`;
   const checks = swaps.flatMap(({ volume, claimUid }, index) => [
     ...(volume
@@ -131,6 +154,10 @@ function swapStep(
     sentence: [
       ...ifAny(vacant, `Reserve the new volume for PVC ${listFirst(vacant)}.`),
       ...ifAny(deleted, `Delete ${deleted.join(' and ')}.`),
+      ...ifAny(
+        limited,
+        'A pod with a preStop hook is killed after ten minutes.',
+      ),
       ...ifAny(lost, `Force-delete pod ${listFirst(lost)}, whose host is off.`),
       ...(swaps.some(it => it.volume) ? ['Their volumes are retained.'] : []),
     ].join(' '),
@@ -138,7 +165,7 @@ function swapStep(
       [
         ...checks,
         ...handOvers('first'),
-        ...finalizers('finalizers'),
+        ...finalizers('add'),
         ...ifAny(
           claims,
           kubectl + shellCommand` delete pvc ${claims} --wait=false`,
@@ -148,14 +175,11 @@ function swapStep(
           kubectl +
             shellCommand` delete pod ${lost} --ignore-not-found --force --grace-period=0`,
         ),
-        ...ifAny(
-          pods,
-          kubectl + shellCommand` delete pod ${pods} --ignore-not-found`,
-        ),
+        ...deletePods(kubectl, pods, limited),
         ...handOvers('last'),
       ].join(' && '),
 
-      ...finalizers('$deleteFromPrimitiveList/finalizers').map(
+      ...finalizers('remove').map(
         it =>
           `pods=$(${kubectl}${shellCommand` get pod ${holders}`} --ignore-not-found -o name) && [ -z "$pods" ] && ${it}`,
       ),
@@ -168,7 +192,12 @@ function swapStep(
       ? `No pod starts until the second command removes the finalizer ${SNAPSHOT_KEYS.finalizer}. If no backend finishes this step, run its commands yourself.`
       : 'The new PVC binds to the reserved volume.',
     isPointOfNoReturn: true,
-    action: { type: 'swap-volumes', swaps, replicas: set.replicas },
+    action: {
+      type: 'swap-volumes',
+      swaps,
+      replicas: set.replicas,
+      ...(limited.length > 0 && { graceLimitSeconds: GRACE_LIMIT_SECONDS }),
+    },
   };
 }
 

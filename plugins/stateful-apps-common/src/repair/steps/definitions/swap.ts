@@ -1,5 +1,6 @@
 import { AssessContext } from '../../../assess/context';
 import {
+  exceedsGraceLimit,
   needsFinalizer,
   podsOfSwap,
   SNAPSHOT_KEYS,
@@ -102,17 +103,25 @@ const reserveWrites: WritesOf<'reserve-volumes'> = ({ swaps }, { context }) =>
     ];
   });
 
-const swapWrites: WritesOf<'swap-volumes'> = ({ swaps }, { context }) =>
+const swapWrites: WritesOf<'swap-volumes'> = (
+  { swaps, graceLimitSeconds },
+  { context },
+) =>
   swaps.flatMap(swap => {
     const writes: Write[] = context.inputs.pods
       .filter(it => it.nodeName && podsOfSwap(swap).includes(it.name))
       .map(
-        ({ name, uid }): PlannedWrite => ({
+        (pod): PlannedWrite => ({
           request: {
             verb: 'delete',
             resource: 'pods',
-            name,
-            ...(swap.lostPodUids?.includes(uid) && { gracePeriodSeconds: 0 }),
+            name: pod.name,
+            ...(exceedsGraceLimit(pod, graceLimitSeconds) && {
+              gracePeriodSeconds: graceLimitSeconds,
+            }),
+            ...(swap.lostPodUids?.includes(pod.uid) && {
+              gracePeriodSeconds: 0,
+            }),
           },
         }),
       );
