@@ -20,6 +20,7 @@ export const appMessages = {
     voters: '{{alive}} of {{voters}} voters',
     noLeader: '{{alive}} of {{voters}} voters, no leader',
     noLeaderUncounted: 'no leader',
+    severalLeaders: 'more than one leader',
     marks: '{{alive}} alive, {{unknown}} unknown, {{needed}} needed',
     replicas: 'Replicas',
     backup: 'Last backup',

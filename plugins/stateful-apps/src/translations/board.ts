@@ -142,6 +142,7 @@ export const boardMessages = {
       leader: 'leader',
       follower: 'follower',
       candidate: 'candidate',
+      steppingDown: 'stepping down',
       none: 'not in Raft',
       unknown: 'Raft state unknown',
     },

@@ -119,6 +119,8 @@ function storage(view: AppView, t: Translate): Value {
 }
 
 function quorum(view: AppView, t: Translate): Value {
+  if (view.verdict.reason === 'TwoLeaders')
+    return { text: t('app.strip.severalLeaders'), tone: 'bad' };
   const { leader, voters, aliveVoters, canLose } = view.quorum ?? {};
   // Voters that cannot be queried are not counted as alive, but may have a leader.
   const isUncounted = !leader && canLose === undefined;

@@ -434,3 +434,25 @@ it.each([
     expect(headlineModel(view, t).reason).toBe(shown);
   },
 );
+
+describe('the leader on the board and in the summary', () => {
+  const shown = (view: AppView) =>
+    JSON.stringify([boardModel(view, t), stripModel(view, 0, t)]);
+
+  it('is stepping down once the quorum is lost', () => {
+    const view = consulQuorumLost();
+    view.identities[0].member!.raft = 'leader';
+    expect(shown(view)).toContain('no leader');
+    expect(shown(view)).toContain('stepping down, voter');
+    expect(shown(view)).not.toMatch(/"leader, voter|"isLeader":true/);
+    expect(shown(consulView(3))).toContain('"leader, voter');
+  });
+
+  it('is not missing if two servers lead', () => {
+    const view = consulView(3);
+    view.verdict = { ...view.verdict, reason: 'TwoLeaders' };
+    delete view.quorum!.leader;
+    expect(shown(view)).toContain('more than one leader');
+    expect(shown(view)).not.toContain('no leader');
+  });
+});

@@ -79,7 +79,9 @@ export function boardModel(view: AppView, t: Translate): BoardModel {
     name: identity => nameFacts(identity, view, t),
     volumes: identity => volumeFacts(identity, view, t),
     member: identity =>
-      (view.provider ? healthFacts : memberFacts)(identity, t),
+      view.provider
+        ? healthFacts(identity, t)
+        : memberFacts(identity, t, view.quorum),
     page: identity => pageFacts(identity, names, t),
     seenAlive: identity => seenAliveFacts(identity, responders, t),
   };

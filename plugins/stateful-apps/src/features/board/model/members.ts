@@ -1,6 +1,7 @@
 import {
   IdentityView,
   MemberView,
+  QuorumView,
 } from '@stateful-apps/backstage-plugin-common';
 import { Tone } from '../../../model/appearance';
 import { createFact, Fact } from '../../../model/Fact';
@@ -8,7 +9,11 @@ import { visibleText } from '../../../model/text';
 import { Translate } from '../../../translations/Translate';
 
 /** The Raft and gossip state of a replica's Consul server. */
-export function memberFacts(identity: IdentityView, t: Translate): Fact[] {
+export function memberFacts(
+  identity: IdentityView,
+  t: Translate,
+  quorum?: QuorumView,
+): Fact[] {
   const { member } = identity;
   const object = `Consul/${identity.name}`;
   if (!member) {
@@ -19,7 +24,7 @@ export function memberFacts(identity: IdentityView, t: Translate): Fact[] {
   }
   const at = member.probedAt;
   const quiet = { tone: 'quiet' as const };
-  const facts = [raftFact(member, object, t)];
+  const facts = [raftFact(member, object, t, quorum)];
   if (member.lastIndex !== undefined) {
     const index = String(member.lastIndex);
     facts.push(
@@ -87,8 +92,20 @@ export function memberFacts(identity: IdentityView, t: Translate): Fact[] {
   return facts;
 }
 
-function raftFact(member: MemberView, object: string, t: Translate): Fact {
-  const raft = member.raft ?? 'unknown';
+/** A leader that has lost its majority still reports being the leader for some seconds. */
+function raftStateOf({ raft = 'unknown' }: MemberView, quorum?: QuorumView) {
+  const { canLose, aliveVoters = 0, needed = 0 } = quorum ?? {};
+  const isLost = canLose !== undefined && aliveVoters < needed;
+  return raft === 'leader' && isLost ? 'steppingDown' : raft;
+}
+
+function raftFact(
+  member: MemberView,
+  object: string,
+  t: Translate,
+  quorum?: QuorumView,
+): Fact {
+  const raft = raftStateOf(member, quorum);
   const name = t(`board.member.raft.${raft}`);
   const source = {
     object,
@@ -99,6 +116,7 @@ function raftFact(member: MemberView, object: string, t: Translate): Fact {
     leader: 'good',
     follower: 'plain',
     candidate: 'busy',
+    steppingDown: 'warn',
     none: 'warn',
     unknown: 'unknown',
   };
