@@ -157,6 +157,7 @@ function isWorthSaving(
   if (!raft || raft === before?.raft) return false;
   if (raft.servers !== before?.raft?.servers) return true;
   if (raft.lost !== before.raft.lost) return true;
+  if (raft.allLostAt !== before.raft.allLostAt) return true;
   const age = Date.parse(now) - Date.parse(raftSavedAt ?? '');
   return !(age < RAFT_INTERVAL_MS);
 }

@@ -45,7 +45,7 @@ export function lossBeforeBackup(facts: {
   const known = raft?.servers.map(server => server.nodeId) ?? [];
   const isStranger = nodeId !== undefined && !known.includes(nodeId);
   const isShorter = !snapshot.isStale && index < (raft?.highest.lastIndex ?? 0);
-  if (isStranger && isShorter) return now;
+  if (isStranger && (isShorter || raft?.allLostAt)) return now;
   if (!previous) return undefined;
   if (isRestoredSince(previous.createdAt)) return restored?.afterLossAt;
 

@@ -39,6 +39,11 @@ export interface RaftRecord {
    * observed. Servers may have left and returned in between.
    */
   isResumed?: boolean;
+  /**
+   * When every server with the data was seen to be lost, ISO 8601. Set until
+   * one of them returns, or other servers have a leader.
+   */
+  allLostAt?: string;
   /** When a snapshot was last seen to be restored after a data loss, ISO 8601. */
   restoredAt?: string;
   /**

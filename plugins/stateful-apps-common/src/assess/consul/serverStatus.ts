@@ -161,7 +161,7 @@ function classifyWithoutPod(
  * Whether the container has run long enough that the server may be back without
  * having responded.
  */
-function mayRun(context: AssessContext, slot: IdentitySlot): boolean {
+export function mayRun(context: AssessContext, slot: IdentitySlot): boolean {
   const age = timeSince(context, serverContainer(context, slot)?.startedAt);
   return (
     age !== undefined &&

@@ -76,6 +76,13 @@ function withSnapshots(inputs: AppInputs, ...ends: number[]): AppInputs {
   return inputs;
 }
 
+function inTerm(term: number, inputs: AppInputs): AppInputs {
+  for (const { raft } of inputs.probes.values() as Iterable<ConsulProbe>) {
+    Object.assign(raft!, { term, lastLogTerm: term });
+  }
+  return inputs;
+}
+
 function recorded(...observations: AppInputs[]): RaftRecord | undefined {
   return observations.reduce<RaftRecord | undefined>(
     (record, inputs) => nextRaftRecord(record, inputs),
@@ -103,8 +110,61 @@ describe('nextRaftRecord', () => {
   });
 
   it('treats servers that were replaced one by one as the same cluster', () => {
-    expect(recorded(servers(812), servers(900, 'new-'))?.lost).toBeUndefined();
+    const replaced = inTerm(3, servers(900, 'new-'));
+    expect(recorded(servers(812), replaced)?.lost).toBeUndefined();
   });
+
+  it('detects a new cluster with a longer log by its leader, even a silent one', () => {
+    const record = { ...recorded(servers(812))!, isResumed: true };
+    for (const inputs of [
+      servers(812, 'new-'),
+      servers(1200, 'new-'),
+      withoutLeader(servers(1200, 'new-')),
+    ]) {
+      expect(nextRaftRecord(record, inputs)?.lost).toMatchObject({
+        highest: { lastIndex: 812 },
+      });
+    }
+  });
+
+  it('goes by the current term, which a new leader has before its first entry', () => {
+    const elected = servers(900, 'new-');
+    for (const { raft } of elected.probes.values() as Iterable<ConsulProbe>) {
+      raft!.term = 3;
+    }
+    expect(recorded(servers(812), elected)?.lost).toBeUndefined();
+  });
+
+  it('reports no loss for a new cluster that is first seen after its restore', () => {
+    const restored = withSnapshots(servers(816, 'new-'), 813, 813, 813);
+    expect(recorded(servers(812), restored)?.lost).toBeUndefined();
+  });
+
+  it('does not take the ordinary snapshot of a new single server for a restore', () => {
+    const [leader] = [
+      ...(servers(1).probes.values() as Iterable<ConsulProbe>),
+    ].filter(({ raft }) => raft?.state === 'Leader');
+    const ids = [leader.nodeId!];
+    const busy = withSnapshots(among(ids, 40_000, 'new-'), 33_000);
+    expect(recorded(among(ids, 812), busy)?.lost).toBeDefined();
+  });
+
+  it.each([
+    ['after', '2026-11-22T14:30:00Z', false],
+    ['before', '2026-11-22T13:30:00Z', true],
+  ])(
+    'counts an acceptance only for servers that ran then: %s their start',
+    (_, acceptedAt, isLost) => {
+      const inputs = servers(900, 'new-');
+      for (const container of inputs.pods.flatMap(pod => pod.containers)) {
+        container.startedAt = '2026-11-22T14:00:00Z';
+      }
+      inputs.statefulSet.annotations = {
+        [ANNOTATION_ACCEPTED_LOSS]: acceptedAt,
+      };
+      expect(Boolean(recorded(servers(812), inputs)?.lost)).toBe(isLost);
+    },
+  );
 
   it.each([23, 900])(
     'ignores an empty server that got %d entries from the leader of another cluster',

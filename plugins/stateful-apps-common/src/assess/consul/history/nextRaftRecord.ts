@@ -12,6 +12,7 @@ import {
   isLossAccepted,
   mostUpToDate,
 } from './raftMarks';
+import { withTotalLoss } from './totalLoss';
 
 /**
  * Gossip eventually forgets lost servers, and Raft then names them `(unknown)`.
@@ -74,25 +75,60 @@ function isBack(
 }
 
 /**
+ * Whether the servers lead another cluster, although its log did not shrink.
+ * A term has one leader, so a new leader of the same cluster has a later term.
+ */
+function isOtherCluster(
+  { servers, former = [], highest, allLostAt }: RaftRecord,
+  { active, leader }: ReportingServer,
+): boolean {
+  const isRecorded = ({ nodeId }: { nodeId: string }) =>
+    servers.some(server => server.nodeId === nodeId);
+  if (active.some(isRecorded)) return false;
+  if (allLostAt) return true;
+  if (!leader || isRecorded(leader) || former.includes(leader.nodeId))
+    return false;
+  return leader.term <= highest.lastTerm;
+}
+
+/**
+ * Whether these servers were already running when a restore or an operator
+ * accepted a loss, which this backend has then only missed.
+ */
+function wasAccepted(answers: readonly RaftAnswer[], inputs: AppInputs) {
+  return inputs.pods
+    .filter(pod => answers.some(({ mark }) => mark.ordinal === pod.ordinal))
+    .flatMap(pod => pod.containers)
+    .every(({ startedAt: at = inputs.now }) => isLossAccepted({ at }, inputs));
+}
+
+/**
  * Records the Raft configuration, and a loss if the cluster now has another
  * log.
  */
 function withServers(
   before: RaftRecord,
-  { mark, servers: reported, active }: ReportingServer,
-  at: string,
+  reporter: ReportingServer,
+  answers: readonly RaftAnswer[],
+  inputs: AppInputs,
 ): RaftRecord {
-  const servers = withNames(before.servers, reported);
+  const { mark, active } = reporter;
+  const servers = withNames(before.servers, reporter.servers);
   if (isSame(before.servers, servers)) return before;
-  const next = { ...before, servers, former: formerOf(before, servers) };
-  if (!hasDivergedLog(before, active, mark)) return next;
+  const { allLostAt: _, ...kept } = before;
+  const next = { ...kept, servers, former: formerOf(before, servers) };
+  if (!hasDivergedLog(before, active, mark)) {
+    if (!isOtherCluster(before, reporter)) return next;
+    if (!before.lost && wasAccepted(answers, inputs))
+      return { ...next, highest: mark };
+  }
   const { lost, ...rest } = { ...next, highest: mark };
   const outdated = findFormerServer(before, active);
   if (lost && outdated && isBack(lost, servers)) return rest;
   return {
     ...rest,
     lost: {
-      at,
+      at: inputs.now,
       // Of two consecutive losses, report the larger.
       highest:
         lost && isAhead(lost.highest, before.highest)
@@ -124,10 +160,11 @@ const SNAPSHOT_THRESHOLD = 16_384;
  * taken independently. With a single server, only the index shows a restore:
  * Raft numbers a restored snapshot beyond the end of its log. So a snapshot
  * counts as restored if it ends before an ordinary one is due, or jumps further
- * than that threshold.
+ * than that threshold between two of its responses.
  */
 function isRestored(
-  { servers, highest }: RaftRecord,
+  { highest }: RaftRecord,
+  { servers }: RaftRecord,
   answers: readonly RaftAnswer[],
   { backups }: AppInputs,
 ): boolean {
@@ -149,7 +186,11 @@ function isRestored(
   // On a single server, one of this plugin's backups looks like a restore.
   if (backups) return false;
   const leap = end - highest.lastIndex;
-  return leap > 0 && (end < SNAPSHOT_THRESHOLD || leap > SNAPSHOT_THRESHOLD);
+  const isSameLog = servers.some(({ nodeId }) => nodeId === highest.nodeId);
+  return (
+    leap > 0 &&
+    (end < SNAPSHOT_THRESHOLD || (isSameLog && leap > SNAPSHOT_THRESHOLD))
+  );
 }
 
 /**
@@ -184,8 +225,9 @@ export function nextRaftRecord(
     });
   if (!before) return undefined;
   let next = reporter
-    ? asSeen(withServers(before, reporter, inputs.now))
+    ? asSeen(withServers(before, reporter, answers, inputs))
     : before;
+  next = withTotalLoss(next, answers, inputs);
   const ids = new Set(next.servers.map(({ nodeId }) => nodeId));
   const best = mostUpToDate(answers.filter(({ mark }) => ids.has(mark.nodeId)));
   if (best && isAhead(best.mark, next.highest)) {
@@ -193,7 +235,7 @@ export function nextRaftRecord(
   }
   const { lost, ...rest } = next;
   if (!lost) return next;
-  if (!lost.outdated && isRestored(before, answers, inputs)) {
+  if (!lost.outdated && isRestored(before, next, answers, inputs)) {
     return { ...rest, restoredAt: inputs.now };
   }
   const isOver =

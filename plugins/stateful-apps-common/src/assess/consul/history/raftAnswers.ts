@@ -15,6 +15,8 @@ export interface RaftAnswer {
   /** `ip:port`, or `''` if the server knows no leader. */
   leader?: string;
   leads: boolean;
+  /** Its current term, which can be later than that of its last entry. */
+  term: number;
   servers?: RecordedServer[];
 }
 
@@ -69,6 +71,7 @@ export function raftAnswersOf({ pods, probes }: AppInputs): RaftAnswer[] {
         snapshotIndex: raft?.snapshotIndex ?? 0,
         leader,
         leads: raft?.state === 'Leader',
+        term: Math.max(raft?.term ?? 0, mark.lastTerm),
         ...(servers && { servers }),
       },
     ];
@@ -81,17 +84,31 @@ export interface ReportingServer {
   servers: RecordedServer[];
   /** The listed servers that report the same leader. */
   active: ReadonlyArray<{ nodeId: string; leads: boolean }>;
+  /** Absent if the leader neither responds nor is listed at its address. */
+  leader?: { nodeId: string; term: number };
 }
 
 function reportersAmong(answers: readonly RaftAnswer[]): ReportingServer[] {
-  return answers.flatMap(({ mark, leader, servers }): ReportingServer[] => {
+  return answers.flatMap(({ mark, servers, ...own }): ReportingServer[] => {
     if (!servers) return [];
     const ids = new Set(servers.map(({ nodeId }) => nodeId));
-    const active = answers
-      .filter(other => other.leader === leader && ids.has(other.mark.nodeId))
-      .map(({ mark: { nodeId }, leads }) => ({ nodeId, leads }));
+    const agreeing = answers.filter(
+      other => other.leader === own.leader && ids.has(other.mark.nodeId),
+    );
     // An empty server at a reused address gets the log of the cluster that had a voter there.
-    return active.length > 0 ? [{ mark, servers, active }] : [];
+    if (agreeing.length === 0) return [];
+    const active = agreeing.map(({ mark: { nodeId }, leads }) => ({
+      nodeId,
+      leads,
+    }));
+    const { nodeId } =
+      active.find(({ leads }) => leads) ??
+      servers.find(({ address }) => address === own.leader) ??
+      {};
+    const term = Math.max(own.term, ...agreeing.map(it => it.term));
+    return [
+      { mark, servers, active, ...(nodeId && { leader: { nodeId, term } }) },
+    ];
   });
 }
 
