@@ -1,5 +1,5 @@
 import { LABEL_INSTANCE } from '../../annotations';
-import { AppInputs, StatefulSetFacts } from '../../model';
+import { AppInputs, IdentityChange, StatefulSetFacts } from '../../model';
 import { parseAsideClaim } from '../../model/snapshots';
 import { findSource, mayBeTracked } from '../findSource';
 import { replicaOfClaim } from './snapshots';
@@ -69,6 +69,23 @@ function isScaledAway(
     !isReturning &&
     set.replicas > 0 &&
     replicaOfClaim(set, name) >= set.startOrdinal + set.replicas
+  );
+}
+
+/** The same rule for the history: whether this pod returns after a scale-down that left replicas running. */
+export function followsScaleDown(
+  { history, statefulSet: set }: AppInputs,
+  { ordinal, at, from }: IdentityChange,
+): boolean {
+  if (!from.wasScaledAway || ordinal === set.startOrdinal) return false;
+  return !history.some(
+    other =>
+      // The replica had already returned, and only never became ready.
+      (other.to.podUid === from.podUid && other.to.wasScaledAway) ||
+      (other.ordinal === set.startOrdinal &&
+        other.from.wasScaledAway &&
+        other.at >= (from.goneAt ?? '') &&
+        (other.from.goneAt ?? '') <= at),
   );
 }
 
