@@ -47,7 +47,7 @@ it.each([
   },
 );
 
-it('reads the memory limit of a pod whose name is taken', async () => {
+it('reads the memory limits of a pod whose name is taken', async () => {
   const containers = [
     { name: 'store', resources: { limits: { memory: '1Ki' } } },
   ];
@@ -59,10 +59,11 @@ it('reads the memory limit of a pod whose name is taken', async () => {
           'pods "store-0" already exists, the server was not able to generate a unique name for the object',
       },
     ],
-    [201, { spec: { containers } }],
+    [201, { spec: { containers, resources: { limits: { memory: '2Ki' } } } }],
   );
   expect(await (await send({ ...POD, verb: 'create' })).json()).toEqual({
     containers: [{ name: 'store', memoryLimitBytes: 1024 }],
+    memoryLimitBytes: 2048,
   });
 });
 

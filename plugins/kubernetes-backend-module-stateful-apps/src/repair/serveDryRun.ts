@@ -46,15 +46,15 @@ const writeSchema = z.object({
   gracePeriodSeconds: z.int().min(0).optional(),
 });
 
+const resourcesSchema = z
+  .object({ limits: z.looseObject({}).optional() })
+  .optional();
+
 const podSchema = z.object({
   spec: z.object({
+    resources: resourcesSchema,
     containers: z.array(
-      z.object({
-        name: z.string(),
-        resources: z
-          .object({ limits: z.looseObject({}).optional() })
-          .optional(),
-      }),
+      z.object({ name: z.string(), resources: resourcesSchema }),
     ),
   }),
 });
@@ -117,13 +117,14 @@ export async function sendDryRun(
       },
       async response => parseJson(await readBody(response, MAX_BYTES)),
     );
-    const containers = podSchema
-      .safeParse(object)
-      .data?.spec.containers.map(({ name, resources }) => ({
+    const { spec } = podSchema.safeParse(object).data ?? {};
+    return {
+      containers: spec?.containers.map(({ name, resources }) => ({
         name,
         memoryLimitBytes: parseQuantity(resources?.limits?.memory),
-      }));
-    return { containers };
+      })),
+      memoryLimitBytes: parseQuantity(spec?.resources?.limits?.memory),
+    };
   } catch (error) {
     if (!(error instanceof GatewayError)) throw error;
     const { reason, message } = error;
@@ -179,11 +180,15 @@ export async function serveDryRun(
     if (result.error || !isPod) return result;
     // Only a pod with a free name is returned, with its defaults and mutations.
     const metadata = { ...(body?.metadata as object), name: `${name}-dry-run` };
-    const { containers } = await sendDryRun(client, collection, {
-      ...write,
-      body: { ...body, metadata },
-    });
-    return { containers };
+    const { containers, memoryLimitBytes } = await sendDryRun(
+      client,
+      collection,
+      {
+        ...write,
+        body: { ...body, metadata },
+      },
+    );
+    return { containers, memoryLimitBytes };
   };
   response.json(await withAudit(context, request, event, answer));
 }

@@ -37,6 +37,7 @@ export const dryRunSchema = z.object({
       z.object({ name: z.string(), memoryLimitBytes: z.number().optional() }),
     )
     .optional(),
+  memoryLimitBytes: z.number().optional(),
 });
 
 export const quotasSchema = z.object({

@@ -287,6 +287,19 @@ it.each([
   },
 );
 
+it.each([
+  [GI / 4, [expect.stringMatching(/pod \S+ from 1024Mi to 256Mi/)]],
+  [GI, []],
+])(
+  "compares the pod's own limit of 1 Gi with %d",
+  async (memoryLimitBytes, risks) => {
+    const { cluster, inputs, plan } = open(WEB, RESTART);
+    inputs.pods[1].memoryLimitBytes = GI;
+    cluster.answer = () => ({ memoryLimitBytes });
+    expect(((await plan()).risks ?? []).map(it => it.sentence)).toEqual(risks);
+  },
+);
+
 it('asks once in 30 s for an open plan, and again at its approval', async () => {
   const { cluster, clock, plan } = open(WEB, RESTART);
   await Promise.all([plan(false), plan(false)]);

@@ -45,6 +45,25 @@ export function isGenerationObserved({
   return (status.observedGeneration ?? generation) >= generation;
 }
 
+/** What a Go program such as Consul exits with after a panic, or the SIGQUIT of a quorum repair. */
+const CRASH_EXIT_CODE = 2;
+
+/** Whether the kubelet restarts a container after its exit or, if it runs, after a crash. */
+export function restartsAfterExit({
+  restartPolicy,
+  restartRules = [],
+  exitCode = CRASH_EXIT_CODE,
+}: ContainerFacts): boolean {
+  return (
+    !restartPolicy ||
+    (restartPolicy === 'OnFailure' && exitCode !== 0) ||
+    restartRules.some(
+      ({ operator, exitCodes }) =>
+        exitCodes.includes(exitCode) === (operator === 'In'),
+    )
+  );
+}
+
 /** Waiting reasons of a normal container start. */
 const STARTING = new Set(['ContainerCreating', 'PodInitializing']);
 

@@ -23,6 +23,8 @@ export interface DryRunResult {
   isNameTaken?: true;
   /** For an admitted pod: its containers after all defaults and mutations. */
   containers?: Array<{ name: string; memoryLimitBytes?: number }>;
+  /** For an admitted pod: the limit in its own `resources`. */
+  memoryLimitBytes?: number;
 }
 
 /** One limit of a ResourceQuota that has no scope, in bytes or as a count. @public */

@@ -25,7 +25,7 @@ const WHY: Record<RepairStrategy, string> = {
   'restart-in-place':
     'The data is on volumes that survive a container restart, so the surviving servers can be recovered in place.',
   'save-and-rebuild':
-    'The data is in the container, so a restart would delete it. It is saved and verified first, then restored into a new cluster.',
+    'The data would not survive a stop of Consul: it is in the container, or Kubernetes would not restart the container. It is saved and verified first, then restored into a new cluster.',
 };
 
 const UNTOUCHED: Record<RepairStrategy, string[]> = {

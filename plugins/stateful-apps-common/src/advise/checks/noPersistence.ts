@@ -1,5 +1,6 @@
 import { adviseRecreation } from '../../assess/adviseRecreation';
 import { evidence } from '../../assess/checks/check';
+import { restartsAfterExit } from '../../assess/identityState';
 import { coveringMount, hiddenMount } from '../../assess/volumes/dataLocation';
 import { isDataInferred } from '../../assess/volumes/volumeViews';
 import { majorityOf } from '../../lib/majority';
@@ -141,6 +142,11 @@ function finding(
 ): AdviceFinding {
   const { set, kind, name, voters } = subject;
   const isConsul = kind === 'consul';
+  const crashLoses = subject.context.inputs.pods.some(pod =>
+    pod.containers.some(
+      it => it.name === data.container && !restartsAfterExit(it),
+    ),
+  );
   const patch = hasOtherClaims(subject)
     ? undefined
     : patchOf(subject, data, volume?.name);
@@ -150,8 +156,12 @@ function finding(
       ? `${data.path} is on an ephemeral volume (${volume.source}), which is deleted with the pod.`
       : `${data.path} is not on a volume, so it is lost with the container.`,
     risk: isConsul
-      ? consulRisk(voters, volume === undefined)
-      : 'A container restart keeps the files. The loss of a pod or its node loses the files that the replica serves.',
+      ? consulRisk(voters, volume === undefined || crashLoses)
+      : `${
+          crashLoses
+            ? 'A crash, or the loss of a pod or its node,'
+            : 'A container restart keeps the files. The loss of a pod or its node'
+        } loses the files that the replica serves.`,
     remedy: remedyOf(subject),
     evidence: [
       evidence(

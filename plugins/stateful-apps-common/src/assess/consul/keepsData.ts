@@ -1,7 +1,8 @@
 import { canMount } from '../../kubernetes/nodeTerms';
 import { NodeFacts, PodVolumeFacts } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
-import { isLive } from '../contextQueries';
+import { isLive, serverContainer } from '../contextQueries';
+import { restartsAfterExit } from '../identityState';
 import { identityVolumes, locateData } from '../volumes/dataLocation';
 import { lastSeenWith } from './formerServers';
 
@@ -20,7 +21,10 @@ export function keepsRaftData(
 ): boolean {
   const { data, volume, mount } = locateData(context, slot);
   if (!volume) return false;
-  if (lost === 'container') return true;
+  const server = serverContainer(context, slot);
+  // A container that is not restarted returns only in a new pod.
+  if (lost === 'container' && (!server || restartsAfterExit(server)))
+    return true;
   if (mount?.subPathPer === 'pod') return false;
   // Without a known data directory, any of the pod's PVCs may hold the data.
   const candidates = data

@@ -6,6 +6,7 @@ import {
 } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
 import { hasData, unknownReason } from '../contextQueries';
+import { restartsAfterExit } from '../identityState';
 import { claimView } from './claimViews';
 import { differsFromTemplate } from './sizeDrift';
 import { claimSurvival, sourceSurvival } from './survival';
@@ -72,6 +73,10 @@ export function volumeView(
       ? { survival: 'unknown', sentence: 'The volume names no PVC.' }
       : sourceSurvival(volume)),
   };
+  const user = slot.pod?.containers.find(it => it.name === mount?.container);
+  if (volume.source === 'emptyDir' && user && !restartsAfterExit(user)) {
+    view.sentence = `Lost with the pod. A crash ends the pod, because Kubernetes does not restart container ${user.name}.`;
+  }
   if (volume.claimName) addClaim(context, slot, volume.claimName, view);
   return Object.assign(view, usageView(context, slot, view));
 }

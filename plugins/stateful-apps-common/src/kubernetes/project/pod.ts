@@ -8,6 +8,7 @@ import {
   asTimestamp,
 } from '../../lib/json';
 import { PodFacts, TolerationFacts } from '../../model';
+import { parseQuantity } from '../parseQuantity';
 import { projectContainers } from './containers';
 import {
   projectFinalizers,
@@ -169,6 +170,10 @@ export function projectPod(raw: unknown): PodFacts | undefined {
   if (grace !== undefined) {
     facts.deletionGracePeriodSeconds = asCount(grace);
   }
+  const limit = parseQuantity(
+    asRecord(asRecord(spec?.resources)?.limits)?.memory,
+  );
+  if (limit) facts.memoryLimitBytes = limit;
   if (spec) addPlacement(facts, spec);
   if (spec) addSecurity(facts, spec);
   if (status) addStatus(facts, status);

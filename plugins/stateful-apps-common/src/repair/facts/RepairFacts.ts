@@ -67,7 +67,7 @@ export interface Survivor {
   pin: ServerPin;
   /** Image of its container. */
   image: string;
-  /** Whether its data survives a container restart. */
+  /** Whether its container restarts, and keeps the data. */
   keepsData: boolean;
   /** When it was queried, ISO 8601. */
   askedAt: string;

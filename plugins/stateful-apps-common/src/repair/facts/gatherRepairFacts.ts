@@ -12,6 +12,7 @@ import { AssessContext } from '../../assess/context';
 import { serverContainer } from '../../assess/contextQueries';
 import { createContext } from '../../assess/createContext';
 import { findSource } from '../../assess/findSource';
+import { restartsAfterExit } from '../../assess/identityState';
 import { planRollout } from '../../assess/rollout';
 import { locateData } from '../../assess/volumes/dataLocation';
 import { AppInputs, RecordedServer } from '../../model';
@@ -83,7 +84,10 @@ function survivorOf(
     },
     image: container.image,
     // A restart in place is safe only if the data is certain to survive it.
-    keepsData: isCertain && keepsRaftData(context, slot, nodeId, 'container'),
+    keepsData:
+      isCertain &&
+      restartsAfterExit(container) &&
+      keepsRaftData(context, slot, nodeId, 'container'),
     askedAt: at,
   };
 }

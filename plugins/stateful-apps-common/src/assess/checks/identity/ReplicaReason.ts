@@ -10,6 +10,7 @@ export type ReplicaReason =
   | 'CatchingUp'
   | 'ClaimTerminating'
   | 'Condemned'
+  | 'ContainerStopped'
   | 'DataLeft'
   | 'FailedCreate'
   | 'FailedCreatePodSandBox'

@@ -1,10 +1,11 @@
 import { PULL_FAILURES } from '../../../kubernetes/pullFailures';
 import { ContainerFacts, FailureMode, NextStep } from '../../../model';
 import { timeSince } from '../../contextQueries';
+import { podDeletionWarning } from '../../deletionCost';
 import { THRESHOLDS } from '../../thresholds';
 import { evidence } from '../check';
 import { logsCommand, operatorStep } from '../nextStep';
-import { IdentityCase, IdentityCheck } from './IdentityCheck';
+import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
 import { KubernetesReason } from './ReplicaReason';
 
 /** Container waiting reasons that do not clear with time. */
@@ -86,6 +87,45 @@ function failureReason(
   return state === 'terminated' || runs < THRESHOLDS.stable ? LOOP : undefined;
 }
 
+const RESTART_MS = 60_000;
+
+/** A container that stays terminated, while the others keep the pod from being replaced. */
+function stopped({ context, slot }: IdentityCase): IdentityVerdict | undefined {
+  const { pod, name, ordinal } = slot;
+  if (pod?.phase !== 'Running') return undefined;
+  const ready = pod.conditions.find(({ type }) => type === 'Ready');
+  const container = pod.containers.find(
+    ({ init, sidecar, state, finishedAt = ready?.lastTransitionTime }) =>
+      (!init || sidecar) &&
+      state === 'terminated' &&
+      (timeSince(context, finishedAt) ?? 0) > RESTART_MS,
+  );
+  if (!container) return undefined;
+  const { exitCode = 'unknown', reason, finishedAt } = container;
+  const warning = podDeletionWarning(context, slot);
+  return {
+    state: 'needs-person',
+    mode: 'ContainerFails',
+    reason: 'ContainerStopped',
+    sentence: `Container ${container.name} exited with code ${exitCode}${
+      reason === 'OOMKilled' ? ' (OOMKilled)' : ''
+    }, and Kubernetes has not restarted it.`,
+    next: operatorStep(
+      `${warning}Check the container's log and its restartPolicy. Then restart pod ${name}.`,
+      logsCommand(context, name, { container: container.name }),
+      warning ? undefined : { repair: 'restart-pod', ordinal },
+    ),
+    evidence: [
+      evidence(
+        `Pod/${name}`,
+        `status.containerStatuses[${container.name}].state.terminated.exitCode`,
+        exitCode,
+        finishedAt,
+      ),
+    ],
+  };
+}
+
 /** A container that will not start without intervention. */
 export const checkContainers: IdentityCheck = item => {
   const { slot } = item;
@@ -118,5 +158,5 @@ export const checkContainers: IdentityCheck = item => {
       ],
     };
   }
-  return undefined;
+  return stopped(item);
 };

@@ -8,7 +8,7 @@ import { IdentityCase, IdentityCheck, IdentityVerdict } from './IdentityCheck';
 
 /** What the scheduler and the attach controller say about a volume that is tied to another node or pod. */
 const HELD_ELSEWHERE =
-  /volume node affinity|PersistentVolume's node affinity|ReadWriteOncePod|Multi-Attach/i;
+  /volume node affinity|PersistentVolume's node affinity|ReadWriteOncePod|Multi-Attach|Waiting for detach/i;
 
 function shared(
   { context }: IdentityCase,

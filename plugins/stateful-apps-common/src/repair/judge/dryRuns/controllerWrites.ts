@@ -29,27 +29,37 @@ function isHarmless(app: ControllerCase, round: Round): boolean {
   return !app.isRecovery && hasNothingToLose(app, round);
 }
 
-function memoryLimitIn({ spec }: RawSet, name: string): number | undefined {
-  const container = spec.template.spec.containers.find(it => it.name === name);
-  return parseQuantity(container?.resources?.limits?.memory);
+function memoryLimitIn(
+  { spec }: RawSet,
+  container?: string,
+): number | undefined {
+  const pod = spec.template.spec;
+  const owner = container
+    ? pod.containers.find(it => it.name === container)
+    : pod;
+  return parseQuantity(owner?.resources?.limits?.memory);
 }
 
 function predecessorsOf(
   app: ControllerCase,
   slots: readonly IdentitySlot[],
 ): PlannedWrite['predecessors'] {
-  return slots.flatMap(slot =>
-    (isUp(app, slot) ? slot.pod!.containers : [])
-      .filter(
-        ({ name }) =>
-          memoryLimitIn(app.set, name) === memoryLimitIn(app.after, name),
-      )
-      .map(({ name: container, memoryLimitBytes }) => ({
-        pod: slot.name,
-        container,
-        memoryLimitBytes,
+  return slots.flatMap(slot => {
+    if (!isUp(app, slot)) return [];
+    const { name: pod, memoryLimitBytes, containers } = slot.pod!;
+    return [
+      { pod, container: undefined, memoryLimitBytes },
+      ...containers.map(it => ({
+        pod,
+        container: it.name,
+        memoryLimitBytes: it.memoryLimitBytes,
       })),
-  );
+    ].filter(
+      ({ container }) =>
+        memoryLimitIn(app.set, container) ===
+        memoryLimitIn(app.after, container),
+    );
+  });
 }
 
 /** Pods of one template meet the same rules, so one replaced and one added pod stand for all. */

@@ -186,9 +186,14 @@ function memoryRisks(answers: readonly Answer[]): RepairRisk[] {
     (write.predecessors ?? []).flatMap(
       ({ pod, container, memoryLimitBytes: now }) => {
         const { memoryLimitBytes: next } =
-          result.containers?.find(it => it.name === container) ?? {};
+          (container
+            ? result.containers?.find(it => it.name === container)
+            : result) ?? {};
+        const subject = container
+          ? `container ${container} of ${pod}`
+          : `pod ${pod}`;
         return next && next < (now || Infinity)
-          ? `container ${container} of ${pod} from ${mib(now)} to ${mib(next)}`
+          ? `${subject} from ${mib(now)} to ${mib(next)}`
           : [];
       },
     ),

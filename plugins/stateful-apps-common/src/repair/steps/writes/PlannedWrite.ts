@@ -44,10 +44,11 @@ export interface PlannedWrite extends DeclaredWrite {
   replaces?: number;
   /** What it permanently adds to the namespace's usage, by quota key. */
   growth?: Record<string, number>;
-  /** For a replica's pod: the containers that it replaces, unless the plan itself changes their limit. */
+  /** For a replica's pod: the pods and containers that it replaces, unless the plan itself changes their limit. */
   predecessors?: Array<{
     pod: string;
-    container: string;
+    /** Absent for the limit of the pod itself. */
+    container?: string;
     memoryLimitBytes?: number;
   }>;
 }

@@ -10,17 +10,15 @@ type Metadata = Partial<
   Record<'labels' | 'annotations', Record<string, string>>
 >;
 
+type Resources = Partial<Record<'limits' | 'requests', Record<string, string>>>;
+
 /** `spec.template` of a StatefulSet, as the API server returns it. */
 export type RawTemplate = {
   metadata?: Metadata;
   spec: {
     volumes?: Array<{ name: string }>;
-    containers: Array<{
-      name: string;
-      resources?: Partial<
-        Record<'limits' | 'requests', Record<string, string>>
-      >;
-    }>;
+    resources?: Resources;
+    containers: Array<{ name: string; resources?: Resources }>;
   };
 };
 

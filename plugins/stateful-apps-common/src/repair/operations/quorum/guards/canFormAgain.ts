@@ -9,7 +9,9 @@ import {
   lacksBootstrapToken,
 } from '../../../../assess/consul/helmChart';
 import { outsideJoins } from '../../../../assess/consul/joinTargets';
-import { isReady } from '../../../../assess/identityState';
+import { keepsRaftData } from '../../../../assess/consul/keepsData';
+import { serverContainer } from '../../../../assess/contextQueries';
+import { isReady, restartsAfterExit } from '../../../../assess/identityState';
 import { locateData } from '../../../../assess/volumes/dataLocation';
 import { listNames } from '../../../../lib/format';
 import {
@@ -185,6 +187,26 @@ function uncertainData(found: RepairFacts): Result | undefined {
   };
 }
 
+/** A volume that outlives the pod rules out a rebuild, even if no restart in place is possible. */
+function lastingData(found: RepairFacts): Result | undefined {
+  const { context, survivors } = found;
+  const survivor = context.slots.find(slot => {
+    const server = serverContainer(context, slot);
+    return (
+      survivors.some(it => it.name === slot.name) &&
+      server &&
+      !restartsAfterExit(server) &&
+      keepsRaftData(context, slot, undefined, 'pod')
+    );
+  });
+  if (!survivor) return undefined;
+  const sentence = `Kubernetes would not restart Consul in ${survivor.name}, and a rebuild does not empty its volume. Remove the container's restartPolicy from the pod template, and replace that pod. Keep its volume.`;
+  return {
+    ...refuse(found, sentence),
+    standing: { namedBy: [], isRebuildOnly: true, sentence },
+  };
+}
+
 function aclObstacle(found: RepairFacts): Result | undefined {
   const { context, survivors } = found;
   const { inputs, set } = context;
@@ -349,6 +371,7 @@ export const canFormAgainGuard: Guard = {
     if (found.survivors.every(it => it.keepsData)) return undefined;
     return (
       uncertainData(found) ??
+      lastingData(found) ??
       aclObstacle(found) ??
       startObstacle(found) ??
       serversElsewhere(found) ??

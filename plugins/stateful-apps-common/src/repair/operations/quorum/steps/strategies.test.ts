@@ -1,5 +1,11 @@
-import { AppInputs, ConsulMemberFacts } from '../../../../model';
+import { assessApp } from '../../../../assess/assessApp';
 import {
+  AppInputs,
+  ConsulMemberFacts,
+  ContainerFacts,
+} from '../../../../model';
+import {
+  onClaims,
   onEmptyDir,
   quorumLostInputs,
   withProbe,
@@ -75,5 +81,47 @@ describe('the plan of a rebuild', () => {
     const text = stepOf(seen, 'prove-copy')!.commands.join('\n');
     expect(text).toContain('cat > /tmp/consul.hclic');
     expect(text).toContain('CONSUL_LICENSE_PATH=/tmp/consul.hclic consul');
+  });
+});
+
+describe('a server container with its own restart policy', () => {
+  function withPolicy(seen: AppInputs, policy: Partial<ContainerFacts>) {
+    const pods = seen.pods.map(pod => ({
+      ...pod,
+      containers: pod.containers.map(it => ({ ...it, ...policy })),
+    }));
+    return { ...seen, pods };
+  }
+  const NEVER = { restartPolicy: 'Never' } as const;
+  const rule = (operator: 'In' | 'NotIn', ...exitCodes: number[]) => ({
+    ...NEVER,
+    restartRules: [{ operator, exitCodes }],
+  });
+
+  it.each<[Partial<ContainerFacts>, string]>([
+    [NEVER, 'save-and-rebuild'],
+    [rule('In', 42), 'save-and-rebuild'],
+    [rule('NotIn', 0, 2), 'save-and-rebuild'],
+    [rule('In', 2), 'restart-in-place'],
+    [rule('NotIn', 0), 'restart-in-place'],
+    [{ restartPolicy: 'OnFailure' }, 'restart-in-place'],
+  ])('%j on an emptyDir gets the strategy %s', (policy, strategy) => {
+    const plan = planRepair(withPolicy(onEmptyDir(inputs), policy));
+    expect(plan?.strategy).toBe(strategy);
+  });
+
+  it('loses its emptyDir in a crash', () => {
+    const view = assessApp(withPolicy(onEmptyDir(inputs), NEVER), 1);
+    expect(
+      view.identities[0].volumes.find(it => it.source === 'emptyDir')?.sentence,
+    ).toContain('A crash ends the pod');
+  });
+
+  it('is not rebuilt on a PVC, which would keep the old data', () => {
+    const plan = planRepair(withPolicy(onClaims(inputs), NEVER));
+    expect(plan?.guards.find(it => it.guard === 'CanFormAgain')).toMatchObject({
+      outcome: 'fail',
+      sentence: expect.stringContaining('restartPolicy'),
+    });
   });
 });
