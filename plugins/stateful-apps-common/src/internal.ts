@@ -6,6 +6,8 @@ export { overviewOf } from './advise/advise';
 /** @internal */
 export { createContext } from './assess/createContext';
 /** @internal */
+export { describeStopping } from './assess/describeStopping';
+/** @internal */
 export { markedSource } from './assess/findSource';
 /** @internal */
 export { NOT_PRUNED } from './kubernetes/argoCd';
