@@ -274,7 +274,7 @@ export { didYouMean, normalizeQuantity, splitList } from './input/text';
 /** @internal */
 export { classifyAdmission } from './kubernetes/admission';
 export { consulDetector } from './kubernetes/detect/consul/detector';
-export { APP_DETECTORS, detectApp } from './kubernetes/detect/detectApp';
+export { APP_DETECTORS } from './kubernetes/detect/detectApp';
 export type { AppDetector } from './kubernetes/detect/templateContainer';
 export { webDetector } from './kubernetes/detect/web';
 export { parseQuantity } from './kubernetes/parseQuantity';

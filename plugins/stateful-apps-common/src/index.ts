@@ -256,6 +256,7 @@ export {
   type VolumeSwap,
   type VolumeView,
 } from './model';
+export { detectApp } from './kubernetes/detect/detectApp';
 export {
   RESOURCE_TYPE_STATEFUL_APP,
   statefulAppsAppCreatePermission,
