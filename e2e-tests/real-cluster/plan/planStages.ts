@@ -1,5 +1,6 @@
 import { appsChanged, serversEvicted } from '../change/appsChanged';
 import { lifetimesPlayed } from '../change/lifetimes';
+import { totalLossReported } from '../change/totalLoss';
 import { chartOperated } from '../chart/chartOperated';
 import { disastersSurvived, playAsOwner } from '../disasters/disastersSurvived';
 import { APPS, AppUnderTest, CONSUL_OF_FIVE } from '../AppUnderTest';
@@ -311,6 +312,7 @@ export function planStages(
   const long = [
     CHANGES,
     EVICTIONS,
+    stories('total-loss', totalLossReported),
     TOKENS,
     CHART,
     POLICIES,

@@ -7,6 +7,7 @@ import {
   replicationEvidence,
 } from '../../assess/replication/description';
 import { sharingSiblings } from '../../assess/replication/siblings';
+import { followsScaleDown } from '../../assess/volumes/claimRecord';
 import { dataClaims, appearsToReplicate } from '../../assess/volumes/copies';
 import { restoreRequest, startedEmpty } from '../../assess/volumes/lostData';
 import {
@@ -20,7 +21,12 @@ import {
 } from '../../assess/volumes/snapshots';
 import { appearsToVote } from '../../assess/workload';
 import { describeClaims, wholeSeconds } from '../../lib/format';
-import { ClaimFacts, RepairRequest, VolumeSnapshotFacts } from '../../model';
+import {
+  ClaimFacts,
+  IdentityChange,
+  RepairRequest,
+  VolumeSnapshotFacts,
+} from '../../model';
 import { AdviceCheck } from '../AdviceCheck';
 
 /** Without a snapshot there is nothing to restore, so the loss is reported only this long. */
@@ -42,11 +48,14 @@ interface Loss {
 export function replacements(
   { inputs }: AssessContext,
   ordinal: number,
-): Array<{ at: string; uids: string[] }> {
+): Array<IdentityChange & { uids: string[] }> {
   return inputs.history
     .filter(it => it.ordinal === ordinal)
     .map(({ at, from, to }) => ({
+      ordinal,
       at,
+      from,
+      to,
       uids: Object.entries(to.claimUids).flatMap(([volume, uid]) =>
         (from.claimUids[volume] ?? uid) === uid ? [] : uid,
       ),
@@ -66,6 +75,7 @@ function findLoss(context: AssessContext, name: string): Loss | undefined {
   );
   const changes = replacements(context, ordinal);
   const seen = changes.find(it => claim && it.uids.includes(claim.uid));
+  if (seen && followsScaleDown(inputs, seen)) return undefined;
   const replaced = inputs.replacedClaims?.find(it => it.uid === claim?.uid);
   if (
     !snapshot &&
