@@ -41,25 +41,28 @@ export function discardSilentConnections(
       new Error('Connection terminated, because the database did not respond.'),
     );
   };
-  knex.client.pool.on('acquireSuccess', (_: number, client: Connection) =>
+  const onAcquire = (_: number, client: Connection) =>
     open.set(client.__knexUid, {
       client,
       bytes: 0,
       silentMs: 0,
       limitMs: SILENCE_MS,
-    }),
-  );
-  knex.client.pool.on('release', ({ __knexUid }: Connection) => {
+    });
+  const onRelease = ({ __knexUid }: Connection) => {
     const entry = open.get(__knexUid);
     if (entry) entry.isFree = true;
-  });
-  knex.on('query', ({ __knexUid, sql }: { __knexUid: string; sql: string }) => {
+  };
+  const onQuery = ({ __knexUid, sql }: { __knexUid: string; sql: string }) => {
     const entry = open.get(__knexUid);
     if (entry)
       entry.limitMs = /^(delete|alter|create) /i.test(sql)
         ? LONG_SILENCE_MS
         : SILENCE_MS;
-  });
+  };
+  const { pool } = knex.client;
+  pool.on('acquireSuccess', onAcquire);
+  pool.on('release', onRelease);
+  knex.on('query', onQuery);
 
   let cancel = clock.after(CHECK_MS, check);
   function check(): void {
@@ -85,6 +88,9 @@ export function discardSilentConnections(
   }
   return options => {
     cancel();
+    pool.removeListener('acquireSuccess', onAcquire);
+    pool.removeListener('release', onRelease);
+    knex.removeListener('query', onQuery);
     if (options?.force) for (const { client } of open.values()) close(client);
   };
 }

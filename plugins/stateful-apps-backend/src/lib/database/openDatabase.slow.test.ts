@@ -112,6 +112,18 @@ describe.each(databases.eachSupportedId())('the database on %s', id => {
       expect((await knex.raw('select 1 as one')).rows).toEqual([{ one: 1 }]);
     });
 
+    it('leave no listener on the pool after the shutdown', () => {
+      const { emitter } = knex.client.pool;
+      const counts = () => [
+        emitter.listenerCount('acquireSuccess'),
+        emitter.listenerCount('release'),
+        knex.listenerCount('query'),
+      ];
+      const before = counts();
+      discardSilentConnections(knex, clock)();
+      expect(counts()).toEqual(before);
+    });
+
     it('do not hold up the shutdown', async () => {
       const poll = knex.raw('select 1').catch(String);
       const teardown = new Teardown(clock, logger);
