@@ -1,6 +1,6 @@
 import { AppListView } from '@stateful-apps/backstage-plugin-common';
 import { AppListQuery, StatefulAppsApi } from '../api';
-import { systemClock } from '../live/browser';
+import { documentVisibility, systemClock, whenVisible } from '../live/browser';
 
 const PAUSE_MS = 1_000;
 
@@ -17,5 +17,6 @@ export async function listKnownApps(
     const list = await api.listApps(query, { signal });
     if (!list.loading || list.items.length > 0) return list;
     await systemClock.sleep(PAUSE_MS, signal);
+    await whenVisible(documentVisibility, signal);
   }
 }

@@ -6,9 +6,9 @@ import {
   BackupsView,
 } from '@stateful-apps/backstage-plugin-common';
 import { useCallback, useReducer } from 'react';
-import useInterval from 'react-use/esm/useInterval';
 import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
 import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
+import { usePoll } from '../../hooks/usePoll';
 
 const BUSY_POLL_MS = 1_000;
 /** Other users' rehearsals and the next scheduled run do not show in the app's stream. */
@@ -50,7 +50,7 @@ export function useBackups(
     value?.runs.some(({ state }) => state === 'running') ||
     value?.items.some(({ rehearsal }) => rehearsal?.state === 'running');
   const interval = isBusy && !error ? BUSY_POLL_MS : IDLE_POLL_MS;
-  useInterval(retry, isNeeded && !isLoading ? interval : null);
+  usePoll(retry, isNeeded && !isLoading ? interval : undefined);
   return { ...answer, retry };
 }
 

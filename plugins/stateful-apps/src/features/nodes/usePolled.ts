@@ -1,7 +1,7 @@
 import { DependencyList, useState } from 'react';
 import useAsyncRetry from 'react-use/esm/useAsyncRetry';
-import useInterval from 'react-use/esm/useInterval';
 import { QueryResult } from '../../hooks/useAppQuery';
+import { usePoll } from '../../hooks/usePoll';
 
 const POLL_MS = 15_000;
 
@@ -16,11 +16,6 @@ export function usePolled<T>(
   // A failed reload leaves the last value on the page, below its error.
   const [last, setLast] = useState(answer.value);
   if (answer.value && answer.value !== last) setLast(answer.value);
-  useInterval(
-    () => {
-      if (!document.hidden) answer.retry();
-    },
-    loading || isPaused ? null : POLL_MS,
-  );
+  usePoll(answer.retry, loading || isPaused ? undefined : POLL_MS);
   return { ...answer, value: last, isLoading: loading };
 }

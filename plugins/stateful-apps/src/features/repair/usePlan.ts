@@ -3,10 +3,18 @@ import {
   RepairPlanView,
   RepairRequest,
 } from '@stateful-apps/backstage-plugin-common';
-import { useCallback, useContext, useState } from 'react';
+import {
+  useCallback,
+  useContext,
+  useEffect,
+  useReducer,
+  useState,
+} from 'react';
 import { StatefulAppsApi } from '../../api';
 import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
 import { ServerClock, useNow } from '../../hooks/useNow';
+import { usePoll } from '../../hooks/usePoll';
+import { documentVisibility } from '../../live/browser';
 
 /**
  * The plan that the user is reading while it is refreshed in the background.
@@ -66,10 +74,14 @@ export function useRepairPlan(
 ): QueryResult<RepairPlanView> {
   const ahead = useContext(ServerClock);
   const [dueAt, setDueAt] = useState<string>();
-  const turn = useNow(now => {
-    const isDue = dueAt !== undefined && now + ahead >= Date.parse(dueAt);
-    return Math.floor(now / (isDue ? DUE_REFRESH_MS : REFRESH_MS));
-  });
+  const isDue = useNow(
+    now => dueAt !== undefined && now + ahead >= Date.parse(dueAt),
+  );
+  const [turn, reload] = useReducer((count: number) => count + 1, 0);
+  usePoll(reload, isDue ? DUE_REFRESH_MS : REFRESH_MS);
+  useEffect(() => {
+    if (isDue && !documentVisibility.isHidden()) reload();
+  }, [isDue]);
   const load = useCallback(
     async (api: StatefulAppsApi, app: AppView['ref']) => ({
       request,

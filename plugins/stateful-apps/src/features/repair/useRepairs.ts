@@ -3,9 +3,9 @@ import {
   RepairRun,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { useEffect } from 'react';
 import { StatefulAppsApi } from '../../api';
 import { QueryResult, useAppQuery } from '../../hooks/useAppQuery';
+import { usePoll } from '../../hooks/usePoll';
 
 /** The running repair. An app has at most one. */
 export function runningRepair(
@@ -34,10 +34,6 @@ export function useRepairs({
   const answer = useAppQuery(ref, timeline, fetchRepairs);
   const { value, isLoading, retry } = answer;
   const isRunning = runningRepair(value) !== undefined;
-  useEffect(() => {
-    if (!isRunning || isLoading) return undefined;
-    const timer = setInterval(retry, POLL_MS);
-    return () => clearInterval(timer);
-  }, [isRunning, isLoading, retry]);
+  usePoll(retry, isRunning && !isLoading ? POLL_MS : undefined);
   return answer;
 }

@@ -10,11 +10,11 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { ReactNode, useCallback } from 'react';
 import { useSearchParams } from 'react-router-dom';
-import useInterval from 'react-use/esm/useInterval';
 import { StatefulAppsApi, statefulAppsApiRef } from '../../api';
 import { AsyncContent } from '../../components/AsyncContent';
 import { Section } from '../../components/Section';
 import { useAppQuery } from '../../hooks/useAppQuery';
+import { usePoll } from '../../hooks/usePoll';
 import { useText } from '../../hooks/useText';
 
 const RANGES: readonly TrendRange[] = ['1h', '24h', '7d'];
@@ -77,9 +77,7 @@ function SupportedSection({ view, title, description, children }: Props) {
   // The 1 h range is fine enough to show a change at once.
   const mark = range === '1h' ? `${view.timeline} ${view.backup?.lastAt}` : '';
   const answer = useAppQuery(view.ref, mark, load);
-  useInterval(() => {
-    if (!document.hidden) answer.retry();
-  }, POLL_MS[range]);
+  usePoll(answer.retry, POLL_MS[range]);
 
   function select(next: TrendRange | null) {
     if (!next) return;

@@ -7,6 +7,7 @@ import {
   DeletedSetView,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { useReducer } from 'react';
 import useAsync from 'react-use/esm/useAsync';
 import { statefulAppsApiRef } from '../../api';
 import { Age } from '../../components/Age';
@@ -15,7 +16,7 @@ import { Collapsible } from '../../components/Collapsible';
 import { CopyBlock } from '../../components/Copy';
 import { Section } from '../../components/Section';
 import { SmallTable } from '../../components/SmallTable';
-import { useNow } from '../../hooks/useNow';
+import { usePoll } from '../../hooks/usePoll';
 import { useText } from '../../hooks/useText';
 import { formatBytes } from '../../model/format';
 import { visibleText } from '../../model/text';
@@ -37,7 +38,8 @@ export function DeletedSets({ filter }: { filter: Partial<AppRef> }) {
   const { cluster, namespace, name } = filter;
   const t = useText();
   const api = useApi(statefulAppsApiRef);
-  const turn = useNow(now => Math.floor(now / REFRESH_MS));
+  const [turn, reload] = useReducer((count: number) => count + 1, 0);
+  usePoll(reload, REFRESH_MS);
   const { value } = useAsync(
     async () => api.listLeftoverClaims?.({ cluster, namespace, name }),
     [api, cluster, namespace, name, turn],
