@@ -6,6 +6,7 @@ import { whole } from '../options';
 import { startChild } from '../processes/startChild';
 import { percentile } from '../results/percentile';
 import { Consul, consulVersion } from './Consul';
+import { measureOutage } from './outage';
 import { measureRestore } from './restore';
 import type { BackupFigures } from './start';
 
@@ -111,6 +112,25 @@ async function reportRestore(
   return isWithin('MB added by the restore', added(restore), MAX_RESTORE_MB);
 }
 
+/** Prints the memory of many backups at once, with and without the limit on transfers. */
+async function reportOutage(
+  options: Parameters<typeof measureOutage>[0],
+  version: string,
+): Promise<void> {
+  const { limited, unlimited } = await measureOutage(options);
+  const cells = ({ peakBytes, idleBytes, ms }: BackupFigures) => [
+    `${Math.round((peakBytes - idleBytes) / 2 ** 20)} MiB`,
+    `${Math.round(ms / 1000)} s`,
+  ];
+  const rows = [
+    [`${options.apps} backups`, 'Peak memory added', 'Time'],
+    ['---', '---:', '---:'],
+    ['With the limit', ...cells(limited)],
+    ['Without it', ...cells(unlimited)],
+  ];
+  print(rows, limited.snapshotBytes, version);
+}
+
 function isWithin(measure: string, figure: number, limit: number): boolean {
   if (figure <= limit) return true;
   console.log(`missed: ${measure} is ${figure}, and the limit is ${limit}`);
@@ -135,6 +155,9 @@ async function main(): Promise<number> {
       megabytes: { type: 'string', default: '100' },
       runs: { type: 'string', default: '5' },
       'restore-megabytes': { type: 'string', default: '300' },
+      apps: { type: 'string', default: '30' },
+      'outage-megabytes': { type: 'string', default: '30' },
+      store: { type: 'string' },
       only: { type: 'string' },
     },
   });
@@ -144,10 +167,16 @@ async function main(): Promise<number> {
     values['restore-megabytes'],
     '--restore-megabytes',
   );
+  const outage = {
+    apps: whole(values.apps, '--apps'),
+    megabytes: whole(values['outage-megabytes'], '--outage-megabytes'),
+    store: values.store === undefined ? undefined : JSON.parse(values.store),
+  };
   const { only } = values;
-  if (only !== undefined && only !== 'save' && only !== 'restore') {
-    throw new Error('--only must be save or restore.');
+  if (only !== undefined && !['save', 'restore', 'outage'].includes(only)) {
+    throw new Error('--only must be save, restore or outage.');
   }
+  const includes = (part: string) => only === undefined || only === part;
   const version = consulVersion();
   if (!version) {
     console.error(
@@ -156,9 +185,10 @@ async function main(): Promise<number> {
     return 1;
   }
   const reached = [
-    only === 'restore' || report(await measure(megabytes, runs), version),
-    only === 'save' || (await reportRestore(restoreMegabytes, version)),
+    !includes('save') || report(await measure(megabytes, runs), version),
+    !includes('restore') || (await reportRestore(restoreMegabytes, version)),
   ];
+  if (includes('outage')) await reportOutage(outage, version);
   return reached.every(Boolean) ? 0 : 1;
 }
 

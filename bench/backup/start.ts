@@ -6,8 +6,11 @@ import { AuthService, DiscoveryService } from '@backstage/backend-plugin-api';
 import { DatabaseManager } from '@backstage/backend-defaults/database';
 import { WinstonLogger } from '@backstage/backend-defaults/rootLogger';
 import { ConfigReader } from '@backstage/config';
+import { JsonObject } from '@backstage/types';
+import { BackupTrigger } from '@stateful-apps/backstage-plugin-common';
 import { testKey } from '../../plugins/stateful-apps-backend/src/backups/repository/__testUtils__/keys';
 import { createBackupStorage } from '../../plugins/stateful-apps-backend/src/backups/repository/createBackupStorage';
+import { BackupSlots } from '../../plugins/stateful-apps-backend/src/backups/runs/BackupSlots';
 import { digestSnapshot } from '../../plugins/stateful-apps-backend/src/backups/snapshot/contents';
 import { RepairGatewayClient } from '../../plugins/stateful-apps-backend/src/gateway/RepairGatewayClient';
 import { systemClock } from '../../plugins/stateful-apps-backend/src/lib/clock';
@@ -53,6 +56,35 @@ async function backUp(options: {
   });
 }
 
+/** Backs up each app at the same time. Each has its own cluster, so that they can use all slots. */
+async function backUpAll(options: {
+  url: string;
+  directory: string;
+  apps: number;
+  trigger: BackupTrigger;
+  store?: JsonObject;
+}): Promise<BackupFigures> {
+  const { url, directory, apps, trigger, store } = options;
+  const repository = await openRepository(directory, store);
+  const slots = new BackupSlots(systemClock);
+  async function backUpOne(_: unknown, index: number) {
+    const app = { ...APP, cluster: `bench-${index}` };
+    const done = new AbortController();
+    const slot = slots.take(app.cluster, trigger, done.signal);
+    const [response] = await once(get(url), 'response');
+    const manifest = await repository.save(
+      { app, setUid: 'bench', owners: [], trigger, consul: {} },
+      await slot.transfer(response),
+    );
+    done.abort();
+    return manifest.snapshot.bytes;
+  }
+  return measure(async () => {
+    const sizes = await Promise.all(Array.from({ length: apps }, backUpOne));
+    return { snapshotBytes: Math.min(...sizes) };
+  });
+}
+
 /** Verifies and restores the backup in `directory`, then reads both sides of the comparison. */
 async function restore(options: {
   gatewayUrl: string;
@@ -91,7 +123,7 @@ async function restore(options: {
   });
 }
 
-async function openRepository(directory: string) {
+async function openRepository(directory: string, store?: JsonObject) {
   const config = new ConfigReader({
     backend: {
       database: { client: 'better-sqlite3', connection: { directory } },
@@ -99,7 +131,7 @@ async function openRepository(directory: string) {
     statefulApps: {
       backups: {
         keys: [testKey(1)],
-        store: { directory: join(directory, 'store') },
+        store: store ?? { directory: join(directory, 'store') },
       },
     },
   });
@@ -139,4 +171,4 @@ async function measure(
   return { ...result, ms, idleBytes, peakBytes, blockedMs: delays.max / 1e6 };
 }
 
-handleCalls({ backUp, restore });
+handleCalls({ backUp, backUpAll, restore });

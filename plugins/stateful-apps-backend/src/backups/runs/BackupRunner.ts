@@ -261,10 +261,9 @@ export class BackupRunner implements BackupTaker {
       { ...head, isStale: stale },
       earlier,
     );
-    await slot.transfer();
     return repository.save(
       { app: ref, setUid, owners, trigger, createdBy, createdAt, ...source },
-      bytes,
+      await slot.transfer(bytes),
       { signal },
     );
   }

@@ -31,7 +31,7 @@ it('leaves a cluster a slot while the transfers of three others stall', async ()
   const { fill } = open();
   for (const cluster of ['a', 'b', 'c'])
     await Promise.all(fill(cluster).map(it => it.transfer()));
-  await expect(fill('healthy')[0].transfer()).resolves.toBeUndefined();
+  await expect(fill('healthy')[0].transfer()).resolves.toBeDefined();
 });
 
 it('requests 8 snapshots at once, and reaches a cluster behind 30 silent ones', async () => {
@@ -45,25 +45,95 @@ it('requests 8 snapshots at once, and reaches a cluster behind 30 silent ones', 
   expect(slots.isFree('healthy', 'schedule')).toBe(true);
 });
 
-it('transfers 8 snapshots at once if 30 clusters respond together', async () => {
-  const { clock, start } = open();
-  const started = THIRTY.map(it => start(it));
-  const reading = [];
-  for (const backup of started)
-    void backup.transfer().then(() => reading.push(backup));
-  for (let left = started.length; left > 0; left--) {
-    await clock.advance(1);
-    expect(reading).toHaveLength(Math.min(left, 8));
-    reading.shift().end.abort();
+/** Starts a transfer for each cluster. The result lists those that may read, in order. */
+function transferring(start, clusters, trigger, reading = []) {
+  for (const cluster of clusters) {
+    const backup = { ...start(cluster, trigger), cluster, trigger };
+    backup.transfer([]).then(
+      () => reading.push(backup),
+      () => {},
+    );
   }
+  return reading;
+}
+
+it.each(['schedule', 'quorum-lost', 'manual'])(
+  'transfers 8 snapshots at once if 30 clusters respond to a %s backup',
+  async trigger => {
+    const { clock, slots, start } = open();
+    const reading = transferring(start, THIRTY, trigger);
+    expect(slots.isFree('late', trigger)).toBe(trigger !== 'schedule');
+    for (let left = THIRTY.length; left > 0; left--) {
+      await clock.advance(1);
+      expect(reading).toHaveLength(Math.min(left, 8));
+      reading.shift().end.abort();
+    }
+  },
+);
+
+it("never queues a safety backup, and lets a survivor's backup go next", async () => {
+  const { clock, start } = open();
+  const first = transferring(start, THIRTY.slice(0, 8), 'schedule');
+  const next = [];
+  for (const trigger of ['schedule', 'manual', 'quorum-lost', 'safety'])
+    transferring(start, [trigger], trigger, next);
+  await clock.advance(1);
+  expect(next.map(it => it.trigger)).toEqual(['safety']);
+  first.pop().end.abort();
+  await clock.advance(1);
+  expect(next).toHaveLength(1);
+  for (const { end } of first) end.abort();
+  await clock.advance(1);
+  expect(next.map(it => it.trigger)).toEqual([
+    'safety',
+    'quorum-lost',
+    'manual',
+    'schedule',
+  ]);
 });
 
-it("lets a survivor's backup pass the queue, and ends a wait at shutdown", async () => {
-  const { slots, start } = open();
+it('leaves half of the slots to others while 30 apps of a slow cluster wait', async () => {
+  const { clock, slots, start } = open();
+  const slow = transferring(start, Array(30).fill('slow'), 'quorum-lost');
+  const others = transferring(start, ['a', 'b', 'c'], 'quorum-lost');
+  await clock.advance(1);
+  expect([slow.length, others.length]).toEqual([4, 3]);
+  expect(slots.isFree('d', 'schedule')).toBe(true);
+});
+
+it('frees the slot of a transfer that stalls, and queues it when it continues', async () => {
+  const { clock, start } = open();
+  let wake;
+  const awake = new Promise(resolve => (wake = resolve));
+  async function* snapshot() {
+    yield 'first';
+    await awake;
+    yield 'second';
+  }
+  const received = [];
+  for (const cluster of THIRTY.slice(0, 8)) {
+    const bytes = await start(cluster, 'quorum-lost').transfer(snapshot());
+    void (async () => {
+      for await (const chunk of bytes) received.push(chunk);
+    })();
+  }
+  const others = transferring(start, THIRTY.slice(8), 'quorum-lost');
+  await clock.advance(4_999);
+  expect(others).toHaveLength(0);
+  await clock.advance(1);
+  expect(others).toHaveLength(8);
+
+  wake();
+  await clock.advance(1);
+  expect(received).not.toContain('second');
+  others[0].end.abort();
+  await clock.advance(1);
+  expect(received.filter(it => it === 'second')).toHaveLength(1);
+});
+
+it('ends a wait at shutdown', async () => {
+  const { start } = open();
   await Promise.all(THIRTY.slice(0, 8).map(it => start(it).transfer()));
-  expect(slots.isFree('late', 'schedule')).toBe(false);
-  expect(slots.isFree('late', 'quorum-lost')).toBe(true);
-  await start('late', 'quorum-lost').transfer();
   const { transfer, end } = start('late');
   const waiting = transfer();
   end.abort(new Error('Stopped.'));

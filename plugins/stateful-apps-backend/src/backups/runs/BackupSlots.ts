@@ -1,33 +1,35 @@
 import { BackupTrigger } from '@stateful-apps/backstage-plugin-common';
-import {
-  hasSlot,
-  SNAPSHOT_SLOTS,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { hasSlot } from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock } from '../../lib/clock';
 
 const MAX_PER_CLUSTER = 3;
-/** A backup without a response for this long no longer counts against other clusters. */
+/** A backup whose server sends nothing for this long no longer counts against others. */
 const SILENT_MS = 5_000;
 
-/** Other backups never wait: a caller is waiting for them, or their data is at risk. */
+/** Other backups start at once: a caller is waiting for them, or their data is at risk. */
 const DEFERRABLE: readonly BackupTrigger[] = ['schedule', 'after-repair'];
+/** These pass the other waiting backups, in this order. */
+const URGENT: readonly BackupTrigger[] = ['quorum-lost', 'manual'];
 
 interface Backup {
   cluster: string;
+  trigger: BackupTrigger;
   startedAt: number;
-  phase: 'requested' | 'waiting' | 'transferring' | 'exempt';
+  phase: 'requested' | 'waiting' | 'transferring' | 'stalled';
   resume?: () => void;
 }
 
 export interface BackupSlot {
-  /** Call it once Consul has responded. Resolves when the snapshot may be read. */
-  transfer(): Promise<void>;
+  /** Call it once Consul has responded. Resolves when the snapshot may be read from the result. */
+  transfer(
+    bytes: AsyncIterable<Uint8Array>,
+  ): Promise<AsyncIterable<Uint8Array>>;
 }
 
 /**
- * Limits the automatic backups of one backend replica. Requests load a cluster,
- * so each cluster has its own limit. Only transfers need memory, so clusters
- * share that limit, and a cluster that does not respond takes nothing of it.
+ * Limits the backups of one backend replica. Requests load a cluster, so each
+ * cluster has its own limit. Only transfers need memory, so clusters share that
+ * limit, and a server that does not respond takes nothing of it.
  */
 export class BackupSlots {
   readonly #backups = new Set<Backup>();
@@ -40,15 +42,14 @@ export class BackupSlots {
     const own = all.filter(it => it.cluster === cluster);
     // Recent requests count, because Consul cuts off a response that waits too long.
     const recent = this.clock.elapsed() - SILENT_MS;
-    const busy = all.filter(({ phase, startedAt }) =>
-      phase === 'requested' ? startedAt > recent : phase !== 'exempt',
+    const isNext = ({ phase, startedAt }: Backup) =>
+      phase === 'requested' ? startedAt > recent : phase === 'waiting';
+    const next = all.filter(
+      it => DEFERRABLE.includes(it.trigger) && isNext(it),
     );
     return (
       own.length < MAX_PER_CLUSTER &&
-      hasSlot(
-        cluster,
-        busy.map(it => it.cluster),
-      )
+      hasSlot(cluster, [...this.#transfers(), ...next.map(it => it.cluster)])
     );
   }
 
@@ -60,8 +61,9 @@ export class BackupSlots {
   ): BackupSlot {
     const backup: Backup = {
       cluster,
+      trigger,
       startedAt: this.clock.elapsed(),
-      phase: DEFERRABLE.includes(trigger) ? 'requested' : 'exempt',
+      phase: 'requested',
     };
     if (!signal.aborted) this.#backups.add(backup);
     const release = () => {
@@ -71,25 +73,67 @@ export class BackupSlots {
     };
     signal.addEventListener('abort', release, { once: true });
     return {
-      transfer: async () => {
-        if (backup.phase === 'requested' && !signal.aborted) {
-          await new Promise<void>(resolve => {
-            backup.phase = 'waiting';
-            backup.resume = resolve;
-            this.#admit();
-          });
-        }
-        signal.throwIfAborted();
+      transfer: async bytes => {
+        await this.#waitForTurn(backup, signal);
+        return this.#read(backup, bytes, signal);
       },
     };
   }
 
+  /** Gives up the slot while the server is silent, and waits for another before it continues. */
+  async *#read(
+    backup: Backup,
+    bytes: AsyncIterable<Uint8Array>,
+    signal: AbortSignal,
+  ): AsyncGenerator<Uint8Array> {
+    const watch = () =>
+      this.clock.after(SILENT_MS, () => {
+        backup.phase = 'stalled';
+        this.#admit();
+      });
+    let cancel = watch();
+    try {
+      for await (const chunk of bytes) {
+        cancel();
+        await this.#waitForTurn(backup, signal);
+        yield chunk;
+        cancel = watch();
+      }
+    } finally {
+      cancel();
+    }
+    // The verification follows.
+    await this.#waitForTurn(backup, signal);
+  }
+
+  async #waitForTurn(backup: Backup, signal: AbortSignal): Promise<void> {
+    // A repair waits for its safety backup, possibly with client traffic blocked.
+    if (backup.trigger === 'safety') backup.phase = 'transferring';
+    if (backup.phase !== 'transferring' && !signal.aborted) {
+      await new Promise<void>(resolve => {
+        backup.phase = 'waiting';
+        backup.resume = resolve;
+        this.#admit();
+      });
+    }
+    signal.throwIfAborted();
+  }
+
   #admit(): void {
-    const all = [...this.#backups];
-    const next = all.find(it => it.phase === 'waiting');
-    const transfers = all.filter(it => it.phase === 'transferring');
-    if (!next || transfers.length >= SNAPSHOT_SLOTS) return;
-    next.phase = 'transferring';
-    next.resume?.();
+    const rank = ({ trigger }: Backup) =>
+      URGENT.includes(trigger) ? URGENT.indexOf(trigger) : URGENT.length;
+    const waiting = [...this.#backups].filter(it => it.phase === 'waiting');
+    for (const next of waiting.sort((a, b) => rank(a) - rank(b))) {
+      if (!hasSlot(next.cluster, this.#transfers())) continue;
+      next.phase = 'transferring';
+      next.resume?.();
+    }
+  }
+
+  /** The cluster of each transfer. */
+  #transfers(): string[] {
+    return [...this.#backups]
+      .filter(it => it.phase === 'transferring')
+      .map(it => it.cluster);
   }
 }
