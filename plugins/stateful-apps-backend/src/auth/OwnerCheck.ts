@@ -3,6 +3,13 @@ import {
   LoggerService,
   RootConfigService,
 } from '@backstage/backend-plugin-api';
+import {
+  Entity,
+  isGroupEntity,
+  RELATION_HAS_MEMBER,
+  RELATION_OWNED_BY,
+  RELATION_PARENT_OF,
+} from '@backstage/catalog-model';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import { MissingOwners } from '@stateful-apps/backstage-plugin-common';
 import { parseAccessRules } from '@stateful-apps/backstage-plugin-common/internal';
@@ -17,14 +24,24 @@ const CATALOG_MS = 5_000;
 /** An app's owners, each with the setting that names it. */
 export type NamedOwners = MissingOwners['owners'];
 
+/** Where an app's notifications go. */
+export interface Recipients {
+  entityRefs: string[];
+  /** `unknown` if the catalog does not respond. */
+  reach: MissingOwners['alertsGoTo'] | 'unknown';
+}
+
+/** Whether a reference stands for at least one user, and if not, why. */
+type Reach = 'users' | 'empty' | 'missing';
+
 /**
- * Finds owners that the catalog lacks. Backstage accepts a notification for such
- * a group, and delivers it to nobody. An alert is sent once, so each one asks again.
+ * Finds owners that reach no user. Backstage accepts a notification for such an
+ * owner, and does not report that it delivered nothing.
  */
 export class OwnerCheck {
   readonly #admins: string[];
-  /** The owners that the catalog lacked when it last responded. */
-  readonly #lacking = new Set<string>();
+  /** The catalog's last response for each reference. */
+  readonly #known = new Map<string, Reach>();
 
   constructor(
     private readonly options: {
@@ -41,26 +58,17 @@ export class OwnerCheck {
 
   /** One result per app. Rejects if the catalog does not respond. */
   async ofAll(apps: NamedOwners[]): Promise<Array<MissingOwners | undefined>> {
-    const refs = apps.flat().map(it => it.owner);
-    if (refs.length === 0) return apps.map(() => undefined);
-    const found = await withDeadline(
-      this.options.clock,
-      CATALOG_MS,
-      this.#find([...new Set([...refs, ...this.#admins])]),
-    );
-    for (const ref of refs) {
-      if (found.has(ref)) this.#lacking.delete(ref);
-      else this.#lacking.add(ref);
-    }
-    const fallback = this.#admins.some(it => found.has(it))
-      ? 'administrators'
-      : 'nobody';
+    await this.#load(apps.flat().map(it => it.owner));
     return apps.map(all => {
-      const owners = all.filter(it => !found.has(it.owner));
+      const owners = all.flatMap(it => {
+        const reach = this.#known.get(it.owner);
+        if (reach === 'users') return [];
+        return reach === 'empty' ? { ...it, hasNoMembers: true as const } : it;
+      });
       if (owners.length === 0) return undefined;
       return {
         owners,
-        alertsGoTo: owners.length < all.length ? 'owners' : fallback,
+        alertsGoTo: owners.length < all.length ? 'owners' : this.#fallback(),
       };
     });
   }
@@ -71,39 +79,109 @@ export class OwnerCheck {
     return missing;
   }
 
-  /** Who gets an alert besides the app's owners. */
-  async standIns(app: string, owners: NamedOwners): Promise<string[]> {
-    let missing: MissingOwners | undefined;
+  /**
+   * Adds the administrators if an app has owners, and they reach nobody. Those
+   * owners stay recipients, because a processor can post to a group's channel.
+   *
+   * @param entityRefs - The owners, or entities that stand for them.
+   */
+  async recipients(
+    entityRefs: string[],
+    owners: string[],
+  ): Promise<Recipients> {
     try {
-      [missing] = await this.ofAll([owners]);
+      await this.#load(entityRefs.length ? [...entityRefs, ...owners] : []);
+      if (this.#reachesUsers(entityRefs))
+        return { entityRefs, reach: 'owners' };
     } catch (error) {
       this.options.logger.info(
-        `Cannot check that the catalog has the owners of ${app}, so its notification uses the last known result.`,
+        `Cannot check whom ${entityRefs.join(', ')} reaches in the catalog.`,
         { error: String(error) },
       );
-      return owners.every(it => this.#lacking.has(it.owner))
-        ? this.#admins
-        : [];
+      const wereMissing =
+        owners.length > 0 &&
+        owners.every(it => (this.#known.get(it) ?? 'users') !== 'users');
+      if (!wereMissing) return { entityRefs, reach: 'unknown' };
     }
-    if (!missing || missing.alertsGoTo === 'owners') return [];
-    const places = owners.map(it => `${it.owner} in ${it.namedIn}`).join(', ');
-    this.options.logger.warn(
-      `The catalog has no owner of ${app}, so its notification goes to ${missing.alertsGoTo}. Correct ${places}.`,
-    );
-    return this.#admins;
+    if (owners.length === 0) return { entityRefs, reach: 'nobody' };
+    return {
+      entityRefs: [...new Set([...entityRefs, ...this.#admins])],
+      reach: this.#fallback(),
+    };
   }
 
-  async #find(refs: string[]): Promise<Set<string>> {
+  #fallback(): 'administrators' | 'nobody' {
+    return this.#reachesUsers(this.#admins) ? 'administrators' : 'nobody';
+  }
+
+  #reachesUsers(refs: string[]): boolean {
+    return refs.some(it => this.#known.get(it) === 'users');
+  }
+
+  async #load(owners: string[]): Promise<void> {
+    if (owners.length === 0) return;
+    const refs = [...new Set([...owners, ...this.#admins])];
+    const graph = await withDeadline(
+      this.options.clock,
+      CATALOG_MS,
+      this.#expand(refs),
+    );
+    for (const ref of refs) this.#known.set(ref, reachOf(ref, graph));
+  }
+
+  /** Reads what each reference stands for, level by level, until it has a user. */
+  async #expand(refs: string[]): Promise<Map<string, string[]>> {
     const { auth, catalog } = this.options;
     const credentials = await auth.getOwnServiceCredentials();
-    const found: string[] = [];
-    for (const entityRefs of chunk(refs, BATCH)) {
-      const { items } = await catalog.getEntitiesByRefs(
-        { entityRefs, fields: ['kind'] },
-        { credentials },
+    const graph = new Map<string, string[]>();
+    const requested = new Set<string>();
+    let level = refs.filter(it => !isUser(it));
+    while (level.length > 0) {
+      for (const entityRefs of chunk(level, BATCH)) {
+        const { items } = await catalog.getEntitiesByRefs(
+          { entityRefs, fields: ['kind', 'relations'] },
+          { credentials },
+        );
+        for (const [index, ref] of entityRefs.entries()) {
+          const entity = items[index];
+          if (entity) graph.set(ref, targetsOf(entity));
+          requested.add(ref);
+        }
+      }
+      level = [...new Set(level.flatMap(it => graph.get(it) ?? []))].filter(
+        it => !isUser(it) && !requested.has(it),
       );
-      found.push(...entityRefs.filter((_, index) => items[index]));
     }
-    return new Set(found);
+    return graph;
   }
+}
+
+/** Backstage notifies a user whether or not the catalog has that user. */
+function isUser(ref: string): boolean {
+  return /^user:/i.test(ref);
+}
+
+/**
+ * Follows Backstage's default recipient resolver: a group stands for its
+ * members and child groups, and any other entity for its first owner. One
+ * member is enough here.
+ */
+function targetsOf(entity: Entity): string[] {
+  const related = (type: string) =>
+    (entity.relations ?? [])
+      .filter(it => it.type === type)
+      .map(it => it.targetRef);
+  if (!isGroupEntity(entity)) return related(RELATION_OWNED_BY).slice(0, 1);
+  const member = related(RELATION_HAS_MEMBER).find(isUser);
+  return member ? [member] : related(RELATION_PARENT_OF);
+}
+
+function reachOf(ref: string, graph: Map<string, string[]>): Reach {
+  // The loop also visits what it adds, and each reference once, so a cycle ends.
+  const reached = new Set([ref]);
+  for (const next of reached) {
+    if (isUser(next)) return 'users';
+    for (const target of graph.get(next) ?? []) reached.add(target);
+  }
+  return graph.has(ref) ? 'empty' : 'missing';
 }

@@ -389,8 +389,10 @@ describe('derived owners', () => {
     await ownersWith([shop]);
     expect(hasRecipients(owners, record())).toBe(true);
     const send = jest.fn();
-    await notifyOwners({ notifications: { send }, owners }, record(), {
-      title: 'Down',
+    const logger = mockServices.logger.mock();
+    await notifyOwners({ notifications: { send }, owners, logger }, record(), {
+      notice: { title: 'Down' },
+      swap: async () => true,
     } as any);
     expect(send.mock.calls[0][0]).toMatchObject({
       recipients: { entityRef: SHOP },

@@ -23,7 +23,11 @@ const BY_LABEL = { labels: ID, ownership: { fromKubernetesId: true } };
 const ref = { cluster: 'prod', namespace: 'shop', name: 'kv' };
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 
-const group = name => ({ kind: 'Group', metadata: { name } });
+const group = (name, members = ['user:default/member']) => ({
+  kind: 'Group',
+  metadata: { name },
+  relations: members.map(targetRef => ({ type: 'hasMember', targetRef })),
+});
 const component = (owner = SHOP, uid = 'first', location = 'url:first') => ({
   kind: 'Component',
   metadata: {
@@ -90,7 +94,7 @@ function prepare({
   };
 }
 
-describe('an owner that the catalog lacks', () => {
+describe('an owner that reaches no user', () => {
   it.each([
     ['stateful-apps.io/expected-owner', EXPECTED],
     [
@@ -110,23 +114,32 @@ describe('an owner that the catalog lacks', () => {
   ])(
     'is reported for %s, and administrators get the alerts',
     async (setting, app) => {
-      const { owners, record, register, access, logger } = prepare(app);
+      const { owners, record, register, access } = prepare(app);
       register(component(), group('shop'), group('ops'));
       const before = await owners.recipientsOf(record);
-      expect(before).not.toContain(OPS);
+      expect(before.reach).toBe('owners');
+      expect(before.entityRefs).not.toContain(OPS);
       expect(await owners.listMissing()).toEqual([]);
 
-      register(component(), group('renamed'), group('ops'));
-      const missing = {
-        owners: [{ owner: SHOP, namedIn: expect.stringContaining(setting) }],
-        alertsGoTo: 'administrators',
-      };
-      expect(await owners.recipientsOf(record)).toEqual([...before, OPS]);
-      expect(logger.warn.mock.calls).toEqual([[expect.stringContaining(SHOP)]]);
-      expect(await owners.listMissing()).toEqual([
-        { app: 'prod/shop/kv', ...missing },
-      ]);
-      expect((await access()).missingOwners).toEqual(missing);
+      for (const [team, hasNoMembers] of [
+        [group('renamed'), undefined],
+        [group('shop', []), true],
+      ]) {
+        register(component(), team, group('ops'));
+        const namedIn = expect.stringContaining(setting);
+        const missing = {
+          owners: [{ owner: SHOP, namedIn, hasNoMembers }],
+          alertsGoTo: 'administrators',
+        };
+        expect(await owners.recipientsOf(record)).toEqual({
+          entityRefs: [...before.entityRefs, OPS],
+          reach: 'administrators',
+        });
+        expect(await owners.listMissing()).toEqual([
+          { app: 'prod/shop/kv', ...missing },
+        ]);
+        expect((await access()).missingOwners).toEqual(missing);
+      }
       expect(owners.of(record)).toEqual([SHOP]);
     },
   );
@@ -135,11 +148,34 @@ describe('an owner that the catalog lacks', () => {
     ['owners', { ownership: { namespaces: { shop: ['shop', 'dba'] } } }],
     ['nobody', { ...EXPECTED, adminGroups: [] }],
     ['nobody', { ...EXPECTED, adminGroups: ['renamed-too'] }],
+    ['nobody', { ...EXPECTED, adminGroups: ['empty'] }],
   ])('leaves the alerts to %s (%#)', async (alertsGoTo, app) => {
     const { owners, record, register } = prepare(app);
-    register(group('dba'), group('ops'));
+    register(group('dba'), group('ops'), group('empty', []));
     expect(await owners.listMissing()).toMatchObject([{ alertsGoTo }]);
-    expect(await owners.recipientsOf(record)).not.toContain(OPS);
+    const { entityRefs, reach } = await owners.recipientsOf(record);
+    expect(entityRefs).not.toContain(OPS);
+    expect(reach).toBe(alertsGoTo);
+  });
+
+  it("does not hide an entity's second owner", async () => {
+    const { owners, record, register } = prepare(BY_LINK);
+    const shared = component('group:default/empty');
+    shared.relations.push({ type: 'ownedBy', targetRef: SHOP });
+    register(shared, group('empty', []), group('shop'));
+    expect(await owners.recipientsOf(record)).toEqual({
+      entityRefs: ['group:default/empty', SHOP],
+      reach: 'owners',
+    });
+  });
+
+  it.each([{}, BY_LINK])('differs from having no owner: %j', async app => {
+    const { owners, record, register } = prepare(app);
+    register(group('ops'));
+    expect(await owners.recipientsOf(record)).toEqual({
+      entityRefs: app.entityRefs ?? [],
+      reach: 'nobody',
+    });
   });
 
   it('still alerts administrators if the catalog fails later', async () => {
@@ -147,7 +183,10 @@ describe('an owner that the catalog lacks', () => {
     register(group('ops'));
     await owners.listMissing();
     catalog.getEntitiesByRefs.mockRejectedValue(new Error('down'));
-    expect(await owners.recipientsOf(record)).toEqual([SHOP, OPS]);
+    expect(await owners.recipientsOf(record)).toEqual({
+      entityRefs: [SHOP, OPS],
+      reach: 'administrators',
+    });
   });
 
   it('is not assumed if the catalog fails or hangs', async () => {
@@ -158,7 +197,10 @@ describe('an owner that the catalog lacks', () => {
     catalog.getEntitiesByRefs.mockImplementation(
       () => new Promise(() => void clock.advance(5_000)),
     );
-    expect(await owners.recipientsOf(record)).toEqual([SHOP]);
+    expect(await owners.recipientsOf(record)).toEqual({
+      entityRefs: [SHOP],
+      reach: 'unknown',
+    });
   });
 });
 

@@ -6,7 +6,6 @@ import { ManualClock } from '../__testUtils__/ManualClock';
 import { readCreateSettings } from '../create/settings';
 import { createAppAccess } from '../createServices';
 import { openDatabase } from '../lib/database/openDatabase';
-import { notifyOwners } from '../notifications/notifyOwners';
 import { AppStore } from '../state/AppStore';
 
 const TEAM = 'group:default/team';
@@ -68,15 +67,8 @@ async function prepare(gracePeriod?: string) {
       return owners.of(store.get(view.ref));
     },
     ownersOfLeft: () => replica().ofLeftovers(view.ref, { entityRef }),
-    async notified() {
-      const send = jest.fn();
-      await notifyOwners(
-        { notifications: { send }, owners: first },
-        store.get(view.ref)!,
-        { title: 'Down', description: '', severity: 'high' } as any,
-      );
-      return send.mock.calls.map(([sent]) => sent.recipients.entityRef);
-    },
+    notified: async () =>
+      (await first.recipientsOf(store.get(view.ref)!)).entityRefs,
   };
 }
 
@@ -98,7 +90,7 @@ describe('the owners of a StatefulSet that names an entity', () => {
     app.deploy({ 'stateful-apps.io/expected-owner': 'team' });
     expect(await app.ownersAfter(0)).toEqual([TEAM]);
     expect(await app.ownersOfLeft()).toEqual([TEAM]);
-    expect(await app.notified()).toEqual([[TEAM]]);
+    expect(await app.notified()).toEqual([TEAM]);
     app.deploy();
     expect(await app.ownersAfter(0)).toEqual([OTHERS]);
   });
@@ -109,7 +101,7 @@ describe('the owners of a StatefulSet that names an entity', () => {
     await app.ownersAfter(9);
     app.register(TEAM, 'a');
     expect(await app.ownersAfter(1)).toEqual([TEAM]);
-    expect(await app.notified()).toEqual([[entityRef]]);
+    expect(await app.notified()).toEqual([entityRef]);
     app.register(OTHERS, 'a');
     expect(await app.ownersOfLeft()).toEqual([OTHERS]);
     expect(await app.ownersAfter(1)).toEqual([OTHERS]);

@@ -21,7 +21,7 @@ import { AppStore } from '../state/AppStore';
 import { DerivedOwners } from './DerivedOwners';
 import { CATALOG_SILENT, EntityLinks, Link } from './EntityLinks';
 import { EntityOwners } from './EntityOwners';
-import { NamedOwners, OwnerCheck } from './OwnerCheck';
+import { NamedOwners, OwnerCheck, Recipients } from './OwnerCheck';
 
 /**
  * The component that an app's StatefulSet describes. It only counts in
@@ -100,7 +100,7 @@ export class AppOwners {
       : unowned;
   }
 
-  /** The watched apps with an owner that the catalog lacks. Rejects if the catalog does not respond. */
+  /** The watched apps with an owner that reaches no user. Rejects if the catalog does not respond. */
   async listMissing(): Promise<SetupFacts['missingOwners']> {
     const records = [...this.options.store.records()];
     await this.load(records);
@@ -114,7 +114,7 @@ export class AppOwners {
     );
   }
 
-  /** Those of the owners in `of` that the catalog lacks. */
+  /** Those of the owners in `of` that reach no user. */
   missingOf(record: OwnedApp): Promise<MissingOwners | undefined> {
     return this.options.check.of(this.#named(record));
   }
@@ -148,18 +148,14 @@ export class AppOwners {
     };
   }
 
-  /** Who gets the app's notifications: its owners and, if the catalog has none of them, the administrators. */
-  async recipientsOf(record: OwnedApp): Promise<string[]> {
+  /** Who gets the app's notifications: its owners and, if they reach nobody, the administrators. */
+  async recipientsOf(record: OwnedApp): Promise<Recipients> {
     await this.load([record]);
-    const owners = this.#asRecipients(record);
-    const standIns = await this.options.check.standIns(
-      stringifyAppRef(record.view.ref),
-      this.#named(record),
-    );
-    return [...new Set([...owners, ...standIns])];
+    const entityRefs = [...new Set(this.#asRecipients(record))];
+    return this.options.check.recipients(entityRefs, this.of(record));
   }
 
-  /** An entity stands for its owners unless one of them is refused. */
+  /** An entity stands for its owner unless that owner is refused. Backstage would notify only the first of several. */
   #asRecipients(record: OwnedApp): string[] {
     const expected = expectedOwners(record);
     if (expected) return expected;
@@ -180,7 +176,8 @@ export class AppOwners {
       }
       if (entity === 'missing') return entityRef;
       const accepted = entity.owners.filter(owner => owners.includes(owner));
-      return accepted.length === entity.owners.length ? entityRef : accepted;
+      const isWhole = accepted.length === entity.owners.length;
+      return isWhole && accepted.length <= 1 ? entityRef : accepted;
     });
   }
 

@@ -37,12 +37,11 @@ describe('OwnerNotifier', () => {
         },
       },
       owners: {
-        recipientsOf: async ({ view }) => [...view.entityRefs, ...derived],
+        recipientsOf: async ({ view }) => ({
+          entityRefs: [...view.entityRefs, ...derived],
+          reach: 'owners',
+        }),
         of: () => derived,
-        missingOf: async () =>
-          derived.includes('group:default/gone')
-            ? { owners: [], alertsGoTo: 'nobody' }
-            : undefined,
       },
       clock,
       logger,
@@ -102,20 +101,6 @@ describe('OwnerNotifier', () => {
     await isSent;
     await clock.advance(1);
     expect(sent).toMatchObject([{ recipients: { entityRef: derived } }]);
-  });
-
-  it('repeats an alert that reached nobody once the owner is corrected', async () => {
-    derived = ['group:default/gone'];
-    await see('needs-person', 5 * MINUTE);
-    derived = ['group:default/shop'];
-    await see('needs-person', 5 * MINUTE);
-    derived = ['group:default/other'];
-    await see('needs-person', 5 * MINUTE);
-    expect(sent).toHaveLength(2);
-    expect(sent[1]).toMatchObject({
-      recipients: { entityRef: expect.arrayContaining(['group:default/shop']) },
-      payload: sent[0].payload,
-    });
   });
 
   it('notifies once across replicas, in one scope, until the app recovers', async () => {

@@ -1,8 +1,4 @@
-import {
-  LoggerService,
-  RootConfigService,
-} from '@backstage/backend-plugin-api';
-import { NotificationService } from '@backstage/plugin-notifications-node';
+import { RootConfigService } from '@backstage/backend-plugin-api';
 import {
   AppRef,
   AppView,
@@ -16,20 +12,18 @@ import {
 import { Clock, isoTime } from '../lib/clock';
 import { readDuration } from '../lib/durationSettings';
 import { AppRecord, AppStore } from '../state/AppStore';
+import { Delivery, parseDelivery, RECHECK_MS, withDelivery } from './delivery';
 import { adviceAfter, retryDelayMs } from './failures';
 import { NoticeStore, OpenNotice, SentNotice } from './NoticeStore';
-import { hasRecipients, notifyOwners, Recipients } from './notifyOwners';
+import { hasRecipients, notifyOwners, Sender } from './notifyOwners';
 
 /** An owner that comes from the catalog appears without a change of the app. */
 const UNOWNED_MS = 15_000;
 
-/** An open alert that reached nobody, because the catalog lacks its recipients. */
-interface Undelivered {
-  notice: Notice;
-  incident?: string;
-  /** The app's owners at the last attempt. */
-  owners?: string;
-  retryAt?: number;
+interface Options extends Sender {
+  apps: AppStore;
+  store: NoticeStore;
+  clock: Clock;
 }
 
 interface WatchedApp {
@@ -41,7 +35,8 @@ interface WatchedApp {
   wasKnown: boolean;
   told: SentNotice;
   isBusy: boolean;
-  undelivered?: Undelivered;
+  /** When the recipients of a pending alert are next resolved, by `Clock.elapsed`. */
+  recheckAt?: number;
   /** Failed attempts in a row, and when the next one is due, by `Clock.elapsed`. */
   retry?: { failures: number; at: number };
   /** Cancels the next scheduled check. */
@@ -59,13 +54,7 @@ export class OwnerNotifier {
   #unsubscribe = () => {};
 
   constructor(
-    private readonly options: {
-      apps: AppStore;
-      store: NoticeStore;
-      notifications: NotificationService;
-      owners: Recipients;
-      clock: Clock;
-      logger: LoggerService;
+    private readonly options: Options & {
       /** How long a status must last before owners are notified. */
       delayMs: number;
     },
@@ -136,127 +125,77 @@ export class OwnerNotifier {
     // The app may have been removed while a notification was being sent.
     if (this.#watched.get(stringifyAppRef(app.view.ref)) !== app) return;
     if (app.isBusy) return;
-    const { notice, againMs } = nextNotice({
-      ...app,
-      now: isoTime(clock),
-      delayMs,
-    });
-    if (notice && !hasRecipients(owners, apps.get(app.view.ref))) {
-      this.#scheduleCheck(app, UNOWNED_MS);
+    const { told, pending } = parseDelivery(app.told);
+    const facts = { ...app, told, now: isoTime(clock), delayMs };
+    const news = nextNotice(facts);
+    const isRecheck = pending && !news.notice && news.againMs === undefined;
+    // The alert that the app would send now, had it sent none.
+    const { notice, againMs } = isRecheck
+      ? nextNotice({ ...facts, told: undefined, wasKnown: true })
+      : news;
+    if (!notice) {
+      app.retry = undefined;
+      if (againMs !== undefined) this.#scheduleCheck(app, againMs);
       return;
     }
-    const waitMs = (app.retry?.at ?? -Infinity) - clock.elapsed();
-    if (notice && waitMs > 0) {
-      this.#scheduleCheck(app, waitMs);
-      return;
-    }
-    if (notice) void this.#notify(app, notice);
-    else app.retry = undefined;
-    if (!notice && app.undelivered) {
-      this.#scheduleCheck(app, Math.min(againMs ?? Infinity, UNOWNED_MS));
-      void this.#redeliver(app, app.undelivered);
-    } else if (againMs !== undefined) this.#scheduleCheck(app, againMs);
-  }
-
-  /** Sends an alert again once the app's owners are corrected. */
-  async #redeliver(app: WatchedApp, alert: Undelivered): Promise<void> {
-    const { apps, owners, clock } = this.options;
     const record = apps.get(app.view.ref);
-    const current = owners.of?.(record).join();
-    if (!record || !current || current === alert.owners) return;
-    if (clock.elapsed() < (alert.retryAt ?? -Infinity)) return;
-    app.isBusy = true;
-    try {
-      if ((await owners.missingOf?.(record))?.alertsGoTo !== 'nobody') {
-        await notifyOwners(
-          this.options,
-          record,
-          alert.notice,
-          'verdict',
-          alert.incident,
-        );
-        app.undelivered = undefined;
-      }
-      alert.owners = current;
-    } catch (error) {
-      this.#warn(error as Error);
-      alert.retryAt = clock.elapsed() + UNOWNED_MS;
-    }
-    app.isBusy = false;
-    this.#check(app);
+    const dueAt = Math.max(
+      app.retry?.at ?? -Infinity,
+      (isRecheck && app.recheckAt) || -Infinity,
+    );
+    const waitMs = dueAt - clock.elapsed();
+    if (waitMs > 0) this.#scheduleCheck(app, waitMs);
+    else if (!record || !hasRecipients(owners, record))
+      this.#scheduleCheck(app, UNOWNED_MS);
+    else
+      void this.#notify(app, record, notice, isRecheck ? pending : undefined);
   }
 
   #scheduleCheck(app: WatchedApp, delayMs: number): void {
     app.cancel = this.options.clock.after(delayMs, () => this.#check(app));
   }
 
-  async #notify(app: WatchedApp, notice: Notice): Promise<void> {
+  async #notify(
+    app: WatchedApp,
+    record: AppRecord,
+    notice: Notice,
+    pending: Delivery | undefined,
+  ): Promise<void> {
     const { clock, store } = this.options;
-    const { uid, view, told: from } = app;
-    const subject = { ref: view.ref, uid };
+    const subject = { ref: app.view.ref, uid: app.uid };
     const at = isoTime(clock);
+    const stored = (delivery: Delivery | undefined): SentNotice =>
+      !delivery || delivery === pending
+        ? app.told
+        : notice.told && withDelivery(notice.told, delivery);
     app.isBusy = true;
     try {
       const incident =
-        from === undefined ? at : await store.incidentOf(subject);
-      const change = { from, to: notice.told, at, incident };
-      const isFirst = await store.change(subject, change);
-      app.undelivered = isFirst
-        ? await this.#send({ uid, view }, notice, change)
-        : undefined;
-      app.told = isFirst ? notice.told : await store.find(subject);
+        app.told === undefined ? at : await store.incidentOf(subject);
+      await notifyOwners(this.options, record, {
+        notice,
+        topic: 'verdict',
+        incident,
+        pending,
+        swap: (from, to) =>
+          store.change(subject, {
+            from: stored(from),
+            to: stored(to),
+            at,
+            incident,
+          }),
+      });
+      app.told = await store.find(subject);
       this.#isFailing = false;
       app.retry = undefined;
-      app.isBusy = false;
-      this.#check(app);
+      app.recheckAt = clock.elapsed() + RECHECK_MS;
     } catch (error) {
       this.#warn(error as Error);
-      app.isBusy = false;
       const failures = (app.retry?.failures ?? 0) + 1;
-      app.retry = {
-        failures,
-        at: clock.elapsed() + retryDelayMs(failures),
-      };
-      this.#check(app);
+      app.retry = { failures, at: clock.elapsed() + retryDelayMs(failures) };
     }
-  }
-
-  /** Reverts the stored notice if sending fails, so that it is retried. */
-  async #send(
-    { uid, view }: Pick<WatchedApp, 'uid' | 'view'>,
-    notice: Notice,
-    change: Parameters<NoticeStore['change']>[1],
-  ): Promise<Undelivered | undefined> {
-    const { apps, notifications, owners, store } = this.options;
-    try {
-      const statefulSet = apps.get(view.ref)?.statefulSet;
-      if (!statefulSet || appUidOf(statefulSet) !== uid) return undefined;
-      const to = {
-        notifications,
-        owners,
-      };
-      await notifyOwners(
-        to,
-        { view, statefulSet },
-        notice,
-        'verdict',
-        change.incident,
-      );
-      if (notice.told === undefined) return undefined;
-      const named = owners.of?.({ view, statefulSet }).join();
-      const missing = await owners.missingOf?.({ view, statefulSet });
-      return missing?.alertsGoTo === 'nobody'
-        ? { notice, incident: change.incident, owners: named }
-        : undefined;
-    } catch (error) {
-      const subject = { ref: view.ref, uid };
-      await store.change(subject, {
-        ...change,
-        from: change.to,
-        to: change.from,
-      });
-      throw error;
-    }
+    app.isBusy = false;
+    this.#check(app);
   }
 
   #warn(error: Error): void {
@@ -283,15 +222,9 @@ export function readNotificationDelay(
  * Starts owner notifications unless the configuration disables them. Returns a
  * function that stops them.
  */
-export async function startOwnerNotifications(options: {
-  config: RootConfigService;
-  apps: AppStore;
-  store: NoticeStore;
-  notifications: NotificationService;
-  owners: Recipients;
-  clock: Clock;
-  logger: LoggerService;
-}): Promise<() => void> {
+export async function startOwnerNotifications(
+  options: Options & { config: RootConfigService },
+): Promise<() => void> {
   const delayMs = readNotificationDelay(options.config);
   if (delayMs === undefined) return () => {};
   const notifier = new OwnerNotifier({ ...options, delayMs });

@@ -25,7 +25,12 @@ describe('certificate notifications', () => {
       apps,
       knex,
       notifications: { send },
-      owners: { recipientsOf: async ({ view }) => view.entityRefs },
+      owners: {
+        recipientsOf: async ({ view }) => ({
+          entityRefs: view.entityRefs,
+          reach: 'owners',
+        }),
+      },
       clock,
       logger: mockServices.logger.mock(),
     });
@@ -34,7 +39,7 @@ describe('certificate notifications', () => {
       const timeline = clock.elapsed();
       apps.put({ ...view, certificateExpiresAt, timeline }, makeStatefulSet());
       // SQLite has one connection, so these queue behind the notifier's queries.
-      for (let turn = 0; turn < 5; turn += 1) await knex.raw('select 1');
+      for (let turn = 0; turn < 10; turn += 1) await knex.raw('select 1');
     };
   }
 

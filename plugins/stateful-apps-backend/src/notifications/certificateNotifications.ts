@@ -1,10 +1,9 @@
-import {
-  LoggerService,
-  RootConfigService,
-} from '@backstage/backend-plugin-api';
+import { RootConfigService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
-import { NotificationService } from '@backstage/plugin-notifications-node';
-import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   certificateNotice,
   Notice,
@@ -13,7 +12,8 @@ import { Knex } from 'knex';
 import { Clock, isoTime } from '../lib/clock';
 import { appColumns } from '../lib/database/queries';
 import { AppRecord, AppStore } from '../state/AppStore';
-import { hasRecipients, notifyOwners, Recipients } from './notifyOwners';
+import { Delivery, parseDelivery, RECHECK_MS, withDelivery } from './delivery';
+import { hasRecipients, notifyOwners, Sender } from './notifyOwners';
 import { readNotificationDelay } from './OwnerNotifier';
 
 const TABLE = 'certificate_notices';
@@ -24,35 +24,37 @@ const RETRY_MS = 10 * 60_000;
  * backend replicas and restarts. Every probe changes an app's view, so no timer
  * is needed. Returns a function that stops the notifications.
  */
-export function startCertificateNotifications(options: {
-  config: RootConfigService;
-  apps: AppStore;
-  knex: Knex;
-  notifications: NotificationService;
-  owners: Recipients;
-  clock: Clock;
-  logger: LoggerService;
-}): () => void {
+export function startCertificateNotifications(
+  options: Sender & {
+    config: RootConfigService;
+    apps: AppStore;
+    knex: Knex;
+    clock: Clock;
+  },
+): () => void {
   const { config, apps, knex, clock, logger } = options;
   if (readNotificationDelay(config) === undefined) return () => {};
   /** When each app and expiry is next attempted; `Infinity` once it is settled. */
   const dueAt = new Map<string, number>();
 
+  /** Returns whether the alert is settled. */
   async function send(record: AppRecord, notice: Required<Notice>) {
     await knex(TABLE).where('expires_at', '<', isoTime(clock)).delete();
-    const row = { ...appColumns(record.view.ref), expires_at: notice.told };
-    const inserted = await knex(TABLE)
-      .insert(row)
-      .onConflict(Object.keys(row))
-      .ignore()
-      .returning('expires_at');
-    if (inserted.length === 0) return;
-    try {
-      await notifyOwners(options, record, notice, 'certificate', notice.told);
-    } catch (error) {
-      await knex(TABLE).where(row).delete();
-      throw error;
-    }
+    const app = appColumns(record.view.ref);
+    const sent = (await knex(TABLE).where(app).pluck('expires_at'))
+      .map(parseDelivery)
+      .filter(it => it.told === notice.told);
+    const pending = sent.find(it => it.pending)?.pending;
+    if (sent.length > 0 && !pending) return true;
+    await notifyOwners(options, record, {
+      notice,
+      topic: 'certificate',
+      incident: notice.told,
+      pending,
+      swap: (from, to) =>
+        knex.transaction(trx => swap(trx, app, notice.told, { from, to })),
+    });
+    return false;
   }
 
   return apps.subscribe(change => {
@@ -68,12 +70,43 @@ export function startCertificateNotifications(options: {
     const key = `${app} ${notice?.told}`;
     if (!notice || clock.elapsed() < (dueAt.get(key) ?? 0)) return;
     dueAt.set(key, Infinity);
-    send(change.record, notice).catch(error => {
-      dueAt.set(key, clock.elapsed() + RETRY_MS);
-      logger.warn(
-        `Cannot notify the owners of ${app} that its certificate expires. Retrying in ten minutes.`,
-        toError(error),
-      );
-    });
+    send(change.record, notice).then(
+      isSettled => {
+        if (!isSettled) dueAt.set(key, clock.elapsed() + RECHECK_MS);
+      },
+      error => {
+        dueAt.set(key, clock.elapsed() + RETRY_MS);
+        logger.warn(
+          `Cannot notify the owners of ${app} that its certificate expires. Retrying in ten minutes.`,
+          toError(error),
+        );
+      },
+    );
   });
+}
+
+/** The expiry is part of the key, so a sent alert has one row, and a pending alert a second one. */
+async function swap(
+  trx: Knex.Transaction,
+  app: AppRef,
+  expiresAt: string,
+  { from, to }: { from?: Delivery; to?: Delivery },
+): Promise<boolean> {
+  const row = (delivery: Delivery = 'delivered') => ({
+    ...app,
+    expires_at: withDelivery(expiresAt, delivery),
+  });
+  if (!from) {
+    const inserted = await trx(TABLE)
+      .insert(row())
+      .onConflict(Object.keys(row()))
+      .ignore()
+      .returning('expires_at');
+    if (inserted.length === 0) return false;
+  } else if (from !== 'delivered') {
+    if ((await trx(TABLE).where(row(from)).delete()) === 0) return false;
+  }
+  if (!to) await trx(TABLE).where(row()).delete();
+  else if (to !== 'delivered') await trx(TABLE).insert(row(to));
+  return true;
 }

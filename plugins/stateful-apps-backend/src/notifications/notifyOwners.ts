@@ -1,3 +1,4 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
 import { parseEntityRef } from '@backstage/catalog-model';
 import {
   NotificationSendOptions,
@@ -13,42 +14,78 @@ import {
   Notice,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import type { AppOwners, OwnedApp } from '../auth/owners';
+import { Delivery, nextDelivery } from './delivery';
 
 /** Column sizes in the notifications backend. */
 const MAX_TITLE = 255;
 const MAX_SCOPE = 255;
 
-/** Resolves an app to the recipients of its notifications. */
-export type Recipients = Pick<AppOwners, 'recipientsOf'> &
-  Partial<Pick<AppOwners, 'of' | 'missingOf'>>;
+/** What sending a notification requires. */
+export interface Sender {
+  notifications: NotificationService;
+  owners: Pick<AppOwners, 'of' | 'recipientsOf'>;
+  logger: LoggerService;
+}
 
-/** Whether a notice would reach anyone. Until then, it must not be recorded as sent. */
+/** An alert or a recovery, and the record of it that all backend replicas share. */
+export interface Announcement {
+  notice: Notice & { repair?: 'renew-certificate' };
+  topic: 'verdict' | 'backup' | 'certificate';
+  /** Names the problem. Its later notices and its recovery replace this notification. */
+  incident?: string;
+  /** Set if the alert was sent before, but may have reached nobody. */
+  pending?: Delivery;
+  /**
+   * Changes the record with a compare-and-swap, and returns whether it did.
+   * The value of `pending`, even if absent, stands for the record as it was read.
+   */
+  swap(from: Delivery | undefined, to: Delivery | undefined): Promise<boolean>;
+}
+
+/** Whether an app has an owner, or an entity that can give it one. Until then, its alerts wait. */
 export function hasRecipients(
-  owners: Recipients,
+  owners: Sender['owners'],
   app: OwnedApp | undefined,
 ): boolean {
-  return Boolean(app?.view.entityRefs.length || owners.of?.(app).length);
+  return Boolean(app?.view.entityRefs.length || owners.of(app).length);
 }
 
 /**
- * Sends a notice to the same owners that permissions use.
+ * Sends a notice to the same owners that permissions use, from the one backend
+ * replica that records it. A pending alert is sent again once it reaches somebody.
  *
- * @param incident - Names the problem. Its later notices and its recovery replace this notification.
+ * @throws If sending fails. The record is then reverted, so that a retry sends it.
  */
 export async function notifyOwners(
-  to: { notifications: NotificationService; owners: Recipients },
+  { notifications, owners, logger }: Sender,
   app: OwnedApp,
-  notice: Notice & { repair?: 'renew-certificate' },
-  topic: 'verdict' | 'backup' | 'certificate' = 'verdict',
-  incident?: string,
+  announcement: Announcement,
 ): Promise<void> {
-  const entityRef = await to.owners.recipientsOf(app);
-  if (entityRef.length === 0) return;
-  const payload = toPayload(app.view, notice, topic, incident);
-  await to.notifications.send({
-    recipients: { type: 'entity', entityRef },
-    payload,
+  const { pending, swap } = announcement;
+  const { entityRefs, reach } = await owners.recipientsOf(app).catch(error => {
+    if (!pending) throw error;
+    return { entityRefs: [], reach: 'unknown' as const };
   });
+  const next = nextDelivery(pending, reach);
+  if (!next || !(await swap(pending, next.delivery))) return;
+  if (!next.sends || entityRefs.length === 0) return;
+  try {
+    await notifications.send({
+      recipients: { type: 'entity', entityRef: entityRefs },
+      payload: toPayload(app.view, announcement),
+    });
+  } catch (error) {
+    await swap(next.delivery, pending);
+    throw error;
+  }
+  if (reach === 'administrators' || reach === 'nobody') {
+    const name = stringifyAppRef(app.view.ref);
+    logger.warn(
+      `No owner of ${name} has a member in the catalog, so its notification to ${entityRefs.join(
+        ', ',
+      )} reached ${reach}. The setup check names the setting to correct.`,
+    );
+  }
 }
 
 /**
@@ -57,10 +94,9 @@ export async function notifyOwners(
  */
 function toPayload(
   { ref, entityRefs }: Pick<AppView, 'ref' | 'entityRefs'>,
-  { title, description, severity, repair }: Notice & { repair?: string },
-  topic: 'verdict' | 'backup' | 'certificate',
-  incident: string | undefined,
+  { notice, topic, incident }: Announcement,
 ): NotificationSendOptions['payload'] {
+  const { title, description, severity, repair } = notice;
   const app = stringifyAppRef(ref);
   // A backup notification must not replace one about the app's status.
   const subject = topic === 'verdict' ? app : `${app}:${topic}`;

@@ -97,13 +97,15 @@ export interface ClusterStatusView {
   isLimited?: boolean;
 }
 
-/** The owners of an app that the catalog lacks, for example after a team was renamed. @public */
+/** The owners of an app that reach no user, for example after a team was renamed. @public */
 export interface MissingOwners {
   owners: Array<{
     /** An entity reference. */
     owner: string;
     /** The setting to correct, as a phrase. */
     namedIn: string;
+    /** Set if the catalog has the owner. Otherwise the catalog lacks it. */
+    hasNoMembers?: true;
   }>;
   /** Who still gets the app's alerts. */
   alertsGoTo: 'owners' | 'administrators' | 'nobody';
@@ -119,7 +121,7 @@ export interface AccessView {
   isCreator?: true;
   /** Why the app has no owner, as a clause. Absent if it has one. */
   whyUnowned?: string;
-  /** Absent if the catalog has all of the app's owners, or does not respond. */
+  /** Absent if each of the app's owners reaches a user, or the catalog does not respond. */
   missingOwners?: MissingOwners;
 }
 

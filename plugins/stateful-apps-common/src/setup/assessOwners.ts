@@ -6,7 +6,7 @@ const MAX_LISTED = 50;
 
 type AffectedApp = MissingOwners & { app: string };
 
-/** Lists the apps without an owner, and the owners that the catalog lacks. */
+/** Lists the apps without an owner, and the owners that reach no user. */
 export function assessOwners({
   unowned = [],
   missingOwners = [],
@@ -30,12 +30,15 @@ export function assessOwners({
   const messages: string[] = [];
   const fixes: string[] = [];
   if (missingOwners.length > 0) {
-    messages.push(
-      describeMissing(missingOwners),
-      ...describeAlerts(missingOwners),
+    const [lacking, empty] = [false, true].map(areEmpty =>
+      listOwners(missingOwners, areEmpty),
     );
+    if (lacking) messages.push(`The catalog lacks these owners: ${lacking}.`);
+    if (empty)
+      messages.push(`These owners have no members in the catalog: ${empty}.`);
+    messages.push(...describeAlerts(missingOwners));
     fixes.push(
-      'Replace each missing owner in the setting that names it, or add that owner to the catalog.',
+      'Replace each of these owners in the setting that names it, or add that owner and its members to the catalog.',
     );
   }
   if (unowned.length > 0) {
@@ -62,10 +65,11 @@ export function assessOwners({
 }
 
 /** Groups by owner and setting, so that many apps with one cause do not hide another. */
-function describeMissing(apps: AffectedApp[]): string {
+function listOwners(apps: AffectedApp[], areEmpty: boolean): string {
   const places = new Map<string, Map<string, string[]>>();
   for (const { app, owners } of apps) {
-    for (const { owner, namedIn } of owners) {
+    for (const { owner, namedIn, hasNoMembers = false } of owners) {
+      if (hasNoMembers !== areEmpty) continue;
       if (!places.has(owner)) places.set(owner, new Map());
       const settings = places.get(owner)!;
       if (!settings.has(namedIn)) settings.set(namedIn, []);
@@ -78,7 +82,7 @@ function describeMissing(apps: AffectedApp[]): string {
     );
     return `${owner} (${list(all)})`;
   });
-  return `The catalog lacks these owners: ${list(owners)}.`;
+  return list(owners);
 }
 
 function describeAlerts(apps: AffectedApp[]): string[] {
@@ -89,7 +93,7 @@ function describeAlerts(apps: AffectedApp[]): string[] {
     redirected &&
       `The alerts of ${redirected} go to statefulApps.access.adminGroups.`,
     lost &&
-      `statefulApps.access.adminGroups names no group that the catalog has, so nobody gets the alerts of ${lost}.`,
+      `statefulApps.access.adminGroups names no group with members in the catalog, so nobody gets the alerts of ${lost}.`,
   ].filter(Boolean);
 }
 

@@ -407,6 +407,17 @@ describe('owners that the catalog lacks', () => {
     expect(message).toMatch(text);
   });
 
+  it('are listed apart from owners without members', () => {
+    const owners = [
+      { owner: 'group:default/gone', namedIn: 'a' },
+      { owner: 'group:default/left', namedIn: 'b', hasNoMembers: true },
+    ];
+    const missingOwners = [{ app: 'kv', owners, alertsGoTo: 'owners' }];
+    expect(assess({ unowned: [], missingOwners }).owners.message).toBe(
+      'The catalog lacks these owners: group:default/gone (kv: a). These owners have no members in the catalog: group:default/left (kv: b).',
+    );
+  });
+
   it('does not pass without the catalog', () => {
     const { owners } = assess({ unowned: [], missingOwners: 'unknown' });
     expect(owners.status).toBe('not-tested');

@@ -61,6 +61,8 @@ export const fleetMessages = {
   },
   missingOwner: {
     why: 'The owner {{owner}} is not in the catalog. Correct it in {{namedIn}}.',
+    empty:
+      'The owner {{owner}} has no members in the catalog. Add members, or correct the owner in {{namedIn}}.',
     owners: 'The other owners still get this app’s alerts.',
     administrators: 'Until then, the administrators get this app’s alerts.',
     nobody: 'Until then, no team gets this app’s alerts.',

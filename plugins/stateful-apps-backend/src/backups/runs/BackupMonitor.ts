@@ -74,7 +74,8 @@ export class BackupMonitor {
     const status = forAnyViewer(this.#statusOf(record, state, backups));
     const oldestAt = ownBackups(record, backups).at(-1)?.createdAt;
     statuses.set(ref, uid, { status, oldestAt }, now);
-    await notifier.notify(record, state, status, watched);
+    // A slow catalog must not delay the next app's backup.
+    void notifier.notify(record, state, status, watched);
   }
 
   /** Forgets every app but these. */

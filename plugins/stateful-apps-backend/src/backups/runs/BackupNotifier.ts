@@ -1,17 +1,22 @@
-import { LoggerService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
-import { NotificationService } from '@backstage/plugin-notifications-node';
 import {
   BackupStatus,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { Notice } from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, isoTime } from '../../lib/clock';
+import {
+  Delivery,
+  parseDelivery,
+  RECHECK_MS,
+  withDelivery,
+} from '../../notifications/delivery';
 import { adviceAfter, retryDelayMs } from '../../notifications/failures';
 import {
+  Announcement,
   hasRecipients,
   notifyOwners,
-  Recipients,
+  Sender,
 } from '../../notifications/notifyOwners';
 import { AppRecord } from '../../state/AppStore';
 import { BackupSettings, scheduleOf } from '../settings';
@@ -23,61 +28,58 @@ export interface NoticeTimers {
   problemSince?: number;
   /** Failed attempts in a row, and when the next one is due. */
   retry?: { failures: number; at: number };
+  /** When the recipients of a pending alert are next resolved. */
+  recheckAt?: number;
+  isBusy?: boolean;
 }
 
-interface Announcement {
-  notice: Notice;
-  incident?: string;
-  /** The replica that changes the shared state like this sends the notice. */
-  from: Partial<BackupState>;
-  to: Partial<BackupState>;
+interface BackupAnnouncement extends Omit<Announcement, 'topic' | 'swap'> {
+  /** The shared state as it was read. */
+  before: Partial<BackupState>;
+  after(delivery: Delivery): Partial<BackupState>;
 }
 
 /** Notifies owners of failed and overdue backups and of drops in keys, once across all backend replicas. */
 export class BackupNotifier {
   constructor(
-    private readonly options: {
+    private readonly options: Sender & {
       settings: BackupSettings;
       states: BackupStates;
-      notifications: NotificationService;
-      owners: Recipients;
       /** How long a problem must last. Absent if notifications are disabled. */
       delayMs?: number;
       clock: Clock;
-      logger: LoggerService;
     },
   ) {}
 
+  /** Never rejects. */
   async notify(
     record: AppRecord,
     state: BackupState,
     status: BackupStatus,
     timers: NoticeTimers,
   ): Promise<void> {
-    const { states, delayMs, clock, logger } = this.options;
+    const { owners, delayMs, clock, logger } = this.options;
     const now = clock.elapsed();
     const isProblem = status.state === 'failed' || status.state === 'overdue';
     timers.problemSince = isProblem ? timers.problemSince ?? now : undefined;
-    if (delayMs === undefined || !hasRecipients(this.options.owners, record))
-      return;
-    if (now < (timers.retry?.at ?? -Infinity)) return;
+    if (delayMs === undefined || !hasRecipients(owners, record)) return;
+    if (timers.isBusy || now < (timers.retry?.at ?? -Infinity)) return;
 
-    const hasChanged =
-      isProblem !== (state.notified !== null) &&
-      now >= (timers.problemSince ?? -Infinity) + delayMs;
-    const next = hasChanged
-      ? this.#ofProblem(record, state, status, isProblem)
-      : ofDrop(record, state, status);
-    const set = setKeyOf(record);
-    if (!next || !(await states.update(set, next.to, next.from))) return;
+    const hasLasted = now >= (timers.problemSince ?? -Infinity) + delayMs;
+    const mayRecheck = now >= (timers.recheckAt ?? -Infinity);
+    const due = [
+      hasLasted ? this.#ofProblem(record, state, status, isProblem) : undefined,
+      ofDrop(record, state, status),
+    ].flatMap(it => (it && (!it.pending || mayRecheck) ? it : []));
+    if (due.length === 0) return;
+    timers.isBusy = true;
+    timers.recheckAt = now + RECHECK_MS;
     try {
-      const { notice, incident } = next;
-      await notifyOwners(this.options, record, notice, 'backup', incident);
+      for (const announcement of due) await this.#send(record, announcement);
       timers.retry = undefined;
     } catch (error) {
       const failures = (timers.retry?.failures ?? 0) + 1;
       timers.retry = { failures, at: now + retryDelayMs(failures) };
-      await states.update(set, next.from, next.to);
       if (failures > 1) return;
       const name = stringifyAppRef(record.view.ref);
       const advice = adviceAfter(error);
@@ -85,7 +87,23 @@ export class BackupNotifier {
         `Could not notify the owners of ${name} about its backups. ${advice}`,
         toError(error),
       );
+    } finally {
+      timers.isBusy = false;
     }
+  }
+
+  #send(
+    record: AppRecord,
+    { before, after, ...announcement }: BackupAnnouncement,
+  ): Promise<void> {
+    const stored = (delivery: Delivery | undefined) =>
+      !delivery || delivery === announcement.pending ? before : after(delivery);
+    return notifyOwners(this.options, record, {
+      ...announcement,
+      topic: 'backup',
+      swap: (from, to) =>
+        this.options.states.update(setKeyOf(record), stored(to), stored(from)),
+    });
   }
 
   /** One notification when a problem begins, and one when it ends. */
@@ -94,15 +112,27 @@ export class BackupNotifier {
     state: BackupState,
     status: BackupStatus,
     isProblem: boolean,
-  ): Announcement {
-    const now = isoTime(this.options.clock);
+  ): BackupAnnouncement | undefined {
+    const { told, pending } = parseDelivery(state.notified);
+    if (isProblem ? told && !pending : !told) return undefined;
+    const notice = this.#noticeOf(record, state, status);
+    const before = { notified: state.notified, notified_at: state.notified_at };
+    const incident = told
+      ? state.notified_at ?? undefined
+      : isoTime(this.options.clock);
+    if (!isProblem) {
+      const after = () => ({ notified: null, notified_at: null });
+      return { notice, incident, before, after };
+    }
     return {
-      notice: this.#noticeOf(record, state, status),
-      incident: isProblem ? now : state.notified_at ?? undefined,
-      from: { notified: state.notified, notified_at: state.notified_at },
-      to: isProblem
-        ? { notified: status.state, notified_at: now }
-        : { notified: null, notified_at: null },
+      notice,
+      incident,
+      pending,
+      before,
+      after: delivery => ({
+        notified: withDelivery(status.state, delivery),
+        notified_at: incident ?? null,
+      }),
     };
   }
 
@@ -147,10 +177,11 @@ function ofDrop(
   { view }: AppRecord,
   { notified_drop: last }: BackupState,
   { missingData }: BackupStatus,
-): Announcement | undefined {
+): BackupAnnouncement | undefined {
   if (missingData?.reason !== 'KeysDropped') return undefined;
   const { since, message, backupId } = missingData;
-  if (last !== null && last >= since) return undefined;
+  const { told = '', pending } = parseDelivery(last);
+  if (told > since || (told === since && !pending)) return undefined;
   return {
     notice: {
       title: `Keys of ${stringifyAppRef(view.ref)} have dropped sharply`,
@@ -158,7 +189,8 @@ function ofDrop(
       severity: 'high',
     },
     incident: `drop:${since}`,
-    from: { notified_drop: last },
-    to: { notified_drop: since },
+    pending: told === since ? pending : undefined,
+    before: { notified_drop: last },
+    after: delivery => ({ notified_drop: withDelivery(since, delivery) }),
   };
 }

@@ -25,11 +25,11 @@ export interface BackupState {
   rehearsal_due_at: string | null;
   last_run_id: string | null;
   last_error: string | null;
-  /** The problem that the owners were notified of. */
+  /** The problem that the owners were notified of, from `withDelivery`. */
   notified: string | null;
   /** When they were notified. It names the incident. */
   notified_at: string | null;
-  /** The `since` of the latest drop in keys that the owners were notified of. */
+  /** The `since` of the latest drop in keys that the owners were notified of, from `withDelivery`. */
   notified_drop: string | null;
   /** Since when the backup schedule has been ambiguous. */
   ambiguous_since: string | null;

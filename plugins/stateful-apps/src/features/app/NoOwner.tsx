@@ -51,14 +51,14 @@ export function NoOwner({
   );
 }
 
-/** Names the owners that the catalog lacks, and who gets the alerts instead. */
+/** Names the owners that reach no user, and who gets the alerts instead. */
 export function MissingOwnersNotice({ owners, alertsGoTo }: MissingOwners) {
   const t = useText();
   return (
     <Alert severity="warning" role="note" style={{ overflowWrap: 'anywhere' }}>
-      {owners.map(({ owner, namedIn }) => (
+      {owners.map(({ owner, namedIn, hasNoMembers }) => (
         <div key={`${owner} ${namedIn}`}>
-          {t('fleet.missingOwner.why', {
+          {t(`fleet.missingOwner.${hasNoMembers ? 'empty' : 'why'}`, {
             owner: visibleText(owner),
             namedIn: visibleText(namedIn),
           })}

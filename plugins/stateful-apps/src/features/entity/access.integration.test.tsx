@@ -68,7 +68,7 @@ describe('an entity page with limited access', () => {
     },
   );
 
-  it('names an owner that the catalog lacks', async () => {
+  it('names an owner that the catalog lacks, and one without members', async () => {
     show(new FakeBackend([consulView(3)]), {
       ...VIEWER,
       missingOwners: {
@@ -77,6 +77,7 @@ describe('an entity page with limited access', () => {
             owner: 'group:default/shop',
             namedIn: 'statefulApps.ownership.namespaces',
           },
+          { owner: 'group:default/dba', namedIn: 'a file', hasNoMembers: true },
         ],
         alertsGoTo: 'administrators',
       },
@@ -87,7 +88,9 @@ describe('an entity page with limited access', () => {
           'The owner group:default/shop is not in the catalog. Correct it in statefulApps.ownership.namespaces.',
         )
       ).parentElement,
-    ).toHaveTextContent('the administrators get');
+    ).toHaveTextContent(
+      /dba has no members.* in a file.*the administrators get/,
+    );
   });
 
   it('gives one notice and one command for all RBAC denials', async () => {
