@@ -1,5 +1,8 @@
 import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
-import { grantFix } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  GATEWAY_PHRASES,
+  grantFix,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   ContainerResult,
   GatewayError,
@@ -79,7 +82,7 @@ export function errorFromStatus(
   if (status === 403 && context.use === 'probe' && probeProblem) {
     return new GatewayError(
       'forbidden',
-      `${probeProblem} statefulApps.clusters has no probe token for this cluster, and the API server refused the read credential: ${message}`,
+      `${probeProblem} ${GATEWAY_PHRASES.clusterSetting} has no probe token for this cluster, and the API server refused the read credential: ${message}`,
       { status },
     );
   }

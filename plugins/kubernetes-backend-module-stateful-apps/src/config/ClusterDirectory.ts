@@ -10,6 +10,7 @@ import {
   connectCommand,
   describeConfigProblems,
   findConfigProblems,
+  GATEWAY_PHRASES,
   shellCommand,
   StartupFault,
   summarizeFault,
@@ -52,7 +53,9 @@ const CLIENT_SIDE: ReadonlySet<string> = new Set(['aks', 'google', 'oidc']);
 export const READ_TOKEN_ADVICE = `Run "${connectCommand(
   {},
   '--read-all',
-)}", or set statefulApps.clusters[].read.serviceAccountToken for this cluster. Keep its authProvider.`;
+)}", or set ${
+  GATEWAY_PHRASES.clusterSetting
+}[].read.serviceAccountToken for this cluster. Keep its authProvider.`;
 
 /**
  * Why the cluster with one name cannot be watched, and the fix; `undefined` if
@@ -240,10 +243,10 @@ export class ClusterDirectory {
       details &&
       !(/^https?:\/\//i.test(details.url) && URL.canParse(details.url))
     ) {
-      return "This cluster's url in statefulApps.clusters is invalid. Set a URL that begins with https://.";
+      return `This cluster's url in ${GATEWAY_PHRASES.clusterSetting} is invalid. Set a URL that begins with https://.`;
     }
     if (details && !read) {
-      return 'This cluster has a url in statefulApps.clusters, but no read.serviceAccountToken. If the token comes from an environment variable, set the variable.';
+      return `This cluster has a url in ${GATEWAY_PHRASES.clusterSetting}, but no read.serviceAccountToken. If the token comes from an environment variable, set the variable.`;
     }
     const { authStrategyMap } = this.options;
     return unwatchableReason(named, authStrategyMap, read !== undefined);

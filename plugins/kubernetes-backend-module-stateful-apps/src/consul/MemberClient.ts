@@ -1,4 +1,7 @@
-import { grantFix } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  GATEWAY_PHRASES,
+  grantFix,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ApiServerClient, UpstreamRequest } from '../apiServer/ApiServerClient';
 import { readDecodedBody } from '../apiServer/body';
@@ -62,7 +65,7 @@ export class MemberClient {
       throw withHint(
         error,
         route,
-        'The request used pods/proxy; port-forward is not permitted.',
+        `The request used pods/proxy; ${GATEWAY_PHRASES.forwardDenied}.`,
       );
     }
   }

@@ -1,3 +1,4 @@
+import { GATEWAY_PHRASES } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   ContainerResult,
   GatewayError,
@@ -9,9 +10,6 @@ import { MARKER } from './markers';
 
 /** The response repeats each check, with the name of its key. */
 const MAX_BYTES = 4 * 1024 * 1024;
-
-/** Starts the result for a token without the permissions. It is part of the gateway's protocol, so never reword it. */
-export const MISSING_ACL_PREFIX = 'lacks ';
 
 const answersSchema = z.array(z.object({ Allow: z.boolean() }));
 
@@ -41,7 +39,7 @@ export async function checkAclPermissions(
     : {
         exitCode: 1,
         stdout: '',
-        stderr: `${MISSING_ACL_PREFIX}${missing.join(', ')}`,
+        stderr: `${GATEWAY_PHRASES.tokenLacks}${missing.join(', ')}`,
       };
 }
 

@@ -1,3 +1,4 @@
+import { GATEWAY_PHRASES } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   ContainerResult,
   GatewayError,
@@ -6,7 +7,6 @@ import {
 import { Request, Response } from 'express';
 import { requirePod } from '../apiServer/objects';
 import { runInContainer } from '../apiServer/runInContainer';
-import { MISSING_ACL_PREFIX } from '../consul/aclCheck';
 import { serverCommands } from '../consul/scripts';
 import { GatewayContext, requestSignal, withAudit } from '../http/context';
 import { parseRequest, readJsonBody } from '../http/parameters';
@@ -79,7 +79,7 @@ async function run(
     // configured, which is not the same as a token that is too weak.
     return command.command === 'check-rights' &&
       !token &&
-      result.stderr.startsWith(MISSING_ACL_PREFIX)
+      result.stderr.startsWith(GATEWAY_PHRASES.tokenLacks)
       ? noToken(call, command.rights)
       : result;
   }

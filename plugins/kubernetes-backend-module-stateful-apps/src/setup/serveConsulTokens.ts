@@ -1,12 +1,13 @@
 import {
   CONSUL_RIGHTS,
+  GATEWAY_PHRASES,
   SetupConsulToken,
   SetupConsulTokens,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Request, Response } from 'express';
 import { z } from 'zod';
 import { consulAccessFor } from '../config/clusterSettings';
-import { checkAclPermissions, MISSING_ACL_PREFIX } from '../consul/aclCheck';
+import { checkAclPermissions } from '../consul/aclCheck';
 import { ConsulApi, readJson } from '../consul/api';
 import { GatewayContext, requestSignal } from '../http/context';
 import { parameterSchemas, parseRequest } from '../http/parameters';
@@ -82,8 +83,8 @@ async function testToken(
   needed: readonly string[],
 ): Promise<Omit<SetupConsulToken, 'setting'>> {
   const { exitCode, stderr } = await checkAclPermissions(api, needed);
-  if (stderr.startsWith(MISSING_ACL_PREFIX)) {
-    const missing = stderr.slice(MISSING_ACL_PREFIX.length).split(', ');
+  if (stderr.startsWith(GATEWAY_PHRASES.tokenLacks)) {
+    const missing = stderr.slice(GATEWAY_PHRASES.tokenLacks.length).split(', ');
     return { missing: needed.filter(it => missing.includes(it)) };
   }
   // Without ACLs, Consul ignores a token.

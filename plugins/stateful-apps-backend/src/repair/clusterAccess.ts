@@ -10,6 +10,7 @@ import {
   cleanText,
   consulRightsOf,
   defersTokenCheck,
+  GATEWAY_PHRASES,
   grantFix,
   rbacOf,
   usesAcls,
@@ -169,7 +170,8 @@ export async function findMissingAclPermission(
   if (exitCode === NO_TOKEN && canGoWithoutToken(plan)) return undefined;
   // The gateway's own messages continue the sentence. Any other text is
   // Consul's, such as for an unknown token.
-  const isOurs = /^(lacks|is missing)/.test(stderr);
+  const { tokenLacks, tokenMissing } = GATEWAY_PHRASES;
+  const isOurs = [tokenLacks, tokenMissing].some(it => stderr.startsWith(it));
   const detail = cleanText(stderr, MAX_MESSAGE_LENGTH);
   return `The ACL token for repairs of ${stringifyAppRef(ref)} ${
     isOurs ? detail : `was refused: ${detail}`
