@@ -29,6 +29,7 @@ interface Watched extends NoticeTimers {
 /** Keeps each app's backup status current, and passes it to the notifier. */
 export class BackupMonitor {
   readonly #watched = new Map<string, Watched>();
+  readonly #sending = new Set<Promise<void>>();
 
   constructor(
     private readonly options: {
@@ -75,7 +76,14 @@ export class BackupMonitor {
     const oldestAt = ownBackups(record, backups).at(-1)?.createdAt;
     statuses.set(ref, uid, { status, oldestAt }, now);
     // A slow catalog must not delay the next app's backup.
-    void notifier.notify(record, state, status, watched);
+    const sending = notifier.notify(record, state, status, watched);
+    this.#sending.add(sending);
+    void sending.then(() => this.#sending.delete(sending));
+  }
+
+  /** Waits for the notifications that are being sent, which are already recorded as sent. */
+  async stop(): Promise<void> {
+    await Promise.all(this.#sending);
   }
 
   /** Forgets every app but these. */

@@ -98,6 +98,7 @@ export class BackupScheduler {
     this.#cancel();
     this.#unsubscribe();
     await this.#ticking;
+    await this.options.monitor.stop();
   }
 
   /** Runs a tick now, or right after the current one. */
