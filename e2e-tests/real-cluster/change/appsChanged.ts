@@ -27,6 +27,11 @@ import {
 } from './reruns';
 import { outgrownAndLost, unreadableAndRestored } from './restores';
 import { selectionsRestored } from './selections';
+import {
+  crashedWhileStuck,
+  rerunTooEarly,
+  restartedTooEarly,
+} from './rollouts';
 import { changedInTurn, resized } from './sequences';
 import { volumesRestored } from './snapshots';
 import { corrected, upgraded, upgradedUnderHelm } from './upgrades';
@@ -75,6 +80,7 @@ const STORIES: Stories = {
   'upgrade-helm': upgradedUnderHelm,
   edited: editedAndUpdated,
   'one-writer': rebuiltAlone,
+  'stuck-rollout': crashedWhileStuck,
   hung: survivorHung,
   frozen: serversFrozen,
   'add-storage': storageAdded,
@@ -82,6 +88,8 @@ const STORIES: Stories = {
   'old-nginx': app => fromEarlierRelease(app, 'nginx'),
   unreadable: unreadableAndRestored,
   'no-namespace': namespaceDeleted,
+  'early-rerun': rerunTooEarly,
+  'early-restart': restartedTooEarly,
   git: repositoryCorrected,
   selections: selectionsRestored,
 };

@@ -1,4 +1,5 @@
 import { evidence } from '../../assess/checks/check';
+import { AssessContext, IdentitySlot } from '../../assess/context';
 import { isReady } from '../../assess/identityState';
 import {
   describeReplacedTogether,
@@ -9,29 +10,48 @@ import { wholeSeconds } from '../../lib/format';
 import { GuardResult } from '../../model';
 import { JudgedApp, Round } from './Round';
 
-/**
- * Refuses a rolling update that would stop more working pods at once than its
- * strategy allows, because they are ready but not yet available. A rollback may
- * be the fix, so it never waits.
- */
+/** The working pods that a rolling update would stop at once because they are not yet available, if its strategy allows fewer. */
+function earlyPods(context: AssessContext, round?: Round): IdentitySlot[] {
+  const early = replacedTogether(context).filter(
+    ({ pod, ordinal }) =>
+      isReady(pod!) &&
+      !pod!.deletionTimestamp &&
+      round?.stopped.some(it => it.ordinal === ordinal),
+  );
+  return early.length > updatesAtOnce(context.set) ? early : [];
+}
+
+/** A rollback may be the fix, so it only names the pods that stop together. */
+export function noteEarlyRollback(
+  { context }: JudgedApp,
+  rounds: readonly Round[],
+): string[] {
+  const early = earlyPods(
+    context,
+    rounds.find(it => it.isRolling && it.revision),
+  );
+  return early.length > 0 ? [describeReplacedTogether(context.set, early)] : [];
+}
+
+/** Refuses any other rolling update that would stop working pods together, and says when that ends. */
 export function refuseEarlyRollout(
   { context, consul }: JudgedApp,
   rounds: readonly Round[],
 ): GuardResult | undefined {
-  if (!rounds.some(it => it.isRolling && !it.revision)) return undefined;
   const { set, now } = context;
-  const early = replacedTogether(context).filter(
-    ({ pod }) => isReady(pod!) && !pod!.deletionTimestamp,
+  const early = earlyPods(
+    context,
+    rounds.find(it => it.isRolling && !it.revision),
   );
-  const allowed = updatesAtOnce(set);
-  if (early.length <= allowed) return undefined;
+  if (early.length === 0) return undefined;
 
   const readyAt = early
     .map(({ pod }) => pod!.conditions.find(it => it.type === 'Ready'))
     .map(it => Date.parse(it?.lastTransitionTime ?? '') || now)
     .sort((a, b) => b - a);
   // A rerun also requires a healthy Consul, and so its last server.
-  const endsAt = readyAt[consul ? 0 : allowed] + set.minReadySeconds * 1000;
+  const endsAt =
+    readyAt[consul ? 0 : updatesAtOnce(set)] + set.minReadySeconds * 1000;
   const passesAt = wholeSeconds(new Date(endsAt).toISOString());
   const seconds = Math.ceil((endsAt - now) / 1000);
   return {

@@ -12,6 +12,7 @@ import { checkRecoveryStart, checkStart } from './canStart';
 import { checkCopies } from './copies';
 import { checkDataKept } from './dataKept';
 import { checkDisruptionBudgets, withEviction } from './disruptionBudgets';
+import { noteEarlyRollback } from './earlyRollout';
 import { unreadAutoscalers } from './fieldOwners';
 import { lossOf } from './lossOf';
 import { checkMajority } from './majority';
@@ -96,7 +97,7 @@ export function judgePlan(
     guards: findings.flatMap(({ guard }) => guard ?? []),
     notChecked: [...new Set(findings.flatMap(it => it.notChecked ?? []))],
     risks: risksOf(subject, rounds),
-    notes: notesOf(subject, rounds),
+    notes: [...notesOf(subject, rounds), ...noteEarlyRollback(subject, rounds)],
     loss: lossOf(subject, rounds, stated),
     steps: steps.map(step => withEviction(subject, step)),
   };

@@ -132,14 +132,19 @@ export function judgeRerun(
   warnings.push(...notes);
   if (actions.length > 0 && !isCorrection)
     guards.push(noOtherActorGuard(subject));
-  const early = refuseEarlyRollout(subject, rounds)?.sentence;
+  // Consul must also be healthy now, which the present minReadySeconds decides.
+  const waiting =
+    subject.consul && set.minReadySeconds > minReadySeconds
+      ? createForecastCase(inputs)
+      : subject;
+  const early = refuseEarlyRollout(waiting, rounds)?.sentence;
   const isFix =
     isCorrection ||
     subject.view.verdict.reason === 'RolloutStuck' ||
     subject.failedUpdates.length > 0;
   if (early) (isFix ? warnings : refusals).push(early);
-  for (const { guard, outcome, sentence } of guards) {
-    if (outcome === 'pass' || sentence === early) continue;
+  for (const { guard, outcome, sentence, passesAt } of guards) {
+    if (outcome === 'pass' || passesAt) continue;
     const isLoss =
       guard === 'DataKept' ||
       guard === 'OthersHaveData' ||

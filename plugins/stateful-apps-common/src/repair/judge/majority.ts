@@ -146,7 +146,8 @@ function withClaimsOf(subject: ForecastCase, round: Round): ForecastCase {
   return {
     ...rescued,
     assumesNode,
-    failedUpdates: subject.failedUpdates,
+    // `CanStart` judges the template, which the plan may change.
+    failedUpdates: [],
     context: { ...rescued.context, set, claims },
   };
 }
@@ -252,21 +253,6 @@ function checkRound(
     : atOnce;
 }
 
-/** Whether a plan stops a working pod, and neither changes nor first retries the template of a stuck rollout. */
-function risksFailedTemplate(
-  subject: OperationCase,
-  rounds: readonly Round[],
-): boolean {
-  const stopped = rounds.flatMap(it => it.stopped);
-  return (
-    rounds.every(it => !it.revision) &&
-    stopped.some(it => isUp(subject, it)) &&
-    !subject.failedUpdates.some(({ ordinal }) =>
-      stopped.some(it => it.ordinal === ordinal),
-    )
-  );
-}
-
 /**
  * Checks that each round keeps the quorum and the data, and that its new pods
  * can be scheduled.
@@ -275,10 +261,7 @@ export function checkMajority(
   subject: OperationCase,
   rounds: readonly Round[],
 ): Finding {
-  const app = risksFailedTemplate(subject, rounds)
-    ? subject
-    : { ...subject, failedUpdates: [] };
-  const results = rounds.flatMap(round => checkRound(app, round) ?? []);
+  const results = rounds.flatMap(round => checkRound(subject, round) ?? []);
   const guard =
     refuseEarlyRollout(subject, rounds) ??
     rounds.map(it => refuseBlockedStop(subject, it)).find(Boolean) ??
