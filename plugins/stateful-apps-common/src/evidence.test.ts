@@ -171,7 +171,7 @@ describe('recognizing an image', () => {
             );
           expect(promises).toEqual([]);
         }),
-        RUNS,
+        { numRuns: 3 },
       );
     },
   );

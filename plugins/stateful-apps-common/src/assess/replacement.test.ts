@@ -2,6 +2,7 @@ import { loadFixture } from '../__fixtures__';
 import { memberInputs } from '../__fixtures__/memberInputs';
 import { chartApp, refusalOf } from '../__testUtils__/chartApp';
 import { breakRollout, readyFor } from '../__testUtils__/rollouts';
+import { AppObjects } from '../advise/__testUtils__/AppObjects';
 import { describeRolloutEffect } from '../advise/replicaHelpers';
 import { forecast } from '../forecast/forecast';
 import { planRepair } from '../repair/planRepair';
@@ -20,7 +21,9 @@ function stuck(change = {}, inputs = chartApp({ replicas: 3 })) {
 function consul(fixture, traits = {}) {
   const inputs = loadFixture(fixture);
   Object.assign(inputs.statefulSet, { podManagementPolicy: 'Parallel' });
-  Object.assign(inputs.statefulSet.app.consul, traits);
+  const { consul: usual } =
+    AppObjects.load('course-2').inputs().statefulSet.app;
+  inputs.statefulSet.app.consul = { ...usual, ...traits };
   return inputs;
 }
 
@@ -70,9 +73,31 @@ describe('the status of a stuck rollout', () => {
     expect(verdict.next.requests).toEqual([{ repair: 'roll-back' }]);
   });
 
+  it('is the same if the new pod cannot be created', () => {
+    const inputs = stuck();
+    inputs.pods.pop();
+    inputs.events.push({
+      name: 'rejected',
+      involved: { kind: 'StatefulSet', name: 'db', uid: 'db' },
+      type: 'Warning',
+      reason: 'FailedCreate',
+      message:
+        'create Pod db-2 in StatefulSet db failed error: pods "db-2" is forbidden: serviceaccount "typo" not found',
+      lastTimestamp: inputs.now,
+    });
+    const { reason, next } = statusOf(inputs);
+    expect(reason).toBe('PodNotCreated');
+    expect(next.sentence).toMatch(/^Roll back now.*Fix the reported error/);
+    expect(refusalOf(planRepair(inputs, next.requests[0]))).toBe('');
+    expect(forecast(inputs, LOSE_FIRST).sentence).toContain('db-0 stays down');
+
+    inputs.pods[1].revision = inputs.statefulSet.status.updateRevision;
+    expect(statusOf(inputs).next.sentence).toMatch(/^Fix the reported error/);
+  });
+
   it('names the danger beside a more urgent fault', () => {
     const inputs = stuck();
-    inputs.claims[0].deletionTimestamp = inputs.now;
+    inputs.claims[0].deletionTimestamp = inputs.claims[0].creationTimestamp;
     expect(statusOf(inputs)).toMatchObject({
       reason: 'VolumeTerminating',
       sentence: expect.stringContaining('turns unready'),

@@ -1,6 +1,6 @@
 import { listNames } from '../lib/format';
 import { patchSpecCommand } from '../lib/shell';
-import { StatefulSetFacts } from '../model';
+import { FailureMode, StatefulSetFacts } from '../model';
 import { AssessContext, IdentitySlot } from './context';
 import { isAvailable, isReady } from './identityState';
 
@@ -80,6 +80,45 @@ export function describeReplacedTogether(
   return `From Kubernetes 1.37, ${listNames(
     slots.map(it => it.name),
   )} are deleted at once, because they ${causes.filter(Boolean).join(' or ')}.`;
+}
+
+/** Whether a ready pod shows that the newest template can work. */
+export function isTemplateProven({ set, slots }: AssessContext): boolean {
+  return slots.some(
+    ({ pod }) =>
+      pod && pod.revision === set.status.updateRevision && isReady(pod),
+  );
+}
+
+/** The kubelet's message for a volume of the template, as opposed to a PVC. */
+const MISSING_FILES = /\b(?:configmap|secret) "/;
+
+/** Whether a replica holds up a rollout with a fault that the newest template may cause. */
+export function failsWithNewestTemplate(
+  context: AssessContext,
+  { pod, ordinal }: IdentitySlot,
+  {
+    mode,
+    reason,
+    sentence,
+  }: { mode: FailureMode; reason: string; sentence: string },
+): boolean {
+  const { set } = context;
+  const isUpdated = pod
+    ? pod.revision === set.status.updateRevision && !isReady(pod)
+    : getsNewestTemplate(set, ordinal);
+  if (mode === 'RolloutStuck') return isUpdated;
+  // These faults keep their own reasons, because they have other causes too.
+  const isSuspect =
+    mode === 'MemberFailed' ||
+    reason === 'FailedCreate' ||
+    (reason === 'FailedMount' && MISSING_FILES.test(sentence));
+  return (
+    isUpdated &&
+    isSuspect &&
+    !isTemplateProven(context) &&
+    awaitingUpdate(context).length > 0
+  );
 }
 
 /** What a stuck rollout can still do to the pods that it has not reached. `undefined` if there are none. */

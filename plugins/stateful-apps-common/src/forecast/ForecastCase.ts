@@ -2,8 +2,11 @@ import { assessWithClock } from '../assess/assessApp';
 import { assessConsul, ConsulFinding } from '../assess/consul/assessConsul';
 import { OutsideServer, outsideServers } from '../assess/consul/outsideServers';
 import { AssessContext, IdentitySlot } from '../assess/context';
-import { isReady } from '../assess/identityState';
 import { assessMembers, MembersFinding } from '../assess/members/assessMembers';
+import {
+  failsWithNewestTemplate,
+  isTemplateProven,
+} from '../assess/replacement';
 import { AppInputs, AppView, IdentityView } from '../model';
 
 /** What a forecast starts from: the app as it is now. */
@@ -26,9 +29,6 @@ export interface ForecastCase {
 
 export function createForecastCase(inputs: AppInputs): ForecastCase {
   const { context, view, replicas } = assessWithClock(inputs, 0);
-  const isUpdated = ({ pod }: IdentitySlot) =>
-    pod !== undefined && pod.revision === context.set.status.updateRevision;
-  const isProven = context.slots.some(it => isUpdated(it) && isReady(it.pod!));
   const consul = view.kind === 'consul' ? assessConsul(context) : undefined;
   return {
     context,
@@ -39,7 +39,8 @@ export function createForecastCase(inputs: AppInputs): ForecastCase {
     outside: consul ? outsideServers(context, consul) : [],
     failedUpdates: context.slots.filter(
       (slot, index) =>
-        !isProven && isUpdated(slot) && replicas[index].mode === 'RolloutStuck',
+        failsWithNewestTemplate(context, slot, replicas[index]) &&
+        !isTemplateProven(context),
     ),
   };
 }

@@ -35,8 +35,8 @@ export function templateBlocker(
   const { set, subject } = simulation;
   const [failed] = subject.failedUpdates;
   if (!failed || !getsNewestTemplate(set, ordinal)) return undefined;
-  // A pod can lack a node whatever its template is.
-  const why = `Unknown whether the new pod template keeps ${failed.name} from being scheduled.`;
+  // A pod can lack a node or a quota whatever its template is.
+  const why = `Unknown whether the new pod template keeps ${failed.name} from starting.`;
   if (simulation.assume(failed.pod?.nodeName ? 'no' : 'unknown', why))
     return undefined;
   return {

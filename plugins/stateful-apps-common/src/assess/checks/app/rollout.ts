@@ -11,6 +11,7 @@ import { isGenerationObserved } from '../../identityState';
 import { isAccessDenied } from '../../probeAccess';
 import {
   describeRolloutDanger,
+  failsWithNewestTemplate,
   replacesUnavailable,
   UNREADY_IS_REPLACED,
 } from '../../replacement';
@@ -96,16 +97,13 @@ export function withRolloutDanger(
   { context, identities }: AppCase,
   verdict: AppVerdict,
 ): AppVerdict {
-  const { status } = context.set;
-  const failed = identities.find(
-    (it, index) =>
-      it.verdict.mode === 'RolloutStuck' &&
-      context.slots[index].pod?.revision === status.updateRevision,
+  const failed = identities.find((it, index) =>
+    failsWithNewestTemplate(context, context.slots[index], it.verdict),
   );
   const danger = failed && describeRolloutDanger(context);
   if (!danger || verdict.state !== 'needs-person') return verdict;
   const isOwn =
-    verdict.reason === 'RolloutStuck' || verdict.reason === 'QuorumAway';
+    verdict.reason === failed.verdict.mode || verdict.reason === 'QuorumAway';
   const next = isOwn ? failed.verdict.next : verdict.next;
   return next?.sentence.includes(danger)
     ? { ...verdict, next }

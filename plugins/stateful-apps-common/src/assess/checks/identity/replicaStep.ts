@@ -3,7 +3,12 @@ import { NextStep, VolumeSnapshotFacts } from '../../../model';
 import { isLive } from '../../contextQueries';
 import { podDeletionWarning } from '../../deletionCost';
 import { isReady } from '../../identityState';
-import { describeRolloutDanger, partitionCommand } from '../../replacement';
+import {
+  describeRolloutDanger,
+  failsWithNewestTemplate,
+  isTemplateProven,
+  partitionCommand,
+} from '../../replacement';
 import { nodesOfVolumes } from '../../scheduler';
 import { appearsToReplicate, dataClaims } from '../../volumes/copies';
 import { rebindCommand } from '../../volumes/explainClaim';
@@ -47,7 +52,7 @@ function rolloutStep(item: IdentityCase): NextStep {
   const isUnproven =
     currentRevision !== updateRevision &&
     updated.length > 0 &&
-    !updated.some(({ pod }) => pod && isReady(pod));
+    !isTemplateProven(context);
   if (isUnproven)
     return operatorStep(
       `Keep pod ${slot.name} until ${updated[0].name} is ready with the new template. If that fails, roll back.`,
@@ -102,11 +107,23 @@ function lacksStorageClass({ context }: IdentityCase, reason: string): boolean {
 /** Chooses a replica's next step once its diagnosis is final. The default is the advice that came with the diagnosis. */
 export function replicaStep(
   item: IdentityCase,
-  { mode, reason, next }: IdentityVerdict,
+  verdict: IdentityVerdict,
 ): NextStep | undefined {
+  const { mode, reason, next } = verdict;
+  const { context, slot } = item;
   // A pod that has not started may still be working, so find out first what it waits for.
-  if (mode === 'RolloutStuck' && reason !== 'NotStarted')
-    return rolloutStep(item);
+  if (mode === 'RolloutStuck')
+    return reason === 'NotStarted' ? next : rolloutStep(item);
+  if (
+    context.set.updateStrategy !== 'OnDelete' &&
+    failsWithNewestTemplate(context, slot, verdict)
+  ) {
+    const step = failedUpdateStep(item);
+    // The fault's own remedy is what fixes the template, unless it needs its command.
+    return next && !next.command
+      ? { ...step, sentence: `${step.sentence} ${next.sentence}` }
+      : step;
+  }
   const mayLackVolume =
     mode === 'VolumeUnavailable' || mode === 'TerminatingStuck';
   const snapshot = mayLackVolume && snapshotToRestore(item);
