@@ -152,6 +152,32 @@ describe.each([
   );
 });
 
+it.each([
+  [3600, 600, 600],
+  [30, 600, undefined],
+  [3600, undefined, undefined],
+])(
+  'deletes a pod with a hook and %d s, under the limit %s, with the period %s',
+  async (seconds, limit, expected) => {
+    await approve(() => {
+      // A plan without the limit is also what earlier releases stored.
+      inputs.pods[0].containers[0].hasPreStop = Boolean(limit);
+      inputs.pods[0].terminationGracePeriodSeconds = 3600;
+    });
+    for (const name of ['web-0', 'web-1'])
+      cluster.get('pods', name).spec.terminationGracePeriodSeconds = seconds;
+    cluster.get('pods', 'web-0').spec.containers[0].lifecycle = { preStop: {} };
+    const deletions = jest.spyOn(cluster, 'deleteObject');
+    await finish();
+    expect(
+      deletions.mock.calls.flatMap(([{ name }, { gracePeriodSeconds }]) =>
+        /^web-\d$/.test(name) ? [gracePeriodSeconds] : [],
+      ),
+    ).toEqual([expected, undefined]);
+    expect(contents()).toEqual(RESTORED);
+  },
+);
+
 it('stops no replica until the new volumes are mounted', async () => {
   await approve();
   cluster.isCopied = false;

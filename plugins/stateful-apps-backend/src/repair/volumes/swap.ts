@@ -1,6 +1,8 @@
-import { VolumeSwap } from '@stateful-apps/backstage-plugin-common';
+import { PodFacts, VolumeSwap } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
+  describeStopping,
+  exceedsGraceLimit,
   finalizersPatch,
   handOverOrder,
   needsFinalizer,
@@ -9,9 +11,10 @@ import {
   SNAPSHOT_KEYS,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { isoTime } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { ActionUndoneError } from '../actions/errors';
-import { deleteIfExists, readPod } from '../actions/pods';
+import { deleteIfExists } from '../actions/pods';
 import { readVolume } from './binding';
 import { keepTrying } from './keepTrying';
 import {
@@ -102,31 +105,38 @@ async function requireSameSet(context: ActionContext): Promise<void> {
   throw new ActionUndoneError('The StatefulSet was changed or deleted.');
 }
 
-/** Deletes the pod that holds an old PVC, which need not be the pod that the plan saw. Returns whether there is one. */
+/** Deletes the pod that holds an old PVC, which need not be the pod that the plan saw. Returns it, if there is one. */
 async function stopHolder(
   context: ActionContext,
   swap: VolumeSwap,
   name: string,
-): Promise<boolean> {
+  graceLimit: number | undefined,
+): Promise<PodFacts | undefined> {
   // Read first: if the old PVC exists afterwards, this pod is not on the new one.
-  const pod = await readPod(context, name);
+  const pod = projectObject('pods', await readObject(context, 'pods', name));
   // The StatefulSet does not wait for a PVC that the pod template names, but the scheduler does.
-  if (!pod || (swap.sharedBy && !pod.spec.nodeName)) return false;
-  const { uid, deletionTimestamp } = pod.metadata;
+  if (!pod || (swap.sharedBy && !pod.nodeName)) return undefined;
+  const { uid, deletionTimestamp } = pod;
   if (!swap.stalePodUids?.includes(uid) && !(await oldClaim(context, swap)))
-    return false;
+    return undefined;
   const isLost =
     swap.lostPodUids?.includes(uid) &&
     !context
       .inputs()
-      ?.nodes.some(it => it.name === pod.spec.nodeName && it.ready === 'True');
+      ?.nodes.some(it => it.name === pod.nodeName && it.ready === 'True');
   if (isLost || !deletionTimestamp)
     await deleteIfExists(
       context,
       { resource: 'pods', name },
-      { uid, ...(isLost && { gracePeriodSeconds: 0 }) },
+      {
+        uid,
+        ...(exceedsGraceLimit(pod, graceLimit) && {
+          gracePeriodSeconds: graceLimit,
+        }),
+        ...(isLost && { gracePeriodSeconds: 0 }),
+      },
     );
-  return true;
+  return pod;
 }
 
 /** Whether the PVC that a swap deletes first is still there. */
@@ -142,7 +152,7 @@ async function isUntouched(
 
 /** Deletes the old PVCs and their pods. With several PVCs, a finalizer keeps any pod from starting until all have stopped. */
 export const swapVolumes: ActionHandler<'swap-volumes'> = async (
-  { swaps },
+  { swaps, graceLimitSeconds },
   context,
 ) => {
   const untouched = await Promise.all(
@@ -172,12 +182,17 @@ export const swapVolumes: ActionHandler<'swap-volumes'> = async (
       );
   });
   await keepTrying(context, async () => {
-    const running = new Set<string>();
+    const running = new Map<string, PodFacts>();
     for (const swap of swaps)
-      for (const pod of podsOfSwap(swap))
-        if (await stopHolder(context, swap, pod)) running.add(pod);
+      for (const name of podsOfSwap(swap)) {
+        const pod = await stopHolder(context, swap, name, graceLimitSeconds);
+        if (pod) running.set(name, pod);
+      }
     if (running.size > 0)
-      throw new Error(`Waiting for ${[...running].join(', ')} to stop.`);
+      throw new Error(
+        describeStopping([...running.values()], isoTime(context.clock)) ||
+          `Waiting for ${[...running.keys()].join(', ')} to stop.`,
+      );
     for (const swap of handOverOrder(swaps).last) await handOver(context, swap);
     for (const swap of swaps) await setFinalizer(context, swap, false);
     for (const swap of swaps) {
