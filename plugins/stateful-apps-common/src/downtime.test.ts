@@ -221,14 +221,9 @@ describe('no outage is reported for', () => {
   it.each<[string, object, () => void]>([
     ['one unready voter', ASSUMED, () => makeUnready(app, 2)],
     [
-      'replicas that are not known to vote',
-      {},
-      () => makeUnready(app, 0, 1, 2),
-    ],
-    [
-      'independent replicas',
+      'independent replicas, while one serves',
       { ...ASSUMED, metadata: annotated('replication', 'independent') },
-      () => makeUnready(app, 0, 1, 2),
+      () => makeUnready(app, 1, 2),
     ],
     ['a stopped app', STATED, () => scale(0)],
     ['fewer replicas than peers, if all are ready', ASSUMED, () => scale(1)],
@@ -338,5 +333,57 @@ describe('a deadlock under OrderedReady', () => {
     expect(after(30).next?.command).toBeUndefined();
     Object.assign(container, { state: 'waiting', reason: 'CrashLoopBackOff' });
     expect(after(60).next?.command).toMatch(/ logs db-0 .*--previous$/);
+  });
+});
+
+describe('several unready replicas of an app that is not queried', () => {
+  it.each([
+    ['nothing is known', {}],
+    ['they only appear to vote', ASSUMED],
+  ])('require action after three minutes if %s', (_, shape) => {
+    serve(chartApp({ replicas: 6, ...shape }));
+    makeUnready(app, 0, 3);
+    expect(statesOf(175)).toEqual(['healing']);
+    expect(after(10)).toMatchObject({
+      state: 'needs-person',
+      reason: 'NotReady',
+      sentence: expect.stringMatching(/^Several replicas .* may be down/),
+    });
+    makeReady(0, 3);
+    expect(after(5).state).toBe('healthy');
+  });
+
+  it.each<[string, object, () => void]>([
+    ['only one is down', {}, () => makeReady(3)],
+    ['the others are stated to serve', STATED, () => {}],
+    [
+      'a rollout runs',
+      {},
+      () => (app.statefulSet.status.currentRevision = 'old'),
+    ],
+    [
+      'a node is drained',
+      {},
+      () => {
+        const { nodeName } = app.pods[0];
+        app.nodes = app.nodes.map(it => ({
+          ...it,
+          unschedulable: it.name === nodeName,
+        }));
+      },
+    ],
+    [
+      'they were never ready',
+      {},
+      () => {
+        replace(0, 3);
+        app.incarnations = {};
+      },
+    ],
+  ])('have ten minutes if %s', (_, shape, change) => {
+    serve(chartApp({ replicas: 6, ...shape }));
+    makeUnready(app, 0, 3);
+    change();
+    expect(statesOf(300)).toEqual(['healing']);
   });
 });

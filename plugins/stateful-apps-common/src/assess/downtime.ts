@@ -6,8 +6,9 @@ import { isLeaderless } from './consul/serverView';
 import { AssessContext, IdentitySlot } from './context';
 import { isLive } from './contextQueries';
 import { signsOfService } from './history';
-import { isReady } from './identityState';
+import { isGenerationObserved, isReady } from './identityState';
 import { assessPatroni } from './replication/patroni';
+import { othersKeepServing } from './replication/service';
 import { whyNoSharedMajority } from './replication/siblings';
 import { THRESHOLDS } from './thresholds';
 import {
@@ -23,6 +24,8 @@ type Downtime = NonNullable<OutageClock['downtime']>;
 export interface OverdueOutage {
   reason: Extract<FailureMode, 'NoLeader' | 'NoPrimary' | 'NotReady'>;
   since: string;
+  /** Set if several replicas are down, and the effect on the app is unknown. */
+  isUncertain?: boolean;
 }
 
 /** What one observation shows about an app's service. */
@@ -34,6 +37,7 @@ interface Service {
   needed: number;
   /** Set if nothing but an image or a peer list suggests that the replicas vote. */
   isAssumed?: boolean;
+  isUncertain?: OverdueOutage['isUncertain'];
 }
 
 function isServing({ pod }: IdentitySlot): boolean {
@@ -41,7 +45,7 @@ function isServing({ pod }: IdentitySlot): boolean {
 }
 
 /** The service of an app that is not queried, if its replicas appear or are stated to vote. */
-function byReadiness(context: AssessContext): Service | undefined {
+function byMajority(context: AssessContext): Service | undefined {
   const { set, slots, inputs } = context;
   const { voters } = apparentQuorum(set) ?? {};
   const isShared = isOpaque(set) && inputs.siblings?.some(it => it.quorumBy);
@@ -60,6 +64,54 @@ function byReadiness(context: AssessContext): Service | undefined {
   };
 }
 
+/** Whether a replica has been ready since it was added. */
+function hasBeenReady(
+  { inputs }: AssessContext,
+  { ordinal, pod }: IdentitySlot,
+): boolean {
+  const last = inputs.incarnations?.[ordinal];
+  return Boolean(
+    (last?.wasReady && !last.wasScaledAway) ||
+      (pod && signsOfService(inputs, pod).wasReady),
+  );
+}
+
+/** Whether a rollout or a drain may have stopped these replicas. */
+function isPlanned(
+  { set, slots, nodes, inputs }: AssessContext,
+  down: readonly IdentitySlot[],
+): boolean {
+  const { currentRevision, updateRevision } = set.status;
+  const isOutdated = ({ pod }: IdentitySlot) =>
+    pod && pod.revision !== updateRevision;
+  // With `OnDelete`, the two revisions differ indefinitely.
+  const isRolling =
+    set.updateStrategy === 'OnDelete'
+      ? slots.some(isOutdated) && !down.every(isOutdated)
+      : currentRevision !== updateRevision || !isGenerationObserved(set);
+  const hosts = [
+    ...slots.map(it => it.pod?.nodeName),
+    ...down.flatMap(({ ordinal }) => [
+      inputs.incarnations?.[ordinal]?.nodeName,
+      inputs.history.findLast(it => it.ordinal === ordinal)?.from.nodeName,
+    ]),
+  ];
+  return isRolling || hosts.some(name => nodes.get(name ?? '')?.unschedulable);
+}
+
+/** An app that is not queried counts as down if several replicas have failed, unless the others are known to serve. */
+function byFailures(context: AssessContext): Service | undefined {
+  const replicas = context.slots.filter(it => it.role === 'replica');
+  const down = replicas.filter(it => !isServing(it));
+  const failed = down.filter(it => hasBeenReady(context, it));
+  if (failed.length < 2 || !isOpaque(context.set) || isPlanned(context, down))
+    return undefined;
+  if (othersKeepServing(context, down, replicas.length - down.length))
+    return undefined;
+  const needed = replicas.length - 1 - (down.length - failed.length);
+  return { reason: 'NotReady', isUp: false, needed, isUncertain: true };
+}
+
 /** The members' reports outrank the readiness of their pods. */
 function observe({ context, consul, members }: AppCase): Service | undefined {
   const patroni = assessPatroni(context);
@@ -71,7 +123,12 @@ function observe({ context, consul, members }: AppCase): Service | undefined {
     return { reason: 'NoPrimary', isUp, needed: 1 };
   }
   const { quorum } = consul ?? members ?? {};
-  if (!quorum) return byReadiness(context);
+  if (!quorum) {
+    const majority = byMajority(context);
+    return majority?.isUp === false
+      ? majority
+      : byFailures(context) ?? majority;
+  }
   const needed = quorum.needed ?? majorityOf(context.set.replicas);
   const answers = [
     ...(consul?.views ?? []).map(it =>
@@ -109,16 +166,11 @@ function hasServed(
 
 /** Whether a replica has not been ready since it was added. A deadlock under `OrderedReady` adds none. */
 function isScalingUp({ context, identities }: AppCase): boolean {
-  const { inputs, slots } = context;
   return (
     identities.every(({ verdict }) => !verdict.awaitsPeers) &&
-    slots.some(({ ordinal, role, pod }) => {
-      const last = inputs.incarnations?.[ordinal];
-      const wasReady =
-        (last?.wasReady && !last.wasScaledAway) ||
-        (pod && signsOfService(inputs, pod).wasReady);
-      return role === 'replica' && !wasReady;
-    })
+    context.slots.some(
+      it => it.role === 'replica' && !hasBeenReady(context, it),
+    )
   );
 }
 
@@ -189,5 +241,6 @@ export function nextDowntime(item: AppCase): {
     (isScalingUp(item) || item.context.slots.every(isServing));
   if (!isOverdue || isExempt) return { downtime };
   const start = wholeSeconds(new Date(since).toISOString());
-  return { downtime, overdue: { reason: service.reason, since: start } };
+  const { reason, isUncertain } = service;
+  return { downtime, overdue: { reason, since: start, isUncertain } };
 }

@@ -24,6 +24,9 @@ const FINDINGS: Record<OverdueOutage['reason'], string> = {
     'No stable majority of the replicas has been ready for over three minutes, so writes probably fail.',
 };
 
+const UNCERTAIN =
+  'Several replicas have been unready for over three minutes, so the app may be down.';
+
 function describeOutlook({ state }: AppVerdict, awaitsPeers: boolean): string {
   if (awaitsPeers) return 'Waiting may not help.';
   return state === 'unknown'
@@ -75,7 +78,9 @@ export function escalateOutage(
         ? { state: 'healing', reason: 'Healing' }
         : { state, reason },
       since: overdue.since,
-      sentence: `${FINDINGS[overdue.reason]} ${outlook} ${
+      sentence: `${
+        overdue.isUncertain ? UNCERTAIN : FINDINGS[overdue.reason]
+      } ${outlook} ${
         isBack ? 'It has just returned, as it did before.' : verdict.sentence
       }`,
       next: stepFor(view),
