@@ -6,7 +6,6 @@ import {
   RepairPlan,
   RepairRun,
   RestoreRequest,
-  stringifyAppRef,
 } from '../../../model';
 import { describeFederation } from './checkFederation';
 import { describeSelection, isPartial } from './restoreSteps';
@@ -99,9 +98,7 @@ export function describeLoss(
     backup.afterLossAt !== undefined &&
       `The backup was taken after the data loss of ${backup.afterLossAt} and lacks the lost data.`,
     backup.isForeign &&
-      `The backup belongs to another app or owner: ${stringifyAppRef(
-        backup.app,
-      )}.`,
+      `The backup belongs to another app or owner: ${backup.app.namespace}/${backup.app.name} on ${backup.app.cluster}.`,
     (request.safetyBackup === 'skip' ? WORDS.noUndo : WORDS.undo).before,
   ];
   return {
