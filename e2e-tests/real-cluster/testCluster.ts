@@ -127,7 +127,8 @@ export async function testCluster(
       ...options,
     });
   };
-  const backend = await start();
+  const isUnused = stages.every(stage => stage.hasOwnBackend);
+  const backend = await start({ isUnused });
   const run: Run = {
     ...cluster,
     report,
@@ -163,7 +164,6 @@ export async function testCluster(
         readConsulVersion(run, namespaceOf(run, app), `${app.statefulSet}-0`),
       );
     }
-    if (stages.every(stage => stage.hasOwnBackend)) await backend.stop();
     await playStages(run, stages, signal);
   } finally {
     if (settings.record) {

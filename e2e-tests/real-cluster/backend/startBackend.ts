@@ -52,6 +52,8 @@ export interface BackendOptions {
   /** Where SQLite's files outlive the backend. */
   databaseDirectory?: string;
   isRestartable?: boolean;
+  /** Stops it at once, because the caller needs only its settings. */
+  isUnused?: boolean;
   /** Configures the label that the admission rules require. Default: `true`. */
   hasDefaultLabel?: boolean;
   /** The only clusters to watch. Default: all. */
@@ -167,6 +169,18 @@ export async function startBackend(
   };
   stops.push(stop);
   const api = new Api(`http://127.0.0.1:${port}`, token);
+  const backend = {
+    api,
+    pid: child.pid!,
+    logFile,
+    configFile: config,
+    access,
+    probeTokenFile,
+    backupStore,
+    restart,
+    stop,
+  };
+  if (settings.isUnused) return stop().then(() => backend);
   try {
     await eventually(300_000, async () => {
       if (child.exitCode !== null) {
@@ -188,17 +202,7 @@ export async function startBackend(
     await stop();
     throw new Error(`${(error as Error).message} Its log is ${logFile}.`);
   }
-  return {
-    api,
-    pid: child.pid!,
-    logFile,
-    configFile: config,
-    access,
-    probeTokenFile,
-    backupStore,
-    restart,
-    stop,
-  };
+  return backend;
 }
 
 async function ended(child: ChildProcess): Promise<void> {
