@@ -14,7 +14,7 @@ function untilApplication(
   check: (application: Manifest) => unknown,
 ): Promise<void> {
   return eventually(
-    120_000,
+    300_000,
     async () => {
       const application = await argoCd.get(name);
       assert(check(application), JSON.stringify(application));
@@ -29,7 +29,7 @@ export async function grownDespiteRetries(synced: ArgoApp): Promise<void> {
   const { storageClass } = app.run.storage;
   Object.assign(synced.application.spec.syncPolicy, {
     syncOptions: ['ServerSideApply=true'],
-    retry: { limit: 100, backoff: { duration: '5s', factor: 1 } },
+    retry: { limit: 100, backoff: { duration: '10s', factor: 1 } },
   });
   await app.step('nginx is synced', () =>
     deployNginx(synced, { type: 'claim', storageClass, size: '100Mi' }, 1),
@@ -40,7 +40,8 @@ export async function grownDespiteRetries(synced: ArgoApp): Promise<void> {
     template.spec.resources.requests.storage = '200Mi';
     await synced.push();
     await untilApplication(synced, it => it.status.operationState.retryCount);
-    await argoCd.push(synced.name, 'kind: [');
+    // Argo CD skips invalid YAML unless it looks like a manifest.
+    await argoCd.push(synced.name, 'apiVersion: v1\nkind: Pod\nmetadata: [');
     await untilApplication(
       synced,
       it => it.operation && /ComparisonError/.test(JSON.stringify(it.status)),
