@@ -22,6 +22,8 @@ export interface OwnersBackend {
   api: Api;
   /** Kills the process, and starts another on the same database. */
   crash(): Promise<void>;
+  /** Replaces a text in the stored plans. */
+  editPlans(from: string, to: string): Promise<void>;
 }
 
 /** One app, alone in its namespace, that its owner restores through the API. */

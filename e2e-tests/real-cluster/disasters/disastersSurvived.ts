@@ -7,6 +7,7 @@ import { missingStorage } from '../cluster/prerequisites';
 import { Skip } from '../Report';
 import { Run } from '../Run';
 import { namedClaim, orderedQuorum, scheduledQuorum } from './charts';
+import { hooksLimited, namespaceDeletedInSwap } from './hooks';
 import { cancelled, killed } from './interruptions';
 import { keptApart, misplaced } from './keptApart';
 import { OwnedApp, OwnersBackend } from './OwnedApp';
@@ -24,6 +25,8 @@ const ROUNDS: Rounds = [
     named: namedClaim,
     cancelled,
   },
+  { hooks: hooksLimited },
+  { abandoned: namespaceDeletedInSwap },
   { misplaced },
   { killed },
   { node: nodeLost },
@@ -72,6 +75,17 @@ export async function playAsOwner(
       current = await start();
       backend.api = await current.api.forGuest();
     },
+    async editPlans(from, to) {
+      const { DatabaseSync } = await import('node:sqlite');
+      const database = new DatabaseSync(
+        join(databaseDirectory, 'stateful-apps.sqlite'),
+      );
+      database.exec('pragma busy_timeout = 10000');
+      database
+        .prepare('update repairs set plan = replace(plan, ?, ?)')
+        .run(from, to);
+      database.close();
+    },
   };
   try {
     for (const round of rounds)
@@ -86,6 +100,7 @@ export async function playAsOwner(
               'namespace',
               app.ref.namespace,
               '--wait=false',
+              '--ignore-not-found',
             );
           }),
       );

@@ -102,7 +102,7 @@ interface Manual {
   /** The commands below a heading, with their placeholders filled in. */
   section(heading: string, pod?: string): string;
   /** Runs commands after the manual's preparation. */
-  follow(commands: string): Promise<string>;
+  follow(commands: string, pod?: string): Promise<string>;
 }
 
 async function openManual(app: ChangedApp): Promise<Manual> {
@@ -113,12 +113,13 @@ async function openManual(app: ChangedApp): Promise<Manual> {
       .replaceAll('<statefulset>', 'app')
       .replaceAll('<pod>', pod);
   // The manual replaces `in_pod` before its first use.
-  const preparation = section('Prepare').replace(
-    /^ *POD=/m,
-    first => `${section('Commands with ACLs')}\n${first}`,
-  );
-  const follow = (commands: string) =>
-    inTerminal(app, `${preparation}\n${commands}`);
+  const preparation = (pod?: string) =>
+    section('Prepare', pod).replace(
+      /^ *POD=/m,
+      first => `${section('Commands with ACLs')}\n${first}`,
+    );
+  const follow = (commands: string, pod?: string) =>
+    inTerminal(app, `${preparation(pod)}\n${commands}`);
   return { section, follow };
 }
 
@@ -170,6 +171,57 @@ async function rebuiltByManual(app: ChangedApp): Promise<void> {
   await hasRecovered(app);
 }
 
+/** The survivor with the lower ordinal lacks the last write, which the recovery must keep. */
+async function twoSurvivorsByManual(app: ChangedApp): Promise<void> {
+  const { section, follow } = await openManual(app);
+  const assertLate = async (ordinal: number) =>
+    assert.equal(await app.sh(ordinal, 'consul kv get -stale late'), 'kept');
+  await app.step('three of five servers are lost with their PVCs', async () => {
+    await createWithKeys(app, { servers: 5 });
+    await app.sh(0, 'kill -STOP $(pidof consul)');
+    await eventually(120_000, () => app.sh(1, 'consul kv put late kept'));
+    await eventually(60_000, () => assertLate(1));
+    const claims = [2, 3, 4].map(it => `data-app-${it}`);
+    await app.kubectl('delete', 'pvc', ...claims, '--wait=false');
+    await kill(app, [2, 3, 4]);
+    await app.sh(0, 'kill -CONT $(pidof consul)');
+    await eventually(240_000, async () => {
+      const { verdict } = await app.run.api.app(app.ref);
+      assert.equal(verdict.reason, 'QuorumLost');
+    });
+  });
+  await app.step("the manual's commands recover both survivors", async () => {
+    const logs = [];
+    for (const pod of ['app-0', 'app-1']) {
+      const output = await follow('', pod);
+      const [, index, term] =
+        /last_log_index = (\d+)\s+last_log_term = (\d+)[^]*node-id/.exec(
+          output,
+        ) ?? assert.fail(output);
+      logs.push({ pod, index: Number(index), term: Number(term) });
+    }
+    const [best, other] = logs.sort(
+      (a, b) => b.term - a.term || b.index - a.index,
+    );
+    const commands = section('Restart several').replace(
+      '<other surviving pods>',
+      other.pod,
+    );
+    assert.match(
+      await follow(commands, best.pod),
+      /"non_voter":true[^]*leader/,
+    );
+    await follow(section('Deregister former servers'), best.pod);
+    return JSON.stringify(logs);
+  });
+  await hasRecovered(app);
+  await app.step('all five vote, and have the last write', async () => {
+    const peers = await app.sh(0, 'consul operator raft list-peers');
+    assert.equal(peers.match(/ true /g)?.length, 5, peers);
+    for (const ordinal of [0, 1, 2, 3, 4]) await assertLate(ordinal);
+  });
+}
+
 async function byPrintedCommands(app: ChangedApp): Promise<void> {
   await app.step("the plan's commands recover the cluster", async () => {
     const steps = await eventually(
@@ -210,6 +262,7 @@ export function tokensRejected(run: Run): Promise<void> {
       'no-tokens': repaired,
       manual: byManual,
       'manual-rebuild': rebuiltByManual,
+      'manual-survivors': twoSurvivorsByManual,
       'still-rejected': stillRejected,
       'printed-in-place': async app => {
         await loseTokens(app, { image: 'hashicorp/consul:1.13.9' });
