@@ -42,13 +42,16 @@ export class FakeStorage extends FakeRepairGateway {
       if (phase === 'Bound')
         this.provision(this.get(CLAIMS, claim.name), 'current', volumeName);
     }
-    for (const pod of pods)
-      Object.assign(this.get('pods', pod.name).spec, {
+    for (const pod of pods) {
+      const { metadata, spec } = this.get('pods', pod.name);
+      metadata.namespace = ref.namespace;
+      Object.assign(spec, {
         nodeName: pod.nodeName,
         volumes: pod.volumes.map(({ claimName }) => ({
           persistentVolumeClaim: { claimName },
         })),
       });
+    }
   }
 
   get(resource: string, name: string) {
