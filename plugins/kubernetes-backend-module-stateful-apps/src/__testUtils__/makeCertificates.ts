@@ -33,6 +33,30 @@ export function makeCertificates(serverName = 'server.dc1.consul') {
   };
 }
 
+/** A root CA with two intermediate CAs, each of which issues server certificates. */
+export function makeCompanyCas() {
+  const rootKey = makeKey();
+  const isCa = [{ name: 'basicConstraints', cA: true }];
+  const intermediate = (name: string) => {
+    const [key, serverKey] = [makeKey(), makeKey()];
+    const names = {
+      name: 'subjectAltName',
+      altNames: [{ type: 2, value: 'server.dc1.consul' }],
+    };
+    return {
+      ca: (validMs?: number) => sign(name, key, rootKey, 'root', isCa, validMs),
+      key: serverKey.pem,
+      cert: (validMs?: number) =>
+        sign('server', serverKey, key, name, [names], validMs),
+    };
+  };
+  return {
+    root: sign('root', rootKey, rootKey, 'root', isCa),
+    own: intermediate('own'),
+    sibling: intermediate('sibling'),
+  };
+}
+
 function makeKey() {
   // Node's key generator, because node-forge's takes seconds.
   const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
@@ -49,12 +73,13 @@ function sign(
   by: Key,
   issuer: string,
   extensions: object[],
+  validMs = 3600_000,
 ): string {
   const certificate = forge.pki.createCertificate();
   certificate.publicKey = key.publicKey;
   certificate.serialNumber = String(Math.floor(Math.random() * 1e9) + 1);
   certificate.validity.notBefore = new Date(Date.now() - 3600_000);
-  certificate.validity.notAfter = new Date(Date.now() + 3600_000);
+  certificate.validity.notAfter = new Date(Date.now() + validMs);
   certificate.setSubject([{ name: 'commonName', value: subject }]);
   certificate.setIssuer([{ name: 'commonName', value: issuer }]);
   certificate.setExtensions(extensions);

@@ -44,6 +44,8 @@ export function secureStream(
       servername: serverName,
       ALPNProtocols: ['http/1.1'],
       ...identity,
+      // Like Consul, trust a configured CA even if it is an intermediate one.
+      allowPartialTrustChain: identity.ca !== undefined,
       // Set explicitly, so that NODE_TLS_REJECT_UNAUTHORIZED has no effect.
       rejectUnauthorized: !skipVerify,
     });
