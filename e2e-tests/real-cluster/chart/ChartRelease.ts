@@ -1,15 +1,20 @@
 import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { createAuthority } from '../../../plugins/stateful-apps-backend/src/create/certificates/authority';
 import { issueServerCertificate } from '../../../plugins/stateful-apps-backend/src/create/certificates/serverCertificate';
 import { ChangedApp } from '../change/ChangedApp';
 import { applyCompliant } from '../cluster/compliant';
+import { commandsIn } from '../documented';
 import { eventually } from '../settle';
 import { clientPod, SECRETS, serverObjects } from './manifests';
 
 const SERVERS = ['app-0', 'app-1', 'app-2'];
 const KEYS = Array.from({ length: 50 }, (_, index) => `kept/${index + 10}`);
 const ACL_ERROR = /.*(ACL not found|blocked by ACLs|Permission denied).*/;
+
+const PACING = 'Replace the servers one at a time';
 
 const retry = <T>(attempt: () => Promise<T>) =>
   eventually(240_000, attempt, 3_000);
@@ -68,8 +73,24 @@ export class ChartRelease {
   async follow(text = ''): Promise<string> {
     const command = `helm upgrade mesh hashicorp/consul -n ${this.app.ref.namespace} --version <installed version> --reuse-values`;
     assert(text.includes(command), text);
-    if (text.includes(`${command} --set global.acls.bootstrapToken`))
+    const setsToken = text.includes(
+      `${command} --set global.acls.bootstrapToken`,
+    );
+    const partition = Number(/updatePartition=(\d+)/.exec(text)?.[1] ?? 0);
+    if (setsToken && partition === 0) {
+      // The real Job starts with the rollout, and waits for addresses that are gone.
+      assert.match(text, /all empty.*--no-hooks/);
       await this.#apply(serverObjects(true));
+      await this.#awaitRollout();
+      return text;
+    }
+    if (setsToken) {
+      assert(text.includes(PACING), text);
+      await this.app.keepsPods(() =>
+        this.#apply(serverObjects(true, partition)),
+      );
+      await this.#lowerPartition();
+    }
     await this.#runJob();
     if (/restart the client agents/.test(text)) await this.#restartClient();
     return text;
@@ -132,11 +153,48 @@ export class ChartRelease {
     }
   }
 
-  /** The ACL Job bootstraps only if there is no Secret, and gives each server a token that it keeps on its PVC. */
-  async #runJob(): Promise<void> {
+  /** Runs the manual's commands, with a `helm` that only sets the partition. */
+  async #lowerPartition(): Promise<void> {
+    const { run, ref } = this.app;
+    const page = await readFile(
+      join(run.checkout, 'docs/consul-access.md'),
+      'utf8',
+    );
+    const commands = commandsIn(
+      page.split(`### ${PACING}\n`)[1].split('###')[0],
+    )
+      .replaceAll('-n consul', `-n ${ref.namespace}`)
+      .replaceAll('consul-server', ref.name)
+      .replace('consul-bootstrap-acl-token', SECRETS.token)
+      .replace('.data.token', '.data.value')
+      .replace('<installed version>', '1.0.11');
+    const helm = `helm() {
+      to=$(echo "$*" | sed 's/.*server.updatePartition=\\([0-9]*\\).*/\\1/')
+      kubectl -n ${ref.namespace} patch statefulset app -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":'$to'}}}}'
+    }`;
+    await run.kubectl.script(`${helm}\n${commands}`, 900_000);
+    assert.deepEqual(
+      await this.app.pods('.metadata.labels.controller-revision-hash'),
+      Array(SERVERS.length).fill(
+        await this.app.field('.status.updateRevision'),
+      ),
+    );
+  }
+
+  async #awaitRollout(): Promise<void> {
     await eventually(480_000, () =>
       this.app.kubectl('rollout', 'status', 'statefulset/app', '--timeout=20s'),
     );
+  }
+
+  /** The ACL Job bootstraps only if there is no Secret, and gives each server a token that it keeps on its PVC. */
+  async #runJob(): Promise<void> {
+    assert.equal(
+      await this.app.field('.spec.updateStrategy.rollingUpdate.partition'),
+      '0',
+      'The chart omits the Job under a partition.',
+    );
+    await this.#awaitRollout();
     if (!this.token) {
       this.token = (
         await retry(() => this.#ask('app-0', 'acl/bootstrap', {}))

@@ -20,7 +20,10 @@ const fromSecret = (name: string, secret: string) => ({
 });
 
 const ENV = [
-  { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
+  {
+    name: 'ADVERTISE_IP',
+    valueFrom: { fieldRef: { fieldPath: 'status.podIP' } },
+  },
   fromSecret('GOSSIP_KEY', SECRETS.gossip),
 ];
 
@@ -34,7 +37,7 @@ const CA_VOLUME = {
 const CA_MOUNT = { name: CA_VOLUME.name, mountPath: '/ca' };
 
 const START =
-  'exec dumb-init consul agent -advertise="$POD_IP" -encrypt="$GOSSIP_KEY"';
+  'exec dumb-init consul agent -advertise="$ADVERTISE_IP" -encrypt="$GOSSIP_KEY"';
 
 const AGENT_CONFIG = {
   data_dir: '/consul/data',
@@ -111,7 +114,10 @@ function serverContainer(hasBootstrapToken: boolean): Manifest {
 }
 
 /** Three servers like the chart's: settings in a ConfigMap, HTTPS only, and ready only with a leader. */
-export function serverObjects(hasBootstrapToken: boolean): Manifest[] {
+export function serverObjects(
+  hasBootstrapToken: boolean,
+  partition = 0,
+): Manifest[] {
   const metadata = {
     name: 'app',
     labels: { ...LABELS, 'app.kubernetes.io/managed-by': 'Helm' },
@@ -143,6 +149,9 @@ export function serverObjects(hasBootstrapToken: boolean): Manifest[] {
         serviceName: 'app',
         replicas: 3,
         podManagementPolicy: 'Parallel',
+        ...(partition > 0 && {
+          updateStrategy: { rollingUpdate: { partition } },
+        }),
         selector: { matchLabels: LABELS },
         template: {
           metadata: { labels: LABELS },

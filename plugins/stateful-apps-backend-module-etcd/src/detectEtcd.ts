@@ -28,7 +28,7 @@ const YES = /^(1|yes|true)$/i;
 const MILVUS_IMAGE = /milvusdb[/-]etcd:v?3\.(\d+)\.(\d+)/;
 
 const BITNAMI_SCALING =
-  "Scale Bitnami's chart with helm upgrade and replicaCount, which also changes the membership. From chart version 11, scaling the StatefulSet directly is unsupported and removes no member.";
+  "Scale Bitnami's chart with helm upgrade and replicaCount, which also changes the membership. Keep the installed chart version and the other values. From chart version 11, scaling the StatefulSet directly is unsupported and removes no member.";
 
 const CLIENT_PORT = 2379;
 const LISTENER = /^(https?|\$[^:]*):\/\/(.*):(\d{1,5})\/?$/i;

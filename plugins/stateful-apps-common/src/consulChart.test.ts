@@ -5,8 +5,13 @@ import { AppObjects } from './advise/__testUtils__/AppObjects';
 import { askedInputs } from './advise/__testUtils__/askedInputs';
 import { advise } from './advise/advise';
 import { assessApp } from './assess/assessApp';
-import { chartAccessFix, consulAccessStep } from './assess/consul/chartAccess';
+import {
+  chartAccessFix,
+  consulAccessStep,
+  emptyClusterFix,
+} from './assess/consul/chartAccess';
 import { bootstrapTokenStep, rerunJobStep } from './assess/consul/helmChart';
+import { detectApp } from './kubernetes/detect/detectApp';
 import { approvedRun } from './repair/__testUtils__';
 import {
   hideServer,
@@ -17,6 +22,7 @@ import {
 import { nextMove } from './repair/nextMove';
 import { planRestore } from './repair/operations/restore/planRestore';
 import { planRepair } from './repair/planRepair';
+import { partitionInSource } from './repair/steps/writes/inSource';
 import { planSetupAccess } from './setup/planAccess';
 
 const VALUE = 'global.acls.bootstrapToken';
@@ -112,6 +118,108 @@ describe('the bootstrapToken step', () => {
       isShown,
     );
   });
+
+  it('holds every server by a partition, and ends at 0 with the Job', () => {
+    const inputs = healthy();
+    inputs.statefulSet.partition = 1;
+    expect(emptyClusterFix(inputs)).toMatch(
+      /<key>,server.updatePartition=3`.* by 1 at a time.*voters.*ACL Job at 0/,
+    );
+    inputs.statefulSet.labels['argocd.argoproj.io/instance'] = 'mesh';
+    expect(emptyClusterFix(inputs)).toMatch(
+      /have Argo CD apply.*updatePartition=3.* by 1 at a time/,
+    );
+  });
+
+  it('is not paced for empty servers, and ends a partition that would hold them', () => {
+    const inputs = allEmpty();
+    expect(emptyClusterFix(inputs)).toContain('<key> --no-hooks`');
+    inputs.statefulSet.partition = 3;
+    expect(emptyClusterFix(inputs)).toContain('updatePartition=0 --no-hooks`');
+  });
+
+  it.each([
+    [
+      'for empty servers',
+      () => bootstrapTokenStep(healthy().statefulSet, { areAllEmpty: true }),
+    ],
+    [
+      'by 0.7.0',
+      () =>
+        `Set the chart value ${VALUE}, which must name the Secret of the existing bootstrap token. While the servers have a leader or are all empty, run \`helm upgrade mesh\`. This replaces the servers; see dist-packages/docs/consul-access.md.`,
+    ],
+  ])('is paced in a recovery check that was stored %s', (_, stored) => {
+    const inputs = healthy();
+    const obstacle = `Before. ${stored()} After.`;
+    inputs.recovery = {
+      scenarios: [{ scenario: 'all-lost', outcome: 'blocked', obstacle }],
+    };
+    expect(JSON.stringify(adviceOn(inputs, 'RecoveryBlocked'))).toContain(
+      JSON.stringify(`${emptyClusterFix(inputs)} After.`).slice(1, -1),
+    );
+  });
+});
+
+describe('a chart whose token is in no Secret', () => {
+  const VAULT = { 'vault.hashicorp.com/agent-inject': 'true' };
+  const REPLICATED = { env: [{ name: 'ACL_REPLICATION_TOKEN' }] };
+  const rendered = (inputs, annotations, container) => {
+    const { consul } = detectApp({
+      metadata: { annotations },
+      spec: {
+        containers: [
+          { name: 'consul', image: 'hashicorp/consul:1.14', ...container },
+        ],
+      },
+    });
+    inputs.statefulSet.app.consul = consul;
+    return asChart(inputs);
+  };
+  const fromVault = file => ({
+    command: [
+      'sh',
+      '-ec',
+      `exec consul agent -config-file=/vault/secrets/${file}-token-config.hcl`,
+    ],
+  });
+
+  it.each([
+    ['Vault', VAULT, fromVault('bootstrap'), 'token from Vault'],
+    ['a replication token', {}, REPLICATED, 'primary datacenter'],
+    ['both', VAULT, fromVault('replication'), 'primary datacenter'],
+  ])('keeps its values with %s', (_, annotations, container, token) => {
+    const denied = rendered(loadFixture('consul-acl'), annotations, container);
+    for (const text of [
+      assessApp(denied, 1).verdict.next.sentence,
+      restorePlan(denied)
+        .guards.map(it => it.sentence)
+        .join(),
+      bootstrapTokenStep(denied.statefulSet, { areAllEmpty: true }),
+      emptyClusterFix(rendered(quorumLostInputs(), annotations, container)),
+    ]) {
+      expect(text).toMatch(new RegExp(`${token}.*"Use an entry instead"`));
+      expect(text).not.toMatch(/helm upgrade|--chart-secrets/);
+    }
+  });
+
+  it('is not one that has the variable, or that disables the injector', () => {
+    const fix = (annotations, env) =>
+      chartAccessFix(rendered(loadFixture('consul-acl'), annotations, { env }));
+    expect(fix(VAULT, [{ name: 'ACL_BOOTSTRAP_TOKEN' }])).toMatch(
+      "can use the chart's Secrets",
+    );
+    expect(fix({ 'vault.hashicorp.com/agent-inject': 'false' }, [])).toMatch(
+      UPGRADE,
+    );
+  });
+
+  it('needs no Job for a new PVC if the replication token is the agent token', () => {
+    const inputs = healthy();
+    inputs.statefulSet.app.consul.hasReplicationToken = true;
+    const plan = planRepair(inputs, { repair: 'refresh-volume', ordinal: 1 });
+    expect(plan.refusedBy).toBeUndefined();
+    expect(`${plan.followUp}`).not.toContain('ACL Job');
+  });
 });
 
 describe("the chart's ACL Job", () => {
@@ -174,6 +282,20 @@ describe("the chart's ACL Job", () => {
     expect(advice()).toBeUndefined();
   });
 
+  it('needs partition 0, which must not release a held rollout', () => {
+    const set = healthy().statefulSet;
+    expect(rerunJobStep(set)).toMatch(
+      /Job consul-persistent-acl-init.*--reuse-values`/,
+    );
+    set.partition = 3;
+    expect(rerunJobStep(set)).toContain('--set server.updatePartition=0`');
+    for (const held of [{ updateRevision: 'next' }, { updatedReplicas: 2 }]) {
+      const step = rerunJobStep({ ...set, status: { ...set.status, ...held } });
+      expect(step).toMatch(/by 1 at a time.*ACL Job at 0/);
+      expect(step).not.toContain('helm upgrade');
+    }
+  });
+
   it('is left to a GitOps tool that renders the chart', () => {
     const set = healthy().statefulSet;
     set.labels['argocd.argoproj.io/instance'] = 'mesh';
@@ -205,9 +327,20 @@ it("names the chart's values, and passes a token", () => {
     ['NoBackup', 'Helm keeps'],
   ])
     expect(adviceOn(inputs, reason).where).toContain(where);
+  for (const reason of ['DoesNotLeave', 'ReadyBeforeVoting'])
+    expect(adviceOn(inputs, reason).where).toContain('one at a time');
   expect(adviceOn(inputs, 'MinQuorumZero').commands[0]).toMatch(
     /^echo "\$CONSUL_HTTP_TOKEN" \|/,
   );
+});
+
+it('ends the partition of an upgrade by its value, because --reuse-values keeps an omitted one', () => {
+  expect(
+    partitionInSource(
+      { type: 'RollingUpdate', rollingUpdate: { partition: 3 } },
+      { set: healthy().statefulSet },
+    ),
+  ).toContain('server.updatePartition to 0');
 });
 
 it('lists no sources in a skipped check', () => {

@@ -4,7 +4,7 @@ import {
 } from '../annotations';
 import { adviseRecreation } from '../assess/adviseRecreation';
 import { assessConsul } from '../assess/consul/assessConsul';
-import { isConsulChart } from '../assess/consul/helmChart';
+import { isConsulChart, PACING_GUIDE } from '../assess/consul/helmChart';
 import {
   expectedVoters,
   outsideServers,
@@ -265,9 +265,14 @@ const IN_CHART: Partial<Record<AdviceReason, string>> = {
 
 function chartHint({ set }: AdviceCase, reason: AdviceReason): string {
   if (!isConsulChart(set)) return '';
+  const pacing = ` If that changes the pod template, follow ${PACING_GUIDE}.`;
   if (reason === 'ReadyBeforeVoting')
-    return ' The chart has no value for this, so apply the patch with a post-renderer.';
-  return IN_CHART[reason] ? ` Use the chart value ${IN_CHART[reason]}.` : '';
+    return ` The chart has no value for this, so apply the patch with a post-renderer.${pacing}`;
+  const value = IN_CHART[reason];
+  if (!value) return '';
+  return ` Use the chart value ${value}.${
+    value === 'server.disruptionBudget' ? '' : pacing
+  }`;
 }
 
 function whereOf({ source, object }: AdviceCase, patch?: PatchPlan): string {

@@ -179,6 +179,10 @@ export interface ConsulTraits {
   acl?: boolean;
   /** Set if the container has the variable that the Helm chart's `global.acls.bootstrapToken` adds. */
   hasBootstrapToken?: true;
+  /** Set if the agent gets the Helm chart's `global.acls.replicationToken`, which is also its agent token. */
+  hasReplicationToken?: true;
+  /** Set if the pod template asks Vault's injector for secrets. */
+  usesVault?: true;
   /** `autopilot.min_quorum`. Absent if no readable source sets it. */
   minQuorum?: number;
   /** Whether a readable source enables `leave_on_terminate`. */

@@ -5,7 +5,7 @@ import { rerunJobStep } from '../../assess/consul/helmChart';
 import { startedEmpty } from '../../assess/volumes/lostData';
 import { describeClaims } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
-import { hasChartTokens } from '../../repair/judge/chartTasks';
+import { keepsAgentTokenOnPvc } from '../../repair/judge/chartTasks';
 import { AdviceCheck } from '../AdviceCheck';
 import { replacements } from '../checks/volumeLost';
 
@@ -19,7 +19,7 @@ const INSTALL_MS = 30_000;
 export const agentTokenLost: AdviceCheck = {
   reason: 'AgentTokenLost',
   check({ context, set }) {
-    if (!hasChartTokens(context.inputs)) return undefined;
+    if (!keepsAgentTokenOnPvc(context.inputs)) return undefined;
     const replaced = context.slots.flatMap(({ ordinal }) =>
       replacements(context, ordinal).flatMap(it => it.uids),
     );
@@ -51,7 +51,7 @@ export const agentTokenLost: AdviceCheck = {
       remedy: `${rerunJobStep(
         set,
       )} The plugin cannot see agent tokens, so dismiss this with the command once the Job has run.`,
-      where: "In the chart's release. Its values do not change.",
+      where: "In the chart's release.",
       evidence: claims.map(it =>
         evidence(
           `PersistentVolumeClaim/${it.name}`,

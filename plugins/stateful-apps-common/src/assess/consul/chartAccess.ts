@@ -7,41 +7,41 @@ import { createContext } from '../createContext';
 import { assessConsul } from './assessConsul';
 import {
   bootstrapTokenStep,
+  externalTokenStep,
   isConsulChart,
   lacksBootstrapToken,
+  ROLLOUT_STEP,
 } from './helmChart';
 import { reportsNoData } from './serverView';
-import { rejectsToken } from './tokenRejection';
+import { hasProbablyLostData, rejectsToken } from './tokenRejection';
 
 const GUIDE = 'dist-packages/docs/consul-access.md';
 
 const NOT_NOW = `Do not replace the servers while they have no leader; see ${GUIDE}.`;
 
-/** Without a leader, a rollout can stop the only server that has the data. */
-function mayReplaceServers(context: AssessContext): boolean {
+/** `undefined` without a leader, because a rollout can then stop the only server that has the data. */
+function safeTokenStep(inputs: AppInputs): string | undefined {
+  const context = createContext(inputs);
+  const { set } = context;
   const { quorum, views } = assessConsul(context);
   const areAllEmpty =
-    views.length >= context.set.replicas && views.every(reportsNoData);
-  return Boolean(quorum.leader) || areAllEmpty;
+    hasProbablyLostData(context) ||
+    (views.length >= set.replicas && views.every(reportsNoData));
+  return quorum.leader || areAllEmpty
+    ? bootstrapTokenStep(set, { areAllEmpty })
+    : externalTokenStep(set);
 }
 
 /** How to make an empty cluster accept a token, if that is safe now. */
 export function emptyClusterFix(inputs: AppInputs): string {
-  return mayReplaceServers(createContext(inputs))
-    ? bootstrapTokenStep(inputs.statefulSet)
-    : NOT_NOW;
+  return safeTokenStep(inputs) ?? NOT_NOW;
 }
 
-/** The last recovery check. It is still shown in an outage, but without a fix that is unsafe then. */
+/** The last recovery check. It is still shown in an outage, so its fix is worded for the present state. */
 export function lastRecoveryCheck(
   inputs: AppInputs,
 ): RecoveryCheck | undefined {
-  const { recovery, statefulSet: set } = inputs;
-  // The check can predate the chart's value, so look for the step that was worded without it.
-  const rolloutStep = bootstrapTokenStep({
-    ...set,
-    app: { ...set.app, consul: undefined },
-  });
+  const { recovery } = inputs;
   return (
     recovery && {
       ...recovery,
@@ -49,7 +49,7 @@ export function lastRecoveryCheck(
         it.obstacle
           ? {
               ...it,
-              obstacle: it.obstacle.replace(rolloutStep, () =>
+              obstacle: it.obstacle.replace(ROLLOUT_STEP, () =>
                 emptyClusterFix(inputs),
               ),
             }
@@ -64,6 +64,8 @@ export function chartAccessFix(inputs: AppInputs): string | undefined {
   const { ref, statefulSet: set } = inputs;
   if (!isConsulChart(set) || [...inputs.probes.values()].some(rejectsToken))
     return undefined;
+  const external = externalTokenStep(set);
+  if (external) return external;
   const command = connectCommand(
     ref,
     '--features repair',
@@ -72,10 +74,9 @@ export function chartAccessFix(inputs: AppInputs): string | undefined {
   const optIn = `Unless chartSecretNamespaces lists this namespace, run "${command}". That requires TLS in the chart. An entry in statefulApps.clusters[].consul takes precedence, and its token requires operator:read, agent:read and node:read.`;
   if (!lacksBootstrapToken(set))
     return `The plugin can use the chart's Secrets. ${optIn} See "Example: the official Helm chart" in ${GUIDE}.`;
-  return mayReplaceServers(createContext(inputs))
-    ? `The servers have no token that the plugin can use, or that allows a restore after losing all of them. ${bootstrapTokenStep(
-        set,
-      )} ${optIn}`
+  const step = safeTokenStep(inputs);
+  return step
+    ? `The servers have no token that the plugin can use, or that allows a restore after losing all of them. ${step} ${optIn}`
     : `Set the chart's bootstrap token as snapshotToken in statefulApps.clusters[].consul. ${NOT_NOW}`;
 }
 

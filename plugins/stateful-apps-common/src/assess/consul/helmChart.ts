@@ -2,49 +2,109 @@ import { shellCommand } from '../../lib/shell';
 import { StatefulSetFacts } from '../../model';
 import { findSource } from '../findSource';
 
+const GUIDE = 'dist-packages/docs/consul-access.md';
+
+/** Names the manual's procedure for any change of the chart that replaces the servers. */
+export const PACING_GUIDE = `"Replace the servers one at a time" in ${GUIDE}`;
+
+/** The chart's readiness probe passes before a server votes. Restart is no way out, because it keeps the partition. */
+const LOWER_PARTITION = `lower server.updatePartition by 1 at a time, each time once all servers are voters, and rerun the ACL Job at 0. Follow ${PACING_GUIDE}.`;
+
 /** Whether the StatefulSet comes from HashiCorp's Helm chart. */
 export function isConsulChart({ app, labels }: StatefulSetFacts): boolean {
   return app.kind === 'consul' && labels.chart === 'consul-helm';
 }
 
-/** Whether it comes from that chart, without `global.acls.bootstrapToken`. */
+/** Whether it comes from that chart, and its servers lack the variable of `global.acls.bootstrapToken`. */
 export function lacksBootstrapToken(set: StatefulSetFacts): boolean {
   return isConsulChart(set) && !set.app.consul?.hasBootstrapToken;
 }
 
+/**
+ * How to get access if the chart has no Secret for `global.acls.bootstrapToken` to name.
+ * With Vault, that value is a path that the servers need. `undefined` for other installations.
+ */
+export function externalTokenStep(set: StatefulSetFacts): string | undefined {
+  const { usesVault, hasReplicationToken } = set.app.consul ?? {};
+  if (!lacksBootstrapToken(set) || !(usesVault || hasReplicationToken))
+    return undefined;
+  const [cause, token] = hasReplicationToken
+    ? ['have a replication token', "the primary datacenter's bootstrap token"]
+    : ['read their secrets from Vault', 'the bootstrap token from Vault'];
+  return `The servers ${cause}, so keep the chart's values. Set ${token} as snapshotToken: see "Use an entry instead" in ${GUIDE}.`;
+}
+
 /** How to apply the chart again, which also runs its Jobs. Without `--version`, Helm would upgrade Consul. */
-function applyChart(set: StatefulSetFacts, flags = ''): string {
+function applyChart(
+  set: StatefulSetFacts,
+  values?: string,
+  { hasHooks = true } = {},
+): string {
   const { tool = 'Helm', name, isInferred } = findSource(set)?.source ?? {};
   if (tool !== 'Helm' && (!isInferred || set.fieldManagers?.argoCd))
     return `have ${
       tool === 'Operator' ? name : tool
-    } apply the same chart version again, with its hooks`;
+    } apply the same chart version again, with ${values ?? 'unchanged values'}${
+      hasHooks ? ' and its hooks' : ''
+    }`;
   const release = (tool === 'Helm' && name) || set.labels.release;
   const command = shellCommand`helm upgrade ${
     release ?? '<release>'
   } hashicorp/consul -n ${set.namespace}`;
-  return `run \`${command} --version <installed version> --reuse-values${flags}\``;
+  return `run \`${command} --version <installed version> --reuse-values${
+    values ? ` --set ${values}` : ''
+  }${hasHooks ? '' : ' --no-hooks'}\``;
 }
 
 /**
  * How to make an empty cluster accept a token, for any Consul app. It replaces
  * the servers, so show it only while they have a leader or are all empty.
  */
-export function bootstrapTokenStep(set: StatefulSetFacts): string {
-  const effect =
-    'This replaces the servers; see dist-packages/docs/consul-access.md.';
+export function bootstrapTokenStep(
+  set: StatefulSetFacts,
+  { areAllEmpty = false } = {},
+): string {
   if (!isConsulChart(set))
-    return `Configure the snapshotToken as acl.tokens.initial_management of the servers. ${effect}`;
+    return `Configure the snapshotToken as acl.tokens.initial_management of the servers. This replaces the servers; see ${GUIDE}.`;
   const value = 'global.acls.bootstrapToken';
   if (!lacksBootstrapToken(set))
-    return `Check that every server started with the token in the Secret of ${value}, and that a configured snapshotToken is that token; see dist-packages/docs/consul-access.md.`;
-  return `Set the chart value ${value}, which must name the Secret of the existing bootstrap token. While the servers have a leader or are all empty, ${applyChart(
-    set,
-    ` --set ${value}.secretName=<secret>,${value}.secretKey=<key>`,
-  )}. ${effect}`;
+    return `Check that every server started with the token in the Secret of ${value}, and that a configured snapshotToken is that token; see ${GUIDE}.`;
+  const values = `${value}.secretName=<secret>,${value}.secretKey=<key>`;
+  const partition = (to: number) => `server.updatePartition=${to}`;
+  const what = `Set the chart value ${value}, which must name the Secret of the existing bootstrap token. This replaces the servers.`;
+  // During a rollout, the ACL Job waits for addresses that are gone, and its hook would fail the release.
+  const how = areAllEmpty
+    ? `They are all empty, so ${applyChart(
+        set,
+        `${values}${set.partition > 0 ? `,${partition(0)}` : ''}`,
+        { hasHooks: false },
+      )}; see ${GUIDE}.`
+    : `A plain rollout can lose quorum, so ${applyChart(
+        set,
+        `${values},${partition(set.replicas)}`,
+      )}, which stops no server. Then ${LOWER_PARTITION}`;
+  return externalTokenStep(set) ?? `${what} ${how}`;
 }
 
-/** Only the chart's Job gives servers their agent tokens, and the chart deletes that Job after each run. */
+/** Matches a `bootstrapTokenStep` that replaces the servers, also as an earlier release stored it. */
+export const ROLLOUT_STEP =
+  /(?:Set the chart value global\.acls\.bootstrapToken|Configure the snapshotToken as).*?consul-access\.md\./;
+
+/**
+ * Only the chart's Job gives servers their agent tokens. The chart omits it under a
+ * partition, which `--reuse-values` keeps, and Helm reruns no Job that still exists.
+ */
 export function rerunJobStep(set: StatefulSetFacts): string {
-  return `Rerun the chart's ACL Job with unchanged values: ${applyChart(set)}.`;
+  const { partition, replicas, status } = set;
+  const isRolledOut =
+    status.currentRevision === status.updateRevision &&
+    status.updatedReplicas >= replicas;
+  if (partition > 0 && !isRolledOut)
+    return `The chart omits its ACL Job while partition ${partition} holds a rollout, so ${LOWER_PARTITION}`;
+  return `Rerun the chart's ACL Job: delete the Job ${
+    set.name
+  }-acl-init if it exists, and ${applyChart(
+    set,
+    partition > 0 ? 'server.updatePartition=0' : undefined,
+  )}.`;
 }

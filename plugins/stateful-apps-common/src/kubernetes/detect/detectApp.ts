@@ -1,3 +1,4 @@
+import { asRecord } from '../../lib/json';
 import { AppKindName, DetectedApp } from '../../model';
 import { annotationSetting, AppAnnotations } from './appAnnotations';
 import {
@@ -43,6 +44,14 @@ function detect(
   return { ...other, candidate: readConsulApp(agent, containers) };
 }
 
+function usesVault(template: unknown): boolean {
+  const { annotations } = asRecord(asRecord(template)?.metadata) ?? {};
+  return Object.entries(asRecord(annotations) ?? {}).some(
+    ([key, value]) =>
+      key.startsWith('vault.hashicorp.com/agent-inject') && value !== 'false',
+  );
+}
+
 /**
  * What a pod template appears to run. Running agents may correct this, see
  * {@link completedSet}. Does not throw.
@@ -67,6 +76,8 @@ export function detectApp(
     : given.applyTo(detected, containers);
   return {
     ...app,
+    ...(app.consul &&
+      usesVault(template) && { consul: { ...app.consul, usesVault: true } }),
     settings: [
       ...(kind ? [annotationSetting('kind', kind)] : []),
       ...(container ? [annotationSetting('container', container.name)] : []),

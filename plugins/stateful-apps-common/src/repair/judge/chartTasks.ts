@@ -5,13 +5,21 @@ import { usesAcls } from '../steps/aclPermissions';
 import { roundsOf } from './Round';
 
 /** Whether the app's agents get their tokens from the Helm chart. The plugin sets none. */
-export function hasChartTokens(inputs: AppInputs): boolean {
+function hasChartTokens(inputs: AppInputs): boolean {
   return isConsulChart(inputs.statefulSet) && usesAcls(inputs);
 }
 
-/** The task after a server gets a new PVC, because its agent token was on the old one. */
+/** Whether a server keeps its agent token only on its PVC. A replication token comes with the pod template instead. */
+export function keepsAgentTokenOnPvc(inputs: AppInputs): boolean {
+  return (
+    hasChartTokens(inputs) &&
+    !inputs.statefulSet.app.consul?.hasReplicationToken
+  );
+}
+
+/** The task after a server gets a new PVC. */
 export function agentTokenTasks(inputs: AppInputs): string[] {
-  return hasChartTokens(inputs)
+  return keepsAgentTokenOnPvc(inputs)
     ? [
         `A server on a new PVC has no agent token. ${rerunJobStep(
           inputs.statefulSet,

@@ -33,9 +33,9 @@ function probablyRecreated(
     sentence:
       'The data is probably lost. Every server started empty, and the cluster does not recognize the ACL token.',
     next: operatorStep(
-      `${bootstrapTokenStep(
-        context.set,
-      )} Then restore a backup. ${describeBackups(context)}`,
+      `${bootstrapTokenStep(context.set, {
+        areAllEmpty: true,
+      })} Then restore a backup. ${describeBackups(context)}`,
     ),
     evidence: views.flatMap(({ slot, probe: { errors, at } }) =>
       errors

@@ -106,6 +106,17 @@ function appendTo({
   return last.startsWith('args/') ? 'args' : 'command';
 }
 
+/** The tokens that HashiCorp's Helm chart passes to the agent, in a variable or in a file from Vault. */
+function chartTokens({ env, words }: TemplateContainer): Partial<ConsulTraits> {
+  const isReplicated =
+    env.has('ACL_REPLICATION_TOKEN') ||
+    words.some(word => baseName(word) === 'replication-token-config.hcl');
+  return {
+    ...(env.has('ACL_BOOTSTRAP_TOKEN') && { hasBootstrapToken: true }),
+    ...(isReplicated && { hasReplicationToken: true }),
+  };
+}
+
 /**
  * The facts that Consul recommendations are based on: the agent's arguments,
  * hooks and probes.
@@ -137,9 +148,7 @@ export function consulTraits(options: {
     container: container.index,
     ...(append && { append }),
     ...(acl !== undefined && { acl }),
-    ...(container.env.has('ACL_BOOTSTRAP_TOKEN') && {
-      hasBootstrapToken: true,
-    }),
+    ...chartTokens(container),
     ...(minQuorum !== undefined && { minQuorum }),
     leavesOnTerminate:
       hclFlag(hcl, 'leave_on_terminate') ?? config.leaveOnTerminate === true,

@@ -1,3 +1,4 @@
+import { isConsulChart } from '../../../assess/consul/helmChart';
 import { AssessContext } from '../../../assess/context';
 import { listNames } from '../../../lib/format';
 import {
@@ -47,7 +48,9 @@ export function partitionInSource(
   { set }: AssessContext,
 ): string | undefined {
   return partition >= Math.max(set.replicas, 1)
-    ? 'remove the partition. Otherwise later deployments replace no pod.'
+    ? `remove the partition${
+        isConsulChart(set) ? ' by setting server.updatePartition to 0' : ''
+      }. Otherwise later deployments replace no pod.`
     : undefined;
 }
 
