@@ -138,6 +138,21 @@ describe('the bootstrapToken step', () => {
     expect(emptyClusterFix(inputs)).toContain('updatePartition=0 --no-hooks`');
   });
 
+  it('continues while the partition still holds the servers', () => {
+    const held = inputs => {
+      const set = inputs.statefulSet;
+      set.app.consul.hasBootstrapToken = true;
+      set.partition = 3;
+      set.status.updateRevision = 'next';
+      return chartAccessFix(inputs);
+    };
+    expect(held(healthy())).toMatch(/is set, but partition 3.*so lower server/);
+    expect(held(allEmpty())).toContain(
+      '--reuse-values --set server.updatePartition=0 --no-hooks`',
+    );
+    expect(held(asChart(quorumLostInputs()))).toMatch(/^Do not replace/);
+  });
+
   it.each([
     [
       'for empty servers',

@@ -8,6 +8,7 @@ import { assessConsul } from './assessConsul';
 import {
   bootstrapTokenStep,
   externalTokenStep,
+  holdsRollout,
   isConsulChart,
   lacksBootstrapToken,
   ROLLOUT_STEP,
@@ -73,7 +74,9 @@ export function chartAccessFix(inputs: AppInputs): string | undefined {
   );
   const optIn = `Unless chartSecretNamespaces lists this namespace, run "${command}". That requires TLS in the chart. An entry in statefulApps.clusters[].consul takes precedence, and its token requires operator:read, agent:read and node:read.`;
   if (!lacksBootstrapToken(set))
-    return `The plugin can use the chart's Secrets. ${optIn} See "Example: the official Helm chart" in ${GUIDE}.`;
+    return holdsRollout(set)
+      ? `${emptyClusterFix(inputs)} ${optIn}`
+      : `The plugin can use the chart's Secrets. ${optIn} See "Example: the official Helm chart" in ${GUIDE}.`;
   const step = safeTokenStep(inputs);
   return step
     ? `The servers have no token that the plugin can use, or that allows a restore after losing all of them. ${step} ${optIn}`

@@ -20,6 +20,18 @@ export function lacksBootstrapToken(set: StatefulSetFacts): boolean {
   return isConsulChart(set) && !set.app.consul?.hasBootstrapToken;
 }
 
+/** Whether a partition keeps a server on an earlier pod template. */
+export function holdsRollout({
+  partition,
+  replicas,
+  status,
+}: StatefulSetFacts): boolean {
+  const isRolledOut =
+    status.currentRevision === status.updateRevision &&
+    status.updatedReplicas >= replicas;
+  return partition > 0 && !isRolledOut;
+}
+
 /**
  * How to get access if the chart has no Secret for `global.acls.bootstrapToken` to name.
  * With Vault, that value is a path that the servers need. `undefined` for other installations.
@@ -67,39 +79,42 @@ export function bootstrapTokenStep(
   if (!isConsulChart(set))
     return `Configure the snapshotToken as acl.tokens.initial_management of the servers. This replaces the servers; see ${GUIDE}.`;
   const value = 'global.acls.bootstrapToken';
-  if (!lacksBootstrapToken(set))
+  const isSet = !lacksBootstrapToken(set);
+  if (isSet && !holdsRollout(set))
     return `Check that every server started with the token in the Secret of ${value}, and that a configured snapshotToken is that token; see ${GUIDE}.`;
-  const values = `${value}.secretName=<secret>,${value}.secretKey=<key>`;
-  const partition = (to: number) => `server.updatePartition=${to}`;
-  const what = `Set the chart value ${value}, which must name the Secret of the existing bootstrap token. This replaces the servers.`;
-  // During a rollout, the ACL Job waits for addresses that are gone, and its hook would fail the release.
+  const what = isSet
+    ? `The chart value ${value} is set, but partition ${set.partition} keeps servers on an earlier pod template.`
+    : `Set the chart value ${value}, which must name the Secret of the existing bootstrap token. This replaces the servers.`;
+  const token = isSet
+    ? []
+    : [`${value}.secretName=<secret>`, `${value}.secretKey=<key>`];
+  const values = (partition: number) =>
+    partition === 0 && set.partition === 0
+      ? token.join()
+      : [...token, `server.updatePartition=${partition}`].join();
+  const hold = isSet
+    ? ''
+    : `${applyChart(set, values(set.replicas))}, which stops no server. Then `;
+  // During a rollout, the ACL Job can wait for addresses that are gone, and its hook would then fail the release.
   const how = areAllEmpty
-    ? `They are all empty, so ${applyChart(
-        set,
-        `${values}${set.partition > 0 ? `,${partition(0)}` : ''}`,
-        { hasHooks: false },
-      )}; see ${GUIDE}.`
-    : `A plain rollout can lose quorum, so ${applyChart(
-        set,
-        `${values},${partition(set.replicas)}`,
-      )}, which stops no server. Then ${LOWER_PARTITION}`;
+    ? `They are all empty, so ${applyChart(set, values(0), {
+        hasHooks: false,
+      })}; see ${GUIDE}.`
+    : `A plain rollout can lose quorum, so ${hold}${LOWER_PARTITION}`;
   return externalTokenStep(set) ?? `${what} ${how}`;
 }
 
 /** Matches a `bootstrapTokenStep` that replaces the servers, also as an earlier release stored it. */
 export const ROLLOUT_STEP =
-  /(?:Set the chart value global\.acls\.bootstrapToken|Configure the snapshotToken as).*?consul-access\.md\./;
+  /(?:(?:Set the|The) chart value global\.acls\.bootstrapToken|Configure the snapshotToken as).*?consul-access\.md\./;
 
 /**
  * Only the chart's Job gives servers their agent tokens. The chart omits it under a
  * partition, which `--reuse-values` keeps, and Helm reruns no Job that still exists.
  */
 export function rerunJobStep(set: StatefulSetFacts): string {
-  const { partition, replicas, status } = set;
-  const isRolledOut =
-    status.currentRevision === status.updateRevision &&
-    status.updatedReplicas >= replicas;
-  if (partition > 0 && !isRolledOut)
+  const { partition } = set;
+  if (holdsRollout(set))
     return `The chart omits its ACL Job while partition ${partition} holds a rollout, so ${LOWER_PARTITION}`;
   return `Rerun the chart's ACL Job: delete the Job ${
     set.name
