@@ -65,4 +65,16 @@ describe('an observed loss of all servers', () => {
     const record = nextRaftRecord(BEFORE, observe());
     expect(nextRaftRecord(record, later('new-'))?.lost).toBeUndefined();
   });
+
+  it('is not assumed if a recorded server ran outside the StatefulSet', () => {
+    const outside = {
+      nodeId: 'vm',
+      node: 'vm',
+      address: '10.9.9.9:8300',
+      voter: true,
+    };
+    const before = { ...BEFORE, servers: [...BEFORE.servers, outside] };
+    const record = nextRaftRecord(before, replacePods([0, 1, 2], 120));
+    expect(record?.allLostAt).toBeUndefined();
+  });
 });

@@ -1,7 +1,9 @@
 import { AppInputs, RaftRecord } from '../../../model';
 import { assessApp } from '../../assessApp';
+import { IdentitySlot } from '../../context';
 import { serverContainer } from '../../contextQueries';
 import { createContext } from '../../createContext';
+import { recordsOf } from '../recordedServers';
 import { mayRun } from '../serverStatus';
 import { toServerView } from '../serverView';
 import { RaftAnswer } from './raftAnswers';
@@ -27,19 +29,25 @@ function hasRecordedServer(
 }
 
 /**
- * Whether the status is `AllLost`, and no pod can prove it wrong. After a gap
- * in observation, a server that has not responded yet may have received the
- * data from the recorded ones.
+ * Whether the status is `AllLost`, and no server can prove it wrong. One
+ * outside the StatefulSet may only be out of sight. After a gap in observation,
+ * a pod that has not responded yet may have received the data.
  */
-function isAllLost(inputs: AppInputs): boolean {
+function isAllLost(raft: RaftRecord, observed: AppInputs): boolean {
+  const inputs = { ...observed, raft };
   const context = createContext(inputs);
+  const own = [
+    ...context.slots.flatMap(slot => recordsOf(context, slot)),
+    ...Object.values(inputs.incarnations ?? {}),
+  ].map(({ nodeId }) => nodeId);
+  const isSilent = (slot: IdentitySlot) =>
+    !toServerView(context, slot).view &&
+    serverContainer(context, slot)?.state === 'running' &&
+    mayRun(context, slot);
   return (
-    context.slots.every(
-      slot =>
-        toServerView(context, slot).view ||
-        serverContainer(context, slot)?.state !== 'running' ||
-        !mayRun(context, slot),
-    ) && assessApp(inputs, 0).verdict.reason === 'AllLost'
+    raft.servers.every(({ nodeId }) => own.includes(nodeId)) &&
+    !context.slots.some(isSilent) &&
+    assessApp(inputs, 0).verdict.reason === 'AllLost'
   );
 }
 
@@ -55,7 +63,7 @@ export function withTotalLoss(
   const { allLostAt, ...rest } = record;
   if (hasRecordedServer(record, answers, inputs))
     return allLostAt ? rest : record;
-  return !allLostAt && isAllLost({ ...inputs, raft: record })
+  return !allLostAt && isAllLost(record, inputs)
     ? { ...record, allLostAt: inputs.now }
     : record;
 }
