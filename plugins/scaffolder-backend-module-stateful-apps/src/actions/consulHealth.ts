@@ -1,7 +1,4 @@
-import {
-  createTemplateAction,
-  TemplateExample,
-} from '@backstage/plugin-scaffolder-node';
+import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import {
   AppRef,
   AppView,
@@ -22,8 +19,8 @@ import {
   watchActionRequired,
 } from '../lib/operations/result';
 import { requireConsul } from '../lib/requireConsul';
-import { Clock, pollUntil } from '../lib/wait';
-import { ActionDependencies } from './ActionDependencies';
+import { pollUntil } from '../lib/wait';
+import { defineAction } from './defineAction';
 import { createExample } from './createExample';
 
 export const consulHealthExamples: TemplateExample[] = [
@@ -100,62 +97,54 @@ const outputSchema = z.object({
  * `stateful-apps:consul:health`: reports the current status of a Consul
  * cluster.
  */
-export function createConsulHealthAction({
-  apps,
-  clock,
-}: ActionDependencies & { clock: Clock }) {
-  return createTemplateAction({
-    id: 'stateful-apps:consul:health',
-    description:
-      'Reports the status of a Consul cluster to later steps, and optionally fails if it is worse than a given state',
-    examples: consulHealthExamples,
-    supportsDryRun: true,
-    schema: { input: () => inputSchema, output: () => outputSchema },
-    async handler(ctx) {
-      const {
-        failWhenWorseThan,
-        waitSeconds,
-        failOnMissingData,
-        earlierResult: _,
-        ...ref
-      } = parseInput(inputSchema, ctx.input);
-      const credentials = await ctx.getInitiatorCredentials();
-      const appId = stringifyAppRef(ref);
-      const { logger, signal } = ctx;
-      const context = { apps, clock, credentials, logger, signal };
-      // A dry run has repaired nothing, so there is no result to wait for.
-      const view =
-        waitSeconds && !ctx.isDryRun
-          ? await awaitService(ref, waitSeconds, context)
-          : await readConsul(ref, context);
-      const warning = failOnMissingData
-        ? await checkData(view, context)
-        : undefined;
-      const { verdict, quorum } = view;
-      ctx.logger.info(`${appId} is ${verdict.state}: ${verdict.sentence}`);
-      if (quorum) {
-        ctx.logger.info(
-          `Leader: ${quorum.leader ?? 'none'}. ${quorum.sentence}`,
-        );
-      }
-      ctx.output('appId', appId);
-      ctx.output('state', verdict.state);
-      ctx.output('reason', verdict.reason);
-      ctx.output('sentence', verdict.sentence);
-      ctx.output(
-        'report',
-        escapeMarkdown([verdict.sentence, warning].filter(Boolean).join(' ')),
+export const consulHealthAction = defineAction({
+  id: 'stateful-apps:consul:health',
+  description:
+    'Reports the status of a Consul cluster to later steps, and optionally fails if it is worse than a given state',
+  examples: consulHealthExamples,
+  target: 'existing',
+  reportsStatus: true,
+  input: inputSchema,
+  output: outputSchema,
+  async handler(ctx, context) {
+    const {
+      failWhenWorseThan,
+      waitSeconds,
+      failOnMissingData,
+      earlierResult: _,
+      ...ref
+    } = parseInput(inputSchema, ctx.input);
+    const appId = stringifyAppRef(ref);
+    // A dry run has repaired nothing, so there is no result to wait for.
+    const view =
+      waitSeconds && !ctx.isDryRun
+        ? await awaitService(ref, waitSeconds, context)
+        : await readConsul(ref, context);
+    const warning = failOnMissingData
+      ? await checkData(view, context)
+      : undefined;
+    const { verdict, quorum } = view;
+    ctx.logger.info(`${appId} is ${verdict.state}: ${verdict.sentence}`);
+    if (quorum) {
+      ctx.logger.info(`Leader: ${quorum.leader ?? 'none'}. ${quorum.sentence}`);
+    }
+    ctx.output('appId', appId);
+    ctx.output('state', verdict.state);
+    ctx.output('reason', verdict.reason);
+    ctx.output('sentence', verdict.sentence);
+    ctx.output(
+      'report',
+      escapeMarkdown([verdict.sentence, warning].filter(Boolean).join(' ')),
+    );
+    ctx.output('canLose', quorum?.canLose);
+    ctx.output('leader', quorum?.leader);
+    if (failWhenWorseThan && isWorse(verdict.state, failWhenWorseThan)) {
+      throw new Error(
+        `${appId} is ${verdict.state}, which is worse than ${failWhenWorseThan}: ${verdict.sentence}`,
       );
-      ctx.output('canLose', quorum?.canLose);
-      ctx.output('leader', quorum?.leader);
-      if (failWhenWorseThan && isWorse(verdict.state, failWhenWorseThan)) {
-        throw new Error(
-          `${appId} is ${verdict.state}, which is worse than ${failWhenWorseThan}: ${verdict.sentence}`,
-        );
-      }
-    },
-  });
-}
+    }
+  },
+});
 
 async function readConsul(
   ref: AppRef,

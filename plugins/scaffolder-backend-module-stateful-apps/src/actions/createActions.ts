@@ -1,43 +1,34 @@
-import { CatalogService } from '@backstage/plugin-catalog-node';
-import { Clock } from '../lib/wait';
 import { ActionDependencies } from './ActionDependencies';
-import { createBackupAction } from './backups/backupAction';
-import { createRehearseAction } from './backups/rehearseAction';
-import { createRestoreAction } from './backups/restoreAction';
-import { createConsulHealthAction } from './consulHealth';
+import { backupAction } from './backups/backupAction';
+import { rehearseAction } from './backups/rehearseAction';
+import { restoreAction } from './backups/restoreAction';
+import { consulHealthAction } from './consulHealth';
 import { createConsulAction } from './createConsul';
 import { createNginxAction } from './createNginx';
-import { createDeleteAction } from './deleteApp';
-import { createOperationAction } from './operation';
-import { createRejoinAction } from './rejoin';
-import { createRemovePeerAction } from './removePeer';
-import { createRepairConsulAction } from './repairConsul';
-import { createRestartPodAction } from './restartPod';
-import { createWaitReadyAction } from './waitReady';
-import { withFailureReport } from './withFailureReport';
-import { createHabits } from './withHabits';
+import { deleteAction } from './deleteApp';
+import { operationAction } from './operation';
+import { rejoinAction } from './rejoin';
+import { removePeerAction } from './removePeer';
+import { repairConsulAction } from './repairConsul';
+import { restartPodAction } from './restartPod';
+import { waitReadyAction } from './waitReady';
+import { createActionFactory } from './createActionFactory';
 
 /** Every action of the module. */
-export function createActions(
-  dependencies: ActionDependencies & {
-    catalog: CatalogService;
-    clock: Clock;
-    appUrl: string;
-  },
-) {
+export function createActions(dependencies: ActionDependencies) {
   return [
-    createNginxAction(dependencies),
-    createConsulAction(dependencies),
-    createWaitReadyAction(dependencies),
-    withFailureReport(createConsulHealthAction(dependencies), dependencies),
-    createDeleteAction(dependencies),
-    withFailureReport(createRepairConsulAction(dependencies), dependencies),
-    withFailureReport(createRejoinAction(dependencies), dependencies),
-    createRemovePeerAction(dependencies),
-    createRestartPodAction(dependencies),
-    withFailureReport(createOperationAction(dependencies), dependencies),
-    createBackupAction(dependencies),
-    withFailureReport(createRestoreAction(dependencies), dependencies),
-    createRehearseAction(dependencies),
-  ].map(createHabits(dependencies));
+    createNginxAction,
+    createConsulAction,
+    waitReadyAction,
+    consulHealthAction,
+    deleteAction,
+    repairConsulAction,
+    rejoinAction,
+    removePeerAction,
+    restartPodAction,
+    operationAction,
+    backupAction,
+    restoreAction,
+    rehearseAction,
+  ].map(createActionFactory(dependencies));
 }

@@ -1,12 +1,9 @@
-import {
-  createTemplateAction,
-  TemplateExample,
-} from '@backstage/plugin-scaffolder-node';
+import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import { parseConsulInput } from '@stateful-apps/backstage-plugin-common';
 import { consulInputSchema } from '@stateful-apps/backstage-plugin-common/internal';
 import { createOutput, createStep } from '../lib/create';
 import { completeInput } from '../lib/normalizeInput';
-import { ActionDependencies } from './ActionDependencies';
+import { defineAction } from './defineAction';
 import { createExample } from './createExample';
 
 const action = 'stateful-apps:consul:create';
@@ -69,25 +66,24 @@ export const createConsulExamples: TemplateExample[] = [
 ];
 
 /** `stateful-apps:consul:create`: applies or renders a Consul cluster. */
-export function createConsulAction(dependencies: ActionDependencies) {
-  return createTemplateAction({
-    id: 'stateful-apps:consul:create',
-    description:
-      'Creates a Consul cluster with auto-join, anti-affinity and graceful leave, or renders its manifests',
-    examples: createConsulExamples,
-    supportsDryRun: true,
-    schema: { input: () => consulInputSchema, output: () => createOutput },
-    async handler(ctx) {
-      const input = completeInput(ctx.input, consulInputSchema);
-      const { mode, targetPath, useDefaults } = input;
-      const request = parseConsulInput(input);
-      await createStep(ctx, {
-        request,
-        mode,
-        targetPath,
-        useDefaults,
-        ...dependencies,
-      });
-    },
-  });
-}
+export const createConsulAction = defineAction({
+  id: 'stateful-apps:consul:create',
+  description:
+    'Creates a Consul cluster with auto-join, anti-affinity and graceful leave, or renders its manifests',
+  examples: createConsulExamples,
+  target: 'new',
+  input: consulInputSchema,
+  output: createOutput,
+  async handler(ctx, context) {
+    const input = completeInput(ctx.input, consulInputSchema);
+    const { mode, targetPath, useDefaults } = input;
+    const request = parseConsulInput(input);
+    await createStep(ctx, {
+      request,
+      mode,
+      targetPath,
+      useDefaults,
+      ...context,
+    });
+  },
+});

@@ -1,12 +1,9 @@
-import {
-  createTemplateAction,
-  TemplateExample,
-} from '@backstage/plugin-scaffolder-node';
+import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import { parseNginxInput } from '@stateful-apps/backstage-plugin-common';
 import { nginxInputSchema } from '@stateful-apps/backstage-plugin-common/internal';
 import { createOutput, createStep } from '../lib/create';
 import { completeInput } from '../lib/normalizeInput';
-import { ActionDependencies } from './ActionDependencies';
+import { defineAction } from './defineAction';
 import { createExample } from './createExample';
 
 const action = 'stateful-apps:nginx:create';
@@ -73,26 +70,25 @@ export const createNginxExamples: TemplateExample[] = [
  * `stateful-apps:nginx:create`: applies or renders nginx with separate pages
  * per replica.
  */
-export function createNginxAction(dependencies: ActionDependencies) {
-  return createTemplateAction({
-    id: 'stateful-apps:nginx:create',
-    description:
-      'Creates an nginx StatefulSet in which each replica serves its own HTML files, or renders its manifests',
-    examples: createNginxExamples,
-    supportsDryRun: true,
-    schema: { input: () => nginxInputSchema, output: () => createOutput },
-    async handler(ctx) {
-      const input = completeInput(ctx.input, nginxInputSchema);
-      const { mode, targetPath, useDefaults, gitLfs } = input;
-      const request = parseNginxInput(input);
-      await createStep(ctx, {
-        request,
-        mode,
-        targetPath,
-        useDefaults,
-        gitLfs,
-        ...dependencies,
-      });
-    },
-  });
-}
+export const createNginxAction = defineAction({
+  id: 'stateful-apps:nginx:create',
+  description:
+    'Creates an nginx StatefulSet in which each replica serves its own HTML files, or renders its manifests',
+  examples: createNginxExamples,
+  target: 'new',
+  input: nginxInputSchema,
+  output: createOutput,
+  async handler(ctx, context) {
+    const input = completeInput(ctx.input, nginxInputSchema);
+    const { mode, targetPath, useDefaults, gitLfs } = input;
+    const request = parseNginxInput(input);
+    await createStep(ctx, {
+      request,
+      mode,
+      targetPath,
+      useDefaults,
+      gitLfs,
+      ...context,
+    });
+  },
+});

@@ -1,14 +1,11 @@
-import {
-  createTemplateAction,
-  TemplateExample,
-} from '@backstage/plugin-scaffolder-node';
+import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { callApps } from '../lib/errors';
-import { appRefShape, parseInput } from '../lib/input';
+import { appRefShape, changedField, parseInput } from '../lib/input';
 import { countChanges, logChanges, objectName } from '../lib/log';
 import { runOnce } from '../lib/runOnce';
-import { ActionDependencies } from './ActionDependencies';
+import { defineAction } from './defineAction';
 import { createExample } from './createExample';
 
 export const deleteAppExamples: TemplateExample[] = [
@@ -51,6 +48,7 @@ const inputSchema = z
   .strict();
 
 const outputSchema = z.object({
+  changed: changedField.optional(),
   appId: z.string().describe('cluster/namespace/name'),
   changes: z.number().describe('How many objects were deleted'),
   kept: z
@@ -61,59 +59,59 @@ const outputSchema = z.object({
 });
 
 /** `stateful-apps:delete`: deletes an app that this plugin created. */
-export function createDeleteAction({ apps }: ActionDependencies) {
-  return createTemplateAction({
-    id: 'stateful-apps:delete',
-    description:
-      'Deletes a stateful app that this plugin created. Its PVCs and Secrets are kept by default, and are always listed',
-    examples: deleteAppExamples,
-    supportsDryRun: true,
-    schema: { input: () => inputSchema, output: () => outputSchema },
-    async handler(ctx) {
-      const input = parseInput(inputSchema, ctx.input);
-      const { deleteClaims, deleteSecrets, ...ref } = input;
-      const appId = stringifyAppRef(ref);
-      const dryRun = ctx.isDryRun === true;
-      const credentials = await ctx.getInitiatorCredentials();
-      const result = await runOnce(ctx, `delete.${appId}`, async () => {
-        ctx.signal?.throwIfAborted();
-        // Without the signal: a user who may cancel the task must not leave the app half deleted.
-        const answer = await callApps(`${appId} was not deleted`, () =>
-          apps.deleteApp(
-            { ref, deleteClaims, deleteSecrets },
-            { credentials, dryRun },
-          ),
-        );
-        if (answer.loss) ctx.logger.warn(answer.loss);
-        logChanges(answer.changes, ctx.logger);
-        for (const task of answer.followUp ?? []) ctx.logger.warn(task);
-        if (answer.failure) {
-          const { object, message, next } = answer.failure;
-          throw new Error(
-            `${appId} was not completely deleted: ${objectName(
-              object,
-            )}: ${message} ${next}`,
-          );
-        }
-        return answer;
-      });
-      const deleted = countChanges(result.changes);
-      const kept = result.changes
-        .filter(({ change }) => change === 'kept')
-        .map(({ object }) => objectName(object));
-      ctx.logger.info(
-        `${appId}: ${deleted} ${deleted === 1 ? 'object' : 'objects'} ${
-          dryRun ? 'would be deleted' : 'deleted'
-        }, ${kept.length} kept.`,
+export const deleteAction = defineAction({
+  id: 'stateful-apps:delete',
+  description:
+    'Deletes a stateful app that this plugin created. Its PVCs and Secrets are kept by default, and are always listed',
+  examples: deleteAppExamples,
+  target: 'existing',
+  input: inputSchema,
+  output: outputSchema,
+  async handler(ctx, context) {
+    const { apps, credentials } = context;
+    const input = parseInput(inputSchema, ctx.input);
+    const { deleteClaims, deleteSecrets, ...ref } = input;
+    const appId = stringifyAppRef(ref);
+    const dryRun = ctx.isDryRun === true;
+    const result = await runOnce(ctx, `delete.${appId}`, async () => {
+      ctx.signal?.throwIfAborted();
+      // Without the signal: a user who may cancel the task must not leave the app half deleted.
+      const answer = await callApps(`${appId} was not deleted`, () =>
+        apps.deleteApp(
+          { ref, deleteClaims, deleteSecrets },
+          { credentials, dryRun },
+        ),
       );
-      if (kept.length > 0) {
-        ctx.logger.info(
-          'A new app with the same name and owner reuses the kept objects.',
+      if (answer.loss) ctx.logger.warn(answer.loss);
+      logChanges(answer.changes, ctx.logger);
+      for (const task of answer.followUp ?? []) ctx.logger.warn(task);
+      if (answer.failure) {
+        const { object, message, next } = answer.failure;
+        throw new Error(
+          `${appId} was not completely deleted: ${objectName(
+            object,
+          )}: ${message} ${next}`,
         );
       }
-      ctx.output('appId', appId);
-      ctx.output('changes', deleted);
-      ctx.output('kept', kept);
-    },
-  });
-}
+      return answer;
+    });
+    const deleted = countChanges(result.changes);
+    const kept = result.changes
+      .filter(({ change }) => change === 'kept')
+      .map(({ object }) => objectName(object));
+    ctx.logger.info(
+      `${appId}: ${deleted} ${deleted === 1 ? 'object' : 'objects'} ${
+        dryRun ? 'would be deleted' : 'deleted'
+      }, ${kept.length} kept.`,
+    );
+    if (kept.length > 0) {
+      ctx.logger.info(
+        'A new app with the same name and owner reuses the kept objects.',
+      );
+    }
+    ctx.output('appId', appId);
+    ctx.output('changed', deleted > 0);
+    ctx.output('changes', deleted);
+    ctx.output('kept', kept);
+  },
+});

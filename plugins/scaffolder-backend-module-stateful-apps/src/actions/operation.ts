@@ -1,8 +1,5 @@
 import { InputError } from '@backstage/errors';
-import {
-  createTemplateAction,
-  TemplateExample,
-} from '@backstage/plugin-scaffolder-node';
+import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import {
   RepairRequest,
   stringifyAppRef,
@@ -19,11 +16,15 @@ import {
   REPAIR_RISKS,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
-import { appRefShape, parseInput, reasonShape } from '../lib/input';
+import {
+  appRefShape,
+  changedField,
+  parseInput,
+  reasonShape,
+} from '../lib/input';
 import { summarize, summaryShape } from '../lib/operations/result';
 import { runLossless } from '../lib/operations/runLossless';
-import { Clock } from '../lib/wait';
-import { ActionDependencies } from './ActionDependencies';
+import { defineAction } from './defineAction';
 import { createExample } from './createExample';
 
 const APP = { cluster: 'practice', namespace: 'course' };
@@ -78,6 +79,9 @@ const { name: snapshotName, ...parameters } = Object.fromEntries(
 
 const NAMES = Object.keys(OPERATIONS);
 
+/** Without an ordinal, these operations apply to every replica. */
+const FOR_ALL_REPLICAS = ['snapshot-volumes', 'restore-volumes'];
+
 const inputSchema = z
   .object({
     ...appRefShape,
@@ -97,7 +101,7 @@ const inputSchema = z
   .strict();
 
 const outputSchema = z.object({
-  changed: z.boolean().optional(),
+  changed: changedField.optional(),
   snapshotName: z
     .string()
     .optional()
@@ -152,61 +156,48 @@ function riskCodeOf(given: string): string {
 }
 
 /** `stateful-apps:operation`: runs any maintenance operation that loses no data. */
-export function createOperationAction({
-  apps,
-  auth,
-  appUrl,
-  clock,
-}: ActionDependencies & { clock: Clock }) {
-  return createTemplateAction({
-    id: 'stateful-apps:operation',
-    description:
-      "Runs a maintenance operation on a stateful app and waits until it is done. Refused if a precheck fails. A plan that deletes data must be approved on the app's tab instead",
-    examples: operationExamples,
-    supportsDryRun: true,
-    schema: { input: () => inputSchema, output: () => outputSchema },
-    async handler(ctx) {
-      const input = parseInput(inputSchema, ctx.input);
-      const {
-        cluster,
-        namespace,
-        name,
-        operation,
-        reason,
-        acceptsRisks,
-        snapshotName: setName,
-        ...values
-      } = input;
-      const ref = { cluster, namespace, name };
-      const request = requestOf(operation, { ...values, name: setName });
-      const { logger, signal } = ctx;
-      const credentials = await ctx.getInitiatorCredentials();
-      const appId = stringifyAppRef(ref);
-      const context = {
-        apps,
-        auth,
-        appUrl,
-        clock,
-        credentials,
-        ctx,
-        logger,
-        signal,
-      };
-      const run = await runLossless({ ref }, request, reason, {
-        ...context,
-
-        onChange: () => ctx.output('changed', true),
-        acceptsRisks: acceptsRisks?.map(riskCodeOf),
-      });
-      if (run?.why) logger.info(run.why);
-      ctx.output('appId', appId);
-      ctx.output('repairId', run?.id);
-      ctx.output('snapshotName', run?.plan.snapshotName);
-      const unchanged = `${
-        ctx.isDryRun ? 'This was a dry run. ' : ''
-      }Nothing was changed.`;
-      ctx.output('summary', summarize(ref, run ?? unchanged, appUrl));
-      ctx.output('report', run ? describeRun(run) : unchanged);
-    },
-  });
-}
+export const operationAction = defineAction({
+  id: 'stateful-apps:operation',
+  description:
+    "Runs a maintenance operation on a stateful app and waits until it is done. Refused if a precheck fails. A plan that deletes data must be approved on the app's tab instead",
+  examples: operationExamples,
+  target: 'existing',
+  reportsStatus: true,
+  refusesBlank: ({ operation }) =>
+    FOR_ALL_REPLICAS.includes(String(operation).trim().toLowerCase())
+      ? ['ordinal']
+      : [],
+  input: inputSchema,
+  output: outputSchema,
+  async handler(ctx, context) {
+    const { appUrl, logger } = context;
+    const input = parseInput(inputSchema, ctx.input);
+    const {
+      cluster,
+      namespace,
+      name,
+      operation,
+      reason,
+      acceptsRisks,
+      snapshotName: setName,
+      ...values
+    } = input;
+    const ref = { cluster, namespace, name };
+    const request = requestOf(operation, { ...values, name: setName });
+    const appId = stringifyAppRef(ref);
+    const { run, changed } = await runLossless({ ref }, request, reason, {
+      ...context,
+      acceptsRisks: acceptsRisks?.map(riskCodeOf),
+    });
+    if (run?.why) logger.info(run.why);
+    ctx.output('appId', appId);
+    ctx.output('changed', changed);
+    ctx.output('repairId', run?.id);
+    ctx.output('snapshotName', run?.plan.snapshotName);
+    const unchanged = `${
+      ctx.isDryRun ? 'This was a dry run. ' : ''
+    }Nothing was changed.`;
+    ctx.output('summary', summarize(ref, run ?? unchanged, appUrl));
+    ctx.output('report', run ? describeRun(run) : unchanged);
+  },
+});

@@ -1,15 +1,16 @@
-import {
-  createTemplateAction,
-  TemplateExample,
-} from '@backstage/plugin-scaffolder-node';
+import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { awaitVoters } from '../lib/operations/awaitVoters';
-import { appRefShape, parseInput, reasonShape } from '../lib/input';
+import {
+  appRefShape,
+  changedField,
+  parseInput,
+  reasonShape,
+} from '../lib/input';
 import { logMembers } from '../lib/log';
 import { earlierResultShape } from '../lib/operations/result';
-import { Clock } from '../lib/wait';
-import { ActionDependencies } from './ActionDependencies';
+import { defineAction } from './defineAction';
 import { createExample } from './createExample';
 
 export const rejoinExamples: TemplateExample[] = [
@@ -48,6 +49,7 @@ const inputSchema = z
   .strict();
 
 const outputSchema = z.object({
+  changed: changedField.optional(),
   appId: z.string().describe('cluster/namespace/name'),
   removed: z
     .array(z.string())
@@ -56,59 +58,44 @@ const outputSchema = z.object({
 });
 
 /** `stateful-apps:consul:rejoin`: waits until all servers are voters. */
-export function createRejoinAction({
-  apps,
-  auth,
-  appUrl,
-  clock,
-}: ActionDependencies & { clock: Clock }) {
-  return createTemplateAction({
-    id: 'stateful-apps:consul:rejoin',
-    description:
-      'Waits until every server of a Consul cluster has joined, caught up and become a voter, and removes stale Raft peers that Consul does not remove itself',
-    examples: rejoinExamples,
-    supportsDryRun: true,
-    schema: { input: () => inputSchema, output: () => outputSchema },
-    async handler(ctx) {
-      const input = parseInput(inputSchema, ctx.input);
-      const {
-        timeoutSeconds,
-        reason,
-        failOnActionRequired,
-        earlierResult: _,
-        ...ref
-      } = input;
-      const { logger, signal } = ctx;
-      const appId = stringifyAppRef(ref);
-      if (ctx.isDryRun) {
-        logger.info(`Dry run: not waiting for ${appId}.`);
-        return;
-      }
-      const credentials = await ctx.getInitiatorCredentials();
-      const deadline = clock.now() + timeoutSeconds * 1_000;
-      const context = {
-        apps,
-        auth,
-        appUrl,
-        clock,
-        credentials,
-        ctx,
-        logger,
-        signal,
-      };
-      logger.info(`Waiting until all servers of ${appId} are voters:`);
-      const { view, removed } = await awaitVoters(ref, reason, {
-        ...context,
-        deadline,
-        failOnActionRequired,
-      });
-      logger.info(`All servers are voters. ${view.quorum?.sentence ?? ''}`);
-      ctx.output('appId', appId);
-      ctx.output('removed', removed);
-      ctx.output(
-        'members',
-        await logMembers(view, { ...context, deadline, intervalMs: 1_000 }),
-      );
-    },
-  });
-}
+export const rejoinAction = defineAction({
+  id: 'stateful-apps:consul:rejoin',
+  description:
+    'Waits until every server of a Consul cluster has joined, caught up and become a voter, and removes stale Raft peers that Consul does not remove itself',
+  examples: rejoinExamples,
+  target: 'existing',
+  reportsStatus: true,
+  input: inputSchema,
+  output: outputSchema,
+  async handler(ctx, context) {
+    const { clock, logger } = context;
+    const input = parseInput(inputSchema, ctx.input);
+    const {
+      timeoutSeconds,
+      reason,
+      failOnActionRequired,
+      earlierResult: _,
+      ...ref
+    } = input;
+    const appId = stringifyAppRef(ref);
+    if (ctx.isDryRun) {
+      logger.info(`Dry run: not waiting for ${appId}.`);
+      return;
+    }
+    const deadline = clock.now() + timeoutSeconds * 1_000;
+    logger.info(`Waiting until all servers of ${appId} are voters:`);
+    const { view, removed } = await awaitVoters(ref, reason, {
+      ...context,
+      deadline,
+      failOnActionRequired,
+    });
+    logger.info(`All servers are voters. ${view.quorum?.sentence ?? ''}`);
+    ctx.output('appId', appId);
+    ctx.output('changed', removed.length > 0);
+    ctx.output('removed', removed);
+    ctx.output(
+      'members',
+      await logMembers(view, { ...context, deadline, intervalMs: 1_000 }),
+    );
+  },
+});

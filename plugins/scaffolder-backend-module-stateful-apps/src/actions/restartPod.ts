@@ -1,13 +1,14 @@
-import {
-  createTemplateAction,
-  TemplateExample,
-} from '@backstage/plugin-scaffolder-node';
+import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { appRefShape, parseInput, reasonShape } from '../lib/input';
+import {
+  appRefShape,
+  changedField,
+  parseInput,
+  reasonShape,
+} from '../lib/input';
 import { runLossless } from '../lib/operations/runLossless';
-import { Clock } from '../lib/wait';
-import { ActionDependencies } from './ActionDependencies';
+import { defineAction } from './defineAction';
 import { createExample } from './createExample';
 
 export const restartPodExamples: TemplateExample[] = [
@@ -39,7 +40,7 @@ const inputSchema = z
   .strict();
 
 const outputSchema = z.object({
-  changed: z.boolean(),
+  changed: changedField,
   appId: z.string().describe('cluster/namespace/name'),
   repairId: z
     .string()
@@ -48,35 +49,28 @@ const outputSchema = z.object({
 });
 
 /** `stateful-apps:pod:restart`: deletes one pod if the app tolerates it. */
-export function createRestartPodAction({
-  apps,
-  auth,
-  appUrl,
-  clock,
-}: ActionDependencies & { clock: Clock }) {
-  return createTemplateAction({
-    id: 'stateful-apps:pod:restart',
-    description:
-      'Deletes one pod of a stateful app and waits until the app has recovered. Refused if quorum or data would be lost. A Consul leader transfers leadership first',
-    examples: restartPodExamples,
-    supportsDryRun: true,
-    schema: { input: () => inputSchema, output: () => outputSchema },
-    async handler(ctx) {
-      const input = parseInput(inputSchema, ctx.input);
-      const { ordinal, reason, ...ref } = input;
-      const { logger, signal } = ctx;
-      const credentials = await ctx.getInitiatorCredentials();
-      const appId = stringifyAppRef(ref);
-      const run = await runLossless(
-        { ref },
-        { repair: 'restart-pod', ordinal },
-        reason,
-        { apps, auth, appUrl, clock, credentials, ctx, logger, signal },
-      );
-      if (run) logger.info(`${ref.name}-${ordinal} was restarted. ${run.why}`);
-      ctx.output('appId', appId);
-      ctx.output('changed', true);
-      ctx.output('repairId', run?.id);
-    },
-  });
-}
+export const restartPodAction = defineAction({
+  id: 'stateful-apps:pod:restart',
+  description:
+    'Deletes one pod of a stateful app and waits until the app has recovered. Refused if quorum or data would be lost. A Consul leader transfers leadership first',
+  examples: restartPodExamples,
+  target: 'existing',
+  input: inputSchema,
+  output: outputSchema,
+  async handler(ctx, context) {
+    const { logger } = context;
+    const input = parseInput(inputSchema, ctx.input);
+    const { ordinal, reason, ...ref } = input;
+    const appId = stringifyAppRef(ref);
+    const { run } = await runLossless(
+      { ref },
+      { repair: 'restart-pod', ordinal },
+      reason,
+      context,
+    );
+    if (run) logger.info(`${ref.name}-${ordinal} was restarted. ${run.why}`);
+    ctx.output('appId', appId);
+    ctx.output('changed', true);
+    ctx.output('repairId', run?.id);
+  },
+});

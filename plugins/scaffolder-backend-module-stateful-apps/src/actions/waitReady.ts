@@ -1,8 +1,4 @@
-import { CatalogService } from '@backstage/plugin-catalog-node';
-import {
-  createTemplateAction,
-  TemplateExample,
-} from '@backstage/plugin-scaffolder-node';
+import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   checkEntityRef,
@@ -11,9 +7,9 @@ import {
 import { z } from 'zod/v3';
 import { appRefShape, parseInput } from '../lib/input';
 import { logMembers } from '../lib/log';
-import { Clock, waitForEntity } from '../lib/wait';
+import { waitForEntity } from '../lib/wait';
 import { waitForApp } from '../lib/waitForApp';
-import { ActionDependencies } from './ActionDependencies';
+import { defineAction } from './defineAction';
 import { createExample } from './createExample';
 
 export const waitReadyExamples: TemplateExample[] = [
@@ -74,53 +70,42 @@ const outputSchema = z.object({
 });
 
 /** `stateful-apps:wait-ready`: waits until an app is ready. */
-export function createWaitReadyAction({
-  apps,
-  appUrl,
-  catalog,
-  clock,
-}: ActionDependencies & { catalog: CatalogService; clock: Clock }) {
-  return createTemplateAction({
-    id: 'stateful-apps:wait-ready',
-    description:
-      "Waits until a stateful app is ready and logs each replica's progress. For a Consul cluster, also lists the members",
-    examples: waitReadyExamples,
-    supportsDryRun: true,
-    schema: { input: () => inputSchema, output: () => outputSchema },
-    async handler(ctx) {
-      const input = parseInput(inputSchema, ctx.input);
-      const { timeoutSeconds, entityRef, ...ref } = input;
-      const { logger, signal } = ctx;
-      const appId = stringifyAppRef(ref);
-      if (ctx.isDryRun) {
-        logger.info(`Dry run: not waiting for ${appId}.`);
-        return;
-      }
-      const options = {
-        apps,
-        catalog,
-        clock,
-        credentials: await ctx.getInitiatorCredentials(),
-        deadline: clock.now() + timeoutSeconds * 1_000,
-        intervalMs: INTERVAL_MS,
-        logger,
-        signal,
-      };
-      logger.info(`Waiting for ${appId}:`);
-      const view = await waitForApp(ref, { ...options, entityRef, appUrl });
-      const { state, sentence } = view.verdict;
-      logger.info(`${appId} is ready. ${sentence}`);
-      ctx.output('appId', appId);
-      ctx.output('state', state);
-      ctx.output('sentence', sentence);
-      ctx.output('report', escapeMarkdown(sentence));
-      if (entityRef) {
-        await waitForEntity(entityRef, options);
-        logger.info(`The catalog has ${entityRef}.`);
-      }
-      if (view.kind === 'consul') {
-        ctx.output('members', await logMembers(view, options));
-      }
-    },
-  });
-}
+export const waitReadyAction = defineAction({
+  id: 'stateful-apps:wait-ready',
+  description:
+    "Waits until a stateful app is ready and logs each replica's progress. For a Consul cluster, also lists the members",
+  examples: waitReadyExamples,
+  target: 'awaited',
+  input: inputSchema,
+  output: outputSchema,
+  async handler(ctx, context) {
+    const { clock, logger } = context;
+    const input = parseInput(inputSchema, ctx.input);
+    const { timeoutSeconds, entityRef, ...ref } = input;
+    const appId = stringifyAppRef(ref);
+    if (ctx.isDryRun) {
+      logger.info(`Dry run: not waiting for ${appId}.`);
+      return;
+    }
+    const options = {
+      ...context,
+      deadline: clock.now() + timeoutSeconds * 1_000,
+      intervalMs: INTERVAL_MS,
+    };
+    logger.info(`Waiting for ${appId}:`);
+    const view = await waitForApp(ref, { ...options, entityRef });
+    const { state, sentence } = view.verdict;
+    logger.info(`${appId} is ready. ${sentence}`);
+    ctx.output('appId', appId);
+    ctx.output('state', state);
+    ctx.output('sentence', sentence);
+    ctx.output('report', escapeMarkdown(sentence));
+    if (entityRef) {
+      await waitForEntity(entityRef, options);
+      logger.info(`The catalog has ${entityRef}.`);
+    }
+    if (view.kind === 'consul') {
+      ctx.output('members', await logMembers(view, options));
+    }
+  },
+});

@@ -31,6 +31,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { z } from 'zod/v3';
 import { explainError, isTransient } from './errors';
+import { changedField } from './input';
 import { countChanges, logChanges, logPreflight, objectName } from './log';
 import { runOnce } from './runOnce';
 
@@ -47,6 +48,7 @@ type CreateContext = Pick<
 
 /** The output of both create actions. */
 export const createOutput = z.object({
+  changed: changedField.optional(),
   created: z
     .boolean()
     .optional()
@@ -293,6 +295,7 @@ export async function createStep(
   );
   ctx.output('address', url);
   ctx.output('portForward', command);
+  ctx.output('changed', changes + files.length > 0);
   ctx.output('changes', changes);
   ctx.output('files', files);
   if (entityRef) {

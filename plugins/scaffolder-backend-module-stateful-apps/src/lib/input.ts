@@ -44,6 +44,11 @@ export const reasonShape = {
     ),
 };
 
+/** The output `changed`, of every action that can change its app. */
+export const changedField = z
+  .boolean()
+  .describe('False if there was nothing to change');
+
 /**
  * Validates an action's input with its zod schema. The scaffolder checks only
  * the derived JSON schema, which cannot express every rule, such as an odd

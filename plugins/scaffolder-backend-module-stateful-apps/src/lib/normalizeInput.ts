@@ -101,17 +101,13 @@ function completeRef(target: any, key: string, defaultKind: string): void {
 /**
  * An action's input without its blank fields.
  *
- * @throws InputError for a blank value whose absence would make the action touch more.
+ * @param narrowing - the inputs whose absence makes the action touch more.
+ * @throws InputError if one of those is blank, and none has a value.
  */
-export function normalizeInput(given: JsonObject): JsonObject {
-  const narrowing = [
-    'prefix',
-    'keys',
-    ...('operation' in given ? [] : ['nodeId']),
-    ...(/(snapshot|restore)-volumes/i.test(String(given.operation))
-      ? ['ordinal']
-      : []),
-  ];
+export function normalizeInput(
+  given: JsonObject,
+  narrowing: readonly string[],
+): JsonObject {
   const input = Object.fromEntries(
     Object.entries(given).filter(([, it]) => it !== undefined && !isBlank(it)),
   );

@@ -1,12 +1,10 @@
 import { ResponseError } from '@backstage/errors';
-import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput } from '../../lib/input';
 import { readProgress } from '../../lib/operations/context';
 import { prepareOrResume } from '../../lib/runOnce';
-import { Clock } from '../../lib/wait';
-import { ActionDependencies } from '../ActionDependencies';
+import { defineAction } from '../defineAction';
 import { backupExamples } from './examples';
 import { loadBackups, runJob, timeoutField } from './steps';
 
@@ -27,68 +25,55 @@ const outputSchema = z.object({
 });
 
 /** `stateful-apps:consul:backup`: takes a backup and waits until it is verified. */
-export function createBackupAction({
-  apps,
-  auth,
-  clock,
-}: ActionDependencies & { clock: Clock }) {
-  return createTemplateAction({
-    id: 'stateful-apps:consul:backup',
-    description:
-      'Takes an encrypted backup of a Consul cluster and waits until it is stored and verified',
-    examples: backupExamples,
-    supportsDryRun: true,
-    schema: { input: () => inputSchema, output: () => outputSchema },
-    async handler(ctx) {
-      const { timeoutSeconds, ...ref } = parseInput(inputSchema, ctx.input);
-      const { logger, signal } = ctx;
-      const appId = stringifyAppRef(ref);
-      const credentials = await ctx.getInitiatorCredentials();
-      const context = { apps, auth, clock, credentials, ctx, logger, signal };
-      const warnings = await prepareOrResume(
-        ctx,
-        `backup.${appId}.prepared`,
-        async () =>
-          (
-            await loadBackups(ref, context, 'create')
-          ).backups.warnings,
-      );
-      const service = apps.backups!;
-      ctx.output('appId', appId);
-      for (const warning of warnings) logger.warn(warning);
-      if (ctx.isDryRun) {
-        logger.info(`Dry run: ${appId} would be backed up.`);
-        return;
-      }
-      logger.info(`Backing up ${appId}.`);
-      const run = await runJob(
-        {
-          name: `The backup of ${appId}`,
-          checkpoint: `backup.${appId}`,
-          timeoutSeconds,
-          start: () => service.create(ref, { credentials, signal }),
-          read: id =>
-            readProgress(context, it => service.getRun(ref, id, it)).catch(
-              error => {
-                // The backend keeps only recent runs.
-                if (
-                  error instanceof ResponseError &&
-                  error.statusCode === 404
-                ) {
-                  return undefined;
-                }
-                throw error;
-              },
-            ),
-        },
-        context,
-      );
-      if (run.state === 'failed') {
-        throw new Error(`The backup of ${appId} failed. ${run.error}`);
-      }
-      logger.info(`Backup ${run.backupId} is stored and verified.`);
-      ctx.output('backupId', run.backupId);
-      ctx.output('bytes', run.bytes);
-    },
-  });
-}
+export const backupAction = defineAction({
+  id: 'stateful-apps:consul:backup',
+  description:
+    'Takes an encrypted backup of a Consul cluster and waits until it is stored and verified',
+  examples: backupExamples,
+  target: 'existing',
+  input: inputSchema,
+  output: outputSchema,
+  async handler(ctx, context) {
+    const { apps, credentials, logger, signal } = context;
+    const { timeoutSeconds, ...ref } = parseInput(inputSchema, ctx.input);
+    const appId = stringifyAppRef(ref);
+    const warnings = await prepareOrResume(
+      ctx,
+      `backup.${appId}.prepared`,
+      async () => (await loadBackups(ref, context, 'create')).backups.warnings,
+    );
+    const service = apps.backups!;
+    ctx.output('appId', appId);
+    for (const warning of warnings) logger.warn(warning);
+    if (ctx.isDryRun) {
+      logger.info(`Dry run: ${appId} would be backed up.`);
+      return;
+    }
+    logger.info(`Backing up ${appId}.`);
+    const run = await runJob(
+      {
+        name: `The backup of ${appId}`,
+        checkpoint: `backup.${appId}`,
+        timeoutSeconds,
+        start: () => service.create(ref, { credentials, signal }),
+        read: id =>
+          readProgress(context, it => service.getRun(ref, id, it)).catch(
+            error => {
+              // The backend keeps only recent runs.
+              if (error instanceof ResponseError && error.statusCode === 404) {
+                return undefined;
+              }
+              throw error;
+            },
+          ),
+      },
+      context,
+    );
+    if (run.state === 'failed') {
+      throw new Error(`The backup of ${appId} failed. ${run.error}`);
+    }
+    logger.info(`Backup ${run.backupId} is stored and verified.`);
+    ctx.output('backupId', run.backupId);
+    ctx.output('bytes', run.bytes);
+  },
+});

@@ -1,11 +1,9 @@
-import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput } from '../../lib/input';
 import { readProgress } from '../../lib/operations/context';
 import { prepareOrResume, runOnce } from '../../lib/runOnce';
-import { Clock } from '../../lib/wait';
-import { ActionDependencies } from '../ActionDependencies';
+import { defineAction } from '../defineAction';
 import { rehearseExamples } from './examples';
 import {
   backupIdField,
@@ -39,74 +37,67 @@ const outputSchema = z.object({
 });
 
 /** `stateful-apps:consul:rehearse`: restores a backup into a scratch pod. */
-export function createRehearseAction({
-  apps,
-  auth,
-  clock,
-}: ActionDependencies & { clock: Clock }) {
-  return createTemplateAction({
-    id: 'stateful-apps:consul:rehearse',
-    description:
-      'Restores a backup of a Consul cluster into a scratch pod and compares the record counts; the cluster itself is not changed',
-    examples: rehearseExamples,
-    supportsDryRun: true,
-    schema: { input: () => inputSchema, output: () => outputSchema },
-    async handler(ctx) {
-      const input = parseInput(inputSchema, ctx.input);
-      const { backup, timeoutSeconds, ...ref } = input;
-      const { logger, signal } = ctx;
-      const appId = stringifyAppRef(ref);
-      const credentials = await ctx.getInitiatorCredentials();
-      const context = { apps, auth, clock, credentials, ctx, logger, signal };
-      const backupId = await prepareOrResume(
-        ctx,
-        `rehearse.${appId}.prepared`,
-        async () => {
-          const { backups } = await loadBackups(ref, context, 'rehearse');
-          // A recovered task keeps its choice, even if a newer backup exists by then.
-          const chosen =
-            backup ||
-            (await runOnce(ctx, `rehearse.${appId}.backup`, async () =>
-              defaultBackupId(ref, backups),
-            ));
-          if (!backups.items.some(({ id }) => id === chosen)) {
-            throw new Error(
-              `${appId} has no backup ${chosen}. Check the input \`backup\`.`,
-            );
-          }
-          return chosen;
+export const rehearseAction = defineAction({
+  id: 'stateful-apps:consul:rehearse',
+  description:
+    'Restores a backup of a Consul cluster into a scratch pod and compares the record counts; the cluster itself is not changed',
+  examples: rehearseExamples,
+  target: 'existing',
+  input: inputSchema,
+  output: outputSchema,
+  async handler(ctx, context) {
+    const { apps, credentials, logger, signal } = context;
+    const input = parseInput(inputSchema, ctx.input);
+    const { backup, timeoutSeconds, ...ref } = input;
+    const appId = stringifyAppRef(ref);
+    const backupId = await prepareOrResume(
+      ctx,
+      `rehearse.${appId}.prepared`,
+      async () => {
+        const { backups } = await loadBackups(ref, context, 'rehearse');
+        // A recovered task keeps its choice, even if a newer backup exists by then.
+        const chosen =
+          backup ||
+          (await runOnce(ctx, `rehearse.${appId}.backup`, async () =>
+            defaultBackupId(ref, backups),
+          ));
+        if (!backups.items.some(({ id }) => id === chosen)) {
+          throw new Error(
+            `${appId} has no backup ${chosen}. Check the input \`backup\`.`,
+          );
+        }
+        return chosen;
+      },
+    );
+    const service = apps.backups!;
+    ctx.output('appId', appId);
+    ctx.output('backupId', backupId);
+    if (ctx.isDryRun) {
+      logger.info(`Dry run: backup ${backupId} would be rehearsed.`);
+      return;
+    }
+    logger.info(`Restoring backup ${backupId} into a scratch pod.`);
+    const name = `The rehearsal of backup ${backupId}`;
+    const rehearsal = await runJob(
+      {
+        name,
+        checkpoint: `rehearse.${appId}.${backupId}`,
+        timeoutSeconds,
+        start: () => service.rehearse(ref, backupId, { credentials, signal }),
+        read: async id => {
+          const { items } = await readProgress(context, it =>
+            service.list(ref, it),
+          );
+          return items.find(item => item.rehearsal?.id === id)?.rehearsal;
         },
-      );
-      const service = apps.backups!;
-      ctx.output('appId', appId);
-      ctx.output('backupId', backupId);
-      if (ctx.isDryRun) {
-        logger.info(`Dry run: backup ${backupId} would be rehearsed.`);
-        return;
-      }
-      logger.info(`Restoring backup ${backupId} into a scratch pod.`);
-      const name = `The rehearsal of backup ${backupId}`;
-      const rehearsal = await runJob(
-        {
-          name,
-          checkpoint: `rehearse.${appId}.${backupId}`,
-          timeoutSeconds,
-          start: () => service.rehearse(ref, backupId, { credentials, signal }),
-          read: async id => {
-            const { items } = await readProgress(context, it =>
-              service.list(ref, it),
-            );
-            return items.find(item => item.rehearsal?.id === id)?.rehearsal;
-          },
-        },
-        context,
-      );
-      if (rehearsal.state === 'failed') {
-        throw new Error(`${name} failed. ${rehearsal.error}`);
-      }
-      logger.info(`${name} passed.`);
-      ctx.output('restoreMs', rehearsal.restoreMs);
-      ctx.output('counts', rehearsal.counts);
-    },
-  });
-}
+      },
+      context,
+    );
+    if (rehearsal.state === 'failed') {
+      throw new Error(`${name} failed. ${rehearsal.error}`);
+    }
+    logger.info(`${name} passed.`);
+    ctx.output('restoreMs', rehearsal.restoreMs);
+    ctx.output('counts', rehearsal.counts);
+  },
+});

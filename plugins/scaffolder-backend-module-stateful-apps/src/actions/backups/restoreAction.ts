@@ -1,4 +1,3 @@
-import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import {
   AppRef,
   AppView,
@@ -16,7 +15,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { explainError } from '../../lib/errors';
-import { appRefShape, parseInput } from '../../lib/input';
+import { appRefShape, changedField, parseInput } from '../../lib/input';
 import {
   awaitApproval,
   findApproval,
@@ -27,8 +26,7 @@ import { followRun, requireDone } from '../../lib/operations/followRun';
 import { repairPath } from '../../lib/operations/links';
 import { summarize, summaryShape } from '../../lib/operations/result';
 import { prepareOrResume, runOnce } from '../../lib/runOnce';
-import { Clock } from '../../lib/wait';
-import { ActionDependencies } from '../ActionDependencies';
+import { defineAction } from '../defineAction';
 import { restoreExamples } from './examples';
 import {
   backupIdField,
@@ -68,7 +66,7 @@ const consistentInput = inputSchema.refine(
 );
 
 const outputSchema = z.object({
-  changed: z.boolean(),
+  changed: changedField,
   appId: z.string().describe('cluster/namespace/name'),
   backupId: z.string().describe('ID of the restored backup'),
   repairId: z
@@ -95,91 +93,81 @@ function requireBackup(ref: AppRef, backups: BackupsView): string {
 }
 
 /** `stateful-apps:consul:restore`: plans a restore, waits for its approval, and follows it. */
-export function createRestoreAction({
-  apps,
-  auth,
-  clock,
-  appUrl,
-}: ActionDependencies & {
-  clock: Clock;
-  /** Base URL of the frontend. A task's log links only absolute URLs. */
-  appUrl: string;
-}) {
-  return createTemplateAction({
-    id: 'stateful-apps:consul:restore',
-    description:
-      "Plans the restore of a Consul backup or of selected keys, and follows the restore once a user has approved it, in the form or on the app's tab",
-    examples: restoreExamples,
-    supportsDryRun: true,
-    schema: { input: () => inputSchema, output: () => outputSchema },
-    async handler(ctx) {
-      const input = parseInput(consistentInput, ctx.input);
-      const { backup, keys, prefix, timeoutSeconds, ...ref } = input;
-      const { logger, signal } = ctx;
-      const appId = stringifyAppRef(ref);
-      const credentials = await ctx.getInitiatorCredentials();
-      const context = { apps, auth, clock, credentials, ctx, logger, signal };
-      let runId: string | undefined;
-      const prepared = await prepareOrResume(
-        ctx,
-        `restore.${appId}.prepared`,
-        async () => {
-          const { view, backups } = await loadBackups(ref, context);
-          // A recovered task keeps its choice, even if a newer backup exists by then.
-          const chosen =
-            backup ||
-            (await runOnce(ctx, `restore.${appId}.backup`, async () =>
-              requireBackup(ref, backups),
-            ));
-          const request = restoreRequest(chosen, { keys, prefix });
-          const found = await findApproval(
-            ref,
-            request,
-            `restore.${appId}.before`,
-            context,
+export const restoreAction = defineAction({
+  id: 'stateful-apps:consul:restore',
+  description:
+    "Plans the restore of a Consul backup or of selected keys, and follows the restore once a user has approved it, in the form or on the app's tab",
+  examples: restoreExamples,
+  target: 'existing',
+  refusesBlank: ['prefix', 'keys'],
+  reportsStatus: true,
+  input: inputSchema,
+  output: outputSchema,
+  async handler(ctx, context) {
+    const { appUrl, logger } = context;
+    const input = parseInput(consistentInput, ctx.input);
+    const { backup, keys, prefix, timeoutSeconds, ...ref } = input;
+    const appId = stringifyAppRef(ref);
+    let runId: string | undefined;
+    const prepared = await prepareOrResume(
+      ctx,
+      `restore.${appId}.prepared`,
+      async () => {
+        const { view, backups } = await loadBackups(ref, context);
+        // A recovered task keeps its choice, even if a newer backup exists by then.
+        const chosen =
+          backup ||
+          (await runOnce(ctx, `restore.${appId}.backup`, async () =>
+            requireBackup(ref, backups),
+          ));
+        const request = restoreRequest(chosen, { keys, prefix });
+        const found = await findApproval(
+          ref,
+          request,
+          `restore.${appId}.before`,
+          context,
+        );
+        const { repairs, before } = found;
+        runId = found.runId;
+        if (!runId || ctx.isDryRun) {
+          const page = `${appUrl}${repairPath(view, request)}`;
+          logger.warn(`The plan and its prechecks: ${page}`);
+          await logRestorePlan(view, request, repairs, context);
+          if (ctx.isDryRun) return { request, before };
+          const denied = repairs.off ?? backups.denied.restore;
+          if (denied) logger.warn(`You cannot approve it yourself. ${denied}`);
+          logger.warn(
+            `Waiting for a user to review the changes and approve the plan: ${page}`,
           );
-          const { repairs, before } = found;
-          runId = found.runId;
-          if (!runId || ctx.isDryRun) {
-            const page = `${appUrl}${repairPath(view, request)}`;
-            logger.warn(`The plan and its prechecks: ${page}`);
-            await logRestorePlan(view, request, repairs, context);
-            if (ctx.isDryRun) return { request, before };
-            const denied = repairs.off ?? backups.denied.restore;
-            if (denied)
-              logger.warn(`You cannot approve it yourself. ${denied}`);
-            logger.warn(
-              `Waiting for a user to review the changes and approve the plan: ${page}`,
-            );
-          }
-          return { request, before };
-        },
-      );
-      const { backup: backupId } = prepared.request;
-      ctx.output('appId', appId);
-      ctx.output('backupId', backupId);
-      if (ctx.isDryRun) {
-        logger.info('Dry run: nothing is restored.');
-        ctx.output('report', 'Dry run: nothing was restored.');
-        ctx.output('summary', 'Dry run: nothing was restored.');
-        ctx.output('changed', true);
-        return;
-      }
-      runId ??= await awaitApproval(ref, prepared.request, prepared.before, {
-        ...context,
-        timeoutSeconds,
-      });
-      const run = await followRun(ref, runId, context);
-      logger.info(`Approved by ${run.approvedBy}.`);
-      ctx.output('repairId', run.id);
-      ctx.output('safetyBackupId', run.safetyBackup);
-      ctx.output('report', describeRun(run));
-      requireDone(run);
-      ctx.output('summary', summarize(ref, run, appUrl));
-      logger.info(`Backup ${backupId} is restored. ${run.why ?? ''}`);
-    },
-  });
-}
+        }
+        return { request, before };
+      },
+    );
+    const { backup: backupId } = prepared.request;
+    ctx.output('appId', appId);
+    ctx.output('backupId', backupId);
+    if (ctx.isDryRun) {
+      logger.info('Dry run: nothing is restored.');
+      ctx.output('report', 'Dry run: nothing was restored.');
+      ctx.output('summary', 'Dry run: nothing was restored.');
+      ctx.output('changed', true);
+      return;
+    }
+    runId ??= await awaitApproval(ref, prepared.request, prepared.before, {
+      ...context,
+      timeoutSeconds,
+    });
+    const run = await followRun(ref, runId, context);
+    logger.info(`Approved by ${run.approvedBy}.`);
+    ctx.output('repairId', run.id);
+    ctx.output('safetyBackupId', run.safetyBackup);
+    ctx.output('report', describeRun(run));
+    requireDone(run);
+    ctx.output('changed', true);
+    ctx.output('summary', summarize(ref, run, appUrl));
+    logger.info(`Backup ${backupId} is restored. ${run.why ?? ''}`);
+  },
+});
 
 /** @throws Error if the plan is refused or no user can approve it. */
 async function logRestorePlan(

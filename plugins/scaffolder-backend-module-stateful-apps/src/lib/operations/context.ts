@@ -23,6 +23,8 @@ export interface RepairContext {
 
 /** What a step needs to start a run at most once. */
 export interface TaskContext extends RepairContext {
+  /** Base URL of the frontend. A task's log links only absolute URLs. */
+  appUrl: string;
   ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun' | 'secrets'>;
 }
 

@@ -21,9 +21,6 @@ import { runOnce } from '../runOnce';
 interface LosslessContext extends TaskContext {
   /** The codes of the risks that the template accepts. */
   acceptsRisks?: string[];
-  appUrl?: string;
-  /** Called if there is something to change, also in a dry run. */
-  onChange?: () => void;
 }
 
 /**
@@ -33,7 +30,7 @@ interface LosslessContext extends TaskContext {
  * Cancelling the task leaves the repair running: the scaffolder does not report
  * who cancelled, and that user may lack the permission to stop the repair.
  *
- * @returns `undefined` for a dry run, and if there is nothing to change.
+ * @returns no run for a dry run, and if there is nothing to change.
  * @throws Error if the repair is refused, does not complete, or would lose
  * data, which only an operator can accept on the app's page.
  */
@@ -42,11 +39,12 @@ export async function runLossless(
   request: RepairRequest,
   reason: string,
   context: LosslessContext,
-): Promise<RepairRun | undefined> {
+): Promise<{ changed: boolean; run?: RepairRun }> {
   const { apps, credentials, ctx, logger, signal } = context;
   const appId = stringifyAppRef(ref);
   const what = nameRepair(request, ref);
   const options = { credentials, signal };
+  let changed = false;
 
   const begin = async () => {
     const view = await callApps(`${appId} was not changed`, () =>
@@ -67,7 +65,7 @@ export async function runLossless(
         `${appId} was not changed: a precheck blocks the plan to ${what}. ${refusal.sentence}`,
       );
     }
-    const page = `${context.appUrl ?? ''}${repairPath(view, request)}`;
+    const page = `${context.appUrl}${repairPath(view, request)}`;
     if (plan.loss) {
       throw new Error(
         `${appId} was not changed: a template cannot accept data loss. Review and approve the plan: ${page}`,
@@ -77,7 +75,7 @@ export async function runLossless(
     if (plan.missingAccess) {
       throw new Error(`${appId} was not changed. ${plan.missingAccess}`);
     }
-    context.onChange?.();
+    changed = true;
     if (ctx.isDryRun) return {};
     const { id } = await callApps(`${appId} was not changed`, () =>
       apps.approveRepair(
@@ -99,13 +97,13 @@ export async function runLossless(
 
   const key = `repair.${appId}.${Object.values(request).join('.')}`;
   const id = await beginOnce(key, begin, ref, context);
-  if (!id) return undefined;
+  if (!id) return { changed };
   logger.info(
     "Cancelling this task does not stop the operation. To stop it, use the app's tab.",
   );
   const run = await followRun(ref, id, context);
   requireDone(run);
-  return run;
+  return { changed: true, run };
 }
 
 /** Without `acceptsRisks`, only the required risks stop a task. The others are in its log. */
