@@ -50,7 +50,9 @@ describe('backups around a loss', () => {
     const good = await stage.backUp();
     await stage.killPods(0, 1, 2);
     const { verdict } = await stage.verdict('RecreatedEmpty');
-    expect(verdict.next?.sentence).toContain('the last backup from before');
+    expect(verdict.next?.sentence).toBe(
+      'Restore a backup, or accept the loss.',
+    );
 
     await stage.put('new', 'data');
     await stage.backUp();

@@ -45,7 +45,7 @@ it('offers, restores and keeps a backup from before the rename', async () => {
   await stage.until(async () => (await stage.api('')).body.backup?.lastAt);
   await stage.killPods(0, 1, 2);
   const { verdict } = await stage.verdict('RecreatedEmpty');
-  expect(verdict.next?.sentence).toContain('the last backup from before');
+  expect(verdict.next?.sentence).toBe('Restore a backup, or accept the loss.');
   expect((await stage.list()).recovery?.backupId).toBe(backupId);
   const run = await stage.repair({ repair: 'restore', backup: backupId });
   expect(run.state).toBe('done');

@@ -17,6 +17,15 @@ export const recoveryFormMessages = {
     incomplete:
       'Complete your consent, or clear it to leave the approval to the app’s tab.',
   },
+  cancel:
+    'Cancel on the task’s page stops only the task. To cancel the operation, use the app’s tab.',
+  review: {
+    given:
+      'Your consent expires at {{time}}. Until then, Create starts the operation. After that, go back and consent again.',
+    later: 'Not given. The task waits for an approval on the app’s tab.',
+    none: 'There is no plan to approve.',
+    backup: 'The backup is from {{time}}.',
+  },
   backup: {
     title: 'Backup',
     help: 'Newest first.',

@@ -188,6 +188,7 @@ export const repairMessages = {
     missingLoss: 'your acceptance of the data loss',
     missingStale: 'your acceptance of stale data',
     missingName: 'the name',
+    otherName: 'The name does not match “{{name}}”.',
     missingReason: 'a reason',
     refused: 'The operation did not start: {{message}}',
   },

@@ -13,7 +13,7 @@ function ageOf(ms: number): string {
   return hours < 48 ? `${hours} hours` : `${Math.floor(hours / 24)} days`;
 }
 
-/** Describes the known backups of the app. */
+/** Describes the known backups of the app, unless Backstage can restore one. */
 export function describeBackups(context: AssessContext): string {
   const { set, inputs } = context;
   const { savedAt } = inputs;
@@ -27,7 +27,8 @@ export function describeBackups(context: AssessContext): string {
   }
   const oldestAt = inputs.backups?.oldestAt;
   if (oldestAt && oldestAt <= (inputs.raft?.lost?.at ?? inputs.now)) {
-    return 'The Stateful tab offers the last backup from before the loss.';
+    // The tab has a button for this backup, and the restore form preselects it.
+    return '';
   }
   if (savedAt && savedAt !== 'never') {
     const age = ageOf(timeSince(context, savedAt) ?? 0);

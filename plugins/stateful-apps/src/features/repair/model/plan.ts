@@ -142,7 +142,7 @@ export function repairModel(plan: RepairPlanView, t: Translate): RepairModel {
 }
 
 /**
- * The input that is still required for approval, as one sentence. Empty if
+ * The input that is still required for approval, as text. Empty if
  * nothing is missing.
  */
 export function missingConsent(
@@ -158,6 +158,8 @@ export function missingConsent(
   },
   t: Translate,
 ): string {
+  const name = given.name.trim();
+  const isMistyped = !setName.startsWith(name);
   const what = [
     risksToAccept(plan).some(
       ({ code }) => given.acceptsRiskOf?.[code] !== plan.id,
@@ -171,12 +173,15 @@ export function missingConsent(
     plan.loss?.isForeignBackup &&
       given.acceptsForeignOf !== plan.id &&
       t('backups.restore.missingForeign'),
-    given.name.trim() !== setName && t('repair.consent.missingName'),
+    name !== setName && !isMistyped && t('repair.consent.missingName'),
     !given.reason.trim() && t('repair.consent.missingReason'),
   ].filter(Boolean);
-  return what.length > 0
-    ? t('repair.consent.missing', { what: what.join(', ') })
-    : '';
+  return [
+    isMistyped && t('repair.consent.otherName', { name: setName }),
+    what.length > 0 && t('repair.consent.missing', { what: what.join(', ') }),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /** One risk per consequence. The approval still lists every code. */

@@ -45,7 +45,8 @@ export function ChosenApp(props: {
   app: AppRef;
   /** What the form does. If the app needs the other recovery, the status links there. */
   operation?: Recovery;
-  children?: (view: AppView) => ReactNode;
+  /** Replaces the status, and gets it to show if it adds something. */
+  children?: (view: AppView, status: ReactNode) => ReactNode;
 }) {
   const { app, operation } = props;
   const t = useText();
@@ -59,39 +60,37 @@ export function ChosenApp(props: {
   const { word, sentence, next } = headlineModel(view, t);
   const missing = view.backup?.missingData?.message;
   const needed = neededRecovery(view);
+  const status = (
+    <Box mb={2}>
+      <Alert
+        role="status"
+        severity={missing ? 'warning' : SEVERITIES[view.verdict.state]}
+      >
+        <AlertTitle>
+          {isOutdated ? t('state.lastKnown', { state: word }) : word}
+        </AlertTitle>
+        <InlineCode
+          text={[sentence, next?.sentence, missing && visibleSentence(missing)]
+            .filter(Boolean)
+            .join(' ')}
+        />{' '}
+        <Link
+          to={appLink(app, undefined)}
+          target="_blank"
+          color="inherit"
+          underline="always"
+        >
+          {t('recoveryForm.open', { ...app })}
+        </Link>
+        {operation && needed && needed !== operation && (
+          <OtherRecovery app={app} needed={needed} />
+        )}
+      </Alert>
+    </Box>
+  );
   return (
     <ServerClock.Provider value={state.ahead}>
-      <Box mb={2}>
-        <Alert
-          role="status"
-          severity={missing ? 'warning' : SEVERITIES[view.verdict.state]}
-        >
-          <AlertTitle>
-            {isOutdated ? t('state.lastKnown', { state: word }) : word}
-          </AlertTitle>
-          <InlineCode
-            text={[
-              sentence,
-              next?.sentence,
-              missing && visibleSentence(missing),
-            ]
-              .filter(Boolean)
-              .join(' ')}
-          />{' '}
-          <Link
-            to={appLink(app, undefined)}
-            target="_blank"
-            color="inherit"
-            underline="always"
-          >
-            {t('recoveryForm.open', { ...app })}
-          </Link>
-          {operation && needed && needed !== operation && (
-            <OtherRecovery app={app} needed={needed} />
-          )}
-        </Alert>
-      </Box>
-      {props.children?.(view)}
+      {props.children ? props.children(view, status) : status}
     </ServerClock.Provider>
   );
 }

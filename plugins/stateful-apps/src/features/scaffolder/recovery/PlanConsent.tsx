@@ -9,13 +9,14 @@ import {
   awaitedForService,
   FormConsent,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { useEffect, useState } from 'react';
+import { ReactNode, useEffect, useState } from 'react';
 import { AsyncContent } from '../../../components/AsyncContent';
 import { TextButton } from '../../../components/TextButton';
 import { useText } from '../../../hooks/useText';
 import { RestorePreview } from '../../backups/RestorePreview';
 import { ConsentFields } from '../../repair/Consent';
 import { PlanDetails } from '../../repair/PlanDetails';
+import { Expiry } from '../../repair/PlanDialog';
 import { ConsentState, useConsent } from '../../repair/useApproval';
 import { useDisplayedPlan, useRepairPlan } from '../../repair/usePlan';
 
@@ -25,12 +26,18 @@ export interface Answer {
   label: 'given' | 'incomplete' | 'later' | 'none';
   /** A `FormConsent` as JSON. */
   secret?: string;
+  /** When a given consent expires. */
+  expiresAt?: string;
+  /** When the backup of a restore was taken. */
+  backupAt?: string;
 }
 
 /** The tab's plan and consent, inside a template's form. */
 export function PlanConsent(props: {
   view: AppView;
   request: RepairRequest;
+  /** The app's status, shown if the plan is refused. */
+  status: ReactNode;
   /** Why the user cannot approve. */
   off?: string;
   isOffForAll?: boolean;
@@ -46,17 +53,24 @@ export function PlanConsent(props: {
   const off = props.off ?? plan?.missingAccess;
   const canRun = plan && (!plan.refusedBy || plan.wait) && !props.isOffForAll;
   const hasForm = canRun && off === undefined;
-  const { label, secret }: Answer = hasForm
+  const { label, secret, expiresAt }: Answer = hasForm
     ? answerOf(view, consent)
     : { label: canRun || !plan ? 'later' : 'none' };
+  const backupAt = plan?.backup?.createdAt;
   useEffect(() => {
-    onAnswer({ label, secret });
+    onAnswer({ label, secret, expiresAt, backupAt });
     return () => onAnswer(undefined);
-  }, [label, secret, onAnswer]);
+  }, [label, secret, expiresAt, backupAt, onAnswer]);
   if (plan?.refusedBy === 'QuorumLost' && !awaitedForService(view))
-    return <Alert severity="info">{t('recoveryForm.noRepair')}</Alert>;
+    return (
+      <>
+        {props.status}
+        <Alert severity="info">{t('recoveryForm.noRepair')}</Alert>
+      </>
+    );
   return (
     <>
+      {plan?.refusedBy && !plan.wait && props.status}
       {request.repair === 'restore' && (
         <RestorePreview view={view} request={request} backup={plan?.backup} />
       )}
@@ -85,10 +99,18 @@ export function PlanConsent(props: {
               {(label === 'given' || label === 'later') &&
                 t(`recoveryForm.approval.${label}`)}
             </Typography>
+            {hasForm && !consent.isExpired && !shown.wait && (
+              <Expiry plan={shown} />
+            )}
             {hasForm && consent.isExpired && (
               <TextButton onClick={displayed.renew}>
                 {t('repair.renew')}
               </TextButton>
+            )}
+            {canRun && (
+              <Typography variant="body2">
+                {t('recoveryForm.cancel')}
+              </Typography>
             )}
           </PlanDetails>
         )}
@@ -100,7 +122,11 @@ export function PlanConsent(props: {
 function answerOf({ ref }: AppView, { given, draft }: ConsentState): Answer {
   if (given) {
     const consent: FormConsent = { app: ref, approval: given };
-    return { label: 'given', secret: JSON.stringify(consent) };
+    return {
+      label: 'given',
+      secret: JSON.stringify(consent),
+      expiresAt: given.expiresAt,
+    };
   }
   return {
     label:

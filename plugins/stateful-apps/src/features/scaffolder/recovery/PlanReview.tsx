@@ -8,9 +8,11 @@ import {
   neededRecovery,
   restoreRequest,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { useEffect, useMemo, useState } from 'react';
+import { ReactNode, useEffect, useMemo, useState } from 'react';
 import { TargetCluster } from '../../../components/ClusterHint';
 import { useText } from '../../../hooks/useText';
+import { formatTime } from '../../../model/format';
+import { Translate } from '../../../translations/Translate';
 import { useBackups } from '../../backups/useBackups';
 import { OpenManual } from '../../manual/ReasonLink';
 import { useRepairs } from '../../repair/useRepairs';
@@ -30,12 +32,14 @@ export function PlanReview(props: PlanReviewProps) {
     appField = 'app',
     backupField = 'backup',
     prefixField = 'prefix',
+    sentence,
   } = uiSchema['ui:options'] ?? {};
   const t = useText();
   const read = (path: string) => readPath(formContext?.formData, path);
   const app = readApp(read(appField));
   const [answer, setAnswer] = useState<Answer>();
   const { label = 'later', secret = '' } = answer ?? {};
+  const value = sentence ? describeAnswer(answer ?? { label }, t) : label;
   const { setSecrets } = useTemplateSecrets();
   // This blanks an earlier consent on mount. It has no cleanup, because the review page unmounts the field.
   useEffect(
@@ -43,15 +47,16 @@ export function PlanReview(props: PlanReviewProps) {
     [secret, setSecrets],
   );
   useEffect(() => {
-    if (formData !== label) onChange(label);
-  }, [formData, label, onChange]);
+    if (formData !== value) onChange(value);
+  }, [formData, value, onChange]);
   if (!app) return <Alert severity="info">{t('create.app.choose')}</Alert>;
   return (
     <TargetCluster.Provider value={app.cluster}>
       <ChosenApp app={app} operation={operation}>
-        {view => (
+        {(view, status) => (
           <RequestedPlan
             view={view}
+            status={status}
             isRestore={operation === 'restore'}
             backup={String(read(backupField) ?? '').trim()}
             prefix={String(read(prefixField) ?? '')}
@@ -64,15 +69,35 @@ export function PlanReview(props: PlanReviewProps) {
   );
 }
 
+/** The review page is Backstage's, and does not update. So this sentence must stay true after the plan has expired. */
+function describeAnswer(
+  { label, expiresAt = '', backupAt }: Answer,
+  t: Translate,
+): string {
+  // The field's validation keeps this value from reaching the review.
+  if (label === 'incomplete') return label;
+  const approval =
+    label === 'given'
+      ? t('recoveryForm.review.given', { time: formatTime(expiresAt) })
+      : t(`recoveryForm.review.${label}`);
+  return backupAt
+    ? `${approval} ${t('recoveryForm.review.backup', {
+        time: formatTime(backupAt),
+      })}`
+    : approval;
+}
+
 /** The plan of the request that the action will make, or why there is none. */
 function RequestedPlan(props: {
   view: AppView;
+  /** The app's status, which the page before has shown. A plan makes it redundant. */
+  status: ReactNode;
   isRestore: boolean;
   backup: string;
   prefix: string;
   onAnswer: (answer?: Answer) => void;
 }) {
-  const { view, isRestore, prefix, onAnswer } = props;
+  const { view, status, isRestore, prefix, onAnswer } = props;
   const t = useText();
   const { value: repairs } = useRepairs(view);
   const { value: backups } = useBackups(view, isRestore);
@@ -89,13 +114,20 @@ function RequestedPlan(props: {
   useEffect(() => {
     if (hasNoPlan) onAnswer({ label: 'none' });
   }, [hasNoPlan, onAnswer]);
-  if (isRunning)
-    return <Alert severity="info">{t('recoveryForm.running')}</Alert>;
-  if (needsRestore) return null;
-  if (!request)
-    return <Alert severity="info">{t('recoveryForm.noRequest')}</Alert>;
+  if (hasNoPlan)
+    return (
+      <>
+        {status}
+        {(isRunning || !needsRestore) && (
+          <Alert severity="info">
+            {t(isRunning ? 'recoveryForm.running' : 'recoveryForm.noRequest')}
+          </Alert>
+        )}
+      </>
+    );
   return (
     <PlanConsent
+      status={status}
       key={JSON.stringify([view.ref, request])}
       view={view}
       request={request}

@@ -27,6 +27,12 @@ export const planSchema = makeFieldSchema({
         .enum(['quorum', 'restore'])
         .optional()
         .describe('The plan to show. Default: quorum'),
+      sentence: z
+        .boolean()
+        .optional()
+        .describe(
+          'Makes the value a sentence for the review page, with the time at which the consent expires. Default: false',
+        ),
       appField: z.string().optional().describe(APP_FIELD),
       backupField: z
         .string()

@@ -46,6 +46,8 @@ const plan = {
   madeAt: NOW,
   expiresAt,
 };
+const LATER = 'Not given. The task waits for an approval on the app’s tab.';
+const NONE = 'There is no plan to approve.';
 let backend;
 let backups;
 let secret;
@@ -72,9 +74,14 @@ function Secret() {
   return null;
 }
 
-function show(name, extensions = LEGACY_FIELDS, initialState = { app }) {
+function show(
+  name,
+  extensions = LEGACY_FIELDS,
+  initialState = { app },
+  edit = text => text,
+) {
   const path = `../../../../../../templates/${name}-consul-cluster/template.yaml`;
-  const { spec } = parse(readFileSync(`${__dirname}/${path}`, 'utf8'));
+  const { spec } = parse(edit(readFileSync(`${__dirname}/${path}`, 'utf8')));
   const steps = spec.parameters.map(schema => ({
     title: schema.title,
     schema,
@@ -131,7 +138,12 @@ it('keeps the consent in the secrets only, starts nothing, and forgets it on Bac
   await accept();
   await click('Review');
   await click('Create');
-  expect(created).toHaveBeenCalledWith({ app, approval: 'given' });
+  expect(created).toHaveBeenCalledWith({
+    app,
+    approval: expect.stringMatching(
+      /^Your consent expires at .*\d:\d\d:31.*Until then/,
+    ),
+  });
   expect(JSON.parse(secret)).toEqual({
     app,
     approval: {
@@ -178,6 +190,27 @@ it('keeps the name and the reason for a new plan whose loss must be accepted', a
   expect(secret).toContain('other');
 });
 
+it('shows the expiry and where to cancel, and does not repeat the status', async () => {
+  await openPlan();
+  await screen.findByText(/^plan expires in/);
+  expect(screen.getByText(/^Cancel on the task/)).toBeInTheDocument();
+  expect(screen.queryByText(/^Open course/)).toBeNull();
+  await user.type(screen.getByLabelText(/^Name of the/), 'Consul');
+  await screen.findByText(/The name does not match “consul”/);
+});
+
+it('gives a label to a template that asks for no sentence', async () => {
+  show('repair', LEGACY_FIELDS, { app }, text =>
+    text.replace(', sentence: true', ''),
+  );
+  await screen.findByText(/^Open course/);
+  await click('Next');
+  await type();
+  await accept();
+  for (const button of ['Review', 'Create']) await click(button);
+  expect(created).toHaveBeenCalledWith({ app, approval: 'given' });
+});
+
 it('has no consent to an expired plan', async () => {
   backend.repairPlan = { ...plan, expiresAt: '2026-11-22T09:00:00Z' };
   await openPlan();
@@ -200,9 +233,9 @@ it.each([/^Name of the/, /^Reason/, 'I accept this data loss'])(
 );
 
 it.each([
-  ['later', 'the user enters nothing', /^Name of the/, () => {}],
+  [LATER, 'the user enters nothing', /^Name of the/, () => {}],
   [
-    'none',
+    NONE,
     'the plan is refused',
     /Refused here/,
     () =>
@@ -213,7 +246,7 @@ it.each([
       }),
   ],
   [
-    'none',
+    NONE,
     'repairs are disabled',
     /Disabled here/,
     () =>
@@ -224,13 +257,13 @@ it.each([
       }),
   ],
   [
-    'none',
+    NONE,
     'an operation runs',
     /already running/,
     () => (backend.views[0].operation = { state: 'running' }),
   ],
   [
-    'none',
+    NONE,
     'the app needs a restore',
     /needs a restore/,
     () => (backend.views[0].verdict.reason = 'RecreatedEmpty'),
@@ -313,6 +346,8 @@ it('consents to the chosen backup instead of the preselected one', async () => {
   await type();
   await accept();
   expect(JSON.parse(secret).approval.request.backup).toBe('old');
+  await click('Review');
+  await screen.findByText(/The backup is from .*\d:\d\d/);
 });
 
 it('marks a backup from after the loss, and does not preselect it', async () => {
@@ -334,7 +369,10 @@ it.each(['repair', 'restore'])(
   async name => {
     show(name, []);
     for (const button of ['Next', 'Review', 'Create']) await click(button);
-    expect(created).toHaveBeenCalledWith({ app, approval: 'later' });
+    expect(created).toHaveBeenCalledWith({
+      app,
+      approval: expect.stringMatching(/^Not given/),
+    });
     expect(secret).toBeUndefined();
   },
 );
