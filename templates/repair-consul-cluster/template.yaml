@@ -26,30 +26,33 @@ spec:
             name: { title: Name, type: string }
     - title: Plan
       properties:
-        # Only a label for the review page. The consent travels in the task's secrets.
+        # Only a sentence for the review page. The consent travels in the task's secrets.
         approval:
           title: Approval
           type: string
           readOnly: true
-          default: later
-          enum: [given, incomplete, later, none]
-          enumNames:
-            - Given. Create starts the operation.
-            - Incomplete
-            - Not given. The task waits for an approval on the app's tab.
-            - There is no plan to approve.
+          default: Not given. The task waits for an approval on the app's tab.
           ui:field: StatefulAppPlanReview
-          ui:options: { operation: quorum }
+          ui:options: { operation: quorum, sentence: true }
   steps:
-    - id: repair
-      name: Recover from quorum loss. Without a valid consent, wait for approval on the app's tab
+    - id: approval
+      name: Wait for approval
       action: stateful-apps:consul:repair
       input:
         cluster: ${{ parameters.app.cluster }}
         namespace: ${{ parameters.app.namespace }}
         name: ${{ parameters.app.name }}
+        follow: false
+    - id: repair
+      name: Recover from quorum loss
+      action: stateful-apps:consul:repair
+      input:
+        cluster: ${{ parameters.app.cluster }}
+        namespace: ${{ parameters.app.namespace }}
+        name: ${{ parameters.app.name }}
+        repairId: ${{ steps.approval.output.repairId }}
     - id: rejoin
-      name: Wait until all servers are voters
+      name: Wait for all voters
       action: stateful-apps:consul:rejoin
       input:
         cluster: ${{ parameters.app.cluster }}
@@ -59,7 +62,7 @@ spec:
         failOnActionRequired: true
         earlierResult: ${{ steps.repair.output.summary }}
     - id: health
-      name: Wait for a leader, and check the cluster
+      name: Check the cluster
       action: stateful-apps:consul:health
       input:
         cluster: ${{ parameters.app.cluster }}
@@ -74,9 +77,14 @@ spec:
         content: |
           ${{ steps.repair.output.summary }}
 
-          {% if steps.rejoin.output.removed | length %}Stale Raft peers were removed. {% endif %}${{ steps.health.output.report }}
+          {% if steps.rejoin.output.removed | length %}Stale Raft peers were removed. {% endif %}${{ steps.health.output.summary }}
       - title: Report
-        content: ${{ steps.repair.output.report }}
+        content: |
+          ${{ steps.repair.output.report }}
+
+          ## Status
+
+          ${{ steps.health.output.report }}
       - title: Members
         content: |
           ```

@@ -41,23 +41,17 @@ spec:
             pattern: must be a prefix such as config/, or empty to restore everything.
     - title: Plan
       properties:
-        # Only a label for the review page. The consent travels in the task's secrets.
+        # Only a sentence for the review page. The consent travels in the task's secrets.
         approval:
           title: Approval
           type: string
           readOnly: true
-          default: later
-          enum: [given, incomplete, later, none]
-          enumNames:
-            - Given. Create starts the operation.
-            - Incomplete
-            - Not given. The task waits for an approval on the app's tab.
-            - There is no plan to approve.
+          default: Not given. The task waits for an approval on the app's tab.
           ui:field: StatefulAppPlanReview
-          ui:options: { operation: restore }
+          ui:options: { operation: restore, sentence: true }
   steps:
-    - id: restore
-      name: Restore the backup. Without a valid consent, wait for approval on the app's tab
+    - id: approval
+      name: Wait for approval
       action: stateful-apps:consul:restore
       input:
         cluster: ${{ parameters.app.cluster }}
@@ -65,8 +59,19 @@ spec:
         name: ${{ parameters.app.name }}
         backup: ${{ parameters.backup }}
         prefix: ${{ parameters.prefix }}
+        follow: false
+    - id: restore
+      name: Restore the backup
+      action: stateful-apps:consul:restore
+      input:
+        cluster: ${{ parameters.app.cluster }}
+        namespace: ${{ parameters.app.namespace }}
+        name: ${{ parameters.app.name }}
+        backup: ${{ steps.approval.output.backupId }}
+        prefix: ${{ parameters.prefix }}
+        repairId: ${{ steps.approval.output.repairId }}
     - id: health
-      name: Wait for a leader, and check the cluster
+      name: Check the cluster
       action: stateful-apps:consul:health
       input:
         cluster: ${{ parameters.app.cluster }}
@@ -80,6 +85,11 @@ spec:
         content: |
           ${{ steps.restore.output.summary }}
 
-          ${{ steps.health.output.report }}
+          ${{ steps.health.output.summary }}
       - title: Report
-        content: ${{ steps.restore.output.report }}
+        content: |
+          ${{ steps.restore.output.report }}
+
+          ## Status
+
+          ${{ steps.health.output.report }}

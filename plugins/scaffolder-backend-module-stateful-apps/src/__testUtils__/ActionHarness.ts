@@ -71,7 +71,8 @@ export class ActionHarness {
       }),
       getInitiatorCredentials: async () =>
         mockCredentials.user('user:default/anna'),
-      checkpoint: async ({ key, fn }) => {
+      checkpoint: async ({ key: name, fn }) => {
+        const key = `${more.step?.id}.${name}`;
         const known = this.checkpoints.get(key);
         if (known !== undefined) return known as never;
         const value = await fn();

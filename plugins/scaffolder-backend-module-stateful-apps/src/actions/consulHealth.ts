@@ -81,6 +81,9 @@ const outputSchema = z.object({
   reason: z.string().describe('The reason code of the status'),
   sentence: z.string().describe('The status message'),
   report: z.string().describe('The status message, escaped for Markdown'),
+  summary: z
+    .string()
+    .describe('The state and the failure tolerance, as Markdown'),
   canLose: z
     .number()
     .optional()
@@ -136,6 +139,7 @@ export const consulHealthAction = defineAction({
       'report',
       escapeMarkdown([verdict.sentence, warning].filter(Boolean).join(' ')),
     );
+    ctx.output('summary', escapeMarkdown(summarizeHealth(view, warning)));
     ctx.output('canLose', quorum?.canLose);
     ctx.output('leader', quorum?.leader);
     if (failWhenWorseThan && isWorse(verdict.state, failWhenWorseThan)) {
@@ -145,6 +149,28 @@ export const consulHealthAction = defineAction({
     }
   },
 });
+
+const STATE_NAMES = {
+  healthy: 'Healthy',
+  healing: 'Healing',
+  unknown: 'Unknown',
+  'needs-person': 'Action required',
+};
+
+/** A cluster that is healing needs no one, and its details are outdated within seconds. */
+function summarizeHealth(
+  { verdict, quorum }: AppView,
+  warning?: string,
+): string {
+  return [
+    warning,
+    `Status: ${STATE_NAMES[verdict.state]}.`,
+    isWorse(verdict.state, 'healing') && verdict.sentence,
+    quorum?.sentence ?? 'The failure tolerance is unknown.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
 
 async function readConsul(
   ref: AppRef,

@@ -138,7 +138,7 @@ describe('the actions that create apps', () => {
     it('starts no change', async () => {
       const signal = AbortSignal.abort(new Error('Cancelled'));
       await expect(rig.run(action, ref, { signal })).rejects.toThrow(
-        'Cancelled',
+        'The task was cancelled',
       );
       expect(rig.apps.calls.map(it => it.name)).not.toContain(method);
     });
@@ -151,7 +151,9 @@ describe('the actions that create apps', () => {
         options.signal?.throwIfAborted();
         return change(request, options);
       };
-      await rig.run(action, ref, { signal: abort.signal });
+      await expect(
+        rig.run(action, ref, { signal: abort.signal }),
+      ).rejects.toThrow('this step had already finished');
       expect(rig.outputs.changes).toBeGreaterThan(0);
     });
   });

@@ -66,6 +66,12 @@ describe('input', () => {
       { ...ref, nodeId: '', reason: 'Gone' },
       'nodeId: is blank',
     ],
+    ['stateful-apps:consul:restore', { ...ref, keys: '' }, 'keys: is blank'],
+    [
+      OPERATION,
+      { ...ref, ...restart, operation: ' Restore-Volumes', ordinal: '' },
+      'ordinal: is blank',
+    ],
     [OPERATION, { ...restart, entityRef: '' }, 'Give entityRef'],
     [CREATE, { ...ref, extraConfig: { watches: [] } }, 'extraConfig'],
     [CREATE, { ...ref, labels: { app: 'other' } }, 'labels'],
@@ -130,23 +136,6 @@ describe('a task', () => {
         { isDryRun },
       );
       expect(rig.outputs.changed).toBe(false);
-    },
-  );
-
-  it.each(['backup', 'rehearse', 'restore'])(
-    'resumes its %s when it is recovered with an expired token',
-    async name => {
-      await rig.run('stateful-apps:consul:backup', ref);
-      await rig.run(`stateful-apps:consul:${name}`, ref);
-      const { backupId } = rig.outputs;
-      delete rig.outputs.backupId;
-      rig.apps.views = [new AuthenticationError('Expired')];
-      await rig.run(`stateful-apps:consul:${name}`, ref);
-      expect(rig.outputs.backupId).toBe(backupId);
-      rig.checkpoints.clear();
-      await expect(
-        rig.run(`stateful-apps:consul:${name}`, ref),
-      ).rejects.toThrow(/expired/);
     },
   );
 

@@ -15,7 +15,8 @@ import { forTask } from '../lib/errors';
 import { findApp } from '../lib/findApp';
 import { appRefShape, parseInput } from '../lib/input';
 import { loosen, normalizeInput, Schema } from '../lib/normalizeInput';
-import { runOnce } from '../lib/runOnce';
+import { RunTracker } from '../lib/operations/RunTracker';
+import { isFirstAttempt, runOnce } from '../lib/runOnce';
 import { ActionDependencies } from './ActionDependencies';
 import { ActionDefinition, StepContext } from './defineAction';
 import { reportFailure } from './reportFailure';
@@ -92,9 +93,18 @@ export function createActionFactory(
       ctx,
       logger: ctx.logger,
       signal: ctx.signal,
+      tracker: new RunTracker(
+        definition.run ?? 'operation',
+        dependencies.appUrl,
+      ),
     };
     const input = await readInput(definition, ctx, context);
     if (!input) return;
+    if (definition.run) {
+      // An earlier attempt may have started a run.
+      const isFirst = await isFirstAttempt(ctx, definition.id);
+      context.tracker.set(isFirst ? 'not-started' : 'unknown');
+    }
     const outputs: Record<string, unknown> = {};
     const output = (name: any, value: any) => {
       outputs[name] = value;
@@ -102,6 +112,11 @@ export function createActionFactory(
     };
     try {
       await definition.handler({ ...ctx, input, output }, context);
+      // Otherwise the scaffolder would report a cancelled step, as if it had done nothing.
+      if (ctx.signal?.aborted)
+        throw new Error(
+          'The task was cancelled, but this step had already finished. Nothing is undone.',
+        );
     } catch (error) {
       throw await reportFailure(error, definition, input, context);
     }

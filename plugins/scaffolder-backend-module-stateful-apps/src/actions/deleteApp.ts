@@ -1,7 +1,7 @@
 import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
-import { callApps } from '../lib/errors';
+import { explainError, isTransient } from '../lib/errors';
 import { appRefShape, changedField, parseInput } from '../lib/input';
 import { countChanges, logChanges, objectName } from '../lib/log';
 import { runOnce } from '../lib/runOnce';
@@ -76,12 +76,18 @@ export const deleteAction = defineAction({
     const result = await runOnce(ctx, `delete.${appId}`, async () => {
       ctx.signal?.throwIfAborted();
       // Without the signal: a user who may cancel the task must not leave the app half deleted.
-      const answer = await callApps(`${appId} was not deleted`, () =>
-        apps.deleteApp(
+      const answer = await apps
+        .deleteApp(
           { ref, deleteClaims, deleteSecrets },
           { credentials, dryRun },
-        ),
-      );
+        )
+        .catch(cause => {
+          const failure =
+            !dryRun && isTransient(cause)
+              ? `The deletion of ${appId} was not confirmed, and may have happened. Run the task again. Cause`
+              : `${appId} was not deleted`;
+          throw new Error(`${failure}: ${explainError(cause)}`, { cause });
+        });
       if (answer.loss) ctx.logger.warn(answer.loss);
       logChanges(answer.changes, ctx.logger);
       for (const task of answer.followUp ?? []) ctx.logger.warn(task);

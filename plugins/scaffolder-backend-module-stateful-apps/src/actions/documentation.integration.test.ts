@@ -46,13 +46,13 @@ describe('template steps in the documentation', () => {
   /** Runs this module's steps, and returns their outputs. */
   async function run(steps: Step[], parameters: JsonObject) {
     const outputs: JsonObject = {};
-    // Later steps use the backups that earlier steps took.
-    const { backups } = createHealthyHarness('registry').apps;
+    // Later steps use the backups and the runs of earlier steps.
+    const { backups, repairs } = createHealthyHarness('registry').apps;
     for (const { id, action, input } of steps) {
       // Skip Backstage's actions and the backend's read-only actions.
       if (!/^stateful-apps:(?!.*-stateful-app)/.test(action)) continue;
       const rig = createHealthyHarness('registry');
-      Object.assign(rig.apps, { backups });
+      Object.assign(rig.apps, { backups, repairs });
       const values = { parameters, steps: outputs };
       const filled = renderTemplateValues(input, path =>
         at(values, path),

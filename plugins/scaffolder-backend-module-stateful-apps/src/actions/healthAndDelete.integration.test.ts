@@ -104,4 +104,12 @@ describe('stateful-apps:delete', () => {
     );
     expect(rig.checkpoints.size).toBe(0);
   });
+
+  it('does not deny a deletion that got no answer', async () => {
+    const rig = new ActionHarness();
+    rig.apps.deleteApp = () => Promise.reject(new TypeError('fetch failed'));
+    await expect(rig.run(DELETE, input)).rejects.toThrow(
+      'was not confirmed, and may have happened',
+    );
+  });
 });

@@ -162,6 +162,7 @@ export const operationAction = defineAction({
     "Runs a maintenance operation on a stateful app and waits until it is done. Refused if a precheck fails. A plan that deletes data must be approved on the app's tab instead",
   examples: operationExamples,
   target: 'existing',
+  run: 'operation',
   reportsStatus: true,
   refusesBlank: ({ operation }) =>
     FOR_ALL_REPLICAS.includes(String(operation).trim().toLowerCase())

@@ -25,12 +25,18 @@ describe('outside text in the output of templates', () => {
     async name => {
       const rig = new ActionHarness();
       const view = fixtureView('consul-healthy');
-      const verdict = { ...view.verdict, sentence: 'Member [a](b) failed.' };
+      const verdict = {
+        ...view.verdict,
+        state: 'unknown',
+        sentence: 'Member [a](b) failed.',
+      };
       rig.apps.views = [{ ...view, verdict }];
       await rig.run('stateful-apps:consul:health', input);
       const template = readFileSync(templatePath(name), 'utf8');
-      const [, shown] = /steps\.health\.output\.(\w+)/.exec(template)!;
-      expect(rig.outputs[shown]).toBe('Member \\[a\\](b) failed.');
+      const shown = [...template.matchAll(/steps\.health\.output\.(\w+)/g)];
+      expect(shown).toHaveLength(2);
+      for (const [, output] of shown)
+        expect(rig.outputs[output]).toContain('Member \\[a\\](b) failed.');
       expect(rig.outputs.sentence).toBe(verdict.sentence);
     },
   );

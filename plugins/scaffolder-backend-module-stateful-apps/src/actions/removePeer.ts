@@ -57,6 +57,7 @@ export const removePeerAction = defineAction({
     'Removes stale Raft peers from a Consul cluster to restore its failure tolerance. Refused for a server that is running or may return',
   examples: removePeerExamples,
   target: 'existing',
+  run: 'operation',
   refusesBlank: ['nodeId'],
   input: inputSchema,
   output: outputSchema,
@@ -65,7 +66,7 @@ export const removePeerAction = defineAction({
     const input = parseInput(inputSchema, ctx.input);
     const { nodeId, reason, ...ref } = input;
     const appId = stringifyAppRef(ref);
-    const view = await callApps(`${appId} was not changed`, () =>
+    const view = await callApps(`Cannot read ${appId}`, () =>
       apps.getApp(ref, { credentials, signal }),
     );
     requireConsul(view);

@@ -1,5 +1,6 @@
 import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import {
+  AppRef,
   RepairRequest,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
@@ -9,19 +10,19 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { callApps } from '../lib/errors';
-import { appRefShape, changedField, parseInput } from '../lib/input';
 import {
-  awaitApproval,
-  describeEarlierStop,
-  findApproval,
-} from '../lib/operations/awaitApproval';
+  appRefShape,
+  changedField,
+  parseInput,
+  phaseShape,
+} from '../lib/input';
+import { ApprovalWatch } from '../lib/operations/ApprovalWatch';
 import { logPlan, awaitPlan } from '../lib/operations/awaitPlan';
 import { followRun, requireDone } from '../lib/operations/followRun';
 import { repairPath } from '../lib/operations/links';
 import { summarize, summaryShape } from '../lib/operations/result';
 import { requireConsul } from '../lib/requireConsul';
-import { prepareOrResume } from '../lib/runOnce';
-import { defineAction } from './defineAction';
+import { defineAction, StepContext } from './defineAction';
 import { createExample } from './createExample';
 
 export const repairConsulExamples: TemplateExample[] = [
@@ -50,6 +51,7 @@ const inputSchema = z
       .describe(
         'How long to wait for the approval of the plan, 60 to 86400 seconds. Default: 3600',
       ),
+    ...phaseShape,
   })
   .strict();
 
@@ -77,100 +79,107 @@ export const repairConsulAction = defineAction({
     "Plans the recovery of a Consul cluster from quorum loss, and follows the repair once a user has approved it, in the form or on the app's tab. Changes nothing if quorum is not lost",
   examples: repairConsulExamples,
   target: 'existing',
+  run: 'repair',
   reportsStatus: true,
   input: inputSchema,
   output: outputSchema,
   async handler(ctx, context) {
-    const { apps, appUrl, credentials, logger, signal } = context;
-    const input = parseInput(inputSchema, ctx.input);
-    const { timeoutSeconds, ...ref } = input;
+    const { appUrl, logger } = context;
+    const { timeoutSeconds, follow, repairId, ...ref } = parseInput(
+      inputSchema,
+      ctx.input,
+    );
     const appId = stringifyAppRef(ref);
     ctx.output('appId', appId);
-    const find = () =>
-      findApproval(ref, QUORUM, `repair.${appId}.before`, context);
-    let runId: string | undefined;
-    const earlier = await prepareOrResume(
-      ctx,
-      `repair.${appId}.prepared`,
-      async () => {
-        const view = await callApps(`${appId} was not changed`, () =>
-          apps.getApp(ref, { credentials, signal }),
-        );
-        requireConsul(view);
-
-        const found = await find();
-        runId = found.runId;
-        if (runId) return found.before;
-        const { off, isOffForAll } = found.repairs;
-        const page = `${appUrl}${repairPath(view, QUORUM)}`;
-        if (view.verdict.state !== 'healthy')
-          logger.warn(`The plan and its prechecks: ${page}`);
-        const { plan, refusal } = await awaitPlan(
-          view,
-          QUORUM,
-          context,
-          // If no user can approve the plan, do not wait for pending prechecks.
-          isOffForAll ? 0 : undefined,
-        );
-        if (refusal) {
-          // A repair that was approved during the wait makes the prechecks fail.
-          ({ runId } = await find());
-          if (runId) return found.before;
-        }
-        if (refusal?.guard === 'QuorumLost' && refusal.outcome === 'fail') {
-          logger.info(`No quorum repair is needed. ${refusal.sentence}`);
-          const stop = describeEarlierStop(found.repairs, QUORUM, found.before);
-          ctx.output('changed', false);
-          ctx.output('repaired', false);
-          ctx.output('report', escapeMarkdown(refusal.sentence));
-          ctx.output(
-            'summary',
-            summarize(
-              ref,
-              `${stop ?? 'No quorum repair ran.'} ${refusal.sentence}`,
-              appUrl,
-            ),
-          );
-          return undefined;
-        }
-        logPlan(ref, QUORUM, plan, logger);
-        if (isOffForAll) {
-          throw new Error(
-            `${appId} was not changed: no user can approve the repair. ${off} The plan: ${page}`,
-          );
-        }
-        if (refusal) {
-          throw new Error(
-            `${appId} was not changed: a precheck blocks the repair. ${refusal.sentence}`,
-          );
-        }
-        if (ctx.isDryRun) return found.before;
-        if (off) logger.warn(`You cannot approve it yourself. ${off}`);
-        logger.warn(
-          `Waiting for a user to review and approve the plan: ${page}`,
-        );
-        return found.before;
-      },
+    const watch = new ApprovalWatch(
+      ref,
+      QUORUM,
+      `repair.${appId}.before`,
+      context,
     );
-    if (!earlier) return;
+    const givenId = await watch.takeOver(repairId);
+    const { runId: foundId, needless } = givenId
+      ? { runId: givenId, needless: undefined }
+      : await prepare(ref, watch, context);
+    if (needless) {
+      logger.info(`No quorum repair is needed. ${needless}`);
+      ctx.output('changed', false);
+      ctx.output('repaired', false);
+      ctx.output('report', escapeMarkdown(needless));
+      ctx.output(
+        'summary',
+        summarize(
+          ref,
+          `${watch.earlierStop ?? 'No quorum repair ran.'} ${needless}`,
+          appUrl,
+        ),
+      );
+      return;
+    }
     if (ctx.isDryRun) {
       logger.info('Dry run: nothing is repaired.');
       ctx.output('summary', 'Dry run: nothing was repaired.');
       ctx.output('changed', true);
       return;
     }
-    runId ??= await awaitApproval(ref, QUORUM, earlier, {
-      ...context,
-      timeoutSeconds,
-    });
+    const runId = foundId ?? (await watch.wait(timeoutSeconds));
+    ctx.output('changed', true);
+    ctx.output('repairId', runId);
+    if (!follow) {
+      ctx.output('summary', watch.handOver(runId));
+      return;
+    }
     const run = await followRun(ref, runId, context);
     logger.info(`Approved by ${run.approvedBy}.`);
-    ctx.output('repairId', runId);
     ctx.output('report', describeRun(run));
     requireDone(run);
     ctx.output('summary', summarize(ref, run, appUrl));
-    ctx.output('changed', true);
     ctx.output('repaired', true);
     logger.info(`${appId} is repaired. ${run.why ?? ''}`);
   },
 });
+
+/**
+ * Finds the approved run, or else logs the plan.
+ *
+ * @returns `needless`: why quorum is not lost.
+ * @throws Error if the plan is refused, or no user can approve it.
+ */
+async function prepare(
+  ref: AppRef,
+  watch: ApprovalWatch,
+  context: StepContext,
+): Promise<{ runId?: string; needless?: string }> {
+  const { apps, appUrl, credentials, logger, signal } = context;
+  const appId = stringifyAppRef(ref);
+  const view = await callApps(`Cannot read ${appId}`, () =>
+    apps.getApp(ref, { credentials, signal }),
+  );
+  requireConsul(view);
+  const found = await watch.begin(view);
+  if (found.runId) return found;
+  const { off, isOffForAll } = found.repairs;
+  const page = `${appUrl}${repairPath(view, QUORUM)}`;
+  if (view.verdict.state !== 'healthy')
+    logger.warn(`The plan and its prechecks: ${page}`);
+  const { plan, refusal } = await awaitPlan(
+    view,
+    QUORUM,
+    context,
+    // If no user can approve the plan, do not wait for pending prechecks.
+    isOffForAll ? 0 : undefined,
+  );
+  // A repair that was approved during the wait makes the prechecks fail.
+  const runId = refusal && (await watch.find());
+  if (runId) return { runId };
+  if (refusal?.guard === 'QuorumLost' && refusal.outcome === 'fail')
+    return { needless: refusal.sentence };
+  logPlan(ref, QUORUM, plan, logger);
+  if (isOffForAll) throw new Error(`No user can approve the repair. ${off}`);
+  if (refusal)
+    throw new Error(
+      `The repair is refused: a precheck blocks it. ${refusal.sentence}`,
+    );
+  if (off) logger.warn(`You cannot approve it yourself. ${off}`);
+  return {};
+}

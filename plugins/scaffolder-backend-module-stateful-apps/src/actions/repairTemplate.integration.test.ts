@@ -51,6 +51,7 @@ async function run(name, consent, more = {}) {
   for (const { id, action, input } of spec.steps) {
     await rig.run(action, renderTemplateValues(input, at), {
       secrets,
+      step: { id },
       ...more,
     });
     values.steps[id] = { output: { ...rig.outputs } };
@@ -86,6 +87,10 @@ describe.each([
     ).toMatchObject({ userEntityRef: 'user:default/anna' });
     expect(result).toMatch(/^All steps are done\..*lost/s);
     expect(result).toContain(LINK);
+    expect(result).toContain('?repair=run-1>');
+    expect(result.trim()).toMatch(
+      /Status: Healthy\. Can tolerate 1 more server failure\.$/,
+    );
     expect(rig.log).not.toContain('approve the plan');
   });
 
@@ -104,7 +109,6 @@ describe.each([
       'no safety backup',
       changed({ request: { ...request, safetyBackup: 'skip' } }),
     ],
-    ['a changed plan', changed({ planId: 'former' })],
     ['no ID', changed({ id: undefined })],
     ['an unknown field', changed({ 'typed-in-the-form': true })],
     ['a string for a boolean', changed({ acceptsLoss: 'true' })],
@@ -115,6 +119,61 @@ describe.each([
     expect(repairs.runs).toEqual([]);
     expect(rig.warnings.join()).toMatch(/approve the plan: https:/);
     expect(rig.log).not.toContain('typed-in');
+  });
+
+  it.each([
+    [409, 'The plan has expired.'],
+    [409, 'Permission denied: the repair ServiceAccount cannot delete pods.'],
+    [400, 'Type the name.'],
+  ])(
+    'fails at once if the consent is refused with %i: %s',
+    async (status, why) => {
+      jest
+        .spyOn(rig.apps, 'approveRepair')
+        .mockRejectedValue(await backendError(status, why));
+      const { message } = await run(name, consent).catch(error => error);
+      expect(message).toContain(`${why} Select Start over`);
+      expect(message).toMatch(
+        /has not started.*\[Review the plan\]\(<https:\S+repair=/s,
+      );
+      expect(rig.now).toBe(0);
+    },
+  );
+
+  it('follows the run of an approver who was faster than its consent', async () => {
+    jest.spyOn(rig.apps, 'approveRepair').mockImplementation(async () => {
+      repairs.approve({ ...approval, reason: 'On the tab' });
+      throw await backendError(409, 'It is already being repaired.');
+    });
+    expect(await run(name, consent)).toMatch(/^All steps are done/);
+  });
+
+  it.each([403, 503])(
+    'waits after a %i for its consent, and repeats that at the timeout',
+    async status => {
+      jest
+        .spyOn(rig.apps, 'approveRepair')
+        .mockRejectedValue(await backendError(status, 'Not you.'));
+      await expect(run(name, consent)).rejects.toThrow(
+        /not approved in time.*Not you\./,
+      );
+    },
+  );
+
+  it('keeps the result if the task is cancelled during the check', async () => {
+    const abort = new AbortController();
+    rig.apps.views = [withStatus('healing', 'NoLeader', { quorum: undefined })];
+    rig.onSleep = () => repairs.runs[0].state === 'done' && abort.abort();
+    await expect(run(name, consent, { signal: abort.signal })).rejects.toThrow(
+      /^The task was cancelled.*All steps are done.*repair=run-1/s,
+    );
+  });
+
+  it('ends with the state and the failure tolerance while pods settle', async () => {
+    rig.apps.views = [withStatus('healing', 'Starting')];
+    expect((await run(name, consent)).trim()).toMatch(
+      /\)\s+(\{%.*%\})?Status: Healing\. Can tolerate 1 more server failure\.$/,
+    );
   });
 
   it('waits for another approver if its user lacks the permission', async () => {
@@ -200,7 +259,7 @@ describe.each([
       ...Array(8).fill(withStatus('needs-person', 'RecreatedEmpty')),
       healthy,
     ];
-    expect(await run(name, consent)).toContain(healthy.verdict.sentence);
+    expect(await run(name, consent)).toContain('Status: Healthy.');
   });
 });
 

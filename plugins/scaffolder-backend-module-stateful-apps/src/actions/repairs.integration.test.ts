@@ -33,7 +33,7 @@ describe('stateful-apps:pod:restart', () => {
       '  1. Delete pod consul-1.',
       '  2. Wait until all servers are voters.',
       'No data is lost.',
-      "Cancelling this task does not stop the operation. To stop it, use the app's tab.",
+      'Cancelling this task does not stop the operation. To stop it, use its page: https://backstage.example.com/stateful-apps/practice/course/consul?repair=run-1',
       '  1/2 Delete pod consul-1.',
       '      Seen.',
       '  2/2 Wait until all servers are voters.',
@@ -42,6 +42,7 @@ describe('stateful-apps:pod:restart', () => {
     ]);
     expect(rig.apps.repairs.approvals).toEqual([
       {
+        id: expect.any(String),
         request: { repair: 'restart-pod', ordinal: 1 },
         planId: 'read',
         expiresAt: expect.any(String),
@@ -77,26 +78,6 @@ describe('stateful-apps:pod:restart', () => {
     expect(rig.apps.repairs.runs).toHaveLength(1);
   });
 
-  it.each([
-    [RESTART, 'consul-no-volume', { ordinal: 1 }],
-    ['stateful-apps:operation', 'web-two-identities', { operation: 'restart' }],
-    ['stateful-apps:consul:remove-peer', 'consul-ghost-peer', {}],
-    ['stateful-apps:consul:rejoin', 'consul-ghost-peer', {}],
-  ])(
-    'leaves the run of %s alone when the task is cancelled',
-    async (action, fixture, input) => {
-      rig.apps.views = [fixtureView(fixture)];
-      rig.apps.repairs.inputs = [loadFixture(fixture)];
-      const abort = new AbortController();
-      rig.onSleep = () => abort.abort(new Error('The task was cancelled'));
-      await expect(
-        rig.run(action, { ...ref, ...input, reason }, { signal: abort.signal }),
-      ).rejects.toThrow('The task was cancelled');
-      expect(rig.apps.repairs.runs).toMatchObject([{ state: 'running' }]);
-      expect(rig.apps.calls.map(it => it.name)).not.toContain('cancelRepair');
-    },
-  );
-
   it('retries while the backend is unavailable, and fails if permission is denied', async () => {
     rig.apps.views = [fixtureView('consul-no-volume')];
     rig.apps.repairs.inputs = [loadFixture('consul-no-volume')];
@@ -106,7 +87,7 @@ describe('stateful-apps:pod:restart', () => {
       .mockRejectedValueOnce(await backendError(403, 'You may not read it.'));
     await expect(
       rig.run(RESTART, { ...ref, ordinal: 1, reason }),
-    ).rejects.toThrow('Cannot follow repair run-1: You may not read it.');
+    ).rejects.toThrow('Cannot follow operation run-1: You may not read it.');
     expect(rig.log).toContain('It is starting. Retrying.');
   });
 
@@ -257,7 +238,7 @@ describe('stateful-apps:consul:repair', () => {
 
     it('fails if they never agree', async () => {
       await expect(rig.run(REPAIR, ref)).rejects.toThrow(
-        /was not changed.*have not confirmed it/,
+        /have not confirmed it.*has not started/s,
       );
     });
   });
@@ -306,7 +287,7 @@ describe('stateful-apps:consul:repair', () => {
     const off = 'Repairs are switched off.';
     rig.apps.repairs.off = { off, isOffForAll: true };
     await expect(rig.run(REPAIR, ref)).rejects.toThrow(
-      /no user can approve the repair\. Repairs are switched off\. The plan: https:.*repair=quorum/,
+      /No user can approve the repair\. Repairs are switched off\..*https:.*repair=quorum/s,
     );
     expect(rig.now).toBe(0);
   });

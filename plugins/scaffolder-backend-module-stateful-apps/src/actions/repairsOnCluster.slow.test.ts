@@ -56,7 +56,7 @@ describe('actions on the practice cluster', () => {
     expect(rig.outputs.repaired).toBe(false);
   });
 
-  it('backs up, rehearses, and restores two keys once the plan is approved', async () => {
+  it('backs up, rehearses, and restores three keys once the plan is approved', async () => {
     // After the restart changed the Raft peers, Consul takes no snapshot until the next write.
     const written = await fetch(
       `${cluster.url}/api/v1/namespaces/course/pods/consul-0:8500/proxy/v1/kv/written`,
@@ -75,7 +75,7 @@ describe('actions on the practice cluster', () => {
     });
     expect(rig.outputs.counts).toHaveProperty('keys');
 
-    const keys = ['a,b', 'c&d'];
+    const keys = ['written', 'a,b', 'c&d'];
     const restoring = rig.run('stateful-apps:consul:restore', {
       ...ref,
       backup: backupId,
@@ -102,7 +102,7 @@ describe('actions on the practice cluster', () => {
       );
     };
     await Promise.all([restoring, approve()]);
-    expect(rig.log).toContain(`Backup ${backupId} is restored.`);
+    expect(rig.log).toContain(`The restore of backup ${backupId} is done.`);
     expect(rig.outputs.safetyBackupId).toEqual(expect.any(String));
   });
 

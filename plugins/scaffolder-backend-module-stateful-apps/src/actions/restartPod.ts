@@ -55,6 +55,7 @@ export const restartPodAction = defineAction({
     'Deletes one pod of a stateful app and waits until the app has recovered. Refused if quorum or data would be lost. A Consul leader transfers leadership first',
   examples: restartPodExamples,
   target: 'existing',
+  run: 'operation',
   input: inputSchema,
   output: outputSchema,
   async handler(ctx, context) {

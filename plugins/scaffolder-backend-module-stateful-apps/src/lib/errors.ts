@@ -9,11 +9,24 @@ export function explainError(error: unknown): string {
   return stringifyError(error);
 }
 
+const STATUS_BY_NAME: Partial<Record<string, number>> = {
+  InputError: 400,
+  AuthenticationError: 401,
+  NotAllowedError: 403,
+  NotFoundError: 404,
+  ConflictError: 409,
+};
+
+/** The HTTP status of a failed call, if it got an answer. A service in the same process throws Backstage's errors. */
+export function statusOf(error: unknown): number | undefined {
+  return error instanceof ResponseError
+    ? error.statusCode
+    : STATUS_BY_NAME[(error as Error)?.name];
+}
+
 /** A task keeps the token that started it, which may have had only minutes left. */
 export function isSignInExpired(error: unknown): boolean {
-  return error instanceof ResponseError
-    ? error.statusCode === 401
-    : (error as Error)?.name === 'AuthenticationError';
+  return statusOf(error) === 401;
 }
 
 /** A failed call of the backend, with the original error as its cause. */
@@ -64,10 +77,6 @@ function isPlain(error: unknown): error is Error {
  * or a 5xx.
  */
 export function isTransient(error: unknown): boolean {
-  if (isSignInExpired(error)) return false;
-  return (
-    !(error instanceof ResponseError) ||
-    error.statusCode === 429 ||
-    error.statusCode >= 500
-  );
+  const status = statusOf(error) ?? 500;
+  return status === 429 || status >= 500;
 }

@@ -44,6 +44,24 @@ export const reasonShape = {
     ),
 };
 
+/** The inputs that split a repair or a restore into two steps, so that the task's page shows its phase. */
+export const phaseShape = {
+  follow: z
+    .boolean()
+    .default(true)
+    .describe(
+      'With false, the step ends once the plan is approved, and outputs repairId for a later step. Default: true',
+    ),
+  repairId: z
+    .string()
+    .trim()
+    .max(100)
+    .optional()
+    .describe(
+      'Follows this run, from an earlier step with follow: false and otherwise the same inputs',
+    ),
+};
+
 /** The output `changed`, of every action that can change its app. */
 export const changedField = z
   .boolean()

@@ -1,6 +1,5 @@
 import { ActionContext } from '@backstage/plugin-scaffolder-node';
 import { JsonObject, JsonValue } from '@backstage/types';
-import { isSignInExpired } from './errors';
 
 /**
  * Runs a write in a checkpoint, so that a task recovered after a scaffolder
@@ -23,21 +22,12 @@ export async function runOnce<TResult>(
   return stored as TResult;
 }
 
-/**
- * Runs the reads that precede a wait. A task that is recovered after its user's
- * token has expired cannot repeat them, and gets their earlier result.
- */
-export async function prepareOrResume<TResult>(
+/** Whether the task reaches this key for the first time, and not through Retry or recovery. */
+export async function isFirstAttempt(
   ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun'>,
   key: string,
-  prepare: () => Promise<TResult>,
-): Promise<TResult> {
-  try {
-    const result = await prepare();
-    if (result) await runOnce(ctx, key, async () => result);
-    return result;
-  } catch (error) {
-    if (!isSignInExpired((error as Error).cause)) throw error;
-    return runOnce(ctx, key, () => Promise.reject(error));
-  }
+): Promise<boolean> {
+  let isFirst = false;
+  await runOnce(ctx, `attempted.${key}`, async () => (isFirst = true));
+  return isFirst;
 }

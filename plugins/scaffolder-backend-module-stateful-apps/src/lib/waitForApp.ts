@@ -12,8 +12,7 @@ import {
   BackstageCredentials,
   LoggerService,
 } from '@backstage/backend-plugin-api';
-import { ResponseError } from '@backstage/errors';
-import { explainError } from './errors';
+import { explainError, statusOf } from './errors';
 import { describePendingStep, ProgressLog, ProgressReader } from './progress';
 import { pollUntil, WaitOptions } from './wait';
 
@@ -73,7 +72,10 @@ export async function waitForApp(
     } catch (error) {
       signal?.throwIfAborted();
       const message = explainError(error);
-      if (isFinal(error) && !(isForbidden(error) && clock.now() < ownedBy)) {
+      if (
+        isFinal(error) &&
+        !(statusOf(error) === 403 && clock.now() < ownedBy)
+      ) {
         throw new Error(message, { cause: error });
       }
       // A new app is briefly invisible, so log a failure only if it repeats.
@@ -148,13 +150,7 @@ async function settle(
 
 /** Whether retrying cannot help: the request is invalid or not permitted. */
 function isFinal(error: unknown): boolean {
-  return (
-    error instanceof ResponseError && [400, 401, 403].includes(error.statusCode)
-  );
-}
-
-function isForbidden(error: unknown): boolean {
-  return error instanceof ResponseError && error.statusCode === 403;
+  return [400, 401, 403].includes(statusOf(error) ?? 0);
 }
 
 function whatIsMissing(

@@ -148,6 +148,9 @@ describe('a restore', () => {
       backupId: 'older',
       repairId: 'run-1',
       safetyBackupId: 'undo',
+      summary: expect.stringMatching(
+        /\[Undo the restore\]\(<https:\S+repair=restore&backup=undo>\)/,
+      ),
       report: expect.stringContaining('Keys match.'),
     });
   });
@@ -164,6 +167,7 @@ describe('a restore', () => {
   });
 
   it.each([
+    [{ repairId: 'run-1' }, 'backup: is required with repairId'],
     [{ keys: [] }, 'keys: must name at least one key'],
     [{ keys: Array(101).fill('a') }, 'keys: must name at most 100'],
     [{ keys: ['a'], prefix: 'b' }, 'prefix: cannot be combined with keys'],
@@ -244,7 +248,10 @@ describe('a restore', () => {
       const values = { parameters: { app: ref, ...form }, steps: {} };
       const at = name => name.split('.').reduce((it, key) => it[key], values);
       for (const { id, action, input } of spec.steps) {
-        await rig.run(action, renderTemplateValues(input, at));
+        await rig.run(action, renderTemplateValues(input, at), {
+          step: { id },
+        });
+        backups.view.items.unshift(backupView({ id: `after-${id}` }));
         values.steps[id] = { output: { ...rig.outputs } };
       }
       expect(requested()).toEqual([

@@ -1,9 +1,8 @@
-import { ResponseError } from '@backstage/errors';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
+import { statusOf } from '../../lib/errors';
 import { appRefShape, parseInput } from '../../lib/input';
 import { readProgress } from '../../lib/operations/context';
-import { prepareOrResume } from '../../lib/runOnce';
 import { defineAction } from '../defineAction';
 import { backupExamples } from './examples';
 import { loadBackups, runJob, timeoutField } from './steps';
@@ -31,36 +30,33 @@ export const backupAction = defineAction({
     'Takes an encrypted backup of a Consul cluster and waits until it is stored and verified',
   examples: backupExamples,
   target: 'existing',
+  run: 'backup',
   input: inputSchema,
   output: outputSchema,
   async handler(ctx, context) {
-    const { apps, credentials, logger, signal } = context;
+    const { credentials, logger } = context;
     const { timeoutSeconds, ...ref } = parseInput(inputSchema, ctx.input);
     const appId = stringifyAppRef(ref);
-    const warnings = await prepareOrResume(
-      ctx,
-      `backup.${appId}.prepared`,
-      async () => (await loadBackups(ref, context, 'create')).backups.warnings,
-    );
-    const service = apps.backups!;
+    const { service, backups } = await loadBackups(ref, context, 'create');
     ctx.output('appId', appId);
-    for (const warning of warnings) logger.warn(warning);
+    for (const warning of backups.warnings) logger.warn(warning);
     if (ctx.isDryRun) {
       logger.info(`Dry run: ${appId} would be backed up.`);
       return;
     }
     logger.info(`Backing up ${appId}.`);
     const run = await runJob(
+      ref,
       {
         name: `The backup of ${appId}`,
         checkpoint: `backup.${appId}`,
         timeoutSeconds,
-        start: () => service.create(ref, { credentials, signal }),
-        read: id =>
-          readProgress(context, it => service.getRun(ref, id, it)).catch(
+        start: () => service.create(ref, { credentials }),
+        read: (id, reader) =>
+          readProgress(reader, it => service.getRun(ref, id, it)).catch(
             error => {
               // The backend keeps only recent runs.
-              if (error instanceof ResponseError && error.statusCode === 404) {
+              if (statusOf(error) === 404) {
                 return undefined;
               }
               throw error;

@@ -2,7 +2,7 @@ import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput } from '../../lib/input';
 import { readProgress } from '../../lib/operations/context';
-import { prepareOrResume, runOnce } from '../../lib/runOnce';
+import { runOnce } from '../../lib/runOnce';
 import { defineAction } from '../defineAction';
 import { rehearseExamples } from './examples';
 import {
@@ -43,33 +43,26 @@ export const rehearseAction = defineAction({
     'Restores a backup of a Consul cluster into a scratch pod and compares the record counts; the cluster itself is not changed',
   examples: rehearseExamples,
   target: 'existing',
+  run: 'rehearsal',
   input: inputSchema,
   output: outputSchema,
   async handler(ctx, context) {
-    const { apps, credentials, logger, signal } = context;
+    const { credentials, logger } = context;
     const input = parseInput(inputSchema, ctx.input);
     const { backup, timeoutSeconds, ...ref } = input;
     const appId = stringifyAppRef(ref);
-    const backupId = await prepareOrResume(
-      ctx,
-      `rehearse.${appId}.prepared`,
-      async () => {
-        const { backups } = await loadBackups(ref, context, 'rehearse');
-        // A recovered task keeps its choice, even if a newer backup exists by then.
-        const chosen =
-          backup ||
-          (await runOnce(ctx, `rehearse.${appId}.backup`, async () =>
-            defaultBackupId(ref, backups),
-          ));
-        if (!backups.items.some(({ id }) => id === chosen)) {
-          throw new Error(
-            `${appId} has no backup ${chosen}. Check the input \`backup\`.`,
-          );
-        }
-        return chosen;
-      },
-    );
-    const service = apps.backups!;
+    const { service, backups } = await loadBackups(ref, context, 'rehearse');
+    // A recovered task keeps its choice, even if a newer backup exists by then.
+    const backupId =
+      backup ||
+      (await runOnce(ctx, `rehearse.${appId}.backup`, async () =>
+        defaultBackupId(ref, backups),
+      ));
+    if (!backups.items.some(({ id }) => id === backupId)) {
+      throw new Error(
+        `${appId} has no backup ${backupId}. Check the input \`backup\`.`,
+      );
+    }
     ctx.output('appId', appId);
     ctx.output('backupId', backupId);
     if (ctx.isDryRun) {
@@ -79,13 +72,14 @@ export const rehearseAction = defineAction({
     logger.info(`Restoring backup ${backupId} into a scratch pod.`);
     const name = `The rehearsal of backup ${backupId}`;
     const rehearsal = await runJob(
+      ref,
       {
         name,
         checkpoint: `rehearse.${appId}.${backupId}`,
         timeoutSeconds,
-        start: () => service.rehearse(ref, backupId, { credentials, signal }),
-        read: async id => {
-          const { items } = await readProgress(context, it =>
+        start: () => service.rehearse(ref, backupId, { credentials }),
+        read: async (id, reader) => {
+          const { items } = await readProgress(reader, it =>
             service.list(ref, it),
           );
           return items.find(item => item.rehearsal?.id === id)?.rehearsal;

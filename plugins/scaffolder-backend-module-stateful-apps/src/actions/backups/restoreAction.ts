@@ -1,8 +1,6 @@
 import {
   AppRef,
-  AppView,
   BackupsView,
-  RepairsView,
   RestoreRequest,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
@@ -15,18 +13,20 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { explainError } from '../../lib/errors';
-import { appRefShape, changedField, parseInput } from '../../lib/input';
 import {
-  awaitApproval,
-  findApproval,
-} from '../../lib/operations/awaitApproval';
+  appRefShape,
+  changedField,
+  parseInput,
+  phaseShape,
+} from '../../lib/input';
+import { ApprovalWatch } from '../../lib/operations/ApprovalWatch';
 import { logPlan, awaitPlan } from '../../lib/operations/awaitPlan';
 import { RepairContext } from '../../lib/operations/context';
 import { followRun, requireDone } from '../../lib/operations/followRun';
 import { repairPath } from '../../lib/operations/links';
 import { summarize, summaryShape } from '../../lib/operations/result';
-import { prepareOrResume, runOnce } from '../../lib/runOnce';
-import { defineAction } from '../defineAction';
+import { runOnce } from '../../lib/runOnce';
+import { defineAction, StepContext } from '../defineAction';
 import { restoreExamples } from './examples';
 import {
   backupIdField,
@@ -57,13 +57,19 @@ const inputSchema = z
       .optional()
       .describe('Restores only the keys with this prefix, such as config/'),
     timeoutSeconds: timeoutField('the approval of the plan', 3_600),
+    ...phaseShape,
   })
   .strict();
 
-const consistentInput = inputSchema.refine(
-  ({ keys, prefix }) => !(keys && prefix),
-  { path: ['prefix'], message: 'cannot be combined with keys' },
-);
+const consistentInput = inputSchema
+  .refine(({ keys, prefix }) => !(keys && prefix), {
+    path: ['prefix'],
+    message: 'cannot be combined with keys',
+  })
+  .refine(({ backup, repairId }) => backup || !repairId, {
+    path: ['backup'],
+    message: "is required with repairId. Give the earlier step's backupId",
+  });
 
 const outputSchema = z.object({
   changed: changedField,
@@ -99,53 +105,39 @@ export const restoreAction = defineAction({
     "Plans the restore of a Consul backup or of selected keys, and follows the restore once a user has approved it, in the form or on the app's tab",
   examples: restoreExamples,
   target: 'existing',
+  run: 'restore',
   refusesBlank: ['prefix', 'keys'],
   reportsStatus: true,
   input: inputSchema,
   output: outputSchema,
   async handler(ctx, context) {
     const { appUrl, logger } = context;
-    const input = parseInput(consistentInput, ctx.input);
-    const { backup, keys, prefix, timeoutSeconds, ...ref } = input;
+    const { backup, keys, prefix, timeoutSeconds, follow, repairId, ...ref } =
+      parseInput(consistentInput, ctx.input);
     const appId = stringifyAppRef(ref);
-    let runId: string | undefined;
-    const prepared = await prepareOrResume(
-      ctx,
-      `restore.${appId}.prepared`,
-      async () => {
-        const { view, backups } = await loadBackups(ref, context);
-        // A recovered task keeps its choice, even if a newer backup exists by then.
-        const chosen =
-          backup ||
-          (await runOnce(ctx, `restore.${appId}.backup`, async () =>
-            requireBackup(ref, backups),
-          ));
-        const request = restoreRequest(chosen, { keys, prefix });
-        const found = await findApproval(
+    // A recovered task keeps its choice, even if a newer backup exists by then.
+    const chosen =
+      backup ||
+      (await runOnce(ctx, `restore.${appId}.backup`, async () =>
+        requireBackup(
           ref,
-          request,
-          `restore.${appId}.before`,
-          context,
-        );
-        const { repairs, before } = found;
-        runId = found.runId;
-        if (!runId || ctx.isDryRun) {
-          const page = `${appUrl}${repairPath(view, request)}`;
-          logger.warn(`The plan and its prechecks: ${page}`);
-          await logRestorePlan(view, request, repairs, context);
-          if (ctx.isDryRun) return { request, before };
-          const denied = repairs.off ?? backups.denied.restore;
-          if (denied) logger.warn(`You cannot approve it yourself. ${denied}`);
-          logger.warn(
-            `Waiting for a user to review the changes and approve the plan: ${page}`,
-          );
-        }
-        return { request, before };
-      },
+          (
+            await loadBackups(ref, { ...context, logger: undefined })
+          ).backups,
+        ),
+      ));
+    const request = restoreRequest(chosen, { keys, prefix });
+    const watch = new ApprovalWatch(
+      ref,
+      request,
+      `restore.${appId}.before`,
+      context,
     );
-    const { backup: backupId } = prepared.request;
+    const foundId =
+      (await watch.takeOver(repairId)) ??
+      (await prepare(ref, request, watch, context));
     ctx.output('appId', appId);
-    ctx.output('backupId', backupId);
+    ctx.output('backupId', request.backup);
     if (ctx.isDryRun) {
       logger.info('Dry run: nothing is restored.');
       ctx.output('report', 'Dry run: nothing was restored.');
@@ -153,39 +145,58 @@ export const restoreAction = defineAction({
       ctx.output('changed', true);
       return;
     }
-    runId ??= await awaitApproval(ref, prepared.request, prepared.before, {
-      ...context,
-      timeoutSeconds,
-    });
+    const runId = foundId ?? (await watch.wait(timeoutSeconds));
+    ctx.output('changed', true);
+    ctx.output('repairId', runId);
+    if (!follow) {
+      ctx.output('summary', watch.handOver(runId));
+      return;
+    }
     const run = await followRun(ref, runId, context);
     logger.info(`Approved by ${run.approvedBy}.`);
-    ctx.output('repairId', run.id);
     ctx.output('safetyBackupId', run.safetyBackup);
     ctx.output('report', describeRun(run));
     requireDone(run);
-    ctx.output('changed', true);
     ctx.output('summary', summarize(ref, run, appUrl));
-    logger.info(`Backup ${backupId} is restored. ${run.why ?? ''}`);
+    logger.info(
+      `The restore of backup ${request.backup} is done. ${run.why ?? ''}`,
+    );
   },
 });
 
-/** @throws Error if the plan is refused or no user can approve it. */
-async function logRestorePlan(
-  view: AppView,
+/**
+ * Finds the approved run, or else logs the plan and its changes.
+ *
+ * @throws Error if the plan is refused, or no user can approve it.
+ */
+async function prepare(
+  ref: AppRef,
   request: RestoreRequest,
-  { off, isOffForAll }: RepairsView,
-  context: RepairContext,
-): Promise<void> {
-  const unchanged = `${stringifyAppRef(view.ref)} was not changed`;
-  if (isOffForAll) {
-    throw new Error(`${unchanged}: a restore requires repairs. ${off}`);
-  }
+  watch: ApprovalWatch,
+  context: StepContext,
+): Promise<string | undefined> {
+  const { appUrl, ctx, logger } = context;
+  const { view, backups } = await loadBackups(ref, context);
+  const { runId, repairs } = await watch.begin(view);
+  if (runId && !ctx.isDryRun) return runId;
+  if (repairs.isOffForAll)
+    throw new Error(`A restore requires repairs. ${repairs.off}`);
+  logger.warn(
+    `The plan and its prechecks: ${appUrl}${repairPath(view, request)}`,
+  );
   const { plan, refusal } = await awaitPlan(view, request, context);
-  logPlan(view.ref, request, plan, context.logger);
-  if (refusal) {
-    throw new Error(`${unchanged}: a precheck failed. ${refusal.sentence}`);
-  }
-  await logChanges(view.ref, request, context);
+  // A restore that was approved during the wait makes the prechecks fail.
+  const approvedId = refusal && (await watch.find());
+  if (approvedId) return approvedId;
+  logPlan(ref, request, plan, logger);
+  if (refusal)
+    throw new Error(
+      `The restore is refused: a precheck failed. ${refusal.sentence}`,
+    );
+  await logChanges(ref, request, context);
+  const denied = repairs.off ?? backups.denied.restore;
+  if (denied) logger.warn(`You cannot approve it yourself. ${denied}`);
+  return undefined;
 }
 
 /** A cluster without a leader cannot be compared, but its restore can be approved. */

@@ -1,5 +1,4 @@
-import { ActionContext } from '@backstage/plugin-scaffolder-node';
-import { JsonObject } from '@backstage/types';
+import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   AppRef,
   AppView,
@@ -7,11 +6,14 @@ import {
   BackupsView,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { defaultBackup } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  appLink,
+  defaultBackup,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { BackupsService } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod/v3';
 import { callApps } from '../../lib/errors';
-import { RepairContext } from '../../lib/operations/context';
+import { RepairContext, TaskContext } from '../../lib/operations/context';
 import { requireConsul } from '../../lib/requireConsul';
 import { runOnce } from '../../lib/runOnce';
 import { pollUntil } from '../../lib/wait';
@@ -42,7 +44,14 @@ export function timeoutField(what: string, defaultSeconds: number) {
  */
 export async function loadBackups(
   ref: AppRef,
-  { apps, credentials, logger, signal }: RepairContext,
+  {
+    apps,
+    credentials,
+    logger,
+    signal,
+  }: Pick<RepairContext, 'apps' | 'credentials' | 'signal'> & {
+    logger?: LoggerService;
+  },
   operation?: BackupOperation,
 ): Promise<{ view: AppView; service: BackupsService; backups: BackupsView }> {
   const appId = stringifyAppRef(ref);
@@ -69,7 +78,7 @@ export async function loadBackups(
   }
   const { message, backupId } = backups.status.missingData ?? {};
   if (message) {
-    logger.warn(backupId ? `${message} That backup is ${backupId}.` : message);
+    logger?.warn(backupId ? `${message} That backup is ${backupId}.` : message);
   }
   return { view, service, backups };
 }
@@ -99,55 +108,65 @@ interface Job {
  * @throws Error if the job cannot be read or does not end in time.
  */
 export async function runJob<TJob extends Job>(
+  ref: AppRef,
   job: {
     /** For messages, such as "The backup of a/b/c". */
     name: string;
     checkpoint: string;
     timeoutSeconds: number;
+    /** Takes no signal: a cancelled task must learn whether its job has started. */
     start(): Promise<TJob>;
-    read(id: string): Promise<TJob | undefined>;
+    read(id: string, context: RepairContext): Promise<TJob | undefined>;
   },
-  context: RepairContext & {
-    ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun'>;
-  },
+  context: TaskContext,
 ): Promise<TJob> {
-  const { ctx, clock, logger, signal } = context;
+  const { appUrl, ctx, clock, logger, tracker } = context;
+  const path = appLink(ref, undefined, new URLSearchParams({ tab: 'backups' }));
+  const read = (id: string) =>
+    tracker.read(async signal => {
+      tracker.set('unknown', path);
+      const found = await callApps(`${job.name} could not be read`, () =>
+        job.read(id, { ...context, signal }),
+      );
+      if (found)
+        tracker.set(found.state === 'running' ? 'running' : 'ended', path);
+      return found;
+    }, context.signal);
   let isNew = false;
   const id = await runOnce(ctx, job.checkpoint, async () => {
     isNew = true;
-    return (await callApps(`${job.name} could not be started`, job.start)).id;
+    context.signal?.throwIfAborted();
+    const started = await callApps(`${job.name} could not be started`, () =>
+      tracker.start(job.start, path),
+    );
+    tracker.set('running', path);
+    return started.id;
   });
   if (!isNew) {
-    const earlier = await callApps(`${job.name} could not be read`, () =>
-      job.read(id),
-    );
+    const earlier = await read(id);
     if (!earlier || earlier.state === 'failed') {
+      tracker.set('not-started');
       const checkpoint = `${job.checkpoint}.after.${id}`;
-      return runJob({ ...job, checkpoint }, context);
+      return runJob(ref, { ...job, checkpoint }, context);
     }
   }
-
+  logger.info(
+    `Cancelling this task does not stop the ${tracker.noun}. Its page: ${appUrl}${path}`,
+  );
   const poll = async () => {
-    const current = await callApps(`${job.name} could not be read`, () =>
-      job.read(id),
-    );
-    if (!current) {
-      throw new Error(
-        `${job.name} is no longer listed, so its result is unknown. Run the step again.`,
-      );
-    }
+    const current = await read(id);
+    if (!current)
+      throw new Error(`${job.name} is no longer listed. Run the step again.`);
     return current.state === 'running' ? undefined : current;
   };
   const deadline = clock.now() + job.timeoutSeconds * 1_000;
   const ended = await pollUntil(poll, {
-    clock,
-    signal,
+    ...context,
     deadline,
-    logger,
     intervalMs: POLL_MS,
   });
   if (ended) return ended;
   throw new Error(
-    `${job.name} did not finish within ${job.timeoutSeconds} seconds and may still be running. Check the Backups section of the app's tab, or raise \`timeoutSeconds\`.`,
+    `${job.name} did not finish within ${job.timeoutSeconds} seconds. Select Retry to wait again, or raise \`timeoutSeconds\`.`,
   );
 }

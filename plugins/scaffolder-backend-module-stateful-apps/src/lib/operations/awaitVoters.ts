@@ -66,7 +66,11 @@ export async function awaitVoters(
         last.verdict.reason === 'GhostPeer' ? stalePeerIds(last) : [];
       for (const nodeId of stalePeers.filter(it => !removed.includes(it))) {
         const request = { repair: 'remove-peer', nodeId } as const;
-        await runLossless(last, request, reason, context);
+        await runLossless(last, request, reason, context).catch(error => {
+          // The next poll would repeat a removal that may have started.
+          if (context.tracker.state !== 'unknown') throw error;
+          throw new Error(error.message, { cause: error });
+        });
         removed.push(nodeId);
       }
       return context.failOnActionRequired &&

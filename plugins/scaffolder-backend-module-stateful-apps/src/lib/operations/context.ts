@@ -8,6 +8,7 @@ import { JsonObject } from '@backstage/types';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import { isSignInExpired } from '../errors';
 import { Clock } from '../wait';
+import { RunTracker } from './RunTracker';
 
 /**
  * What a step needs to plan and follow repairs on behalf of the task's user.
@@ -25,7 +26,11 @@ export interface RepairContext {
 export interface TaskContext extends RepairContext {
   /** Base URL of the frontend. A task's log links only absolute URLs. */
   appUrl: string;
-  ctx: Pick<ActionContext<JsonObject>, 'checkpoint' | 'isDryRun' | 'secrets'>;
+  ctx: Pick<
+    ActionContext<JsonObject>,
+    'checkpoint' | 'isDryRun' | 'secrets' | 'task'
+  >;
+  tracker: RunTracker;
 }
 
 /** Reads the progress of what the user has started, also after their token has expired. Never use it for anything else. */

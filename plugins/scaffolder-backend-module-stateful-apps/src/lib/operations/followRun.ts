@@ -1,15 +1,10 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import {
-  AppRef,
-  RepairRun,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
-import {
-  lossOfRun,
-  withoutStoredOutput,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
+import { withoutStoredOutput } from '@stateful-apps/backstage-plugin-common/internal';
 import { callApps } from '../errors';
-import { readProgress, RepairContext } from './context';
+import { readProgress, TaskContext } from './context';
+import { runPath } from './links';
+import { describeEnd } from './result';
 import { pollUntil } from '../wait';
 
 /** Logs each step of a repair once when it starts, and then its new notes. */
@@ -46,56 +41,63 @@ const INTERVAL_MS = 1_000;
  */
 const LONGEST_MS = 2 * 3_600_000;
 
+/** Reads a run of this task, and tells the tracker. */
+export function readRun(
+  ref: AppRef,
+  id: string,
+  context: TaskContext,
+): Promise<RepairRun> {
+  const { apps, tracker } = context;
+  return tracker.read(async signal => {
+    tracker.set('unknown', runPath(ref, id));
+    const run = await callApps(`Cannot follow ${tracker.noun} ${id}`, () =>
+      readProgress({ ...context, signal }, it => apps.getRepair(ref, id, it)),
+    );
+    tracker.see(run);
+    // Users without the logs permission can read a task's log and output.
+    return withoutStoredOutput(run);
+  }, context.signal);
+}
+
 /**
- * Logs a repair's progress until it ends. Transient read errors are logged and
+ * Logs a run's progress until it ends. Transient read errors are logged and
  * retried.
  *
- * @throws Error if reading fails permanently, or the repair does not end.
+ * Cancelling the task leaves the run alone: the scaffolder does not report who
+ * cancelled, and that user may lack the permission to stop it.
+ *
+ * @throws Error if reading fails permanently, or the run does not end.
  */
 export async function followRun(
   ref: AppRef,
   id: string,
-  context: RepairContext,
+  context: TaskContext,
 ): Promise<RepairRun> {
-  const { apps, clock, logger, signal } = context;
+  const { appUrl, clock, logger, tracker } = context;
+  logger.info(
+    `Cancelling this task does not stop the ${
+      tracker.noun
+    }. To stop it, use its page: ${appUrl}${runPath(ref, id)}`,
+  );
   const log = new RunLog(logger);
+  const deadline = clock.now() + LONGEST_MS;
+  // A cancelled task does not enter the loop, but must know its run.
+  if (context.signal?.aborted) await readRun(ref, id, context);
   const ended = await pollUntil(
     async () => {
-      // Users without the logs permission can read a task's log and output.
-      const run = withoutStoredOutput(
-        await callApps(`Cannot follow repair ${id}`, () =>
-          readProgress(context, it => apps.getRepair(ref, id, it)),
-        ),
-      );
+      const run = await readRun(ref, id, context);
       log.log(run);
       return run.state === 'running' ? undefined : run;
     },
-    {
-      clock,
-      signal,
-      logger,
-      intervalMs: INTERVAL_MS,
-      deadline: clock.now() + LONGEST_MS,
-    },
+    { ...context, intervalMs: INTERVAL_MS, deadline },
   );
   if (ended) return ended;
   throw new Error(
-    `Repair ${id} has not finished and may still be running. Check the app's tab.`,
+    'The task stopped waiting after two hours. Select Retry to wait again.',
   );
 }
 
-/** Why a run did not complete, and what it lost. */
-export function describeStop(run: RepairRun): string {
-  const { ref, state, why, plan } = withoutStoredOutput(run);
-  const end =
-    state === 'needs-person'
-      ? 'stopped and requires manual action'
-      : 'stopped early';
-  const loss = plan.loss ? `\n\n${lossOfRun(run)}` : '';
-  return `The repair of ${stringifyAppRef(ref)} ${end}: ${why}${loss}`;
-}
-
-/** @throws Error with the reason and the data loss, unless the repair completed. */
+/** @throws Error with the reason and the data loss, unless the run completed. */
 export function requireDone(run: RepairRun): void {
-  if (run.state !== 'done') throw new Error(describeStop(run));
+  if (run.state !== 'done') throw new Error(describeEnd(run));
 }

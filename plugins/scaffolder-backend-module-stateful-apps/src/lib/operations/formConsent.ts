@@ -1,14 +1,23 @@
-import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  RepairRequest,
+  RepairRun,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   CONSENT_SECRET,
   FormConsent,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod/v3';
-import { callApps } from '../errors';
+import {
+  explainError,
+  isSignInExpired,
+  isTransient,
+  statusOf,
+} from '../errors';
 import { runOnce } from '../runOnce';
-import { pollUntil } from '../wait';
 import { TaskContext } from './context';
+import { sendApproval } from './sendApproval';
 
 /** It has no defaults and no transforms, because the approval is sent unchanged. */
 const consentSchema = z
@@ -42,48 +51,60 @@ function parseConsent(text: string): FormConsent | undefined {
   }
 }
 
-/** The approval's ID makes it safe to send again while the backend restarts. */
-const RESEND_MS = 60_000;
+/** What became of a consent. It is empty if there is none to send. */
+interface ConsentResult {
+  run?: RepairRun;
+  /** Why the consent started nothing. */
+  problem?: string;
+  /** Set if the task must not wait for another approval instead. */
+  isRefused?: boolean;
+}
 
-/**
- * Sends the approval that the user gave in the form, once per task, if it is
- * for exactly this app and request. Logs why a consent does not count.
- *
- * @returns the ID of the approved run.
- */
+function explain(error: unknown): ConsentResult {
+  const why = explainError(error);
+  if (isTransient(error))
+    return {
+      problem: `The backend did not confirm the form's consent: ${why}`,
+    };
+  const problem = `The form's consent was not accepted: ${why}`;
+  // Another user may approve what this one may not.
+  if (statusOf(error) === 403) return { problem };
+  return {
+    problem: `${
+      isSignInExpired(error)
+        ? 'Your sign-in expired before the task sent your consent.'
+        : problem
+    } Select Start over to consent to a new plan.`,
+    isRefused: true,
+  };
+}
+
+/** Sends the approval that the user gave in the form, once per task, if it is for exactly this app and request. */
 export async function sendFormConsent(
   ref: AppRef,
   request: RepairRequest,
   context: TaskContext,
-): Promise<string | undefined> {
-  const { apps, clock, credentials, ctx, logger, signal } = context;
+): Promise<ConsentResult> {
+  const { ctx, signal } = context;
   const text = ctx.secrets?.[CONSENT_SECRET];
-  if (!text || ctx.isDryRun) return undefined;
+  if (!text || ctx.isDryRun) return {};
   const consent = parseConsent(text);
   if (
     !consent ||
     !isDeepStrictEqual([consent.app, consent.approval.request], [ref, request])
   ) {
     const why = consent ? 'for another app or operation' : 'malformed';
-    logger.warn(`The form's consent is ${why}, so it is not used.`);
-    return undefined;
+    return { problem: `The form's consent is ${why}, so it is not used.` };
   }
-  let id: string | undefined;
+  let result: ConsentResult = {};
   await runOnce(ctx, 'consent', async () => {
     try {
-      const run = await pollUntil(
-        () =>
-          callApps("The form's consent was not accepted", () =>
-            apps.approveRepair(ref, consent.approval, { credentials, signal }),
-          ),
-        { ...context, intervalMs: 3_000, deadline: clock.now() + RESEND_MS },
-      );
-      id = run?.id;
+      result = { run: await sendApproval(ref, consent.approval, context) };
     } catch (error) {
       signal?.throwIfAborted();
-      logger.warn((error as Error).message);
+      result = explain((error as Error).cause);
     }
     return true;
   });
-  return id;
+  return result;
 }

@@ -1,5 +1,9 @@
 import { parseEntityRef } from '@backstage/catalog-model';
-import { AppView, RepairRequest } from '@stateful-apps/backstage-plugin-common';
+import {
+  AppRef,
+  AppView,
+  RepairRequest,
+} from '@stateful-apps/backstage-plugin-common';
 import {
   appLink,
   entityPaths,
@@ -33,4 +37,9 @@ export function repairPath(
     return appLink(ref, tabPath, query);
   query.delete('settings');
   return `${appLink(ref, tabPath, query)}#${new URLSearchParams({ settings })}`;
+}
+
+/** The app's own page, with the panel of one run. */
+export function runPath(ref: AppRef, id: string): string {
+  return appLink(ref, undefined, new URLSearchParams({ repair: id }));
 }

@@ -8,9 +8,13 @@ import {
   appLink,
   caveatsOfRun,
   escapeMarkdown,
+  lossOfRun,
   REPAIR_RISKS,
+  undoOf,
+  withoutStoredOutput,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
+import { repairPath, runPath } from './links';
 
 /** The output that a template shows first. */
 export const summaryShape = {
@@ -49,23 +53,67 @@ export function toMarkdown(text: string): string {
     .join('');
 }
 
+/** A Markdown link. Its label stays text. */
+export function markdownLink(label: string, url: string): string {
+  return `[${escapeMarkdown(label)}](<${url}>)`;
+}
+
+/** Markdown links in one line. */
+export function joinLinks(links: Array<string | false | undefined>): string {
+  return links.filter(Boolean).join(' · ');
+}
+
 /** A Markdown link to the app's own page, which exists with or without an entity. */
-export function linkToApp(ref: AppRef, appUrl = ''): string {
-  return `[Open ${escapeMarkdown(stringifyAppRef(ref))}](<${appUrl}${appLink(
-    ref,
-    undefined,
-  )}>)`;
+export function linkToApp(ref: AppRef, appUrl: string): string {
+  return markdownLink(
+    `Open ${stringifyAppRef(ref)}`,
+    `${appUrl}${appLink(ref, undefined)}`,
+  );
+}
+
+function nounOf({ request: { repair } }: RepairRun): string {
+  if (repair === 'quorum') return 'repair';
+  return repair === 'restore' ? repair : 'operation';
 }
 
 /** The output `summary`, for a completed run or for a sentence on why none ran. */
 export function summarize(
   ref: AppRef,
   result: RepairRun | string,
-  appUrl?: string,
+  appUrl: string,
 ): string {
-  const paragraphs =
-    typeof result === 'string' ? [result] : describeDone(result);
-  return [...paragraphs.map(toMarkdown), linkToApp(ref, appUrl)].join('\n\n');
+  const app = linkToApp(ref, appUrl);
+  if (typeof result === 'string') return `${toMarkdown(result)}\n\n${app}`;
+  const undo = undoOf(result);
+  const links = [
+    markdownLink(
+      `Open the ${nounOf(result)}`,
+      `${appUrl}${runPath(ref, result.id)}`,
+    ),
+    undo &&
+      markdownLink(
+        'Undo the restore',
+        `${appUrl}${repairPath({ ref, entityRefs: [] }, undo)}`,
+      ),
+    app,
+  ];
+  return [...describeDone(result).map(toMarkdown), joinLinks(links)].join(
+    '\n\n',
+  );
+}
+
+/** How a run ended, and what it lost. */
+export function describeEnd(stored: RepairRun): string {
+  // Users without the logs permission can read a task's log and output.
+  const run = withoutStoredOutput(stored);
+  const { ref, state, why, plan } = run;
+  if (state === 'done') return describeDone(run).join('\n\n');
+  const end =
+    state === 'needs-person'
+      ? 'stopped and requires manual action'
+      : 'stopped early';
+  const loss = plan.loss ? `\n\n${lossOfRun(run)}` : '';
+  return `The ${nounOf(run)} of ${stringifyAppRef(ref)} ${end}: ${why}${loss}`;
 }
 
 function describeDone(run: RepairRun): string[] {

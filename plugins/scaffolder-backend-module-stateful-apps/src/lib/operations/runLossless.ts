@@ -11,11 +11,13 @@ import {
   REPAIR_RISKS,
   unacceptedRisks,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { callApps } from '../errors';
+import { randomUUID } from 'node:crypto';
+import { callApps, statusOf } from '../errors';
 import { logPlan } from './awaitPlan';
-import { readProgress, TaskContext } from './context';
-import { followRun, requireDone } from './followRun';
+import { TaskContext } from './context';
+import { followRun, readRun, requireDone } from './followRun';
 import { repairPath } from './links';
+import { sendApproval } from './sendApproval';
 import { runOnce } from '../runOnce';
 
 interface LosslessContext extends TaskContext {
@@ -27,9 +29,6 @@ interface LosslessContext extends TaskContext {
  * Runs a repair that loses no data on behalf of the task's user, and follows it
  * until it ends. A dry run only logs the plan.
  *
- * Cancelling the task leaves the repair running: the scaffolder does not report
- * who cancelled, and that user may lack the permission to stop the repair.
- *
  * @returns no run for a dry run, and if there is nothing to change.
  * @throws Error if the repair is refused, does not complete, or would lose
  * data, which only an operator can accept on the app's page.
@@ -40,16 +39,18 @@ export async function runLossless(
   reason: string,
   context: LosslessContext,
 ): Promise<{ changed: boolean; run?: RepairRun }> {
-  const { apps, credentials, ctx, logger, signal } = context;
+  const { apps, credentials, ctx, logger, signal, tracker } = context;
   const appId = stringifyAppRef(ref);
   const what = nameRepair(request, ref);
   const options = { credentials, signal };
   let changed = false;
 
-  const begin = async () => {
-    const view = await callApps(`${appId} was not changed`, () =>
+  const begin = async (approvalId: string) => {
+    tracker.set('not-started');
+    const view = await callApps(`Cannot read ${appId}`, () =>
       apps.getApp(ref, options),
     );
+    tracker.set('not-started', repairPath(view, request));
     const plan = await callApps(`Cannot plan to ${what}`, () =>
       apps.getRepairPlan(ref, request, options),
     );
@@ -77,30 +78,27 @@ export async function runLossless(
     }
     changed = true;
     if (ctx.isDryRun) return {};
-    const { id } = await callApps(`${appId} was not changed`, () =>
-      apps.approveRepair(
-        ref,
-        {
-          request,
-          planId: plan.id,
-          expiresAt: plan.expiresAt,
-          name: ref.name,
-          acceptsLoss: true,
-          ...(context.acceptsRisks && { acceptsRisks: context.acceptsRisks }),
-          reason,
-        },
-        options,
-      ),
+    const run = await sendApproval(
+      ref,
+      {
+        id: approvalId,
+        request,
+        planId: plan.id,
+        expiresAt: plan.expiresAt,
+        name: ref.name,
+        acceptsLoss: true,
+        ...(context.acceptsRisks && { acceptsRisks: context.acceptsRisks }),
+        reason,
+      },
+      context,
     );
-    return { id };
+    tracker.see(run);
+    return { id: run.id };
   };
 
   const key = `repair.${appId}.${Object.values(request).join('.')}`;
   const id = await beginOnce(key, begin, ref, context);
   if (!id) return { changed };
-  logger.info(
-    "Cancelling this task does not stop the operation. To stop it, use the app's tab.",
-  );
   const run = await followRun(ref, id, context);
   requireDone(run);
   return { changed: true, run };
@@ -137,21 +135,35 @@ function requireAcceptedRisks(
  */
 async function beginOnce(
   key: string,
-  begin: () => Promise<{ id?: string }>,
+  begin: (approvalId: string) => Promise<{ id?: string }>,
   ref: AppRef,
   context: LosslessContext,
 ): Promise<string | undefined> {
-  const { apps, ctx } = context;
+  const { ctx } = context;
+  const newId = randomUUID();
+  const approvalId = await runOnce<string>(
+    ctx,
+    `${key}.approval`,
+    async () => newId,
+  );
+  // An earlier attempt may have lost the answer to its approval.
+  const wasStarted = async () =>
+    approvalId !== newId &&
+    readRun(ref, approvalId, context).then(
+      () => true,
+      error => {
+        if (statusOf(error.cause) === 404) return false;
+        throw error;
+      },
+    );
   let isNew = false;
-  const { id } = await runOnce<{ id?: string }>(ctx, key, () => {
+  const { id } = await runOnce<{ id?: string }>(ctx, key, async () => {
+    if (await wasStarted()) return { id: approvalId };
     isNew = true;
-    return begin();
+    return begin(approvalId);
   });
   if (!id || isNew) return id;
-  const { state } = await callApps(
-    `Cannot read the state of repair ${id}`,
-    () => readProgress(context, it => apps.getRepair(ref, id, it)),
-  );
+  const { state } = await readRun(ref, id, context);
   return state === 'stopped'
     ? beginOnce(`${key}.after.${id}`, begin, ref, context)
     : id;

@@ -1,0 +1,248 @@
+import { InputError } from '@backstage/errors';
+import {
+  AppRef,
+  AppView,
+  RepairRequest,
+  RepairRun,
+  RepairsView,
+  stringifyAppRef,
+} from '@stateful-apps/backstage-plugin-common';
+import { callApps, isTransient } from '../errors';
+import { runOnce } from '../runOnce';
+import { pollUntil } from '../wait';
+import { readProgress, TaskContext } from './context';
+import { sendFormConsent } from './formConsent';
+import { repairPath, runPath } from './links';
+import { describeEnd, summarize } from './result';
+
+const POLL_MS = 3_000;
+
+/**
+ * The runs that one step has passed to the next, each with the runs that are
+ * not its task's. A template can write any input, but not this. So only such a
+ * run is followed after the token has expired, without a read as the user.
+ */
+const handovers = new Map<string, readonly string[]>();
+
+/** A task can end before its next step, and no event says so. */
+const MAX_HANDOVERS = 1_000;
+
+/** The approver of a restore may skip the safety backup, but must restore the same keys from the same backup. */
+function scopeOf(request: RepairRequest): string {
+  if (request.repair !== 'restore') return JSON.stringify(request);
+  const { backup, prefix, keys = [] } = request;
+  return JSON.stringify([backup, prefix, [...keys].sort()]);
+}
+
+const hasStopped = ({ state }: RepairRun): boolean =>
+  state !== 'running' && state !== 'done';
+
+/** Finds a task's own run: one for its request that was running when the task began, or was approved since. */
+export class ApprovalWatch {
+  /** The end of a run that stopped in an earlier attempt of the task. A retry must not hide its loss. */
+  earlierStop?: string;
+  /** The IDs of the runs that are not this task's. */
+  #foreign: readonly string[] = [];
+  /** The IDs of the runs that had stopped when this attempt began. It needs a new approval. */
+  #stopped: readonly string[] = [];
+  #givenId?: string;
+  #planPath?: string;
+  #consentProblem?: string;
+
+  /** @param checkpoint - keeps the foreign runs for a retried or recovered task. */
+  constructor(
+    private readonly ref: AppRef,
+    private readonly request: RepairRequest,
+    private readonly checkpoint: string,
+    private readonly context: TaskContext,
+  ) {}
+
+  /**
+   * Lets the task's next step follow the run.
+   *
+   * @returns this step's summary.
+   */
+  handOver(runId: string): string {
+    handovers.set(this.#keyOf(runId), this.#foreign);
+    const [oldest] = handovers.keys();
+    if (handovers.size > MAX_HANDOVERS) handovers.delete(oldest);
+    const { appUrl, logger, tracker } = this.context;
+    const sentence = `The ${
+      tracker.noun
+    } is approved and has started: ${appUrl}${runPath(this.ref, runId)}`;
+    logger.info(sentence);
+    return summarize(this.ref, sentence, appUrl);
+  }
+
+  /**
+   * Takes over the run that an earlier step found.
+   *
+   * @returns its ID, unless it had stopped before this attempt.
+   * @throws InputError if the run is for another request.
+   */
+  async takeOver(runId: string | undefined): Promise<string | undefined> {
+    if (!runId) return undefined;
+    const { apps, credentials, ctx, signal, tracker } = this.context;
+    tracker.set('unknown', runPath(this.ref, runId));
+    const foreign = handovers.get(this.#keyOf(runId));
+    if (foreign) {
+      handovers.delete(this.#keyOf(runId));
+      this.#foreign = await runOnce(ctx, this.checkpoint, async () => foreign);
+      return runId;
+    }
+    const run = await callApps(`Cannot read run ${runId}`, () =>
+      apps.getRepair(this.ref, runId, { credentials, signal }),
+    );
+    if (scopeOf(run.request) !== scopeOf(this.request))
+      throw new InputError(
+        `The input is not valid. repairId: is the run of another request. Give this step the same inputs as the step that found the run.`,
+      );
+    this.#givenId = runId;
+    if (hasStopped(run)) return undefined;
+    await this.#listFirst();
+    tracker.see(run);
+    return runId;
+  }
+
+  /**
+   * Finds the run that is already approved, on the tab or in the template's form.
+   *
+   * @throws Error if the backend refuses the form's consent, and no run matches.
+   */
+  async begin(
+    view: AppView,
+  ): Promise<{ repairs: RepairsView; runId?: string }> {
+    const { logger, tracker } = this.context;
+    this.#planPath = repairPath(view, this.request);
+    const repairs = await this.#listFirst();
+    const found = this.#choose(repairs);
+    if (found || this.#givenId) return { repairs, runId: found };
+    const { run, problem, isRefused } = await sendFormConsent(
+      this.ref,
+      this.request,
+      this.context,
+    );
+    // A consent that was used before returns its old run.
+    if (run && !this.#foreign.includes(run.id)) {
+      tracker.see(run);
+      return { repairs, runId: run.id };
+    }
+    // A consent can lose to another approver, and its answer can get lost.
+    const runId = await this.find();
+    if (runId) return { repairs, runId };
+    if (isRefused) throw new Error(problem);
+    if (problem) logger.warn(problem);
+    this.#consentProblem = problem;
+    return { repairs };
+  }
+
+  /** The ID of the task's run, if it has one by now. */
+  find(): Promise<string | undefined> {
+    const { apps, tracker } = this.context;
+    return tracker.read(
+      async signal =>
+        this.#choose(
+          await callApps('Cannot check whether the plan was approved', () =>
+            readProgress({ ...this.context, signal }, it =>
+              apps.getRepairs(this.ref, it),
+            ),
+          ),
+        ),
+      this.context.signal,
+    );
+  }
+
+  /**
+   * Waits until a user has approved the plan on the app's page.
+   *
+   * @throws Error on timeout.
+   */
+  async wait(timeoutSeconds: number): Promise<string> {
+    const { appUrl, clock, logger, tracker } = this.context;
+    if (this.earlierStop) logger.warn(this.earlierStop);
+    logger.warn(
+      `Waiting for a user to review and approve the plan: ${appUrl}${
+        this.#planPath
+      }`,
+    );
+    const runId = await pollUntil(() => this.find(), {
+      ...this.context,
+      intervalMs: POLL_MS,
+      deadline: clock.now() + timeoutSeconds * 1_000,
+    });
+    if (runId) return runId;
+    throw new Error(
+      [
+        `The ${tracker.noun} was not approved in time.`,
+        this.#consentProblem,
+        'Run the task again when an approver is available.',
+      ]
+        .filter(Boolean)
+        .join(' '),
+    );
+  }
+
+  #keyOf(runId: string): string {
+    const { ref, request, context } = this;
+    return JSON.stringify([
+      context.ctx.task.id,
+      stringifyAppRef(ref),
+      scopeOf(request),
+      runId,
+    ]);
+  }
+
+  /**
+   * Lists the runs as the user, and notes those that are not this task's. After
+   * the token has expired, the scaffolder lists them. It also sees those of an
+   * earlier StatefulSet, so it notes these now.
+   */
+  async #listFirst(): Promise<RepairsView> {
+    const { apps, auth, credentials, ctx, signal } = this.context;
+    const [all, own] = await callApps(
+      `The operations of ${stringifyAppRef(this.ref)} could not be listed`,
+      async () => [
+        auth &&
+          (await apps
+            .getRepairs(this.ref, {
+              credentials: await auth.getOwnServiceCredentials(),
+              signal,
+            })
+            .catch(error => {
+              if (isTransient(error)) throw error;
+            })),
+        // Last, so that a run that is approved in between does not count as hidden.
+        await apps.getRepairs(this.ref, { credentials, signal }),
+      ],
+    );
+    const hidden = (all?.repairs ?? [])
+      .map(it => it.id)
+      .filter(id => !own.repairs.some(it => it.id === id));
+    const before = await runOnce(ctx, this.checkpoint, async () => [
+      ...hidden,
+      ...own.repairs
+        .filter(it => it.state !== 'running' && it.id !== this.#givenId)
+        .map(it => it.id),
+    ]);
+    this.#foreign = [...before, ...hidden];
+    this.#stopped = own.repairs.filter(hasStopped).map(it => it.id);
+    return own;
+  }
+
+  /** The ID of the newest run to follow. */
+  #choose({ repairs }: RepairsView): string | undefined {
+    const { tracker } = this.context;
+    const own = repairs.filter(
+      it =>
+        scopeOf(it.request) === scopeOf(this.request) &&
+        !this.#foreign.includes(it.id),
+    );
+    const stopped = own.find(it => this.#stopped.includes(it.id));
+    if (stopped) tracker.see(stopped);
+    this.earlierStop = stopped && describeEnd(stopped);
+    const run = own.find(it => !this.#stopped.includes(it.id));
+    if (run) tracker.see(run);
+    else tracker.set('not-started', this.#planPath);
+    return run?.id;
+  }
+}
