@@ -3,6 +3,7 @@ import { AppBoard } from './support/AppBoard';
 import { ClusterApi } from './support/ClusterApi';
 import { consent } from './support/consent';
 import { expectHealthy } from './support/expectHealthy';
+import { reachStep } from './support/recoveryForms';
 import { expect, test } from './support/test';
 import { TemplateForm } from './support/TemplateForm';
 
@@ -68,6 +69,7 @@ test('a lost quorum is repaired from the tab without losing the data @main', asy
     ).toBeVisible();
     await form.next('Review');
     await form.start();
+    await reachStep(page, 'Wait for approval');
     await expect(form.logLine(/Waiting for a precheck/)).toBeVisible();
     task = page.url();
     const plan = page.getByRole('link', { name: /repair=quorum/ }).first();

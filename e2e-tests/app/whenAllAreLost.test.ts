@@ -34,10 +34,11 @@ test('what happens if we lose a pod, two, three', async ({
   const expectResult = async (text: RegExp) => {
     const result = await createTask(page);
     await expect(result).toContainText(text);
-    await expect(result.getByRole('link')).toHaveAttribute(
+    await expect(result.getByRole('link').last()).toHaveAttribute(
       'href',
       /\/practice\/course\/consul$/,
     );
+    await expect(result).toContainText(/Status: Heal\w+\. .*\.\s*$/);
     const words = await result.innerText();
     expect(words.split(/\s+/).length, words).toBeLessThanOrEqual(80);
     await expect

@@ -8,16 +8,35 @@ export async function chooseForRepair(page: Page, app: string): Promise<void> {
   await new TemplateForm(page).pick(/^App/, `${app} on `);
 }
 
-/** Starts the task from the plan's page, and returns its result or its error. */
-export async function createTask(page: Page): Promise<Locator> {
+/** Starts the task from the plan's page. */
+export async function startTask(page: Page): Promise<void> {
   const form = new TemplateForm(page);
   await form.next('Review');
   await form.next('Create');
+}
+
+/** Waits until the task's page shows this step as the one in progress. */
+export async function reachStep(page: Page, name: string): Promise<void> {
+  await page
+    .getByTestId('step-label')
+    .filter({ hasText: name })
+    .getByRole('progressbar')
+    .waitFor({ timeout: 300_000 });
+}
+
+/** Waits for the task's result or its error. */
+export async function endOfTask(page: Page): Promise<Locator> {
   const end = page
     .getByTestId('text-output-box')
     .or(page.getByRole('alert').filter({ hasText: /^Error/ }));
   await end.waitFor({ timeout: 600_000 });
   return end;
+}
+
+/** Starts the task from the plan's page, and returns its result or its error. */
+export async function createTask(page: Page): Promise<Locator> {
+  await startTask(page);
+  return endOfTask(page);
 }
 
 /** Waits for the plan in a form, and consents to it. */
