@@ -38,6 +38,7 @@ export function actionContext(others = {}) {
     note: jest.fn(),
     clock: {
       elapsed: () => elapsed,
+      now: () => elapsed,
       after: (ms, task) => {
         elapsed += ms;
         setImmediate(task);

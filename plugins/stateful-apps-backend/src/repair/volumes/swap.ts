@@ -1,4 +1,4 @@
-import { PodFacts, VolumeSwap } from '@stateful-apps/backstage-plugin-common';
+import { VolumeSwap } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
   describeStopping,
@@ -14,7 +14,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { isoTime } from '../../lib/clock';
 import { ActionContext, ActionHandler } from '../actions/ActionContext';
 import { ActionUndoneError } from '../actions/errors';
-import { deleteIfExists } from '../actions/pods';
+import { deleteIfExists, PodObject, readPod } from '../actions/pods';
 import { readVolume } from './binding';
 import { keepTrying } from './keepTrying';
 import {
@@ -111,28 +111,30 @@ async function stopHolder(
   swap: VolumeSwap,
   name: string,
   graceLimit: number | undefined,
-): Promise<PodFacts | undefined> {
+): Promise<PodObject | undefined> {
   // Read first: if the old PVC exists afterwards, this pod is not on the new one.
-  const pod = projectObject('pods', await readObject(context, 'pods', name));
+  const pod = await readPod(context, name);
   // The StatefulSet does not wait for a PVC that the pod template names, but the scheduler does.
-  if (!pod || (swap.sharedBy && !pod.nodeName)) return undefined;
-  const { uid, deletionTimestamp } = pod;
+  if (!pod || (swap.sharedBy && !pod.spec.nodeName)) return undefined;
+  const { uid, deletionTimestamp } = pod.metadata;
   if (!swap.stalePodUids?.includes(uid) && !(await oldClaim(context, swap)))
     return undefined;
   const isLost =
     swap.lostPodUids?.includes(uid) &&
     !context
       .inputs()
-      ?.nodes.some(it => it.name === pod.nodeName && it.ready === 'True');
+      ?.nodes.some(it => it.name === pod.spec.nodeName && it.ready === 'True');
+  const facts = projectObject('pods', pod);
   if (isLost || !deletionTimestamp)
     await deleteIfExists(
       context,
       { resource: 'pods', name },
       {
         uid,
-        ...(exceedsGraceLimit(pod, graceLimit) && {
-          gracePeriodSeconds: graceLimit,
-        }),
+        ...(facts &&
+          exceedsGraceLimit(facts, graceLimit) && {
+            gracePeriodSeconds: graceLimit,
+          }),
         ...(isLost && { gracePeriodSeconds: 0 }),
       },
     );
@@ -182,15 +184,18 @@ export const swapVolumes: ActionHandler<'swap-volumes'> = async (
       );
   });
   await keepTrying(context, async () => {
-    const running = new Map<string, PodFacts>();
+    const running = new Map<string, PodObject>();
     for (const swap of swaps)
       for (const name of podsOfSwap(swap)) {
         const pod = await stopHolder(context, swap, name, graceLimitSeconds);
         if (pod) running.set(name, pod);
       }
+    const pods = [...running.values()].flatMap(
+      it => projectObject('pods', it) ?? [],
+    );
     if (running.size > 0)
       throw new Error(
-        describeStopping([...running.values()], isoTime(context.clock)) ||
+        describeStopping(pods, isoTime(context.clock)) ||
           `Waiting for ${[...running.keys()].join(', ')} to stop.`,
       );
     for (const swap of handOverOrder(swaps).last) await handOver(context, swap);
