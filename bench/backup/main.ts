@@ -156,7 +156,7 @@ async function main(): Promise<number> {
       runs: { type: 'string', default: '5' },
       'restore-megabytes': { type: 'string', default: '300' },
       apps: { type: 'string', default: '30' },
-      'outage-megabytes': { type: 'string', default: '30' },
+      'outage-megabytes': { type: 'string', default: '10' },
       store: { type: 'string' },
       only: { type: 'string' },
     },
