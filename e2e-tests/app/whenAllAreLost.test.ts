@@ -39,7 +39,11 @@ test('what happens if we lose a pod, two, three', async ({
       /\/practice\/course\/consul$/,
     );
     await expect(result).toContainText(/Status: Heal\w+\. .*\.\s*$/);
-    const words = await result.innerText();
+    // Only screen readers get this text of each link.
+    const words = (await result.innerText()).replace(
+      /\s*, Opens in a new window/g,
+      '',
+    );
     expect(words.split(/\s+/).length, words).toBeLessThanOrEqual(80);
     await expect
       .poll(() => cluster.getKey('course', 'consul-2', KEY))

@@ -14,7 +14,7 @@ export class TemplateForm {
     await this.page.getByRole('option', { name: option }).first().click();
     // While the menu fades out, it is still focusable but hidden from screen
     // readers.
-    await expect(this.page.locator('.MuiPopover-root')).toHaveCount(0);
+    await this.page.locator('.MuiPopover-root').waitFor({ state: 'detached' });
   }
 
   /** The first page of both templates. */

@@ -1,4 +1,4 @@
-import { expect, Locator, Page } from '@playwright/test';
+import { Locator, Page } from '@playwright/test';
 import { consent } from './consent';
 import { TemplateForm } from './TemplateForm';
 
@@ -46,5 +46,5 @@ export async function consentInForm(page: Page, name: string): Promise<void> {
     .getByLabel('I accept this data loss')
     .waitFor({ timeout: 300_000 });
   await consent(page.locator('form'), name);
-  await expect(page.getByText(/^\s*Nothing starts until/)).toBeVisible();
+  await page.getByText(/^\s*Nothing starts until/).waitFor();
 }

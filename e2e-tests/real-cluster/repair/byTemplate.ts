@@ -151,7 +151,8 @@ async function backedUp(app: ChangedApp): Promise<string> {
 
 async function created(user: TemplateUser): Promise<string> {
   const { app, form, page } = user;
-  await app.rules({ probes: 'off' });
+  // The preset Course has neither, and the form cannot add them.
+  await app.rules({ probes: 'off', limits: 'off' });
   await page.goto('/create/templates/default/consul-cluster');
   await form.field(/^Name/).fill('app');
   await form.field('Show all settings').check();
