@@ -4881,6 +4881,7 @@ components:
         - VoterNotRemoved
         - ReplicasMayDiffer
         - ClaimManaged
+        - OperatorBypassed
     RepairWait:
       description: What a refused plan is expected to become once its prechecks have
         had the time that they need. It cannot be approved, and the final plan
@@ -5345,6 +5346,9 @@ components:
             before the restore.
 
             - `keys-held`: a restore of selected keys left locked keys alone.
+
+            - `keys-unchanged`: a restore of selected keys wrote and deleted no
+            key.
 
             - `clients-unknown`: after a restore into new servers, client agents
             may lack a server.
@@ -6145,7 +6149,12 @@ components:
           description: A summary of the result.
           type: string
         staysAvailable:
-          description: "With `interrupted`: set if other replicas serve throughout."
+          description: "With `interrupted`: set if other replicas are observed or stated
+            to serve throughout."
+          type: boolean
+        mayStayAvailable:
+          description: "With `interrupted`: set if other pods stay ready, and it is
+            unknown whether they serve."
           type: boolean
         staysDown:
           description: Set if the outcome is `reduced`, and no replica is left to serve.
@@ -6255,7 +6264,12 @@ components:
           description: The reason code that the app would then have. Absent if unknown.
           type: string
         staysAvailable:
-          description: "With `interrupted`: set if other replicas serve throughout."
+          description: "With `interrupted`: set if other replicas are observed or stated
+            to serve throughout."
+          type: boolean
+        mayStayAvailable:
+          description: "With `interrupted`: set if other pods stay ready, and it is
+            unknown whether they serve."
           type: boolean
         staysDown:
           description: Set if the outcome is `reduced`, and no replica is left to serve.
@@ -6461,7 +6475,12 @@ components:
           description: The reason code that the app would then have. Absent if unknown.
           type: string
         staysAvailable:
-          description: "With `interrupted`: set if other replicas serve throughout."
+          description: "With `interrupted`: set if other replicas are observed or stated
+            to serve throughout."
+          type: boolean
+        mayStayAvailable:
+          description: "With `interrupted`: set if other pods stay ready, and it is
+            unknown whether they serve."
           type: boolean
         staysDown:
           description: Set if the outcome is `reduced`, and no replica is left to serve.
@@ -6776,15 +6795,15 @@ components:
           description: Why the app has no owner, as a clause. Absent if it has one.
           type: string
         missingOwners:
-          description: Absent if the catalog has all of the app's owners, or does not
-            respond.
+          description: Absent if each of the app's owners reaches a user, or the catalog
+            does not respond.
           $ref: "#/components/schemas/MissingOwners"
       required:
         - permissions
       additionalProperties: false
     MissingOwners:
-      description: The owners of an app that the catalog lacks, for example after a
-        team was renamed.
+      description: The owners of an app that reach no user, for example after a team
+        was renamed.
       type: object
       properties:
         owners:
@@ -6798,6 +6817,9 @@ components:
               namedIn:
                 description: The setting to correct, as a phrase.
                 type: string
+              hasNoMembers:
+                description: Set if the catalog has the owner. Otherwise the catalog lacks it.
+                type: boolean
             required:
               - owner
               - namedIn
@@ -6917,6 +6939,18 @@ components:
           description: Why no cluster is available, and how to fix that. Absent if
             `clusters` is not empty.
           type: string
+        defaultImages:
+          description: The images of `statefulApps.create.defaultImages`. Absent if that
+            is not set.
+          type: object
+          properties:
+            consul:
+              type: string
+            nginx:
+              type: string
+            git:
+              type: string
+          additionalProperties: false
       required:
         - clusters
       additionalProperties: false

@@ -1180,7 +1180,7 @@ export interface components {
             isRequired?: boolean;
             rejections?: string[];
         };
-        RepairRiskCode: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "VoterNotRemoved" | "ReplicasMayDiffer" | "ClaimManaged";
+        RepairRiskCode: "EmptyDirCleared" | "ContainerDataLost" | "HostPathDataLeft" | "MajorityRemoved" | "EmptyReplica" | "UnpacedRollout" | "PendingRevision" | "FieldManaged" | "Autoscaled" | "GossipKeyUnverified" | "LowMemory" | "ConsulDowngrade" | "PartialRestore" | "RestoredFilesChanged" | "DisruptionBudgetExceeded" | "OrderedStart" | "AttributesClassDiffers" | "BrokenReplication" | "MemoryDataLost" | "ManualFailover" | "ShardRemoved" | "SharedClaim" | "LicenseUnverified" | "WriteMayBeRejected" | "MemoryReduced" | "EditOverwritten" | "NoNodeFits" | "VoterNotRemoved" | "ReplicasMayDiffer" | "ClaimManaged" | "OperatorBypassed";
         RepairWait: {
             until: string;
             sentence: string;
@@ -1485,6 +1485,7 @@ export interface components {
             outcome: components["schemas"]["ForecastOutcome"];
             sentence: string;
             staysAvailable?: boolean;
+            mayStayAvailable?: boolean;
             staysDown?: boolean;
             details?: string;
             id: string;
@@ -1514,6 +1515,7 @@ export interface components {
             sentence: string;
             verdict?: string;
             staysAvailable?: boolean;
+            mayStayAvailable?: boolean;
             staysDown?: boolean;
             summary?: string;
             steps: components["schemas"]["ForecastStep"][];
@@ -1563,6 +1565,7 @@ export interface components {
             sentence: string;
             verdict?: string;
             staysAvailable?: boolean;
+            mayStayAvailable?: boolean;
             staysDown?: boolean;
             summary?: string;
             steps: components["schemas"]["ForecastStep"][];
@@ -1646,6 +1649,7 @@ export interface components {
             owners: {
                 owner: string;
                 namedIn: string;
+                hasNoMembers?: boolean;
             }[];
             alertsGoTo: "owners" | "administrators" | "nobody";
         };
@@ -1671,6 +1675,11 @@ export interface components {
         CreateOptionsView: {
             clusters: components["schemas"]["ClusterChoice"][];
             message?: string;
+            defaultImages?: {
+                consul?: string;
+                nginx?: string;
+                git?: string;
+            };
         };
         ClusterChoice: {
             name: string;
