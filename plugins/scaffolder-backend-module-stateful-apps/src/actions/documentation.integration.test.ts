@@ -1,14 +1,11 @@
 import { createMockDirectory } from '@backstage/backend-test-utils';
-import { createFetchTemplateAction } from '@backstage/plugin-scaffolder-backend';
-import { createMockActionContext } from '@backstage/plugin-scaffolder-node-test-utils';
 import { JsonObject, JsonValue } from '@backstage/types';
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
-import { pathToFileURL } from 'url';
 import { parse } from 'yaml';
 import { createHealthyHarness } from '../__testUtils__/createHealthyHarness';
-import { formOf } from '../__testUtils__/formOf';
 import { renderTemplateValues } from '../__testUtils__/renderTemplateValues';
+import { createActions } from './createActions';
 
 interface Step {
   id: string;
@@ -17,6 +14,7 @@ interface Step {
 }
 
 const ROOT = resolve(__dirname, '../../../..');
+const README = 'plugins/scaffolder-backend-module-stateful-apps/README.md';
 
 function read(path: string): string {
   return readFileSync(resolve(ROOT, path), 'utf8');
@@ -35,8 +33,6 @@ function at(values: JsonObject, path: string): JsonValue | undefined {
     .split('.')
     .reduce<any>((value, key) => (value as JsonObject)[key], values);
 }
-
-const CONSUL = 'templates/consul-cluster/template.yaml';
 
 describe('template steps in the documentation', () => {
   const workspace = createMockDirectory();
@@ -75,4 +71,18 @@ describe('template steps in the documentation', () => {
     // Later samples use the app that the first one created.
     await run(samples.flat(), {});
   });
+
+  it("run as written in the module's README", async () => {
+    const { create } = await run(stepsOf(README).flat(), {});
+    expect(create).toMatchObject({ output: { appId: expect.any(String) } });
+  });
+});
+
+it('lists every action in the README', () => {
+  const listed = read(README).match(/(?<=^\| `)stateful-apps:[^`]+/gm);
+  expect(listed.sort()).toEqual(
+    createActions({})
+      .map(it => it.id)
+      .sort(),
+  );
 });
