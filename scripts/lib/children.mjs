@@ -89,6 +89,10 @@ function watchForTheEnd() {
  * Starts a program in its own process group, so that it and its descendants are
  * stopped however this process exits. `patienceMs` extends the grace period for
  * a program with a long cleanup.
+ *
+ * @param {string} command
+ * @param {string[]} args
+ * @param {import('node:child_process').SpawnOptions & { patienceMs?: number }} [options]
  */
 export function startChild(
   command,

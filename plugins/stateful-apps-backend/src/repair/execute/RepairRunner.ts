@@ -282,7 +282,7 @@ export class RepairRunner {
       return toError(error);
     });
     if (!undone || typeof undone === 'object') {
-      this.#retries.fail(step, undone || new Error(why));
+      this.#retries.fail(step, toError(undone || new Error(why)));
       return false;
     }
     if (typeof undone === 'string') {
