@@ -190,8 +190,6 @@ export { limitRetries } from './repair/run/limitRetries';
 /** @internal */
 export { undoOf } from './repair/run/undoOf';
 /** @internal */
-export { changedNoKey } from './repair/operations/restore/restoreLoss';
-/** @internal */
 export { VOLUME_ACCESS } from './repair/steps/definitions/permissions';
 /** @internal */
 export { type KnownApp } from './repair/steps/objects/ownMetadata';
