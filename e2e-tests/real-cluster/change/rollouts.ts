@@ -85,7 +85,14 @@ export async function crashedWhileStuck(app: ChangedApp): Promise<void> {
     await patch(app, { updateStrategy: { rollingUpdate: { partition: 0 } } });
     const isReplaced = await crashFirstServer(app);
     await offeredStep();
-    await app.operate({ repair: 'roll-back' });
+    // `operate` would reject the status of a kept pod, which rightly reports its second crash.
+    const { id } = await eventually(
+      240_000,
+      () => app.approve({ repair: 'roll-back' }),
+      5_000,
+    );
+    const { state, why } = await app.ended(id);
+    assert.equal(state, 'done', why);
     await hasData();
     return `Kubernetes ${isReplaced ? 'replaced' : 'kept'} the crashed pod`;
   });
@@ -95,7 +102,17 @@ export async function crashedWhileStuck(app: ChangedApp): Promise<void> {
 export async function rerunTooEarly(app: ChangedApp): Promise<void> {
   await app.step('only a rerun that replaces pods has to wait', async () => {
     await app.create(app.consul());
-    await patch(app, { minReadySeconds: 600 });
+    // Under kubectl's field manager, a conflict would refuse the rerun first.
+    const set = JSON.parse(
+      await app.kubectl('get', 'statefulset/app', '-o=json'),
+    );
+    delete set.metadata.resourceVersion;
+    delete set.spec.updateStrategy;
+    set.spec.minReadySeconds = 600;
+    await app.run.kubectl.run(
+      ['apply', '--server-side', '--field-manager=stateful-apps', '-f', '-'],
+      { input: JSON.stringify(set) },
+    );
     const refusal = await eventually(
       60_000,
       async () => {
