@@ -75,7 +75,10 @@ function findLoss(context: AssessContext, name: string): Loss | undefined {
   );
   const changes = replacements(context, ordinal);
   const seen = changes.find(it => claim && it.uids.includes(claim.uid));
-  if (seen && followsScaleDown(inputs, seen)) return undefined;
+  // With `Retain`, something other than the scale-down has deleted the PVC.
+  const mayBeScaledAway = set.claimRetention.whenScaled === 'Delete';
+  if (seen && mayBeScaledAway && followsScaleDown(inputs, seen))
+    return undefined;
   const replaced = inputs.replacedClaims?.find(it => it.uid === claim?.uid);
   if (
     !snapshot &&

@@ -36,6 +36,10 @@ const loss = () =>
 
 beforeEach(() => {
   full = chartApp({ replicas: 3 });
+  full.statefulSet.claimRetention = {
+    whenDeleted: 'Retain',
+    whenScaled: 'Delete',
+  };
   app = { ...full };
   observe();
 });
@@ -63,4 +67,10 @@ describe('a PVC that a scale-down deleted', () => {
     [0, 1, 3].forEach(scale);
     expect(loss()).toMatch(/^PVCs data-db-0, data-db-1, data-db-2 were/);
   });
+});
+
+it('reports a retained PVC that was deleted while its replica was scaled away', () => {
+  app.statefulSet.claimRetention.whenScaled = 'Retain';
+  [2, 3].forEach(scale);
+  expect(loss()).toMatch(/^PVC data-db-2 was replaced/);
 });
