@@ -95,7 +95,7 @@ export function isForeign(
 /** Where a foreign snapshot is from, as the end of "It is from". */
 export function describeForeignOrigin({ owner }: StatefulSetFacts): string {
   return owner
-    ? `before the operator of ${owner.kind} ${owner.name} recreated the StatefulSet, so it counts as another app's. An app keeps access to the snapshots that are taken while it has its catalog owner.`
+    ? `an earlier StatefulSet of this name, so it counts as another app's. It has this app's data only if the operator of ${owner.kind} ${owner.name} recreated the StatefulSet. An app keeps access to the snapshots that are taken while it has its catalog owner.`
     : 'an earlier StatefulSet of this name.';
 }
 
