@@ -353,6 +353,14 @@ describe('several unready replicas of an app that is not queried', () => {
     expect(after(5).state).toBe('healthy');
   });
 
+  it('require action while a partition parks a rollout', () => {
+    serve(chartApp({ replicas: 6 }));
+    app.statefulSet.partition = 4;
+    app.statefulSet.status.currentRevision = 'old';
+    makeUnready(app, 0, 3);
+    expect(statesOf(300)).toEqual(['healing', 'needs-person']);
+  });
+
   it.each<[string, object, () => void]>([
     ['only one is down', {}, () => makeReady(3)],
     ['the others are stated to serve', STATED, () => {}],

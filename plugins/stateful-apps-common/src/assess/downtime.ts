@@ -7,6 +7,7 @@ import { AssessContext, IdentitySlot } from './context';
 import { isLive } from './contextQueries';
 import { signsOfService } from './history';
 import { isGenerationObserved, isReady } from './identityState';
+import { getsNewestTemplate } from './replacement';
 import { assessPatroni } from './replication/patroni';
 import { othersKeepServing } from './replication/service';
 import { whyNoSharedMajority } from './replication/siblings';
@@ -78,22 +79,30 @@ function hasBeenReady(
 
 /** Whether a rollout or a drain may have stopped these replicas. */
 function isPlanned(
-  { set, slots, nodes, inputs }: AssessContext,
+  { set, slots, nodes, inputs, now }: AssessContext,
   down: readonly IdentitySlot[],
 ): boolean {
   const { currentRevision, updateRevision } = set.status;
   const isOutdated = ({ pod }: IdentitySlot) =>
     pod && pod.revision !== updateRevision;
-  // With `OnDelete`, the two revisions differ indefinitely.
+  const mayBeUpdating = (slot: IdentitySlot) =>
+    getsNewestTemplate(set, slot.ordinal) &&
+    (isOutdated(slot) || !isServing(slot));
+  // With `OnDelete` or a partition, the two revisions can differ indefinitely.
   const isRolling =
     set.updateStrategy === 'OnDelete'
       ? slots.some(isOutdated) && !down.every(isOutdated)
-      : currentRevision !== updateRevision || !isGenerationObserved(set);
+      : (currentRevision !== updateRevision && slots.some(mayBeUpdating)) ||
+        !isGenerationObserved(set);
   const hosts = [
     ...slots.map(it => it.pod?.nodeName),
     ...down.flatMap(({ ordinal }) => [
       inputs.incarnations?.[ordinal]?.nodeName,
-      inputs.history.findLast(it => it.ordinal === ordinal)?.from.nodeName,
+      inputs.history.findLast(
+        it =>
+          it.ordinal === ordinal &&
+          now - Date.parse(it.at) < THRESHOLDS.pending,
+      )?.from.nodeName,
     ]),
   ];
   return isRolling || hosts.some(name => nodes.get(name ?? '')?.unschedulable);
@@ -214,6 +223,7 @@ function advance(item: AppCase, service: Service): Downtime | undefined {
     since: open?.since ?? (before ? now : findStart(item, service)),
     seenAt: now,
     hasRelapsed: open?.hasRelapsed || open?.backAt !== undefined,
+    ...(service.isUncertain && { isUncertain: true }),
   };
 }
 
@@ -229,7 +239,13 @@ export function nextDowntime(item: AppCase): {
   // An app that was scaled below two voters must not keep its outage.
   if (!service) return item.context.inputs.outageClock ? { downtime: {} } : {};
   const downtime = advance(item, service);
-  const { since, seenAt = 0, backAt, hasRelapsed } = downtime ?? {};
+  const {
+    since,
+    seenAt = 0,
+    backAt,
+    hasRelapsed,
+    isUncertain,
+  } = downtime ?? {};
   if (since === undefined) return { downtime };
   const isOverdue =
     seenAt - since >= THRESHOLDS.outage &&
@@ -241,6 +257,8 @@ export function nextDowntime(item: AppCase): {
     (isScalingUp(item) || item.context.slots.every(isServing));
   if (!isOverdue || isExempt) return { downtime };
   const start = wholeSeconds(new Date(since).toISOString());
-  const { reason, isUncertain } = service;
-  return { downtime, overdue: { reason, since: start, isUncertain } };
+  return {
+    downtime,
+    overdue: { reason: service.reason, since: start, isUncertain },
+  };
 }

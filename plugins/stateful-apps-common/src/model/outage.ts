@@ -27,6 +27,8 @@ export interface OutageClock {
     backAt?: number;
     /** Whether it has returned and failed again. */
     hasRelapsed?: boolean;
+    /** Whether only several failed replicas suggest it. */
+    isUncertain?: boolean;
   };
   /** Only for Consul, like `leader`. */
   outage?: Outage;
