@@ -131,6 +131,30 @@ it('frees the slot of a transfer that stalls, and queues it when it continues', 
   expect(received.filter(it => it === 'second')).toHaveLength(1);
 });
 
+it("gives a free slot to a survivor's backup beside its cluster's scheduled ones", async () => {
+  const { clock, start } = open();
+  transferring(start, ['a', 'a', 'a', 'b'], 'schedule');
+  const urgent = transferring(start, ['a'], 'quorum-lost');
+  await clock.advance(1);
+  expect(urgent).toHaveLength(1);
+});
+
+it('holds the buffers of at most 16 transfers if all stall', async () => {
+  const { clock, start } = open();
+  let started = 0;
+  async function* snapshot() {
+    started += 1;
+    yield await new Promise(() => {});
+  }
+  for (const cluster of THIRTY) {
+    void start(cluster, 'quorum-lost')
+      .transfer(snapshot())
+      .then(it => it.next());
+  }
+  for (let tick = 0; tick < 6; tick++) await clock.advance(5_000);
+  expect(started).toBe(16);
+});
+
 it('ends a wait at shutdown', async () => {
   const { start } = open();
   await Promise.all(THIRTY.slice(0, 8).map(it => start(it).transfer()));

@@ -1,5 +1,8 @@
 import { BackupTrigger } from '@stateful-apps/backstage-plugin-common';
-import { hasSlot } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  hasSlot,
+  SNAPSHOT_SLOTS,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock } from '../../lib/clock';
 
 const MAX_PER_CLUSTER = 3;
@@ -16,6 +19,8 @@ interface Backup {
   trigger: BackupTrigger;
   startedAt: number;
   phase: 'requested' | 'waiting' | 'transferring' | 'stalled';
+  /** Set once it has given up a slot. It keeps its buffers. */
+  hasStalled?: boolean;
   resume?: () => void;
 }
 
@@ -88,7 +93,12 @@ export class BackupSlots {
   ): AsyncGenerator<Uint8Array> {
     const watch = () =>
       this.clock.after(SILENT_MS, () => {
+        const paused = [...this.#backups].filter(
+          it => it.hasStalled && it.phase !== 'transferring',
+        );
+        if (paused.length >= SNAPSHOT_SLOTS) return;
         backup.phase = 'stalled';
+        backup.hasStalled = true;
         this.#admit();
       });
     let cancel = watch();
@@ -124,16 +134,20 @@ export class BackupSlots {
       URGENT.includes(trigger) ? URGENT.indexOf(trigger) : URGENT.length;
     const waiting = [...this.#backups].filter(it => it.phase === 'waiting');
     for (const next of waiting.sort((a, b) => rank(a) - rank(b))) {
-      if (!hasSlot(next.cluster, this.#transfers())) continue;
+      if (!hasSlot(next.cluster, this.#transfers(next.trigger))) continue;
       next.phase = 'transferring';
       next.resume?.();
     }
   }
 
-  /** The cluster of each transfer. */
-  #transfers(): string[] {
+  /** The cluster of each transfer. A cluster's scheduled backups take nothing of its share for an urgent one. */
+  #transfers(next: BackupTrigger = 'schedule'): string[] {
     return [...this.#backups]
       .filter(it => it.phase === 'transferring')
-      .map(it => it.cluster);
+      .map(it =>
+        URGENT.includes(next) && DEFERRABLE.includes(it.trigger)
+          ? ''
+          : it.cluster,
+      );
   }
 }
