@@ -101,7 +101,8 @@ export class OwnerCheck {
       const wereMissing =
         owners.length > 0 &&
         owners.every(it => (this.#known.get(it) ?? 'users') !== 'users');
-      if (!wereMissing) return { entityRefs, reach: 'unknown' };
+      if (!wereMissing || this.#fallback() === 'nobody')
+        return { entityRefs, reach: 'unknown' };
     }
     if (owners.length === 0) return { entityRefs, reach: 'nobody' };
     return {
