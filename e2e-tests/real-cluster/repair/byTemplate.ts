@@ -19,7 +19,8 @@ import { untilHealthy } from '../create/directCreation';
 import { Run } from '../Run';
 import { eventually } from '../settle';
 
-const BACKED_UP = ['kept:yes', 'shop/url:old'];
+const WRITE_KEYS = 'consul kv put kept yes && consul kv put shop/url old';
+const KEYS = ['kept:yes', 'shop/url:old'];
 
 /** A user of the shipped templates, who compares each task's page with Consul's keys. */
 class TemplateUser {
@@ -169,8 +170,8 @@ async function created(user: TemplateUser): Promise<string> {
   await startTask(page);
   const text = await user.expectEnd('created', /Created the Consul cluster/);
   await untilHealthy(app.run, app.ref);
-  await app.sh(0, 'consul kv put kept yes && consul kv put shop/url old');
-  await user.expectKeys(BACKED_UP);
+  await app.sh(0, WRITE_KEYS);
+  await user.expectKeys(KEYS);
   return text;
 }
 
@@ -208,7 +209,7 @@ async function repairs(user: TemplateUser): Promise<void> {
           /not accepted.*Start over.*The repair has not started/,
         );
       });
-      await user.expectKeys(BACKED_UP, [0]);
+      await user.expectKeys(KEYS, [0]);
       return text;
     },
   );
@@ -223,7 +224,7 @@ async function repairs(user: TemplateUser): Promise<void> {
       'repaired',
       /^Result.*Recovered the data of app-0.*Status: Heal\w+\. Can tolerate 1 more server failure\.$/,
     );
-    await user.expectKeys(BACKED_UP);
+    await user.expectKeys(KEYS);
     return text;
   });
 }
@@ -253,7 +254,7 @@ async function restores(user: TemplateUser, backup: string): Promise<void> {
         .getByText(/removed: 1/)
         .first()
         .waitFor();
-      await user.expectKeys(BACKED_UP);
+      await user.expectKeys(KEYS);
       return text;
     },
   );
@@ -282,7 +283,7 @@ async function restores(user: TemplateUser, backup: string): Promise<void> {
         'restored',
         /^Result.*Keys written: 1\..*Status: Heal/,
       );
-      await user.expectKeys(BACKED_UP);
+      await user.expectKeys(KEYS);
       await page.goto(
         (await page
           .getByRole('link', { name: 'Undo the restore' })
@@ -318,26 +319,44 @@ async function restores(user: TemplateUser, backup: string): Promise<void> {
         'all-restored',
         /^Result.*Keys added: 2/,
       );
-      await user.expectKeys(BACKED_UP);
+      await user.expectKeys(KEYS);
       return text;
     },
   );
 }
 
-function story(app: ChangedApp): Promise<void> {
-  return onAppPage(app.run, app.ref, async page => {
-    const user = new TemplateUser(app, page);
-    let backup = '';
-    await app.step('the Consul template creates three servers', () =>
-      created(user),
-    );
-    await app.step('their keys are backed up', async () => {
-      backup = await backedUp(app);
-    });
-    await repairs(user);
-    await restores(user, backup);
-  });
+async function asUser(
+  app: ChangedApp,
+  play: (user: TemplateUser) => Promise<void>,
+): Promise<void> {
+  // The backend serves the app later than its API.
+  await eventually(
+    180_000,
+    async () => assert((await fetch(app.run.api.baseUrl)).ok),
+    2_000,
+  );
+  await onAppPage(app.run, app.ref, page => play(new TemplateUser(app, page)));
 }
+
+const STORIES = {
+  templates: (app: ChangedApp) =>
+    asUser(app, async user => {
+      await app.step('the Consul template creates three servers', () =>
+        created(user),
+      );
+      await repairs(user);
+    }),
+  'restore-template': (app: ChangedApp) =>
+    asUser(app, async user => {
+      let backup = '';
+      await app.step('three servers have keys and a backup', async () => {
+        await app.create(app.consul({ preset: 'course' }));
+        await app.sh(0, WRITE_KEYS);
+        backup = await backedUp(app);
+      });
+      await restores(user, backup);
+    }),
+};
 
 /** Creates, repairs and restores Consul with the shipped templates, in a browser. */
 export function recoveredByTemplate(run: Run): Promise<void> {
@@ -352,17 +371,12 @@ export function recoveredByTemplate(run: Run): Promise<void> {
     rules: [{ allow: ['Template', 'User', 'Group'] }],
   }));
   const schedule = { frequency: { seconds: 10 }, timeout: { minutes: 1 } };
-  return playStories(
-    run,
-    'templates',
-    { templates: story },
-    {
-      configs: [
-        {
-          catalog: { locations, providers: { statefulApps: { schedule } } },
-          statefulApps: { access: { adminGroups: ['guests'] } },
-        },
-      ],
-    },
-  );
+  return playStories(run, 'templates', STORIES, {
+    configs: [
+      {
+        catalog: { locations, providers: { statefulApps: { schedule } } },
+        statefulApps: { access: { adminGroups: ['guests'] } },
+      },
+    ],
+  });
 }
