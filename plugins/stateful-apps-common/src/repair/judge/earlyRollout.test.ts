@@ -100,3 +100,21 @@ describe('the ways out of a stuck rollout', () => {
     expect(refusalOf(planRepair(inputs, { repair: 'free-rollout' }))).toBe('');
   });
 });
+
+it('allows the rollback of a leader, although its election makes the others unready', () => {
+  const inputs = loadFixture('consul-persistent-healthy');
+  const leader = inputs.pods.find(
+    it => inputs.probes.get(it.uid).raft.state === 'Leader',
+  );
+  const { statefulSet: set } = breakRollout(inputs);
+  leader.revision = set.status.updateRevision;
+  set.podManagementPolicy = 'Parallel';
+  set.app.consul = {
+    unread: [],
+    joins: [],
+    leaderProbes: [],
+    env: {},
+    readyBy: '/v1/status/leader',
+  };
+  expect(refusalOf(planRepair(inputs, { repair: 'roll-back' }))).toBe('');
+});

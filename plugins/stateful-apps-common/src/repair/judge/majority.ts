@@ -140,7 +140,12 @@ function withClaimsOf(subject: ForecastCase, round: Round): ForecastCase {
         });
   const claims = new Map(rescued.context.claims);
   for (const name of round.deletedClaims) claims.delete(name);
-  const set = setAtRevision(rescued.context, round.revision);
+  const set = {
+    ...setAtRevision(rescued.context, round.revision),
+    // The plan replaces these pods itself, so the controller takes none out of turn.
+    ...(round.revision &&
+      !round.isRolling && { updateStrategy: 'OnDelete' as const }),
+  };
   // The risk `NoNodeFits` covers a round that only adds pods, because an autoscaler adds a node only for a Pending pod.
   const assumesNode = round.stopped.length === 0 ? 'always' : 'unless-excluded';
   return {
