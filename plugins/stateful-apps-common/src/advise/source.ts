@@ -62,7 +62,7 @@ export function pauseCommand(
     // Several sources require a position, and validation would render them.
     `argocd app set ${application} --sync-policy none --source-position 1 --validate=false`,
     // A retry can overwrite one termination, and `app wait` also waits for a comparison, which a broken source delays.
-    `while out=$(argocd app terminate-op ${application} 2>&1); do echo "$out"; sleep 2; done`,
+    `for try in $(seq 60); do out=$(argocd app terminate-op ${application} 2>&1) || break; echo "$out"; sleep 2; done`,
     `case $out in *'No operation is in progress'*) ;; *) echo "$out" >&2; false ;; esac`,
   ].join(' && ');
 }

@@ -42,12 +42,12 @@ describe.each(['argoByAnnotation', 'argoByLabel'])('the pause of %s', name => {
   const IDLE = 'Unable to terminate operation. No operation is in progress';
 
   /** Runs the command. A sync ends after two terminations, and `terminate-op` then fails with this error. */
-  function run(error, setExitsWith = 0) {
+  function run(error, setExitsWith = 0, terminations = 2) {
     const programs = `sleep() { waits=$((waits + 1)); }
 kubectl() { [ "$2" = whoami ] || echo "confirmed after $waits waits"; }
 argocd() {
   [ "$2" != set ] || return ${setExitsWith}
-  [ "$waits" -lt 2 ] || { echo '${error}' >&2; return 20; }
+  [ "$waits" -lt ${terminations} ] || { echo '${error}' >&2; return 20; }
 }`;
     return spawnSync('sh', ['-c', `waits=0\n${programs}\n${pause}`], {
       encoding: 'utf8',
@@ -57,6 +57,12 @@ argocd() {
   it('is confirmed once the sync has ended', () => {
     expect(run(IDLE).stdout).toContain('confirmed after 2 waits');
     expect(sentence).toContain('aborts a running sync of the whole');
+  });
+
+  it('ends without a confirmation if the sync never ends', () => {
+    const { status, stdout } = run(IDLE, 0, 1000);
+    expect(status).toBe(1);
+    expect(stdout).not.toContain('confirmed');
   });
 
   it('is not confirmed after any other failure', () => {
