@@ -238,6 +238,12 @@ describe('a chart whose token is in no Secret', () => {
 });
 
 describe("the chart's ACL Job", () => {
+  it('is not rerun with the old count after a scale-up', () => {
+    const plan = planRepair(healthy(), { repair: 'scale', replicas: 5 });
+    expect(`${plan.followUp}`).toMatch(/server.replicas to 5.*one at a time/);
+    expect(`${plan.followUp}`).not.toContain('--reuse-values');
+  });
+
   it.each([
     [{ repair: 'quorum' }, true, () => asChart(onClaims(quorumLostInputs()))],
     [{ repair: 'refresh-volume', ordinal: 1 }, true, healthy],

@@ -116,7 +116,7 @@ export function rerunJobStep(set: StatefulSetFacts): string {
   const { partition } = set;
   if (holdsRollout(set))
     return `The chart omits its ACL Job while partition ${partition} holds a rollout, so ${LOWER_PARTITION}`;
-  return `Rerun the chart's ACL Job: delete the Job ${
+  return `Rerun the chart's ACL Job: check "Before any helm upgrade" in ${GUIDE}, delete the Job ${
     set.name
   }-acl-init if it exists, and ${applyChart(
     set,

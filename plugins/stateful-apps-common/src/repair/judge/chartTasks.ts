@@ -1,4 +1,8 @@
-import { isConsulChart, rerunJobStep } from '../../assess/consul/helmChart';
+import {
+  isConsulChart,
+  PACING_GUIDE,
+  rerunJobStep,
+} from '../../assess/consul/helmChart';
 import { AssessContext } from '../../assess/context';
 import { AppInputs, RepairStep } from '../../model';
 import { usesAcls } from '../steps/aclPermissions';
@@ -42,8 +46,13 @@ export function tasksAfterSteps(
   const isEmptied =
     rounds.some(it => it.deletedClaims.length > 0) &&
     rounds.some(it => it.started.length > 0);
-  const isGrown = rounds.some(it => (it.replicas ?? 0) > context.set.replicas);
-  return isEmptied || isGrown ? tasks : [];
+  const grown = rounds.find(it => (it.replicas ?? 0) > context.set.replicas);
+  // A rerun with unchanged values would remove the new servers again.
+  if (grown)
+    return [
+      `The new servers have no agent token until the chart's ACL Job runs. Set server.replicas to ${grown.replicas}, which can replace the servers: follow ${PACING_GUIDE}.`,
+    ];
+  return isEmptied ? tasks : [];
 }
 
 /** The task after a whole restore, which ends every token and certificate that is newer than the backup. */
