@@ -1,4 +1,5 @@
-import { whyNotForServices } from './pipelines';
+import { lossOfRun } from '../operations/quorum/dataLoss';
+import { progressOf, whyNotForServices } from './pipelines';
 
 const sentence = 'At stake.';
 
@@ -19,4 +20,14 @@ describe('whyNotForServices', () => {
       ),
     ).toBeUndefined();
   });
+});
+
+it('keeps in the progress of a run that it stopped before any loss', () => {
+  const run = {
+    state: 'stopped',
+    request: { repair: 'restore' },
+    plan: { loss: { sentence }, steps: [{}, { isPointOfNoReturn: true }] },
+    steps: [{ startedAt: '2026-11-22T10:00:00Z', notes: [] }, { notes: [] }],
+  };
+  expect(lossOfRun(progressOf(run))).toMatch(/lost nothing/);
 });

@@ -27,11 +27,15 @@ export function whyNotForServices(
 
 /** A run without the objects, commands and prechecks of its plan. */
 export function progressOf(run: RepairRun): RepairRun {
-  const steps = run.plan.steps.map(({ sentence, expects }) => ({
-    sentence,
-    expects,
-    commands: [],
-  }));
+  const steps = run.plan.steps.map(
+    ({ sentence, expects, isPointOfNoReturn }) => ({
+      sentence,
+      expects,
+      commands: [],
+      // It decides whether a run that stopped has lost anything.
+      ...(isPointOfNoReturn && { isPointOfNoReturn }),
+    }),
+  );
   return {
     ...run,
     plan: { ...run.plan, guards: [], changes: undefined, steps },
