@@ -188,6 +188,8 @@ export { titleOfRun } from './repair/run/describeRun';
 /** @internal */
 export { limitRetries } from './repair/run/limitRetries';
 /** @internal */
+export { changedNoKey } from './repair/operations/restore/restoreLoss';
+/** @internal */
 export { undoOf } from './repair/run/undoOf';
 /** @internal */
 export { VOLUME_ACCESS } from './repair/steps/definitions/permissions';

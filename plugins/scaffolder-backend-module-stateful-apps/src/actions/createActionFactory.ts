@@ -101,9 +101,11 @@ export function createActionFactory(
     const input = await readInput(definition, ctx, context);
     if (!input) return;
     if (definition.run) {
-      // An earlier attempt may have started a run.
+      // An earlier attempt or step may have started a run.
       const isFirst = await isFirstAttempt(ctx, definition.id);
-      context.tracker.set(isFirst ? 'not-started' : 'unknown');
+      context.tracker.set(
+        isFirst && !input.repairId ? 'not-started' : 'unknown',
+      );
     }
     const outputs: Record<string, unknown> = {};
     const output = (name: any, value: any) => {

@@ -143,7 +143,7 @@ export const repairConsulAction = defineAction({
  * Finds the approved run, or else logs the plan.
  *
  * @returns `needless`: why quorum is not lost.
- * @throws Error if the plan is refused, or no user can approve it.
+ * @throws Error if the plan or the consent is refused, or no user can approve it.
  */
 async function prepare(
   ref: AppRef,
@@ -158,6 +158,7 @@ async function prepare(
   requireConsul(view);
   const found = await watch.begin(view);
   if (found.runId) return found;
+  const { refused } = found;
   const { off, isOffForAll } = found.repairs;
   const page = `${appUrl}${repairPath(view, QUORUM)}`;
   if (view.verdict.state !== 'healthy')
@@ -166,14 +167,15 @@ async function prepare(
     view,
     QUORUM,
     context,
-    // If no user can approve the plan, do not wait for pending prechecks.
-    isOffForAll ? 0 : undefined,
+    // If no approval can follow, do not wait for pending prechecks.
+    isOffForAll || refused ? 0 : undefined,
   );
   // A repair that was approved during the wait makes the prechecks fail.
   const runId = refusal && (await watch.find());
   if (runId) return { runId };
   if (refusal?.guard === 'QuorumLost' && refusal.outcome === 'fail')
     return { needless: refusal.sentence };
+  if (refused) throw new Error(refused);
   logPlan(ref, QUORUM, plan, logger);
   if (isOffForAll) throw new Error(`No user can approve the repair. ${off}`);
   if (refusal)

@@ -148,6 +148,24 @@ describe.each([
     expect(await run(name, consent)).toMatch(/^All steps are done/);
   });
 
+  it('keeps a refusal although the next listing fails once', async () => {
+    jest.spyOn(rig.apps, 'approveRepair').mockImplementation(async () => {
+      const down = await backendError(503, 'Restarting.');
+      jest.spyOn(rig.apps, 'getRepairs').mockRejectedValueOnce(down);
+      throw await backendError(409, 'The plan has expired.');
+    });
+    await expect(run(name, consent)).rejects.toThrow('Select Start over');
+  });
+
+  if (name === 'repair')
+    it('succeeds if its consent is refused because the quorum is back', async () => {
+      repairs.inputs = [loadFixture('consul-healthy')];
+      jest
+        .spyOn(rig.apps, 'approveRepair')
+        .mockRejectedValue(await backendError(409, 'The plan has changed.'));
+      expect(await run(name, consent)).toMatch(/^No quorum repair ran/);
+    });
+
   it.each([403, 503])(
     'waits after a %i for its consent, and repeats that at the timeout',
     async status => {

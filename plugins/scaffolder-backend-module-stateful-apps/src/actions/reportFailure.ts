@@ -27,7 +27,8 @@ export async function reportFailure(
   const { appUrl, signal, tracker } = context;
   const isCancelled = signal?.aborted && isAbort(error, signal);
   if (
-    error instanceof InputError ||
+    // With `repairId`, a run exists whatever is wrong with this step's input.
+    (error instanceof InputError && !input.repairId) ||
     !(isCancelled || reportsStatus || tracker.state)
   )
     return error;

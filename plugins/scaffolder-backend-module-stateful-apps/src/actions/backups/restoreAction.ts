@@ -6,6 +6,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   backupToRestore,
+  changedNoKey,
   describeChanges,
   describeRun,
   isRootPrefix,
@@ -157,6 +158,7 @@ export const restoreAction = defineAction({
     ctx.output('safetyBackupId', run.safetyBackup);
     ctx.output('report', describeRun(run));
     requireDone(run);
+    ctx.output('changed', !changedNoKey(run));
     ctx.output('summary', summarize(ref, run, appUrl));
     logger.info(
       `The restore of backup ${request.backup} is done. ${run.why ?? ''}`,
@@ -167,7 +169,7 @@ export const restoreAction = defineAction({
 /**
  * Finds the approved run, or else logs the plan and its changes.
  *
- * @throws Error if the plan is refused, or no user can approve it.
+ * @throws Error if the plan or the consent is refused, or no user can approve it.
  */
 async function prepare(
   ref: AppRef,
@@ -177,7 +179,8 @@ async function prepare(
 ): Promise<string | undefined> {
   const { appUrl, ctx, logger } = context;
   const { view, backups } = await loadBackups(ref, context);
-  const { runId, repairs } = await watch.begin(view);
+  const { runId, repairs, refused } = await watch.begin(view);
+  if (refused) throw new Error(refused);
   if (runId && !ctx.isDryRun) return runId;
   if (repairs.isOffForAll)
     throw new Error(`A restore requires repairs. ${repairs.off}`);

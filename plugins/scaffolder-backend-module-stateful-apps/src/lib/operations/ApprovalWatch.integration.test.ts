@@ -110,7 +110,7 @@ describe.each([
   it('refuses the ID of a run for another request', async () => {
     const { id } = approve({ prefix: 'a/' });
     await expect(step('two', { repairId: id })).rejects.toThrow(
-      'repairId: is the run of another request',
+      /repairId: is the run of another request.*may be running.*repair=run-1/s,
     );
   });
 

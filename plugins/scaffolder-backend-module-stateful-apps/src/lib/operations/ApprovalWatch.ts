@@ -16,6 +16,8 @@ import { repairPath, runPath } from './links';
 import { describeEnd, summarize } from './result';
 
 const POLL_MS = 3_000;
+/** How long a backend may take to restart. */
+const RESTART_MS = 120_000;
 
 /**
  * The runs that one step has passed to the next, each with the runs that are
@@ -107,12 +109,12 @@ export class ApprovalWatch {
   /**
    * Finds the run that is already approved, on the tab or in the template's form.
    *
-   * @throws Error if the backend refuses the form's consent, and no run matches.
+   * @returns `refused`: why the backend refused the form's consent, if no run matches.
    */
   async begin(
     view: AppView,
-  ): Promise<{ repairs: RepairsView; runId?: string }> {
-    const { logger, tracker } = this.context;
+  ): Promise<{ repairs: RepairsView; runId?: string; refused?: string }> {
+    const { clock, logger, tracker } = this.context;
     this.#planPath = repairPath(view, this.request);
     const repairs = await this.#listFirst();
     const found = this.#choose(repairs);
@@ -128,9 +130,16 @@ export class ApprovalWatch {
       return { repairs, runId: run.id };
     }
     // A consent can lose to another approver, and its answer can get lost.
-    const runId = await this.find();
+    const { runId } = (await pollUntil(
+      async () => ({ runId: await this.find() }),
+      {
+        ...this.context,
+        intervalMs: POLL_MS,
+        deadline: clock.now() + RESTART_MS,
+      },
+    ))!;
     if (runId) return { repairs, runId };
-    if (isRefused) throw new Error(problem);
+    if (isRefused) return { repairs, refused: problem };
     if (problem) logger.warn(problem);
     this.#consentProblem = problem;
     return { repairs };

@@ -108,7 +108,7 @@ export function describeLoss(
   };
 }
 
-/** Whether a restore of selected keys wrote and deleted none. */
+/** Whether a restore of selected keys wrote and deleted none. @internal */
 export function changedNoKey({ steps }: RepairRun): boolean {
   return steps.some(({ notes }) =>
     notes.some(it => it.code === 'keys-unchanged'),
