@@ -4,7 +4,7 @@ nav:
   - Overview: index.md
   - Start:
       - Tutorial: tutorial.md
-      - What is tested: support.md
+      - Support: support.md
   - App owners:
       - Show your own app: show-your-app.md
       - The Stateful tab: stateful-tab.md
