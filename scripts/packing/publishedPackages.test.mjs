@@ -48,11 +48,11 @@ test('every package has a copy of the license, because Yarn packs only its folde
   }
 });
 
-test('no README has a relative link that leaves its package', () => {
+test('each README says where the manual is, because no tarball has the linked pages', () => {
   for (const { folder } of publishedPackages()) {
-    assert.doesNotMatch(
+    assert.match(
       readFileSync(join(folder, 'README.md'), 'utf8'),
-      /\]\(\.\.\//,
+      /`dist-packages\/docs`/,
     );
   }
 });
