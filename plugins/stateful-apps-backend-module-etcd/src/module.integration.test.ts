@@ -1,5 +1,5 @@
 import { startTestBackend } from '@backstage/backend-test-utils';
-import { detectApp } from '@stateful-apps/backstage-plugin-common/internal';
+import { detectApp } from '@stateful-apps/backstage-plugin-common';
 import {
   memberHealthExtensionPoint,
   MemberHealthProvider,
