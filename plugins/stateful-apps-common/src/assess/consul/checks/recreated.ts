@@ -82,9 +82,9 @@ export const checkRecreated: AppCheck = {
         reason: 'OutdatedDataLead',
         sentence: `A server that had left Raft is the leader, with outdated data. Later writes are missing.`,
         next: operatorStep(
-          `Do not let another server return with its data while this one is the leader: Raft would mix the diverged logs or delete the newer writes, without an error. Recover the missing writes from the other servers' data or a backup. ${describeBackups(
+          `Do not let another server return with its data while this one is the leader: Raft would mix the diverged logs or delete the newer writes, without an error. Recover the missing writes from the other servers' data or a backup. When there is nothing more to recover, accept the loss with the annotation ${ANNOTATION_ACCEPTED_LOSS}. ${describeBackups(
             context,
-          )} When there is nothing more to recover, accept the loss with the annotation ${ANNOTATION_ACCEPTED_LOSS}.`,
+          )}`,
           command,
         ),
       };
