@@ -156,14 +156,6 @@ const RESTARTS: PlannedStage = {
   steps: [run => backendsRestarted(run, consulEmptyDir)],
 };
 
-const CHANGES = stories('changes', appsChanged);
-const EVICTIONS = stories('evictions', serversEvicted);
-const TOKENS = stories('tokens', tokensRejected);
-const CHART = stories('chart', chartOperated);
-const DISASTERS = stories('disasters', disastersSurvived);
-const QUORUMS = stories('quorums', quorumsCompared);
-const GITOPS = stories('gitops', syncedWithFlux);
-const LIFETIMES = stories('lifetimes', lifetimesPlayed);
 const NODES = stories('nodes', run =>
   playAsOwner(run, [
     { scheduler: schedulerAgrees },
@@ -172,8 +164,6 @@ const NODES = stories('nodes', run =>
   ]),
 );
 const SCREENSHOTS = stories('screenshots', screenshotsTaken);
-const COMPANY = stories('company', companyServed);
-const POLICIES = stories('policies', policiesMet);
 
 const REBUILDS = together('rebuilds', [rebuildCases]);
 
@@ -310,19 +300,19 @@ export function planStages(
   named: readonly string[] = [],
 ): PlannedStage[] {
   const long = [
-    CHANGES,
-    EVICTIONS,
+    stories('changes', appsChanged),
+    stories('evictions', serversEvicted),
     stories('total-loss', totalLossReported),
-    TOKENS,
-    CHART,
-    POLICIES,
-    LIFETIMES,
-    COMPANY,
+    stories('tokens', tokensRejected),
+    stories('chart', chartOperated),
+    stories('policies', policiesMet),
+    stories('lifetimes', lifetimesPlayed),
+    stories('company', companyServed),
     stories('templates', recoveredByTemplate),
-    QUORUMS,
-    GITOPS,
+    stories('quorums', quorumsCompared),
+    stories('gitops', syncedWithFlux),
     // Runs last, because it cuts a node's power.
-    DISASTERS,
+    stories('disasters', disastersSurvived),
   ];
   // Too long for every smoke run, but `--stages` can select them without `--full`.
   const onRequest = [

@@ -181,17 +181,16 @@ describe('scaling', () => {
     [2, RESTART, 'db-2, which the StatefulSet does not have'],
     [1, { repair: 'restart-pod', ordinal: 0 }, 'db-1, db-2, which'],
     [1, scale(2), 'db-2, which'],
-    [3, RESTART, undefined],
-    [2, scale(3), undefined],
-    [3, scale(0), undefined],
+    [3, RESTART, 'nothing'],
+    [2, scale(3), 'nothing'],
+    [3, scale(0), 'nothing'],
   ])(
     'with %d of three listed peers, %j notes %s',
     (replicas, request, text) => {
       const plan = planRepair(chartApp({ replicas, env: PEERS }), request);
       expect(refusalOf(plan)).toBe('');
-      expect(plan.notes?.find(it => it.includes('peer list'))).toEqual(
-        text && expect.stringContaining(text),
-      );
+      const note = plan.notes?.find(it => it.includes('peer list'));
+      expect(note ?? 'nothing').toContain(text);
     },
   );
 

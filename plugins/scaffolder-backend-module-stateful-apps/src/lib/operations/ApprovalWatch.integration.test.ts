@@ -32,7 +32,7 @@ describe.each([
     rig.onSleep = undefined;
     isExpired = false;
     // As in the backend, only the scaffolder sees an earlier StatefulSet's runs.
-    for (const method of ['getApp', 'getRepair', 'getRepairs']) {
+    ['getApp', 'getRepair', 'getRepairs'].forEach(method => {
       const real = rig.apps[method].bind(rig.apps);
       rig.apps[method] = async (...args) => {
         if (args.at(-1).credentials.principal.type !== 'user')
@@ -45,7 +45,7 @@ describe.each([
           repairs: answer.repairs.filter(it => it.setUid !== 'earlier'),
         };
       };
-    }
+    });
   });
 
   const addEarlierRun = state =>

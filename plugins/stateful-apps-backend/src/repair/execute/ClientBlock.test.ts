@@ -28,11 +28,12 @@ beforeEach(() => {
 /** Calls the keeper once a second, while Service `a` cannot be blocked. */
 async function pass(duration, reopened, error = new Error('Refused')) {
   const services = reopened.map(name => ({ name, selector: {} }));
+  const block = async name => {
+    attempts[name].push(seconds);
+    if (name === 'a') throw error;
+  };
   for (const end = seconds + duration; seconds < end; seconds++)
-    await keeper.keep(run, { services }, async name => {
-      attempts[name].push(seconds);
-      if (name === 'a') throw error;
-    });
+    await keeper.keep(run, { services }, block);
 }
 
 it('backs off for at most 15 seconds, and keeps trying', async () => {

@@ -9,7 +9,6 @@ import { quorumLostInputs } from '../__testUtils__/quorumLostInputs';
 import { withSnapshots } from '../__testUtils__/withSnapshots';
 import { nextMove } from '../nextMove';
 import { unacceptedRisks } from '../plan/consent';
-import { unacceptedRisks } from '../plan/consent';
 import { planRepair } from '../planRepair';
 import { judgeSource } from './judgeSource';
 

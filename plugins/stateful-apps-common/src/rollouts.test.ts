@@ -1,12 +1,12 @@
-import { loadFixture } from '../__fixtures__';
-import { memberInputs } from '../__fixtures__/memberInputs';
-import { chartApp, refusalOf } from '../__testUtils__/chartApp';
-import { breakRollout, readyFor } from '../__testUtils__/rollouts';
-import { AppObjects } from '../advise/__testUtils__/AppObjects';
-import { describeRolloutEffect } from '../advise/replicaHelpers';
-import { forecast } from '../forecast/forecast';
-import { planRepair } from '../repair/planRepair';
-import { assessApp } from './assessApp';
+import { loadFixture } from './__fixtures__';
+import { memberInputs } from './__fixtures__/memberInputs';
+import { chartApp, refusalOf } from './__testUtils__/chartApp';
+import { breakRollout, readyFor } from './__testUtils__/rollouts';
+import { AppObjects } from './advise/__testUtils__/AppObjects';
+import { describeRolloutEffect } from './advise/replicaHelpers';
+import { forecast } from './forecast/forecast';
+import { planRepair } from './repair/planRepair';
+import { assessApp } from './assess/assessApp';
 
 const ROLL_OUT = { type: 'roll-out' };
 const LOSE_FIRST = { type: 'lose-pods', ordinals: [0] };

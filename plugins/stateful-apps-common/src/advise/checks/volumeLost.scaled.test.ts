@@ -1,7 +1,7 @@
 import { chartApp, makeUnready } from '../../__testUtils__/chartApp';
-import { advise } from '../../advise/advise';
+import { advise } from '../advise';
 import { AppInputs } from '../../model';
-import { nextHistory } from '../history';
+import { nextHistory } from '../../assess/history';
 
 let app: AppInputs;
 let full: AppInputs;

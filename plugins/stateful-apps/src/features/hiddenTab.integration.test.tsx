@@ -1,10 +1,10 @@
 import { act, renderHook } from '@testing-library/react';
 import { consulView } from '../__testUtils__/appView';
 import { withApi } from '../__testUtils__/withApi';
-import { useBackups } from '../features/backups/useBackups';
-import { usePolled } from '../features/nodes/usePolled';
-import { useRepairPlan } from '../features/repair/usePlan';
-import { useRepairs } from '../features/repair/useRepairs';
+import { useBackups } from './backups/useBackups';
+import { usePolled } from './nodes/usePolled';
+import { useRepairPlan } from './repair/usePlan';
+import { useRepairs } from './repair/useRepairs';
 
 const view = consulView(3);
 const UPDATE = { repair: 'update' };
