@@ -4,6 +4,7 @@ import { PracticeCluster, startPracticeCluster } from 'practice-cluster';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { rootCertificates } from 'node:tls';
 import request from 'supertest';
 import { consulRequest } from './__testUtils__/createRequests';
 import { openFileDatabase } from './__testUtils__/openFileDatabase';
@@ -102,7 +103,7 @@ describe('a created Consul cluster with TLS and ACLs', () => {
     await write('token', '00000000-0000-0000-0000-000000000000');
     const revoked = await verdict(/does not recognize the token/);
     expect(revoked.verdict.state).toBe('unknown');
-    await write('ca.crt', secret('safe-tls', 'tls.crt'));
+    await write('ca.crt', rootCertificates[0]);
     const strange = await verdict(/not signed by a trusted CA/);
     expect(strange.verdict.state).toBe('unknown');
     // The leader can be queried without a token.
