@@ -18,6 +18,7 @@ import { ChangedApp } from '../change/ChangedApp';
 import { untilHealthy } from '../create/directCreation';
 import { Run } from '../Run';
 import { eventually } from '../settle';
+import { kill } from './securedApp';
 
 const WRITE_KEYS = 'consul kv put kept yes && consul kv put shop/url old';
 const KEYS = ['kept:yes', 'shop/url:old'];
@@ -64,16 +65,7 @@ class TemplateUser {
     await page.goto(
       `/stateful-apps/${app.ref.cluster}/${app.ref.namespace}/app`,
     );
-    await Promise.all(
-      ordinals.map(it => app.sh(it, 'kill -STOP $(pidof consul)')),
-    );
-    await app.kubectl(
-      'delete',
-      'pod',
-      ...ordinals.map(it => `app-${it}`),
-      '--force',
-      '--grace-period=0',
-    );
+    await kill(app, ordinals);
     await page.getByText(reason, { exact: true }).first().waitFor();
   }
 
