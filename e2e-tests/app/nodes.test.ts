@@ -12,13 +12,21 @@ test('forecasts a node upgrade for all apps, and leads to the fix', async ({
     page.getByRole('link', { name: /^consul-\d \(leader\)/ }),
   ).toBeVisible({ timeout: 60_000 });
 
-  await page.getByRole('button', { name: 'Forecast a drain: node-1' }).click();
+  await expectAccessible();
+  await picture('nodes');
+
+  const menu = page.getByRole('button', { name: 'Forecasts for node-1' });
+  await menu.click();
+  await page.getByRole('menuitem', { name: 'Forecast a drain' }).click();
+  await expect(
+    page.getByRole('heading', { name: 'If node-1 is drained' }),
+  ).toBeFocused();
   await expect(
     page.getByRole('table', { name: 'If node-1 is drained' }),
   ).toContainText('course/consul');
+  await menu.click();
   await page
-    .getByRole('button', { name: /^Forecast an outage/ })
-    .first()
+    .getByRole('menuitem', { name: 'Forecast an outage (zone a: 1 node)' })
     .click();
   await expect(
     page.getByRole('table', { name: /is unreachable/ }),
@@ -32,7 +40,6 @@ test('forecasts a node upgrade for all apps, and leads to the fix', async ({
   await expect(row).toContainText(/Data lost.*No PodDisruptionBudget/);
   await expect(page.getByText(/Deployments .* not covered/)).toBeVisible();
   await expectAccessible();
-  await picture('nodes');
 
   await row.getByRole('link', { name: 'Recommendations' }).click();
   const name = 'A new server is ready before it is a voter.';
@@ -90,7 +97,7 @@ test('follows an upgrade without a click', async ({
   browserErrors.splice(0, Infinity, ...others);
 });
 
-test('finds one of 500 nodes', async ({ open, page }) => {
+test('sorts 500 nodes by risk, and finds one', async ({ open, page }) => {
   await page.route('**/api/stateful-apps/nodes?*', async route => {
     const response = await route.fetch();
     const view = await response.json();
@@ -98,12 +105,25 @@ test('finds one of 500 nodes', async ({ open, page }) => {
       ...view.items[0],
       name: `host-${index}`,
       zone: `zone-${index % 3}`,
+      drain: { 7: 'data-lost', 300: 'unaffected' }[index] ?? 'continues',
+      replicas: [
+        {
+          app: 'one/shop/db',
+          name: 'db-0',
+          role: index === 400 ? undefined : 'primary',
+        },
+      ],
     }));
     await route.fulfill({ response, json: { ...view, items } });
   });
   await open('/stateful-apps/nodes');
-  const drains = page.getByRole('button', { name: /^Forecast a drain/ });
-  await expect(drains).toHaveCount(60);
+  const names = page.getByRole('rowheader');
+  await expect(names).toHaveCount(25);
+  await expect(names.first()).toHaveText('host-300');
+  await expect(names.nth(1)).toHaveText('host-400');
+  await expect(page.getByText('Data lost: 1')).toBeVisible();
+  await page.getByRole('button', { name: 'If drained' }).click();
+  await expect(names.first()).toHaveText('host-7');
   await page.getByLabel('Find a node or replica').fill('host-499');
-  await expect(drains).toHaveCount(1);
+  await expect(names).toHaveText(['host-499']);
 });

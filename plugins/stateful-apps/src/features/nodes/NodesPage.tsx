@@ -12,10 +12,10 @@ import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { FleetViews } from '../fleet/FleetViews';
 import { ClusterAnswer } from './ClusterAnswer';
-import { groupByZone, readQuestion, UrlQuestion } from './model';
+import { readQuestion, UrlQuestion } from './model';
+import { NodeTable } from './NodeTable';
 import { PartialWarning, useNodesStyles } from './parts';
 import { usePolled } from './usePolled';
-import { ZoneSection } from './ZoneSection';
 
 const FIELD = { size: 'small', variant: 'outlined' } as const;
 
@@ -106,33 +106,26 @@ function ClusterNodes({
         />
       )}
       <AsyncContent answer={nodes} of="nodes">
-        {view => {
-          const zones = [...groupByZone(view.items, search)];
-          return (
-            <>
-              {!question && <PartialWarning coverage={view} />}
-              {zones.map(([zone, items]) => (
-                <ZoneSection
-                  key={zone}
-                  cluster={cluster}
-                  zone={zone}
-                  nodes={items}
-                  onAsk={ask}
-                />
-              ))}
-              {zones.length === 0 && <Typography>{t('nodes.none')}</Typography>}
-              {!question && (
-                <Typography variant="caption">{view.notCovered}</Typography>
-              )}
-            </>
-          );
-        }}
+        {view => (
+          <>
+            {!question && <PartialWarning coverage={view} />}
+            <NodeTable
+              cluster={cluster}
+              nodes={view.items}
+              search={search}
+              onAsk={ask}
+            />
+            {!question && (
+              <Typography variant="caption">{view.notCovered}</Typography>
+            )}
+          </>
+        )}
       </AsyncContent>
     </>
   );
 }
 
-/** A cluster's nodes by zone, and what their maintenance or loss would do to the apps. */
+/** A cluster's nodes, and what their maintenance or loss would do to the apps. */
 export function NodesPage() {
   const api = useApi(statefulAppsApiRef);
   const t = useText();

@@ -1,4 +1,5 @@
 import {
+  FORECAST_OUTCOMES,
   NodeQuestion,
   NodeSummary,
   parseAppId,
@@ -40,19 +41,31 @@ export function boardPath(id: string): string {
   );
 }
 
-/** The nodes that match a search, by zone. Those without a zone are under the empty string. */
-export function groupByZone(
+/** The nodes whose name, zone, replicas or apps contain a text. */
+export function searchNodes(
   nodes: readonly NodeSummary[],
   search: string,
-): Map<string, NodeSummary[]> {
+): NodeSummary[] {
   const text = search.trim().toLowerCase();
-  const zones = new Map<string, NodeSummary[]>();
-  for (const node of nodes) {
-    const { name, zone = '', replicas } = node;
-    const names = [name, zone, ...replicas.flatMap(it => [it.name, it.app])];
-    if (!names.some(it => it.toLowerCase().includes(text))) continue;
-    if (!zones.has(zone)) zones.set(zone, []);
-    zones.get(zone)!.push(node);
-  }
-  return zones;
+  return nodes.filter(({ name, zone = '', replicas }) =>
+    [name, zone, ...replicas.flatMap(it => [it.name, it.app])].some(it =>
+      it.toLowerCase().includes(text),
+    ),
+  );
+}
+
+/** Sorts by the outcome of a drain, and then by the leaders and primaries that it would move. */
+export function sortByRisk(
+  nodes: readonly NodeSummary[],
+  isWorstFirst: boolean,
+): NodeSummary[] {
+  const outcomes = Object.keys(FORECAST_OUTCOMES);
+  const leaders = (node: NodeSummary) =>
+    node.replicas.filter(it => it.role).length;
+  const byRisk = (a: NodeSummary, b: NodeSummary) =>
+    outcomes.indexOf(a.drain) - outcomes.indexOf(b.drain) ||
+    leaders(a) - leaders(b);
+  return [...nodes].sort((a, b) =>
+    isWorstFirst ? byRisk(b, a) : byRisk(a, b),
+  );
 }

@@ -29,7 +29,14 @@ export const useNodesStyles = makeStyles(
       '& table': { minWidth: 720, tableLayout: 'fixed' },
       [NARROW]: { '& table': { minWidth: 0 } },
     },
-    wideEven: { '& th:nth-child(even)': { width: '31%' } },
+    nodes: {
+      '& tbody th': { fontWeight: 600 },
+      '& thead th:nth-child(1)': { width: '25%' },
+      '& thead th:nth-child(2)': { width: '17%' },
+      '& thead th:nth-child(3)': { width: '11%' },
+      '& thead th:nth-child(5)': { width: 72 },
+      '& thead [role=button]': { minHeight: 24, alignItems: 'flex-end' },
+    },
     wideFourth: { '& th:nth-child(4)': { width: '38%' } },
     list: {
       display: 'flex',

@@ -1,19 +1,6 @@
-import Menu from '@material-ui/core/Menu';
-import MenuItem from '@material-ui/core/MenuItem';
-import { makeStyles } from '@material-ui/core/styles';
-import ArrowDropDownIcon from '@material-ui/icons/ArrowDropDown';
-import MoreVertIcon from '@material-ui/icons/MoreVert';
 import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
-import classNames from 'classnames';
-import {
-  createContext,
-  lazy,
-  Suspense,
-  useContext,
-  useId,
-  useState,
-} from 'react';
-import { Button } from '../../components/Button';
+import { createContext, lazy, Suspense, useContext, useState } from 'react';
+import { MenuButton, MenuEntry } from '../../components/MenuButton';
 import { useText } from '../../hooks/useText';
 import { repairName } from './model/repairName';
 import { useOpenRepair } from './useOpenRepair';
@@ -28,18 +15,6 @@ export const RepairOffers = createContext<{
 
 const DeleteDialog = lazy(() =>
   import('./DeleteDialog').then(it => ({ default: it.DeleteDialog })),
-);
-
-const useStyles = makeStyles(
-  theme => ({
-    button: {
-      minWidth: 0,
-      padding: theme.spacing(0, 0.5),
-      fontWeight: 400,
-    },
-    ofApp: { padding: theme.spacing(0.25, 1, 0.25, 1.5), fontWeight: 500 },
-  }),
-  { name: 'StatefulAppsRepairMenu' },
 );
 
 /**
@@ -85,72 +60,26 @@ function OfferedMenu(props: {
   onDelete: () => void;
 }) {
   const { name, ordinal, app, requests } = props;
-  const classes = useStyles();
   const t = useText();
-  const id = useId();
   const { show } = useOpenRepair(app);
-  const [anchor, setAnchor] = useState<HTMLElement>();
   const { canDelete, cannotRollBack } = useContext(RepairOffers);
-  const close = () => setAnchor(undefined);
-  const label = t('repair.change', { name });
+  const entries: MenuEntry[] = requests.map(request => ({
+    key: JSON.stringify(request),
+    label: t('repair.opens', { what: repairName(request, app, t) }),
+    disabled: request.repair === 'roll-back' && cannotRollBack,
+    onClick: () => show({ request }),
+  }));
+  if (canDelete && ordinal === undefined)
+    entries.push({
+      key: 'delete',
+      label: t('repair.opens', { what: t('repair.deletion.name', { name }) }),
+      onClick: props.onDelete,
+    });
   return (
-    <>
-      <Button
-        size="small"
-        color="primary"
-        variant={ordinal === undefined ? 'outlined' : 'text'}
-        endIcon={ordinal === undefined && <ArrowDropDownIcon />}
-        className={classNames(classes.button, {
-          [classes.ofApp]: ordinal === undefined,
-        })}
-        aria-label={label}
-        aria-haspopup="menu"
-        aria-expanded={anchor !== undefined}
-        aria-controls={anchor && id}
-        onClick={event => setAnchor(event.currentTarget)}
-      >
-        {ordinal === undefined ? (
-          t('app.actions')
-        ) : (
-          <MoreVertIcon fontSize="small" />
-        )}
-      </Button>
-      {anchor && (
-        <Menu
-          id={id}
-          open
-          getContentAnchorEl={null}
-          anchorOrigin={{ vertical: 'bottom', horizontal: 'right' }}
-          transformOrigin={{ vertical: 'top', horizontal: 'right' }}
-          anchorEl={anchor}
-          onClose={close}
-        >
-          {requests.map(request => (
-            <MenuItem
-              key={JSON.stringify(request)}
-              disabled={request.repair === 'roll-back' && cannotRollBack}
-              dense
-              onClick={() => {
-                close();
-                show({ request });
-              }}
-            >
-              {t('repair.opens', { what: repairName(request, app, t) })}
-            </MenuItem>
-          ))}
-          {canDelete && ordinal === undefined && (
-            <MenuItem
-              dense
-              onClick={() => {
-                close();
-                props.onDelete();
-              }}
-            >
-              {t('repair.opens', { what: t('repair.deletion.name', { name }) })}
-            </MenuItem>
-          )}
-        </Menu>
-      )}
-    </>
+    <MenuButton
+      label={t('repair.change', { name })}
+      text={ordinal === undefined ? t('app.actions') : undefined}
+      entries={entries}
+    />
   );
 }
