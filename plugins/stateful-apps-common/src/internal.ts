@@ -126,6 +126,8 @@ export { GATEWAY_PHRASES } from './lib/gatewayPhrases';
 /** @internal */
 export { asRecord } from './lib/json';
 /** @internal */
+export { memoizeFrozen } from './lib/memoize';
+/** @internal */
 export * from './model';
 /** @internal */
 export { SERVICE_PREFIX } from './model/callers';

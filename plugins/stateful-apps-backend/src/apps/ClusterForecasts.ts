@@ -28,7 +28,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
 import { AppOwners } from '../auth/owners';
-import { Clock, systemClock } from '../lib/clock';
+import { systemClock } from '../lib/clock';
 import { nextTurn } from '../lib/nextTurn';
 import { AppLookup } from '../state/AppLookup';
 import { AppRecord, AppStore } from '../state/AppStore';
@@ -95,10 +95,9 @@ export class ClusterForecasts {
       fleet: Pick<FleetWatcher, 'clusters'>;
       apps: AppLookup;
       owners: AppOwners;
-      clock: Clock;
     },
   ) {
-    this.#drains = new DrainCache(options);
+    this.#drains = new DrainCache(options.apps);
   }
 
   async forecast(
@@ -196,10 +195,9 @@ export class ClusterForecasts {
     if (request.mayKnow?.() ?? true)
       for (const { name } of objects.all('nodes')) summaryOf(name);
 
-    const drainsOf = this.#drains.open(objects);
     await inSlices(records, record => {
       const { view, summary } = record;
-      for (const step of drainsOf(record)) {
+      for (const step of this.#drains.drainsOf(record)) {
         const node = summaryOf(step.node);
         node.drain = worseOutcome(node.drain, step.outcome);
         for (const name of step.identities)

@@ -1,13 +1,20 @@
+import { drainOrder } from '@stateful-apps/backstage-plugin-common/internal';
 import request from 'supertest';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { rawNode, rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
-import { AppLookup } from '../state/AppLookup';
+
+jest.mock('@stateful-apps/backstage-plugin-common/internal', () => {
+  const real = jest.requireActual(
+    '@stateful-apps/backstage-plugin-common/internal',
+  );
+  return { ...real, drainOrder: jest.fn(real.drainOrder) };
+});
 
 const gateway = new FakeGateway();
 const clock = new ManualClock();
-const computations = jest.spyOn(AppLookup.prototype, 'findInputs');
+const computations = drainOrder;
 let plugin;
 
 const listNodes = async () =>
@@ -37,23 +44,26 @@ beforeEach(async () => {
 
 afterAll(() => plugin.stop());
 
-it('computes once in 15 seconds for all viewers, despite heartbeats', async () => {
+it('computes nothing for an unchanged app, despite heartbeats and time', async () => {
   await change('nodes', rawNode('spare'));
-  await listNodes();
-  expect(computations).not.toHaveBeenCalled();
-
-  await clock.advance(14_000);
-  computations.mockClear();
+  await clock.advance(120_000);
   await Promise.all(Array.from({ length: 10 }, listNodes));
-  expect(computations).toHaveBeenCalledTimes(1);
+  expect(computations).not.toHaveBeenCalled();
 });
 
-it('recomputes each POST /forecast', async () => {
-  await request(plugin.url)
+it('keeps its results from a gate', async () => {
+  computations.mockReturnValueOnce({
+    nodes: [
+      { node: 'busy', identities: [], forecast: { outcome: 'unaffected' } },
+    ],
+  });
+  await change('nodes', rawNode('third'));
+  expect((await listNodes())[0].drain).toBe('unaffected');
+  const { body } = await request(plugin.url)
     .post('/forecast')
     .send({ cluster: 'one', type: 'drain-node', node: 'busy' })
     .expect(200);
-  expect(computations).toHaveBeenCalledTimes(1);
+  expect(body.outcome).toBe('interrupted');
 });
 
 it('recomputes once another node is cordoned', async () => {

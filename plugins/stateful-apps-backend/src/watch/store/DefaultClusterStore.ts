@@ -155,7 +155,10 @@ export class DefaultClusterStore implements ClusterStore {
   }
 
   nodes(): NodeFacts[] {
-    this.#nodes ??= Object.freeze([...this.all('nodes')]) as NodeFacts[];
+    // Sorted, because a forecast picks the first suitable node, and a heartbeat must not change that.
+    this.#nodes ??= Object.freeze(
+      [...this.all('nodes')].sort((a, b) => (a.name < b.name ? -1 : 1)),
+    ) as NodeFacts[];
     return this.#nodes;
   }
 
