@@ -16,7 +16,7 @@ import {
   offerRepairs,
   offerVolumeOperations,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { ReactNode, useMemo } from 'react';
+import { ReactNode, Suspense, useMemo } from 'react';
 import { Helmet } from 'react-helmet';
 import { statefulAppsApiRef } from '../../api/StatefulAppsApi';
 import { BoardSkeleton } from '../../components/BoardSkeleton';
@@ -33,9 +33,9 @@ import { useText } from '../../hooks/useText';
 import { lastKnown } from '../../model/appearance';
 import { headlineModel } from '../../model/headlineModel';
 import { visibleText } from '../../model/text';
+import { RunPanel } from '../repair/lazyPanels';
 import { OpenRepair } from '../repair/OpenRepair';
 import { RepairMenu, RepairOffers } from '../repair/RepairMenu';
-import { RunPanel } from '../repair/RunPanel';
 import { useOpenRepair } from '../repair/useOpenRepair';
 import { useRepairs } from '../repair/useRepairs';
 import { DeletedSets } from '../volumes/DeletedSets';
@@ -173,7 +173,9 @@ export function AppBoard(
         )}
         {state.status === 'gone' && <DeletedSets filter={app} />}
         {!view && open && 'id' in open && (
-          <RunPanel app={app} id={open.id} onClose={() => show(undefined)} />
+          <Suspense fallback={null}>
+            <RunPanel app={app} id={open.id} onClose={() => show(undefined)} />
+          </Suspense>
         )}
         {view && (
           <ServerClock.Provider value={state.ahead ?? 0}>

@@ -10,24 +10,11 @@ import { toneColor } from '../../components/useToneStyles';
 import { QueryResult } from '../../hooks/useAppQuery';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
-import { Advice } from '../advice/Advice';
-import { BackupsSection } from '../backups/BackupsSection';
-import { AddressAndImages } from '../board/AddressAndImages';
 import { Board } from '../board/Board';
 import { FailedClients } from '../board/FailedClients';
 import { boardModel } from '../board/model/board';
-import { setFacts } from '../board/model/statefulSet';
-import { OtherMembers } from '../board/OtherMembers';
-import { SetSection } from '../board/SetSection';
-import { Settings } from '../board/Settings';
-import { WhatIf } from '../forecast/WhatIf';
-import { Logs } from '../logs/Logs';
-import { Placement } from '../placement/Placement';
 import { PastRepairs } from '../repair/PastRepairs';
-import { ServerViews } from '../serverViews/ServerViews';
-import { Timeline } from '../timeline/Timeline';
 import { ClaimTable } from '../volumes/ClaimTable';
-import { Volumes } from '../volumes/Volumes';
 import { MissingOwnersNotice, NoOwner } from './NoOwner';
 import { SubTabs } from './subTabs';
 
@@ -74,11 +61,8 @@ function MissingEntityLinkNotice(props: { view: AppView; entityRef: string }) {
 const HistoryLanes = lazy(() =>
   import('../history/HistoryLanes').then(it => ({ default: it.HistoryLanes })),
 );
-const RaftTrends = lazy(() =>
-  import('../trends/RaftTrends').then(it => ({ default: it.RaftTrends })),
-);
-const VolumeTrends = lazy(() =>
-  import('../trends/VolumeTrends').then(it => ({ default: it.VolumeTrends })),
+const DetailPanel = lazy(() =>
+  import('./DetailPanel').then(it => ({ default: it.DetailPanel })),
 );
 
 interface PanelProps {
@@ -91,70 +75,13 @@ interface PanelProps {
 
 /** The content of the selected sub-tab. The other sub-tabs load nothing. */
 export function SubTabPanel(props: PanelProps) {
-  const { view, tabs, repairs } = props;
   const t = useText();
-  const navigate = useNavigate();
-  const loading = <Progress aria-label={t('board.inspect.loading')} />;
-  switch (tabs.current) {
-    case 'volumes':
-      return (
-        <>
-          <Volumes view={view} />
-          <Suspense fallback={loading}>
-            <VolumeTrends view={view} />
-          </Suspense>
-        </>
-      );
-    case 'raft':
-      return (
-        <>
-          <ServerViews view={view} />
-          <Suspense fallback={loading}>
-            <RaftTrends view={view} />
-          </Suspense>
-          <OtherMembers members={view.otherMembers} />
-        </>
-      );
-    case 'backups':
-      return <BackupsSection view={view} />;
-    case 'logs':
-      return (
-        <Logs
-          view={view}
-          pods={tabs.pods}
-          filter={tabs.logFilter}
-          onFilter={tabs.setLogFilter}
-          onPods={pods =>
-            navigate(tabs.linkTo('logs', pods), { replace: true })
-          }
-        />
-      );
-    case 'history':
-      return (
-        <>
-          <Suspense fallback={loading}>
-            <HistoryLanes view={view} />
-          </Suspense>
-          <PastRepairs view={view} repairs={repairs} />
-          <Timeline view={view} />
-        </>
-      );
-    case 'what-if':
-      return <WhatIf view={view} />;
-    case 'recommendations':
-      return <Advice view={view} />;
-    case 'config':
-      return (
-        <>
-          <AddressAndImages view={view} />
-          <SetSection rows={setFacts(view, t)} asOf={view.asOf} />
-          <Placement view={view} />
-          <Settings settings={view.settings} />
-        </>
-      );
-    default:
-      return <Overview {...props} />;
-  }
+  if (props.tabs.current === 'overview') return <Overview {...props} />;
+  return (
+    <Suspense fallback={<Progress aria-label={t('board.inspect.loading')} />}>
+      <DetailPanel {...props} />
+    </Suspense>
+  );
 }
 
 function Overview({ view, tabs, repairs, entityRef }: PanelProps) {

@@ -1,3 +1,4 @@
+import { Progress } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
 import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { lazy, Suspense, useCallback, useMemo } from 'react';
@@ -9,7 +10,6 @@ import { ColumnBoard } from './ColumnBoard';
 import { Inspected, Inspection } from './InspectButtons';
 import { BoardModel, IdentityModel } from './model/board';
 import { overviewModel } from './overviewModel';
-import { RowBoard } from './RowBoard';
 
 /** With more replicas than this, the columns would be too narrow to read. */
 const MAX_COLUMNS = 6;
@@ -18,6 +18,9 @@ const [LABEL_WIDTH, COLUMN_WIDTH] = [84, 220];
 
 const INSPECTIONS: readonly Inspected[] = ['details', 'yaml', 'events'];
 
+const RowBoard = lazy(() =>
+  import('./RowBoard').then(module => ({ default: module.RowBoard })),
+);
 const Inspector = lazy(() =>
   import('../inspect/Inspector').then(module => ({
     default: module.Inspector,
@@ -91,13 +94,15 @@ export function Board(props: {
   );
   return (
     <div ref={box}>
-      <Oriented
-        caption={props.caption}
-        board={overview}
-        asOf={props.asOf}
-        hasLogs={props.hasLogs}
-        onInspect={onInspect}
-      />
+      <Suspense fallback={<Progress aria-label={t('board.inspect.loading')} />}>
+        <Oriented
+          caption={props.caption}
+          board={overview}
+          asOf={props.asOf}
+          hasLogs={props.hasLogs}
+          onInspect={onInspect}
+        />
+      </Suspense>
       {board.identities.every(it => !it.data) && (
         <p className={classes.note}>{t('overview.notQueried')}</p>
       )}

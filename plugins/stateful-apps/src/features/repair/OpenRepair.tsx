@@ -5,7 +5,7 @@ import {
   RepairRun,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { lazy, Suspense } from 'react';
+import { Suspense } from 'react';
 import { ToneIcon } from '../../components/ToneIcon';
 import { UserLink } from '../../components/UserLink';
 import { useToneStyles } from '../../components/useToneStyles';
@@ -13,6 +13,7 @@ import { QueryResult } from '../../hooks/useAppQuery';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
+import { PlanDialog, RunPanel, usePreloadedPanels } from './lazyPanels';
 import { repairName } from './model/repairName';
 import { useOpenRepair } from './useOpenRepair';
 import { runningRepair } from './useRepairs';
@@ -59,13 +60,6 @@ function RunningRepair({ run }: { run: RepairRun }) {
   );
 }
 
-const PlanDialog = lazy(() =>
-  import('./PlanDialog').then(module => ({ default: module.PlanDialog })),
-);
-const RunPanel = lazy(() =>
-  import('./RunPanel').then(module => ({ default: module.RunPanel })),
-);
-
 /**
  * The plan or repair that the URL names, and a banner for a running repair that
  * is not open.
@@ -76,6 +70,7 @@ export function OpenRepair(props: {
 }) {
   const { view, repairs } = props;
   const { open, show } = useOpenRepair(view.ref);
+  usePreloadedPanels(view.verdict.state);
   if (open && 'id' in open) {
     return (
       <Suspense fallback={null}>
