@@ -124,6 +124,10 @@ export class Rig {
     return this.apiServer.call('counts');
   }
 
+  labelNode(): Promise<void> {
+    return this.apiServer.call('labelNode');
+  }
+
   setReady(app: number, ordinal: number, ready: boolean): Promise<void> {
     return this.apiServer.call('setReady', [app, ordinal, ready]);
   }

@@ -4,6 +4,7 @@ import {
   baselineTraffic,
   withBaseline,
 } from './measures/baseline';
+import { measureBrowser } from './measures/browser';
 import { measureBundle } from './measures/bundle';
 import { measureChanges } from './measures/changes';
 import {
@@ -141,6 +142,7 @@ async function main(): Promise<number> {
     measureScale(options, await run.heapWithOneApp()),
   );
   await run.measure('bundle', async () => measureBundle(checkout));
+  await run.measure('browser', () => measureBrowser(checkout));
 
   const results = run.results.sort((a, b) =>
     a.id.localeCompare(b.id, 'en', { numeric: true }),

@@ -15,6 +15,7 @@ const MEASURES = [
   'namespace',
   'scale',
   'bundle',
+  'browser',
 ] as const;
 
 export type Measure = (typeof MEASURES)[number];

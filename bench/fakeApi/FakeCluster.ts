@@ -32,6 +32,7 @@ export class FakeCluster {
     readFileSync(RECORDED_FILE, 'utf8'),
   );
   private readonly leaderless = new Set<string>();
+  private readonly consulApps: number;
   private version = 1000;
 
   constructor({
@@ -41,6 +42,7 @@ export class FakeCluster {
     nodes,
     isOneNamespace,
   }: ClusterSize) {
+    this.consulApps = consulApps;
     const { perApp, perCluster } = this.recorded;
     // Local volumes have no attachments, but the empty list is still watched.
     this.tables.set(
@@ -92,9 +94,18 @@ export class FakeCluster {
     return this.leaderless.has(namespace) ? withoutLeader(path, body) : body;
   }
 
-  /** Changes the readiness of a Consul server's pod, as the kubelet would. */
+  /** Gives the first node a new label. */
+  labelNode(): void {
+    const version = ++this.version;
+    this.tables.get('nodes')!.update('/host-0', version, node => {
+      node.metadata.labels.version = String(version);
+    });
+  }
+
+  /** Changes the readiness of a pod, as the kubelet would. */
   setReady(app: number, ordinal: number, ready: boolean): void {
-    const key = `${namespaceOf(app)}/consul-${ordinal}`;
+    const name = app < this.consulApps ? 'consul' : 'database';
+    const key = `${namespaceOf(app)}/${name}-${ordinal}`;
     this.tables.get('pods')!.update(key, ++this.version, pod => {
       for (const condition of pod.status.conditions) {
         if (['Ready', 'ContainersReady'].includes(condition.type)) {

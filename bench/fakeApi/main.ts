@@ -13,6 +13,7 @@ handleCalls({
   },
   reset: () => server.traffic.reset(),
   counts: () => server.traffic.counts,
+  labelNode: () => cluster.labelNode(),
   setReady: (args: [number, number, boolean]) => cluster.setReady(...args),
   reportPosition: (args: [number, number, number]) =>
     cluster.reportPosition(...args),

@@ -12,6 +12,7 @@ import { nodesFor } from './forecast';
 const REFRESH_MS = 15_000;
 const REFRESHES = 3;
 const VIEWERS = 10;
+const SETTLE_MS = 2_000;
 
 /** The backend's CPU time during one request of each viewer, in milliseconds. The requests are spread over the interval. */
 async function refresh(
@@ -28,12 +29,12 @@ async function refresh(
     const { items }: NodesView = JSON.parse(text);
     if (items.flatMap(it => it.replicas).length !== 3 * rig.size.apps)
       throw new Error(`Replicas are missing: ${text.slice(0, 500)}`);
-    await sleep(REFRESH_MS / viewers);
+    await sleep((REFRESH_MS - SETTLE_MS) / viewers);
   }
   return seconds * 1000;
 }
 
-/** Measures the Nodes page with one viewer and with ten. */
+/** Measures the Nodes page after a change that affects all apps, after none, and after changes to a few. */
 export function measureNodes(options: Options): Promise<Result[]> {
   const { apps, consulApps } = options;
   const nodes = nodesFor(apps);
@@ -43,27 +44,54 @@ export function measureNodes(options: Options): Promise<Result[]> {
     rig =>
       rig.withBackend('plugin', async backend => {
         await coldStart(rig, backend);
-        // Warms up the backend, so that compilation is not counted.
-        await refresh(rig, backend, VIEWERS);
-        const row = async (viewers: number): Promise<Result> => {
+        const row = async (
+          name: string,
+          viewers: number,
+          change?: (round: number) => Promise<unknown>,
+        ): Promise<Result> => {
           const times: number[] = [];
-          while (times.length < REFRESHES)
+          while (times.length < REFRESHES) {
+            await change?.(times.length);
+            // The assessments after a change are not part of a request.
+            await sleep(SETTLE_MS);
             times.push(await refresh(rig, backend, viewers));
+          }
           times.sort((a, b) => a - b);
           return {
             id: 'B20',
-            measure: `Nodes page, CPU time per 15 s, ${counted(
-              viewers,
-              'viewer',
-            )}`,
-            size: `${counted(apps, 'StatefulSet')}, ${counted(nodes, 'node')}`,
+            measure: `Nodes page, CPU time per 15 s, ${name}`,
+            size: `${counted(apps, 'StatefulSet')}, ${counted(
+              nodes,
+              'node',
+            )}, ${counted(viewers, 'viewer')}`,
             unit: 'ms',
             plugin: percentile(times, 0.5),
           };
         };
-        const one = await row(1);
-        const goal = { atMost: Math.round(1.5 * one.plugin) };
-        return [one, { ...(await row(VIEWERS)), goal }];
+        const toggleSome = (round: number) =>
+          Promise.all(
+            Array.from({ length: Math.ceil(apps / 100) }, (_, at) =>
+              rig.setReady(apps - 1 - at, 0, round % 2 === 1),
+            ),
+          );
+        // Warms up the backend, so that compilation is not counted.
+        await refresh(rig, backend, VIEWERS);
+        const all = await row('a node changes', 1, () => rig.labelNode());
+        const share = (factor: number) => ({
+          goal: { atMost: Math.round(factor * all.plugin) },
+        });
+        return [
+          all,
+          {
+            ...(await backend.profile('nodes', () => row('no change', 1))),
+            ...share(0.1),
+          },
+          { ...(await row('no change', VIEWERS)), ...share(1.5) },
+          {
+            ...(await row('1% of the apps change', 1, toggleSome)),
+            ...share(0.2),
+          },
+        ];
       }),
   );
 }

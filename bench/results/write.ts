@@ -42,7 +42,8 @@ function method({ apps, consulApps, windowSeconds }: Options): string {
 - **Busy Patroni apps.** Each of an app's three pods reports a new position every 10 seconds. The backend is measured for 30 seconds, after 30 seconds of warm-up.
 - **Activity and search.** The median of 11 requests by a caller who may read all apps, on SQLite.
 - **Forecasts.** The median of five \`POST /forecast\` requests, for \`drain-node\` and for \`replace-nodes\`. The larger cluster has ten times the StatefulSets and ten times the nodes.
-- **Nodes page.** The backend's CPU time during each viewer's \`GET /nodes\`, summed over one refresh interval. The requests are evenly spread. The median of three intervals.
+- **Nodes page.** The backend's CPU time during each viewer's \`GET /nodes\`, summed over one refresh interval. The requests are evenly spread. The median of three intervals. A changed node has a new label, so every forecast is computed again. In a changed app, one pod's readiness changes.
+- **In a browser.** Chromium opens the example app on the practice cluster. A tab's JavaScript is counted uncompressed, after the entity's overview has loaded. It excludes the repair dialog, which follows three seconds later. The hidden pages are Nodes, Backups, Raft and an open plan.
 - **Sizes.** gzip uses level 6. Source maps attribute the app's first scripts to this plugin.`;
 }
 
