@@ -177,7 +177,7 @@ test('shows an outage elsewhere, keeps the selection, and repairs from the alert
   await expect(page).toHaveURL(/app=staging/);
   if (!page.url().includes('repair='))
     await page.getByRole('button', { name: /^Review the repair/ }).click();
-  const name = 'Recover from quorum loss: consul on staging';
+  const name = 'Recover from quorum loss: course/consul on staging';
   const dialog = page.getByRole('dialog', { name });
   await expect(dialog).toContainText('Possible data loss', { timeout: 90_000 });
   await consent(dialog, 'consul');

@@ -131,7 +131,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
         .or(page.getByRole('group', { name: 'Apps by status' }))
         .locator('button, input');
       await expect(table.getByRole('rowheader').first()).toHaveText(
-        /practice \/ course/,
+        /course on practice/,
       );
       for (const width of [1920, 1280, 390]) {
         await page.setViewportSize({ width, height: 720 });

@@ -1,5 +1,11 @@
 import { describePodsOnly } from './assess/checked';
-import { AdviceView, AppView, HealthState, TimelineEntry } from './model';
+import {
+  AdviceView,
+  AppView,
+  formatAppName,
+  HealthState,
+  TimelineEntry,
+} from './model';
 
 /** The inputs of {@link explainApp}. @public */
 export interface ExplainedApp {
@@ -30,7 +36,7 @@ export function explainApp({ view, advice, timeline }: ExplainedApp): string {
   const label = (it: HealthState) =>
     it === 'healthy' && verdict.checked === 'pods' ? 'ready' : it;
   return [
-    `${ref.namespace}/${ref.name} on ${ref.cluster} ${status}, as of ${asOf}.`,
+    `${formatAppName(ref)} ${status}, as of ${asOf}.`,
     sentence,
     ...(next ? [`Next: ${next.sentence}${by}`] : []),
     ...section(

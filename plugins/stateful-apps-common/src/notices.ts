@@ -1,7 +1,7 @@
 import { describePodsOnly } from './assess/checked';
 import { RENEWAL_MS } from './assess/consul/certificates';
 import { hasRoom } from './assess/volumes/usage';
-import { AppView, HealthState, isWorse } from './model';
+import { AppView, formatAppName, HealthState, isWorse } from './model';
 
 /** A notification for the owners of an app. @public */
 export interface Notice {
@@ -123,7 +123,7 @@ function noticeOf({ ref, verdict }: AppView, value: string): Notice {
     : { ...PRESENTATION[state], ...(podsOnly && { title: podsOnly }) };
   return {
     ...((state !== 'healthy' || isWarning) && { told: value }),
-    title: `${ref.namespace}/${ref.name} on ${ref.cluster} ${title}`,
+    title: `${formatAppName(ref)} ${title}`,
     description: next ? `${sentence} ${next.sentence}` : sentence,
     severity,
   };

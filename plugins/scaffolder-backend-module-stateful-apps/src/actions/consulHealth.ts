@@ -7,6 +7,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   awaitedForService,
+  formatAppName,
   escapeMarkdown,
   isWorse,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -117,7 +118,6 @@ export const consulHealthAction = defineAction({
       earlierResult: _,
       ...ref
     } = parseInput(inputSchema, ctx.input);
-    const appId = stringifyAppRef(ref);
     // A dry run has repaired nothing, so there is no result to wait for.
     const view =
       waitSeconds && !ctx.isDryRun
@@ -127,11 +127,13 @@ export const consulHealthAction = defineAction({
       ? await checkData(view, context)
       : undefined;
     const { verdict, quorum } = view;
-    ctx.logger.info(`${appId} is ${verdict.state}: ${verdict.sentence}`);
+    ctx.logger.info(
+      `${formatAppName(ref)} is ${verdict.state}: ${verdict.sentence}`,
+    );
     if (quorum) {
       ctx.logger.info(`Leader: ${quorum.leader ?? 'none'}. ${quorum.sentence}`);
     }
-    ctx.output('appId', appId);
+    ctx.output('appId', stringifyAppRef(ref));
     ctx.output('state', verdict.state);
     ctx.output('reason', verdict.reason);
     ctx.output('sentence', verdict.sentence);
@@ -144,7 +146,9 @@ export const consulHealthAction = defineAction({
     ctx.output('leader', quorum?.leader);
     if (failWhenWorseThan && isWorse(verdict.state, failWhenWorseThan)) {
       throw new Error(
-        `${appId} is ${verdict.state}, which is worse than ${failWhenWorseThan}: ${verdict.sentence}`,
+        `${formatAppName(ref)} is ${
+          verdict.state
+        }, which is worse than ${failWhenWorseThan}: ${verdict.sentence}`,
       );
     }
   },
@@ -177,7 +181,7 @@ async function readConsul(
   { apps, credentials, signal }: RepairContext,
 ): Promise<AppView> {
   const view = await callApps(
-    `Cannot read the status of ${stringifyAppRef(ref)}`,
+    `Cannot read the status of ${formatAppName(ref)}`,
     () => apps.getApp(ref, { credentials, signal }),
   );
   requireConsul(view);
@@ -191,7 +195,6 @@ async function awaitService(
   context: RepairContext,
 ): Promise<AppView> {
   const { clock, logger } = context;
-  const appId = stringifyAppRef(ref);
   const isStuck = watchActionRequired();
   let awaited: string | undefined;
   const served = await pollUntil(
@@ -199,13 +202,17 @@ async function awaitService(
       const view = await readConsul(ref, context);
       const { verdict } = view;
       if (isStuck(view, clock.now()))
-        throw new Error(`Action required for ${appId}. ${verdict.sentence}`);
+        throw new Error(
+          `Action required for ${formatAppName(ref)}. ${verdict.sentence}`,
+        );
       const next =
         verdict.state === 'needs-person'
           ? 'a status other than Action required'
           : awaitedForService(view);
       if (next && next !== awaited)
-        logger.warn(`${appId}: waiting for ${next}. ${verdict.sentence}`);
+        logger.warn(
+          `${formatAppName(ref)}: waiting for ${next}. ${verdict.sentence}`,
+        );
       awaited = next;
       return awaited ? undefined : view;
     },
@@ -213,7 +220,9 @@ async function awaitService(
   );
   if (served) return served;
   throw new Error(
-    `${appId}: waited ${seconds} seconds for ${awaited}, without success. Select Retry to wait again.`,
+    `${formatAppName(
+      ref,
+    )}: waited ${seconds} seconds for ${awaited}, without success. Select Retry to wait again.`,
   );
 }
 

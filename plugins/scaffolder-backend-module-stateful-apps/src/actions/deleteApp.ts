@@ -1,5 +1,6 @@
 import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
+import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { explainError, isTransient } from '../lib/errors';
 import { appRefShape, changedField, parseInput } from '../lib/input';
@@ -84,8 +85,10 @@ export const deleteAction = defineAction({
         .catch(cause => {
           const failure =
             !dryRun && isTransient(cause)
-              ? `The deletion of ${appId} was not confirmed, and may have happened. Run the task again. Cause`
-              : `${appId} was not deleted`;
+              ? `The deletion of ${formatAppName(
+                  ref,
+                )} was not confirmed, and may have happened. Run the task again. Cause`
+              : `${formatAppName(ref)} was not deleted`;
           throw new Error(`${failure}: ${explainError(cause)}`, { cause });
         });
       if (answer.loss) ctx.logger.warn(answer.loss);
@@ -94,7 +97,7 @@ export const deleteAction = defineAction({
       if (answer.failure) {
         const { object, message, next } = answer.failure;
         throw new Error(
-          `${appId} was not completely deleted: ${objectName(
+          `${formatAppName(ref)} was not completely deleted: ${objectName(
             object,
           )}: ${message} ${next}`,
         );
@@ -106,9 +109,9 @@ export const deleteAction = defineAction({
       .filter(({ change }) => change === 'kept')
       .map(({ object }) => objectName(object));
     ctx.logger.info(
-      `${appId}: ${deleted} ${deleted === 1 ? 'object' : 'objects'} ${
-        dryRun ? 'would be deleted' : 'deleted'
-      }, ${kept.length} kept.`,
+      `${formatAppName(ref)}: ${deleted} ${
+        deleted === 1 ? 'object' : 'objects'
+      } ${dryRun ? 'would be deleted' : 'deleted'}, ${kept.length} kept.`,
     );
     if (kept.length > 0) {
       ctx.logger.info(

@@ -1,5 +1,6 @@
 import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
+import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { awaitVoters } from '../lib/operations/awaitVoters';
 import {
@@ -77,20 +78,21 @@ export const rejoinAction = defineAction({
       earlierResult: _,
       ...ref
     } = input;
-    const appId = stringifyAppRef(ref);
     if (ctx.isDryRun) {
-      logger.info(`Dry run: not waiting for ${appId}.`);
+      logger.info(`Dry run: not waiting for ${formatAppName(ref)}.`);
       return;
     }
     const deadline = clock.now() + timeoutSeconds * 1_000;
-    logger.info(`Waiting until all servers of ${appId} are voters:`);
+    logger.info(
+      `Waiting until all servers of ${formatAppName(ref)} are voters:`,
+    );
     const { view, removed } = await awaitVoters(ref, reason, {
       ...context,
       deadline,
       failOnActionRequired,
     });
     logger.info(`All servers are voters. ${view.quorum?.sentence ?? ''}`);
-    ctx.output('appId', appId);
+    ctx.output('appId', stringifyAppRef(ref));
     ctx.output('changed', removed.length > 0);
     ctx.output('removed', removed);
     ctx.output(

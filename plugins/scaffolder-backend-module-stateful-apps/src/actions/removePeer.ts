@@ -1,5 +1,6 @@
 import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
+import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { callApps } from '../lib/errors';
 import {
@@ -65,8 +66,7 @@ export const removePeerAction = defineAction({
     const { apps, credentials, logger, signal } = context;
     const input = parseInput(inputSchema, ctx.input);
     const { nodeId, reason, ...ref } = input;
-    const appId = stringifyAppRef(ref);
-    const view = await callApps(`Cannot read ${appId}`, () =>
+    const view = await callApps(`Cannot read ${formatAppName(ref)}`, () =>
       apps.getApp(ref, { credentials, signal }),
     );
     requireConsul(view);
@@ -80,14 +80,16 @@ export const removePeerAction = defineAction({
     }
     if (removed.length > 0) {
       logger.info(
-        `${appId}: removed ${removed.length} Raft ${
+        `${formatAppName(ref)}: removed ${removed.length} Raft ${
           removed.length === 1 ? 'peer' : 'peers'
         }.`,
       );
     } else if (!ctx.isDryRun) {
-      logger.info(`${appId} has no stale peers. Nothing was changed.`);
+      logger.info(
+        `${formatAppName(ref)} has no stale peers. Nothing was changed.`,
+      );
     }
-    ctx.output('appId', appId);
+    ctx.output('appId', stringifyAppRef(ref));
     ctx.output('changed', changed);
     ctx.output('removed', removed);
   },

@@ -5,6 +5,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  formatAppName,
   describeRun,
   escapeMarkdown,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -135,7 +136,7 @@ export const repairConsulAction = defineAction({
     requireDone(run);
     ctx.output('summary', summarize(ref, run, appUrl));
     ctx.output('repaired', true);
-    logger.info(`${appId} is repaired. ${run.why ?? ''}`);
+    logger.info(`${formatAppName(ref)} is repaired. ${run.why ?? ''}`);
   },
 });
 
@@ -151,8 +152,7 @@ async function prepare(
   context: StepContext,
 ): Promise<{ runId?: string; needless?: string }> {
   const { apps, appUrl, credentials, logger, signal } = context;
-  const appId = stringifyAppRef(ref);
-  const view = await callApps(`Cannot read ${appId}`, () =>
+  const view = await callApps(`Cannot read ${formatAppName(ref)}`, () =>
     apps.getApp(ref, { credentials, signal }),
   );
   requireConsul(view);

@@ -2,6 +2,7 @@ import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   checkEntityRef,
+  formatAppName,
   escapeMarkdown,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
@@ -82,9 +83,8 @@ export const waitReadyAction = defineAction({
     const { clock, logger } = context;
     const input = parseInput(inputSchema, ctx.input);
     const { timeoutSeconds, entityRef, ...ref } = input;
-    const appId = stringifyAppRef(ref);
     if (ctx.isDryRun) {
-      logger.info(`Dry run: not waiting for ${appId}.`);
+      logger.info(`Dry run: not waiting for ${formatAppName(ref)}.`);
       return;
     }
     const options = {
@@ -92,11 +92,11 @@ export const waitReadyAction = defineAction({
       deadline: clock.now() + timeoutSeconds * 1_000,
       intervalMs: INTERVAL_MS,
     };
-    logger.info(`Waiting for ${appId}:`);
+    logger.info(`Waiting for ${formatAppName(ref)}:`);
     const view = await waitForApp(ref, { ...options, entityRef });
     const { state, sentence } = view.verdict;
-    logger.info(`${appId} is ready. ${sentence}`);
-    ctx.output('appId', appId);
+    logger.info(`${formatAppName(ref)} is ready. ${sentence}`);
+    ctx.output('appId', stringifyAppRef(ref));
     ctx.output('state', state);
     ctx.output('sentence', sentence);
     ctx.output('report', escapeMarkdown(sentence));

@@ -18,6 +18,7 @@ import {
   DefaultImages,
   defaultsFor,
   describeAddress,
+  formatAppName,
   enableGitLfs,
   entityPaths,
   ObjectMetadata,
@@ -113,22 +114,22 @@ async function applyApp(
   request: CreateAppRequest,
   apps: StatefulAppsService,
 ): Promise<number> {
-  const appId = stringifyAppRef(request.ref);
+  const app = formatAppName(request.ref);
   const dryRun = ctx.isDryRun === true;
   const credentials = await ctx.getInitiatorCredentials();
   // The checkpoint stores only the count, because diffs are long.
-  return runOnce(ctx, `create.${appId}`, async () => {
+  return runOnce(ctx, `create.${stringifyAppRef(request.ref)}`, async () => {
     ctx.signal?.throwIfAborted();
     // Without the signal: a user who may cancel the task must not leave the app half changed.
     const answer = await apps
       .createApp(request, { credentials, dryRun })
       .catch(cause => {
         throw new Error(
-          `${failurePrefix(appId, dryRun, cause)}: ${explainError(cause)}`,
+          `${failurePrefix(app, dryRun, cause)}: ${explainError(cause)}`,
           { cause },
         );
       });
-    logResult(ctx, appId, answer);
+    logResult(ctx, app, answer);
     if (dryRun)
       ctx.output(
         'created',
@@ -140,19 +141,19 @@ async function applyApp(
   });
 }
 
-function failurePrefix(appId: string, dryRun: boolean, error: unknown): string {
+function failurePrefix(app: string, dryRun: boolean, error: unknown): string {
   // The backend validates and authorizes a request before it writes.
   if (!dryRun && !isTransient(error))
-    return `${appId} was refused. Nothing was written. Cause`;
+    return `${app} was refused. Nothing was written. Cause`;
   return dryRun
-    ? `The dry run of ${appId} failed`
-    : `The creation of ${appId} was not confirmed. Run the task again, which keeps existing objects, or remove the app with stateful-apps:delete. Cause`;
+    ? `The dry run of ${app} failed`
+    : `The creation of ${app} was not confirmed. Run the task again, which keeps existing objects, or remove the app with stateful-apps:delete. Cause`;
 }
 
 /** @throws Error if the preflight refused the app or a write failed. */
 function logResult(
   { logger }: CreateContext,
-  appId: string,
+  app: string,
   { preflight, changes, notes, outcome, failure, dryRun }: CreateAppResult,
 ): void {
   logPreflight(preflight, logger);
@@ -163,7 +164,7 @@ function logResult(
         [sentence, next, page].filter(Boolean).join(' '),
       );
     throw new Error(
-      `The preflight refused ${appId}. Nothing was written. ${refusals.join(
+      `The preflight refused ${app}. Nothing was written. ${refusals.join(
         ' ',
       )}`,
     );
@@ -179,16 +180,16 @@ function logResult(
   for (const note of notes) logger.info(note);
   if (failure) {
     throw new Error(
-      `${appId} ${dryRun ? 'would be' : 'is'} incomplete: ${objectName(
+      `${app} ${dryRun ? 'would be' : 'is'} incomplete: ${objectName(
         failure.object,
       )}: ${failure.message} ${failure.next}`,
     );
   }
   const count = countChanges(changes);
-  if (count === 0) logger.info(`${appId} is up to date: nothing to change.`);
+  if (count === 0) logger.info(`${app} is up to date: nothing to change.`);
   else {
     logger.info(
-      `${appId}: ${count} of ${changes.length} objects ${
+      `${app}: ${count} of ${changes.length} objects ${
         dryRun ? 'would be written (dry run)' : 'written'
       }.`,
     );
@@ -249,11 +250,10 @@ export async function createStep(
 ): Promise<void> {
   const { request, mode = 'apply', targetPath = '.', apps } = options;
   const { ref, entityRef } = request;
-  const appId = stringifyAppRef(ref);
   let changes = 0;
   let files: string[] = [];
   if (mode === 'render') {
-    ctx.logger.info(`Rendering ${appId}:`);
+    ctx.logger.info(`Rendering ${formatAppName(ref)}:`);
     const defaults = options.useDefaults
       ? defaultsFor(request.options, options.defaults)
       : {};
@@ -288,7 +288,7 @@ export async function createStep(
   ctx.output('cluster', ref.cluster);
   ctx.output('namespace', ref.namespace);
   ctx.output('name', ref.name);
-  ctx.output('appId', appId);
+  ctx.output('appId', stringifyAppRef(ref));
   const { url, command } = describeAddress(
     ref,
     clientAddress(ref.name, request.options),

@@ -1,11 +1,8 @@
-import {
-  AppRef,
-  AppView,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppRef, AppView } from '@stateful-apps/backstage-plugin-common';
 import {
   appLink,
   AppProgress,
+  formatAppName,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { StatefulAppsService } from '@stateful-apps/backstage-plugin-node';
 import {
@@ -53,7 +50,6 @@ export async function waitForApp(
 ): Promise<AppView> {
   const { apps, clock, credentials, entityRef, logger, signal } = options;
   const ownedBy = entityRef ? clock.now() + OWNED_WITHIN_MS : 0;
-  const appId = stringifyAppRef(ref);
   const log = new ProgressLog(logger);
   const reader = new ProgressReader(options);
   let progress: AppProgress | undefined;
@@ -96,7 +92,9 @@ export async function waitForApp(
       warned.add(reason);
       // The log does not wrap lines, so the link has its own.
       logger.warn(
-        `Action required. The task keeps waiting for ${appId}.\n${status.trim()}\n${pointer}`,
+        `Action required. The task keeps waiting for ${formatAppName(
+          ref,
+        )}.\n${status.trim()}\n${pointer}`,
       );
     }
     progress = await reader.read(read);
@@ -108,7 +106,9 @@ export async function waitForApp(
   if (view) return settle(view, options);
   const missing = whatIsMissing(progress, failure);
   throw new Error(
-    `${appId} did not become ready in time. ${missing}${status} ${pointer}`,
+    `${formatAppName(
+      ref,
+    )} did not become ready in time. ${missing}${status} ${pointer}`,
   );
 }
 

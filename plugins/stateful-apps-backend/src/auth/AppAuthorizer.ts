@@ -23,6 +23,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
+  formatAppName,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
@@ -153,7 +154,7 @@ export class AppAuthorizer {
     const verb =
       VERBS[permission.name] ??
       (permission.attributes.action === 'read' ? 'read' : 'repair');
-    const name = stringifyAppRef(ref);
+    const name = formatAppName(ref);
     const then = isEarlier ? ' as it was before it was recreated' : '';
     return `Permission denied: cannot ${verb} ${name}${then}. Ask your Backstage administrator for the permission ${
       permission.name

@@ -141,8 +141,8 @@ describe('scheduled backups', () => {
     stage.onSnapshot = undefined;
     await stage.until(() => titles().length > 1);
     expect(titles()).toEqual([
-      'Backup of practice/course/consul failed',
-      'Backup problem of practice/course/consul is resolved',
+      'Backup of course/consul on practice failed',
+      'Backup problem of course/consul on practice is resolved',
     ]);
   });
 
@@ -174,7 +174,7 @@ describe('scheduled backups', () => {
     const { schedule, status } = await stage.list();
     expect(schedule?.error).toContain('"sometimes" is not a schedule');
     expect(status.state).toBe('overdue');
-    expect(titles()).toEqual(['Backup of practice/course/consul is overdue']);
+    expect(titles()).toEqual(['Backup of course/consul on practice is overdue']);
     expect(await advice()).toBe(true);
   });
 

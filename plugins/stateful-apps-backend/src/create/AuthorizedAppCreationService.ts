@@ -18,9 +18,9 @@ import {
   statefulAppsAppCreatePermission,
   statefulAppsAppDeletePermission,
   statefulAppsAppReadPermission,
-  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  formatAppName,
   matchesNamespace,
   Ownership,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -233,7 +233,7 @@ export class AuthorizedAppCreationService implements AppCreationService {
     if (this.options.matches(decision, resource)) return;
     const { action } = permission.attributes;
     throw new NotAllowedError(
-      `Permission denied: cannot ${action} ${stringifyAppRef(
+      `Permission denied: cannot ${action} ${formatAppName(
         ref,
       )}. Ask your Backstage administrator for the permission ${
         permission.name

@@ -117,7 +117,7 @@ describe('permissions to create and delete apps', () => {
     const created = await creator.create(nginxRequest());
     expect(created.status).toBe(403);
     expect(created.body.error.message).toMatch(
-      /cannot create one\/course\/web.*stateful-apps\.app\.create/,
+      /cannot create course\/web on one.*stateful-apps\.app\.create/,
     );
     decisions['stateful-apps.app.delete'] = denied;
     const deleted = await creator.remove('web', KEEP);

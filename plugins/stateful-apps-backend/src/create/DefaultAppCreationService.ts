@@ -21,6 +21,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   assessPreflight,
+  formatAppName,
   judgedVersion,
   matchesNamespace,
   nameObject,
@@ -304,7 +305,9 @@ export class DefaultAppCreationService implements AppCreationService {
     const app = stringifyAppRef(ref);
     if (this.#busy.has(app)) {
       throw new ConflictError(
-        `Another request is creating or deleting ${app}. Try again when it has finished.`,
+        `Another request is creating or deleting ${formatAppName(
+          ref,
+        )}. Try again when it has finished.`,
       );
     }
     this.#busy.add(app);
@@ -339,7 +342,7 @@ function mayRun({ objects }: PreflightFacts): boolean {
 function toReadError(error: unknown, ref: AppRef): unknown {
   if (!(error instanceof GatewayError)) return error;
   return new ServiceUnavailableError(
-    `Cannot read the objects of ${stringifyAppRef(ref)}: ${error.message}`,
+    `Cannot read the objects of ${formatAppName(ref)}: ${error.message}`,
     error,
   );
 }

@@ -4,7 +4,10 @@ import {
   RepairRun,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
-import { appPagePath } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  appPagePath,
+  formatAppName,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, sleep } from '../lib/clock';
 import { RepairJournal } from '../repair/journal/RepairJournal';
 import { repairDisabledReason, RepairSettings } from '../repair/settings';
@@ -43,7 +46,7 @@ export class RunningOperations {
     for (let run = await this.find(ref); run; run = await this.find(ref)) {
       if (signal.aborted || clock.elapsed() >= end) {
         throw new ConflictError(
-          `The operation ${run.request.repair} is running on ${stringifyAppRef(
+          `The operation ${run.request.repair} is running on ${formatAppName(
             ref,
           )}, so nothing was changed. Repeat the request when it has ended, or cancel it: ${appPagePath(
             ref,

@@ -3,10 +3,10 @@ import {
   AppRef,
   ConsulMembersView,
   ConsulVotersView,
-  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   cleanText,
+  formatAppName,
   isOurs,
   PodFacts,
   StatefulSetFacts,
@@ -86,7 +86,7 @@ async function runOnServer<T>(
     }
   }
   throw new ServiceUnavailableError(
-    `Cannot query Consul in the pods of ${stringifyAppRef(ref)}: ${problem}`,
+    `Cannot query Consul in the pods of ${formatAppName(ref)}: ${problem}`,
   );
 }
 
@@ -107,7 +107,7 @@ function requireConsul(store: ClusterStore, ref: AppRef): StatefulSetFacts {
     return set;
   }
   throw new NotFoundError(
-    `${stringifyAppRef(
+    `${formatAppName(
       ref,
     )} is not a Consul cluster that this plugin created. Commands run only in such clusters.`,
   );

@@ -216,7 +216,7 @@ describe('creating apps', () => {
     const second = await creator.create(nginxRequest());
     expect(second.status).toBe(409);
     expect(second.body.error.message).toMatch(
-      /Another request is creating .* one\/course\/web/,
+      /Another request is creating .* course\/web on one/,
     );
     creator.cluster.onWrite = async () => {};
     go();

@@ -4,9 +4,9 @@ import {
   DeleteAppRequest,
   DeleteAppResult,
   ObjectChange,
-  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  formatAppName,
   judgeDeletion,
   nameObject,
   projectObject,
@@ -193,7 +193,7 @@ function requireDeletable(
 
 function appNotFound(ref: AppRef): NotFoundError {
   return new NotFoundError(
-    `${stringifyAppRef(
+    `${formatAppName(
       ref,
     )} was not found: no StatefulSet has this name, and no object that this plugin created for it remains.`,
   );

@@ -212,7 +212,7 @@ describe('deleting apps', () => {
   it('reports an app that does not exist', async () => {
     const { status, body } = await creator.remove('nothing', KEEP);
     expect(status).toBe(404);
-    expect(body.error.message).toMatch(/one\/course\/nothing was not found/);
+    expect(body.error.message).toMatch(/course\/nothing on one was not found/);
   });
 
   it('deletes nothing if it cannot list the objects', async () => {

@@ -5,10 +5,10 @@ import {
   LABEL_MANAGED_BY,
   MANAGED_BY,
   ObjectRef,
-  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   commonOwnership,
+  formatAppName,
   Ownership,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
@@ -99,7 +99,7 @@ export async function findLeftoverOwnership(
   } catch (error) {
     if (!(error instanceof GatewayError)) throw error;
     throw new ServiceUnavailableError(
-      `Cannot determine the former owner of ${stringifyAppRef(ref)}: ${
+      `Cannot determine the former owner of ${formatAppName(ref)}: ${
         error.message
       }`,
       error,

@@ -16,12 +16,12 @@ import {
   RepairRun,
   RepairsView,
   RestoreRequest,
-  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   appUidOf,
   assessWithClock,
+  formatAppName,
   describeRepair,
   findOperation,
   planRepair,
@@ -179,7 +179,7 @@ export class DefaultRepairService implements RepairService {
   async get(ref: AppRef, id: string): Promise<RepairRun> {
     const run = await this.options.journal.find(ref, id);
     if (run) return this.#withNext(run);
-    throw new NotFoundError(`${stringifyAppRef(ref)} has no repair ${id}.`);
+    throw new NotFoundError(`${formatAppName(ref)} has no repair ${id}.`);
   }
 
   async cancel(ref: AppRef, id: string): Promise<RepairRun> {
@@ -256,7 +256,7 @@ export class DefaultRepairService implements RepairService {
   ): Promise<RepairPlan> {
     const { clock, auth, repairGateway, apps } = this.options;
     const plan = await this.#planNow(ref, approval.request, call, true);
-    const name = stringifyAppRef(ref);
+    const name = formatAppName(ref);
     const refusal = refusalOf(plan);
     requireFresh(ref, plan, approval, clock.now());
     if (planIdOf(plan) !== approval.planId) {
@@ -309,10 +309,10 @@ export class DefaultRepairService implements RepairService {
       });
     throw new NotFoundError(
       request.repair === 'quorum'
-        ? `${stringifyAppRef(
+        ? `${formatAppName(
             ref,
           )} is not a Consul cluster, so it has no quorum to repair.`
-        : `The operation ${request.repair} does not apply to ${stringifyAppRef(
+        : `The operation ${request.repair} does not apply to ${formatAppName(
             ref,
           )}.`,
     );

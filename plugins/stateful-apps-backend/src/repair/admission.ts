@@ -9,6 +9,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appPagePath,
+  formatAppName,
   whyNoConsent,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { createHash } from 'node:crypto';
@@ -28,7 +29,7 @@ export class BeingRepairedError extends ConflictError {
 
   constructor({ id, ref, approvedBy, approvedAt }: RepairRun) {
     super(
-      `${stringifyAppRef(
+      `${formatAppName(
         ref,
       )} is already being repaired: ${approvedBy} approved repair ${id} at ${approvedAt}. Follow that repair, or cancel it first.`,
     );
@@ -64,7 +65,7 @@ export function requireFresh(
   approval: Pick<RepairApproval, 'expiresAt'>,
   now: number,
 ): void {
-  const name = stringifyAppRef(ref);
+  const name = formatAppName(ref);
   const leftMs = Date.parse(approval.expiresAt) - now;
   if (leftMs <= 0) {
     throw new ConflictError(

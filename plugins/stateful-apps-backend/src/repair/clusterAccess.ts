@@ -1,15 +1,12 @@
 import { ConflictError } from '@backstage/errors';
-import {
-  AppRef,
-  RepairPlan,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
+import { AppRef, RepairPlan } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
   canGoWithoutToken,
   cleanText,
   consulRightsOf,
   defersTokenCheck,
+  formatAppName,
   GATEWAY_PHRASES,
   grantFix,
   rbacOf,
@@ -173,7 +170,7 @@ export async function findMissingAclPermission(
   const { tokenLacks, tokenMissing } = GATEWAY_PHRASES;
   const isOurs = [tokenLacks, tokenMissing].some(it => stderr.startsWith(it));
   const detail = cleanText(stderr, MAX_MESSAGE_LENGTH);
-  return `The ACL token for repairs of ${stringifyAppRef(ref)} ${
+  return `The ACL token for repairs of ${formatAppName(ref)} ${
     isOurs ? detail : `was refused: ${detail}`
   }`;
 }

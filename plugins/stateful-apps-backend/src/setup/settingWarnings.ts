@@ -1,5 +1,5 @@
 import { Config } from '@backstage/config';
-import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
+import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   BackupSettings,
   describeAmbiguity,
@@ -24,7 +24,7 @@ export function settingWarnings(options: {
     const schedule = scheduleOf(backupSettings, statefulSet);
     const warning =
       schedule?.source === 'annotation' && describeAmbiguity(schedule);
-    return warning ? `${stringifyAppRef(view.ref)}: ${warning}` : [];
+    return warning ? `${formatAppName(view.ref)}: ${warning}` : [];
   });
   const others = ofApps.length - MAX_APPS;
   return [

@@ -1,9 +1,9 @@
 import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
+import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppRef,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
-import { AppInputs } from '@stateful-apps/backstage-plugin-common/internal';
+  AppInputs,
+  formatAppName,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { AppRecord, AppStore } from './AppStore';
 import { ClusterDirectory, InputsSource } from './sources';
 
@@ -30,7 +30,7 @@ export class AppLookup {
     const inputs = this.options.inputs.inputsOf(ref);
     if (inputs) return inputs;
     throw new ServiceUnavailableError(
-      `${stringifyAppRef(ref)} is reloading. Try again in a moment.`,
+      `${formatAppName(ref)} is reloading. Try again in a moment.`,
     );
   }
 
@@ -53,7 +53,7 @@ export class AppLookup {
     const { store, clusters } = this.options;
     const record = store.get(ref);
     if (record) return record;
-    const name = stringifyAppRef(ref);
+    const name = formatAppName(ref);
     const status = clusters.status(ref.cluster, ref.namespace);
     if (!status) {
       const [problem] = clusters.problems();

@@ -3,10 +3,10 @@ import {
   AppRef,
   ClusterStatusView,
   MemberParser,
-  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
+  formatAppName,
   knownAsOf,
   StartupFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -152,7 +152,7 @@ export class FleetController implements ClusterDirectory, InputsSource {
       prober.probeInFull(ref),
     ).catch(() => {
       throw new ServiceUnavailableError(
-        `The servers of ${stringifyAppRef(
+        `The servers of ${formatAppName(
           ref,
         )} are still being queried. Try again in a moment.`,
       );

@@ -5,9 +5,14 @@ export interface AppRef {
   name: string;
 }
 
-/** `cluster/namespace/name`: the ID of an app, for rows, maps and messages. @public */
+/** `cluster/namespace/name`: the ID of an app, for rows, maps and logs. @public */
 export function stringifyAppRef(ref: AppRef): string {
   return `${ref.cluster}/${ref.namespace}/${ref.name}`;
+}
+
+/** An app's name in a sentence, such as `course/consul on practice`. @internal */
+export function formatAppName({ cluster, namespace, name }: AppRef): string {
+  return `${namespace}/${name} on ${cluster}`;
 }
 
 const APP_ID = /^(.+)\/([^/]+)\/([^/]+)$/s;

@@ -89,6 +89,7 @@ export const fleetMessages = {
   healthyReady_other: '{{count}} replicas are ready.',
   identitiesLabel: '{{identities}}',
   identityLabel: '{{ordinal}} {{state}}',
+  location: '{{namespace}} on {{cluster}}',
   notChanged: '–',
   noEntity: 'no entity',
   claimLine: 'Copy the annotation that links an entity to {{app}}',

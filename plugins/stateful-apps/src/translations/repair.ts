@@ -153,7 +153,7 @@ export const repairMessages = {
   guardCommand: 'Command',
   loss: 'Possible data loss',
   approval: 'Approval',
-  onCluster: '{{what}}: {{name}} on {{cluster}}',
+  onCluster: '{{what}}: {{namespace}}/{{name}} on {{cluster}}',
   followUp: 'To do afterwards',
   risks: 'Risks',
   noOtherLoss: 'No data on a PVC is lost. Other effects are listed above.',

@@ -1,4 +1,5 @@
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
+import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { statusOf } from '../../lib/errors';
 import { appRefShape, parseInput } from '../../lib/input';
@@ -41,14 +42,14 @@ export const backupAction = defineAction({
     ctx.output('appId', appId);
     for (const warning of backups.warnings) logger.warn(warning);
     if (ctx.isDryRun) {
-      logger.info(`Dry run: ${appId} would be backed up.`);
+      logger.info(`Dry run: ${formatAppName(ref)} would be backed up.`);
       return;
     }
-    logger.info(`Backing up ${appId}.`);
+    logger.info(`Backing up ${formatAppName(ref)}.`);
     const run = await runJob(
       ref,
       {
-        name: `The backup of ${appId}`,
+        name: `The backup of ${formatAppName(ref)}`,
         checkpoint: `backup.${appId}`,
         timeoutSeconds,
         start: () => service.create(ref, { credentials }),
@@ -66,7 +67,9 @@ export const backupAction = defineAction({
       context,
     );
     if (run.state === 'failed') {
-      throw new Error(`The backup of ${appId} failed. ${run.error}`);
+      throw new Error(
+        `The backup of ${formatAppName(ref)} failed. ${run.error}`,
+      );
     }
     logger.info(`Backup ${run.backupId} is stored and verified.`);
     ctx.output('backupId', run.backupId);

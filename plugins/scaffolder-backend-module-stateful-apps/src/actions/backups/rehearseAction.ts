@@ -1,4 +1,5 @@
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
+import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { appRefShape, parseInput } from '../../lib/input';
 import { readProgress } from '../../lib/operations/context';
@@ -60,7 +61,9 @@ export const rehearseAction = defineAction({
       ));
     if (!backups.items.some(({ id }) => id === backupId)) {
       throw new Error(
-        `${appId} has no backup ${backupId}. Check the input \`backup\`.`,
+        `${formatAppName(
+          ref,
+        )} has no backup ${backupId}. Check the input \`backup\`.`,
       );
     }
     ctx.output('appId', appId);

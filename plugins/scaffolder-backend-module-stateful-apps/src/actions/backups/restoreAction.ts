@@ -7,6 +7,7 @@ import {
 import {
   backupToRestore,
   changedNoKey,
+  formatAppName,
   describeChanges,
   describeRun,
   isRootPrefix,
@@ -93,7 +94,7 @@ function requireBackup(ref: AppRef, backups: BackupsView): string {
   const { lostAt } = backupToRestore(backups);
   if (lostAt === undefined) return defaultBackupId(ref, backups);
   throw new Error(
-    `The newest backup of ${stringifyAppRef(
+    `The newest backup of ${formatAppName(
       ref,
     )} was taken after the data loss of ${lostAt}, and lacks the lost data. Name the backup to restore in the input \`backup\`.`,
   );

@@ -4,11 +4,11 @@ import {
   AppView,
   BackupOperation,
   BackupsView,
-  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appLink,
   defaultBackup,
+  formatAppName,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { BackupsService } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod/v3';
@@ -54,27 +54,30 @@ export async function loadBackups(
   },
   operation?: BackupOperation,
 ): Promise<{ view: AppView; service: BackupsService; backups: BackupsView }> {
-  const appId = stringifyAppRef(ref);
   const service = apps.backups;
   if (!service) {
     throw new Error(
       'The installed implementation of statefulAppsServiceRef does not support backups. Use the default service, or implement its `backups` property.',
     );
   }
-  const view = await callApps(`${appId} could not be read`, () =>
+  const view = await callApps(`${formatAppName(ref)} could not be read`, () =>
     apps.getApp(ref, { credentials, signal }),
   );
   requireConsul(view);
   const backups = await callApps(
-    `The backups of ${appId} could not be listed`,
+    `The backups of ${formatAppName(ref)} could not be listed`,
     () => service.list(ref, { credentials, signal }),
   );
   if (backups.disabled !== undefined) {
-    throw new Error(`Backups of ${appId} are disabled. ${backups.disabled}`);
+    throw new Error(
+      `Backups of ${formatAppName(ref)} are disabled. ${backups.disabled}`,
+    );
   }
   const denied = operation && backups.denied[operation];
   if (denied !== undefined) {
-    throw new Error(`You cannot ${operation} a backup of ${appId}. ${denied}`);
+    throw new Error(
+      `You cannot ${operation} a backup of ${formatAppName(ref)}. ${denied}`,
+    );
   }
   const { message, backupId } = backups.status.missingData ?? {};
   if (message) {
@@ -88,7 +91,7 @@ export function defaultBackupId(ref: AppRef, backups: BackupsView): string {
   const id = defaultBackup(backups);
   if (id) return id;
   throw new Error(
-    `${stringifyAppRef(
+    `${formatAppName(
       ref,
     )} has no backup to use by default. Take a backup, or name one in the input \`backup\`.`,
   );

@@ -7,6 +7,7 @@ import {
   RepairsView,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
 import { callApps, isTransient } from '../errors';
 import { runOnce } from '../runOnce';
 import { pollUntil } from '../wait';
@@ -209,7 +210,7 @@ export class ApprovalWatch {
   async #listFirst(): Promise<RepairsView> {
     const { apps, auth, credentials, ctx, signal } = this.context;
     const [all, own] = await callApps(
-      `The operations of ${stringifyAppRef(this.ref)} could not be listed`,
+      `The operations of ${formatAppName(this.ref)} could not be listed`,
       async () => [
         auth &&
           (await apps

@@ -1,9 +1,6 @@
+import { AppRef, AppView } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppRef,
-  AppView,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
-import {
+  formatAppName,
   describeProgress,
   offerRepairs,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -83,7 +80,7 @@ export async function awaitVoters(
   );
   if (view && allVote(view)) return { view, removed };
   throw new Error(
-    `Not all servers of ${stringifyAppRef(ref)} are voters yet. ${
+    `Not all servers of ${formatAppName(ref)} are voters yet. ${
       last?.verdict.sentence ?? ''
     } ${last?.verdict.next?.sentence ?? "Check the app's tab."}`,
   );

@@ -2,11 +2,11 @@ import {
   AppRef,
   AppView,
   RepairRun,
-  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appLink,
   caveatsOfRun,
+  formatAppName,
   escapeMarkdown,
   lossOfRun,
   REPAIR_RISKS,
@@ -66,7 +66,7 @@ export function joinLinks(links: Array<string | false | undefined>): string {
 /** A Markdown link to the app's own page, which exists with or without an entity. */
 export function linkToApp(ref: AppRef, appUrl: string): string {
   return markdownLink(
-    `Open ${stringifyAppRef(ref)}`,
+    `Open ${formatAppName(ref)}`,
     `${appUrl}${appLink(ref, undefined)}`,
   );
 }
@@ -113,7 +113,7 @@ export function describeEnd(stored: RepairRun): string {
       ? 'stopped and requires manual action'
       : 'stopped early';
   const loss = plan.loss ? `\n\n${lossOfRun(run)}` : '';
-  return `The ${nounOf(run)} of ${stringifyAppRef(ref)} ${end}: ${why}${loss}`;
+  return `The ${nounOf(run)} of ${formatAppName(ref)} ${end}: ${why}${loss}`;
 }
 
 function describeDone(run: RepairRun): string[] {

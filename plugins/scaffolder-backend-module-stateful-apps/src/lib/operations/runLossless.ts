@@ -7,6 +7,7 @@ import {
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  formatAppName,
   nameRepair,
   REPAIR_RISKS,
   unacceptedRisks,
@@ -47,7 +48,7 @@ export async function runLossless(
 
   const begin = async (approvalId: string) => {
     tracker.set('not-started');
-    const view = await callApps(`Cannot read ${appId}`, () =>
+    const view = await callApps(`Cannot read ${formatAppName(ref)}`, () =>
       apps.getApp(ref, options),
     );
     tracker.set('not-started', repairPath(view, request));
@@ -63,18 +64,26 @@ export async function runLossless(
     const refusal = plan.guards.find(({ guard }) => guard === plan.refusedBy);
     if (refusal) {
       throw new Error(
-        `${appId} was not changed: a precheck blocks the plan to ${what}. ${refusal.sentence}`,
+        `${formatAppName(
+          ref,
+        )} was not changed: a precheck blocks the plan to ${what}. ${
+          refusal.sentence
+        }`,
       );
     }
     const page = `${context.appUrl}${repairPath(view, request)}`;
     if (plan.loss) {
       throw new Error(
-        `${appId} was not changed: a template cannot accept data loss. Review and approve the plan: ${page}`,
+        `${formatAppName(
+          ref,
+        )} was not changed: a template cannot accept data loss. Review and approve the plan: ${page}`,
       );
     }
     requireAcceptedRisks(view, page, plan, context.acceptsRisks);
     if (plan.missingAccess) {
-      throw new Error(`${appId} was not changed. ${plan.missingAccess}`);
+      throw new Error(
+        `${formatAppName(ref)} was not changed. ${plan.missingAccess}`,
+      );
     }
     changed = true;
     if (ctx.isDryRun) return {};
@@ -123,7 +132,7 @@ function requireAcceptedRisks(
         .map(it => it.code)
         .join(', ')} in acceptsRisks of stateful-apps:operation, or review`;
   throw new Error(
-    `${stringifyAppRef(view.ref)} was not changed: the plan has the risk ${
+    `${formatAppName(view.ref)} was not changed: the plan has the risk ${
       open.code
     }. ${open.sentence} ${fix} and approve the plan: ${page}`,
   );

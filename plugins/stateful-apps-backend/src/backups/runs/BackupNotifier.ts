@@ -1,9 +1,9 @@
 import { toError } from '@backstage/errors';
+import { BackupStatus } from '@stateful-apps/backstage-plugin-common';
 import {
-  BackupStatus,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
-import { Notice } from '@stateful-apps/backstage-plugin-common/internal';
+  formatAppName,
+  Notice,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { Clock, isoTime } from '../../lib/clock';
 import {
   Delivery,
@@ -81,7 +81,7 @@ export class BackupNotifier {
       const failures = (timers.retry?.failures ?? 0) + 1;
       timers.retry = { failures, at: now + retryDelayMs(failures) };
       if (failures > 1) return;
-      const name = stringifyAppRef(record.view.ref);
+      const name = formatAppName(record.view.ref);
       const advice = adviceAfter(error);
       logger.warn(
         `Could not notify the owners of ${name} about its backups. ${advice}`,
@@ -141,7 +141,7 @@ export class BackupNotifier {
     state: BackupState,
     { state: status, lastAt }: BackupStatus,
   ): Pick<Notice, 'title' | 'description' | 'severity'> {
-    const name = stringifyAppRef(view.ref);
+    const name = formatAppName(view.ref);
     const newest = lastAt
       ? `The newest backup was taken at ${lastAt}.`
       : 'This StatefulSet has no backup.';
@@ -184,7 +184,7 @@ function ofDrop(
   if (told > since || (told === since && !pending)) return undefined;
   return {
     notice: {
-      title: `Keys of ${stringifyAppRef(view.ref)} have dropped sharply`,
+      title: `Keys of ${formatAppName(view.ref)} have dropped sharply`,
       description: `${message} If the deletion was not intended, compare and restore the backup ${backupId}.`,
       severity: 'high',
     },

@@ -8,10 +8,10 @@ import {
   BackupManifest,
   BackupView,
   statefulAppsSnapshotDownloadPermission,
-  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
+  formatAppName,
   isForeignBackup,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { AppAuthorizer } from '../../auth/AppAuthorizer';
@@ -92,7 +92,7 @@ export class BackupAccess {
       : [];
     if (backup) return backup;
     throw new NotFoundError(
-      `Backup ${id} was not found for ${stringifyAppRef(
+      `Backup ${id} was not found for ${formatAppName(
         ref,
       )}. Retention may have deleted it. A backup of another app or owner requires the permission ${
         DOWNLOAD.name

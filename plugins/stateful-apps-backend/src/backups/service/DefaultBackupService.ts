@@ -13,10 +13,10 @@ import {
   BackupsView,
   BackupView,
   Rehearsal,
-  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
+  formatAppName,
   hasSlot,
   recoveryOffer,
   SERVICE_PREFIX,
@@ -134,7 +134,7 @@ export class DefaultBackupService implements BackupService {
     const repair = (await repairs.running()).find(it => isOfSet(it, set));
     if (repair && replacesData(repair)) {
       throw new ConflictError(
-        `${stringifyAppRef(
+        `${formatAppName(
           ref,
         )} is being rebuilt or restored, so its data can be incomplete. A backup is taken automatically when that is done.`,
       );
@@ -149,7 +149,7 @@ export class DefaultBackupService implements BackupService {
     );
     if (running.length >= MAX_MANUAL_RUNS) {
       throw new TooManyOpenError(
-        `${running.length} backups of ${stringifyAppRef(
+        `${running.length} backups of ${formatAppName(
           ref,
         )} are already running. Wait until one has finished.`,
       );
@@ -165,7 +165,7 @@ export class DefaultBackupService implements BackupService {
     const { apps, runs } = this.options;
     const run = await runs.find(setKeyOf(apps.record(ref)), id);
     if (run) return toRunView(run);
-    throw new NotFoundError(`${stringifyAppRef(ref)} has no backup run ${id}.`);
+    throw new NotFoundError(`${formatAppName(ref)} has no backup run ${id}.`);
   }
 
   async upload(

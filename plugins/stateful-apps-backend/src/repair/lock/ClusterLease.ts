@@ -1,10 +1,9 @@
 import { CustomErrorBase } from '@backstage/errors';
+import { AppRef, RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
-  AppRef,
-  RepairRun,
-  stringifyAppRef,
-} from '@stateful-apps/backstage-plugin-common';
-import { leaseNameOf } from '@stateful-apps/backstage-plugin-common/internal';
+  formatAppName,
+  leaseNameOf,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   GatewayError,
   RepairGateway,
@@ -204,7 +203,7 @@ export class ClusterLease {
       if (!now?.holder) return;
       if (now.resourceVersion !== seen.resourceVersion) {
         throw new Error(
-          `Another Backstage instance is repairing ${stringifyAppRef(
+          `Another Backstage instance is repairing ${formatAppName(
             ref,
           )} and holds Lease ${this.#name()}. Follow the repair in that instance.`,
         );

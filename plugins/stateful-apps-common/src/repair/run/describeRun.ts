@@ -3,6 +3,7 @@ import { cleanText, escapeMarkdown } from '../../lib/text';
 import {
   AppRef,
   findOperation,
+  formatAppName,
   RepairRequest,
   RepairRun,
   RepairState,
@@ -76,7 +77,7 @@ function endOf(run: RepairRun): string {
  */
 export function describeRun(run: RepairRun): string {
   const { ref, plan, why, approvedAt, endedAt } = run;
-  const where = `${ref.namespace}/${ref.name} on ${ref.cluster}`;
+  const where = formatAppName(ref);
   const { highest } = plan.loss ?? {};
   const parts = [
     `# ${literal(titleOfRun(run))}: ${literal(where)}`,

@@ -91,7 +91,10 @@ export function FleetTableRow(props: {
           </div>
         ))}
         <div className={classes.location}>
-          {row.cluster} / {row.namespace}
+          {t('fleet.location', {
+            namespace: row.namespace,
+            cluster: row.cluster,
+          })}
         </div>
       </th>
 

@@ -21,6 +21,7 @@ export const useNodesStyles = makeStyles(
       gap: theme.spacing(1, 2),
       marginBottom: theme.spacing(1),
       '& h2': { overflowWrap: 'anywhere', outline: 'none' },
+      '& form button': { marginLeft: 0 },
       '& label': { color: theme.palette.text.primary },
     },
     section: {
@@ -32,7 +33,7 @@ export const useNodesStyles = makeStyles(
     nodes: {
       '& tbody th': { fontWeight: 600 },
       '& thead th:nth-child(1)': { width: '25%' },
-      '& thead th:nth-child(2)': { width: '17%' },
+      '& thead th:nth-child(2)': { width: '20%' },
       '& thead th:nth-child(3)': { width: '11%' },
       '& thead th:nth-child(5)': { width: 72 },
       '& thead [role=button]': { minHeight: 24, alignItems: 'flex-end' },

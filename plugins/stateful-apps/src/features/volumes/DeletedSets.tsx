@@ -7,6 +7,7 @@ import {
   DeletedSetView,
   stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
+import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
 import { useReducer } from 'react';
 import useAsync from 'react-use/esm/useAsync';
 import { statefulAppsApiRef } from '../../api';
@@ -66,7 +67,7 @@ export function DeletedSets({ filter }: { filter: Partial<AppRef> }) {
 function DeletedSet({ item }: { item: DeletedSetView }) {
   const classes = useStyles();
   const t = useText();
-  const app = visibleText(stringifyAppRef(item.ref));
+  const app = visibleText(formatAppName(item.ref));
   return (
     <>
       <Typography component="h3" variant="subtitle2" className={classes.name}>

@@ -2,6 +2,7 @@ import { describeBackupTime } from '../../../backups/backupTime';
 import { AUTH_METHOD_ADVICE } from '../../../backups/restoreWarnings';
 import {
   ConsulProbe,
+  formatAppName,
   LossStatement,
   RepairPlan,
   RepairRun,
@@ -98,7 +99,9 @@ export function describeLoss(
     backup.afterLossAt !== undefined &&
       `The backup was taken after the data loss of ${backup.afterLossAt} and lacks the lost data.`,
     backup.isForeign &&
-      `The backup belongs to another app or owner: ${backup.app.namespace}/${backup.app.name} on ${backup.app.cluster}.`,
+      `The backup belongs to another app or owner: ${formatAppName(
+        backup.app,
+      )}.`,
     (request.safetyBackup === 'skip' ? WORDS.noUndo : WORDS.undo).before,
   ];
   return {
