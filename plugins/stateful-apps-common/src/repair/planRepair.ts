@@ -1,3 +1,5 @@
+import { serverContainer } from '../assess/contextQueries';
+import { restartsAfterExit } from '../assess/identityState';
 import {
   AppInputs,
   GuardResult,
@@ -21,12 +23,22 @@ import {
 } from './operations/quorum/steps/strategies';
 import { planOperation } from './plan/planOperation';
 
-const WHY: Record<RepairStrategy, string> = {
-  'restart-in-place':
-    'The data is on volumes that survive a container restart, so the surviving servers can be recovered in place.',
-  'save-and-rebuild':
-    'The data would not survive a stop of Consul: it is in the container, or Kubernetes would not restart the container. It is saved and verified first, then restored into a new cluster.',
-};
+function explainStrategy(
+  { context, survivors }: RepairFacts,
+  strategy: RepairStrategy,
+): string {
+  if (strategy === 'restart-in-place')
+    return 'The data is on volumes that survive a container restart, so the surviving servers can be recovered in place.';
+  const endsPod = context.slots.some(slot => {
+    const server = serverContainer(context, slot);
+    const isSurvivor = survivors.some(it => it.name === slot.name);
+    return isSurvivor && server && !restartsAfterExit(server);
+  });
+  const cause = endsPod
+    ? 'Kubernetes would not restart the container, so stopping Consul would delete the pod and its data.'
+    : 'The data is in the container, so a restart would delete it.';
+  return `${cause} The data is saved and verified first, then restored into a new cluster.`;
+}
 
 const UNTOUCHED: Record<RepairStrategy, string[]> = {
   'restart-in-place': [
@@ -113,7 +125,7 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
   return {
     ...plan,
     strategy,
-    why: WHY[strategy],
+    why: explainStrategy(facts, strategy),
     loss,
     steps,
     untouched: steps.some(it =>

@@ -110,6 +110,13 @@ describe('a server container with its own restart policy', () => {
     expect(plan?.strategy).toBe(strategy);
   });
 
+  it('is named as the reason for a rebuild, unlike data in the container', () => {
+    expect(planRepair(withPolicy(onEmptyDir(inputs), NEVER))?.why).toMatch(
+      /^Kubernetes would not restart the container/,
+    );
+    expect(planRepair(inputs)?.why).toMatch(/^The data is in the container/);
+  });
+
   it('loses its emptyDir in a crash', () => {
     const view = assessApp(withPolicy(onEmptyDir(inputs), NEVER), 1);
     expect(
