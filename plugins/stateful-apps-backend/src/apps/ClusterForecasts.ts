@@ -33,7 +33,7 @@ import { nextTurn } from '../lib/nextTurn';
 import { AppLookup } from '../state/AppLookup';
 import { AppRecord, AppStore } from '../state/AppStore';
 import { ClusterDirectory } from '../state/sources';
-import { ClusterStore, FleetWatcher } from '../watch/types';
+import { ClusterStore, ClusterWatcher, FleetWatcher } from '../watch/types';
 import { DrainCache } from './DrainCache';
 import { decodeCursor, encodeCursor } from './query';
 import { ClusterRequest } from './StatefulAppsService';
@@ -120,8 +120,9 @@ export class ClusterForecasts {
         )} is invalid. Write <namespace>/<name>=<outcome>, such as shop/cache=data-lost, or =unhealthy.`,
       );
     const [after] = cursor ? decodeCursor(z.tuple([z.string()]), cursor) : [''];
-    const { records, objects, hasNodes, atBest, ...coverage } =
+    const { records, watcher, hasNodes, atBest, ...coverage } =
       this.#open(request);
+    const objects = watcher.store;
     const { names, error } = selectNodes([...objects.all('nodes')], question);
     if (error && hasNodes) throw new InputError(error);
 
@@ -176,8 +177,9 @@ export class ClusterForecasts {
   }
 
   async listNodes(request: ClusterRequest): Promise<NodesView> {
-    const { records, objects, hasNodes, atBest, ...coverage } =
+    const { records, watcher, hasNodes, atBest, ...coverage } =
       this.#open(request);
+    const objects = watcher.store;
     const nodes = new Map<string, NodeSummary>();
     const summaryOf = (name: string): NodeSummary => {
       const facts = objects.find('nodes', name);
@@ -197,7 +199,7 @@ export class ClusterForecasts {
 
     await inSlices(records, record => {
       const { view, summary } = record;
-      for (const step of this.#drains.drainsOf(record)) {
+      for (const step of this.#drains.drainsOf(record, watcher)) {
         const node = summaryOf(step.node);
         node.drain = worseOutcome(node.drain, step.outcome);
         for (const name of step.identities)
@@ -257,7 +259,7 @@ export class ClusterForecasts {
     typeof describeCoverage
   > & {
     records: AppRecord[];
-    objects: ClusterStore;
+    watcher: ClusterWatcher;
     hasNodes: boolean;
   } {
     const { clusters, fleet, store } = this.options;
@@ -276,8 +278,8 @@ export class ClusterForecasts {
       throw new NotFoundError(
         `There is no cluster ${cluster}. The fleet page lists the watched clusters that you can access.`,
       );
-    const objects = fleet.clusters().get(cluster)?.watcher?.store;
-    if (!objects)
+    const watcher = fleet.clusters().get(cluster)?.watcher;
+    if (!watcher)
       throw new ServiceUnavailableError(
         `Cannot read cluster ${cluster}: ${status.message}`,
       );
@@ -288,7 +290,7 @@ export class ClusterForecasts {
     const records = readable ? all.filter(readable) : all;
     return {
       records,
-      objects,
+      watcher,
       hasNodes: !status.notLive.some(it => it.resource === 'nodes'),
       ...describeCoverage({
         status,

@@ -44,7 +44,11 @@ beforeEach(async () => {
 
 afterAll(() => plugin.stop());
 
-it('computes nothing for an unchanged app, despite heartbeats and time', async () => {
+it('computes nothing for an unchanged app, despite heartbeats, time and unrelated objects', async () => {
+  await change('persistentvolumes', {
+    metadata: { name: 'other', uid: 'other' },
+    spec: {},
+  });
   await change('nodes', rawNode('spare'));
   await clock.advance(120_000);
   await Promise.all(Array.from({ length: 10 }, listNodes));

@@ -10,6 +10,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { AppLookup } from '../state/AppLookup';
 import { AppRecord } from '../state/AppStore';
+import { ClusterWatcher } from '../watch/types';
 
 type Drain = Pick<DrainStep, 'node' | 'identities'> & {
   outcome: ForecastOutcome;
@@ -20,38 +21,52 @@ const describeNodes = memoizeFrozen((nodes: readonly NodeFacts[]) =>
   nodes.map(it => JSON.stringify({ ...it, resourceVersion: undefined })).join(),
 );
 
+interface Entry {
+  /** While these stay the same, so do the inputs. */
+  stamps: unknown[];
+  inputs: object;
+  drains: Drain[];
+}
+
 /**
  * Reuses an app's drain outcomes, for all viewers, while its inputs stay the
  * same. For display only: gates and prechecks must not use it.
  */
 export class DrainCache {
   /** Each assessment makes a new record, so a changed or deleted app loses its entry. */
-  readonly #entries = new WeakMap<
-    AppRecord,
-    { key: object; drains: Drain[] }
-  >();
+  readonly #entries = new WeakMap<AppRecord, Entry>();
 
   constructor(private readonly apps: AppLookup) {}
 
-  drainsOf(app: AppRecord): Drain[] {
-    const inputs = this.apps.findInputs(app.view.ref);
-    if (!inputs) return [];
-    const key = {
-      ...inputs,
-      nodes: describeNodes(inputs.nodes),
-      // Time alone changes a healthy app only when a probe expires, which causes an assessment.
-      now: app.assessed.verdict.state === 'healthy' || inputs.now,
-    };
-    const entry = this.#entries.get(app);
-    if (entry && isDeepStrictEqual(entry.key, key)) return entry.drains;
-    const drains = drainOrder(inputs).nodes.map(
-      ({ node, identities, forecast: { outcome } }) => ({
-        node,
-        identities,
-        outcome,
-      }),
-    );
-    this.#entries.set(app, { key, drains });
+  drainsOf(app: AppRecord, watcher: ClusterWatcher): Drain[] {
+    const { ref, verdict } = app.assessed;
+    // Time alone changes a healthy app only when a probe expires, which causes an assessment.
+    const entry = verdict.state === 'healthy' && this.#entries.get(app);
+    const nodes = describeNodes(watcher.store.nodes());
+    const stamps = [
+      nodes,
+      watcher.freshness(),
+      watcher.store.stampOf(ref.namespace),
+      watcher.store.stampOf(undefined),
+    ];
+    // Gathering and comparing the inputs is costly too.
+    if (entry && stamps.every((it, at) => it === entry.stamps[at]))
+      return entry.drains;
+
+    const current = this.apps.findInputs(ref);
+    if (!current) return [];
+    const inputs = { ...current, nodes, now: undefined };
+    const drains =
+      entry && isDeepStrictEqual(entry.inputs, inputs)
+        ? entry.drains
+        : drainOrder(current).nodes.map(
+            ({ node, identities, forecast: { outcome } }) => ({
+              node,
+              identities,
+              outcome,
+            }),
+          );
+    this.#entries.set(app, { stamps, inputs, drains });
     return drains;
   }
 }

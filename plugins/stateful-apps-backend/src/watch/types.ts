@@ -86,6 +86,8 @@ export interface ClusterStore {
   setsGovernedBy(namespace: string, service: string): StatefulSetFacts[];
   /** The same frozen array until a node changes, so that what is derived from it can be cached. */
   nodes(): NodeFacts[];
+  /** The same value until an object in this namespace, or without one, changes. Nodes and events do not count. */
+  stampOf(namespace: string | undefined): symbol;
   servicesIn(namespace: string, labels?: Labels): ServiceFacts[];
   slicesOf(namespace: string, serviceName: string): EndpointSliceFacts[];
   /** Events about the object with this uid, newest last. */

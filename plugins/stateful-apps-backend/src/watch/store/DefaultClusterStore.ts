@@ -46,6 +46,7 @@ export class DefaultClusterStore implements ClusterStore {
   readonly events = new EventLog();
   readonly #byUid = new Map<ResourceName, Map<string, Facts>>();
   readonly #byName = new Map<ResourceName, Map<string, Facts>>();
+  readonly #stamps = new Map<string | undefined, symbol>();
   #nodes?: NodeFacts[];
 
   constructor() {
@@ -162,6 +163,11 @@ export class DefaultClusterStore implements ClusterStore {
     return this.#nodes;
   }
 
+  stampOf(namespace: string | undefined): symbol {
+    if (!this.#stamps.has(namespace)) this.#stamps.set(namespace, Symbol());
+    return this.#stamps.get(namespace)!;
+  }
+
   slicesOf(namespace: string, serviceName: string) {
     return this.indexes.slicesByService.get(objectKey(namespace, serviceName));
   }
@@ -178,17 +184,22 @@ export class DefaultClusterStore implements ClusterStore {
   put(resource: ResourceName, facts: Facts, before: Facts | undefined): void {
     if (before) this.drop(resource, before);
     compact(facts);
-    if (resource === 'nodes') this.#nodes = undefined;
+    this.#noteChange(resource, facts);
     this.#objects(resource).set(facts.uid, facts);
     this.#names(resource).set(objectKey(facts.namespace, facts.name), facts);
     for (const index of this.indexes.of(resource)) index.add(facts);
   }
 
   drop(resource: ResourceName, facts: Facts): void {
-    if (resource === 'nodes') this.#nodes = undefined;
+    this.#noteChange(resource, facts);
     this.#objects(resource).delete(facts.uid);
     this.#names(resource).delete(objectKey(facts.namespace, facts.name));
     for (const index of this.indexes.of(resource)) index.remove(facts);
+  }
+
+  #noteChange(resource: ResourceName, { namespace }: Facts): void {
+    if (resource === 'nodes') this.#nodes = undefined;
+    else this.#stamps.delete(namespace);
   }
 
   #objects(resource: ResourceName): Map<string, Facts> {
