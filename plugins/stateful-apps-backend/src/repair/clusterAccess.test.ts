@@ -1,5 +1,11 @@
+import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
+import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { rulesOf } from '../gateway/__testUtils__/rulesOf';
-import { requiredClusterAccess } from './clusterAccess';
+import {
+  assertClusterAccess,
+  findForbidden,
+  requiredClusterAccess,
+} from './clusterAccess';
 
 const TYPES = [
   'save-data',
@@ -57,4 +63,27 @@ it('requires exactly the permissions that the repair roles grant', async () => {
 it('requires only what a plan needs', () => {
   const steps = [{ action: { type: 'change-set' } as const }, {}];
   expect(requiredClusterAccess({ steps })).not.toContain('delete pods');
+});
+
+describe('the RBAC check', () => {
+  const inputs = quorumLostInputs();
+  const plan = { steps: [{ action: { type: 'save-data' } }] };
+  const fail = () => Promise.reject(new GatewayError('forbidden', 'Denied.'));
+
+  it('refuses a role that omits one pod', async () => {
+    const without = pod => {
+      const reviewAccess = async (_, { subresource, name }) => ({
+        allowed: !subresource || (name !== undefined && name !== pod),
+      });
+      return findForbidden({ reviewAccess }, inputs.ref, inputs, plan);
+    };
+    expect(await without('other-0')).toBeUndefined();
+    expect(await without(inputs.pods[0].name)).toMatch('pods/exec');
+  });
+
+  it('refuses if the access review fails', async () => {
+    await expect(
+      assertClusterAccess({ reviewAccess: fail }, inputs.ref, inputs, plan),
+    ).rejects.toThrow('Denied. Nothing was changed.');
+  });
 });

@@ -1,6 +1,7 @@
 import { FIXTURE_NAMES, loadFixture } from '../__fixtures__';
 import { annotatedBy } from '../lib/__testUtils__/annotatedBy';
 import { AppInputs, RepairGuard } from '../model';
+import { mixedSurvivors } from './__testUtils__/mixedSurvivors';
 import {
   LOST_AT,
   LOST_IDS,
@@ -9,7 +10,7 @@ import {
   quorumLostInputs,
   withProbe,
 } from './__testUtils__/quorumLostInputs';
-import { planRepair } from './planRepair';
+import { planRepair, planStrategy } from './planRepair';
 
 const inputs = quorumLostInputs();
 const SURVIVOR_ID = 'bf6f273b-d69b-895d-c96f-ec0f7e4a9369';
@@ -392,4 +393,8 @@ describe('planRepair', () => {
   it('has no plan for other apps', () => {
     expect(planRepair(loadFixture('web-two-identities'))).toBeUndefined();
   });
+});
+
+it('restarts neither of two survivors in place if only one keeps its data in a restart', () => {
+  expect(planStrategy(mixedSurvivors()).strategy).toBe('save-and-rebuild');
 });

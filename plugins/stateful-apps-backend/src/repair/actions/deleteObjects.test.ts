@@ -1,8 +1,9 @@
 import { quorumLostInputs } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { actionContext } from '../../__testUtils__/actionContext';
 import { FakeRepairGateway } from '../../__testUtils__/FakeRepairGateway';
 import { ActionContext } from './ActionContext';
-import { deletePods } from './deleteObjects';
+import { deleteClaim, deletePods } from './deleteObjects';
 import { isOutcomeUnknown } from './errors';
 
 const inputs = quorumLostInputs();
@@ -56,4 +57,14 @@ describe('the eviction of a pod', () => {
     expect(isOutcomeUnknown(await evict(refusal).catch(it => it))).toBe(true);
     expect(gateway.changes).toEqual([]);
   });
+});
+
+it('does not report a refused deletion as done', async () => {
+  const context = actionContext();
+  context.gateway.deleteObject.mockRejectedValue(
+    new GatewayError('forbidden', 'Denied.'),
+  );
+  await expect(
+    deleteClaim({ claim: 'data-db-0', claimUid: 'claim' }, context),
+  ).rejects.toThrow('Denied.');
 });

@@ -32,6 +32,16 @@ describe('the voters condition', () => {
     });
   });
 
+  it('waits while one voter is not stable yet', () => {
+    const inputs = loadFixture('consul-healthy');
+    for (const { autopilot, at } of inputs.probes.values())
+      if (autopilot) autopilot.servers[0].stableSince = at;
+    expect(votersCondition.check(inputs, runOf(quorumLostInputs()))).toEqual({
+      isMet: false,
+      sentence: expect.stringContaining('have not been stable'),
+    });
+  });
+
   it.each([
     ['a voter probe', { waitsForVote: 'always' }, 0, false],
     ['another startup probe', { hasStartupProbe: true }, 0, false],

@@ -114,3 +114,24 @@ it('reports no success if it knows no file to validate', () => {
     ).outcome,
   ).toBe('incomplete');
 });
+
+it('mounts no projected volume that has a token beside a ConfigMap', () => {
+  const sources = [{ configMap: { name: 'ca' } }, { serviceAccountToken: {} }];
+  const server = {
+    name: 'consul',
+    image: 'consul:1.14',
+    args: ['agent'],
+    volumeMounts: [{ name: 'mixed', mountPath: '/mixed' }],
+  };
+  const { volumes } = configCheckSpec(
+    {
+      containers: [server],
+      volumes: [{ name: 'mixed', projected: { sources } }],
+    },
+    server,
+  );
+  expect(volumes).toContainEqual({
+    name: 'mixed',
+    emptyDir: { sizeLimit: '64Gi' },
+  });
+});

@@ -6,7 +6,9 @@ import {
   withoutServer,
   withProbe,
 } from '../../../__testUtils__';
+import { mixedSurvivors } from '../../../__testUtils__/mixedSurvivors';
 import { planRepair } from '../../../planRepair';
+import { canFormAgainGuard } from './canFormAgain';
 
 const inputs = quorumLostInputs();
 const { statefulSet, nodes } = inputs;
@@ -176,4 +178,8 @@ it('pauses rollouts before it asks for another pod template', () => {
     ),
     command: expect.stringContaining('"type":"OnDelete"'),
   });
+});
+
+it('checks that a new cluster can form if only one of two survivors keeps its data in a restart', () => {
+  expect(canFormAgainGuard.check(mixedSurvivors())).toBeDefined();
 });

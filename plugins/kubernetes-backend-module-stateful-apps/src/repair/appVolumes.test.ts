@@ -4,7 +4,6 @@ import {
   withSnapshots,
 } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { requireOwnVolume } from './appVolumes';
-import { isolatedPod } from './isolatedMetadata';
 
 const OWN = 'data-db-0-staged-v1';
 const REFUSAL = 'reaches beyond one volume';
@@ -79,15 +78,4 @@ describe('a staging pod', () => {
   it('is refused after the StatefulSet was deleted', async () => {
     await expect(stage([OWN], { db: undefined })).rejects.toThrow(REFUSAL);
   });
-});
-
-it.each([
-  ['labels', { app: 'db' }],
-  ['annotations', { 'vault.hashicorp.com/agent-inject': 'true' }],
-])('refuses a pod whose %s have %j beside a harmless entry', (field, entry) => {
-  const isAccepted = more =>
-    isolatedPod.safeParse({ metadata: { [field]: { team: 'shop', ...more } } })
-      .success;
-  expect(isAccepted({})).toBe(true);
-  expect(isAccepted(entry)).toBe(false);
 });

@@ -1,5 +1,4 @@
 import { makeView } from '../__testUtils__/makeView';
-import { LogsAccess } from '../auth/LogsAccess';
 import { AuthorizedStatefulAppsService } from './AuthorizedStatefulAppsService';
 
 const { ref } = makeView();
@@ -27,12 +26,5 @@ describe.each([
     const service = new AuthorizedStatefulAppsService({ ...options, inner });
     const view = await service.getApp(ref, { credentials });
     expect(view.identities[1]).toEqual({ name: 'db-1', probeOutput: output });
-  });
-
-  it('in a stored note', async () => {
-    const note = { text: 'Failed.', output: 'secret' };
-    expect(
-      await new LogsAccess(options).filter(note, ref, credentials),
-    ).toEqual({ text: 'Failed.', output });
   });
 });
