@@ -6,7 +6,7 @@ import { startCreationService } from '../__testUtils__/startCreationService';
 // Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
-describe('creations and deletions', () => {
+describe('RecordedAppCreationService', () => {
   let creator: Awaited<ReturnType<typeof startCreationService>>;
 
   async function timeline(): Promise<TimelineEntry[]> {
@@ -24,7 +24,7 @@ describe('creations and deletions', () => {
 
   afterEach(() => creator.stop());
 
-  it('appear in the timeline with their user, even after the app is deleted', async () => {
+  it('records creations and deletions in the timeline with their user, even after the app is deleted', async () => {
     await creator.create(nginxRequest(), true);
     expect(await timeline()).toEqual([]);
 
@@ -53,7 +53,7 @@ describe('creations and deletions', () => {
     ]);
   });
 
-  it('record where they failed', async () => {
+  it('records where a creation failed', async () => {
     creator.cluster.onWrite = async ({ resource }) => {
       if (resource === 'services') {
         throw new GatewayError('forbidden', 'A webhook refuses it.');

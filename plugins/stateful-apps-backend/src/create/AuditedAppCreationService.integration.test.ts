@@ -8,7 +8,7 @@ const by = { initiator: 'user:default/mock' };
 // Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
-describe('the audit log', () => {
+describe('AuditedAppCreationService', () => {
   let denied = false;
   let creator: Awaited<ReturnType<typeof startCreationService>>;
 

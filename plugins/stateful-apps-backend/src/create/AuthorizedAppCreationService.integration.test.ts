@@ -38,7 +38,7 @@ function onlyHere(
 // Starting a backend takes seconds on a busy machine.
 jest.setTimeout(60_000);
 
-describe('permissions to create and delete apps', () => {
+describe('AuthorizedAppCreationService', () => {
   let decisions: Record<string, PolicyDecision>;
   let creator: Awaited<ReturnType<typeof startCreationService>>;
 
