@@ -7,7 +7,7 @@ import { run } from '../lib/run.mjs';
  */
 const TESTS = [
   'packages/practice-cluster/src/(scenarios|http)/',
-  'plugins/stateful-apps-backend/src/scenarios.slow.test.ts',
+  'plugins/stateful-apps-backend/src/flows/scenarios.slow.test.ts',
   'plugins/stateful-apps-backend/src/apps/api.integration.test.ts',
 ];
 
