@@ -36,7 +36,7 @@ describe('faults between us and the API server', () => {
     expect(rig.api.count('list', 'pods')).toBe(1);
   });
 
-  it('1: keeps the last data while the API server is down, as stale, and is back within 5 s', async () => {
+  it('keeps the last data while the API server is down, as stale, and is back within 5 s', async () => {
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
     const before = rig.changes.length;
@@ -64,7 +64,7 @@ describe('faults between us and the API server', () => {
     expect(rig.freshness('pods').message).toBeUndefined();
   });
 
-  it('2: lists once after 410, and sees a pod that was replaced under its own name as another', async () => {
+  it('lists once after 410, and sees a pod that was replaced under its own name as another', async () => {
     rig.api.put('statefulsets', statefulSet('web'));
     rig.api.put('pods', pod('web', 0, { uid: 'first' }));
     rig.api.put('pods', pod('web', 1));
@@ -88,7 +88,7 @@ describe('faults between us and the API server', () => {
     expect(touched()).toContain('web-uid');
   });
 
-  it('2: takes a 410 in the middle of a stream like one at its start', async () => {
+  it('takes a 410 in the middle of a stream like one at its start', async () => {
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
     rig.api.inject(
@@ -104,7 +104,7 @@ describe('faults between us and the API server', () => {
     expect(rig.api.count('list', 'pods')).toBe(2);
   });
 
-  it('3: reopens a watch that was silent for 90 s', async () => {
+  it('reopens a watch that was silent for 90 s', async () => {
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
     rig.api.put('pods', pod('web', 1));
@@ -121,7 +121,7 @@ describe('faults between us and the API server', () => {
     expect(rig.api.count('list', 'pods')).toBe(1);
   });
 
-  it('3: reports since when the API server has not responded', async () => {
+  it('reports since when the API server has not responded', async () => {
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
     rig.api.frozen = true;
@@ -137,7 +137,7 @@ describe('faults between us and the API server', () => {
     expect(rig.podUids()).toEqual(['web-0-uid']);
   });
 
-  it('3: relists if a watch never delivered anything', async () => {
+  it('relists if a watch never delivered anything', async () => {
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
     await rig.clock.advance(90_000);
@@ -147,7 +147,7 @@ describe('faults between us and the API server', () => {
     expect(rig.freshness('pods').state).toBe('live');
   });
 
-  it('3: requests bookmarks and a timeout between 5 and 10 minutes', async () => {
+  it('requests bookmarks and a timeout between 5 and 10 minutes', async () => {
     await rig.watchLive();
     const watches = rig.api.seen.filter(({ verb }) => verb === 'watch');
     for (const { url } of watches) {
@@ -164,7 +164,7 @@ describe('faults between us and the API server', () => {
     expect(rig.watcher.counters('pods').failures).toBe(0);
   });
 
-  it('4: says that the credential is rejected, and is live once it is not', async () => {
+  it('says that the credential is rejected, and is live once it is not', async () => {
     rig.api.fault = () => ({ status: 401, message: 'Unauthorized' });
     rig.watch();
     await rig.clock.advance(600);
@@ -177,7 +177,7 @@ describe('faults between us and the API server', () => {
     await rig.becomes('pods', 'live');
   });
 
-  it('5: degrades the kind that may not be listed, and no other', async () => {
+  it('degrades the kind that may not be listed, and no other', async () => {
     rig.api.put('pods', pod('web', 0));
     rig.api.fault = ({ resource }) =>
       resource === 'persistentvolumeclaims'
@@ -195,7 +195,7 @@ describe('faults between us and the API server', () => {
     expect(rig.podUids()).toEqual(['web-0-uid']);
   });
 
-  it('5: names watch as the missing verb where a list is allowed', async () => {
+  it('names watch as the missing verb where a list is allowed', async () => {
     rig.api.put('pods', pod('web', 0));
     rig.api.fault = ({ verb }) =>
       verb === 'watch' ? { status: 403, message: 'no watching' } : undefined;
@@ -206,7 +206,7 @@ describe('faults between us and the API server', () => {
     expect(rig.podUids()).toEqual(['web-0-uid']);
   });
 
-  it('5: reads namespace by namespace where all at once are forbidden, until they are allowed', async () => {
+  it('reads namespace by namespace where all at once are forbidden, until they are allowed', async () => {
     rig.api.put('pods', pod('web', 0));
     rig.api.put(
       'pods',
@@ -227,7 +227,7 @@ describe('faults between us and the API server', () => {
     await eventually(() => rig.api.openWatches('pods') === 1, 'one watch');
   });
 
-  it('6: honors Retry-After, with one request at a time', async () => {
+  it('honors Retry-After, with one request at a time', async () => {
     rig.api.fault = ({ resource }) =>
       resource === 'pods'
         ? {
@@ -248,7 +248,7 @@ describe('faults between us and the API server', () => {
     expect(rig.api.count('list', 'pods')).toBe(2);
   });
 
-  it('7: ignores an API server that lags behind', async () => {
+  it('ignores an API server that lags behind', async () => {
     rig.api.put('pods', pod('web', 0, { uid: 'old' }));
     const goBack = rig.api.snapshot();
     rig.api.put('pods', pod('web', 0, { uid: 'new' }));
@@ -283,7 +283,7 @@ describe('faults between us and the API server', () => {
     await rig.becomes('pods', 'live');
   });
 
-  it('7: accepts a cluster that was restored to an older version', async () => {
+  it('accepts a cluster that was restored to an older version', async () => {
     rig.api.put('pods', pod('web', 0, { uid: 'old' }));
     const goBack = rig.api.snapshot();
     rig.api.put('pods', pod('web', 0, { uid: 'new' }));
@@ -304,7 +304,7 @@ describe('faults between us and the API server', () => {
     expect(rig.podUids()).toEqual(['old']);
   });
 
-  it('8: counts and skips invalid lines, and relists for what it may have missed', async () => {
+  it('counts and skips invalid lines, and relists for what it may have missed', async () => {
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
     // Late enough for a relist, but before the silent watch counts as stalled.
@@ -335,7 +335,7 @@ describe('faults between us and the API server', () => {
     expect(rig.api.count('list', 'pods')).toBe(2);
   });
 
-  it('8: reads an object of 10 MB, listed or watched, and keeps little of it', async () => {
+  it('reads an object of 10 MB, listed or watched, and keeps little of it', async () => {
     const huge = (ordinal: number) => {
       const raw = pod('web', ordinal);
       const annotations = { note: 'x'.repeat(10 * 1024 * 1024) };
@@ -349,7 +349,7 @@ describe('faults between us and the API server', () => {
     expect(kept.length).toBeLessThan(10_000);
   });
 
-  it('8: skips an object of 13 MB', async () => {
+  it('skips an object of 13 MB', async () => {
     rig.api.put('pods', pod('web', 0));
     await rig.watchLive();
     rig.api.inject(
@@ -361,7 +361,7 @@ describe('faults between us and the API server', () => {
     expect(rig.watcher.counters('pods').skippedLines).toBe(1);
   });
 
-  it('8: one object that cannot be read hides no other', async () => {
+  it('one object that cannot be read hides no other', async () => {
     rig.api.put('pods', pod('web', 0));
     rig.api.put('pods', pod('web', 1));
     const { projectObject } = jest.requireActual(

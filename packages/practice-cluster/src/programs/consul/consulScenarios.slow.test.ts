@@ -32,7 +32,7 @@ async function expectSameLeader({ consul, leader, term }: Scene) {
 }
 
 describe.each(SEEDS)('Consul without volumes, seed %i', seed => {
-  it('row 1: keeps its leader and its keys when a server is deleted gracefully', async () => {
+  it('keeps its leader and its keys when a server is deleted gracefully', async () => {
     const scene = await prepare('consul', seed);
     const { cluster, consul, leader, followers, from } = scene;
     const [gone] = followers;
@@ -61,7 +61,7 @@ describe.each(SEEDS)('Consul without volumes, seed %i', seed => {
     expect(await consul.get(gone, 'course/page')).toBe('kept');
   });
 
-  it('row 1b: a container that restarts is a new server at the same address', async () => {
+  it('a container that restarts is a new server at the same address', async () => {
     const scene = await prepare('consul', seed);
     const { cluster, consul, followers, from } = scene;
     const [killed] = followers;
@@ -86,7 +86,7 @@ describe.each(SEEDS)('Consul without volumes, seed %i', seed => {
     expect(await consul.get(killed, 'course/page')).toBe('kept');
   });
 
-  it('row 2: a follower that is killed is cleaned up before its name is free again', async () => {
+  it('a follower that is killed is cleaned up before its name is free again', async () => {
     const scene = await prepare('consul', seed);
     const { cluster, consul, leader, followers, from } = scene;
     const [killed] = followers;
@@ -123,7 +123,7 @@ describe.each(SEEDS)('Consul without volumes, seed %i', seed => {
     expect(await consul.get(killed, 'course/page')).toBe('kept');
   });
 
-  it('row 2b: a leader that is killed hands over within a second', async () => {
+  it('a leader that is killed hands over within a second', async () => {
     const scene = await prepare('consul', seed);
     const { cluster, consul, leader, followers, from } = scene;
     cluster.deletePod(leader, { force: true });
@@ -144,7 +144,7 @@ describe.each(SEEDS)('Consul without volumes, seed %i', seed => {
     expect(await consul.get(leader, 'course/page')).toBe('kept');
   });
 
-  it('row 2c: a second loss before the first has come back ends the quorum for good', async () => {
+  it('a second loss before the first has come back ends the quorum for good', async () => {
     const scene = await prepare('consul', seed);
     const { cluster, consul, leader, followers } = scene;
     cluster.deletePod(followers[0], { force: true });
@@ -156,7 +156,7 @@ describe.each(SEEDS)('Consul without volumes, seed %i', seed => {
     expect(views.map(view => view?.leader)).toEqual(['', '', '']);
   });
 
-  it('row 3: two losses leave a survivor that still has the keys', async () => {
+  it('two losses leave a survivor that still has the keys', async () => {
     const scene = await prepare('consul', seed);
     const { cluster, consul, leader, followers, from } = scene;
     for (const name of followers) cluster.deletePod(name, { force: true });
@@ -196,7 +196,7 @@ describe.each(SEEDS)('Consul without volumes, seed %i', seed => {
     }
   });
 
-  it('row 6: three losses make a new and empty cluster', async () => {
+  it('three losses make a new and empty cluster', async () => {
     const { cluster, consul, from } = await prepare('consul', seed);
     const before = await consul.views();
     for (const name of consul.names()) cluster.deletePod(name, { force: true });
@@ -222,7 +222,7 @@ describe.each(SEEDS)('Consul without volumes, seed %i', seed => {
 describe.each(SEEDS)('Consul with claims, seed %i', seed => {
   const SET = 'consul-persistent';
 
-  it('row 5a: two losses mend by themselves', async () => {
+  it('two losses mend by themselves', async () => {
     const scene = await prepare(SET, seed);
     const { cluster, consul, leader, followers, from } = scene;
     const before = await consul.views();
@@ -251,7 +251,7 @@ describe.each(SEEDS)('Consul with claims, seed %i', seed => {
     expect(kept).toBeDefined();
   });
 
-  it('row 5b: two losses with their claims are lost for good', async () => {
+  it('two losses with their claims are lost for good', async () => {
     const scene = await prepare(SET, seed);
     const { cluster, consul, followers } = scene;
     for (const name of followers) {
@@ -265,7 +265,7 @@ describe.each(SEEDS)('Consul with claims, seed %i', seed => {
     }
   });
 
-  it('row 7: all three come back with their keys at new addresses', async () => {
+  it('all three come back with their keys at new addresses', async () => {
     const { cluster, consul, from } = await prepare(SET, seed);
     const before = await consul.views();
     const addresses = consul
