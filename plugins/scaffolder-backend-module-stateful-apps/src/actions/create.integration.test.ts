@@ -90,7 +90,7 @@ describe('the actions that create apps', () => {
       },
     };
     await expect(rig.run(CONSUL, consul)).rejects.toThrow(
-      'The preflight refused one/course/registry. Nothing was written. Secret course/registry-ca belongs to somebody else. Choose another name.',
+      'The preflight refused course/registry on one. Nothing was written. Secret course/registry-ca belongs to somebody else. Choose another name.',
     );
     expect(rig.log).toContain('refused Secret course/registry-ca');
     expect(rig.log).toContain('warning Two nodes only.');

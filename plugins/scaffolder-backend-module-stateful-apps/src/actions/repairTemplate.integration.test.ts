@@ -12,7 +12,7 @@ import { renderTemplateValues } from '../__testUtils__/renderTemplateValues';
 
 const app = { cluster: 'practice', namespace: 'course', name: 'consul' };
 const LINK =
-  '[Open practice/course/consul](<https://backstage.example.com/stateful-apps/practice/course/consul>)';
+  '[Open course/consul on practice](<https://backstage.example.com/stateful-apps/practice/course/consul>)';
 const healthy = fixtureView('consul-healthy');
 const withStatus = (state, reason, more = {}) => ({
   ...healthy,

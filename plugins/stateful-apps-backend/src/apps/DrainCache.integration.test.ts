@@ -76,11 +76,17 @@ it('recomputes once another node is cordoned', async () => {
   expect(computations).toHaveBeenCalledTimes(1);
 });
 
-it('shows a new PDB at once', async () => {
-  expect((await listNodes())[0].drain).not.toBe('blocked');
-  await change('poddisruptionbudgets', {
-    metadata: { name: 'web', namespace: 'course', uid: 'pdb' },
-    spec: { maxUnavailable: 0, selector: { matchLabels: { app: 'web' } } },
-  });
-  expect((await listNodes())[0].drain).toBe('blocked');
+it('shows each change of a PDB at once, before the next assessment', async () => {
+  const drainWith = async maxUnavailable => {
+    gateway.put('poddisruptionbudgets', {
+      metadata: { name: 'web', namespace: 'course', uid: 'pdb' },
+      spec: { maxUnavailable, selector: { matchLabels: { app: 'web' } } },
+      status: { disruptionsAllowed: maxUnavailable },
+    });
+    await clock.advance(10);
+    return (await listNodes())[0].drain;
+  };
+  expect(await drainWith(0)).toBe('blocked');
+  expect(await drainWith(1)).toBe('interrupted');
+  expect(await drainWith(0)).toBe('blocked');
 });

@@ -70,6 +70,7 @@ function putSelecting({ resource, group, exists, maxUnavailable }) {
       resource === 'services'
         ? { selector: { group }, clusterIP: '10.96.0.1' }
         : { selector: { matchLabels: { group } }, maxUnavailable },
+    status: { disruptionsAllowed: maxUnavailable },
   });
   if (!exists) gateway.remove(resource, uid);
 }

@@ -51,7 +51,7 @@ describe.each([BACKUP, RESTORE, REHEARSE])('%s', action => {
   it('says why backups are disabled', async () => {
     backups.view.disabled = 'Set statefulApps.backups.enabled.';
     await expect(rig.run(action, ref)).rejects.toThrow(
-      `Backups of ${appId} are disabled. Set statefulApps.backups.enabled.`,
+      'Backups of course/consul on practice are disabled. Set statefulApps.backups.enabled.',
     );
   });
 
