@@ -4,6 +4,7 @@ import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { rawNode, rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
+import { AppLookup } from '../state/AppLookup';
 
 jest.mock('@stateful-apps/backstage-plugin-common/internal', () => {
   const real = jest.requireActual(
@@ -53,6 +54,13 @@ it('computes nothing for an unchanged app, despite heartbeats, time and unrelate
   await clock.advance(120_000);
   await Promise.all(Array.from({ length: 10 }, listNodes));
   expect(computations).not.toHaveBeenCalled();
+});
+
+it('gathers no inputs while nothing changes', async () => {
+  const findInputs = jest.spyOn(AppLookup.prototype, 'findInputs');
+  await listNodes();
+  expect(findInputs).not.toHaveBeenCalled();
+  findInputs.mockRestore();
 });
 
 it('keeps its results from a gate', async () => {

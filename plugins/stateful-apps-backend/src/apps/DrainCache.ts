@@ -45,7 +45,7 @@ export class DrainCache {
     const nodes = describeNodes(watcher.store.nodes());
     const stamps = [
       nodes,
-      watcher.freshness(),
+      ...watcher.freshness(),
       watcher.store.stampOf(ref.namespace),
       watcher.store.stampOf(undefined),
     ];
