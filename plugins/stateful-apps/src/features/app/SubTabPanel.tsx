@@ -1,4 +1,4 @@
-import { Progress } from '@backstage/core-components';
+import { ErrorBoundary, Progress } from '@backstage/core-components';
 import Box from '@material-ui/core/Box';
 import { makeStyles } from '@material-ui/core/styles';
 import { AppView, RepairsView } from '@stateful-apps/backstage-plugin-common';
@@ -76,11 +76,15 @@ interface PanelProps {
 /** The content of the selected sub-tab. The other sub-tabs load nothing. */
 export function SubTabPanel(props: PanelProps) {
   const t = useText();
-  if (props.tabs.current === 'overview') return <Overview {...props} />;
+  const { current } = props.tabs;
+  const Panel = current === 'overview' ? Overview : DetailPanel;
   return (
-    <Suspense fallback={<Progress aria-label={t('board.inspect.loading')} />}>
-      <DetailPanel {...props} />
-    </Suspense>
+    // A failed download must not take the status and the repairs with it.
+    <ErrorBoundary key={current}>
+      <Suspense fallback={<Progress aria-label={t('board.inspect.loading')} />}>
+        <Panel {...props} />
+      </Suspense>
+    </ErrorBoundary>
   );
 }
 
