@@ -123,7 +123,9 @@ test('changes the cluster that each kind of link names', async ({
   expect(await replicas()).toEqual([2, 2]);
 
   await open(`${entity('web')}/stateful?app=dev/course/web&repair=restart`);
-  await expect(page.getByText('The link is for dev/course/web')).toBeVisible();
+  await expect(
+    page.getByText('The link is for course/web on dev'),
+  ).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 

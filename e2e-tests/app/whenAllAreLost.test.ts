@@ -128,7 +128,7 @@ test('what happens if we lose a pod, two, three', async ({
     await chooseForRepair(page, 'course/consul');
     await form.next();
     await expect(await createTask(page)).toContainText(
-      /All data was lost.*Restore a backup.*Open practice/s,
+      /All data was lost.*Restore a backup.*Open course\/consul on practice/s,
     );
   });
 

@@ -67,7 +67,7 @@ export function createActionFactory(
       missing.length > 0 ? entityRef : stringifyAppRef(wanted as AppRef);
     if (ctx.isDryRun && planned.includes(`${ctx.workspacePath} ${name}`)) {
       ctx.logger.info(
-        `Dry run: skipped, because an earlier step would create ${name}.`,
+        `Dry run: skipped, because an earlier step would create the app.`,
       );
       return undefined;
     }

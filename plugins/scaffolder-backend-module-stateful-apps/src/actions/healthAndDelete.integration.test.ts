@@ -32,7 +32,7 @@ describe('stateful-apps:consul:health', () => {
     const rig = new ActionHarness();
     rig.apps.views = [fixtureView('web-two-identities')];
     await expect(rig.run(HEALTH, input)).rejects.toThrow(
-      'web is not a Consul cluster',
+      'web on course is not a Consul cluster',
     );
   });
 
@@ -49,7 +49,7 @@ describe('stateful-apps:consul:health', () => {
   it("passes on the backend's message", async () => {
     const rig = new ActionHarness();
     await expect(rig.run(HEALTH, input)).rejects.toThrow(
-      /Cannot read the status of practice\/course\/consul: .*There is no/,
+      /Cannot read the status of course\/consul on practice: .*There is no/,
     );
   });
 });

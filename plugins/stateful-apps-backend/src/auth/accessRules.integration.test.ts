@@ -332,7 +332,7 @@ describe('derived owners', () => {
     expect(await app.ownersWith([shop, billing])).toEqual([]);
     expect(await app.owners.listUnowned()).toEqual([
       {
-        app: 'prod/team-a/kv',
+        app: 'team-a/kv on prod',
         why: '2 entities have its kubernetes-id, and disagree on the owner or were not recorded with the app',
       },
     ]);

@@ -136,7 +136,7 @@ describe('an owner that reaches no user', () => {
           reach: 'administrators',
         });
         expect(await owners.listMissing()).toEqual([
-          { app: 'prod/shop/kv', ...missing },
+          { app: 'shop/kv on prod', ...missing },
         ]);
         expect((await access()).missingOwners).toEqual(missing);
       }

@@ -10,6 +10,7 @@ import {
 import {
   appUidOf,
   describedEntity,
+  formatAppName,
   matchesNamespace,
   Ownership,
   SetupFacts,
@@ -92,7 +93,7 @@ export class AppOwners {
     const unowned = records
       .filter(it => this.of(it).length === 0)
       .map(it => ({
-        app: stringifyAppRef(it.view.ref),
+        app: formatAppName(it.view.ref),
         why: this.whyUnowned(it),
       }));
     return unowned.some(it => it.why?.includes(CATALOG_SILENT))
@@ -109,7 +110,7 @@ export class AppOwners {
     );
     return results.flatMap((missing, index) =>
       missing
-        ? { ...missing, app: stringifyAppRef(records[index].view.ref) }
+        ? { ...missing, app: formatAppName(records[index].view.ref) }
         : [],
     );
   }

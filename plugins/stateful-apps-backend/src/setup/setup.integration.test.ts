@@ -184,7 +184,7 @@ describe('the setup check, from the route to the API server', () => {
           id: 'owners',
           status: 'warning',
           message: expect.stringContaining(
-            'good/course/consul (its entity is missing',
+            'course/consul on good (its entity is missing',
           ),
         },
       ]);

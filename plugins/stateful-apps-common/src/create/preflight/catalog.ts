@@ -1,4 +1,4 @@
-import { PreflightFinding, stringifyAppRef } from '../../model';
+import { formatAppName, parseAppId, PreflightFinding } from '../../model';
 import { ORIGIN_PREFIX } from '../ownership';
 import { statefulSetExists } from './existingObjects';
 import { CatalogFacts, PreflightFacts } from './PreflightFacts';
@@ -25,7 +25,7 @@ function describedTwice(
       next: 'Choose another component name, or link the app to the existing component. To link it, enter its repository in the form (the repository is not recreated), or omit `entity` in a template.',
     };
   }
-  const other = origin.slice(ORIGIN_PREFIX.length);
+  const other = formatAppName(parseAppId(origin.slice(ORIGIN_PREFIX.length)));
   if (owner !== undefined && !owners.includes(owner)) {
     return {
       check,
@@ -38,7 +38,7 @@ function describedTwice(
     check,
     level: 'pass',
     sentence:
-      other === stringifyAppRef(request.ref)
+      other === formatAppName(request.ref)
         ? `${entityRef} is the component of this app.`
         : `${entityRef} is the component of ${other}, and this app is added to it.`,
   };

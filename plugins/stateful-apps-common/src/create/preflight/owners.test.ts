@@ -54,13 +54,13 @@ describe('a preflight of a component', () => {
       'has another app of the same owner',
       from('stateful-apps:two/course/web', TEAM),
       'pass',
-      /two\/course\/web, and this app is added to it/,
+      /course\/web on two, and this app is added to it/,
     ],
     [
       'has an app of another owner',
       from('stateful-apps:one/lab/web', MALLORY),
       'refusal',
-      /is the component of one\/lab\/web and is not owned by/,
+      /is the component of lab\/web on one and is not owned by/,
     ],
     [
       'is described in a repository',

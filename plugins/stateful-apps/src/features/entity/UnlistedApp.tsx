@@ -1,6 +1,9 @@
 import { Link } from '@backstage/core-components';
 import Alert from '@material-ui/lab/Alert';
-import { appPagePath } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  appPagePath,
+  formatAppName,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { useLocation } from 'react-router-dom';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
@@ -11,14 +14,12 @@ export function UnlistedApp({ id }: { id: string }) {
   const { search, hash } = useLocation();
   const [cluster, namespace, name] =
     /^(.+)\/([^/]+)\/([^/]+)$/.exec(id)?.slice(1) ?? [];
+  const ref = { cluster, namespace, name };
   return (
     <Alert severity="warning">
-      {t('apps.unlisted', { app: visibleText(id) })}{' '}
+      {t('apps.unlisted', { app: visibleText(name ? formatAppName(ref) : id) })}{' '}
       {name && (
-        <Link
-          underline="always"
-          to={appPagePath({ cluster, namespace, name }) + search + hash}
-        >
+        <Link underline="always" to={appPagePath(ref) + search + hash}>
           {t('apps.openUnlisted')}
         </Link>
       )}{' '}
