@@ -36,7 +36,9 @@ describe('Advice', () => {
   async function open(options: Partial<FakeBackend> = {}) {
     const shown = await show(options);
     await openTab('Recommendations');
-    const section = screen.getByRole('region', { name: 'Recommendations' });
+    const section = await screen.findByRole('region', {
+      name: 'Recommendations',
+    });
     return { ...shown, section };
   }
 

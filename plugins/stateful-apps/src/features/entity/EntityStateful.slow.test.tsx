@@ -78,7 +78,7 @@ describe('EntityStateful', () => {
     const { container } = show([consulView(3)]);
     await board();
     await openTab('Config');
-    const settings = screen.getByRole('table', { name: 'Settings' });
+    const settings = await screen.findByRole('table', { name: 'Settings' });
     expect(
       within(settings).getByRole('row', {
         name: 'data-dir /consul/data arguments',
@@ -93,7 +93,7 @@ describe('EntityStateful', () => {
     expect(screen.getAllByText(/Quorum lost/)[0]).toBeInTheDocument();
     expect(row('Volumes')).toHaveTextContent('lost if the container restarts');
     await openTab('Raft');
-    const others = screen.getByRole('table', { name: 'Other members' });
+    const others = await screen.findByRole('table', { name: 'Other members' });
     expect(
       within(others).getByRole('row', { name: /consul-old/ }),
     ).toHaveTextContent('failed');
@@ -114,7 +114,7 @@ describe('EntityStateful', () => {
     expect(row('Page')).toHaveTextContent('HTTP 200');
     await openTab('Volumes');
     expect(
-      screen.getByRole('table', { name: 'Leftover PVCs' }),
+      await screen.findByRole('table', { name: 'Leftover PVCs' }),
     ).toHaveTextContent('data-web-2');
     await expectNoViolations(container);
   });

@@ -26,7 +26,7 @@ describe('AppPage', () => {
   it('opens from the row of an app without an entity, and links back', async () => {
     const { container } = show('/');
     const name = await screen.findByRole('rowheader', { name: /^orphan / });
-    expect(name).toHaveTextContent('east/1 / course');
+    expect(name).toHaveTextContent('course on east/1');
     await userEvent.click(within(name).getByRole('link'));
     expect(
       await screen.findByRole('table', { name: 'Replicas of orphan' }),

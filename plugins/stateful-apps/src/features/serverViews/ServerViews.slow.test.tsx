@@ -47,7 +47,7 @@ describe('Views side by side', () => {
     await screen.findByRole('tablist');
     expect(backend.serverViewsAsked).toBe(0);
     await openTab('Raft');
-    const section = screen.getByRole('region', { name: 'Server views' });
+    const section = await screen.findByRole('region', { name: 'Server views' });
     return { backend, container, section, view };
   }
 
