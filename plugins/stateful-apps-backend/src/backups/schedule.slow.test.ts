@@ -174,7 +174,9 @@ describe('scheduled backups', () => {
     const { schedule, status } = await stage.list();
     expect(schedule?.error).toContain('"sometimes" is not a schedule');
     expect(status.state).toBe('overdue');
-    expect(titles()).toEqual(['Backup of course/consul on practice is overdue']);
+    expect(titles()).toEqual([
+      'Backup of course/consul on practice is overdue',
+    ]);
     expect(await advice()).toBe(true);
   });
 
