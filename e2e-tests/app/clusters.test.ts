@@ -20,7 +20,7 @@ const replicas = () =>
 
 /** Approves the open plan of `scale`, and waits for its end. */
 async function scale(page, cluster, count) {
-  const name = `Scale: web on ${cluster}`;
+  const name = `Scale: course/web on ${cluster}`;
   const dialog = page.getByRole('dialog', { name });
   await dialog.getByRole('spinbutton').fill(String(count));
   await expect(dialog).toContainText(`Scale web to ${count}.`);
