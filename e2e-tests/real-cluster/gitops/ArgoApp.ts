@@ -8,6 +8,9 @@ import { ArgoCd } from './ArgoCd';
 import { manualCommands } from './nginx';
 import { Manifest, SyncedApp } from './SyncedApp';
 
+const SKIPPED_PRUNING =
+  /Phase: +Succeeded.*ignored \(no prune\).*resources require pruning/s;
+
 /** The commands that a text quotes. */
 export function commandsQuoted(text = ''): string[] {
   const commands = [...text.matchAll(/`(.+?)`/g)].map(([, it]) => it);
@@ -48,7 +51,13 @@ export class ArgoApp extends SyncedApp {
     await eventually(
       180_000,
       () =>
-        this.argoCd.cli('app', 'sync', this.name, '--prune', '--timeout=150'),
+        this.argoCd
+          .cli('app', 'sync', this.name, '--prune', '--timeout=150')
+          .catch(error => {
+            // With server-side apply, Argo CD 2.12 shows PVC templates as out of
+            // sync. Its CLI then fails for each protected object that it skipped.
+            if (!SKIPPED_PRUNING.test(error.message)) throw error;
+          }),
       3_000,
     );
   }

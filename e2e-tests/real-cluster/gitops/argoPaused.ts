@@ -59,7 +59,11 @@ export async function grownDespiteRetries(synced: ArgoApp): Promise<void> {
     await orphanForSize(synced, '200Mi');
     await synced.push();
     const [, , sync] = await manualCommands(synced, 'Grow a disk');
-    await synced.script(sync);
+    await synced.script(sync).catch(async error => {
+      // The manual announces this failure: Argo CD tracks the orphaned pods.
+      assert.match(error.message, /resources require pruning/);
+      assert(await synced.tracksByLabel());
+    });
     await synced.settle();
     await synced.syncsQuietly();
     assert.deepEqual(await synced.identity(), before);
