@@ -1,6 +1,7 @@
 // What this project's own packages need beyond index.ts. Any release may change it.
 // The tag on each statement keeps it out of the published types and the API report.
 
+/* eslint max-lines: off -- This file only lists exports. */
 /** @internal */
 export { overviewOf } from './advise/advise';
 /** @internal */
@@ -40,7 +41,474 @@ export { configuredClusters } from './input/configuredClusters';
 /** @internal */
 export { clustersOfEntity } from './entities/selectAppsForEntity';
 /** @internal */
-export * from './compat';
+export { advise } from './advise/advise';
+/** @internal */
+export {
+  ANNOTATION_FIELD_MANAGERS,
+  ANNOTATION_PREPARED_FOR,
+  ANNOTATION_RECREATION,
+  ANNOTATION_UPDATE_STRATEGY,
+} from './annotations';
+/** @internal */
+export { ApiClient, repairPlanQuery } from './api/ApiClient';
+/** @internal */
+export {
+  type ApiRequest,
+  type ApiResponse,
+  type ApiRoute,
+  type ApiRouteOf,
+  type ApiStatus,
+  APP_PATH,
+} from './api/routes';
+/** @internal */
+export {
+  assessApp,
+  type Assessment,
+  assessWithClock,
+} from './assess/assessApp';
+/** @internal */
+export {
+  causesInLog,
+  causesInProbes,
+  type SuspectLog,
+  suspectLogs,
+} from './assess/causes/sightings';
+/** @internal */
+export { RENEWAL_MS } from './assess/consul/certificates';
+/** @internal */
+export { nextLineage } from './assess/consul/history/nextLineage';
+/** @internal */
+export { nextRaftRecord } from './assess/consul/history/nextRaftRecord';
+/** @internal */
+export { compareServerViews } from './assess/consul/serverViews/compareServerViews';
+/** @internal */
+export { completedSet } from './assess/createContext';
+/** @internal */
+export { nextHistory } from './assess/history/history';
+/** @internal */
+export { isReady } from './assess/identityState';
+/** @internal */
+export { replacementView } from './assess/views/identityViews';
+/** @internal */
+export { knownAsOf } from './assess/history/knownAsOf';
+/** @internal */
+export { needsNormalEvents } from './assess/needsNormalEvents';
+/** @internal */
+export { takesPods } from './assess/placement/placement';
+/** @internal */
+export { maySelect } from './assess/replication/selectors';
+/** @internal */
+export { canMove, findSiblings } from './assess/replication/siblings';
+/** @internal */
+export { sentView } from './assess/views/sentView';
+/** @internal */
+export { summarizeApp } from './assess/views/summarizeApp';
+/** @internal */
+export { THRESHOLDS } from './assess/thresholds';
+/** @internal */
+export {
+  describeDeletedSet,
+  setNameOfClaim,
+} from './assess/volumes/deletedSets';
+/** @internal */
+export { namedClaims } from './assess/volumes/sharedVolumes';
+/** @internal */
+export { isOfEarlierApp, setNameOf } from './assess/volumes/snapshots';
+/** @internal */
+export { aboutText } from './assess/volumes/wording';
+/** @internal */
+export { isAgeUnknown } from './backups/backupTime';
+/** @internal */
+export { compareState, withoutNames } from './backups/compareState';
+/** @internal */
+export { describeChanges, listSome } from './backups/describeChanges';
+/** @internal */
+export {
+  compareRestored,
+  diffKeys,
+  type RecordDigest,
+  type SnapshotDigest,
+  changes as recordChanges,
+} from './backups/diff';
+/** @internal */
+export { backupBeforeDrop } from './backups/keyDrops';
+/** @internal */
+export { recoveryOffer, survivingServers } from './backups/loss';
+/** @internal */
+export { lossBeforeBackup } from './backups/lossBeforeBackup';
+/** @internal */
+export { findMissingData } from './backups/missingData';
+/** @internal */
+export { isForeignBackup } from './backups/ownership';
+/** @internal */
+export { expiredBackups, type RetentionPolicy } from './backups/retention';
+/** @internal */
+export {
+  type BackupSchedule,
+  parseBackupSchedule,
+  backupStatusOf,
+  nextBackupAttempt,
+} from './backups/schedule';
+/** @internal */
+export {
+  type CatalogEntry,
+  type NamedDigest,
+  type SnapshotState,
+} from './backups/SnapshotState';
+/** @internal */
+export { clientAddress, describeAddress } from './create/address';
+/** @internal */
+export { buildSecret } from './create/buildObjects';
+/** @internal */
+export { formatMembers } from './create/consul/formatMembers';
+/** @internal */
+export { reloadCommand } from './create/consul/secrets';
+/** @internal */
+export {
+  type DefaultImages,
+  readDefaultImages,
+  withDefaultImages,
+} from './create/defaultImages';
+/** @internal */
+export { describedEntity } from './create/describedEntity';
+/** @internal */
+export { diffObject } from './create/diff';
+/** @internal */
+export {
+  changesPods,
+  fitManifests,
+  fitRequest,
+  replicasOf,
+  setOf,
+} from './create/existing/fitToApp';
+/** @internal */
+export { type ExistingApp, readOptions } from './create/existing/readOptions';
+/** @internal */
+export {
+  minQuorumWarnings,
+  missingPages,
+  resolveUpdate,
+} from './create/existing/resolveUpdate';
+/** @internal */
+export { checkGitRef, checkGitRepository } from './create/input/checkGit';
+/** @internal */
+export {
+  checkEntityRef,
+  checkNamespaceName,
+  checkObjectName,
+} from './create/input/checkNames';
+/** @internal */
+export {
+  checkImageReference,
+  checkQuantity,
+} from './create/input/checkPodSettings';
+/** @internal */
+export {
+  consulInputSchema,
+  nginxInputSchema,
+} from './create/input/inputSchemas';
+/** @internal */
+export { parseCreateAppRequest } from './create/input/parse';
+/** @internal */
+export { type AppSubject, readAppSubject } from './create/input/readAppSubject';
+/** @internal */
+export { keepClaimTemplates } from './create/keepClaimTemplates';
+/** @internal */
+export { LABEL_NAME, type SecretObject } from './create/manifests';
+/** @internal */
+export {
+  commonOwnership,
+  ORIGIN_PREFIX,
+  type Ownership,
+  readOwnership,
+} from './create/ownership';
+/** @internal */
+export { assessPreflight } from './create/preflight/assessPreflight';
+/** @internal */
+export {
+  judgedVersion,
+  correctedPods,
+  shrinksFirst,
+} from './create/preflight/changes';
+/** @internal */
+export {
+  afterRefusal,
+  isOurs,
+  nameObject,
+} from './create/preflight/existingObjects';
+/** @internal */
+export {
+  listNeededObjects,
+  listNeededRights,
+} from './create/preflight/permissions';
+/** @internal */
+export {
+  type AdmissionFacts,
+  type AdmissionResult,
+  type CatalogFacts,
+  type Known,
+  type NeededRight,
+  type PreflightFacts,
+  type StandingObject,
+  type TriedChange,
+} from './create/preflight/PreflightFacts';
+/** @internal */
+export { appliedOptions } from './create/preflight/rerun';
+/** @internal */
+export {
+  type AppProgress,
+  describeProgress,
+  type IdentityProgress,
+  type ProgressStep,
+} from './create/progress';
+/** @internal */
+export {
+  pointBackCommand,
+  pointsBackAt,
+  splitEntityRefs,
+} from './entities/entityLink';
+/** @internal */
+export { appPagePath, entityPaths } from './entities/paths';
+/** @internal */
+export { barePodQueries, type PodQuery } from './entities/podQueries';
+/** @internal */
+export { findAnnotationErrors } from './entities/readAnnotations';
+/** @internal */
+export {
+  explainMissingApps,
+  selectAppsForEntity,
+  type StatefulSetCandidate,
+} from './entities/selectAppsForEntity';
+/** @internal */
+export { explainApp } from './explainApp';
+/** @internal */
+export {
+  APP_SORT_KEYS,
+  appSortValue,
+  compareApps,
+  hasNoRecentBackup,
+  isDataAtRisk,
+} from './fleet/query';
+/** @internal */
+export {
+  countOutcomes,
+  describeCoverage,
+  forecastSortKey,
+  worseOutcome,
+} from './forecast/cluster';
+/** @internal */
+export { drainOrder } from './forecast/drainOrder';
+/** @internal */
+export { forecast } from './forecast/forecast';
+/** @internal */
+export { describeUnaffected, selectNodes } from './forecast/selectNodes';
+/** @internal */
+export {
+  type AccessRules,
+  accessScope,
+  type NamespaceOwners,
+  ownersOfNamespace,
+  parseAccessRules,
+  parseNamespaceOwners,
+} from './input/accessRules';
+/** @internal */
+export {
+  type ConfigProblem,
+  describeConfigProblems,
+  findConfigProblems,
+} from './input/configProblems';
+/** @internal */
+export { isCredentialContent, parseCredential } from './input/credentialText';
+/** @internal */
+export { parseDuration } from './input/duration';
+/** @internal */
+export {
+  matchesNamespace,
+  namespaceEntryType,
+  parseNamespaceList,
+} from './input/namespaces';
+/** @internal */
+export { didYouMean, normalizeQuantity, splitList } from './input/text';
+/** @internal */
+export { classifyAdmission } from './kubernetes/admission';
+/** @internal */
+export { parseQuantity } from './kubernetes/parseQuantity';
+/** @internal */
+export { projectObject } from './kubernetes/projectObject';
+/** @internal */
+export { resolveNodeAffinity } from './kubernetes/resolveNodeAffinity';
+/** @internal */
+export { appUidOf } from './lib/appUid';
+/** @internal */
+export { connectCommand } from './lib/connectCommand';
+/** @internal */
+export { withoutStoredOutput } from './lib/containerOutput';
+/** @internal */
+export { matchesLabels } from './lib/labels';
+/** @internal */
+export { shellCommand } from './lib/shell';
+/** @internal */
+export { cleanText, escapeMarkdown } from './lib/text';
+/** @internal */
+export {
+  type HeldLogEntry,
+  insertLogEntries,
+  type LogSource,
+  logSourcesOf,
+  parseLogLine,
+  releaseLogEntries,
+  whyContainerEnded,
+} from './logs';
+/** @internal */
+export { CONSUL_ENDPOINTS } from './members/consul/CONSUL_ENDPOINTS';
+/** @internal */
+export {
+  type ConsulAnswerFacts,
+  parseConsulAnswer,
+} from './members/consul/parseConsulAnswer';
+/** @internal */
+export {
+  parseImage,
+  resolveImage,
+  whyNotVersionStep,
+} from './members/consul/versionStep';
+/** @internal */
+export { parseMemberAnswers } from './members/provider';
+/** @internal */
+export { isWebPath, parseWebPage } from './members/web';
+/** @internal */
+export { nextNotice, type Notice, certificateNotice } from './notices';
+/** @internal */
+export {
+  configCheckSpec,
+  readConfigCheck,
+} from './repair/steps/objects/configCheck';
+/** @internal */
+export { whyNoConsent } from './repair/plan/consent';
+/** @internal */
+export {
+  canGoWithoutToken,
+  consulRightsOf,
+  usesAcls,
+} from './repair/steps/aclPermissions';
+/** @internal */
+export { CONSUL_RIGHTS } from './repair/steps/definitions/permissions';
+/** @internal */
+export { nodesToHear } from './repair/facts/gatherRepairFacts';
+/** @internal */
+export { RECOVERY_GUIDE_URL } from './repair/facts/recoveryGuide';
+/** @internal */
+export { lossOfRun } from './repair/operations/quorum/dataLoss';
+/** @internal */
+export { describeRun, nameRepair } from './repair/run/describeRun';
+/** @internal */
+export {
+  type BorrowedField,
+  type ManagedMeta,
+  recordManagers,
+  returnField,
+  returnTemplate,
+} from './repair/steps/writes/fieldManagers';
+/** @internal */
+export { consulImage } from './repair/judge/risks/downgrade';
+/** @internal */
+export { nextMove } from './repair/nextMove';
+/** @internal */
+export { NO_SIDECARS } from './repair/steps/objects/noSidecars';
+/** @internal */
+export { offerRepairs } from './repair/plan/offerRepairs';
+/** @internal */
+export { isPaced } from './repair/operations/shared/pacedRollout';
+/** @internal */
+export { planRepair } from './repair/planRepair';
+/** @internal */
+export {
+  type DeadNode,
+  findDeadNodes,
+  isSameGossipPool,
+  type NodesAndMembers,
+} from './repair/operations/restore/deadNodes';
+/** @internal */
+export {
+  DEFAULT_KEY_LIMITS,
+  fitsInUrl,
+  type KeyLimits,
+  operationBytes,
+  whyNotWritable,
+} from './repair/operations/restore/keyWrites';
+/** @internal */
+export {
+  findLeftovers,
+  isServed,
+  type Leftovers,
+} from './repair/operations/restore/leftovers';
+/** @internal */
+export {
+  memoryToRestore,
+  memoryToWrite,
+  oomKilledSince,
+  type ServerMemory,
+  whyMemoryIsShort,
+  withMemoryCheck,
+} from './repair/operations/restore/memory';
+/** @internal */
+export { planRestore } from './repair/operations/restore/planRestore';
+/** @internal */
+export { revisionToStart } from './repair/plan/revisionToStart';
+/** @internal */
+export { type Activity, selectRuns } from './repair/status/activity';
+/** @internal */
+export {
+  suggestAfterRun,
+  suggestForStatus,
+  withWaysForward,
+} from './repair/status/suggestions';
+/** @internal */
+export { withOperation } from './repair/status/withOperation';
+/** @internal */
+export { isForwardOnly } from './repair/steps/progress';
+/** @internal */
+export {
+  preparedClaim,
+  recreatedManifest,
+  type SetManifest,
+} from './repair/steps/objects/manifests';
+/** @internal */
+export { offerVolumeOperations } from './repair/plan/offerVolumeOperations';
+/** @internal */
+export { awaitsHandBack } from './repair/operations/shared/storageSteps';
+/** @internal */
+export { assessSetup } from './setup/assessSetup';
+/** @internal */
+export {
+  type SetupAppFacts,
+  type SetupClusterFacts,
+  type SetupConsulToken,
+  type SetupConsulTokens,
+  type SetupCredentialFacts,
+  type SetupFacts,
+  type SetupFailure,
+  type SetupPodRequest,
+  type SetupTrial,
+} from './setup/facts';
+/** @internal */
+export { grantFix } from './setup/grantFix';
+/** @internal */
+export { type SetupCredential } from './setup/grants';
+/** @internal */
+export { planSetupAccess, type SetupScope } from './setup/planAccess';
+/** @internal */
+export { describeExpiry } from './setup/tokenExpiry';
+/** @internal */
+export {
+  type Action,
+  describeAction,
+  describeRepair,
+} from './timeline/describeAction';
+/** @internal */
+export { nextTimeline } from './timeline/nextTimeline';
+/** @internal */
+export { type TimelineChange, type TimelineMarks } from './timeline/Track';
 /** @internal */
 export { addMetadata } from './create/addedMetadata';
 /** @internal */

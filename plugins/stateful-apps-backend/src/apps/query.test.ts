@@ -1,5 +1,7 @@
-import { assessApp } from '@stateful-apps/backstage-plugin-common';
-import { summarizeApp } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  assessApp,
+  summarizeApp,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { countStates, matchesQuery, pageOfRows } from './query';
 

@@ -1,7 +1,6 @@
 import {
   AppManifests,
   AppRef,
-  keepClaimTemplates,
   KubernetesObject,
 } from '@stateful-apps/backstage-plugin-common';
 import {
@@ -9,6 +8,7 @@ import {
   AdmissionResult,
   classifyAdmission,
   isDeniedBy,
+  keepClaimTemplates,
   RawSet,
   replicaClaimManifests,
   replicaPod,

@@ -8,7 +8,8 @@ import {
   NO_PROBE,
 } from '../../__testUtils__/chartApp';
 import { patroniApp } from '../../__testUtils__/patroniApp';
-import { buildApp, parseConsulInput, projectObject } from '../../index';
+import { buildApp, parseConsulInput } from '../../index';
+import { projectObject } from '../../kubernetes/projectObject';
 import { drainOrder } from '../drainOrder';
 import { forecast } from '../forecast';
 
