@@ -5,7 +5,6 @@
  * @packageDocumentation
  */
 
-export * from './compat';
 export {
   ANNOTATION_ACCEPTED_LOSS,
   ANNOTATION_BACKUP_SCHEDULE,
@@ -52,7 +51,7 @@ export type {
   SecretNeed,
 } from './create/manifests';
 export { type RenderedFile, renderYaml } from './create/render';
-export type { AppSortKey } from './fleet/query';
+export { APP_SORT_KEYS, type AppSortKey } from './fleet/query';
 export type { MemberDetector } from './kubernetes/detect/providers';
 export type {
   ProbeQuestion,
@@ -64,6 +63,7 @@ export type { MemberParser } from './members/provider';
 export {
   type AccessView,
   type AddedStorage,
+  ADVICE_REASONS,
   type Advice,
   type AdviceCounts,
   type AdviceItem,
@@ -84,6 +84,7 @@ export {
   type AppSummary,
   type AppVerdict,
   type AppView,
+  type ArgumentFacts,
   type AutoscalerFacts,
   type BackupDiff,
   type BackupManifest,
@@ -102,8 +103,10 @@ export {
   type ClusterForecastView,
   type ClusterSetupView,
   type ClusterStatusView,
+  type ConsulCommandAccess,
   type ConsulMembersView,
   type ConsulOptions,
+  type ConsulTraits,
   type ConsulVotersView,
   type CreateAppRequest,
   type CreateAppResult,
@@ -115,6 +118,8 @@ export {
   type DeletedSetView,
   type DescribedEntitiesView,
   type DescribedEntity,
+  type DetectedApp,
+  type DetectedProvider,
   type DetectedSetting,
   type DnsView,
   type DrainOrder,
@@ -204,6 +209,8 @@ export {
   type RecoveryScenario,
   type Rehearsal,
   type PodOptions,
+  REPAIR_GUARDS,
+  REPAIR_RISKS,
   type RepairAction,
   type ActivityView,
   type RepairApproval,
@@ -287,7 +294,10 @@ export {
   statefulAppsSetupCheckPermission,
   statefulAppsSnapshotDownloadPermission,
 } from './permissions';
-export type { ConsulRight } from './repair/steps/definitions/permissions';
+export {
+  CONSUL_RIGHTS,
+  type ConsulRight,
+} from './repair/steps/definitions/permissions';
 export type { AppDescription, DescriptionSource } from './model/replication';
 export type { NodeRequirement, PlacementFacts } from './model/scheduling';
 export type { ImageDefaults } from './model/workload';

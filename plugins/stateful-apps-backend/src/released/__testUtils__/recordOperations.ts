@@ -1,10 +1,8 @@
 // Writes format-4-operations.json. Runs on the released code: see ../__fixtures__/README.md.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  parseConsulInput,
-  planRepair,
-} from '@stateful-apps/backstage-plugin-common';
+import { parseConsulInput } from '@stateful-apps/backstage-plugin-common';
+import { planRepair } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   loadFixture,
   withSnapshots,
