@@ -74,6 +74,11 @@ events:
 permission:
   enabled: true
 
+statefulApps:
+  access:
+    # Everyone signs in to this demo as a guest. Never trust guests in production.
+    adminGroups: [group:default/guests]
+
 catalog:
   rules:
     - allow: [Component, System, Resource, Location]

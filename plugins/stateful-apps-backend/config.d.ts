@@ -291,39 +291,42 @@ export interface Config {
     /**
      * Narrows what the permission policy allows: owners operate their apps, and
      * administrators do everything. Viewing is not affected.
-     * Default: the policy alone decides.
+     * The value `policy` leaves every decision to the policy.
+     * Default: no administrators if the policy allows unknown permissions, otherwise `policy`.
      */
-    access?: {
-      /** Groups or users that may do everything, including downloads. Default: none. */
-      adminGroups?: string[] | string;
+    access?:
+      | 'policy'
+      | {
+          /** Groups or users that may do everything, including downloads. Default: none. */
+          adminGroups?: string[] | string;
 
-      /** Who else may create apps, and where. Default: only administrators. */
-      create?: Array<{
-        /** Groups or users, or `*` for every user. */
-        groups: string[] | string;
+          /** Who else may create apps, and where. Default: only administrators. */
+          create?: Array<{
+            /** Groups or users, or `*` for every user. */
+            groups: string[] | string;
 
-        /** Names, or patterns such as `team-*`. */
-        namespaces: string[] | string;
+            /** Names, or patterns such as `team-*`. */
+            namespaces: string[] | string;
 
-        /** Cluster names. Default: all clusters. */
-        clusters?: string[] | string;
-      }>;
+            /** Cluster names. Default: all clusters. */
+            clusters?: string[] | string;
+          }>;
 
-      /**
-       * Where service tokens may back up, snapshot, rehearse and restart. Default: nowhere.
-       * A token that a rule names also reads logs only there.
-       */
-      services?: Array<{
-        /** The subjects of tokens in `backend.auth.externalAccess`. */
-        subjects: string[] | string;
+          /**
+           * Where service tokens may back up, snapshot, rehearse and restart. Default: nowhere.
+           * A token that a rule names also reads logs only there.
+           */
+          services?: Array<{
+            /** The subjects of tokens in `backend.auth.externalAccess`. */
+            subjects: string[] | string;
 
-        /** Names, or patterns such as `team-*`. */
-        namespaces: string[] | string;
+            /** Names, or patterns such as `team-*`. */
+            namespaces: string[] | string;
 
-        /** Cluster names. Default: all clusters. */
-        clusters?: string[] | string;
-      }>;
-    };
+            /** Cluster names. Default: all clusters. */
+            clusters?: string[] | string;
+          }>;
+        };
 
     /**
      * Labels for new apps, and for the pods, PVCs and VolumeSnapshots that operations
