@@ -23,6 +23,13 @@ import { statefulAppsPlugin } from '../plugin';
 import { FakeCreateGateway } from './FakeCreateGateway';
 import { ManualClock } from './ManualClock';
 
+/** Leaves all to the test's policy, unless the config has the key `statefulApps.access`. */
+function withPolicyOnly(config: JsonObject): JsonObject {
+  if (!config.permission) return config;
+  const settings = config.statefulApps as JsonObject | undefined;
+  return { ...config, statefulApps: { access: 'policy', ...settings } };
+}
+
 /** The real plugin with a test's gateway. */
 export async function startPlugin(options: {
   gateway: Gateway;
@@ -57,7 +64,9 @@ export async function startPlugin(options: {
         factory: () => clock,
       }),
       catalogServiceMock.factory({ entities: options.entities ?? [] }),
-      ...(config ? [mockServices.rootConfig.factory({ data: config })] : []),
+      ...(config
+        ? [mockServices.rootConfig.factory({ data: withPolicyOnly(config) })]
+        : []),
       ...(permissions ? [permissions.factory] : []),
       ...(auditor ? [auditor.factory] : []),
     ],

@@ -1,7 +1,6 @@
 import {
   AuthService,
   BackstageCredentials,
-  LoggerService,
   PermissionsService,
   RootConfigService,
   UserInfoService,
@@ -18,8 +17,6 @@ import {
   statefulAppsAppReadPermission,
   statefulAppsDiagnosticsReadPermission,
   statefulAppsHostConfirmPermission,
-  statefulAppsRepairExecutePermission,
-  statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   AccessRules,
@@ -38,6 +35,7 @@ import {
 } from '@stateful-apps/backstage-plugin-node';
 import { isUserInPerson, PIPELINE_PERMISSIONS } from './callers';
 import { ParentGroups } from './ParentGroups';
+import { PolicyDefault, testPolicy } from './testPolicy';
 
 type Criteria = PermissionCriteria<PermissionCondition>;
 
@@ -51,11 +49,15 @@ export const namespacePatternRule = {
   ): boolean => matchesNamespace(namespaces, ref.namespace),
 };
 
-/** No policy names this permission, so only one that allows by default allows it. */
-const UNREGISTERED = {
-  ...statefulAppsRepairExecutePermission,
-  name: 'stateful-apps.unregistered',
+/** Limits users if no rules are set and the policy may allow by default. */
+const IMPLICIT_RULES: AccessRules = {
+  adminGroups: [],
+  create: [],
+  services: [],
 };
+
+const IMPLICIT_HINT =
+  ' statefulApps.access is not set, and the permission policy did not deny an unknown permission. So only owners operate their apps, and nobody is an administrator. Set statefulApps.access.adminGroups, or set statefulApps.access to policy to leave every decision to the policy.';
 
 function criteriaOf({
   clusters,
@@ -110,18 +112,20 @@ async function withParents(
     : criteria;
 }
 
-/** Applies `statefulApps.access` to the policy's decisions, and warns if neither restricts anything. */
+/** Applies `statefulApps.access` to the policy's decisions. */
 export class AccessControl {
   readonly #rules?: AccessRules;
   readonly #usesPolicy: boolean;
-  #isPolicyTested = false;
-  #isReported = false;
+  readonly #isPolicyOnly: boolean;
+  /** One test per request, because a policy can answer differently for each user. */
+  readonly #tests = new WeakMap<BackstageCredentials, Promise<PolicyDefault>>();
+  /** The callers that the implicit rules limited. */
+  readonly #limited = new WeakSet<BackstageCredentials>();
 
   constructor(
     private readonly options: {
       config: RootConfigService;
       auth: AuthService;
-      logger: LoggerService;
       permissions: PermissionsService;
       userInfo: UserInfoService;
       /** Set if members of child groups act as owners. */
@@ -129,7 +133,9 @@ export class AccessControl {
     },
   ) {
     const { config } = options;
-    this.#rules = parseAccessRules(config.getOptional('statefulApps.access'));
+    const access = config.getOptional('statefulApps.access');
+    this.#rules = parseAccessRules(access);
+    this.#isPolicyOnly = access === 'policy';
     this.#usesPolicy = config.getOptionalBoolean('permission.enabled') === true;
   }
 
@@ -166,15 +172,12 @@ export class AccessControl {
           .map(criteriaOf),
       );
     }
-    if (!this.#rules) {
-      // A policy answers only for users, so the warning waits for the first one.
-      if (!this.#isPolicyTested) void this.describe(credentials);
-      return decision;
-    }
     if (permission === statefulAppsAppReadPermission.name) return decision;
+    const rules = this.#rules ?? (await this.#implicitRules(credentials));
+    if (!rules) return decision;
     const own = await this.#ownClaims(credentials);
     const claims = (await parents?.withAncestors(own)) ?? own;
-    const scope = accessScope(this.#rules, permission, own, claims);
+    const scope = accessScope(rules, permission, own, claims);
     if (scope === 'all') return decision;
     return limitTo(
       decision,
@@ -182,6 +185,27 @@ export class AccessControl {
         ? [statefulAppsConditions.isEntityOwner({ claims })]
         : scope.map(criteriaOf),
     );
+  }
+
+  async #implicitRules(
+    credentials: BackstageCredentials,
+  ): Promise<AccessRules | undefined> {
+    if (!this.#usesPolicy || this.#isPolicyOnly) return undefined;
+    if ((await this.#test(credentials)) === 'policy') return undefined;
+    this.#limited.add(credentials);
+    return IMPLICIT_RULES;
+  }
+
+  async #test(credentials: BackstageCredentials): Promise<PolicyDefault> {
+    if (!this.#tests.has(credentials))
+      this.#tests.set(
+        credentials,
+        testPolicy(this.options.permissions, credentials),
+      );
+    const result = await this.#tests.get(credentials)!;
+    // A stream keeps its credentials, and must not keep a failure.
+    if (result === 'unknown') this.#tests.delete(credentials);
+    return result;
   }
 
   get adminGroups(): readonly string[] {
@@ -203,11 +227,12 @@ export class AccessControl {
   }
 
   /** A sentence to append to a refusal, because granting the permission in the policy may not be enough. */
-  hint(permission: string, credentials?: BackstageCredentials): string {
-    if (!this.#rules || permission === statefulAppsAppReadPermission.name)
-      return '';
+  hint(permission: string, credentials: BackstageCredentials): string {
+    if (permission === statefulAppsAppReadPermission.name) return '';
+    if (!this.#rules)
+      return this.#limited.has(credentials) ? IMPLICIT_HINT : '';
     if (this.#rules.isUnreadable) return ` ${summarizeFault('access')}`;
-    if (credentials && this.options.auth.isPrincipal(credentials, 'service'))
+    if (this.options.auth.isPrincipal(credentials, 'service'))
       return ` It also requires a rule for the subject ${credentials.principal.subject} and this namespace in statefulApps.access.services.`;
     if (permission === statefulAppsAppCreatePermission.name)
       return ` It also requires a rule for your group and this namespace in statefulApps.access.create: "${CONNECT} --add --creators <group>=<namespace> --write".`;
@@ -220,35 +245,12 @@ export class AccessControl {
   async describe(
     credentials: BackstageCredentials,
   ): Promise<NonNullable<SetupFacts['access']>> {
-    const { auth, logger, permissions } = this.options;
     if (!this.#usesPolicy) return { type: 'disabled' };
     if (this.#rules)
       return { type: 'rules', adminGroups: this.#rules.adminGroups };
-    if (auth.isPrincipal(credentials, 'service'))
-      return { type: this.#isReported ? 'open' : 'service' };
-    this.#isPolicyTested = true;
-    try {
-      const decisions = await permissions.authorizeConditional(
-        [
-          { permission: UNREGISTERED },
-          { permission: statefulAppsSnapshotDownloadPermission },
-          { permission: statefulAppsRepairExecutePermission },
-        ],
-        { credentials },
-      );
-      const [allowsUnknown, ...known] = decisions.map(
-        it => it.result === AuthorizeResult.ALLOW,
-      );
-      if (!allowsUnknown || !known.includes(true)) return { type: 'policy' };
-    } catch {
-      return { type: 'unknown' };
-    }
-    if (!this.#isReported) {
-      this.#isReported = true;
-      logger.warn(
-        "The permission policy appears to allow everything, so any user may read logs and use each enabled feature on every team's apps. Set statefulApps.access.adminGroups, or run dist-packages/connect.mjs with --admin-groups.",
-      );
-    }
-    return { type: 'open' };
+    if (this.options.auth.isPrincipal(credentials, 'service'))
+      return { type: 'service' };
+    const type = await this.#test(credentials);
+    return { type, isPolicyOnly: this.#isPolicyOnly };
   }
 }

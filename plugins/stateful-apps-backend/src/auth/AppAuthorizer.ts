@@ -156,7 +156,7 @@ export class AppAuthorizer {
       (permission.attributes.action === 'read' ? 'read' : 'repair');
     const name = formatAppName(ref);
     const then = isEarlier ? ' as it was before it was recreated' : '';
-    return `Permission denied: cannot ${verb} ${name}${then}. Ask your Backstage administrator for the permission ${permission.name} on this app.${this.options.control?.hint(permission.name, credentials) ?? ''}${
+    return `Permission denied: cannot ${verb} ${name}${then}. Ask your Backstage administrator for the permission ${permission.name} on this app.${this.hint(permission, credentials)}${
       isConditional &&
       !isEarlier &&
       permission !== statefulAppsAppReadPermission
@@ -188,8 +188,8 @@ export class AppAuthorizer {
   }
 
   /** What the access rules require for a permission, as a sentence to append. */
-  hint(permission: AppPermission): string {
-    return this.options.control?.hint(permission.name) ?? '';
+  hint(permission: AppPermission, credentials: BackstageCredentials): string {
+    return this.options.control?.hint(permission.name, credentials) ?? '';
   }
 
   /** The caller's permissions on one app or, without `ref`, on all apps. */

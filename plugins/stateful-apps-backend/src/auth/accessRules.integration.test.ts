@@ -7,6 +7,7 @@ import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import {
   statefulAppsAppReadPermission,
   statefulAppsPermissions,
+  statefulAppsSnapshotDownloadPermission as DOWNLOAD,
 } from '@stateful-apps/backstage-plugin-common';
 import { findConfigProblems } from '@stateful-apps/backstage-plugin-common/internal';
 import {
@@ -257,22 +258,96 @@ describe('statefulApps.access', () => {
     );
   });
 
-  it.each([
-    ['ALLOW', 'open', 1],
-    ['DENY', 'policy', 0],
-  ])(
-    'if absent, reports a policy whose default is %s as %s',
-    async (result, type, warnings) => {
-      const { allowed, control, logger } = await prepare({}, name => ({
-        result: /unregistered/.test(name) ? result : 'ALLOW',
-      }));
-      expect(await allowed('billing')).toEqual(
-        ALL.filter(it => it !== 'host.confirm'),
+  describe('if absent', () => {
+    const { ownership } = settings;
+    const EVERYTHING = ALL.filter(it => it !== 'host.confirm');
+    const OWNED = EVERYTHING.filter(it => !/app.create|download/.test(it));
+    const VIEWED = ['app.read', 'setup.check'];
+    const ALLOW = { result: 'ALLOW' };
+    const DENY = { result: 'DENY' };
+    const fail = () => {
+      throw new Error('Unknown permission.');
+    };
+    const forUnknown = answer => name =>
+      /unregistered/.test(name) ? answer(name) : ALLOW;
+    const inProd = createStatefulAppsConditionalDecision(
+      statefulAppsAppReadPermission,
+      statefulAppsConditions.inCluster({ clusters: ['prod'] }),
+    );
+
+    it.each([
+      ['allows everything', () => ALLOW, 'open'],
+      [
+        'allows every read',
+        name => (/read$/.test(name) ? ALLOW : DENY),
+        'open',
+      ],
+      ['allows everything in a cluster', () => inProd, 'open'],
+      ['fails for unknown permissions', fail, 'unknown'],
+    ])('limits users under a policy that %s', async (_, answer, type) => {
+      const { allowed, authorizer, control } = await prepare(
+        { ownership },
+        forUnknown(answer),
       );
-      expect(logger.warn).toHaveBeenCalledTimes(warnings);
-      expect(await control.describe(mockCredentials.user())).toEqual({ type });
-    },
-  );
+      const guest = mockCredentials.user('user:default/guest');
+
+      expect(await allowed('guest')).toEqual(VIEWED);
+      expect(await allowed('shop')).toEqual(OWNED);
+      // Service tokens are limited by their accessRestrictions alone.
+      expect(await allowed()).toEqual(EVERYTHING);
+      for (const permission of statefulAppsPermissions) {
+        if (/app.read|setup|host/.test(permission.name)) continue;
+        expect(await authorizer.refusalOf(permission, ref, guest)).toMatch(
+          /Set statefulApps.access.adminGroups, or set statefulApps.access to policy/,
+        );
+      }
+      expect(await control.describe(guest)).toMatchObject({ type });
+    });
+
+    it('leaves all to a policy that denies unknown permissions', async () => {
+      const { allowed, authorizer } = await prepare({ ownership }, name =>
+        /unregistered|download/.test(name) ? DENY : ALLOW,
+      );
+      expect(await allowed('guest')).toEqual(
+        EVERYTHING.filter(it => it !== 'snapshot.download'),
+      );
+      expect(
+        await authorizer.refusalOf(DOWNLOAD, ref, mockCredentials.user()),
+      ).not.toContain('statefulApps.access');
+    });
+
+    it('repeats a failed test, also for the same credentials', async () => {
+      const answer = jest.fn(() => DENY).mockImplementationOnce(fail);
+      const { authorizer } = await prepare({}, forUnknown(answer));
+      const user = mockCredentials.user();
+      expect(await authorizer.refusalOf(DOWNLOAD, ref, user)).toBeDefined();
+      expect(await authorizer.refusalOf(DOWNLOAD, ref, user)).toBeUndefined();
+    });
+
+    it("does not apply one user's test to the next user", async () => {
+      let answer = DENY;
+      const { allowed } = await prepare(
+        {},
+        forUnknown(() => answer),
+      );
+      expect(await allowed('ada')).toEqual(EVERYTHING);
+      answer = ALLOW;
+      expect(await allowed('guest')).toEqual(VIEWED);
+    });
+  });
+
+  it('leaves all to the policy if it is "policy", and to no similar value', async () => {
+    const { allowed, control } = await prepare({ access: 'policy' });
+    expect(await allowed('guest')).toEqual(
+      ALL.filter(it => it !== 'host.confirm'),
+    );
+    expect(await control.describe(mockCredentials.user())).toEqual({
+      type: 'open',
+      isPolicyOnly: true,
+    });
+    const misspelt = await prepare({ access: 'polcy' });
+    expect(await misspelt.allowed('guest')).toEqual(['app.read']);
+  });
 });
 
 describe('derived owners', () => {

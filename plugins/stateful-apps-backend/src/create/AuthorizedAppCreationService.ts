@@ -102,7 +102,7 @@ export class AuthorizedAppCreationService implements AppCreationService {
     );
     if (view.clusters.length > 0 || view.message)
       return { ...view, defaultImages };
-    const message = `Permission denied: your ${permission.name} permission covers none of the clusters and namespaces in which apps can be created. Ask your Backstage administrator for access.${authorizer.hint(permission)}`;
+    const message = `Permission denied: your ${permission.name} permission covers none of the clusters and namespaces in which apps can be created. Ask your Backstage administrator for access.${authorizer.hint(permission, call.credentials)}`;
     return { ...view, message, defaultImages };
   }
 
@@ -229,7 +229,7 @@ export class AuthorizedAppCreationService implements AppCreationService {
     if (this.options.matches(decision, resource)) return;
     const { action } = permission.attributes;
     throw new NotAllowedError(
-      `Permission denied: cannot ${action} ${formatAppName(ref)}. Ask your Backstage administrator for the permission ${permission.name} on this app.${authorizer.hint(permission)}${
+      `Permission denied: cannot ${action} ${formatAppName(ref)}. Ask your Backstage administrator for the permission ${permission.name} on this app.${authorizer.hint(permission, call.credentials)}${
         action === 'delete'
           ? await authorizer.nameOwners(ref, call.credentials)
           : ''

@@ -41,7 +41,7 @@ async function authorize(
     const { result } = await authorizer.decide(permission, credentials);
     if (result !== AuthorizeResult.ALLOW) {
       throw new NotAllowedError(
-        `Permission denied: cannot run the setup check. Ask your Backstage administrator for the permission ${permission.name}, without conditions.${authorizer.hint(permission)}`,
+        `Permission denied: cannot run the setup check. Ask your Backstage administrator for the permission ${permission.name}, without conditions.${authorizer.hint(permission, credentials)}`,
       );
     }
   }
@@ -98,7 +98,7 @@ export function createDisabledRouter(
       {
         decide: permission =>
           decide({ ...options, control }, permission, credentials),
-        hint: ({ name }) => control.hint(name),
+        hint: ({ name }) => control.hint(name, credentials),
       },
       credentials,
     );

@@ -68,7 +68,7 @@ const SECTIONS: readonly Section[] = [
           ?.isUnreadable
       )
         throw new Error(
-          'statefulApps.access must have the form { adminGroups: [group:<namespace>/<name>] }.',
+          'statefulApps.access must have the form { adminGroups: [group:<namespace>/<name>] }, or the value policy.',
         );
     },
     limits: /^access(\.adminGroups|\.services)?$/,

@@ -53,8 +53,11 @@ function parseGroups(value: unknown, at: string, report?: Report): string[] {
   });
 }
 
+/** The value of `statefulApps.access` that leaves every decision to the permission policy. */
+const POLICY_ONLY = 'policy';
+
 /**
- * Reads `statefulApps.access`; `undefined` if it is absent. A mistake grants
+ * Reads `statefulApps.access`; `undefined` if it is absent or `policy`. A mistake grants
  * nothing, and leaves the other rules in force.
  *
  * @internal
@@ -63,7 +66,7 @@ export function parseAccessRules(
   value: unknown,
   report?: Report,
 ): AccessRules | undefined {
-  if (value === undefined || value === null) return undefined;
+  if ((value ?? POLICY_ONLY) === POLICY_ONLY) return undefined;
   const access = asRecord(value) ?? {};
   const names = (list: unknown) =>
     [list].flat().map(name => String(name).trim());

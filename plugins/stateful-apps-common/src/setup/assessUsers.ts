@@ -7,6 +7,9 @@ const SET_ADMINS: Pick<Finding, 'fix' | 'commands'> = {
   commands: [`${CONNECT} --admin-groups <group> --write`],
 };
 
+const WITHOUT_ADMINS =
+  'nobody can download backups, create apps or operate an app that has no owner';
+
 /** Whether anything keeps users from operating other teams' apps. */
 export function assessUserAccess(
   access: NonNullable<SetupFacts['access']>,
@@ -25,12 +28,19 @@ export function assessUserAccess(
             ...SET_ADMINS,
           };
     case 'open':
-      return {
-        status: 'warning',
-        message:
-          "The permission policy appears to allow everything: it allowed a permission that does not exist. Unless it does so only for superusers, any user can read every team's logs and, if enabled, run repairs and download backups.",
-        ...SET_ADMINS,
-      };
+      return access.isPolicyOnly
+        ? {
+            status: 'warning',
+            message:
+              "statefulApps.access is policy, and the permission policy allowed a permission that does not exist. Unless it does so only for superusers, any user can read every team's logs and, if enabled, run repairs and download backups.",
+            fix: 'Make the policy deny unknown permissions, or replace that value with statefulApps.access.adminGroups. Then restart the backend.',
+          }
+        : {
+            status: 'warning',
+            message: `The permission policy allows permissions that do not exist, and statefulApps.access is not set. Owners operate their apps, and ${WITHOUT_ADMINS}.`,
+            ...SET_ADMINS,
+            fix: `${SET_ADMINS.fix} If your policy decides each stateful-apps permission, set statefulApps.access to policy instead.`,
+          };
     case 'policy':
       return {
         status: 'passed',
@@ -51,8 +61,9 @@ export function assessUserAccess(
     default:
       return {
         status: 'not-tested',
-        message:
-          'The permission policy did not answer a query for an unknown permission.',
+        message: `The permission policy did not answer a query for an unknown permission.${
+          access.isPolicyOnly ? '' : ` Until it does, ${WITHOUT_ADMINS}.`
+        }`,
         ...SET_ADMINS,
       };
   }

@@ -116,7 +116,13 @@ export interface SetupFacts {
   /** What restricts users. `service`: a service token cannot test the policy. */
   access?:
     | { type: 'rules'; adminGroups: string[] }
-    | { type: 'disabled' | 'policy' | 'open' | 'service' | 'unknown' };
+    | { type: 'disabled' | 'service' }
+    | {
+        /** `open`: the policy allows unknown permissions. `unknown`: it did not answer. */
+        type: 'policy' | 'open' | 'unknown';
+        /** Set if `statefulApps.access` is `policy`. */
+        isPolicyOnly?: boolean;
+      };
   /** The apps without an owner, or `unknown` if the catalog did not respond. */
   unowned?: Array<{ app: string; why?: string }> | 'unknown';
   /** The apps with an owner that the catalog lacks. */
