@@ -96,6 +96,8 @@ function backupsConfig(clusters) {
   return {
     enabled: true,
     keys: [key],
+    // Each run has new StatefulSets, and the backups of earlier ones never expire.
+    schedule: 'off',
     store: { type: 'local', directory },
     clusters: backedUp.map(({ name, backup }) => ({
       name,

@@ -105,6 +105,7 @@ test('enables backups only for clusters with a backup token', () => {
   assert.deepEqual(write({ ...cluster, backup }), {
     enabled: true,
     keys: ['k'],
+    schedule: 'off',
     store: { type: 'local', directory: 'd' },
     clusters: [
       { name: 'practice', namespaces: ['lab'], serviceAccountToken: 'b' },

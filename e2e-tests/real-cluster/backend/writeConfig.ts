@@ -175,6 +175,7 @@ export async function writeConfig(
       backups: {
         enabled: true,
         keys: [settings.backupStore.key],
+        schedule: 'off',
         store: { type: 'local', directory: settings.backupStore.directory },
         clusters: [
           {

@@ -23,7 +23,7 @@ export async function startChain(
     useAppSecrets?: boolean;
     /** Edits the whole config. */
     configure?: (config: any) => JsonObject;
-    /** `statefulApps.access`. */
+    /** `statefulApps.access`. Default: `policy`. */
     access?: JsonObject;
     /** Further keys of `statefulApps.create`. */
     create?: JsonObject;
@@ -66,7 +66,7 @@ export async function startChain(
           ...(options.database && { backend: { database: options.database } }),
           permission: { enabled: true },
           statefulApps: {
-            access: options.access,
+            access: options.access ?? 'policy',
             create: {
               enabled: true,
               ...options.create,
@@ -104,6 +104,7 @@ export async function startChain(
                     serviceAccountToken: cluster.tokens.backup,
                   },
                 ],
+                schedule: 'off',
                 ...options.backups,
               },
             }),

@@ -89,6 +89,7 @@ describe('the setup check, from the route to the API server', () => {
         backups: {
           enabled: true,
           keys: [testKey(1)],
+          schedule: 'off',
           store: { directory: join(folder, 'backups') },
           clusters: write('backup'),
         },
@@ -178,7 +179,7 @@ describe('the setup check, from the route to the API server', () => {
         {
           id: 'access',
           status: 'warning',
-          message: expect.stringContaining('appears to allow everything'),
+          message: expect.stringContaining('nobody can download backups'),
         },
         {
           id: 'owners',
