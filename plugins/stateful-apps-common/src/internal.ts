@@ -644,7 +644,11 @@ export {
   type FormConsent,
 } from './repair/plan/templates';
 /** @internal */
-export { typedConsent, unacceptedRisks } from './repair/plan/consent';
+export {
+  lossAtStake,
+  typedConsent,
+  unacceptedRisks,
+} from './repair/plan/consent';
 /** @internal */
 export { progressOf, whyNotForServices } from './repair/plan/pipelines';
 /** @internal */

@@ -140,7 +140,11 @@ export const writeQuerySchema = z.object({ dryRun: flag }).strict();
 
 /** The body of a deletion. */
 export const deletionSchema = z
-  .object({ deleteClaims: z.boolean(), deleteSecrets: z.boolean() })
+  .object({
+    deleteClaims: z.boolean(),
+    deleteData: z.boolean().optional(),
+    deleteSecrets: z.boolean(),
+  })
   .strict();
 
 const after = z.coerce.number().int().nonnegative().optional();

@@ -2321,7 +2321,7 @@ components:
             loss.isSurvivorStale.
           type: boolean
         acceptsRisks:
-          description: The codes of all of the plan's risks. Optional unless a risk has isRequired.
+          description: The codes of the accepted risks, including all with isRequired. Absent means none.
           type: array
           maxItems: 32
           items: { type: string, maxLength: 64 }
@@ -2714,6 +2714,11 @@ components:
       properties:
         deleteClaims:
           description: Also deletes the PVCs, and with them the data on their volumes.
+          type: boolean
+        deleteData:
+          description: >-
+            Accepts the loss of data that no PVC keeps. Without it, the deletion
+            of an app without PVCs fails, unless the app serves generated pages.
           type: boolean
         deleteSecrets: { type: boolean }
 

@@ -225,6 +225,8 @@ export interface DeleteAppRequest {
   ref: AppRef;
   /** Whether to also delete the PVCs of the replicas, and their data. */
   deleteClaims: boolean;
+  /** Accepts the loss of data that no PVC keeps. It deletes no PVC. Default: false. */
+  deleteData?: boolean;
   deleteSecrets: boolean;
 }
 
