@@ -7,7 +7,7 @@ import {
   TimelineEntry,
 } from './model';
 
-/** The inputs of {@link explainApp}. @public */
+/** The inputs of {@link explainApp}. */
 export interface ExplainedApp {
   view: AppView;
   advice: AdviceView;
@@ -25,8 +25,6 @@ const STATES: Record<HealthState, string> = {
 /**
  * An app's status, evidence, next step, recent events and recommendations as
  * plain text, for readers without the UI.
- *
- * @public
  */
 export function explainApp({ view, advice, timeline }: ExplainedApp): string {
   const { ref, verdict, identities, notLive, asOf } = view;

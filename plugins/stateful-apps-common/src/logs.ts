@@ -11,8 +11,6 @@ const LINE =
  * Parses a line of `kubectl logs --timestamps` and converts its timestamp,
  * which is in the node's time zone, to UTC. Returns `undefined` for a line
  * without one, such as the kubelet's error at the end of a stream.
- *
- * @public
  */
 export function parseLogLine(
   line: string,
@@ -36,8 +34,6 @@ function inUtc(instant: string): string | undefined {
 /**
  * Inserts entries into a list that is sorted by time. A new entry follows
  * existing ones with the same timestamp.
- *
- * @public
  */
 export function insertLogEntries<T extends { time: string }>(
   list: readonly T[],
@@ -56,7 +52,7 @@ export function insertLogEntries<T extends { time: string }>(
   return [...list.slice(0, end), ...later];
 }
 
-/** An entry that is buffered in case earlier entries arrive late. @public */
+/** An entry that is buffered in case earlier entries arrive late. */
 export interface HeldLogEntry {
   entry: LogEntry;
   /** When it arrived, in milliseconds on the reader's clock. */
@@ -67,8 +63,6 @@ export interface HeldLogEntry {
  * Merges the logs of several containers by time. Releases the entries that
  * arrived by `until`, and all entries written before them. At most `most`
  * entries stay buffered.
- *
- * @public
  */
 export function releaseLogEntries(
   held: readonly HeldLogEntry[],
@@ -93,7 +87,7 @@ function byTime(
   return Number(a.time > b.time) - Number(a.time < b.time);
 }
 
-/** One run of a container whose log can be read. @public */
+/** One run of a container whose log can be read. */
 export interface LogSource {
   /** Changes with each restart. */
   id: string;
@@ -110,8 +104,6 @@ export interface LogSource {
  * The container runs whose logs can be read: the latest ones or, with
  * `previous`, those before the last restart. Sorted by ordinal, then as in the
  * pod spec.
- *
- * @public
  */
 export function logSourcesOf(
   pods: readonly PodFacts[],
@@ -156,8 +148,6 @@ function previousRun({ lastTermination, restartCount }: ContainerFacts) {
 /**
  * The Kubernetes reason and exit code of a finished run. Empty if the pod is
  * gone.
- *
- * @public
  */
 export function whyContainerEnded(
   pods: readonly PodFacts[],

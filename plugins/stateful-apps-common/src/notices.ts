@@ -10,7 +10,7 @@ import {
   isWorse,
 } from './model';
 
-/** A notification for the owners of an app. @public */
+/** A notification for the owners of an app. */
 export interface Notice {
   /**
    * The verdict's state and reason, to be stored until the app recovers. Absent
@@ -23,7 +23,7 @@ export interface Notice {
   severity: 'high' | 'normal' | 'low';
 }
 
-/** The inputs that decide whether to notify the owners of an app. @public */
+/** The inputs that decide whether to notify the owners of an app. */
 export interface NoticeCase {
   view: AppView;
   /** The current time, ISO 8601. */
@@ -40,7 +40,6 @@ export interface NoticeCase {
   delayMs: number;
 }
 
-/** @public */
 export interface NextNotice {
   /** The notification to send now. */
   notice?: Notice;
@@ -61,8 +60,6 @@ const FILLING = 'healthy VolumeFilling';
  * - a short-lived status;
  * - a status that is unknown only because the backend has just started or
  * cannot reach the cluster.
- *
- * @public
  */
 export function nextNotice(item: NoticeCase): NextNotice {
   const { view, now, told } = item;

@@ -193,8 +193,6 @@ function runChecks(subject: AdviceCase): {
 /**
  * Counts the recommendations of `advise` by severity, without building their
  * patches. `ManagedBySource` and dismissed ones do not count. Pure; does not throw.
- *
- * @public
  */
 export function countAdvice(inputs: AppInputs): AdviceCounts {
   return overviewOf(inputs).advice;
@@ -345,8 +343,6 @@ function toItem(
  * A check that lacks data is listed as skipped.
  *
  * Pure; does not throw.
- *
- * @public
  */
 export function advise(inputs: AppInputs): Advice {
   const subject = createAdviceCase(createContext(inputs));

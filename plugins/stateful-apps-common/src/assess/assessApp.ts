@@ -131,8 +131,6 @@ function reportedData(
  *
  * @param inputs - the facts and the current time.
  * @param revision - the revision number of the view.
- *
- * @public
  */
 export function assessApp(inputs: AppInputs, revision: number): AppView {
   return assessWithClock(inputs, revision).view;

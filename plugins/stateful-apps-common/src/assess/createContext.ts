@@ -100,8 +100,6 @@ export function createContext(inputs: AppInputs): AssessContext {
  * must the code that executes them.
  *
  * Pure; does not throw.
- *
- * @public
  */
 export function completedSet(inputs: AppInputs): StatefulSetFacts {
   return createContext(inputs).set;

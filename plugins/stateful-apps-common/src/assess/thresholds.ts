@@ -1,8 +1,4 @@
-/**
- * Times after which a transient state counts as stuck, in milliseconds.
- *
- * @public
- */
+/** Times after which a transient state counts as stuck, in milliseconds. */
 export const THRESHOLDS = {
   /**
    * Data is stale if the API server has not responded for longer. It is polled

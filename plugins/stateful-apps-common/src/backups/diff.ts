@@ -6,7 +6,7 @@ export interface KeySelection {
   keys?: string[];
 }
 
-/** One record of a snapshot, without its contents. @public */
+/** One record of a snapshot, without its contents. */
 export interface RecordDigest {
   /** Ignores Raft indexes, sessions and lock state. */
   digest: string;
@@ -15,7 +15,7 @@ export interface RecordDigest {
   isEphemeral?: boolean;
 }
 
-/** What is needed to compare two snapshots. @public */
+/** What is needed to compare two snapshots. */
 export interface SnapshotDigest {
   /** The snapshot's Raft index. */
   index: number;
@@ -36,7 +36,7 @@ export interface SnapshotDigest {
   }>;
 }
 
-/** The result of the check after a restore. @public */
+/** The result of the check after a restore. */
 export interface RestoreComparison {
   isMatch: boolean;
   /** Records that were not restored. */
@@ -45,7 +45,7 @@ export interface RestoreComparison {
   notes: string[];
 }
 
-/** Lists the keys that a restore of `backup` would add, change or remove: the first `limit` by name. @public */
+/** Lists the keys that a restore of `backup` would add, change or remove: the first `limit` by name. */
 export function diffKeys(
   backup: SnapshotDigest,
   live: SnapshotDigest,
@@ -118,8 +118,6 @@ const INTERNAL_TYPES = [
  * single keys, pass the index of the last write.
  *
  * With `namesOnlyKeys`, tokens, policies and config entries are only counted.
- *
- * @public
  */
 export function compareRestored(
   backup: SnapshotDigest,

@@ -5,8 +5,6 @@ import { BackupStatus } from '../model';
 /**
  * A parsed backup schedule. Cron expressions are in UTC. A schedule with a
  * `warning` runs, but probably not as it was meant.
- *
- * @public
  */
 export type BackupSchedule =
   | { type: 'off' }
@@ -63,8 +61,6 @@ const EXAMPLES =
  * Parses an interval (`6h`, `30 min`, `1h30m`, `PT6H`), a cron expression, a
  * preset such as `@daily`, or `off`. Dates that never occur, such as 30
  * February, are left to the backend's cron library.
- *
- * @public
  */
 export function parseBackupSchedule(input: string): BackupSchedule {
   if (input.length > MAX_LENGTH) {

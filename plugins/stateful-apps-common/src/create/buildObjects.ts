@@ -14,8 +14,6 @@ import { KubernetesObject, SecretNeed, SecretObject } from './manifests';
  * Builds a required Secret with its values.
  *
  * @param values - plain ASCII text, by key.
- *
- * @public
  */
 export function buildSecret(
   need: SecretNeed,

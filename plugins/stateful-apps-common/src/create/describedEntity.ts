@@ -14,8 +14,6 @@ import { fields } from './input/fields';
  *
  * @returns `undefined` unless this plugin created the StatefulSet, it is linked
  * to a component, and its description is valid.
- *
- * @public
  */
 export function describedEntity(
   statefulSet: Pick<StatefulSetFacts, 'labels' | 'annotations'>,

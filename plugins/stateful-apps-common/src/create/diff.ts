@@ -148,8 +148,6 @@ function linesOf(object: Record<string, unknown>): string[] {
  * exist.
  * @param after - the resulting object; `undefined` if it was deleted.
  * @returns no lines if nothing changes.
- *
- * @public
  */
 export function diffObject(before: unknown, after: unknown): string[] {
   const [old, now] = maskSecrets(toComparable(before), toComparable(after));

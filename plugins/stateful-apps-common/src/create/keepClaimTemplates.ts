@@ -11,8 +11,6 @@ function nameOf(template: unknown): string | undefined {
  * after they were created, or have its PVCs expanded. Other objects are unchanged.
  *
  * @param found - the existing object, from the API server.
- *
- * @public
  */
 export function keepClaimTemplates(
   object: KubernetesObject,

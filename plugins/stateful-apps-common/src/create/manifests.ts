@@ -28,7 +28,7 @@ export type KubernetesObject =
   | NamedObject<PodDisruptionBudget>
   | NamedObject<StatefulSet>;
 
-/** A Secret of an app, as {@link buildSecret} returns it. @public */
+/** A Secret of an app, as {@link buildSecret} returns it. */
 export type SecretObject = NamedObject<Secret>;
 
 /**
@@ -75,7 +75,7 @@ export interface AppManifests {
   secrets: SecretNeed[];
 }
 
-/** The label that names the kind of app: `consul` or `nginx`. @public */
+/** The label that names the kind of app: `consul` or `nginx`. */
 export const LABEL_NAME = 'app.kubernetes.io/name';
 
 /** The images that an app's pods run, each with its path in the options. */

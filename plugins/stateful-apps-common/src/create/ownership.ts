@@ -5,16 +5,10 @@ import { checkEntityRef } from './input/checkNames';
 /**
  * The prefix of `backstage.io/managed-by-origin-location` for components read
  * from a StatefulSet. The app's `cluster/namespace/name` follows.
- *
- * @public
  */
 export const ORIGIN_PREFIX = 'stateful-apps:';
 
-/**
- * The owner recorded in the annotations of an object that this plugin created.
- *
- * @public
- */
+/** The owner recorded in the annotations of an object that this plugin created. */
 export interface Ownership {
   /** `kind:namespace/name` in lower case. */
   entityRef: string;
@@ -32,8 +26,6 @@ function readRef(value: unknown): string | undefined {
  *
  * @param object - from the API server.
  * @returns `undefined` if it names no entity.
- *
- * @public
  */
 export function readOwnership(object: unknown): Ownership | undefined {
   const metadata = asRecord(asRecord(object)?.metadata);
@@ -49,8 +41,6 @@ export function readOwnership(object: unknown): Ownership | undefined {
  * agree, or anyone who can write one object could take over the others.
  *
  * @param objects - from the API server.
- *
- * @public
  */
 export function commonOwnership(
   objects: readonly unknown[],

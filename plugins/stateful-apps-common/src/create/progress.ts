@@ -3,13 +3,10 @@ import { AppView, IdentityView, MemberView } from '../model';
 /**
  * The steps that a replica passes, in order. `volume bound` applies only with a
  * PVC, and `joined` and `voter` only to Consul.
- *
- * @public
  */
 export type ProgressStep =
   'scheduled' | 'volume bound' | 'started' | 'joined' | 'voter' | 'ready';
 
-/** @public */
 export interface StepProgress {
   step: ProgressStep;
   /**
@@ -21,7 +18,6 @@ export interface StepProgress {
   why?: string;
 }
 
-/** @public */
 export interface IdentityProgress {
   ordinal: number;
   /** Name of its pod. */
@@ -30,7 +26,7 @@ export interface IdentityProgress {
   steps: StepProgress[];
 }
 
-/** The startup progress of an app. @public */
+/** The startup progress of an app. */
 export interface AppProgress {
   identities: IdentityProgress[];
   /** Whether every replica is ready and no step is waiting. */
@@ -165,8 +161,6 @@ function ready({ pod, sentence }: IdentityView): StepProgress {
  *
  * @param voters - names of known voters, used if the view lacks that
  * information. Omit it if the voters cannot be determined.
- *
- * @public
  */
 export function describeProgress(
   view: AppView,

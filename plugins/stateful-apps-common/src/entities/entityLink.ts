@@ -22,9 +22,6 @@ function normalize(entityRef: string): string | undefined {
  * Commas, semicolons and line breaks separate them. Spaces do so only if every
  * word has a `:` or `/`; other text with spaces, such as a title, is dropped,
  * because its words could give permissions to unrelated entities.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
  */
 export function splitEntityRefs(annotation: string): string[] {
   const compact = annotation
@@ -44,8 +41,6 @@ export function splitEntityRefs(annotation: string): string[] {
  * references, separated by commas) or by label (`kind.namespace.name`). Only
  * this link gives the entity's owner permissions, so editing an entity cannot
  * take over a workload.
- *
- * @public
  */
 export function pointsBackAt(
   statefulSet: Pick<StatefulSetFacts, 'labels' | 'annotations'>,
@@ -71,8 +66,6 @@ export function pointsBackAt(
  * permissions and notifications.
  *
  * @param entityRefs - all entities to link, including those already linked.
- *
- * @public
  */
 export function pointBackCommand(
   app: AppRef & { source?: AdviceSource },

@@ -13,8 +13,6 @@ const EXAMPLE =
 /**
  * A StatefulSet reference in an annotation. Without a cluster, it matches in
  * every cluster.
- *
- * @public
  */
 export interface StatefulSetReference {
   cluster?: string;
@@ -22,7 +20,7 @@ export interface StatefulSetReference {
   name: string;
 }
 
-/** References, or what is wrong with the annotation. @public */
+/** References, or what is wrong with the annotation. */
 export type ParsedStatefulSetAnnotation =
   | { refs: StatefulSetReference[]; error?: undefined }
   | { refs?: undefined; error: string };
@@ -39,7 +37,6 @@ function fail(problem: string): ParsedStatefulSetAnnotation {
  * invalid reference fails the whole value, so a partial list never looks complete.
  *
  * @param clusters - Known cluster names. They are recognized even if they contain a separator.
- * @public
  */
 export function parseStatefulSetAnnotation(
   text: string,

@@ -16,8 +16,6 @@ import {
 /**
  * The fields of a catalog entity that are used. `Entity` of
  * `@backstage/catalog-model` is compatible.
- *
- * @public
  */
 export interface EntityLike {
   kind: string;
@@ -86,9 +84,6 @@ export function readAnnotations(
  * Syntax errors and misspelt keys in an entity's annotations, one message each.
  *
  * @param clusters - Known cluster names, as for `parseStatefulSetAnnotation`.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
  */
 export function findAnnotationErrors(
   entity: EntityLike,

@@ -24,7 +24,7 @@ function matchesReference(
   );
 }
 
-/** A StatefulSet and its cluster. @public */
+/** A StatefulSet and its cluster. */
 export interface StatefulSetCandidate {
   cluster: string;
   statefulSet: Pick<
@@ -33,7 +33,7 @@ export interface StatefulSetCandidate {
   >;
 }
 
-/** The apps of an entity. @public */
+/** The apps of an entity. */
 export interface EntityApps {
   refs: AppRef[];
   /** Whether the entity has an annotation that names apps at all. */
@@ -73,8 +73,6 @@ function isSelected(
  * Kubernetes plugin's annotations. The latter match labels of the StatefulSet
  * or its pods; as in that plugin, a label selector takes precedence over the
  * kubernetes-id.
- *
- * @public
  */
 export function selectAppsForEntity(
   entity: EntityLike,
@@ -169,8 +167,6 @@ export function clustersOfEntity(
  * @param found - the entity's apps, from `selectAppsForEntity`.
  * @param clusters - the clusters that the user can view, each read at least
  * once.
- *
- * @public
  */
 export function explainMissingApps(
   entity: EntityLike,

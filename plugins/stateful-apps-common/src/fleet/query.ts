@@ -39,8 +39,6 @@ const LEAST_DURABLE_FIRST: readonly Survival[] = [
 /**
  * Whether a volume with data is lost with its container, pod or node, or its
  * durability is unknown.
- *
- * @public
  */
 export function isDataAtRisk({ storage }: AppSummary): boolean {
   return storage !== 'survives-pod' && storage !== 'not-data';
@@ -50,8 +48,6 @@ export function isDataAtRisk({ storage }: AppSummary): boolean {
  * Whether an app holds data and is not known to have a recent backup: it has
  * none from the last 25 hours, or its latest backup failed or is overdue. Apps
  * that this plugin does not back up match too, because their backups are unknown.
- *
- * @public
  */
 export function hasNoRecentBackup(row: AppSummary, nowMs: number): boolean {
   const { kind, storage, backup } = row;
@@ -77,9 +73,6 @@ function stateRank({ state, isFilling, identities }: AppSummary): number {
  * attention: the worst state, the lowest or unknown failure tolerance, the least
  * durable storage, the fullest volume, a missing or the oldest backup, and the
  * latest change.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
  */
 export function appSortValue(
   row: AppSummary,
@@ -110,9 +103,6 @@ export function appSortValue(
 /**
  * The order of `GET /apps`. Ties are sorted by name, namespace and cluster,
  * always ascending.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
  */
 export function compareApps(
   sort: AppSortKey = 'state',

@@ -82,8 +82,6 @@ function describeOutcome({ view }: ForecastCase, nodes: DrainStep[]): string {
  * Pure; does not throw.
  *
  * @param inputs - as for an assessment, but with all nodes of the cluster.
- *
- * @public
  */
 export function drainOrder(inputs: AppInputs): DrainOrder {
   const subject = createForecastCase(inputs);

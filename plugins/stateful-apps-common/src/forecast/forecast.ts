@@ -250,8 +250,6 @@ function withoutLostSiblings(
  * Pure; does not throw for a question that fits its type.
  *
  * @param inputs - as for an assessment, but with all nodes of the cluster.
- *
- * @public
  */
 export function forecast(
   inputs: AppInputs,

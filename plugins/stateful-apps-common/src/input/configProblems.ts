@@ -13,7 +13,7 @@ const ROOT = 'statefulApps';
 const UNSET_HINT =
   'If it comes from an environment variable, set the variable.';
 
-/** A mistake in `statefulApps`. @public */
+/** A mistake in `statefulApps`. */
 export interface ConfigProblem {
   /**
    * The setting that was meant, without list indexes, such as
@@ -42,9 +42,6 @@ type Entries = Record<string, unknown>;
  *
  * @param config - The whole app config, because `statefulApps` itself may be misspelt.
  * @param clusters - The names that the Kubernetes plugin has. If absent, names are not checked.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
  */
 export function findConfigProblems(
   config: unknown,
@@ -64,9 +61,6 @@ export function findConfigProblems(
 /**
  * The messages of the problems that can affect a setting, joined. A problem
  * affects the setting that it is about, its parents and its children.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
  */
 export function describeConfigProblems(
   problems: readonly ConfigProblem[],

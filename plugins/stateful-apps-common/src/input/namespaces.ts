@@ -2,12 +2,7 @@ import { splitList } from './text';
 
 const NAMESPACE = /^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/;
 
-/**
- * Normalizes a `namespaces` setting: a list, or one string with separators.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
- */
+/** Normalizes a `namespaces` setting: a list, or one string with separators. */
 export function parseNamespaceList(value: unknown): string[] {
   const items = [value]
     .flat()
@@ -16,12 +11,7 @@ export function parseNamespaceList(value: unknown): string[] {
   return [...new Set(items)];
 }
 
-/**
- * Classifies an entry of a `namespaces` setting. In a pattern, `*` matches any text.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
- */
+/** Classifies an entry of a `namespaces` setting. In a pattern, `*` matches any text. */
 export function namespaceEntryType(
   entry: string,
 ): 'name' | 'pattern' | 'invalid' {
@@ -32,9 +22,6 @@ export function namespaceEntryType(
 /**
  * Whether a list of names and patterns such as `team-*` includes a namespace.
  * A pattern never matches a `kube-` namespace; only its exact name does.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
  */
 export function matchesNamespace(
   entries: readonly string[],

@@ -1,12 +1,7 @@
 /** Longer text is not a typo of a name, and comparing it would be slow. */
 const MAX_COMPARED_LENGTH = 253;
 
-/**
- * Splits a list of names at commas, semicolons and whitespace, and drops empty items.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
- */
+/** Splits a list of names at commas, semicolons and whitespace, and drops empty items. */
 export function splitList(text: string): string[] {
   return text.split(/[\s,;]+/).filter(Boolean);
 }
@@ -29,12 +24,7 @@ export function nearest(
   return best;
 }
 
-/**
- * ` Did you mean "prod"?`, to append to a sentence. Empty if no valid value is close.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
- */
+/** ` Did you mean "prod"?`, to append to a sentence. Empty if no valid value is close. */
 export function didYouMean(text: string, valid: Iterable<string>): string {
   const match = nearest(text, valid);
   return match === undefined ? '' : ` Did you mean ${quoteValue(match)}?`;
@@ -71,9 +61,6 @@ function editDistance(a: string, b: string): number {
 /**
  * Rewrites an unambiguous spelling of a Kubernetes quantity: `1 Gi`, `1gi` and
  * `1GiB` become `1Gi`. `1GB` is only trimmed, because it can mean `1G` or `1Gi`.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
  */
 export function normalizeQuantity(text: string): string {
   const trimmed = text.trim();

@@ -24,8 +24,6 @@ const FACTORS = new Map<string, number>([
  *
  * @returns the number in base units (bytes, cores); `undefined` for invalid
  * input such as `10Gb`.
- *
- * @public
  */
 export function parseQuantity(text: unknown): number | undefined {
   if (typeof text === 'number') return Number.isFinite(text) ? text : undefined;

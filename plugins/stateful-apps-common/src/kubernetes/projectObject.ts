@@ -61,8 +61,6 @@ const PROJECTORS: Projectors = {
  * @param providers - the member health providers, for StatefulSets.
  * @returns `undefined` if the object lacks a name, UID, namespace or essential
  * field (a StatefulSet's selector, an Event's object).
- *
- * @public
  */
 export function projectObject<R extends ResourceName>(
   resource: R,

@@ -8,9 +8,6 @@ const NODE_KEY = /(?:node|host|machine|instance|server)[-_]?(?:name|u?u?id)?$/i;
  * drivers pin local volumes by keys of their own, such as `openebs.io/nodeid`.
  *
  * @returns the volume with `pinnedToNodes`, or unchanged if no node matches, or one may match by chance.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
  */
 export function resolveNodeAffinity(
   volume: PersistentVolumeFacts,

@@ -20,8 +20,6 @@ function matchesRequirement(
  * Whether labels meet every requirement of a selector. As in Kubernetes, an
  * empty selector matches everything, and `NotIn` matches if the label is
  * absent.
- *
- * @public
  */
 export function matchesLabels(
   selector: {
@@ -50,7 +48,7 @@ export const VALUE_PATTERN = new RegExp(`^(?:${NAME})?$`);
 const SET = /^(\S+)\s+(in|notin)\s*\(([^()]*)\)$/;
 const EQUALITY = /^([^=!\s]+)\s*(==?|!=)\s*([^=!\s]*)$/;
 
-/** Requirements, or what is wrong with the text. @public */
+/** Requirements, or what is wrong with the text. */
 export type ParsedLabelSelector =
   | { requirements: LabelRequirement[]; error?: undefined }
   | { requirements?: undefined; error: string };
@@ -110,8 +108,6 @@ function checkRequirement(requirement: LabelRequirement): string | undefined {
  * Parses a label selector in the syntax of `kubectl -l`: `a=b`, `a==b`, `a!=b`,
  * `a in (b,c)`, `a notin (b)`, `a`, `!a`, joined by commas. An empty selector
  * is an error, because it would select everything.
- *
- * @public
  */
 export function parseLabelSelector(text: string): ParsedLabelSelector {
   if (text.trim() === '') return { error: 'The label selector is empty.' };

@@ -10,9 +10,6 @@ export function quote(word: string): string {
 /**
  * Template tag for commands that users paste. Quotes every inserted value, and
  * inserts a list as separate words. Do not insert a value inside quotes.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
  */
 export function shellCommand(
   parts: TemplateStringsArray,

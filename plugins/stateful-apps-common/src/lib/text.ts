@@ -33,8 +33,6 @@ function cut(text: string, limit: number): string {
  * sequences and control characters, turns line breaks into spaces and spells
  * out bidirectional controls. The result has at most `limit` UTF-16 units;
  * truncated text ends in `…`.
- *
- * @public
  */
 export function cleanText(text: string, limit: number): string {
   const head = cut(text, limit);
@@ -48,7 +46,7 @@ export function cleanText(text: string, limit: number): string {
   return cut(cleaned, limit);
 }
 
-/** Escapes text so that Markdown renders it literally. @public */
+/** Escapes text so that Markdown renders it literally. */
 export function escapeMarkdown(text: string): string {
   return (
     text

@@ -8,9 +8,6 @@ const PATH = /^\/[\w.~/-]{0,255}$/;
 /**
  * Whether a path may be requested from a web server. The path is appended to
  * the pod's proxy URL, so it must not be able to leave that URL.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
  */
 export function isWebPath(path: string): boolean {
   return (
@@ -64,7 +61,7 @@ export function readTitle(html: string): string | undefined {
   return asText(detachString(text), TITLE_LENGTH);
 }
 
-/** A web server's response. @public */
+/** A web server's response. */
 export interface WebAnswer {
   /** The requested path. Default: `/`. */
   path?: string;
@@ -79,15 +76,13 @@ export interface WebAnswer {
   sha256?: string;
 }
 
-/** The part of a {@link WebProbe} that a response fills. @public */
+/** The part of a {@link WebProbe} that a response fills. */
 export type WebAnswerFacts = Omit<WebProbe, 'kind' | 'podUid' | 'at'>;
 
 /**
  * Parses a web server's response. A status such as 404 is a result; a failure
  * of the Kubernetes API server's proxy is an error. Does not throw, and does
  * not keep the body.
- *
- * @public
  */
 export function parseWebPage(answer: WebAnswer): WebAnswerFacts {
   const text = bodyText(answer.body);

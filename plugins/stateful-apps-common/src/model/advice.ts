@@ -5,7 +5,7 @@ import { RepairRequest } from './repairRequest';
 /** How much is at risk if a recommendation is not applied. @public */
 export type AdviceSeverity = 'high' | 'medium' | 'low';
 
-/** All severities, highest first. @public */
+/** All severities, highest first. */
 export const ADVICE_SEVERITIES: readonly AdviceSeverity[] = [
   'high',
   'medium',

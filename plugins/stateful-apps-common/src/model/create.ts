@@ -338,7 +338,7 @@ export interface DescribedEntitiesView {
   clusters: ClusterStatusView[];
 }
 
-/** What the backend found out for a plan that changes an app's settings, image or certificate. @public */
+/** What the backend found out for a plan that changes an app's settings, image or certificate. */
 export interface ChangeFacts {
   /** Why the change cannot be made, and the fix. */
   refusal?: string;

@@ -19,7 +19,7 @@ import { FieldManagers, WorkloadTraits } from './workload';
  * Environment values and arguments are kept only as part of `DetectedApp`.
  */
 
-/** Fields that every object has. @public */
+/** Fields that every object has. */
 export interface ObjectFacts {
   uid: string;
   name: string;
@@ -30,14 +30,13 @@ export interface ObjectFacts {
   deletionTimestamp?: string;
 }
 
-/** The controller (`ownerReferences[controller=true]`) of an object. @public */
+/** The controller (`ownerReferences[controller=true]`) of an object. */
 export interface OwnerFacts {
   kind: string;
   name: string;
   uid: string;
 }
 
-/** @public */
 export interface VolumeMountFacts {
   container: string;
   /** Name of the pod's volume. */
@@ -50,7 +49,7 @@ export interface VolumeMountFacts {
   readOnly?: true;
 }
 
-/** One entry of `.spec.volumes` of a pod or a pod template. @public */
+/** One entry of `.spec.volumes` of a pod or a pod template. */
 export interface PodVolumeFacts {
   name: string;
   /** The key of the volume source as in the API: `persistentVolumeClaim`, `emptyDir`, `hostPath`, `configMap`, `ephemeral`, … */
@@ -63,7 +62,6 @@ export interface PodVolumeFacts {
   path?: string;
 }
 
-/** @public */
 export interface ClaimTemplateFacts {
   name: string;
   labels?: Readonly<Record<string, string>>;
@@ -78,7 +76,6 @@ export interface ClaimTemplateFacts {
   volumeName?: string;
 }
 
-/** @public */
 export interface StatefulSetFacts extends ObjectFacts {
   /**
    * Set if `add-storage` recreated the StatefulSet: the UID under which the app's
@@ -155,7 +152,6 @@ export interface StatefulSetFacts extends ObjectFacts {
   };
 }
 
-/** @public */
 export interface ContainerFacts {
   name: string;
   image: string;
@@ -185,7 +181,7 @@ export interface ContainerFacts {
   lastTermination?: { reason?: string; exitCode?: number; finishedAt?: string };
 }
 
-/** A toleration of a pod. @public */
+/** A toleration of a pod. */
 export interface TolerationFacts {
   /** Absent: matches every key. */
   key?: string;
@@ -199,7 +195,6 @@ export interface TolerationFacts {
   effect?: string;
 }
 
-/** @public */
 export interface PodFacts extends ObjectFacts {
   owner?: OwnerFacts;
   labels: Readonly<Record<string, string>>;
@@ -249,7 +244,6 @@ export interface PodFacts extends ObjectFacts {
   finalizers?: string[];
 }
 
-/** @public */
 export interface ClaimFacts extends ObjectFacts {
   labels: Readonly<Record<string, string>>;
   /** Only this plugin's annotations. Absent if there are none. */
@@ -279,7 +273,7 @@ export interface ClaimFacts extends ObjectFacts {
   finalizers?: string[];
 }
 
-/** What the status of a PVC reports about a resize. @public */
+/** What the status of a PVC reports about a resize. */
 export interface ClaimResizeFacts {
   /** `allocatedResourceStatuses.storage`, such as `NodeResizePending`. */
   status?: string;
@@ -292,7 +286,6 @@ export interface ClaimResizeFacts {
   conditions: Array<{ type: string; message?: string; since?: string }>;
 }
 
-/** @public */
 export interface PersistentVolumeFacts extends ObjectFacts {
   phase?: string;
   capacityBytes?: number;
@@ -320,7 +313,6 @@ export interface PersistentVolumeFacts extends ObjectFacts {
   singleCopy?: SingleCopy;
 }
 
-/** @public */
 export interface EventFacts extends ObjectFacts {
   involved: { kind: string; name: string; uid?: string };
   type: string;
@@ -332,7 +324,6 @@ export interface EventFacts extends ObjectFacts {
   lastTimestamp?: string;
 }
 
-/** @public */
 export interface ControllerRevisionFacts extends ObjectFacts {
   /** The containers of its pod template. Absent if unknown. */
   containers?: Array<{ name: string; image: string }>;
@@ -349,7 +340,6 @@ export interface ControllerRevisionFacts extends ObjectFacts {
   hasReadinessCheck?: boolean;
 }
 
-/** @public */
 export interface StorageClassFacts extends ObjectFacts {
   provisioner: string;
   isDefault: boolean;
@@ -362,7 +352,6 @@ export interface StorageClassFacts extends ObjectFacts {
   claimSecrets?: string[];
 }
 
-/** @public */
 export interface VolumeAttachmentFacts extends ObjectFacts {
   nodeName: string;
   persistentVolumeName?: string;
@@ -370,7 +359,6 @@ export interface VolumeAttachmentFacts extends ObjectFacts {
   error?: string;
 }
 
-/** @public */
 export interface DisruptionBudgetFacts extends ObjectFacts {
   matchLabels: Readonly<Record<string, string>>;
   /** Absent if there are none. */

@@ -18,12 +18,12 @@ export const HEALTH_STATES: readonly HealthState[] = [
   'needs-person',
 ];
 
-/** Whether `a` is strictly worse than `b`. @public */
+/** Whether `a` is strictly worse than `b`. */
 export function isWorse(a: HealthState, b: HealthState): boolean {
   return HEALTH_STATES.indexOf(a) > HEALTH_STATES.indexOf(b);
 }
 
-/** The worst of some states; `healthy` for none. @public */
+/** The worst of some states; `healthy` for none. */
 export function worstOf(states: Iterable<HealthState>): HealthState {
   let worst: HealthState = 'healthy';
   for (const state of states) {

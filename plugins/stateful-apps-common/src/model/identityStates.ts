@@ -1,12 +1,12 @@
 import { HEALTH_STATES, HealthState } from './health';
 
-/** The state of one replica in a fleet row. @public */
+/** The state of one replica in a fleet row. */
 export interface IdentityState {
   ordinal: number;
   state: HealthState;
 }
 
-/** The letter that encodes each replica state in a fleet row. @public */
+/** The letter that encodes each replica state in a fleet row. */
 export const STATE_LETTERS: Readonly<Record<HealthState, string>> = {
   healthy: 'h',
   healing: 'e',
@@ -22,8 +22,6 @@ const ENCODED = /^(?:\d{0,10}[heup])*$/;
  * is 0, 1 and 2; `5hh` is 5 and 6; `hh7p` is 0, 1 and 7.
  *
  * @param identities - Sorted by ordinal.
- *
- * @public
  */
 export function encodeIdentityStates(
   identities: Iterable<IdentityState>,
@@ -42,8 +40,6 @@ export function encodeIdentityStates(
  * Decodes the result of `encodeIdentityStates`.
  *
  * @throws TypeError if the text is not a valid encoding.
- *
- * @public
  */
 export function decodeIdentityStates(text: string): IdentityState[] {
   if (!ENCODED.test(text)) {

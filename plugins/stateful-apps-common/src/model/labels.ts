@@ -1,8 +1,4 @@
-/**
- * One requirement of a label selector, as in `matchExpressions`.
- *
- * @public
- */
+/** One requirement of a label selector, as in `matchExpressions`. */
 export interface LabelRequirement {
   key: string;
   operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist';

@@ -1,6 +1,5 @@
 import { ObjectFacts } from './facts';
 
-/** @public */
 export interface NodeFacts extends ObjectFacts {
   labels?: Readonly<Record<string, string>>;
   hostname?: string;

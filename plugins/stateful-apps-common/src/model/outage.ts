@@ -1,4 +1,4 @@
-/** A period in which a Consul cluster has not committed writes reliably. @public */
+/** A period in which a Consul cluster has not committed writes reliably. */
 export interface Outage {
   /** ISO 8601, like all timestamps here. */
   since: string;
@@ -14,8 +14,6 @@ export interface Outage {
 /**
  * What one assessment of an app passes to the next, so that an outage
  * is timed as a whole while its symptoms change.
- *
- * @public
  */
 export interface OutageClock {
   /** For any app with a leader or votes. Empty without an outage. Times are milliseconds since the epoch. */

@@ -3,7 +3,7 @@
  * A part that could not be read has an error instead.
  */
 
-/** Why a request to a member failed. @public */
+/** Why a request to a member failed. */
 export type ProbeErrorKind =
   | 'unreachable'
   | 'timeout'
@@ -17,7 +17,6 @@ export type ProbeErrorKind =
   | 'too-large'
   | 'failed';
 
-/** @public */
 export interface ProbeError {
   kind: ProbeErrorKind;
   /** The request, for example `GET /v1/status/leader`. */
@@ -28,7 +27,7 @@ export interface ProbeError {
   rejectedTokenSource?: string;
 }
 
-/** One line of `consul members`, as one agent sees it. @public */
+/** One line of `consul members`, as one agent sees it. */
 export interface ConsulMemberFacts {
   name: string;
   address: string;
@@ -42,7 +41,7 @@ export interface ConsulMemberFacts {
   datacenter?: string;
 }
 
-/** One entry of the Raft configuration, as one server reports it. @public */
+/** One entry of the Raft configuration, as one server reports it. */
 export interface RaftServerFacts {
   nodeId: string;
   /** `(unknown)` if the queried server has no name for it. */
@@ -55,7 +54,7 @@ export interface RaftServerFacts {
   lastIndex?: number;
 }
 
-/** One server's line in autopilot's health. @public */
+/** One server's line in autopilot's health. */
 export interface AutopilotServerFacts {
   nodeId: string;
   healthy: boolean;
@@ -68,7 +67,7 @@ export interface AutopilotServerFacts {
   stableSince?: string;
 }
 
-/** Numbers from `agent/self`, `Stats.raft`. @public */
+/** Numbers from `agent/self`, `Stats.raft`. */
 export interface RaftStatsFacts {
   state: 'Leader' | 'Follower' | 'Candidate' | 'Shutdown' | 'Unknown';
   term?: number;
@@ -91,8 +90,6 @@ export interface RaftStatsFacts {
 /**
  * The effective configuration of a Consul server, from any source. Unreported
  * settings are absent. It contains no keys or tokens.
- *
- * @public
  */
 export interface ConsulConfigFacts {
   dataDir?: string;
@@ -137,7 +134,7 @@ export interface ConsulConfigFacts {
   stabilizationMs?: number;
 }
 
-/** The state of the cluster as one Consul server reports it. @public */
+/** The state of the cluster as one Consul server reports it. */
 export interface ConsulProbe {
   kind: 'consul';
   podUid: string;
@@ -228,7 +225,7 @@ export interface ConsulProbe {
   errors: ProbeError[];
 }
 
-/** What one web server answered on the checked path. @public */
+/** What one web server answered on the checked path. */
 export interface WebProbe {
   kind: 'web';
   podUid: string;
@@ -243,5 +240,4 @@ export interface WebProbe {
   errors: ProbeError[];
 }
 
-/** @public */
 export type MemberProbe = ConsulProbe | WebProbe;

@@ -1,4 +1,4 @@
-/** The parsed fields of the annotation `status`, which Patroni keeps on its pod. Empty if it is malformed. @public */
+/** The parsed fields of the annotation `status`, which Patroni keeps on its pod. Empty if it is malformed. */
 export interface PatroniFacts {
   role?: 'primary' | 'replica';
   state?: 'running' | 'cloning' | 'starting' | 'stopped';
@@ -12,7 +12,7 @@ export interface PatroniFacts {
   isNeverPromoted?: true;
 }
 
-/** What one assessment of Patroni passes to the next. Times are milliseconds since the epoch. @public */
+/** What one assessment of Patroni passes to the next. Times are milliseconds since the epoch. */
 export interface ReplicationClock {
   /** The recent positions of the primary on its current timeline, oldest first. */
   positions: Array<{ at: number; timeline?: number; position: number }>;
@@ -41,7 +41,7 @@ export interface RoleView {
   lagBytes?: number;
 }
 
-/** A StatefulSet that shares a client Service, a PodDisruptionBudget, a peer list or its data with an app. @public */
+/** A StatefulSet that shares a client Service, a PodDisruptionBudget, a peer list or its data with an app. */
 export interface SiblingFacts {
   name: string;
   replicas: number;

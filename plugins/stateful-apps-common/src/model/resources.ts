@@ -34,7 +34,7 @@ export type ResourceName =
   | 'volumesnapshots'
   | 'volumesnapshotclasses';
 
-/** Where a resource is served and what its objects are called. @public */
+/** Where a resource is served and what its objects are called. */
 export interface ResourceDefinition {
   name: ResourceName;
   kind: string;
@@ -46,7 +46,7 @@ export interface ResourceDefinition {
 
 const SNAPSHOT_GROUP = 'snapshot.storage.k8s.io';
 
-/** Every watched resource. @public */
+/** Every watched resource. */
 export const RESOURCES: Readonly<Record<ResourceName, ResourceDefinition>> = {
   statefulsets: {
     name: 'statefulsets',
@@ -148,7 +148,7 @@ export const RESOURCES: Readonly<Record<ResourceName, ResourceDefinition>> = {
   },
 };
 
-/** The names of the {@link RESOURCES} that every cluster serves, in a stable order. @public */
+/** The names of the {@link RESOURCES} that every cluster serves, in a stable order. */
 export const RESOURCE_NAMES = Object.values(RESOURCES)
   .filter(({ group }) => group !== SNAPSHOT_GROUP)
   .map(({ name }) => name);
@@ -183,7 +183,7 @@ export interface ResourceFreshness {
   isClusterWide?: true;
 }
 
-/** The facts of each watched resource. @public */
+/** The facts of each watched resource. */
 export interface FactsByResource {
   statefulsets: StatefulSetFacts;
   controllerrevisions: ControllerRevisionFacts;

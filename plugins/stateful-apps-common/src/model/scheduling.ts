@@ -1,4 +1,4 @@
-/** What decides the node of a StatefulSet's pods, besides their separation and their volumes. @public */
+/** What decides the node of a StatefulSet's pods, besides their separation and their volumes. */
 export interface SchedulingFacts {
   nodeSelector?: Readonly<Record<string, string>>;
   /** The tolerations, as in the API. */
@@ -14,7 +14,7 @@ export interface SchedulingFacts {
   memory?: number;
 }
 
-/** Scheduling rules that spread the pods of a StatefulSet. @public */
+/** Scheduling rules that spread the pods of a StatefulSet. */
 export interface SeparationFacts {
   rules: Array<{
     by: 'podAntiAffinity' | 'topologySpreadConstraints';

@@ -1,6 +1,5 @@
 import { ObjectFacts } from './facts';
 
-/** @public */
 export interface ServiceFacts extends ObjectFacts {
   headless: boolean;
   /** `.spec.type`. Absent if it is `ClusterIP`. */
@@ -10,7 +9,6 @@ export interface ServiceFacts extends ObjectFacts {
   ports: Array<{ name?: string; port: number; targetPort?: string }>;
 }
 
-/** @public */
 export interface EndpointSliceFacts extends ObjectFacts {
   /** `kubernetes.io/service-name`. */
   serviceName?: string;

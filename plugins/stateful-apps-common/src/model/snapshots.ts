@@ -1,6 +1,5 @@
 import { ClaimFacts, ObjectFacts, PodFacts } from './facts';
 
-/** @public */
 export interface VolumeSnapshotFacts extends ObjectFacts {
   /** The PVC that it was taken from. Absent for a pre-provisioned snapshot. */
   claim?: string;
@@ -26,14 +25,13 @@ export interface VolumeSnapshotFacts extends ObjectFacts {
   savedClaim?: ClaimFacts;
 }
 
-/** @public */
 export interface VolumeSnapshotClassFacts extends ObjectFacts {
   driver: string;
   isDefault: boolean;
   deletionPolicy: string;
 }
 
-/** The VolumeSnapshots of an app's PVCs. @public */
+/** The VolumeSnapshots of an app's PVCs. */
 export interface SnapshotInputs {
   items: VolumeSnapshotFacts[];
   /** Absent if they cannot be read. */

@@ -3,7 +3,7 @@ import { HealthState } from './health';
 /** The time ranges of the history and the trend charts. @public */
 export type TrendRange = '1h' | '24h' | '7d';
 
-/** The length of each range, in milliseconds. @public */
+/** The length of each range, in milliseconds. */
 export const TREND_RANGE_MS: Readonly<Record<TrendRange, number>> = {
   '1h': 3_600_000,
   '24h': 24 * 3_600_000,

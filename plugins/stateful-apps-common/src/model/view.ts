@@ -356,8 +356,6 @@ export type AppStreamMessage =
 /**
  * The DNS name of a replica, without the cluster domain. Without a governing
  * Service, it is the pod's name, which does not resolve.
- *
- * @public
  */
 export function dnsNameOf(
   { ref, set }: Pick<AppView, 'ref' | 'set'>,

@@ -1,6 +1,4 @@
-import { LabelRequirement } from './labels';
-
-/** What the documentation of a well-known image states about the app. @public */
+/** What the documentation of a well-known image states about the app. */
 export interface ImageTraits {
   /** The app's name, such as `PostgreSQL`. */
   name: string;
@@ -30,7 +28,7 @@ export interface ImageTraits {
   restartNote?: string;
 }
 
-/** What a pod template shows about any app. Of env values and arguments, it keeps only host names. @public */
+/** What a pod template shows about any app. Of env values and arguments, it keeps only host names. */
 export interface WorkloadTraits {
   /** Whether a probe or readiness gate keeps a pod unready until its app has started. */
   hasReadinessCheck: boolean;
@@ -58,13 +56,9 @@ export interface WorkloadTraits {
   dataVolumes?: string[];
   /** The volumes that no container uses. Absent if there are none. */
   unmounted?: string[];
-  /** @deprecated Never set. Use the StatefulSet's `placement`. */
-  hasNodeRules?: true;
-  /** @deprecated Never set. Use the StatefulSet's `placement`. */
-  nodeTerms?: LabelRequirement[][];
 }
 
-/** Other writers of a StatefulSet's spec, from its `managedFields`. @public */
+/** Other writers of a StatefulSet's spec, from its `managedFields`. */
 export interface FieldManagers {
   /** The manager that sets the pod template with server-side apply. */
   template?: string;

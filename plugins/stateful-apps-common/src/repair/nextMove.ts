@@ -36,8 +36,6 @@ const CANCEL_MS = 90_000;
  * @param workedMs - How long the caller has worked on this repair without
  * interruption while the app was continuously visible, or continuously not
  * visible. Other time does not count towards timeouts. Default: unlimited.
- *
- * @public
  */
 export function nextMove(
   run: RepairRun,

@@ -153,8 +153,6 @@ function planQuorumRecovery(inputs: AppInputs): RepairPlan | undefined {
  *
  * @returns `undefined` if the request does not apply to this app, and for a
  * restore, which `planRestore` plans from its backup.
- *
- * @public
  */
 export function planRepair(
   inputs: AppInputs,

@@ -18,8 +18,6 @@ export interface Observation {
  * A timeline entry with the mark that caused it. Another backend that observes
  * the same change gets the same mark and value, so the entry is not recorded
  * twice.
- *
- * @public
  */
 export interface TimelineChange {
   /** The key of the mark in `TimelineMarks`. */
@@ -33,8 +31,6 @@ export interface TimelineChange {
  * The last observed value of everything that a timeline tracks, such as a
  * replica's pod, the leader or a PVC's phase. Values are strings, so they can
  * be stored.
- *
- * @public
  */
 export type TimelineMarks = ReadonlyMap<string, string>;
 

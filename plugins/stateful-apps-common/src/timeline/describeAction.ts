@@ -11,7 +11,7 @@ import { titleOfRun } from '../repair/run/describeRun';
 
 const MAX_OBJECTS = 20;
 
-/** A user's request to create or delete an app, and its result. @public */
+/** A user's request to create or delete an app, and its result. */
 export interface Action {
   type: 'create' | 'delete';
   result: CreateAppResult | DeleteAppResult;
@@ -21,11 +21,7 @@ export interface Action {
   at: string;
 }
 
-/**
- * The timeline entry for an action, or `undefined` if it changed nothing.
- *
- * @public
- */
+/** The timeline entry for an action, or `undefined` if it changed nothing. */
 export function describeAction({
   type,
   result,
@@ -76,7 +72,7 @@ const WORDS: Record<RepairState, [reason: string, word: string]> = {
   'needs-person': ['RepairNeedsPerson', 'action required'],
 };
 
-/** The timeline entry for the start or end of a repair. @public */
+/** The timeline entry for the start or end of a repair. */
 export function describeRepair(run: RepairRun): TimelineEntry {
   const { state, why, reason: purpose, approvedBy, approvedAt, endedAt } = run;
   const [reason, word] = WORDS[state];

@@ -33,7 +33,7 @@ const TRACKS: readonly Track[] = [
   verdictTrack,
 ];
 
-/** What one observation adds to the timeline. @public */
+/** What one observation adds to the timeline. */
 export interface NextTimeline {
   /**
    * Pass this to the next call. It is the same object as before if nothing
@@ -52,8 +52,6 @@ export interface NextTimeline {
  * @param previous - The marks from the previous call; initially empty.
  * @param inputs - The observation.
  * @param view - The assessment of that observation.
- *
- * @public
  */
 export function nextTimeline(
   previous: TimelineMarks,

@@ -20,8 +20,6 @@ const ESSENTIAL: ReadonlySet<ResourceName> = new Set(['statefulsets', 'pods']);
  * @param now - the current time.
  * @param answeredAt - when the API server last responded; omit it if the server
  * is not polled.
- *
- * @public
  */
 export function knownAsOf(
   freshness: readonly ResourceFreshness[],

@@ -27,11 +27,7 @@ export function placeOf(
 
 const KEEPS_OUT = new Set(['NoSchedule', 'NoExecute']);
 
-/**
- * Whether pods that tolerate nothing can be scheduled on a node.
- *
- * @public
- */
+/** Whether pods that tolerate nothing can be scheduled on a node. */
 export function takesPods(node: NodeFacts): boolean {
   return (
     node.ready === 'True' &&

@@ -198,7 +198,7 @@ function compareNodeIds(change: IdentityChange): ReplacementView['nodeId'] {
   return from === to ? 'same' : 'new';
 }
 
-/** The view of a pod replacement. @public */
+/** The view of a pod replacement. */
 export function replacementView(change: IdentityChange): ReplacementView {
   return {
     at: change.at,

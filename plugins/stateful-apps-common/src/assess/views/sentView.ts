@@ -106,7 +106,7 @@ function sentIdentity(identity: IdentityView): SentIdentityView {
   return sent;
 }
 
-/** Compacts a view for the API. {@link wholeView} reverses this. @public */
+/** Compacts a view for the API. {@link wholeView} reverses this. */
 export function sentView(view: AppView): SentAppView {
   const { set } = view;
   return {
@@ -148,7 +148,7 @@ function expandIdentity(sent: SentIdentityView): IdentityView {
 }
 
 /**
- * Expands the result of {@link sentView}. A complete view is returned
+ * Expands the result of `sentView`. A complete view is returned
  * unchanged.
  *
  * @public

@@ -22,8 +22,6 @@ function needsSentence({ verdict, set, quorum, identities }: AppView): boolean {
 /**
  * One row for the fleet page and the overview card. The caller that keeps
  * earlier views sets `changedAt`.
- *
- * @public
  */
 export function summarizeApp(view: AppView): AppSummary {
   const { ref, kind, verdict, quorum, identities, entityRefs } = view;

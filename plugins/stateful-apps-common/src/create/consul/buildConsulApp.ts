@@ -35,8 +35,6 @@ function buildAccess(context: BuildContext): KubernetesObject[] {
  * Builds the manifests of a Consul cluster.
  *
  * @param request - validated by `parseCreateAppRequest`.
- *
- * @public
  */
 export function buildConsulApp(
   request: CreateAppRequest & { options: ConsulOptions },

@@ -17,8 +17,6 @@ function rowOf(member: MemberView): string[] {
  * that cannot run that command. Unknown values are `-` or `unknown`.
  *
  * @returns the table; only the headings if no member is known.
- *
- * @public
  */
 export function formatMembers(view: AppView): string {
   const members = [

@@ -9,7 +9,7 @@ import { COURSE_GRACE_SECONDS } from './layout';
 
 const TOPOLOGY_KEY = 'kubernetes.io/hostname';
 
-/** The action's input without cluster, namespace and name. @public */
+/** The action's input without cluster, namespace and name. */
 export type ConsulChoices = Omit<ConsulInput, 'cluster' | 'namespace' | 'name'>;
 
 /** The defaults that match the course manifest. */
@@ -40,8 +40,6 @@ function recommended(servers: number) {
 /**
  * Fills in omitted options from the preset. Does not validate: see
  * `parseConsulInput`.
- *
- * @public
  */
 export function resolveConsulOptions(choices: ConsulChoices): ConsulOptions {
   const { preset = 'recommended', servers = 3 } = choices;

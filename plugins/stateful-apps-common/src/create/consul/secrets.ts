@@ -108,8 +108,6 @@ export function consulSecretVolumes(
  * The command that makes every Consul server reload its certificate without a
  * restart. It sends SIGHUP, because `consul reload` cannot reach a server whose
  * certificate has expired.
- *
- * @public
  */
 export function reloadCommand({
   namespace,

@@ -5,8 +5,6 @@ const REF = /^[A-Za-z0-9_][A-Za-z0-9_./+-]{0,254}$/;
  * with a narrower character set.
  *
  * @returns an error message, or `undefined` if it is valid.
- *
- * @public
  */
 export function checkGitRef(ref: string): string | undefined {
   const wrong =
@@ -34,8 +32,6 @@ const BROWSER_PAGE =
  *
  * @returns an error message that does not repeat the URL, or `undefined` if it
  * is valid.
- *
- * @public
  */
 export function checkGitRepository(url: string): string | undefined {
   if (url.length > 512) return 'The repository URL exceeds 512 characters.';

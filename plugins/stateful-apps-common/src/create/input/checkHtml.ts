@@ -149,8 +149,6 @@ function offencesIn(html: string): string[] {
  * or refresh. It is parsed as a browser would parse it.
  *
  * @returns an error message, or `undefined` if it is valid.
- *
- * @public
  */
 export function checkHtml(html: string): string | undefined {
   if (html.includes('\0')) return 'The page contains a NUL character.';

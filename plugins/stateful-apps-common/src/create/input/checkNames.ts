@@ -12,8 +12,6 @@ const NAME = /^[a-z](?:[-a-z0-9]*[a-z0-9])?$/;
  * Validates the name of an app, which its StatefulSet and Services share.
  *
  * @returns an error message, or `undefined` if it is valid.
- *
- * @public
  */
 export function checkAppName(name: string): string | undefined {
   if (name.length > LENGTH) {
@@ -30,8 +28,6 @@ const NAMESPACE = /^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/;
  * Validates a namespace name.
  *
  * @returns an error message, or `undefined` if it is valid.
- *
- * @public
  */
 export function checkNamespaceName(name: string): string | undefined {
   return NAMESPACE.test(name)
@@ -46,8 +42,6 @@ const SUBDOMAIN =
  * Validates the name of an object such as a StorageClass.
  *
  * @returns an error message, or `undefined` if it is valid.
- *
- * @public
  */
 export function checkObjectName(name: string): string | undefined {
   return name.length <= 253 && SUBDOMAIN.test(name)
@@ -64,8 +58,6 @@ const REF = /^([^:/]+):([^:/]+)\/([^:/]+)$/;
  * Validates a full entity reference: `kind:namespace/name`.
  *
  * @returns an error message, or `undefined` if it is valid.
- *
- * @public
  */
 export function checkEntityRef(ref: string): string | undefined {
   const [, kind, namespace, name] = REF.exec(ref) ?? [];

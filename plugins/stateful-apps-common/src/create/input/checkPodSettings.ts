@@ -8,8 +8,6 @@ const NAME = /^[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
  * Validates a node label key.
  *
  * @returns an error message, or `undefined` if it is valid.
- *
- * @public
  */
 export function checkTopologyKey(key: string): string | undefined {
   const slash = key.indexOf('/');
@@ -37,8 +35,6 @@ function hint(text: string): string {
  * bytes.
  *
  * @returns an error message, or `undefined` if it is valid.
- *
- * @public
  */
 export function checkQuantity(
   text: string,
@@ -80,8 +76,6 @@ const REFERENCE = new RegExp(
  * Validates an image reference as container runtimes parse it.
  *
  * @returns an error message, or `undefined` if it is valid.
- *
- * @public
  */
 export function checkImageReference(image: string): string | undefined {
   const name = image.length <= 512 ? REFERENCE.exec(image)?.[1] : undefined;

@@ -25,8 +25,6 @@ const leave = z
 /**
  * Input of `stateful-apps:consul:create`. Rules between fields are checked by
  * `parseConsulInput`.
- *
- * @public
  */
 export const consulInputSchema: z.ZodType<ConsulInput> = z
   .object({
@@ -104,8 +102,6 @@ export const consulInputSchema: z.ZodType<ConsulInput> = z
 /**
  * Input of `stateful-apps:nginx:create`. Rules between fields, and those on
  * pages, are checked by `parseNginxInput`.
- *
- * @public
  */
 export const nginxInputSchema: z.ZodType<NginxInput> = z
   .object({

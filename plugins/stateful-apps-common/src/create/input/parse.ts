@@ -111,8 +111,6 @@ export function parseNginxInput(input: unknown): CreateAppRequest {
  * Validates an API request to create an app.
  *
  * @throws InputError that lists the problems by field.
- *
- * @public
  */
 export function parseCreateAppRequest(body: unknown): CreateAppRequest {
   return parseWith(createAppRequestSchema, body);

@@ -4,7 +4,7 @@ import { fields } from './fields';
 import { parseWith } from './parse';
 import { appRefSchema } from './requestSchema';
 
-/** Which app a request is about. @public */
+/** Which app a request is about. */
 export type AppSubject = Pick<CreateAppRequest, 'ref' | 'entityRef'> & {
   kind: AppOptions['kind'];
 };
@@ -20,8 +20,6 @@ const schema = z.object({
  * so it runs after authorization.
  *
  * @throws InputError that lists the problems by field.
- *
- * @public
  */
 export function readAppSubject(body: unknown): AppSubject {
   const { ref, entityRef, options } = parseWith(schema, body);

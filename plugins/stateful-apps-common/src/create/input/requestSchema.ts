@@ -188,8 +188,6 @@ export const appRefSchema: z.ZodType<AppRef> = z
 /**
  * A request to create an app, including rules between fields and rules for
  * pages. The preflight validates image references.
- *
- * @public
  */
 export const createAppRequestSchema: z.ZodType<CreateAppRequest> = z
   .object({

@@ -8,12 +8,12 @@ import {
 } from '../../model';
 import { PodOptions } from '../../model/create';
 
-/** PVC options in which only `type` is required. @public */
+/** PVC options in which only `type` is required. */
 export type ClaimInput = { type: 'claim' } & Partial<
   Extract<PersistenceOptions, { type: 'claim' }>
 >;
 
-/** What the inputs of all create actions have in common. @public */
+/** What the inputs of all create actions have in common. */
 export interface CreateInput extends PodOptions {
   cluster: string;
   namespace: string;
@@ -38,11 +38,7 @@ export interface CreateInput extends PodOptions {
   podSecurity?: PodSecurity | 'default';
 }
 
-/**
- * Input of `stateful-apps:consul:create`. The preset supplies the defaults.
- *
- * @public
- */
+/** Input of `stateful-apps:consul:create`. The preset supplies the defaults. */
 export interface ConsulInput
   extends
     CreateInput,
@@ -73,7 +69,7 @@ export interface ConsulInput
   leave?: { enabled: boolean; gracePeriodSeconds?: number };
 }
 
-/** Input of `stateful-apps:nginx:create`. @public */
+/** Input of `stateful-apps:nginx:create`. */
 export interface NginxInput extends CreateInput {
   replicas?: number;
   image?: string;

@@ -108,8 +108,6 @@ function buildSet(
  * Builds the manifests of an nginx app.
  *
  * @param request - validated by `parseCreateAppRequest`.
- *
- * @public
  */
 export function buildNginxApp(
   request: CreateAppRequest & { options: NginxOptions },

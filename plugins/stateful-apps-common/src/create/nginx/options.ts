@@ -5,7 +5,7 @@ import { NginxInput } from '../input/types';
 import { resolvePodOptions } from '../podOptions';
 import { resolvePodSecurity } from '../podSecurity';
 
-/** The action's input without cluster, namespace and name. @public */
+/** The action's input without cluster, namespace and name. */
 export type NginxChoices = Omit<NginxInput, 'cluster' | 'namespace' | 'name'>;
 
 function resolveHtml(html: NginxChoices['html']): HtmlOptions {
@@ -15,11 +15,7 @@ function resolveHtml(html: NginxChoices['html']): HtmlOptions {
     : html;
 }
 
-/**
- * Fills in omitted options. Does not validate: see `parseNginxInput`.
- *
- * @public
- */
+/** Fills in omitted options. Does not validate: see `parseNginxInput`. */
 export function resolveNginxOptions(choices: NginxChoices): NginxOptions {
   const { volume = { type: 'claim' } } = choices;
   return {

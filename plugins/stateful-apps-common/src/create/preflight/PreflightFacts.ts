@@ -11,7 +11,7 @@ import {
 } from '../../model';
 import { PreflightFinding } from '../../model/create';
 
-/** The objects of one kind, or why they could not be listed. @public */
+/** The objects of one kind, or why they could not be listed. */
 export type Known<T> =
   | { known: true; items: T[] }
   | {
@@ -20,7 +20,7 @@ export type Known<T> =
       message: string;
     };
 
-/** The result of a server-side dry run of a change. @public */
+/** The result of a server-side dry run of a change. */
 export type TriedChange =
   /** The object as it would be. */
   | { after: unknown }
@@ -33,7 +33,7 @@ export type TriedChange =
       message: string;
     };
 
-/** The current state of one object that the app needs. @public */
+/** The current state of one object that the app needs. */
 export type StandingObject = {
   object: ObjectRef;
 } & (
@@ -51,7 +51,7 @@ export type StandingObject = {
   | { state: 'unknown'; message: string }
 );
 
-/** The catalog's entry for the app's entity. @public */
+/** The catalog's entry for the app's entity. */
 export type CatalogFacts =
   | { state: 'absent' }
   | {
@@ -67,7 +67,7 @@ export type CatalogFacts =
       message: string;
     };
 
-/** What admission control answered to a dry run. @public */
+/** What admission control answered to a dry run. */
 export type AdmissionResult =
   | {
       outcome: 'admitted';
@@ -80,7 +80,7 @@ export type AdmissionResult =
   /** The dry run failed for another reason, such as a missing RBAC permission. */
   | { outcome: 'unknown'; message: string };
 
-/** Dry runs of the app's StatefulSet, one of its pods and one of its PVCs. @public */
+/** Dry runs of the app's StatefulSet, one of its pods and one of its PVCs. */
 export interface AdmissionFacts {
   statefulSet: AdmissionResult;
   pod: AdmissionResult;
@@ -95,8 +95,6 @@ export interface AdmissionFacts {
 /**
  * The input of a preflight. The backend gathers it, and `assessPreflight`
  * decides.
- *
- * @public
  */
 export interface PreflightFacts {
   request: CreateAppRequest;
@@ -183,7 +181,7 @@ export interface PreflightFacts {
   >;
 }
 
-/** An RBAC permission, as in a SelfSubjectAccessReview. @public */
+/** An RBAC permission, as in a SelfSubjectAccessReview. */
 export interface NeededRight {
   verb: 'get' | 'list' | 'create' | 'patch';
   /** `''` for the core group. */

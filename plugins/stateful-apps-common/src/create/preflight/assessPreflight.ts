@@ -70,8 +70,6 @@ function capacityFindings(facts: PreflightFacts): PreflightFinding[] {
 /**
  * Reports everything that blocks the creation of an app, and all warnings, at
  * once. If `ifExists` refuses an existing app, that is the only finding.
- *
- * @public
  */
 export function assessPreflight(facts: PreflightFacts): PreflightReport {
   const exists = existsFinding(facts);

@@ -113,8 +113,6 @@ export function addsNoPod(facts: PreflightFacts): boolean {
  * The resourceVersion that the preflight checked, if the change replaces or
  * removes pods. Any other version needs a new preflight, even if only the
  * status changed.
- *
- * @public
  */
 export function judgedVersion(facts: PreflightFacts): string | undefined {
   return podsAtStake(facts)?.set.resourceVersion;

@@ -9,7 +9,7 @@ import { cleanText } from '../../lib/text';
 import { ObjectRef, PreflightCheckName, PreflightFinding } from '../../model';
 import { PreflightFacts, TriedChange } from './PreflightFacts';
 
-/** Names an object for a message: `Service course/web`. @public */
+/** Names an object for a message: `Service course/web`. */
 export function nameObject({ kind, namespace, name }: ObjectRef): string {
   return `${kind} ${namespace ? `${namespace}/` : ''}${name}`;
 }
@@ -19,8 +19,6 @@ export function nameObject({ kind, namespace, name }: ObjectRef): string {
  * same name are never changed.
  *
  * @param object - from the API server.
- *
- * @public
  */
 export function isOurs(object: unknown, app: string): boolean {
   const metadata = asRecord(asRecord(object)?.metadata);
@@ -82,7 +80,7 @@ export function foreignFinding(
   };
 }
 
-/** The fix for a change that the API server rejected. @public */
+/** The fix for a change that the API server rejected. */
 export function afterRefusal(
   reason: Extract<TriedChange, { refused: unknown }>['refused'],
   kind: string,

@@ -3,11 +3,7 @@ import { grantFix } from '../../setup/grantFix';
 import { AppManifests } from '../manifests';
 import { NeededRight, PreflightFacts } from './PreflightFacts';
 
-/**
- * References to all objects of an app in write order, Secrets first.
- *
- * @public
- */
+/** References to all objects of an app in write order, Secrets first. */
 export function listNeededObjects(manifests: AppManifests): ObjectRef[] {
   return [
     ...manifests.secrets.map(({ name, namespace }) => ({
@@ -37,8 +33,6 @@ function groupOf(apiVersion: string): string {
  * Role grants, because RBAC prevents escalation.
  *
  * @param createNamespace - whether the namespace is created first.
- *
- * @public
  */
 export function listNeededRights(
   manifests: AppManifests,

@@ -11,11 +11,7 @@ import { readTemplateContainers } from './readTemplateContainers';
 import { AppDetector, TemplateContainer } from './templateContainer';
 import { readWebApp, runsNginx, webDetector } from './web';
 
-/**
- * The detectors in order. The first that recognizes a template wins.
- *
- * @public
- */
+/** The detectors in order. The first that recognizes a template wins. */
 export const APP_DETECTORS: readonly AppDetector[] = [
   consulDetector,
   webDetector,
@@ -54,7 +50,7 @@ function usesVault(template: unknown): boolean {
 
 /**
  * What a pod template appears to run. Running agents may correct this, see
- * {@link completedSet}. Does not throw.
+ * `completedSet`. Does not throw.
  *
  * @param template - `.spec.template` of a StatefulSet, as parsed from JSON.
  * @param annotations - its `.metadata.annotations`, which override detection.

@@ -57,11 +57,7 @@ export interface TemplateProbe extends ProbeQuestion {
   probe: 'livenessProbe' | 'startupProbe';
 }
 
-/**
- * Recognises one kind of app by the pod template of its StatefulSet.
- *
- * @public
- */
+/** Recognises one kind of app by the pod template of its StatefulSet. */
 export interface AppDetector {
   kind: DetectedApp['kind'];
   /**

@@ -108,8 +108,6 @@ export function readWebApp(container: TemplateContainer): DetectedApp {
  * Detects nginx by its image or command. A port named `http` is not enough,
  * because the effect of `GET /` on another app is unknown. Only the first
  * container counts, because nginx as a sidecar fronts another app.
- *
- * @public
  */
 export const webDetector: AppDetector = {
   kind: 'web',

@@ -4,8 +4,6 @@ import { ConsulOperation } from './ConsulOperation';
  * The path and query of each operation. No other path is requested. The Raft
  * configuration uses `stale`, so a server without a leader answers from its own
  * state.
- *
- * @public
  */
 export const CONSUL_ENDPOINTS: Readonly<Record<ConsulOperation, string>> = {
   'consul-status-leader': '/v1/status/leader',

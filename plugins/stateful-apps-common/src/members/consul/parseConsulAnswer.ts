@@ -44,12 +44,12 @@ function readConsulFailure(
 
 const MIB = 1024 * 1024;
 
-/** The part of a {@link ConsulProbe} that one response fills. @public */
+/** The part of a {@link ConsulProbe} that one response fills. */
 export type ConsulAnswerFacts = Partial<
   Omit<ConsulProbe, 'kind' | 'podUid' | 'at' | 'errors'>
 >;
 
-/** Facts, or why there are none. @public */
+/** Facts, or why there are none. */
 export type ConsulAnswer =
   | { facts: ConsulAnswerFacts; error?: undefined }
   | { facts?: undefined; error: ProbeError };
@@ -90,8 +90,6 @@ function isAnswer(operation: ConsulOperation, status: number): boolean {
  * @param body - the complete body.
  * @param maxBytes - a larger body is refused. Default: 1 MiB.
  * @param isCreated - whether this plugin created the app, which decides the fix for a missing token.
- *
- * @public
  */
 export function parseConsulAnswer(
   operation: ConsulOperation,

@@ -157,9 +157,6 @@ export function gatherRepairFacts(inputs: AppInputs): RepairFacts | undefined {
 /**
  * The nodes whose Leases a quorum repair plan needs: ready nodes that ran a
  * lost server.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
  */
 export function nodesToHear(inputs: AppInputs): string[] {
   const lost = gatherRepairFacts(inputs)?.lost ?? [];

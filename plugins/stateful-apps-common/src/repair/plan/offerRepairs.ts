@@ -77,8 +77,6 @@ function ofSettings(view: AppView): RepairRequest[] {
 /**
  * The maintenance operations that make sense for an app in its current state.
  * Each operation's plan decides whether it is allowed and what it loses.
- *
- * @public
  */
 export function offerRepairs(view: AppView): RepairRequest[] {
   return [

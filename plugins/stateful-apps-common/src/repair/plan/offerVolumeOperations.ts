@@ -84,8 +84,6 @@ function snapshotOperations({
 /**
  * The volume operations that make sense for an app, in addition to those of
  * {@link offerRepairs}. Their sizes are suggestions.
- *
- * @public
  */
 export function offerVolumeOperations(view: AppView): RepairRequest[] {
   const { kind, quorum, identities, leftoverClaims } = view;

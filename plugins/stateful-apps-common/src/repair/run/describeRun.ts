@@ -12,11 +12,7 @@ import { lossOfRun } from '../operations/quorum/dataLoss';
 import { describeSelection } from '../operations/restore/restoreSteps';
 import { startedChanges } from '../steps/progress';
 
-/**
- * Names a request as a lower-case verb phrase, such as "scale to 5 replicas".
- *
- * @public
- */
+/** Names a request as a lower-case verb phrase, such as "scale to 5 replicas". */
 export function nameRepair(
   request: RepairRequest,
   { name }: Pick<AppRef, 'name'>,
@@ -72,8 +68,6 @@ function endOf(run: RepairRun): string {
  * and the data loss. Timestamps are in UTC.
  *
  * Pure; does not throw.
- *
- * @public
  */
 export function describeRun(run: RepairRun): string {
   const { ref, plan, why, approvedAt, endedAt } = run;

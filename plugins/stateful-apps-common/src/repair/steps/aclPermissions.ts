@@ -7,11 +7,7 @@ function rightsOf({ type }: RepairAction): readonly ConsulRight[] {
   return STEPS[type]?.acl ?? [];
 }
 
-/**
- * The ACL permissions that the Consul token needs for the steps of a plan.
- *
- * @public
- */
+/** The ACL permissions that the Consul token needs for the steps of a plan. */
 export function consulRightsOf({
   steps,
 }: Pick<RepairPlan, 'steps'>): ConsulRight[] {
@@ -24,8 +20,6 @@ export function consulRightsOf({
 /**
  * Whether a plan can run without a Consul token. No token can be created while
  * quorum is lost.
- *
- * @public
  */
 export function canGoWithoutToken({
   steps,
@@ -45,12 +39,7 @@ export function defersTokenCheck({
   return survivors.some(it => it.isLogHidden);
 }
 
-/**
- * Whether the servers enforce, report or last reported ACLs, or else the manifest enables them.
- *
- * @deprecated Internal to the plugins, and may be removed in a later release.
- * @public
- */
+/** Whether the servers enforce, report or last reported ACLs, or else the manifest enables them. */
 export function usesAcls(inputs: AppInputs): boolean {
   return (
     completedSet(inputs).app.consul?.acl === true ||

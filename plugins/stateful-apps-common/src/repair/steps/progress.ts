@@ -57,8 +57,6 @@ export function timeTried(
 /**
  * Whether the point of no return has started, so the repair may already have
  * made irreversible changes.
- *
- * @public
  */
 export function isForwardOnly({ plan, steps }: RepairRun): boolean {
   return plan.steps.some(

@@ -136,8 +136,6 @@ const NOTHING: ServerViews = {
  * Compares each Consul server's local view: members, Raft peers, leader, term
  * and last log entry. Works without a leader, and with a single responding
  * server.
- *
- * @public
  */
 export function compareServerViews(inputs: AppInputs): ServerViews {
   const fullContext = createContext(inputs);

@@ -208,8 +208,6 @@ export function findConsulContainer(
  * Detects Consul servers: an agent that the template makes a server, or the
  * pod's main container if the role is not stated. The running agent's report
  * overrides this.
- *
- * @public
  */
 export const consulDetector: AppDetector = {
   kind: 'consul',

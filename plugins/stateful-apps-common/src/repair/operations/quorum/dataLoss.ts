@@ -105,8 +105,6 @@ export function estimateDataLoss(
 /**
  * Describes what a repair is known to have lost. The plan's loss becomes real
  * only at the point of no return.
- *
- * @public
  */
 export function lossOfRun(run: RepairRun): string {
   const { plan, state, steps } = run;

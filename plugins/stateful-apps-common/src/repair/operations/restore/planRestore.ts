@@ -39,7 +39,6 @@ const NO_LEADER_COMING: Partial<Record<FailureMode, string>> = {
  * Plans the restore of a backup into a Consul cluster. Pure; does not throw.
  *
  * @returns `undefined` if the app is not a Consul cluster.
- * @public
  */
 export function planRestore(
   inputs: AppInputs,
