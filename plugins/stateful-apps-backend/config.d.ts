@@ -188,7 +188,7 @@ export interface Config {
        * Schedule of apps without the annotation `stateful-apps.io/backup-schedule`:
        * an interval of at least 1 minute (`6h`, `30 min`), a cron expression in
        * UTC (`0 3 * * *`, `@daily`), or `off`. Backstage's
-       * `{ frequency: { hours: 6 } }` also works. Default: `off`.
+       * `{ frequency: { hours: 6 } }` also works. Default: `6h`.
        */
       schedule?:
         | string
@@ -237,12 +237,14 @@ export interface Config {
         weekly?: number;
         /** Keeps safety backups for this many days. At least 1. Default: `7`. */
         safetyDays?: number;
+        /** After a lost database: backups stored before this timestamp, such as `2026-03-01T12:00:00Z`, count as this installation's own, and expire. Default: none. */
+        adoptBefore?: string;
       };
-      /** Where backups are stored. Default: a local directory. */
+      /** Where backups are stored. Required, unless a module calls `setStore`. */
       store?:
         | {
             type?: 'local';
-            /** Must be persistent, and shared by all backend replicas. Default: `stateful-apps-backups` in the backend's working directory. */
+            /** An absolute path. It must be persistent, and shared by all backend replicas. */
             directory?: string;
           }
         | {

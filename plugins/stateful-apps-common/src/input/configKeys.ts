@@ -71,7 +71,7 @@ export const CONFIG_KEYS: ConfigKeys = {
     ...keys('enabled', 'schedule', 'keys', 'maxSnapshotMiB'),
     clusters: writableCluster,
     rehearsal: keys('schedule', 'unattended'),
-    retention: keys('last', 'daily', 'weekly', 'safetyDays'),
+    retention: keys('last', 'daily', 'weekly', 'safetyDays', 'adoptBefore'),
     store: {
       ...keys('type', 'directory', 'bucketName', 'bucketRootPath', 'region'),
       ...keys('endpoint', 's3ForcePathStyle', 'sse', 'maxAttempts'),
