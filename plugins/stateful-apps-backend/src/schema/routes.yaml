@@ -2029,6 +2029,7 @@ components:
           required: [type]
           properties:
             type: { const: replace-nodes }
+            node: { type: string, maxLength: 253, format: dns-subdomain }
             nodeSelector: { $ref: '#/components/schemas/NodeSelector' }
         - type: object
           additionalProperties: false
@@ -2065,6 +2066,7 @@ components:
           required: [cluster, type]
           properties:
             type: { const: replace-nodes }
+            node: { type: string, maxLength: 253, format: dns-subdomain }
             nodeSelector: { $ref: '#/components/schemas/NodeSelector' }
             cluster: { type: string, minLength: 1, maxLength: 253 }
             limit: { type: integer, minimum: 1, maximum: 200 }
