@@ -55,6 +55,8 @@ export class ChangedApp {
       ...this.ref,
       antiAffinity: { type: 'preferred' },
       resources: RESOURCES,
+      tls: false,
+      acls: false,
       ...input,
     });
   }

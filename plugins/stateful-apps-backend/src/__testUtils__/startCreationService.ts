@@ -20,7 +20,12 @@ import { startPlugin } from './startPlugin';
 const CREATE = {
   enabled: true,
   clusters: [
-    { name: 'one', namespaces: ['course', 'lab'], createNamespaces: true },
+    {
+      name: 'one',
+      namespaces: ['course', 'lab'],
+      createNamespaces: true,
+      useAppSecrets: true,
+    },
   ],
 };
 

@@ -50,7 +50,9 @@ describe('company settings', () => {
     );
 
   beforeAll(async () => {
-    stage = await BackupDriver.start({ chain: { create: settings } });
+    stage = await BackupDriver.start({
+      chain: { create: settings, useAppSecrets: true },
+    });
     stage.world.store.create('services', {
       apiVersion: 'v1',
       kind: 'Service',

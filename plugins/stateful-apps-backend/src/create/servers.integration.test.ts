@@ -56,7 +56,14 @@ describe('changing an existing Consul cluster', () => {
       },
       settings: {
         clusters: new Map([
-          ['one', { namespaces: ['course'], createNamespaces: false }],
+          [
+            'one',
+            {
+              namespaces: ['course'],
+              createNamespaces: false,
+              useAppSecrets: true,
+            },
+          ],
         ]),
       },
       crypto: webcrypto as Crypto,

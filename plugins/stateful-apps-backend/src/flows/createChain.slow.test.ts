@@ -68,7 +68,7 @@ describe('from the form to the cluster', () => {
 
   beforeAll(async () => {
     cluster = await startPracticeCluster({ speed: 20 });
-    chain = await startChain(cluster);
+    chain = await startChain(cluster, { useAppSecrets: true });
   });
 
   afterAll(async () => {
@@ -145,7 +145,7 @@ describe('from the form to the cluster', () => {
 
   it('generates one set of keys for two concurrent requests', async () => {
     const asked = at('course', 'twice', consulRequest());
-    const other = await startChain(cluster);
+    const other = await startChain(cluster, { useAppSecrets: true });
     const [one, two] = await Promise.all([
       request(chain.url).post('/create').send(asked),
       request(other.url).post('/create').send(asked),

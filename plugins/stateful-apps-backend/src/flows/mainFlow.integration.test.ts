@@ -15,6 +15,8 @@ it('creates a Consul cluster, and recovers its data after it loses two servers',
       namespace: 'course',
       name: 'shop',
       persistence: { type: 'emptyDir' },
+      tls: false,
+      acls: false,
     }),
   });
   const servers = await stage.names();

@@ -111,7 +111,12 @@ it('keeps the working pods after two images that crash, and rolls back to them',
 
 it('keeps a cancelled update in the status until it is finished, also by hand', async () => {
   stage = await RepairDriver.start('claim', 'app', {
-    create: parseConsulInput({ ...ref, antiAffinity: { type: 'preferred' } }),
+    create: parseConsulInput({
+      ...ref,
+      antiAffinity: { type: 'preferred' },
+      tls: false,
+      acls: false,
+    }),
   });
   const cancelUpdate = async memory => {
     const id = await stage.repair({

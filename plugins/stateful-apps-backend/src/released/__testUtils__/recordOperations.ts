@@ -77,7 +77,10 @@ async function createConsul(name, input = {}) {
     namespace: 'course',
     name,
     antiAffinity: { type: 'preferred' },
+    image: 'hashicorp/consul:1.22',
     gossipEncryption: false,
+    tls: false,
+    acls: false,
     ...input,
   });
   expect(await api(name, '/../../../../create', request)).toMatchObject({

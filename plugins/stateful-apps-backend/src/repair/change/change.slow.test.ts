@@ -10,7 +10,13 @@ jest.setTimeout(600_000);
 
 const ref = { cluster: 'practice', namespace: 'course', name: 'app' };
 const consul = (input = {}) =>
-  parseConsulInput({ ...ref, antiAffinity: { type: 'preferred' }, ...input });
+  parseConsulInput({
+    ...ref,
+    antiAffinity: { type: 'preferred' },
+    tls: false,
+    acls: false,
+    ...input,
+  });
 const NEWER = 'hashicorp/consul:1.22.5';
 let stage: RepairDriver;
 
@@ -29,7 +35,7 @@ const done = why => ({ state: 'done', why });
 
 describe('with a backend that dies before and after each step', () => {
   it('upgrades, and rolls back', async () => {
-    await start(consul());
+    await start(consul({ image: '1.22' }));
     await stage.ask('app-0', '/v1/kv/a', 'kept');
     const deaths = stage.killAtEachBoundary();
     expect(

@@ -85,7 +85,8 @@ it.each(['free-rollout', 'restart', 'roll-back'])(
 );
 
 it('stops no server for a configuration that Consul rejects, and keeps its words out of the result', async () => {
-  await start(parseConsulInput({ ...ref, servers: 1 }));
+  const input = { servers: 1, image: '1.22', tls: false, acls: false };
+  await start(parseConsulInput({ ...ref, ...input }));
   const { containers } = structuredClone(
     stage.world.store.get('statefulsets', 'course', 'app').spec.template.spec,
   );
