@@ -556,6 +556,8 @@ export { limitsLogsOf } from './input/accessRules';
 /** @internal */
 export { CONFIG_KEYS } from './input/configKeys';
 /** @internal */
+export { overriddenSettings, preferOwnSettings } from './input/generatedConfig';
+/** @internal */
 export { parseDefaultMetadata } from './input/defaultMetadata';
 /** @internal */
 export {
