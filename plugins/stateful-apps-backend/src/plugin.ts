@@ -1,5 +1,9 @@
 import { createBackendPlugin } from '@backstage/backend-plugin-api';
-import { FaultBoundary } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  FaultBoundary,
+  overriddenSettings,
+  preferOwnSettings,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   BackupStore,
   backupStoreExtensionPoint,
@@ -40,7 +44,11 @@ export const statefulAppsPlugin = createBackendPlugin({
 
     env.registerInit({
       deps: DEPENDENCIES,
-      async init(deps) {
+      async init(given) {
+        const warn = (message: string) => given.logger.warn(message);
+        overriddenSettings(given.config).forEach(warn);
+        const config = preferOwnSettings(given.config, warn);
+        const deps = { ...given, config };
         const boundary = new FaultBoundary(deps);
         const teardown = new Teardown(systemClock, deps.logger);
         deps.lifecycle.addShutdownHook(() => teardown.run());

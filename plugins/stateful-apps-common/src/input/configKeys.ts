@@ -24,7 +24,6 @@ export const CONFIG_KEYS: ConfigKeys = {
     create: keys('groups', 'clusters', 'namespaces'),
     services: keys('subjects', 'clusters', 'namespaces'),
   },
-  allowMissingTokens: true,
   clusters: {
     ...keys('name', 'namespaces', 'url', 'caData', 'skipTLSVerify'),
     read: token,
