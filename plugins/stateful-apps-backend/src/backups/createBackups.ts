@@ -106,13 +106,14 @@ async function startBackups(
     ...options,
     store: options.backupStore,
   });
-  const { repository } = storage;
+  const { repository, storeError } = storage;
   const apps = new AppLookup(options);
   const gateway = options.backupGateway;
   const parts = {
     ...options,
     apps,
     storage,
+    storeError,
     repository,
     slots: new BackupSlots(clock),
     runs: new BackupRuns(knex),
@@ -130,7 +131,11 @@ async function startBackups(
   const { access, rehearsals } = parts;
   const delayMs = readNotificationDelay(config);
   const notifier = new BackupNotifier({ ...parts, delayMs });
-  const monitor = new BackupMonitor({ ...parts, notifier });
+  const monitor = new BackupMonitor({
+    ...parts,
+    notifier,
+    isAlerted: () => false,
+  });
   const runner = new BackupRunner({
     ...parts,
     ownersOf: record => access.ownersOf(record),

@@ -70,6 +70,12 @@ describe('scheduled backups', () => {
       .filter(({ payload }) => payload.topic === 'backup')
       .map(({ payload }) => payload.title);
 
+  it('run every six hours by default', async () => {
+    stage = await BackupDriver.start({ backups: { schedule: undefined } });
+    expect(await succeeded(1)).toMatchObject([{ trigger: 'schedule' }]);
+    expect((await stage.list()).schedule?.text).toBe('6h');
+  });
+
   it('run once per due time on two backends, and apply retention', async () => {
     stage = await BackupDriver.start({
       backups: { retention: { last: 2, daily: 0, weekly: 0 } },
@@ -150,7 +156,8 @@ describe('scheduled backups', () => {
     stage = await BackupDriver.start({
       backups: { retention: { last: 1, daily: 0, weekly: 0 } },
     });
-    const { backupId } = await stage.backUp();
+    stage.annotate(ANNOTATION_BACKUP_SCHEDULE, '1h');
+    const [{ backupId }] = await succeeded(1);
     stage.annotate(ANNOTATION_BACKUP_SCHEDULE, '1M');
     await succeeded(3);
     const { items, warnings } = await stage.until(async () => {

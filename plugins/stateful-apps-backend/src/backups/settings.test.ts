@@ -13,6 +13,10 @@ describe('statefulApps.backups.schedule', () => {
   const sixHours = { type: 'interval', ms: 6 * 3_600_000 };
 
   it.each([
+    [undefined, sixHours],
+    ['', sixHours],
+    ['off', { type: 'off' }],
+    [false, { type: 'off' }],
     [{ hours: 6 }, sixHours],
     [{ frequency: { hours: 6 }, timeout: { minutes: 5 } }, sixHours],
     [{ frequency: 'PT6H' }, sixHours],
@@ -38,6 +42,13 @@ describe('statefulApps.backups.schedule', () => {
         `backups.schedule is invalid. "${JSON.stringify(schedule)}"`,
       ),
     ]);
+  });
+
+  it('has its default beside a schedule of rehearsals, which has none', () => {
+    const rehearsal = { schedule: '1d', unattended: true };
+    expect(read({ rehearsal }).schedule?.parsed).toEqual(sixHours);
+    const { rehearsalSchedule } = read({ rehearsal: { unattended: true } });
+    expect(rehearsalSchedule).toBeUndefined();
   });
 
   it('names each setting that is ambiguous', () => {

@@ -21,6 +21,8 @@ import {
 
 const PATH = 'statefulApps.backups';
 
+const DEFAULT_SCHEDULE = '6h';
+
 /** A schedule, and where it is set. */
 export interface Schedule {
   text: string;
@@ -77,7 +79,9 @@ export function readBackupSettings(config: Config): BackupSettings {
   }
   return {
     clusters,
-    schedule: readSchedule(config, `${PATH}.schedule`),
+    schedule:
+      readSchedule(config, `${PATH}.schedule`) ??
+      toSchedule(DEFAULT_SCHEDULE, 'config'),
     rehearsalSchedule: isUnattended ? rehearsal : undefined,
     warnings,
   };

@@ -81,7 +81,7 @@ export interface BackupRepository {
     options?: { signal?: AbortSignal },
   ): Promise<SnapshotSummary>;
 
-  /** Deletes what the retention policy does not keep, except for the backups in `keep`. */
+  /** Applies the retention policy to this installation's own backups, and spares those in `keep`. */
   prune(app: AppRef, options?: { keep?: string[] }): Promise<void>;
 }
 
@@ -93,6 +93,8 @@ export interface BackupTaker {
       trigger: BackupTrigger;
       createdBy?: string;
       signal?: AbortSignal;
+      /** Set for the undo of a restore, which is saved beside its backup even if no store is set. */
+      isForUndo?: boolean;
       /** Called once if a peer change delays the snapshot. */
       onWait?: () => Promise<void>;
     },

@@ -38,7 +38,7 @@ const CONCURRENT_CLUSTERS = 16;
 const FRESH_RECOVERIES = 20;
 const CONCURRENT_RECOVERIES = 4;
 
-type Storage = Pick<BackupStorage, 'store' | 'storeWarnings'>;
+type Storage = Pick<BackupStorage, 'store' | 'storeError' | 'storeWarnings'>;
 
 interface Options extends ClusterCheckOptions {
   createSettings: CreateSettings;
@@ -202,7 +202,10 @@ export class SetupChecker {
     storage: Storage,
     budget: TimeBudget,
   ): Promise<SetupFacts['store']> {
-    const { store } = storage;
+    const { store, storeError: message } = storage;
+    if (message) {
+      return { location: store.location, failure: { message }, warnings: [] };
+    }
     const [{ failure }, warnings] = await Promise.all([
       budget.attempt(signal => this.#testStore(store, signal)),
       budget.attempt(() => storage.storeWarnings()),

@@ -80,6 +80,7 @@ describe('expiredBackups, for any history', () => {
     ['of a recreated StatefulSet', { setUid: 'third' }],
     ['of another owner', { owners: ['group:default/b'] }],
     ['without keys', { counts: { keys: 0 } }],
+    ['taken manually', { trigger: 'manual' }],
     ['that were uploaded', { trigger: 'upload' }],
     ['taken for safety', { trigger: 'safety' }],
     ['taken without a quorum', { trigger: 'quorum-lost' }],

@@ -59,6 +59,48 @@ describe('expiredBackups', () => {
     expect(kept([backup(0), ...safety], ONLY_ONE)).toEqual([backup(0)]);
   });
 
+  it.each([5, 0])('keeps manual backups of %d keys apart', keys => {
+    const counts = { keys };
+    const manual = [8, 9].map(n =>
+      backup(n * DAY, { trigger: 'manual', counts }),
+    );
+    const scheduled = [0, 1].map(n => backup(n * DAY, { counts }));
+    expect(kept([...scheduled, ...manual], ONLY_ONE)).toEqual([
+      scheduled[0],
+      manual[0],
+    ]);
+  });
+
+  describe('around an upgrade of Consul', () => {
+    /** One backup a week, newest first, each as `<version> [<trigger>]`. Returns the positions that stay. */
+    const keptOf = (...history: string[]) => {
+      const backups = history.map((text, weeks) => {
+        const [version, trigger = 'schedule'] = text.split(' ');
+        const consul = version === '?' ? {} : { version };
+        return backup(weeks * 7 * DAY, { consul, trigger });
+      });
+      const once = kept(backups, ONLY_ONE);
+      expect(kept(once, ONLY_ONE)).toEqual(once);
+      return once.map(it => backups.indexOf(it));
+    };
+
+    it.each([
+      ['by the plugin', ['2', '2', '1 safety', '1'], [0, 2]],
+      ['by another tool', ['2', '2', '1', '1'], [0, 2]],
+      ['that was undone', ['1', '2', '2', '1 safety', '1'], [0, 1, 3]],
+      ['with a backup of unknown version', ['2', '?', '1', '1'], [0, 2]],
+      ['with a later upload', ['2', '1 upload', '1', '1'], [0, 1, 2]],
+      ['that lost the quorum', ['2', '1 quorum-lost', '1 safety'], [0, 1, 2]],
+    ])('keeps the last backup before one %s', (_, history, positions) => {
+      expect(keptOf(...history)).toEqual(positions);
+    });
+
+    it('keeps one backup each of five versions', () => {
+      expect(keptOf(...'87654321')).toEqual([0, 1, 2, 3, 4, 5]);
+      expect(keptOf(...'3212121')).toEqual([0, 1, 2]);
+    });
+  });
+
   it('keeps the last backup before a loss after the restore', () => {
     const empty = backup(5 * DAY, { afterLossAt: iso(NOW - 6 * DAY) });
     const [a, b, c, d] = [0, 1, 7, 8].map(days => backup(days * DAY));

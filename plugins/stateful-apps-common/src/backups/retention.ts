@@ -9,6 +9,9 @@ const DAY_MS = 24 * HOUR_MS;
 /** Limits the storage of an app whose keys come and go, such as a queue. */
 const MAX_KEPT_DROPS = 10;
 
+/** Consul is upgraded in steps, so the way back can be several versions old. */
+const MAX_KEPT_VERSIONS = 5;
+
 /** Which backups of an app are kept. A backup is kept if any rule keeps it. @public */
 export interface RetentionPolicy {
   /** Keeps this many of the newest backups. */
@@ -26,9 +29,10 @@ export interface RetentionPolicy {
  *
  * The policy applies to each series separately, so a backup only displaces
  * backups of the same data. A series has one StatefulSet UID, one set of
- * owners and one `afterLossAt`. Uploads, safety backups, backups taken without
+ * owners and one `afterLossAt`. Manual backups, uploads, safety backups, backups taken without
  * a quorum, backups without any key and those of each service token form series of their own.
- * The backups on both sides of a sharp drop in keys are kept beyond the policy.
+ * The backups on both sides of a sharp drop in keys are kept beyond the policy,
+ * and so is the last backup before a change of Consul's version.
  *
  * @param backups - The verified backups of one app name.
  * @param now - Milliseconds since the epoch.
@@ -48,6 +52,7 @@ export function expiredBackups(
   const kept = new Set<BackupManifest | undefined>([
     ...keepDrops(newestFirst),
     ...groupBy(newestFirst, it => serviceOf(it) ?? '').flatMap(keepDrops),
+    ...groupBy(newestFirst, it => it.setUid).flatMap(keepBeforeUpgrades),
   ]);
   for (const series of groupBy(newestFirst, seriesKey)) {
     const keptByPolicy =
@@ -71,6 +76,22 @@ function keepDrops(newestFirst: BackupManifest[]): BackupManifest[] {
   return [...drops.slice(0, MAX_KEPT_DROPS), ...largest].flatMap(
     ({ peak, before, after }) => [peak, before, after],
   );
+}
+
+/** An older Consul cannot restore a newer one's backup, so this is the way back from an upgrade. */
+function keepBeforeUpgrades(newestFirst: BackupManifest[]): BackupManifest[] {
+  const versionOf = ({ consul }: BackupManifest) => consul.version ?? '';
+  // Neither an upload nor a server without a quorum has the cluster's last writes.
+  const taken = newestFirst.filter(
+    it => versionOf(it) && !['upload', 'quorum-lost'].includes(it.trigger),
+  );
+  const beforeChange = taken.filter(
+    (it, i) => i > 0 && versionOf(it) !== versionOf(taken[i - 1]),
+  );
+  // Servers of two versions can take turns as the leader, so each version counts once.
+  return groupBy(beforeChange, versionOf)
+    .slice(0, MAX_KEPT_VERSIONS)
+    .map(([newest]) => newest);
 }
 
 function keepTiers(
@@ -111,6 +132,7 @@ function seriesKey(backup: BackupManifest): string {
     sourceKey(backup),
     backup.afterLossAt,
     kindOf(backup),
+    backup.trigger === 'manual',
     serviceOf(backup),
   ]);
 }

@@ -5,7 +5,7 @@ import { RestoreChanges } from './restoreChanges';
  * Why a backup was taken.
  *
  * - `quorum-lost`: from a surviving server, without a leader. It can lack the last writes.
- * - `safety`: just before a restore, so that the restore can be undone.
+ * - `safety`: just before a restore or an upgrade, as the way back.
  * - `upload`: a file from `consul snapshot save` that a user uploaded.
  *
  * @public
@@ -121,7 +121,7 @@ export interface BackupRun {
 
 /** The state of an app's backups, for the status line, the card and the fleet page. @public */
 export interface BackupStatus {
-  /** `failed`: the latest attempt failed. `overdue`: a scheduled backup is missing. `none`: no backup yet. */
+  /** `failed`: the latest attempt failed, or no store is set. `overdue`: a scheduled backup is missing. `none`: no backup yet. */
   state: 'ok' | 'failed' | 'overdue' | 'none';
   /** When the newest verified backup was taken. */
   lastAt?: string;
@@ -163,6 +163,8 @@ export interface BackupsView {
     /** Why the schedule is invalid. */
     error?: string;
   };
+  /** Why no backup can be saved: no store is set. Earlier backups can still be restored. */
+  storeError?: string;
   /** Problems that put backups at risk, such as a directory that backend replicas do not share. */
   warnings: string[];
   /** For each operation that the caller cannot perform, the reason. */

@@ -16,6 +16,8 @@ export interface IndexEntry {
   state: BackupState;
   /** When it entered that state. */
   since: string;
+  /** Whether a scan found it in the store. Another installation may have saved it. */
+  isFound: boolean;
 }
 
 interface Row extends AppRef {
@@ -24,6 +26,7 @@ interface Row extends AppRef {
   state: BackupState;
   state_since: string;
   manifest: string | null;
+  is_found: boolean;
 }
 
 /** The states of a backup that was saved completely. */
@@ -45,16 +48,22 @@ export class BackupIndex {
     await this.#table().insert(this.#row(backup, 'saving'));
   }
 
-  /** Lists a backup, unless its row is already past `saving`. */
-  async add(manifest: BackupManifest): Promise<void> {
+  /** Lists a backup, unless its row is already past `saving`. One that was begun here never counts as found. */
+  async add(manifest: BackupManifest, { isFound = false } = {}): Promise<void> {
     await this.#table()
       .insert({
         ...this.#row(manifest, 'verified'),
         manifest: JSON.stringify(manifest),
+        is_found: isFound,
       })
       .onConflict('id')
       .merge(['created_at', 'state', 'state_since', 'manifest'])
       .where('backups.state', 'saving');
+  }
+
+  /** Makes a found backup this installation's own. */
+  async adopt(id: string): Promise<void> {
+    await this.#table().where({ id }).update({ is_found: false });
   }
 
   async move(id: string, from: BackupState[], to: BackupState): Promise<void> {
@@ -74,6 +83,12 @@ export class BackupIndex {
   /** Newest first. */
   list(app: AppRef, state: BackupState): Promise<BackupManifest[]> {
     return newestFirst(this.#table().where({ ...appColumns(app), state }));
+  }
+
+  /** The verified backups that this installation saved or adopted, newest first. */
+  listOwn(app: AppRef): Promise<BackupManifest[]> {
+    const own = { state: 'verified', is_found: false } as const;
+    return newestFirst(this.#table().where({ ...appColumns(app), ...own }));
   }
 
   /** The verified backups with this namespace and name in any of `clusters`, newest first. */
@@ -114,19 +129,21 @@ export class BackupIndex {
       'name',
       'state',
       'state_since',
+      'is_found',
     );
     return rows.map(row => ({
       id: row.id,
       app: appColumns(row),
       state: row.state,
       since: row.state_since,
+      isFound: Boolean(row.is_found),
     }));
   }
 
   #row(
     backup: Pick<BackupManifest, 'id' | 'app' | 'createdAt'>,
     state: BackupState,
-  ): Omit<Row, 'manifest'> {
+  ): Omit<Row, 'manifest' | 'is_found'> {
     return {
       id: backup.id,
       ...appColumns(backup.app),

@@ -172,9 +172,10 @@ export class DefaultBackupRepository implements BackupRepository {
     app: AppRef,
     { keep = [] }: { keep?: string[] } = {},
   ): Promise<void> {
-    const { retention, clock } = this.#options;
+    const { index, indexed, retention, clock } = this.#options;
+    await indexed();
     const expired = expiredBackups(
-      await this.list(app),
+      await index.listOwn(app),
       retention,
       clock.now(),
     );

@@ -5,7 +5,7 @@ import { Clock } from '../../lib/clock';
 import { BackupFiles, storeError } from './BackupFiles';
 import { BackupIndex } from './BackupIndex';
 import { Keyring, KEYS_SETTING } from './Keyring';
-import { appFolder } from './manifest';
+import { appFolder, storedAt } from './manifest';
 import { ABANDONED_MS, Finding, reconcile } from './reconcile';
 import { SharedDirectoryCheck } from './SharedDirectoryCheck';
 
@@ -61,6 +61,7 @@ interface Options {
   index: BackupIndex;
   keys: Keyring;
   sharing?: SharedDirectoryCheck;
+  adoptBefore?: number;
   clock: Clock;
   logger: LoggerService;
 }
@@ -129,6 +130,17 @@ export class StoreMonitor {
         : this.#error,
       ...[...found].map(([problem, ids]) => describe(problem, ids)),
     ].filter(warning => warning !== undefined);
+  }
+
+  /** Describes the backups that this installation never prunes. */
+  async describeFound(): Promise<string | undefined> {
+    const found = (await this.#options.index.entries()).filter(
+      ({ isFound, state }) => isFound && state === 'verified',
+    );
+    if (found.length === 0) return undefined;
+    const last = found.reduce((at, { id }) => Math.max(at, storedAt(id)), 0);
+    const after = new Date(last + 1000).toISOString();
+    return `Retention skips the backups that this database has no record of saving (${found.length}). If the database was lost, and no other installation uses this store, set statefulApps.backups.retention.adoptBefore to ${after}.`;
   }
 
   #scanOnce(): Promise<void> {

@@ -57,6 +57,8 @@ describe('the other storage settings', () => {
     [{ retention: { weekly: 1.5 } }, 'retention.weekly is 1.5'],
     [{ retention: { last: 'many' } }, 'retention.last'],
     [{ retention: { monthly: 6 } }, 'monthly is not a retention rule'],
+    [{ retention: { adoptBefore: true } }, 'adoptBefore is true. Use a time'],
+    [{ retention: { adoptBefore: '2026-02-30' } }, 'Use a timestamp'],
     [{ maxSnapshotMiB: 0 }, 'maxSnapshotMiB is 0'],
     [{ store: { type: 'gcs' } }, 'type is "gcs". Use local or awsS3'],
     [{ store: { bucketName: 'backups' } }, 'store.type to awsS3'],
@@ -75,30 +77,36 @@ describe('the other storage settings', () => {
   });
 
   it.each([
-    ['s3://bucket/consul', /is a URL.*type to awsS3/],
-    ['gs://bucket/consul', /is a URL.*endpoint to https:.*HMAC key/],
-    ['file:///backups', /is a URL.*absolute path/],
-    ['~/backups', /~, which is not expanded/],
-    ['$BACKUP_DIR', /variable that was not expanded/],
-    ['/data/$(POD_NAME)', /variable that was not expanded/],
-    ['%APPDATA%', /variable that was not expanded/],
-    ['./backups', /is a relative path/],
-  ])('keeps using the directory %s, and warns', (directory, text) => {
-    const { store, warning } = readBackupStore(
+    's3://bucket/consul',
+    'file:///backups',
+    '~/backups',
+    '$BACKUP_DIR',
+    './backups',
+  ])('refuses the directory %s, and names where its backups are', directory => {
+    const { store, error } = readBackupStore(
       configOf({ store: { directory } }),
     );
     expect(store.location).toBe(resolve(directory));
-    expect(warning).toMatch(text);
-    expect(warning).toContain(store.location);
+    expect(error).toContain('directory is not an absolute path');
+    expect(error).toContain(store.location);
   });
 
-  it('warns of the default directory, but not of an absolute one', () => {
-    expect(readBackupStore(configOf({})).warning).toContain(
-      'default directory',
-    );
-    const store = { type: ' Local', directory: '/backups/ ' };
-    expect(readBackupStore(configOf({ store }))).toEqual({
-      store: { location: '/backups' },
-    });
+  it.each([{}, { store: { type: 'local' } }, { store: { directory: '' } }])(
+    'has no default store, but reads the former one: %j',
+    async settings => {
+      const { store, storeError } = await create(settings);
+      expect(store.location).toBe(resolve('stateful-apps-backups'));
+      expect(storeError).toContain('backups.store is not set');
+      expect(storeError).toContain(store.location);
+    },
+  );
+
+  it("accepts an absolute directory, or a module's store", async () => {
+    const settings = { type: ' Local', directory: '/backups/ ' };
+    const { store, error } = readBackupStore(configOf({ store: settings }));
+    expect([store.location, error]).toEqual(['/backups', undefined]);
+    const config = configOf({ keys: [KEY] });
+    const storage = await createBackupStorage({ config, store });
+    expect(storage.storeError).toBeUndefined();
   });
 });

@@ -4,6 +4,7 @@ import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import { RetentionPolicy } from '@stateful-apps/backstage-plugin-common/internal';
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
 import { Knex } from 'knex';
+import { z } from 'zod';
 import { Clock } from '../../lib/clock';
 import { LocalBackupStore, readBackupStore } from '../stores/readBackupStore';
 import { BackupRepository } from '../types';
@@ -19,7 +20,9 @@ const KEY = 'statefulApps.backups';
 export interface BackupStorage {
   repository: BackupRepository;
   store: BackupStore;
-  /** Problems of the store that put every app's backups at risk. */
+  /** Set if no store is configured. `store` then serves only to restore earlier backups. */
+  storeError?: string;
+  /** Problems of the store that concern every app's backups. */
   storeWarnings(): Promise<string[]>;
   /** The largest snapshot that `save` accepts. */
   maxBytes: number;
@@ -44,21 +47,27 @@ export async function createBackupStorage(options: {
 }): Promise<BackupStorage> {
   const { config, knex, clock, logger } = options;
   const keys = await Keyring.fromConfig(config);
-  const retention = readRetention(config);
+  const { adoptBefore, ...retention } = readRetention(config);
   const maxBytes = readMaxSnapshotBytes(config);
-  const { store, warning } = options.store
-    ? { store: options.store, warning: undefined }
+  const { store, error: storeError } = options.store
+    ? { store: options.store, error: undefined }
     : readBackupStore(config);
-  if (warning) logger.warn(warning);
+  if (storeError) logger.error(storeError);
 
   const files = new BackupFiles(store, keys);
   const index = new BackupIndex(knex, clock);
   const sharing =
-    store instanceof LocalBackupStore
+    store instanceof LocalBackupStore && !storeError
       ? new SharedDirectoryCheck(store, knex, clock)
       : undefined;
   const parts = { files, index, clock, logger };
-  const monitor = new StoreMonitor({ ...parts, store, keys, sharing });
+  const monitor = new StoreMonitor({
+    ...parts,
+    store,
+    keys,
+    sharing,
+    adoptBefore,
+  });
   return {
     repository: new DefaultBackupRepository({
       ...parts,
@@ -68,13 +77,13 @@ export async function createBackupStorage(options: {
       indexed: () => monitor.indexed(),
     }),
     store,
+    storeError,
     storeWarnings: async () =>
-      [await sharing?.warning(), warning].filter(it => it !== undefined),
+      [await sharing?.warning(), await monitor.describeFound()].filter(
+        it => it !== undefined,
+      ),
     maxBytes,
-    warnings: async app => [
-      ...(await monitor.warnings(app)),
-      ...(warning ? [warning] : []),
-    ],
+    warnings: app => monitor.warnings(app),
     maintain: () => monitor.maintain(),
   };
 }
@@ -83,12 +92,15 @@ export function readMaxSnapshotBytes(config: Config): number {
   return (readCount(config, 'maxSnapshotMiB', 1) ?? 4096) * 2 ** 20;
 }
 
-export function readRetention(config: Config): RetentionPolicy {
+export function readRetention(
+  config: Config,
+): RetentionPolicy & { adoptBefore?: number } {
   const policy = {
     last: readCount(config, 'retention.last', 1) ?? 24,
     daily: readCount(config, 'retention.daily', 0) ?? 7,
     weekly: readCount(config, 'retention.weekly', 0) ?? 4,
     safetyDays: readCount(config, 'retention.safetyDays', 1) ?? 7,
+    adoptBefore: readTime(config, 'retention.adoptBefore'),
   };
   // A mistyped rule would silently delete backups that it was meant to keep.
   const unknown = config
@@ -97,10 +109,21 @@ export function readRetention(config: Config): RetentionPolicy {
     .find(name => !Object.hasOwn(policy, name));
   if (unknown) {
     throw new Error(
-      `${KEY}.retention.${unknown} is not a retention rule. Use last, daily, weekly or safetyDays.`,
+      `${KEY}.retention.${unknown} is not a retention rule. Use last, daily, weekly, safetyDays or adoptBefore.`,
     );
   }
   return policy;
+}
+
+function readTime(config: Config, name: string): number | undefined {
+  const value = config.getOptional(`${KEY}.${name}`);
+  if (value === undefined) return undefined;
+  const time = z.iso.datetime({ offset: true }).or(z.iso.date());
+  const { data } = time.safeParse(value);
+  if (data) return Date.parse(data);
+  throw new Error(
+    `${KEY}.${name} is ${JSON.stringify(value)}. Use a timestamp such as 2026-03-01T12:00:00Z.`,
+  );
 }
 
 function readCount(

@@ -19,6 +19,13 @@ export function newBackupId(createdAt: string): string {
   return `${time}-${counter}${randomBytes(5).toString('hex')}`;
 }
 
+/** When the backup was stored, in whole seconds. An upload's `createdAt` is earlier. */
+export function storedAt(id: string): number {
+  return Date.parse(
+    id.replace(/^(....)(..)(..T..)(..)(..Z).*/, '$1-$2-$3:$4:$5'),
+  );
+}
+
 export function isBackupId(text: string): boolean {
   return ID.test(text);
 }

@@ -1,7 +1,13 @@
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
 import { BackupFiles, storeError } from './BackupFiles';
 import { BackupIndex, IndexEntry } from './BackupIndex';
-import { backupPaths, ManifestProblem, parseBackupPath } from './manifest';
+import {
+  appFolder,
+  backupPaths,
+  ManifestProblem,
+  parseBackupPath,
+  storedAt,
+} from './manifest';
 
 const DAY_MS = 86_400_000;
 
@@ -22,6 +28,8 @@ interface Parts {
   store: BackupStore;
   files: BackupFiles;
   index: BackupIndex;
+  /** Found backups that were stored before this time become this installation's own. */
+  adoptBefore?: number;
   now: number;
 }
 
@@ -34,7 +42,7 @@ interface Parts {
 export async function reconcile(
   parts: Parts,
 ): Promise<{ added: number; findings: Finding[]; errors: Error[] }> {
-  const { store, files, index } = parts;
+  const { store, files, index, adoptBefore = -Infinity } = parts;
   // The index is read first. A backup that is saved or pruned meanwhile then
   // looks neither missing nor new.
   const entries = await index.entries();
@@ -61,7 +69,7 @@ export async function reconcile(
       if (typeof manifest === 'string') {
         findings.push({ folder, id, problem: manifest });
       } else if (manifest && paths.has(backupPaths(manifest).file)) {
-        await index.add(manifest);
+        await index.add(manifest, { isFound: storedAt(id) >= adoptBefore });
         added.add(id);
       } else if (manifest) {
         findings.push({ folder, id, problem: 'no-file' });
@@ -71,8 +79,14 @@ export async function reconcile(
     }
   }
 
+  const newest = new Map(
+    [...newestFirst].reverse().map(it => [it.folder, it.id]),
+  );
   for (const entry of entries) {
-    await reconcileEntry(entry, paths, parts).catch(e => errors.push(e));
+    const isSuperseded = entry.id < (newest.get(appFolder(entry.app)) ?? '');
+    await reconcileEntry({ ...entry, isSuperseded }, paths, parts).catch(e =>
+      errors.push(e),
+    );
     const { file, manifest } = backupPaths(entry);
     if (entry.state === 'verified' && paths.has(file) && !paths.has(manifest)) {
       findings.push({ ...parseBackupPath(file)!, problem: 'manifest-lost' });
@@ -93,15 +107,19 @@ export async function reconcile(
 }
 
 async function reconcileEntry(
-  entry: IndexEntry,
+  entry: IndexEntry & { isSuperseded: boolean },
   paths: ReadonlySet<string>,
-  { files, index, now }: Parts,
+  { files, index, adoptBefore = -Infinity, now }: Parts,
 ): Promise<void> {
   const { id, state } = entry;
   const hasFile = paths.has(backupPaths(entry).file);
   const hasManifest = paths.has(backupPaths(entry).manifest);
   const age = now - Date.parse(entry.since);
-  if (state === 'deleting') {
+  if (entry.isFound && storedAt(id) < adoptBefore) await index.adopt(id);
+  if (entry.isFound && entry.isSuperseded && !hasFile && !hasManifest) {
+    // The installation that saved it has pruned it.
+    await index.remove(id);
+  } else if (state === 'deleting') {
     await files.delete(entry);
     await index.remove(id);
   } else if (state === 'saving') {

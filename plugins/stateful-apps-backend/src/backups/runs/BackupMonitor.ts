@@ -36,6 +36,9 @@ export class BackupMonitor {
       settings: BackupSettings;
       statuses: BackupStatuses;
       repository: BackupRepository;
+      storeError?: string;
+      /** Whether one alert to the administrators stands for those of all apps. */
+      isAlerted: () => boolean;
       inputs: InputsSource;
       notifier: BackupNotifier;
       clock: Clock;
@@ -58,7 +61,7 @@ export class BackupMonitor {
   }
 
   async observe(record: AppRecord, state: BackupState): Promise<void> {
-    const { repository, statuses, notifier, clock } = this.options;
+    const { repository, storeError, statuses, notifier, clock } = this.options;
     const { ref } = record.view;
     const uid = appUidOf(record.statefulSet);
     const watched = this.#watched.get(keyOf(record)) ?? { ref };
@@ -75,8 +78,15 @@ export class BackupMonitor {
     const status = forAnyViewer(this.#statusOf(record, state, backups));
     const oldestAt = ownBackups(record, backups).at(-1)?.createdAt;
     statuses.set(ref, uid, { status, oldestAt }, now);
+    if (this.options.isAlerted()) return;
+    const cause = { last_error: storeError ?? state.last_error };
     // A slow catalog must not delay the next app's backup.
-    const sending = notifier.notify(record, state, status, watched);
+    const sending = notifier.notify(
+      record,
+      { ...state, ...cause },
+      status,
+      watched,
+    );
     this.#sending.add(sending);
     void sending.then(() => this.#sending.delete(sending));
   }
@@ -102,11 +112,11 @@ export class BackupMonitor {
     state: BackupState,
     backups: readonly BackupManifest[],
   ): BackupStatus {
-    const { settings, inputs, clock } = this.options;
+    const { settings, storeError, inputs, clock } = this.options;
     const { view, statefulSet } = record;
     const status = backupStatusOf({
       lastAt: ownBackups(record, backups)[0]?.createdAt,
-      hasLastRunFailed: state.last_error !== null,
+      hasLastRunFailed: storeError !== undefined || state.last_error !== null,
       dueAt: state.backup_due_at ?? undefined,
       isScheduleInvalid:
         scheduleOf(settings, statefulSet)?.parsed.type === 'invalid',

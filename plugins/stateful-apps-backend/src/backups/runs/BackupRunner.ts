@@ -1,5 +1,5 @@
 import { AuditorService, LoggerService } from '@backstage/backend-plugin-api';
-import { NotAllowedError, toError } from '@backstage/errors';
+import { ConflictError, NotAllowedError, toError } from '@backstage/errors';
 import {
   AppRef,
   BackupManifest,
@@ -65,6 +65,7 @@ export class BackupRunner implements BackupTaker {
       apps: AppLookup;
       snapshots: LiveSnapshots;
       repository: BackupRepository;
+      storeError?: string;
       slots: BackupSlots;
       runs: BackupRuns;
       states: BackupStates;
@@ -93,14 +94,15 @@ export class BackupRunner implements BackupTaker {
   /** Starts a numbered attempt, unless another backend replica has claimed it. */
   async attempt(
     ref: AppRef,
-    { trigger, createdBy, signal, onWait }: TakeOptions,
+    { trigger, createdBy, signal, isForUndo, onWait }: TakeOptions,
     claim: Pick<StoredRun, 'occasion' | 'attempt'>,
   ): Promise<StartedRun | undefined> {
-    const { settings, apps, runs, clock } = this.options;
+    const { settings, storeError, apps, runs, clock } = this.options;
     this.#stopping.signal.throwIfAborted();
     const record = apps.record(ref);
     const disabled = whyDisabled(settings, ref, record.statefulSet);
     if (disabled) throw new NotAllowedError(disabled);
+    if (storeError && !isForUndo) throw new ConflictError(storeError);
     const run = await runs.claim({
       ...claim,
       ref,

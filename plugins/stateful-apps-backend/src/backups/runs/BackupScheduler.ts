@@ -69,6 +69,7 @@ export class BackupScheduler {
       states: BackupStates;
       repairs: RepairActivity;
       repository: BackupRepository;
+      storeError?: string;
       rehearsals: Rehearsals;
       auditor: AuditorService;
       clock: Clock;
@@ -170,7 +171,8 @@ export class BackupScheduler {
     known: BackupState,
     repairs: Repairs,
   ): Promise<BackupState> {
-    const { settings, states, clock } = this.options;
+    const { settings, storeError, states, clock } = this.options;
+    if (storeError) return known;
     const set = setKeyOf(record);
     const schedule = scheduleOf(settings, record.statefulSet);
     await noteAmbiguity(this.options, record, known, schedule);

@@ -101,6 +101,7 @@ export class DefaultBackupService implements BackupService {
         ? await access.listDeleted(ref, credentials)
         : backups.map(it => ({ ...it, rehearsal: rehearsed.get(it.id) })),
       runs: attempts.map(toRunView),
+      storeError: storage.storeError,
       warnings: [...(await storage.warnings(ref)), ...settings.warnings],
       denied: {},
     };
@@ -171,6 +172,7 @@ export class DefaultBackupService implements BackupService {
   ): Promise<BackupView> {
     const { apps, access, storage, runner } = this.options;
     const record = apps.record(ref);
+    if (storage.storeError) throw new ConflictError(storage.storeError);
     if (length > storage.maxBytes) {
       throw new PayloadTooLargeError(
         `The file exceeds ${storage.maxBytes / 2 ** 20} MiB. Raise statefulApps.backups.maxSnapshotMiB.`,
@@ -260,7 +262,8 @@ export class DefaultBackupService implements BackupService {
     if (!schedule) return undefined;
     const { text, source, parsed } = schedule;
     if (parsed.type === 'invalid') return { text, source, error: parsed.error };
-    const dueAt = isActive(schedule) ? state.backup_due_at : null;
+    const isRunning = isActive(schedule) && !this.options.storage.storeError;
+    const dueAt = isRunning ? state.backup_due_at : null;
     return { text, source, nextAt: dueAt ?? undefined };
   }
 }

@@ -9,10 +9,16 @@ export { LocalBackupStore };
 
 const KEY = 'statefulApps.backups.store';
 
-/** The store of `statefulApps.backups.store`, and a warning if its directory is probably not persistent. */
+/** Where 0.9.0 and earlier stored backups if no directory was set. */
+const FORMER_DEFAULT = 'stateful-apps-backups';
+
+/**
+ * The store of `statefulApps.backups.store`. Without a bucket or an absolute
+ * directory, `error` is set, and `store` is where earlier releases put backups.
+ */
 export function readBackupStore(config: Config): {
   store: BackupStore;
-  warning?: string;
+  error?: string;
 } {
   const type = optionalText(config, 'type') ?? 'local';
   if (type.toLowerCase() === 'awss3') return { store: readS3Store(config) };
@@ -27,47 +33,15 @@ export function readBackupStore(config: Config): {
     );
   }
   const directory = optionalText(config, 'directory');
-  const store = new LocalBackupStore(directory ?? 'stateful-apps-backups');
-  if (directory) {
-    const warning = checkDirectory(directory, store.location);
-    return warning ? { store, warning } : { store };
-  }
+  const store = new LocalBackupStore(directory ?? FORMER_DEFAULT);
+  if (directory && isAbsolute(directory)) return { store };
+  const cause = directory
+    ? `${KEY}.directory is not an absolute path`
+    : `${KEY} is not set`;
   return {
     store,
-    warning: `Backups are stored in the default directory ${store.location}, which is lost if the backend's container is replaced. Set ${KEY}.directory to a persistent volume, or use S3.`,
+    error: `No backups are taken, because ${cause}. Before you redeploy, copy any backups in ${store.location} to persistent storage. Then set ${KEY}.directory to its absolute path, or set ${KEY}.type to awsS3 for a bucket. See dist-packages/docs/reference/backups.md#stores.`,
   };
-}
-
-/** A mistaken directory stays in use, because it can already hold backups. */
-function checkDirectory(
-  directory: string,
-  location: string,
-): string | undefined {
-  const warn = (problem: string, fix: string) =>
-    `${KEY}.directory ${problem}, so backups are stored in the local directory ${location}, which may not be persistent. ${fix}, and move the existing backups there.`;
-  const absolute = 'Use the absolute path of a persistent volume';
-  if (/^[a-z][a-z0-9+.-]+:\//i.test(directory)) {
-    const bucket = `For a bucket, set ${KEY}.type to awsS3 and ${KEY}.bucketName`;
-    const google = `For Google Cloud Storage, set ${KEY}.type to awsS3, ${KEY}.bucketName, ${KEY}.endpoint to https://storage.googleapis.com and ${KEY}.credentials to an HMAC key`;
-    return warn(
-      'is a URL, but is read as a path',
-      (/^gc?s:|storage\.googleapis\.com/i.test(directory) && google) ||
-        (/^(s3a?|https?):/i.test(directory) ? bucket : absolute),
-    );
-  }
-  if (directory.startsWith('~')) {
-    return warn('starts with ~, which is not expanded', absolute);
-  }
-  if (/\$[{(]?[A-Za-z_]|%\w+%|\{\{/.test(directory)) {
-    return warn(
-      'contains a variable that was not expanded',
-      // eslint-disable-next-line no-template-curly-in-string -- config syntax, not a template
-      'Write an environment variable as ${NAME}',
-    );
-  }
-  return isAbsolute(directory)
-    ? undefined
-    : warn('is a relative path', absolute);
 }
 
 function readS3Store(config: Config): S3BackupStore {

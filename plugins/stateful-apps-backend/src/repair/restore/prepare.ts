@@ -121,6 +121,7 @@ export const takeSafetyBackup: ActionHandler<'safety-backup'> = async (
   try {
     const { id } = await requireSource(context).taker.take(run.ref, {
       trigger: 'safety',
+      isForUndo: true,
       createdBy: run.approvedBy,
       signal,
       onWait: () => context.note(PEER_CHANGE_NOTE),

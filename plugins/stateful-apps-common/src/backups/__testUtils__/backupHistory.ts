@@ -14,6 +14,7 @@ export function backup(ago: number, changes = {}) {
     setUid: 'first',
     owners: ['group:default/a'],
     trigger: 'schedule',
+    consul: {},
     counts: { keys: 5 },
     ...changes,
   };

@@ -7,6 +7,7 @@ import {
   BackupsView,
   BackupView,
 } from '@stateful-apps/backstage-plugin-common';
+import { parseBackupSchedule } from '@stateful-apps/backstage-plugin-common/internal';
 import { useContext, useState } from 'react';
 import { errorMessage } from '../../api/errors';
 import { Button } from '../../components/Button';
@@ -92,7 +93,7 @@ function EnabledBackups(props: {
       />
       <Problems backups={backups} />
       <Facts backups={backups} />
-      {!backups.schedule && (
+      {parseBackupSchedule(backups.schedule?.text ?? 'off').type === 'off' && (
         <SetSchedule app={{ ...view.ref, source: view.set.source }} />
       )}
       <BackupToolbar app={view.ref} backups={backups} actions={actions} />
@@ -132,13 +133,14 @@ function EnabledBackups(props: {
 }
 
 function Problems({ backups }: { backups: BackupsView }) {
-  const { status, runs, schedule, warnings } = backups;
+  const { status, runs, schedule, storeError, warnings } = backups;
   const shared = useBackupStyles();
   const t = useText();
   const failure = runs.find(({ state }) => state === 'failed')?.error ?? '';
   const errors = [
-    status.state === 'failed' &&
-      t('backups.problem.failed', { error: failure }),
+    storeError ??
+      (status.state === 'failed' &&
+        t('backups.problem.failed', { error: failure })),
     schedule?.error && t('backups.problem.schedule', { error: schedule.error }),
   ];
   // An invalid schedule also counts as overdue, and has its own alert.
