@@ -21,6 +21,7 @@ backend.add(
     // Everyone signs in to this demo as a guest. Never trust guests in production.
     adminGroups: ['group:default/platform-team', 'group:default/guests'],
     sandboxNamespaces: ['lab'],
+    fallback: 'allow-all',
   }),
 );
 

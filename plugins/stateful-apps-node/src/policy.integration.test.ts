@@ -33,6 +33,7 @@ describe('createStatefulAppsPolicy', () => {
   const policy = createStatefulAppsPolicy({
     adminGroups: [' Platform-Team', 'group:default/guests'],
     sandboxNamespaces: ['lab'],
+    fallback: 'allow-all',
   });
   const reading = { permission: statefulAppsAppReadPermission };
 
@@ -119,7 +120,10 @@ describe('createStatefulAppsPolicy', () => {
   });
 
   it('trusts no guest and has no sandbox by default', async () => {
-    const plain = createStatefulAppsPolicy({ adminGroups: ['platform'] });
+    const plain = createStatefulAppsPolicy({
+      adminGroups: ['platform'],
+      fallback: 'allow-all',
+    });
     const guest = userOf('user:development/guest', 'group:default/guests');
     const permission = statefulAppsAppCreatePermission;
     expect((await plain.handle({ permission }, guest)).result).toBe('DENY');
@@ -127,10 +131,24 @@ describe('createStatefulAppsPolicy', () => {
   });
 
   it('refuses a list of groups in one string', () => {
-    expect(() => createStatefulAppsPolicy({ adminGroups: ['a, b'] })).toThrow(
-      /adminGroups: "a, b" is not a group/,
-    );
+    expect(() =>
+      createStatefulAppsPolicy({
+        adminGroups: ['a, b'],
+        fallback: 'allow-all',
+      }),
+    ).toThrow(/adminGroups: "a, b" is not a group/);
   });
+
+  it.each([undefined, null, 'allow', class OldPolicy {}])(
+    'does not open other plugins if the fallback is %p',
+    (fallback: any) => {
+      expect(() =>
+        createStatefulAppsPolicy({ adminGroups: ['platform'], fallback }),
+      ).toThrow(
+        /requires the option fallback.*previous policy, or 'allow-all'/,
+      );
+    },
+  );
 
   const always = result => ({ handle: async () => ({ result }) });
 
@@ -161,6 +179,7 @@ describe('createStatefulAppsPolicy', () => {
   ])('decides %s for the group %s (%#)', async (name, group, more, result) => {
     const custom = createStatefulAppsPolicy({
       adminGroups: ['platform'],
+      fallback: 'allow-all',
       ...more,
     });
     const permission = createPermission({ name, attributes: {} });

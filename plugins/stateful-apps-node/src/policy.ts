@@ -31,8 +31,8 @@ export interface StatefulAppsPolicyOptions {
   adminGroups: readonly string[];
   /** The namespaces in which every user may create apps. Default: none. */
   sandboxNamespaces?: readonly string[];
-  /** Decides the permissions of other plugins. Default: allows them. */
-  fallback?: PermissionPolicy;
+  /** Decides the permissions of other plugins: your present policy, or `allow-all` to allow them for every user. */
+  fallback: PermissionPolicy | 'allow-all';
   /**
    * Leaves `kubernetes.proxy` and `kubernetes.resources.read` to `fallback` for
    * all users, who can then see other teams' pods through the Kubernetes
@@ -87,6 +87,11 @@ export function createStatefulAppsPolicy(
   options: StatefulAppsPolicyOptions,
 ): PermissionPolicy {
   const { sandboxNamespaces = [], fallback, allowKubernetesTab } = options;
+  // JavaScript callers get no compile error.
+  if (fallback !== 'allow-all' && typeof fallback?.handle !== 'function')
+    throw new Error(
+      "The Stateful apps policy requires the option fallback, which decides the permissions of all other plugins. Pass an instance of your previous policy, or 'allow-all' to allow them for every user.",
+    );
   const admins = new Set(options.adminGroups.map(toGroupRef));
   const namespaces = sandboxNamespaces.map(it => it.trim().toLowerCase());
   return {
@@ -99,7 +104,9 @@ export function createStatefulAppsPolicy(
           !allowKubernetesTab &&
           KUBERNETES_PERMISSIONS.includes(permission.name);
         if (isReserved && !isAdmin) return DENY;
-        return fallback ? fallback.handle(request, user) : ALLOW;
+        return fallback === 'allow-all'
+          ? ALLOW
+          : fallback.handle(request, user);
       }
       if (!user) return DENY;
       if (isAdmin) {
@@ -131,7 +138,8 @@ export function createStatefulAppsPolicy(
 
 /**
  * Creates a backend module that registers {@link createStatefulAppsPolicy}.
- * Backstage accepts only one policy, so remove any other policy module.
+ * Backstage accepts only one policy, so remove any other policy module, and
+ * pass its policy as `fallback`.
  *
  * @public
  */

@@ -113,7 +113,10 @@ describe('the exported policy, with the permission backend and two users', () =>
       features: [
         authWithActor,
         permissionPlugin,
-        createStatefulAppsPolicyModule({ adminGroups: ['user:default/root'] }),
+        createStatefulAppsPolicyModule({
+          adminGroups: ['user:default/root'],
+          fallback: 'allow-all',
+        }),
         mockServices.database.factory({
           knex: database.knex,
           migrations: { skip: false },
