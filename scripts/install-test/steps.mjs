@@ -104,7 +104,7 @@ async function startConnected(backstage, folder) {
   const importLine =
     "import { createStatefulAppsPolicyModule } from '@stateful-apps/backstage-plugin-node';";
   const addLine =
-    "backend.add(createStatefulAppsPolicyModule({ adminGroups: ['platform'] }));";
+    "backend.add(createStatefulAppsPolicyModule({ adminGroups: ['platform'], fallback: 'allow-all' }));";
   backstage.edit(index, text => text.replace(addStatement(ALLOW_ALL), addLine));
   backstage.edit(index, text => `${importLine}\n${text}`);
   try {

@@ -840,8 +840,8 @@ paths:
       operationId: GetBackupDiff
       summary: What a restore would add, change or remove
       description: >-
-        For users only. Requires stateful-apps.app.read, and a leader. Records
-        besides keys are named only to users who may restore or download.
+        For users only. Requires a leader, stateful-apps.app.read, and the
+        permissions to restore or to download.
       parameters:
         - name: prefix
           in: query

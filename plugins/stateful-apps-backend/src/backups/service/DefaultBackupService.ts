@@ -2,7 +2,6 @@ import { AuthService } from '@backstage/backend-plugin-api';
 import {
   ConflictError,
   CustomErrorBase,
-  NotAllowedError,
   NotFoundError,
   ServiceUnavailableError,
 } from '@backstage/errors';
@@ -20,7 +19,6 @@ import {
   hasSlot,
   recoveryOffer,
   SERVICE_PREFIX,
-  withoutNames,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { callerOf } from '../../auth/callers';
@@ -210,12 +208,6 @@ export class DefaultBackupService implements BackupService {
   ): Promise<BackupDiff> {
     const { access, storage, snapshots, clock } = this.options;
     const backup = await access.resolve(ref, id, call.credentials);
-    // Comparing an upload shows whether its values are the live ones, so it confirms guesses.
-    if (backup.trigger === 'upload' && options.isReadOnly) {
-      throw new NotAllowedError(
-        'Comparing an upload requires the permission stateful-apps.snapshot.download, or the permissions to restore.',
-      );
-    }
     if (!hasSlot(ref.cluster, this.#diffs)) {
       throw new TooManyOpenError(
         `${this.#diffs.length} comparisons are already running. Try again when one has finished.`,
@@ -232,7 +224,6 @@ export class DefaultBackupService implements BackupService {
     this.#diffs.push(ref.cluster);
     try {
       const diff = await diffSnapshots(sources, options);
-      if (options.isReadOnly) diff.changes &&= withoutNames(diff.changes);
       return { backupId: id, asOf, ...diff };
     } catch (error) {
       if (!(error instanceof GatewayError)) throw error;

@@ -212,14 +212,30 @@ describe('BackupsPanel', () => {
   it('hides what is denied, and says why', async () => {
     const why = 'Ask for the permission.';
     backups.view.denied = { create: why, download: why, restore: why };
+    backups.view.status.missingData = {
+      reason: 'KeysDropped',
+      since: backups.view.items[0].createdAt,
+      message: 'The number of keys fell.',
+      backupId: 'old',
+    };
     const panel = show();
-    await press('Compare', 'new');
+    await rowOf('new');
     expect(panel).toHaveTextContent(
       `Not available: Back up now, Download, Restore. ${why}`,
     );
+    expect(
+      screen.queryByText(/^(Back up now|Download|Restore.*|Compare.*)$/),
+    ).toBeNull();
+  });
+
+  it('compares without a selection for a user who may only download', async () => {
+    backups.view.denied = { restore: 'Ask for the permission.' };
+    show();
+    await press('Compare', 'new');
     await screen.findByText('app/c');
-    expect(screen.queryByRole('checkbox')).toBeNull();
-    expect(screen.queryByText(/^(Back up now|Download|Restore.*)$/)).toBeNull();
+    expect(screen.getAllByRole('checkbox')).toEqual([
+      screen.getByLabelText('Show values'),
+    ]);
   });
 
   it('compares by prefix, and loads values only on request', async () => {
