@@ -88,9 +88,9 @@ spec:
                 title: Preset
                 description: >-
                   Recommended: servers start in parallel, each is ready once it is a
-                  voter, and autopilot enforces min_quorum. Course:
-                  for training; servers start one at a time, without a
-                  probe. With either preset, you choose the storage on the next page.
+                  voter, autopilot enforces min_quorum, and clients need the CA and a token.
+                  Course: for training; servers start one at a time, without a probe,
+                  and any pod can read all keys. With either preset, you choose the storage on the next page.
                 type: string
                 default: recommended
                 enum: [recommended, course]
@@ -114,14 +114,19 @@ spec:
                 default: true
               tls:
                 title: TLS between servers, HTTPS for clients
-                description: Generates a CA and certificates, and stores them in a Secret. The certificates expire after a year. Renew them on the app's Stateful tab.
-                type: boolean
-                default: false
+                description: Generates a CA and a certificate for ten years, and stores them in Secrets.
+                # A blank value leaves the choice to the action. A checkbox would override the preset.
+                default: ''
+                enum: ['', true, false]
+                enumNames: [Default (on with Recommended or ACLs), 'On', 'Off']
+                ui:widget: radio
               acls:
                 title: ACLs
-                description: Clients need a token. The management token is stored in a Secret. Enable TLS too.
-                type: boolean
-                default: false
+                description: Without ACLs, any pod can read and write all keys. The management token is stored in a Secret.
+                default: ''
+                enum: ['', true, false]
+                enumNames: [Default (on with Recommended), 'On', 'Off']
+                ui:widget: radio
               backupSchedule:
                 title: Backup schedule
                 description: >-
@@ -149,14 +154,14 @@ spec:
               image:
                 title: Image
                 description: >-
-                  A version or an image. Default: the image in Backstage's config, or hashicorp/consul:1.22.
+                  A version or an image. Default: the image in Backstage's config, or hashicorp/consul:1.22.5.
                   Consul 1.22 no longer gets fixes, and the current release, 2.1, is untested
                   with these plugins.
                 type: string
                 maxLength: 512
                 pattern: '^\s*([\w\[]([-\w.@+/\]]|:(?!/))*\s*)?$'
                 errorMessage:
-                  pattern: must be a version, such as 1.22, or an image, such as hashicorp/consul:1.22, without https://.
+                  pattern: must be a version, such as 1.22.5, or an image, such as hashicorp/consul:1.22.5, without https://.
               imagePullSecret:
                 title: Image pull Secret
                 description: Optional. For a private registry, the name of a Secret in the app's namespace.
@@ -357,8 +362,13 @@ spec:
         antiAffinity:
           type: ${{ parameters.antiAffinity }}
         gossipEncryption: ${{ parameters.gossipEncryption }}
-        tls: ${{ parameters.tls }}
-        acls: ${{ parameters.acls }}
+        # A render requires both values, so a pull request gets those of a new app.
+        tls: >-
+          ${{ parameters.tls if parameters.tls === false or not parameters.pullRequest else
+          (parameters.tls or parameters.acls or parameters.preset != 'course') }}
+        acls: >-
+          ${{ parameters.acls if parameters.acls === false or not parameters.pullRequest else
+          (parameters.acls or parameters.preset != 'course') }}
         backupSchedule: ${{ parameters.backupSchedule }}
         podSecurity: ${{ parameters.podSecurity }}
         resources:
@@ -459,8 +469,6 @@ spec:
           Created the Consul cluster [${{ steps.create.output.namespace }}/${{ steps.create.output.name }}](${{ steps.create.output.appPath }}).
 
           ${{ steps.wait.output.report }}
-
-          ${{ ('The ACL management token is `token` in the Secret `' + steps.create.output.name + '-acl`.') if parameters.acls else '' }}
       - title: Members
         if: ${{ not parameters.pullRequest }}
         content: |
@@ -473,3 +481,9 @@ spec:
           In the cluster: `${{ steps.create.output.address }}`
 
           From your computer: `${{ steps.create.output.portForward }}`
+      - title: Connect a client
+        if: ${{ true if steps.create.output.clientAccess and not parameters.pullRequest else false }}
+        content: |
+          ```sh
+          ${{ steps.create.output.clientAccess }}
+          ```

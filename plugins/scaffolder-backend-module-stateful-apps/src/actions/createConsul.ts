@@ -1,6 +1,10 @@
 import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import { parseConsulInput } from '@stateful-apps/backstage-plugin-common';
-import { consulInputSchema } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  clientAccessScript,
+  consulInputSchema,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { z } from 'zod/v3';
 import { createOutput, createStep } from '../lib/create';
 import { completeInput } from '../lib/normalizeInput';
 import { defineAction } from './defineAction';
@@ -32,8 +36,6 @@ export const createConsulExamples: TemplateExample[] = [
       entity: { owner: 'guests' },
       preset: 'recommended',
       persistence: { type: 'claim', size: '2Gi' },
-      tls: true,
-      acls: true,
       backupSchedule: '6h',
     },
   }),
@@ -48,6 +50,8 @@ export const createConsulExamples: TemplateExample[] = [
       servers: 1,
       persistence: { type: 'emptyDir' },
       gossipEncryption: false,
+      tls: false,
+      acls: false,
       antiAffinity: { type: 'off' },
     },
   }),
@@ -61,6 +65,8 @@ export const createConsulExamples: TemplateExample[] = [
       name: 'registry',
       mode: 'render',
       targetPath: 'manifests',
+      tls: true,
+      acls: true,
       entityRef: 'component:default/registry',
     },
   }),
@@ -74,7 +80,13 @@ export const createConsulAction = defineAction({
   examples: createConsulExamples,
   target: 'new',
   input: consulInputSchema,
-  output: createOutput,
+  output: createOutput.extend({
+    clientAccess: z
+      .string()
+      .describe(
+        'The shell commands that get a client the CA and a token of its own; empty without TLS and ACLs',
+      ),
+  }),
   async handler(ctx, context) {
     const input = completeInput(ctx.input, consulInputSchema);
     const { mode, targetPath, useDefaults } = input;

@@ -171,6 +171,25 @@ export class CreateGatewayClient implements CreateGateway {
     return problem === undefined ? {} : { problem: String(problem) };
   }
 
+  async mayPortForward(
+    { cluster, namespace }: Pick<AppRef, 'cluster' | 'namespace'>,
+    options?: { signal?: AbortSignal },
+  ): Promise<boolean> {
+    const pods = { verb: 'get', group: '', resource: 'pods' };
+    const { allowed } = await this.#request(
+      {
+        ...gatewayRoute('setupAccessReviews', { cluster, use: 'probe' }),
+        query: { namespace },
+        body: { permissions: [{ ...pods, subresource: 'portforward' }] },
+        signal: withTimeout(options?.signal, TIMEOUT_MS),
+      },
+      MAX_RESULT_BYTES,
+    );
+    if (!Array.isArray(allowed) || typeof allowed[0] !== 'boolean')
+      throw malformedResponseError('returned no access review');
+    return allowed[0];
+  }
+
   async runInContainer(request: ContainerRequest): Promise<ContainerResult> {
     const { uid, timeoutMs, maxBytes } = request;
     const answer = await this.#request(

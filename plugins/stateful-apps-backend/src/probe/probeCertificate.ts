@@ -45,11 +45,15 @@ function tlsPorts(
   return ports.filter((port = 0): port is number => port > 0);
 }
 
-function parseExpiry(body: Uint8Array): string | undefined {
+function parseCertificate(body: Uint8Array): {
+  expiresAt?: string;
+  fingerprint?: string;
+} {
   try {
-    return wholeSeconds(JSON.parse(Buffer.from(body).toString()).notAfter);
+    const { notAfter, fingerprint } = JSON.parse(Buffer.from(body).toString());
+    return { expiresAt: wholeSeconds(notAfter), fingerprint };
   } catch {
-    return undefined;
+    return {};
   }
 }
 
@@ -80,8 +84,8 @@ export async function probeCertificate(
       error ??= toProbeError(outcome, target, 'TLS handshake').message;
       continue;
     }
-    const expiresAt = parseExpiry(outcome.body);
-    if (expiresAt) return { at, expiresAt };
+    const served = parseCertificate(outcome.body);
+    if (served.expiresAt) return { at, ...served };
     error ??= `Port ${port} of ${target.pod} presented no certificate.`;
   }
   return known?.expiresAt ? { ...known, at } : { at, error };

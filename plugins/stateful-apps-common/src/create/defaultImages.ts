@@ -1,9 +1,12 @@
 import { resolveImage } from '../members/consul/versionStep';
 import { CreateAppRequest } from '../model';
 
-/** The built-in images. Consul's is the newest release that the project has run. */
+/**
+ * The built-in images. Consul's is the newest release that the project has run.
+ * It names the patch, because nodes can cache different patches of a shorter tag.
+ */
 export const DEFAULT_IMAGES = {
-  consul: 'hashicorp/consul:1.22',
+  consul: 'hashicorp/consul:1.22.5',
   nginx: 'nginx:stable',
   git: 'alpine/git:latest',
 };

@@ -1,5 +1,6 @@
 import { LABEL_GOSSIP_KEY } from '../annotations';
 import { shellCommand } from '../lib/shell';
+import { clientAccessSteps } from './consul/clientAccess';
 import { reloadCommand } from './consul/secrets';
 import { AppManifests, KubernetesObject, SecretNeed } from './manifests';
 import { secretCommand } from './secretCommand';
@@ -42,6 +43,28 @@ function secretNotes(secrets: SecretNeed[]): string[] {
  * Uses inline code, because the code blocks together must form a script that
  * creates the app.
  */
+function clientNotes(
+  secrets: SecretNeed[],
+  ref: { namespace: string; name: string },
+): string[] {
+  const purposes = secrets.map(({ purpose }) => purpose);
+  const steps = clientAccessSteps(ref, {
+    tls: purposes.includes('server-certificate'),
+    acls: purposes.includes('bootstrap-token'),
+  });
+  if (steps.length === 0) return [];
+  return [
+    '',
+    '## Connect a client',
+    '',
+    ...steps.map(
+      ({ purpose, command }, index) =>
+        `${index + 1}. ${purpose}: \`${command}\``,
+    ),
+  ];
+}
+
+/** Uses inline code, as `clientNotes` does. */
 function renewalNotes(secrets: SecretNeed[], app: string): string[] {
   return secrets.flatMap(need => {
     if (need.purpose !== 'server-certificate') return [];
@@ -51,7 +74,7 @@ function renewalNotes(secrets: SecretNeed[], app: string): string[] {
       '',
       '## Renew the certificate',
       '',
-      `The certificate in \`${name}\` expires after 365 days, and the servers then reject each other. Renew it before then:`,
+      `The certificate in \`${name}\` lasts ten years, as the CA does. To replace it earlier:`,
       '',
       `1. Retrieve the CA: \`${shellCommand`for part in crt key; do kubectl -n ${namespace} get secret ${authority} -o jsonpath="{.data.tls\\.$part}" | base64 -d > ca.$part; done`}\``,
       `2. Delete the old certificate with \`${shellCommand`kubectl -n ${namespace} delete secret ${name}`}\`, and create a new one with the command above. Then remove the keys from the folder.`,
@@ -95,6 +118,7 @@ function renderNotes(manifests: AppManifests, path: string): string {
     apply,
     shellCommand`kubectl -n ${namespace} rollout status statefulset ${name}`,
     '```',
+    ...clientNotes(manifests.secrets, { namespace, name }),
     ...renewalNotes(manifests.secrets, name),
     '',
   ].join('\n');

@@ -5,6 +5,9 @@ import { SecretNeed } from './manifests';
 const NEW_KEY =
   'openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes';
 
+/** The lifetime of the CA and of the server certificate, which nothing renews. */
+const DAYS = 3650;
+
 type Need<P extends SecretNeed['purpose']> = Extract<
   SecretNeed,
   { purpose: P }
@@ -23,7 +26,7 @@ function subject(commonName: string): string {
 
 function authority({ commonName }: Need<'certificate-authority'>) {
   return {
-    first: `${NEW_KEY} -x509 -days 3650 ${subject(commonName)} -addext 'keyUsage=critical,keyCertSign,cRLSign' -keyout ca.key -out ca.crt`,
+    first: `${NEW_KEY} -x509 -days ${DAYS} ${subject(commonName)} -addext 'keyUsage=critical,keyCertSign,cRLSign' -keyout ca.key -out ca.crt`,
     from: ['--from-file=tls.crt=ca.crt', '--from-file=tls.key=ca.key'],
   };
 }
@@ -35,7 +38,7 @@ function certificate(need: Need<'server-certificate'>) {
   ].join(',');
   const altNames = shellCommand`-addext ${`subjectAltName=${names}`}`;
   return {
-    first: `${NEW_KEY} ${subject(need.commonName)} -addext 'keyUsage=critical,digitalSignature' -addext 'extendedKeyUsage=serverAuth,clientAuth' ${altNames} -keyout tls.key | openssl x509 -req -CA ca.crt -CAkey ca.key -CAcreateserial -days 365 -copy_extensions copy -out tls.crt`,
+    first: `${NEW_KEY} ${subject(need.commonName)} -addext 'keyUsage=critical,digitalSignature' -addext 'extendedKeyUsage=serverAuth,clientAuth' ${altNames} -keyout tls.key | openssl x509 -req -CA ca.crt -CAkey ca.key -CAcreateserial -days ${DAYS} -copy_extensions copy -out tls.crt`,
     from: ['--from-file=ca.crt', '--from-file=tls.crt', '--from-file=tls.key'],
   };
 }

@@ -9,10 +9,7 @@ import {
   writeKey,
 } from './keys';
 
-/**
- * The CA far outlives server certificates, because a new CA must reach every
- * server and client at once.
- */
+/** The CA lasts long, because a new one must reach every server and client at once. */
 const DAYS = 3650;
 
 /** The CA of one cluster. It can sign leaf certificates only. */
@@ -53,9 +50,7 @@ export async function createAuthority(options: {
   };
 }
 
-/**
- * The lifetime of a server certificate. A CA that expires sooner shortens it.
- */
+/** Replacing a CA takes planning, because every client needs the new one. */
 const EXPIRY_WARNING_DAYS = 365;
 
 /**

@@ -131,8 +131,8 @@ describe('certificates', () => {
     expect(ca.subject).toBe('O=stateful-apps\nOU=course\nCN=consul CA');
   });
 
-  it('never outlive their CA', async () => {
-    const late = NOW + 3600 * DAY_MS;
+  it.each([0, 3600])('last as long as a CA of %i days', async days => {
+    const late = NOW + days * DAY_MS;
     const last = await issueServerCertificate({
       ...app,
       authority,
@@ -144,7 +144,7 @@ describe('certificates', () => {
     );
   });
 
-  it('are renewed only for expiry, changed names or another CA', async () => {
+  it('are reissued for changed names or another CA', async () => {
     const asked = {
       certificate: server.certificate,
       authority: authority.certificate,
@@ -155,12 +155,10 @@ describe('certificates', () => {
     expect(await renewalReason(asked)).toBeUndefined();
     const turned = { ...names, dnsNames: [...names.dnsNames].reverse() };
     expect(await renewalReason({ ...asked, names: turned })).toBeUndefined();
+    // A new certificate would expire with the CA too.
     expect(
-      await renewalReason({ ...asked, now: NOW + 334 * DAY_MS }),
+      await renewalReason({ ...asked, now: NOW + 3649 * DAY_MS }),
     ).toBeUndefined();
-    expect(await renewalReason({ ...asked, now: NOW + 336 * DAY_MS })).toMatch(
-      /^it expires at 20/,
-    );
     const more = { ...names, dnsNames: [...names.dnsNames, 'consul.example'] };
     expect(await renewalReason({ ...asked, names: more })).toMatch(/names/);
     const other = await createAuthority({ ...app, now: NOW });

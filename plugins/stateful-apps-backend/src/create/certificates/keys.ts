@@ -41,16 +41,18 @@ const DAY_MS = 86_400_000;
 /** Allows for a node clock that is behind the backend's. */
 const SKEW_MS = 5 * 60_000;
 
-/**
- * The validity period of a new certificate. `now` is in milliseconds since the
- * epoch.
- */
+/** The start of a new certificate's validity. `now` is in milliseconds since the epoch. */
+export function validFrom(now: number): Date {
+  return new Date(now - SKEW_MS);
+}
+
+/** The validity period of a new certificate. */
 export function validity(
   now: number,
   days: number,
 ): { notBefore: Date; notAfter: Date } {
   return {
-    notBefore: new Date(now - SKEW_MS),
+    notBefore: validFrom(now),
     notAfter: new Date(now + days * DAY_MS),
   };
 }

@@ -7,7 +7,7 @@ import {
   readKey,
   SIGNATURE,
   subjectOf,
-  validity,
+  validFrom,
   writeKey,
 } from './keys';
 
@@ -17,13 +17,11 @@ export interface ServerNames {
   ipAddresses: string[];
 }
 
-/** The default of `consul tls cert create`. */
-const DAYS = 365;
-
 /**
  * Issues the certificate that all servers of a cluster share. Servers also
  * connect to each other, so it allows server and client authentication. It
- * never outlives its CA.
+ * lasts as long as its CA, because nothing renews it, and the CA's key is in the
+ * same namespace.
  */
 export async function issueServerCertificate(options: {
   authority: CertificatePair;
@@ -39,7 +37,6 @@ export async function issueServerCertificate(options: {
   const authority = new x509.X509Certificate(options.authority.certificate);
   const signingKey = await readKey(crypto, options.authority.privateKey);
   const keys = await generateKeyPair(crypto);
-  const { notBefore, notAfter } = validity(now, DAYS);
   const certificate = await x509.X509CertificateGenerator.create(
     {
       subject: subjectOf(commonName, namespace),
@@ -47,8 +44,8 @@ export async function issueServerCertificate(options: {
       publicKey: keys.publicKey,
       signingKey,
       signingAlgorithm: SIGNATURE,
-      notBefore,
-      notAfter: notAfter < authority.notAfter ? notAfter : authority.notAfter,
+      notBefore: validFrom(now),
+      notAfter: authority.notAfter,
       extensions: [
         new x509.BasicConstraintsExtension(false, undefined, true),
         new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
@@ -107,7 +104,10 @@ export async function renewalReason(options: {
     crypto,
   );
   if (!signed) return 'it was signed by another CA';
-  if (isWithinDays(certificate.notAfter, now, RENEW_DAYS)) {
+  if (
+    certificate.notAfter < authority.notAfter &&
+    isWithinDays(certificate.notAfter, now, RENEW_DAYS)
+  ) {
     return `it expires at ${certificate.notAfter.toISOString()}`;
   }
   if (!hasNames(certificate, names)) return 'the server names have changed';

@@ -7,6 +7,7 @@ import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { X509Certificate } from 'crypto';
 import { consulRequest } from '../../__testUtils__/createRequests';
 import { FakeCreateGateway } from '../../__testUtils__/FakeCreateGateway';
+import { loadX509 } from '../../lib/lazyLibraries';
 import { SecretProvisioner } from './SecretProvisioner';
 
 const NOW = Date.parse('2026-11-22T10:00:00Z');
@@ -55,9 +56,32 @@ describe('SecretProvisioner', () => {
     return Buffer.from(data[key], 'base64').toString();
   }
 
-  it('renews the server certificate before it expires, with the existing CA', async () => {
-    await keepAll();
-    const before = new X509Certificate(valueOf('consul-tls', 'tls.crt'));
+  /** Creates the Secrets as earlier releases did. */
+  async function keepAllForAYear() {
+    const generator = loadX509().X509CertificateGenerator;
+    const create = generator.create.bind(generator);
+    const spy = jest
+      .spyOn(generator, 'create')
+      .mockImplementation((params, provider) =>
+        create(
+          JSON.stringify(params.subject).includes('server.dc1')
+            ? { ...params, notAfter: new Date(NOW + 365 * DAY_MS) }
+            : params,
+          provider,
+        ),
+      );
+    await keepAll().finally(() => spy.mockRestore());
+  }
+
+  it('issues a server certificate that needs no renewal', async () => {
+    expect((await keepAll()).notes).toEqual([]);
+    const { changes, notes } = await keepAll({ now: NOW + 9 * 365 * DAY_MS });
+    expect(changes).toContain('unchanged consul-tls');
+    expect(notes).toEqual([]);
+  });
+
+  it('renews a certificate of one year before it expires, with the existing CA', async () => {
+    await keepAllForAYear();
     expect((await keepAll({ now: NOW + 330 * DAY_MS })).notes).toEqual([
       expect.stringMatching(/expires at 2027-11-22.* Renew the certificate/),
     ]);
@@ -72,14 +96,11 @@ describe('SecretProvisioner', () => {
       expect.stringMatching(
         /renewed because it expires at 2027-11-22.* -l app=consul .*kill -HUP/,
       ),
-      expect.stringMatching(/expires at 2028-10-27/),
     ]);
     const after = new X509Certificate(valueOf('consul-tls', 'tls.crt'));
     const authority = new X509Certificate(valueOf('consul-ca', 'tls.crt'));
     expect(after.verify(authority.publicKey)).toBe(true);
-    expect(Date.parse(after.validTo)).toBeGreaterThan(
-      Date.parse(before.validTo),
-    );
+    expect(after.validTo).toBe(authority.validTo);
   });
 
   it.each([
@@ -92,7 +113,7 @@ describe('SecretProvisioner', () => {
       const key = 'argocd.argoproj.io/sync-options';
       const metadata = () =>
         cluster.find('secrets', 'consul-tls', 'course').metadata;
-      await keepAll();
+      await keepAllForAYear();
       metadata().annotations =
         before === undefined ? undefined : { [key]: before };
       const { changes } = await keepAll({ now: NOW + 340 * DAY_MS });

@@ -112,7 +112,7 @@ export class SecretProvisioner {
     if (!reason) {
       return {
         ...unchanged(need),
-        notes: describeExpiry(need, existing.values),
+        notes: describeExpiry(need, existing.values, this.#authorities),
       };
     }
     const values = await this.#newValues(need);
@@ -187,7 +187,7 @@ export class SecretProvisioner {
     const diff = diffObject(before, after);
     return {
       change: { object: secretRef(need), change, diff },
-      notes: dryRun ? [] : describeExpiry(need, values),
+      notes: dryRun ? [] : describeExpiry(need, values, this.#authorities),
     };
   }
 
@@ -262,16 +262,18 @@ function hideValues(error: unknown, values: SecretValues): unknown {
   );
 }
 
-/**
- * This note is the only warning before the servers start rejecting each other.
- */
+/** Reminds of a server certificate that expires before its CA, which has its own warning. */
 function describeExpiry(
-  { purpose }: SecretNeed,
+  need: SecretNeed,
   values: SecretValues,
+  authorities: ReadonlyMap<string, { certificate: string }>,
 ): string[] {
-  if (purpose !== 'server-certificate') return [];
+  if (need.purpose !== 'server-certificate') return [];
   const { X509Certificate } = loadX509();
-  const end = new X509Certificate(values['tls.crt']).notAfter.toISOString();
+  const { notAfter } = new X509Certificate(values['tls.crt']);
+  const { certificate } = authorities.get(need.authority)!;
+  if (notAfter >= new X509Certificate(certificate).notAfter) return [];
+  const end = notAfter.toISOString();
   return [
     `The server certificate expires at ${end}. Renew it before then with Renew the certificate on the app's tab.`,
   ];

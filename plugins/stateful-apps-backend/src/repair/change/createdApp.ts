@@ -63,7 +63,7 @@ export const reloadCertificate: ActionHandler<'reload-certificate'> = async (
   } = context;
   const apps = context.createdApps!;
   const pem = await apps.storedCertificate(ref);
-  const expiry = new Date(new X509Certificate(pem).validTo);
+  const { validTo, fingerprint256 } = new X509Certificate(pem);
   // The last full line is part of the signature, so no other certificate has it.
   const line = pem.match(/^\S{64}$/gm)!.at(-1)!;
   const targets = () => {
@@ -88,9 +88,9 @@ export const reloadCertificate: ActionHandler<'reload-certificate'> = async (
         throw new UnfinishedError(
           `${pod} was reloaded, but its certificate cannot be read: ${served?.error ?? 'it is not running.'}`,
         );
-      if (Date.parse(served.expiresAt) !== expiry.getTime())
+      if (served.fingerprint !== fingerprint256)
         throw new Error(
-          `${pod} still serves a certificate that expires at ${served.expiresAt}. Check its log.`,
+          `${pod} still serves another certificate, which expires at ${served.expiresAt}. Check its log.`,
         );
     });
   };
@@ -108,5 +108,5 @@ export const reloadCertificate: ActionHandler<'reload-certificate'> = async (
   );
   if (errors.length > 0)
     throw errors.find(it => !(it instanceof UnfinishedError)) ?? errors[0];
-  return `The certificate served by ${pods.join(', ')} expires at ${expiry.toISOString()}.`;
+  return `The certificate served by ${pods.join(', ')} expires at ${new Date(validTo).toISOString()}.`;
 };

@@ -99,14 +99,14 @@ it.each([
 
 it.each([
   [
-    'still serves a certificate',
+    'still serves another certificate',
     'failed',
-    { expiresAt: '2020-01-01T00:00:00Z' },
+    { fingerprint: 'of an earlier certificate with the same expiry' },
   ],
   [
     'its certificate cannot be read',
     'unfinished',
-    { error: 'Connection refused.' },
+    { expiresAt: undefined, error: 'Connection refused.' },
   ],
 ])(
   'reloads the other servers, and reports of one: %s',
@@ -117,7 +117,8 @@ it.each([
       crypto: webcrypto,
       now: rig.clock.now(),
     });
-    const expiresAt = new X509Certificate(certificate).validTo;
+    const { validTo, fingerprint256 } = new X509Certificate(certificate);
+    const stored = { expiresAt: validTo, fingerprint: fingerprint256 };
     const reloaded = new Set();
     rig.gateway.answer = (command, pod) => {
       if (command === 'reload-certificate') reloaded.add(pod);
@@ -128,7 +129,7 @@ it.each([
       createdApps: {
         storedCertificate: async () => certificate,
         servedCertificate: async ({ pod }) =>
-          pod === server.pod ? served : { expiresAt },
+          pod === server.pod ? { ...stored, ...served } : stored,
       },
     });
     const run = await rig.ended(id);

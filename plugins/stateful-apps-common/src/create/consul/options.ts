@@ -1,3 +1,4 @@
+import { InputError } from '@backstage/errors';
 import { majorityOf } from '../../lib/majority';
 import { ConsulOptions } from '../../model';
 import { resolveClaim } from '../buildObjects';
@@ -18,6 +19,8 @@ function course() {
     persistence: { type: 'none' },
     gracePeriodSeconds: COURSE_GRACE_SECONDS,
     gossipEncryption: false,
+    tls: false,
+    acls: false,
     readinessProbe: false,
     podManagementPolicy: 'OrderedReady',
     publishNotReadyAddresses: false,
@@ -30,6 +33,8 @@ function recommended(servers: number) {
     persistence: { type: 'claim' },
     gracePeriodSeconds: 30,
     gossipEncryption: true,
+    tls: true,
+    acls: true,
     readinessProbe: true,
     podManagementPolicy: 'Parallel',
     publishNotReadyAddresses: true,
@@ -45,6 +50,7 @@ export function resolveConsulOptions(choices: ConsulChoices): ConsulOptions {
   const { preset = 'recommended', servers = 3 } = choices;
   const usual = preset === 'course' ? course() : recommended(servers);
   const persistence = choices.persistence ?? usual.persistence;
+  const acls = choices.acls ?? usual.acls;
   // Forms send an empty string for a field that was left empty.
   const backupSchedule = choices.backupSchedule?.trim().replace(/\s+/g, ' ');
   return {
@@ -64,8 +70,9 @@ export function resolveConsulOptions(choices: ConsulChoices): ConsulOptions {
         choices.leave?.gracePeriodSeconds ?? usual.gracePeriodSeconds,
     },
     gossipEncryption: choices.gossipEncryption ?? usual.gossipEncryption,
-    tls: choices.tls ?? false,
-    acls: choices.acls ?? false,
+    // Without TLS, tokens would be sent in clear.
+    tls: choices.tls ?? (usual.tls || acls),
+    acls,
     resources: choices.resources ?? {},
     readinessProbe: choices.readinessProbe ?? usual.readinessProbe,
     podManagementPolicy:
@@ -85,4 +92,21 @@ export function resolveConsulOptions(choices: ConsulChoices): ConsulOptions {
     }),
     ...resolvePodSecurity(choices.podSecurity),
   };
+}
+
+/**
+ * A render cannot see the deployed app, and enabling TLS or ACLs there would
+ * lock out its clients. So a render enables neither by default.
+ *
+ * @throws InputError that says what a new and an existing app need.
+ */
+export function requireSecurityChoices(choices: ConsulChoices): void {
+  const options = resolveConsulOptions(choices);
+  const missing = (['tls', 'acls'] as const).filter(
+    name => options[name] && choices[name] === undefined,
+  );
+  if (missing.length === 0) return;
+  throw new InputError(
+    `${missing.join(', ')}: required with \`mode: render\`, which cannot see whether the app exists. For a new app, set \`tls: true\` and \`acls: true\`. For an existing app, set the values that it has, which are \`false\` unless you enabled them, and set \`image\` to its image.`,
+  );
 }
