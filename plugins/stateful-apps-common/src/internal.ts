@@ -160,6 +160,8 @@ export { clientAddress, describeAddress } from './create/address';
 /** @internal */
 export { buildSecret } from './create/buildObjects';
 /** @internal */
+export { clientAccessScript } from './create/consul/clientAccess';
+
 export { formatMembers } from './create/consul/formatMembers';
 /** @internal */
 export { reloadCommand } from './create/consul/secrets';

@@ -138,6 +138,7 @@ describe('members that require a token or certificate', () => {
     const { text } = await ask('nobody', 'tls-certificate');
     expect(JSON.parse(text!)).toEqual({
       notAfter: new X509Certificate(server.cert).validTo,
+      fingerprint: new X509Certificate(server.cert).fingerprint256,
     });
     expect(consul.seen).toEqual([]);
   });

@@ -220,6 +220,8 @@ export interface ConsulProbe {
     at: string;
     /** ISO 8601 in whole seconds. Absent if there is an `error`. */
     expiresAt?: string;
+    /** SHA-256. It tells apart certificates that expire together. */
+    fingerprint?: string;
     error?: string;
   };
   errors: ProbeError[];

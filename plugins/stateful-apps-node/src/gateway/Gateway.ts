@@ -312,6 +312,12 @@ export interface CreateGateway {
     options: { tls: boolean; acls: boolean; signal?: AbortSignal },
   ): Promise<{ problem?: string }>;
 
+  /** Whether the probe credential may use port-forwarding in a namespace. */
+  mayPortForward?(
+    where: Pick<AppRef, 'cluster' | 'namespace'>,
+    options?: { signal?: AbortSignal },
+  ): Promise<boolean>;
+
   /**
    * Runs an allowed command and waits for it to exit. A non-zero exit code is a
    * result, not an error. A different pod UID gives `conflict`, and a container

@@ -175,7 +175,7 @@ export class MemberTunnels {
     }
   }
 
-  /** Responds with `notAfter` of the port's certificate. Nothing is sent after the handshake. */
+  /** Responds with `notAfter` and `fingerprint` of the port's certificate. Nothing is sent after the handshake. */
   async readCertificate(end: TunnelTarget): Promise<MemberProxyResponse> {
     // Consul's RPC port refuses a handshake that offers HTTP.
     const identity = {
@@ -185,9 +185,12 @@ export class MemberTunnels {
     };
     const route = { ...anonymousRoute(end), identity };
     const read = this.#open(end, route).then(socket => {
-      const { valid_to: notAfter } = (socket as TLSSocket).getPeerCertificate();
+      const { valid_to: notAfter, fingerprint256: fingerprint } = (
+        socket as TLSSocket
+      ).getPeerCertificate();
       socket.destroy();
-      return { status: 200, body: Buffer.from(JSON.stringify({ notAfter })) };
+      const body = JSON.stringify({ notAfter, fingerprint });
+      return { status: 200, body: Buffer.from(body) };
     });
     return beforeAbort(end.signal, read);
   }

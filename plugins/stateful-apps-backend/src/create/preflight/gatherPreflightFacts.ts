@@ -41,6 +41,7 @@ import {
   readKubeObject,
 } from '../write/objects';
 import { checkBackups } from './checkBackups';
+import { checkPortForward } from './checkPortForward';
 import {
   clusterErrorMessage,
   knownObjects,
@@ -203,7 +204,7 @@ export async function gatherPreflightFacts(
       pods: await readPods(gateway, request.ref, signal),
     }),
   };
-  const [admission, backups] = await Promise.all([
+  const [admission, backups, portForward] = await Promise.all([
     metadata && state === 'exists'
       ? tryAdmission(gateway, {
           ref: request.ref,
@@ -215,11 +216,13 @@ export async function gatherPreflightFacts(
         })
       : undefined,
     isQueryable ? checkBackups(gateway, request, signal) : undefined,
+    isQueryable ? checkPortForward(request, sources) : undefined,
   ]);
   return {
     ...facts,
     ...(admission && { admission }),
     ...(backups && { backups }),
+    ...(portForward && { portForward }),
   };
 }
 

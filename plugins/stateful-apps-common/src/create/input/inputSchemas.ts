@@ -32,13 +32,13 @@ export const consulInputSchema: z.ZodType<ConsulInput> = z
     preset: z
       .enum(['course', 'recommended'])
       .describe(
-        'Supplies the defaults of all other options. `course`: a minimal cluster for learning, without a volume. `recommended`: with PVCs, a readiness probe, a PodDisruptionBudget and gossip encryption. Default: `recommended`.',
+        'Supplies the defaults of all other options. `course`: a minimal cluster for learning, without a volume. `recommended`: with PVCs, a readiness probe, a PodDisruptionBudget, gossip encryption, TLS and ACLs. Default: `recommended`.',
       )
       .optional(),
     servers: fields.servers.optional(),
     image: imageField
       .describe(
-        'Consul image, for example `hashicorp/consul:1.22`. Default: the running image, or that of `statefulApps.create.defaultImages`.',
+        'Consul image, for example `hashicorp/consul:1.22.5`. Default: the running image, or that of `statefulApps.create.defaultImages`.',
       )
       .optional(),
     persistence: z
@@ -60,12 +60,14 @@ export const consulInputSchema: z.ZodType<ConsulInput> = z
     tls: z
       .boolean()
       .describe(
-        'Enables TLS between servers and HTTPS for clients, with a CA generated for this cluster.',
+        'Enables TLS between servers and HTTPS for clients, with a CA generated for this cluster. Default for a new app: `true` with the recommended preset or with `acls`. `render` requires a value in those cases.',
       )
       .optional(),
     acls: z
       .boolean()
-      .describe('Enables ACLs. The bootstrap token is stored in a Secret.')
+      .describe(
+        'Enables ACLs. The bootstrap token is stored in a Secret. Default for a new app: `true` with the recommended preset, with which `render` requires a value.',
+      )
       .optional(),
     readinessProbe: z
       .boolean()

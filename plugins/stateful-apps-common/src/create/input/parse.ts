@@ -1,7 +1,10 @@
 import { InputError } from '@backstage/errors';
 import { z } from 'zod/v3';
 import { AppOptions, CreateAppRequest } from '../../model';
-import { resolveConsulOptions } from '../consul/options';
+import {
+  requireSecurityChoices,
+  resolveConsulOptions,
+} from '../consul/options';
 import { imagesOf } from '../manifests';
 import { resolveNginxOptions } from '../nginx/options';
 import { checkImageReference } from './checkPodSettings';
@@ -90,6 +93,7 @@ function toRequest(
  */
 export function parseConsulInput(input: unknown): CreateAppRequest {
   const parsed = parseWith(consulInputSchema, input);
+  if (parsed.mode === 'render') requireSecurityChoices(parsed);
   return toRequest(parsed, resolveConsulOptions(parsed));
 }
 

@@ -163,6 +163,9 @@ export interface PreflightFacts {
    * disabled, or the app's `entry` in the config has no token.
    */
   missingAclToken?: 'useAppSecrets' | 'entry';
+  /** Whether probes may use port-forwarding. Absent if the app does not require it. */
+  portForward?:
+    { state: 'allowed' | 'denied' } | { state: 'unknown'; message: string };
   nodes: Known<NodeFacts>;
   storageClasses: Known<StorageClassFacts>;
   /**
