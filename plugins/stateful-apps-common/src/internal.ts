@@ -648,6 +648,8 @@ export {
   type FormConsent,
 } from './repair/plan/templates';
 /** @internal */
+export { hasDataOnClaim } from './assess/volumes/dataLocation';
+/** @internal */
 export {
   lossAtStake,
   typedConsent,
