@@ -46,7 +46,7 @@ describe('diffObject', () => {
       '     spec:',
       '       containers:',
       '         - name: consul',
-      '-          image: hashicorp/consul:1.22',
+      '-          image: hashicorp/consul:1.22.5',
       '+          image: hashicorp/consul:1.21',
       '           args:',
       '-            - -bootstrap-expect=3',

@@ -77,13 +77,20 @@ describe('renderYaml', () => {
   });
 
   it('explains when the certificate expires and how to renew it', () => {
-    const { content } = render({ tls: true }).readme;
-    expect(content).toMatch(/expires after 365 days/);
+    const { content } = render({}).readme;
+    expect(content).toMatch(/lasts ten years/);
+    expect(content.match(/-days \d+/g)).toEqual(['-days 3650', '-days 3650']);
     expect(content).toContain('kubectl -n course delete secret web-tls');
     expect(content).toContain('kill -HUP $(pidof consul)');
     // Together, the code blocks form a script that creates the app.
-    expect(content.match(/```sh/g)).toHaveLength(4);
-    expect(render({}).readme.content).not.toMatch(/certificate/);
+    expect(content.match(/```sh/g)).toHaveLength(5);
+    expect(render({ tls: false }).readme.content).not.toMatch(/certificate/);
+  });
+
+  it('explains how a client connects', () => {
+    expect(render({}).readme.content).toMatch(
+      /## Connect a client\n\n1\. .*web-ca\.crt`\n2\. .*\n3\. .*token create/,
+    );
   });
 
   it('explains which label to remove if the existing StatefulSet lacks it', () => {

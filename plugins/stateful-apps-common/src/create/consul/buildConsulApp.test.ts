@@ -154,8 +154,8 @@ describe('the preset `recommended`', () => {
   it('has a readiness probe that needs no leader', () => {
     expect(setOf({}).container.readinessProbe!.httpGet).toEqual({
       path: '/v1/status/leader',
-      port: 'http',
-      scheme: 'HTTP',
+      port: 'https',
+      scheme: 'HTTPS',
     });
     expect(setOf({ tls: true }).container.readinessProbe!.httpGet).toEqual({
       path: '/v1/status/leader',
@@ -235,7 +235,9 @@ describe('the objects of a Consul cluster', () => {
   it('expose the API to clients over HTTP, or HTTPS only', () => {
     const portsOf = (choices: object) =>
       find(build(choices).objects, 'Service', 'consul-client').spec!.ports;
-    expect(portsOf({})).toMatchObject([{ name: 'http', port: 8500 }]);
+    expect(portsOf({ tls: false })).toMatchObject([
+      { name: 'http', port: 8500 },
+    ]);
     expect(portsOf({ tls: true })).toMatchObject([
       { name: 'https', port: 8501 },
     ]);
@@ -310,6 +312,8 @@ describe('the options of Consul', () => {
     const { set, pod } = setOf({
       persistence: { type: 'emptyDir' },
       gossipEncryption: false,
+      tls: false,
+      acls: false,
     });
     expect(pod.volumes).toEqual([{ name: 'data', emptyDir: {} }]);
     expect(set.volumeClaimTemplates).toBeUndefined();
@@ -337,8 +341,9 @@ describe('the options of Consul', () => {
       'config files':
         'not read: /consul/secrets/gossip/gossip.json, /consul/secrets/acl/acl.json (args)',
     });
-    expect(settingsOf({}).settings).not.toHaveProperty('acl');
-    expect(settingsOf({}).endpoint).toMatchObject({
+    const open = settingsOf({ tls: false, acls: false });
+    expect(open.settings).not.toHaveProperty('acl');
+    expect(open.endpoint).toMatchObject({
       scheme: 'http',
       port: 8500,
     });

@@ -4,7 +4,8 @@ import {
   nodeFacts,
   preflightFacts,
 } from '../__testUtils__/preflightFacts';
-import { fitRequest } from '../existing/fitToApp';
+import { buildApp } from '../buildApp';
+import { fitRequest, setOf } from '../existing/fitToApp';
 import { parseConsulInput, parseNginxInput } from '../input/parse';
 import { assessPreflight } from './assessPreflight';
 
@@ -68,14 +69,63 @@ describe('the preflight of a new app', () => {
   });
 
   it('warns of ACLs without TLS, until the app exists', () => {
-    const request = consul({ acls: true });
+    const request = consul({ tls: false });
     expect(warnings(request)).toContain('Enable TLS');
     expect(warnings(request, { objects: existingObjects(request) })).toBe('');
     expect(warnings(consul({ acls: true, tls: true }))).toBe('');
   });
 
   it('needs no token without ACLs', () => {
-    expect(warnings(consul({}), { missingAclToken: 'entry' })).toBe('');
+    const request = consul({ acls: false });
+    expect(warnings(request, { missingAclToken: 'entry' })).toBe('');
+  });
+
+  describe.each([
+    [{ missingAclToken: 'useAppSecrets' }, /--app-secrets.*`useAppSecrets`/],
+    [{ missingAclToken: 'entry' }, /token to the entry for course\/shop/],
+    [{ portForward: { state: 'denied' } }, /--port-forward.*probe-connect/],
+  ])('that the backend could not query because of %j', (facts, fix) => {
+    const request = consul({});
+
+    it('is refused, with both ways out', () => {
+      const { findings } = assessPreflight(preflightFacts(request, facts));
+      const refusals = findings.filter(it => it.level === 'refusal');
+      expect(refusals).toHaveLength(1);
+      expect(refusals[0].next).toMatch(fix);
+      expect(refusals[0].next).toContain('`tls: false` and `acls: false`');
+    });
+
+    it('may exist already, or return over its kept PVCs', () => {
+      const objects = existingObjects(request);
+      expect(warnings(request, { ...facts, objects })).toBe('');
+      const [{ metadata }] = setOf(buildApp(request)).spec.volumeClaimTemplates;
+      const items = [{ ...metadata, name: 'data-shop-0' }];
+      const kept = objects.map(it =>
+        it.object.kind === 'Secret' ? it : { ...it, state: 'absent' },
+      );
+      const claims = { known: true, items };
+      expect(warnings(request, { ...facts, objects: kept, claims })).toMatch(
+        fix,
+      );
+    });
+  });
+
+  it('only warns of port-forwarding in a namespace that is yet to be created', () => {
+    const { namespace } = preflightFacts(consul({}));
+    expect(
+      warnings(consul({}), {
+        namespace: { ...namespace, state: 'missing', mayCreate: true },
+        portForward: { state: 'denied' },
+      }),
+    ).toContain('--port-forward');
+  });
+
+  it('says if port-forwarding could not be checked', () => {
+    const portForward = { state: 'unknown', message: 'Timeout.' } as const;
+    const report = assessPreflight(preflightFacts(consul({}), { portForward }));
+    expect(report.findings.filter(it => it.level === 'unknown')).toMatchObject([
+      { sentence: expect.stringMatching(/port-forwarding.*Timeout/) },
+    ]);
   });
 
   it.each([
