@@ -120,6 +120,26 @@ describe('backup permissions', () => {
     },
   );
 
+  it('compares only for users who may restore or download', async () => {
+    const compareWithout = (denied: RegExp) => {
+      stage.policy = it => (denied.test(it) ? DENY : ALLOW);
+      return stage.api(`/backups/${id}/diff`);
+    };
+    expect((await compareWithout(/download/)).status).toBe(200);
+    expect((await compareWithout(/restore|execute/)).status).toBe(200);
+
+    stage.onSnapshot = jest.fn(answer => answer);
+    for (const denied of [/download|restore/, /download|execute/]) {
+      const { status, body } = await compareWithout(denied);
+      expect(status).toBe(403);
+      expect(body.error.message).toMatch(
+        /download, or the permissions to restore/,
+      );
+    }
+    expect(stage.onSnapshot).not.toHaveBeenCalled();
+    stage.onSnapshot = undefined;
+  });
+
   it('lets a service list backups, and nothing else', async () => {
     const headers = { authorization: mockCredentials.service.header() };
     const { body } = await stage.api('/backups', undefined, { headers });

@@ -107,10 +107,14 @@ export class AuthorizedBackupService implements BackupService {
   ): Promise<BackupDiff> {
     await this.#requireRead(ref, call);
     if (options.values) await this.#require('download', ref, call);
-    const isReadOnly =
-      (await this.#denialReason('download', ref, call)) !== undefined &&
-      (await this.#denialReason('restore', ref, call)) !== undefined;
-    return this.#inner(ref).diff(ref, id, { ...options, isReadOnly }, call);
+    const inner = this.#inner(ref);
+    // The live snapshot is taken with the management token, so its key names bypass Consul's ACLs.
+    const whyNoRestore = await this.#denialReason('restore', ref, call);
+    if (whyNoRestore && (await this.#denialReason('download', ref, call)))
+      throw new NotAllowedError(
+        `A comparison names the app's keys, so it requires the permission ${statefulAppsSnapshotDownloadPermission.name}, or the permissions to restore. ${whyNoRestore}`,
+      );
+    return inner.diff(ref, id, options, call);
   }
 
   async rehearse(

@@ -30,8 +30,6 @@ export interface DiffOptions {
   prefix?: string;
   keys?: string[];
   values?: boolean;
-  /** Set if the caller may neither restore nor download. */
-  isReadOnly?: boolean;
 }
 
 /** The backups API. Failures are errors of `@backstage/errors`. */

@@ -360,10 +360,12 @@ describe('restoring a backup', () => {
     };
     expect(await seenWithout(/download/)).toEqual([true, true, true]);
     expect(await seenWithout(/restore/)).toEqual([true, true, true]);
-    expect(await seenWithout(/download|execute/)).not.toContain(true);
+    // The comparison is refused.
+    const runs = routes.slice(0, 2);
+    expect(await seenWithout(/download|execute/, runs)).not.toContain(true);
     const plan = `/repair-plan?repair=restore&backup=${upload.id}`;
     expect(
-      await seenWithout(/download|restore/, [...routes, plan, '/timeline']),
+      await seenWithout(/download|restore/, [...runs, plan, '/timeline']),
     ).not.toContain(true);
     const { body: hidden } = await stage.api(routes[0]);
     expect(hidden.changes).toMatchObject({ areNamesHidden: true });

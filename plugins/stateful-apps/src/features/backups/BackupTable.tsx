@@ -14,7 +14,7 @@ import { useText } from '../../hooks/useText';
 import { Tone } from '../../model/appearance';
 import { formatBytes, formatTime } from '../../model/format';
 import { visibleSentence, visibleText } from '../../model/text';
-import { cautionsOf } from './model';
+import { cautionsOf, mayCompare } from './model';
 import { BackupActions } from './useBackupActions';
 import { useBackupStyles } from './useBackupStyles';
 
@@ -73,8 +73,10 @@ export function BackupTable(props: {
     download: props.actions.download,
     rehearse: props.actions.rehearse,
   };
-  const allowed = OPERATIONS.filter(
-    operation => operation === 'compare' || denied[operation] === undefined,
+  const allowed = OPERATIONS.filter(operation =>
+    operation === 'compare'
+      ? mayCompare(props.backups)
+      : denied[operation] === undefined,
   );
   const row = (backup: BackupView) => {
     const time = formatTime(backup.createdAt);

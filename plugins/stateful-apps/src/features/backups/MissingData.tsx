@@ -12,6 +12,7 @@ import { CopyButton } from '../../components/Copy';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleSentence } from '../../model/text';
+import { mayCompare } from './model';
 import { useBackupStyles } from './useBackupStyles';
 
 /** Points to the backup that holds data which the cluster lacks. */
@@ -35,7 +36,7 @@ export function MissingData(props: {
       {visibleSentence(missingData.message)}
       {!missingData.backupId && ` ${t('backups.missing.denied')}`}
       <div className={shared.row}>
-        {backup && (
+        {backup && mayCompare(backups) && (
           <Button
             variant="outlined"
             color="inherit"

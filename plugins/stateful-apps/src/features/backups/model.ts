@@ -1,5 +1,6 @@
 import {
   BackupDiff,
+  BackupsView,
   BackupRun,
   BackupStatus,
   BackupView,
@@ -100,6 +101,11 @@ export function commonPrefix([first = '', ...others]: string[]): string {
     prefix = longer;
   }
   return prefix;
+}
+
+/** A comparison names keys, so the backend refuses it to a user who may neither restore nor download. */
+export function mayCompare({ denied }: BackupsView): boolean {
+  return denied.restore === undefined || denied.download === undefined;
 }
 
 /**
