@@ -1,11 +1,6 @@
 export interface Config {
   statefulApps?: {
     /**
-     * Has no effect: a missing token always disables only its feature.
-     */
-    allowMissingTokens?: boolean;
-
-    /**
      * Per-cluster settings. Without `url`, `name` is the cluster's name in the
      * Kubernetes plugin.
      */

@@ -12,6 +12,7 @@ import {
 import {
   FaultBoundary,
   parseAccessRules,
+  preferOwnSettings,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { statefulAppsServiceRef } from '@stateful-apps/backstage-plugin-node';
 import {
@@ -41,7 +42,8 @@ export const catalogModuleStatefulApps = createBackendModule({
         processing: catalogProcessingExtensionPoint,
         scheduler: coreServices.scheduler,
       },
-      async init({ config, processing, scheduler, ...deps }) {
+      async init({ config: loaded, processing, scheduler, ...deps }) {
+        const config = preferOwnSettings(loaded);
         const boundary = new FaultBoundary({ config, logger: deps.logger });
         // A provider with invalid settings stays registered, or the catalog would delete its entities.
         const add = (

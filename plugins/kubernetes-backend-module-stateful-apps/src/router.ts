@@ -13,6 +13,7 @@ import {
 } from '@backstage/plugin-kubernetes-node';
 import {
   FaultBoundary,
+  preferOwnSettings,
   summarizeFault,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
@@ -92,7 +93,8 @@ export interface GatewayRouterOptions {
  * @public
  */
 export function createGatewayRouter(options: GatewayRouterOptions): Router {
-  const { httpAuth, auth, logger, lifecycle, auditor, config } = options;
+  const { httpAuth, auth, logger, lifecycle, auditor } = options;
+  const config = preferOwnSettings(options.config);
   const shutdown = new AbortController();
   const credentials = new CredentialSource(options.authStrategyMap, logger);
   const client = new ApiServerClient(credentials);
@@ -105,7 +107,7 @@ export function createGatewayRouter(options: GatewayRouterOptions): Router {
   const boundary = new FaultBoundary(options);
   const [create, repair, backup] = (
     ['create', 'repair', 'backup'] as const
-  ).map(use => readUse(use, boundary, options));
+  ).map(use => readUse(use, boundary, { ...options, config }));
   const off = { create: create.off, repair: repair.off, backup: backup.off };
   const context: GatewayContext = {
     directory: new ClusterDirectory({

@@ -7,6 +7,7 @@ import { scaffolderActionsExtensionPoint } from '@backstage/plugin-scaffolder-no
 import {
   FaultBoundary,
   parseDefaultMetadata,
+  preferOwnSettings,
   readDefaultImages,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { statefulAppsServiceRef } from '@stateful-apps/backstage-plugin-node';
@@ -32,7 +33,8 @@ export const scaffolderModuleStatefulApps = createBackendModule({
         config: coreServices.rootConfig,
         logger: coreServices.logger,
       },
-      async init({ actions, apps, auth, catalog, config, logger }) {
+      async init({ actions, apps, auth, catalog, config: loaded, logger }) {
+        const config = preferOwnSettings(loaded);
         const url = config.getOptionalString('app.baseUrl') ?? '';
         const appUrl = url.replace(/\/$/, '');
         const boundary = new FaultBoundary({ config, logger });

@@ -1,5 +1,8 @@
 import { Config } from '@backstage/config';
-import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  formatAppName,
+  overriddenSettings,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import {
   BackupSettings,
   describeAmbiguity,
@@ -12,7 +15,7 @@ import { AppStore } from '../state/AppStore';
 
 const MAX_APPS = 5;
 
-/** Durations and schedules, also in annotations, that probably do not do what was meant. */
+/** Settings, and schedules in annotations, that probably do not do what was meant. */
 export function settingWarnings(options: {
   config: Config;
   backupSettings: BackupSettings;
@@ -28,6 +31,7 @@ export function settingWarnings(options: {
   });
   const others = ofApps.length - MAX_APPS;
   return [
+    ...overriddenSettings(config),
     ...durationWarnings(config),
     ...scheduleWarnings(backupSettings),
     ...ofApps.slice(0, MAX_APPS),

@@ -10,6 +10,8 @@ import { namespaceEntryType, parseNamespaceList } from './namespaces';
 import { didYouMean, nearest, quoteValue } from './text';
 
 const ROOT = 'statefulApps';
+/** Keys without an effect that files of `connect` may still have. */
+const RETIRED = [`${ROOT}.allowMissingTokens`];
 const UNSET_HINT =
   'If it comes from an environment variable, set the variable.';
 
@@ -177,12 +179,13 @@ function* checkValue(
     yield problem(at, `${at.path} has no serviceAccountToken. ${UNSET_HINT}`);
   }
   for (const [key, child] of Object.entries(value)) {
+    const path = `${at.path}.${key}`;
+    if (RETIRED.includes(path)) continue;
     const names = Object.keys(known);
     if (!names.includes(key)) {
       yield unknownKey(key, names, at);
       continue;
     }
-    const path = `${at.path}.${key}`;
     const childAt = { ...at, path, setting: `${at.setting}.${key}` };
     const childKeys = known[key];
     if (childKeys !== true) {
