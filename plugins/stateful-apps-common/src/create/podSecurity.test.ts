@@ -1,6 +1,6 @@
 import released from './__fixtures__/releasedPodTemplates.json';
 import { buildApp } from './buildApp';
-import { fitManifests, setOf } from './existing/fitToApp';
+import { fitManifests, fitRequest, setOf } from './existing/fitToApp';
 import {
   parseConsulInput,
   parseCreateAppRequest,
@@ -31,7 +31,9 @@ describe.each(released)('$kind with $input', ({ kind, input, template }) => {
     more => {
       const set = build(kind, input).at(-1);
       set.spec.template = template;
-      const request = requestOf(kind, { ...input, ...more });
+      const request = fitRequest(requestOf(kind, { ...input, ...more }), {
+        set,
+      });
       expect(setOf(fitManifests(request, { set })).spec.template).toEqual(
         template,
       );

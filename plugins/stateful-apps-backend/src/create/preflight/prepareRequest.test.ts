@@ -150,7 +150,7 @@ it.each([
   [true, { name: 'other' }, []],
   [false, { token: 't' }, []],
   [false, { snapshotTokenFile: 'token.txt' }, []],
-  [true, { ca: 'c' }, [/add a token to the entry/]],
+  [true, { ca: 'c' }, [/Add a token to the entry/]],
 ])(
   'checks for an ACL token with useAppSecrets: %s and the entry %j',
   async (useAppSecrets, entry, fixes) => {
@@ -178,7 +178,7 @@ it.each([
     );
     expect(
       assessPreflight(facts).findings.filter(
-        it => it.check === 'secrets' && it.level === 'warning',
+        it => it.check === 'secrets' && it.level === 'refusal',
       ),
     ).toMatchObject(fixes.map(it => ({ next: expect.stringMatching(it) })));
   },

@@ -13,7 +13,8 @@ import { ExistingApp, readOptions } from './readOptions';
 import { resolveUpdate } from './resolveUpdate';
 
 const ref = { cluster: 'one', namespace: 'course', name: 'web' };
-const consul = (input = {}) => parseConsulInput({ ...ref, ...input });
+const consul = (input = {}) =>
+  parseConsulInput({ ...ref, tls: false, acls: false, ...input });
 const nginx = (input = {}) => parseNginxInput({ ...ref, ...input });
 const inline = (pages: object) => ({ html: { source: 'inline', pages } });
 const pagesIn = ({ objects }: AppManifests) =>

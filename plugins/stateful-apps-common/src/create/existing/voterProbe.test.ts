@@ -3,6 +3,7 @@ import { fitManifests, setOf } from './fitToApp';
 import { podSpecOf } from './readOptions';
 import { resolveUpdate } from './resolveUpdate';
 
+const OPEN = { tls: false, acls: false };
 const ref = { cluster: 'one', namespace: 'course', name: 'app' };
 const containerOf = manifests => podSpecOf(setOf(manifests)).containers[0];
 
@@ -17,8 +18,8 @@ function released(request) {
 }
 
 it.each([
-  parseConsulInput(ref),
-  parseConsulInput({ ...ref, publishNotReadyAddresses: false }),
+  parseConsulInput({ ...ref, ...OPEN }),
+  parseConsulInput({ ...ref, ...OPEN, publishNotReadyAddresses: false }),
   parseNginxInput(ref),
 ])('keeps the pods of a released $options.kind in a rerun', request => {
   const app = released(request);
@@ -37,7 +38,11 @@ it('adds no second PDB to a released nginx', () => {
 it.each([true, false])(
   'adopts the probe that can start with publishNotReadyAddresses: %s',
   publishNotReadyAddresses => {
-    const request = parseConsulInput({ ...ref, publishNotReadyAddresses });
+    const request = parseConsulInput({
+      ...ref,
+      ...OPEN,
+      publishNotReadyAddresses,
+    });
     const update = settings =>
       containerOf(
         resolveUpdate(

@@ -21,7 +21,7 @@ describe('the input of an action', () => {
         kind: 'consul',
         preset: 'recommended',
         servers: 3,
-        image: 'hashicorp/consul:1.22',
+        image: 'hashicorp/consul:1.22.5',
         persistence: {
           type: 'claim',
           size: '1Gi',
@@ -33,8 +33,8 @@ describe('the input of an action', () => {
         },
         leave: { enabled: true, gracePeriodSeconds: 30 },
         gossipEncryption: true,
-        tls: false,
-        acls: false,
+        tls: true,
+        acls: true,
         resources: {},
         readinessProbe: true,
         podManagementPolicy: 'Parallel',
@@ -151,7 +151,10 @@ describe('the input of an action', () => {
     [{ resources: { limits: { memory: '512' } } }, /`512Mi`/],
     [{ gossipSecret: 'other' }, /^gossipSecret: Must begin with/],
     [{ image: 'a'.repeat(513) }, /^image: /],
-    [{ mode: 'render', image: 'Not An Image' }, /^image: "Not An Image" is no/],
+    [
+      { mode: 'render', preset: 'course', image: 'Not An Image' },
+      /^image: "Not An Image" is no/,
+    ],
     [{ entityRef: 'web' }, /^entityRef: /],
     [
       { entity: { owner: 'group:default/a' } },

@@ -36,7 +36,7 @@ describe('a preflight', () => {
       'image pass',
       'nodes pass',
       'storage pass',
-      'secrets pass',
+      ...Array(4).fill('secrets pass'),
     ]);
   });
 
@@ -281,7 +281,7 @@ describe('a preflight', () => {
       {
         level: 'warning',
         sentence: expect.stringMatching(
-          /hashicorp\/consul:1.22 no longer gets fixes/,
+          /hashicorp\/consul:1.22.5 no longer gets fixes/,
         ),
       },
     ]);

@@ -10,7 +10,7 @@ import { PreflightFacts } from './PreflightFacts';
 
 const place = { cluster: 'one', namespace: 'course', name: 'web' };
 const consul = (choices: object = {}) =>
-  parseConsulInput({ ...place, ...choices });
+  parseConsulInput({ ...place, tls: false, acls: false, ...choices });
 const nginx = (choices: object = {}) =>
   parseNginxInput({ ...place, ...choices });
 
