@@ -769,6 +769,16 @@ export { groupBy } from './lib/groupBy';
 /** @internal */
 export { deletionNotice } from './notices';
 /** @internal */
+export {
+  dueProblems,
+  hasEnded,
+  type ProblemKind,
+  seriousProblems,
+  UNOWNED_RECOVERY,
+  unownedNotice,
+  type WaitingProblem,
+} from './adminNotices';
+/** @internal */
 export { recoveryNotice } from './timeline/recoveryNotice';
 /** @internal */
 export { nextMemberRecord } from './assess/members/nextMemberRecord';
