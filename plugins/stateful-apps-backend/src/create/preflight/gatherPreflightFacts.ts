@@ -215,7 +215,7 @@ export async function gatherPreflightFacts(
           signal,
         })
       : undefined,
-    isQueryable ? checkBackups(gateway, request, signal) : undefined,
+    isQueryable ? checkBackups(sources, request) : undefined,
     isQueryable ? checkPortForward(request, sources) : undefined,
   ]);
   return {
