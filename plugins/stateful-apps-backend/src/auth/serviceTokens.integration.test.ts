@@ -60,7 +60,7 @@ describe('service tokens', () => {
       headers: { caller, Authorization: mockCredentials.service.header() },
     });
 
-  async function approve(caller, request) {
+  async function approve(caller, request, more = {}) {
     const { body: plan } = await stage.api('/repair-plan', request);
     return call(caller, '/repairs', {
       request,
@@ -68,6 +68,7 @@ describe('service tokens', () => {
       expiresAt: plan.expiresAt,
       name: stage.set,
       reason: 'Deployment',
+      ...more,
     });
   }
 
@@ -152,6 +153,41 @@ describe('service tokens', () => {
     expect(JSON.stringify(progress.plan.steps)).not.toContain('kubectl');
     expect((await call('second', `${path}/cancel`, {})).status).toBe(403);
     expect((await call('deploy', `${path}/cancel`, {})).status).toBe(202);
+  });
+
+  it('accept a risk only by name', async () => {
+    const restart = { repair: 'restart-pod', ordinal: 0 };
+    await stage.until(async () =>
+      (await stage.api('/repairs')).body.repairs.every(
+        it => it.state !== 'running',
+      ),
+    );
+    stage.world.store.update(
+      'statefulsets',
+      'course',
+      stage.set,
+      ({ spec }) => {
+        spec.updateStrategy = { type: 'OnDelete' };
+        spec.template.metadata.annotations = { changed: 'yes' };
+      },
+    );
+    const plan = await stage.until(async () => {
+      const { body } = await call('deploy', '/repair-plan', restart);
+      return body.risks && body;
+    });
+    expect(plan.risks).toMatchObject([
+      { code: 'PendingRevision', isRequired: true },
+    ]);
+    expect(plan.missingAccess).toBeUndefined();
+    const { status, body } = await approve('deploy', restart);
+    expect([status, body.error.message]).toEqual([
+      400,
+      expect.stringContaining('`acceptsRisks`: PendingRevision'),
+    ]);
+    const acceptsRisks = ['PendingRevision'];
+    expect((await approve('deploy', restart, { acceptsRisks })).status).toBe(
+      202,
+    );
   });
 
   it('get a specification without Boolean constants, which generators reject', async () => {
