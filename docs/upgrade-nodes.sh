@@ -4,6 +4,15 @@ set -eu
 : "${BACKSTAGE_URL:?}" "${BACKSTAGE_TOKEN:?}" "${2:?the command is missing}"
 cluster=$1 limit=${TIMEOUT_SECONDS:-900} cordoned=
 shift
+case ${KEEPS_DISKS:-false} in
+  true) scenarios=drain-node hint= ;;
+  false)
+    scenarios='replace-nodes drain-node'
+    hint=" If your command keeps the node's disks, set KEEPS_DISKS=true."
+    ;;
+  *) echo 'KEEPS_DISKS must be true or false.' >&2 && exit 1 ;;
+esac
+accept=$(jq -n --arg text "${ACCEPT:-}" '[$text | scan("[^,\\s]+")]')
 trap uncordon EXIT
 trap 'exit 1' HUP INT TERM
 
@@ -23,16 +32,15 @@ api() {
     -H 'Content-Type: application/json' "$@" "$BACKSTAGE_URL/api/stateful-apps/$path"
 }
 
-# gate <node> <seconds>: waits while apps recover, and for <seconds> on any other finding.
-gate() {
-  start=$(date +%s)
-  question=$(jq -n --arg cluster "$cluster" --arg node "$1" --arg accept "${ACCEPT:-}" \
-    '{type: "drain-node", $cluster, $node, limit: 200, accept: [$accept | scan("[^,\\s]+")]}')
+# ask <scenario> <node> <seconds>: waits while apps recover, and for <seconds> on any other finding.
+ask() {
+  question=$(printf %s "$accept" | jq -c --arg cluster "$cluster" --arg type "$1" --arg node "$2" \
+    '{$type, $cluster, $node, limit: 200, accept: map(select(test("=emptydir$"; "i") | not))}')
   while true; do
     answer=$(api forecast -d "$question") || answer=
     case $(printf %s "$answer" | jq -r '.gate.decision // .response.statusCode' 2>/dev/null) in
       proceed) return 0 ;;
-      stop | 40?) patience=$2 ;;
+      stop | 40? | 413) patience=$3 ;;
       *) patience=$limit ;;
     esac
     [ $(($(date +%s) - start)) -lt "$patience" ] || break
@@ -41,6 +49,38 @@ gate() {
   printf %s "$answer" | jq -r '.gate.findings[]? // .error.message' 2>/dev/null | grep . ||
     echo 'Backstage does not answer.'
   return 1
+}
+
+# gate <node> <seconds>: prints the findings of all scenarios. The drain's answer is the last.
+gate() {
+  start=$(date +%s) failed=0
+  for scenario in $scenarios; do ask "$scenario" "$@" || failed=1; done
+  return $failed
+}
+
+# uncovered <node>: prints the pods whose emptyDir a drain deletes without a forecast.
+# An entry names the workload, because an evicted pod returns under another name.
+uncovered() {
+  pods=$(kubectl get pods --all-namespaces --field-selector "spec.nodeName=$1" -o json) &&
+    printf %s "$pods" | jq -r --argjson accept "$accept" --arg cluster "$cluster" '.items[]
+      | select(any(.spec.volumes[]?; .emptyDir) and (.status.phase | IN("Succeeded", "Failed") | not))
+      | .metadata | (first(.ownerReferences[]? | select(.controller)) // {}) as $owner
+      | select($owner.kind | IN("DaemonSet", "Node") | not)
+      | select([$owner.apiVersion, $owner.kind] != ["apps/v1", "StatefulSet"])
+      | "-\(.labels["pod-template-hash"])" as $hash
+      | ($owner.name // .name | rtrimstr($hash)) as $workload
+      | select(any("\("", "\($cluster)/")\(.namespace)/\($workload, .name, "*")=emptydir" | ascii_downcase;
+          IN($accept[] | ascii_downcase)) | not)
+      | "\(.namespace)/\($workload)=emptydir: The drain deletes the emptyDir of \(.name), which no forecast covers."
+        + " \(.namespace)/*=emptydir accepts the whole namespace."' ||
+    echo "Cannot list the pods of $1."
+}
+
+# refuse <sentence> <findings>: exits if there are findings.
+refuse() {
+  [ -n "$2" ] || return 0
+  printf '%s Fix, or add to ACCEPT, these findings:\n%s\n' "$1" "$2" >&2
+  exit 1
 }
 
 # Waits for the apps that were healthy on the node of the last gate.
@@ -58,17 +98,19 @@ recovered() {
 
 nodes=$(kubectl get nodes -l "${NODE_SELECTOR:-}" -o 'jsonpath={.items[*].metadata.name}')
 : "${nodes:?no node matches}"
-findings=$(for node in $nodes; do
-  gate "$node" 0 || [ "$patience" = 0 ] || break
-done | sort -u -t: -k1,1)
-if [ -n "$findings" ]; then
-  printf 'No node was changed. Fix or accept these findings:\n%s\n' "$findings" >&2
-  exit 1
-fi
+findings=$(
+  for node in $nodes; do
+    gate "$node" 0 || [ "$patience" = 0 ] || break
+  done | sort -u -t: -k1,1
+  for node in $nodes; do uncovered "$node"; done
+)
+refuse "No node was changed.$hint" "$findings"
 
 for node in $nodes; do
   # A PDB's status lags behind its pods.
   gate "$node" 30 >&2
+  refuse "$node was not changed." "$(uncovered "$node")"
+  printf %s "$answer" | jq -r '.gate.notes[]?' >&2
   closed=$(kubectl get node "$node" -o 'jsonpath={.spec.unschedulable}')
   [ "$closed" = true ] || cordoned=$node
   kubectl drain "$node" --ignore-daemonsets --delete-emptydir-data --timeout="${limit}s"

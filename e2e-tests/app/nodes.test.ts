@@ -161,8 +161,9 @@ test('sorts 500 nodes by risk, and finds one', async ({ open, page }) => {
       ...view.items[0],
       name: `host-${index}`,
       zone: `zone-${index % 3}`,
-      impact: undefined,
-      drain: { 7: 'data-lost', 300: 'unaffected' }[index] ?? 'continues',
+      impact: {
+        harm: { 7: 'data-lost', 300: 'none' }[index] ?? 'stays-available',
+      },
       replicas: [
         {
           app: 'one/shop/db',

@@ -17,7 +17,31 @@ const APART = {
   },
 };
 
-/** Runs the manual's script with real drains, beside a quorum on local volumes and a cache on an emptyDir. */
+const renamed = (objects: object[], name: string) =>
+  JSON.parse(JSON.stringify(objects).replaceAll('"db"', `"${name}"`));
+
+/** One replica each: on a local volume, on an emptyDir, and a Deployment's on an emptyDir. */
+function singles(): object[] {
+  const cache = chart(
+    { replicas: 1, volumeClaimTemplates: undefined },
+    {},
+    { volumes: [{ name: 'data', emptyDir: {} }] },
+  );
+  const [, { metadata, spec }] = renamed(cache, 'scratch');
+  const { selector, template } = spec;
+  return [
+    ...renamed(chart({ replicas: 1 }), 'single'),
+    ...renamed(cache, 'cache'),
+    {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata,
+      spec: { selector, template },
+    },
+  ];
+}
+
+/** Runs the manual's script with real drains, beside a quorum and a single replica on local volumes, and two workloads on an emptyDir. */
 export async function nodesUpgraded(app: OwnedApp): Promise<void> {
   const { run, ref, backend } = app;
   const script = await readFile(
@@ -44,32 +68,58 @@ set -- ${ref.cluster} count_ready\n${script}`,
       '--field-selector=spec.unschedulable=true',
       '-o=name',
     );
-  const loss = `${ref.namespace}/cache=data-lost`;
+  const entry = (name: string) => `${ref.namespace}/${name}`;
+  const findingsOf = (settings: string) =>
+    upgrade(settings).then(
+      () => assert.fail('The script found nothing.'),
+      ({ message }: Error) => {
+        assert.match(message, /No node was changed/);
+        return [...new Set(message.match(/^\S+=[\w-]+(?=: )/gm))];
+      },
+    );
+  const inPlace = [
+    entry('cache=data-lost'),
+    entry('single=down'),
+    entry('scratch=emptydir'),
+  ];
+  let found: string[] = [];
+  const accepting = (...more: string[]) =>
+    `KEEPS_DISKS=true ACCEPT=${[...found, ...more].join()}`;
 
   await app.step(
-    'a standing finding stops it before the first node',
+    'an outage, a lost emptyDir and an uncovered pod stop it before the first node',
     async () => {
-      const cache = chart(
-        { replicas: 1, volumeClaimTemplates: undefined },
-        {},
-        { volumes: [{ name: 'data', emptyDir: {} }] },
-      );
       await app.apply([
-        ...JSON.parse(JSON.stringify(cache).replaceAll('"db"', '"cache"')),
+        ...singles(),
         PDB,
         ...chart({}, PEERS, { affinity: APART }),
       ]);
       await write(app, 'kept');
-      await eventually(90_000, () =>
-        assert.rejects(upgrade(''), new RegExp(`findings:\\n${loss}: .*$`)),
-      );
+      await eventually(90_000, async () => {
+        found = await findingsOf('KEEPS_DISKS=true');
+        // The cluster's own workloads may have an emptyDir too.
+        assert.deepEqual(
+          found.filter(
+            it => it.startsWith(entry('')) || !it.endsWith('=emptydir'),
+          ),
+          inPlace,
+        );
+      });
+      assert.equal(await cordoned(), '');
+    },
+  );
+  await app.step(
+    'a command that may replace the node stops for local disks',
+    async () => {
+      const findings = await findingsOf(`${accepting()} KEEPS_DISKS=false`);
+      assert(findings.includes(entry('single=data-lost')), findings.join());
       assert.equal(await cordoned(), '');
     },
   );
   await app.step(
     'once that is accepted, every node is drained with a majority ready',
     async () => {
-      const output = await upgrade(`ACCEPT=${loss}`);
+      const output = await upgrade(accepting());
       assert.deepEqual(output.match(/^ready: .*/gm), Array(3).fill('ready: 2'));
       await assertHas(app, 'kept');
       assert.equal(await cordoned(), '');
@@ -78,7 +128,7 @@ set -- ${ref.cluster} count_ready\n${script}`,
   await app.step('a drain that times out leaves no cordon', async () => {
     await app.apply([{ ...PDB, spec: { ...PDB.spec, maxUnavailable: 0 } }]);
     await assert.rejects(
-      upgrade(`ACCEPT=${loss},${ref.namespace}/db=blocked TIMEOUT_SECONDS=30`),
+      upgrade(`${accepting(entry('db=blocked'))} TIMEOUT_SECONDS=30`),
       /disruption budget/,
     );
     assert.equal(await cordoned(), '');

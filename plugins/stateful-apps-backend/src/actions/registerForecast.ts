@@ -22,7 +22,7 @@ export function registerForecast(
 - Before you drain a node or upgrade a node pool.
 - To find the apps that would not survive the loss of a zone, and their owners.
 
-Read impact: a blocked drain still evicts the other pods, and an unknown app hides no known harm. An answer that is partial or unknown does not show that the change is safe.`,
+Go ahead only if gate.decision is proceed. A drain keeps the node's disks: before you replace a node, also ask replace-nodes. For each app, read impact: a blocked drain still evicts the other pods, and an unknown app hides no known harm. An answer that is partial or unknown does not show that the change is safe.`,
     attributes: READ_ONLY_ATTRIBUTES,
     schema: {
       input: z =>
@@ -34,13 +34,21 @@ Read impact: a blocked drain still evicts the other pods, and an unknown app hid
           node: z
             .string()
             .optional()
-            .describe('Required for drain-node and lose-node'),
+            .describe(
+              'Required for drain-node and lose-node. For replace-nodes: one node, instead of nodeSelector',
+            ),
           zone: z.string().optional().describe('Required for zone-outage'),
           nodeSelector: z
             .string()
             .optional()
             .describe(
               'For replace-nodes: a label selector, as for kubectl -l. Default: all nodes',
+            ),
+          accept: z
+            .array(z.string())
+            .optional()
+            .describe(
+              'The findings that do not stop the gate, each as it begins, such as shop/web=down',
             ),
           limit: z.coerce
             .number()
@@ -55,28 +63,33 @@ Read impact: a blocked drain still evicts the other pods, and an unknown app hid
             .describe('The nextCursor of the previous page'),
         }),
       output: z => {
-        const impact = z
-          .object({
-            harm: z
-              .string()
-              .describe(
-                `The worst known harm. From least to worst: ${Object.keys(FORECAST_HARMS).join(', ')}`,
-              ),
-            isBlocked: z
-              .boolean()
-              .optional()
-              .describe('The change does not finish. The harm happens anyway.'),
-            isUnknown: z
-              .boolean()
-              .optional()
-              .describe('The harm may be worse.'),
-          })
-          .optional();
+        const impact = z.object({
+          harm: z
+            .string()
+            .describe(
+              `The worst known harm. From least to worst: ${Object.keys(FORECAST_HARMS).join(', ')}`,
+            ),
+          isBlocked: z
+            .boolean()
+            .optional()
+            .describe('The change does not finish. The harm happens anyway.'),
+          isUnknown: z.boolean().optional().describe('The harm may be worse.'),
+        });
         return z.object({
+          gate: z
+            .object({
+              decision: z
+                .string()
+                .describe('proceed, wait (ask again) or stop'),
+              findings: z.array(z.string()),
+              notes: z
+                .array(z.string())
+                .describe('Lesser harms, which stop nothing'),
+            })
+            .optional(),
           impact,
           labelCounts: z
             .array(z.object({ label: z.string(), count: z.number() }))
-            .optional()
             .describe(
               'Number of apps by harm, and of blocked and unknown apps',
             ),

@@ -113,7 +113,7 @@ afterEach(() => {
 
 afterAll(() => plugin.stop());
 
-it('shows an outage beside a blocked drain, and keeps the released fields and the gate', async () => {
+it('shows an outage beside a blocked drain, and stops for it', async () => {
   const impact = { harm: 'down', isBlocked: true };
   expect(await firstNode()).toMatchObject({ drain: 'blocked', impact });
   expect(
@@ -131,8 +131,17 @@ it('shows an outage beside a blocked drain, and keeps the released fields and th
       { label: 'blocked', count: 1 },
     ],
     items: [{ id: 'one/course/web' }, { id: 'one/course/ledger' }],
-    gate: { decision: 'proceed' },
+    gate: {
+      decision: 'stop',
+      findings: [expect.stringMatching(/^course\/web=down: /)],
+    },
   });
+});
+
+it('takes as many acceptances as its schema allows', async () => {
+  const accept = Array(200).fill('/db=down'.padStart(600, 'a'));
+  const { gate } = await ask({ type: 'drain-node', node: 'node-2', accept });
+  expect(gate.decision).toBe('proceed');
 });
 
 it.each([
@@ -164,7 +173,7 @@ it('never stops a drain for a leftover PVC, even while its app reloads', async (
     .mockReturnValue(undefined);
   const { gate } = await ask({ type: 'drain-node', node: 'node-2' });
   reloading.mockRestore();
-  expect(gate).toEqual({ decision: 'proceed', findings: [] });
+  expect(gate).toEqual({ decision: 'proceed', findings: [], notes: [] });
 });
 
 it('summarizes only the apps that the caller may read', async () => {

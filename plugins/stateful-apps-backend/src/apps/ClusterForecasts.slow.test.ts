@@ -1,7 +1,4 @@
-import { execFile, spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
-import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
+import { mockServices } from '@backstage/backend-test-utils';
 import request from 'supertest';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
 import { expectDescribed } from '../__testUtils__/openApi';
@@ -89,6 +86,7 @@ it.each([
   { type: 'drain-node', node: ' node/Node-1 ' },
   { type: 'lose-node', node: 'node-0' },
   { type: 'zone-outage', zone: 'b' },
+  { type: 'replace-nodes', node: 'node-0' },
   { type: 'replace-nodes', nodeSelector: 'topology.kubernetes.io/zone in (b)' },
 ])("agrees with each app's own forecast of %j", async question => {
   const { items, outcome } = await ask(question);
@@ -128,6 +126,12 @@ it.each([
   [{ type: 'zone-outage', zone: 'moon' }, 400, 'moon'],
   [{ type: 'replace-nodes', nodeSelector: { pool: 'gpu' } }, 400, 'pool=gpu'],
   [{ type: 'replace-nodes', nodeSelector: 'a b' }, 400, 'a b'],
+  [{ type: 'replace-nodes', node: 'node-9' }, 400, 'node-9'],
+  [
+    { type: 'replace-nodes', node: 'node-0', nodeSelector: 'a=b' },
+    400,
+    'not both',
+  ],
   [{ type: 'replace-nodes', cluster: 'two' }, 404, 'two'],
 ])('refuses %j', async (question, status, named) => {
   expect(await ask(question)).toMatchObject({
@@ -175,109 +179,3 @@ it.each([
     { id: `one/course/${name}`, owners: [expect.any(String)] },
   ]);
 });
-
-const hasTools = ['curl', 'jq'].every(
-  it => !spawnSync(it, ['--version']).error,
-);
-
-(hasTools ? describe : describe.skip)(
-  "the manual's script (requires curl and jq)",
-  () => {
-    const script = readFileSync(
-      resolve(__dirname, '../released/__fixtures__/wait-for-node.sh'),
-      'utf8',
-    );
-    const loop = readFileSync(
-      resolve(__dirname, '../../../../docs/upgrade-nodes.sh'),
-      'utf8',
-    );
-
-    /** Runs the loop with a kubectl that lists these nodes, and prints its changes. */
-    function upgrade(nodes, command, ACCEPT = '') {
-      const kubectl = `kubectl() { case $2 in nodes) echo ${nodes};; node) echo $3;; *) echo $1 $2;; esac; }`;
-      const env = {
-        PATH: process.env.PATH,
-        BACKSTAGE_URL: new URL(plugin.url).origin,
-        BACKSTAGE_TOKEN: mockCredentials.user.token(),
-        TIMEOUT_SECONDS: '0',
-        ACCEPT,
-      };
-      return new Promise(done =>
-        execFile(
-          'sh',
-          ['-c', `${kubectl}\n${loop}`, '-', 'one', command],
-          { env },
-          (error, stdout, stderr) =>
-            done({ code: error?.code ?? 0, stdout, stderr }),
-        ),
-      );
-    }
-
-    it('reports findings before the first node, and proceeds once they are accepted', async () => {
-      const first = await upgrade('spare node-1 node-1', 'true');
-      const names = first.stderr.match(/^\S+=[\w-]+/gm);
-      expect(first).toMatchObject({ code: 1, stdout: '' });
-      expect(names).toEqual([...new Set(names)]);
-      expect(
-        await upgrade('spare node-1', 'true', names.join(', ')),
-      ).toMatchObject({
-        code: 0,
-        stdout: 'drain spare\nuncordon spare\ndrain node-1\nuncordon node-1\n',
-      });
-    });
-
-    it('undoes its cordon when it gives up', async () => {
-      expect(await upgrade('spare', 'false')).toMatchObject({
-        code: 1,
-        stdout: 'drain spare\nuncordon spare\n',
-      });
-    });
-
-    it('names an invalid acceptance', async () => {
-      expect((await upgrade('spare', 'true', 'db=fine')).stderr).toContain(
-        '"db=fine" is invalid',
-      );
-    });
-
-    it.each(
-      [
-        ['a node without apps', 'spare', 0],
-        ['a blocked drain', 'node-1', 1],
-        ['an app that is not healthy', 'node-3', 1],
-        ['an unknown node', 'node-9', 1],
-      ]
-        .map(([title, node, code]) => ({ title, node, code }))
-        .concat(
-          {
-            title: 'a partial answer',
-            node: 'spare',
-            code: 1,
-            team: 'group:default/shop',
-          },
-          {
-            title: 'an empty answer',
-            node: 'spare',
-            code: 1,
-            path: '/missing',
-          },
-        ),
-    )(
-      'of 0.4.0 exits with $code for $title',
-      async ({ node, code, team, path = '' }) => {
-        readsOnly = team;
-        const env = {
-          PATH: process.env.PATH,
-          BACKSTAGE_URL: new URL(plugin.url).origin + path,
-          BACKSTAGE_TOKEN: mockCredentials.user.token(),
-          TIMEOUT_SECONDS: '0',
-        };
-        const exit = await new Promise(done =>
-          execFile('sh', ['-c', script, '-', 'one', node], { env }, error =>
-            done(error?.code ?? 0),
-          ),
-        );
-        expect(exit).toBe(code);
-      },
-    );
-  },
-);

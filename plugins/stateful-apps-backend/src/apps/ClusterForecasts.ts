@@ -14,6 +14,7 @@ import {
   NodesView,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  AppInputs,
   countOutcomes,
   decideGate,
   describeCoverage,
@@ -99,6 +100,8 @@ function roleOf({
 
 interface Row {
   app: Omit<AppForecast, 'owners'>;
+  /** For a blocked drain: the forecast if no PDB held it. */
+  unblocked?: Pick<AppForecast, 'impact' | 'sentence'>;
   /** Absent for a deleted app. */
   record?: AppRecord;
   owners: () => Promise<string[]> | string[];
@@ -137,7 +140,7 @@ export class ClusterForecasts {
     const invalid = accept.find(it => !parseAcceptance(it));
     if (invalid !== undefined)
       throw new InputError(
-        `accept: ${JSON.stringify(invalid)} is invalid. Write <namespace>/<name>=<outcome>, such as shop/cache=data-lost, or =unhealthy.`,
+        `accept: ${JSON.stringify(invalid)} is invalid. Write it as the finding begins, such as shop/cache=data-lost, shop/web=down or shop/db=unhealthy.`,
       );
     const [after] = cursor ? decodeCursor(z.tuple([z.string()]), cursor) : [''];
     const { rows, hasHidden } = await this.#deleted(cluster, question, caller);
@@ -156,11 +159,18 @@ export class ClusterForecasts {
         atBest === 'unaffected' && isElsewhere(record, objects, names, question)
           ? {
               outcome: atBest,
+              impact: impactOf(atBest),
               sentence: describeUnaffected(record.view.ref.name, question),
             }
           : this.#forecastApp(record, question);
-      const app = { id, state, ...answer, impact: impactOf(answer) };
-      rows.push({ app, record, owners: () => owners.of(record) });
+      rows.push({
+        app: { id, state, ...answer },
+        unblocked:
+          answer.impact.isBlocked &&
+          this.#forecastApp(record, question, { disruptionBudgets: [] }),
+        record,
+        owners: () => owners.of(record),
+      });
     });
 
     const rest = rows
@@ -176,8 +186,9 @@ export class ClusterForecasts {
       ),
       ...coverage,
       gate: decideGate(
-        rows.map(({ app, record: { view } = {} }) => ({
+        rows.map(({ app, unblocked, record: { view } = {} }) => ({
           ...app,
+          unblocked,
           state: view?.verdict.escalatedFrom?.state ?? app.state,
           status: view?.verdict.sentence ?? '',
           mayRecover: view ? this.#mayRecover(view) : false,
@@ -211,7 +222,7 @@ export class ClusterForecasts {
         condition: facts && conditionOf(facts),
         replicas: [],
         drain: atBest,
-        impact: impactOf({ outcome: atBest }),
+        impact: impactOf(atBest),
       };
       nodes.set(name, node);
       return node;
@@ -225,7 +236,7 @@ export class ClusterForecasts {
       for (const step of this.#drains.drainsOf(record, watcher)) {
         const node = summaryOf(step.node);
         node.drain = worseOutcome(node.drain, step.outcome);
-        node.impact = worstImpact([node.impact ?? [], step.impact].flat());
+        node.impact = worstImpact([node.impact, step.impact]);
         for (const name of step.identities)
           node.replicas.push({
             app: summary.id,
@@ -278,11 +289,13 @@ export class ClusterForecasts {
   #forecastApp(
     { view }: AppRecord,
     question: NodeQuestion,
+    assumed?: Partial<AppInputs>,
   ): Omit<AppForecast, 'id' | 'owners' | 'state'> {
     const inputs = this.options.apps.findInputs(view.ref);
     if (!inputs)
       return {
         outcome: 'unknown',
+        impact: impactOf('unknown'),
         sentence: 'The app is reloading. Try again in a moment.',
       };
     const {
@@ -293,7 +306,7 @@ export class ClusterForecasts {
       staysAvailable,
       mayStayAvailable,
       staysDown,
-    } = forecast(inputs, question);
+    } = forecast({ ...inputs, ...assumed }, question);
     return {
       outcome,
       impact,

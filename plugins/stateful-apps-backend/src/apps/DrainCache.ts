@@ -65,7 +65,7 @@ export class DrainCache {
               node: place.node,
               identities: [name],
               outcome: 'unknown',
-              impact: impactOf({ outcome: 'unknown' }),
+              impact: impactOf('unknown'),
             }
           : [],
       );
@@ -77,7 +77,7 @@ export class DrainCache {
             node,
             identities,
             outcome: forecast.outcome,
-            impact: impactOf(forecast),
+            impact: forecast.impact,
           }));
     this.#entries.set(app, { stamps, inputs, drains });
     return drains;

@@ -31,6 +31,9 @@ const SENT_AT_HEADER = 'Stateful-Apps-Sent-At';
 /** Enough for a forecast question with 100 ordinals. */
 const MAX_QUESTION = '4kb';
 
+/** Enough for 200 acceptances of 600 characters, beside the other fields. */
+const MAX_CLUSTER_QUESTION = '256kb';
+
 /** The read-only routes for apps. */
 export function createRouter(options: {
   httpAuth: HttpAuthService;
@@ -109,7 +112,7 @@ export function createRouter(options: {
         readQuery(clusterForecastSchema, request.body),
         caller,
       ),
-    { maxBody: MAX_QUESTION },
+    { maxBody: MAX_CLUSTER_QUESTION },
   );
 
   json('GET /nodes', (request, caller) =>

@@ -94,6 +94,7 @@ function nodeQuestions<T extends z.ZodRawShape>(fields: T) {
     z.strictObject({ type: z.literal('drain-node'), node, ...fields }),
     z.strictObject({
       type: z.literal('replace-nodes'),
+      node: node.optional(),
       nodeSelector: z
         .union([z.string(), z.record(z.string(), z.string())])
         .optional(),

@@ -47,7 +47,7 @@ describe('a volume with one copy and no node affinity', () => {
       'reduced',
       'data-lost',
       'unaffected',
-      'proceed',
+      'stop',
     ],
   ])(
     'is lost as its driver has it (%#)',

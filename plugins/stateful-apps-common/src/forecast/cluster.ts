@@ -35,7 +35,7 @@ export function worseOutcome(
 
 /** Orders the apps of a forecast as text, worst first. @internal */
 export function forecastSortKey(app: Omit<AppForecast, 'owners'>): string {
-  return `${1999 - impactRank(impactOf(app))} ${app.id}`;
+  return `${1999 - impactRank(app.impact)} ${app.id}`;
 }
 
 /**
@@ -83,11 +83,11 @@ export function countOutcomes(
     OUTCOMES.map(it => [it, 0]),
   ) as ClusterForecastView['counts'];
   for (const { outcome } of apps) counts[outcome] += 1;
-  const impacts = apps.map(impactOf);
+  const impacts = apps.map(it => it.impact);
   return {
     outcome: OUTCOMES.filter(it => counts[it] > 0).reduce(worseOutcome, atBest),
     counts,
-    impact: worstImpact([impactOf({ outcome: atBest }), ...impacts]),
+    impact: worstImpact([impactOf(atBest), ...impacts]),
     labelCounts: countLabels(impacts),
     unhealthy: apps.filter(
       it =>

@@ -4,7 +4,6 @@ import {
   DrainOrder,
   DrainStep,
   compareHarms,
-  impactOf,
   impactRank,
 } from '../model';
 import { answerQuestion, forecast as forecastApp } from './forecast';
@@ -13,7 +12,7 @@ import { joinNames } from './wording';
 
 /** Whether the drain is known to be unsafe, or not to finish. */
 function isHarmful({ forecast }: DrainStep): boolean {
-  const { harm, isBlocked } = impactOf(forecast);
+  const { harm, isBlocked } = forecast.impact;
   return isBlocked || compareHarms(harm, 'at-risk') >= 0;
 }
 
@@ -44,7 +43,7 @@ function stepOf(subject: ForecastCase, node: string): DrainStep {
  */
 function compare(a: DrainStep, b: DrainStep): number {
   return (
-    impactRank(impactOf(a.forecast)) - impactRank(impactOf(b.forecast)) ||
+    impactRank(a.forecast.impact) - impactRank(b.forecast.impact) ||
     Number(a.leads) - Number(b.leads) ||
     Number(a.node > b.node) - Number(a.node < b.node)
   );

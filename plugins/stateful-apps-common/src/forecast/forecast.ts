@@ -8,7 +8,6 @@ import {
   compareHarms,
   Forecast,
   ForecastQuestion,
-  impactOf,
   worstImpact,
 } from '../model';
 import {
@@ -50,6 +49,7 @@ function simulate(
       return simulateReplacement(
         simulation,
         selectNodes(nodes, question).names,
+        question.node !== undefined,
       );
     case 'zone-outage':
       return simulateZoneOutage(simulation, selectNodes(nodes, question).names);
@@ -128,8 +128,7 @@ export function runQuestion(
 
 /** The simulation assumes that the API server admits new pods, which the last recovery check has put in doubt. */
 function withRejectedPods(answer: Forecast, rejection: string): Forecast {
-  const { outcome, sentence, steps, notKnown } = answer;
-  const before = impactOf(answer);
+  const { outcome, impact: before, sentence, steps, notKnown } = answer;
   // A change that is blocked at once stops no pod.
   const impact =
     before.harm === 'none' && !before.isUnknown
@@ -198,7 +197,7 @@ export function answerQuestion(
   const atBest = runQuestion(subject, question, true);
   if (atBest.outcome === atWorst.outcome) return atWorst;
   const { steps, notKnown } = atWorst;
-  const cases = [atBest, atWorst].map(impactOf);
+  const cases = [atBest.impact, atWorst.impact];
   return {
     outcome: 'unknown',
     impact: asUnknown({

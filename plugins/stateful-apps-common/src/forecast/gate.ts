@@ -1,11 +1,31 @@
 import { reasonsWith } from '../model';
 import { AppForecast, ClusterForecastView } from '../model/clusterForecast';
-import { FORECAST_OUTCOMES } from '../model/forecast';
+import { Forecast, FORECAST_OUTCOMES } from '../model/forecast';
+import {
+  FORECAST_HARMS,
+  ForecastLabel,
+  labelsOf,
+} from '../model/forecastImpact';
 import { AppVerdict } from '../model/health';
-import { worseOutcome } from './cluster';
 
 const UNHEALTHY = 'unhealthy';
 const MAX_FINDINGS = 200;
+
+/** The labels at which the manual's table forbids a drain. */
+const STOPPING: readonly ForecastLabel[] = [
+  'at-risk',
+  'down',
+  'quorum-lost',
+  'data-lost',
+  'blocked',
+  'unknown',
+];
+
+/** A PDB that releases a pod vouches for the app's service, but not for the pod's data. */
+const STOPPING_ONCE_EVICTED: readonly ForecastLabel[] = [
+  'data-lost',
+  'unknown',
+];
 
 /** The unknown statuses that pass without an operator. */
 const PASSING: readonly string[] = [
@@ -14,6 +34,17 @@ const PASSING: readonly string[] = [
   'ViewsDisagree',
   'NodeLost',
 ];
+
+/** An app's forecast, with what the gate needs to know of its status. */
+interface GateApp extends Omit<AppForecast, 'owners'> {
+  status: string;
+  /** Whether the app or one of its siblings is recovering. */
+  mayRecover: boolean;
+  /** Set during an announced wait, which can outlast a pipeline. */
+  isWaiting?: boolean;
+  /** For a blocked drain: the forecast if no PDB held it. */
+  unblocked?: Pick<Forecast, 'impact' | 'sentence'>;
+}
 
 /** Whether waiting can make an app healthy. */
 export function isRecovering(verdict: AppVerdict): boolean {
@@ -31,27 +62,61 @@ export function parseAcceptance(
     .toLowerCase()
     .split('=')
     .map(it => it.trim());
-  const isKnown =
-    accepts === UNHEALTHY || Object.hasOwn(FORECAST_OUTCOMES, accepts);
+  const isKnown = [
+    UNHEALTHY,
+    ...STOPPING,
+    ...Object.keys(FORECAST_OUTCOMES),
+  ].includes(accepts);
   return isKnown && app.includes('/') && rest.length === 0
     ? { app, accepts }
     : undefined;
 }
 
-/**
- * Decides whether a pipeline may go ahead. It waits only for what can recover.
- *
- * @param apps - `mayRecover` is set if the app or one of its siblings is recovering.
- * `isWaiting` is set during an announced wait, which can outlast a pipeline.
- */
+function nameOf({ id }: GateApp): string {
+  return id.split('/').slice(-2).join('/');
+}
+
+/** The harms that stop a drain, each with its explanation. */
+function harmsOf({ impact, sentence, unblocked }: GateApp): string[][] {
+  const own = labelsOf(impact).filter(it => STOPPING.includes(it));
+  const behind = (unblocked ? labelsOf(unblocked.impact) : []).filter(
+    it => STOPPING_ONCE_EVICTED.includes(it) && !own.includes(it),
+  );
+  return [
+    ...own.map(label => [label, sentence]),
+    ...behind.map(label => [
+      label,
+      `Once the drain continues: ${unblocked?.sentence}`,
+    ]),
+  ];
+}
+
+/** What stops the drain for an app, each beginning with the entry that accepts it. */
+function findingsOf(app: GateApp, accepted: readonly string[]): string[] {
+  const { state, status, isDeleted, isWaiting } = app;
+  const isUnhealthy =
+    state !== 'healthy' &&
+    !isDeleted &&
+    ((state === 'healing' && !isWaiting) || !accepted.includes(UNHEALTHY));
+  // The harms differ in kind, so each is accepted by its own name, unless the data is given up.
+  const harms = harmsOf(app).filter(
+    ([label]) => !accepted.includes(label) && !accepted.includes('data-lost'),
+  );
+  return [...(isUnhealthy ? [[UNHEALTHY, status]] : []), ...harms].map(
+    ([label, text]) => `${nameOf(app)}=${label}: ${text}`,
+  );
+}
+
+function noteOf(app: GateApp): string[] {
+  const { harm } = app.impact;
+  return harm === 'none' || STOPPING.includes(harm)
+    ? []
+    : [`${nameOf(app)}: ${FORECAST_HARMS[harm]}. ${app.sentence}`];
+}
+
+/** Decides whether a pipeline may go ahead. It waits only for what can recover. */
 export function decideGate(
-  apps: ReadonlyArray<
-    Omit<AppForecast, 'owners'> & {
-      status: string;
-      mayRecover: boolean;
-      isWaiting?: boolean;
-    }
-  >,
+  apps: readonly GateApp[],
   accept: readonly string[],
   coverage: { problems: string[]; isOutdated: boolean },
 ): NonNullable<ClusterForecastView['gate']> {
@@ -59,45 +124,28 @@ export function decideGate(
     return {
       decision: coverage.isOutdated ? 'wait' : 'stop',
       findings: [`The answer is partial. ${coverage.problems.join(' ')}`],
+      notes: [],
     };
   const given = accept.flatMap(it => parseAcceptance(it) ?? []);
-  const found = apps.flatMap(
-    ({
-      id,
-      state,
-      status,
-      outcome,
-      sentence,
-      mayRecover,
-      isDeleted,
-      isWaiting,
-    }) => {
-      if (outcome === 'unaffected') return [];
-      const name = id.split('/').slice(-2).join('/');
-      const accepted = given
-        .filter(it => it.app === name || it.app === id.toLowerCase())
-        .map(it => it.accepts);
-      // The harmful outcomes differ in kind: accepting a blocked drain does not accept an outage.
-      const isAccepted =
-        worseOutcome(outcome, 'reduced') === 'reduced' ||
-        accepted.includes(outcome) ||
-        accepted.includes('data-lost');
-      return [
-        state !== 'healthy' &&
-          !isDeleted &&
-          ((state === 'healing' && !isWaiting) ||
-            !accepted.includes(UNHEALTHY)) &&
-          `${name}=${UNHEALTHY}: ${status}`,
-        !isAccepted && `${name}=${outcome}: ${sentence}`,
-      ].flatMap(text => (text ? { text, mayRecover } : []));
-    },
-  );
-  if (found.length === 0) return { decision: 'proceed', findings: [] };
+  const affected = apps.filter(it => labelsOf(it.impact)[0] !== 'none');
+  const found = affected.flatMap(app => {
+    const names = [nameOf(app), app.id.toLowerCase()];
+    const accepted = given
+      .filter(it => names.includes(it.app))
+      .map(it => it.accepts);
+    return findingsOf(app, accepted).map(text => ({
+      text,
+      mayRecover: app.mayRecover,
+    }));
+  });
+  const notes = affected.flatMap(noteOf).slice(0, MAX_FINDINGS);
+  if (found.length === 0) return { decision: 'proceed', findings: [], notes };
   const standing = found.filter(it => !it.mayRecover);
   return {
     decision: standing.length > 0 ? 'stop' : 'wait',
     findings: (standing.length > 0 ? standing : found)
       .slice(0, MAX_FINDINGS)
       .map(it => it.text),
+    notes,
   };
 }

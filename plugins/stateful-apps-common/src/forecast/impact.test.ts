@@ -73,9 +73,15 @@ describe('a summary', () => {
     );
     fc.assert(
       fc.property(fc.constantFrom(...FIXTURE_NAMES), question, (name, ask) => {
-        const { impact, ...answer } = forecast(loadFixture(name), ask);
-        expect(impact).toBeDefined();
-        expectNoMilder(impact!, impactOf(answer));
+        const answer = forecast(loadFixture(name), ask);
+        const harm =
+          (answer.staysAvailable && 'others-serve') ??
+          (answer.mayStayAvailable && 'some-pods-stop') ??
+          (answer.staysDown && 'down');
+        expectNoMilder(
+          answer.impact,
+          harm ? { harm } : impactOf(answer.outcome),
+        );
       }),
       { numRuns: 200 },
     );

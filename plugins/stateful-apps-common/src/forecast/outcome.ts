@@ -79,10 +79,11 @@ function knownHarm(
       ? 'reduced-capacity'
       : 'at-risk';
   if (marks.has('held') && stopped.size + waiting.size === 0) return 'none';
-  return impactOf({
-    outcome: outcomeOfSteps(simulation),
-    ...describeInterruption(simulation),
-  }).harm;
+  const ofSteps = outcomeOfSteps(simulation);
+  const service =
+    ofSteps === 'interrupted' ? describeInterruption(simulation) : {};
+  if (service.staysAvailable) return 'others-serve';
+  return service.mayStayAvailable ? 'some-pods-stop' : impactOf(ofSteps).harm;
 }
 
 /** Marks an impact as unknown, which withdraws a promise of service. */

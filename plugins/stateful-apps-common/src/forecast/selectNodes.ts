@@ -44,14 +44,20 @@ function findNodes(
         `There is no zone ${cleanText(zone, 63)}. Check the name with kubectl get nodes -L topology.kubernetes.io/zone.`,
     );
   }
-  if (question.type !== 'replace-nodes')
-    return select(
-      it => it.name === question.node,
-      () =>
-        `There is no node ${question.node}. Check the name with kubectl get nodes.`,
-    );
+  const nodeSelector =
+    ('nodeSelector' in question && question.nodeSelector) || '';
+  if (question.node !== undefined)
+    return nodeSelector
+      ? {
+          names: new Set(),
+          error: 'Set either node or nodeSelector, not both.',
+        }
+      : select(
+          it => it.name === question.node,
+          () =>
+            `There is no node ${question.node}. Check the name with kubectl get nodes.`,
+        );
 
-  const { nodeSelector = '' } = question;
   const text =
     typeof nodeSelector === 'string'
       ? nodeSelector.trim()
@@ -82,7 +88,8 @@ export function describeUnaffected(
   app: string,
   question: NodeQuestion,
 ): string {
-  if ('node' in question) return `No pod of ${app} runs on ${question.node}.`;
+  if ('node' in question && question.node)
+    return `No pod of ${app} runs on ${question.node}.`;
   return question.type === 'zone-outage'
     ? `No pod of ${app} runs in ${question.zone}.`
     : `No pod of ${app} runs on these nodes.`;

@@ -54,7 +54,7 @@ function withFact(
   const isWorse = worseOutcome(answer.outcome, outcome) !== answer.outcome;
   const extend = (own: string) =>
     isWorse ? `${text} ${own}` : `${own} ${text}`;
-  const before = impactOf(answer);
+  const before = answer.impact;
   const lost = outcome === 'unknown' ? [] : [text];
   return {
     ...answer,
@@ -65,7 +65,7 @@ function withFact(
       staysDown: undefined,
     }),
     impact: {
-      continues: isWorse ? impactOf({ outcome }) : before,
+      continues: isWorse ? impactOf(outcome) : before,
       unknown: asUnknown(before),
       'data-lost': worstImpact([before, { harm: 'data-lost' }]),
     }[outcome],

@@ -9,7 +9,7 @@ export type ClusterForecastRequest = NodeQuestion & {
   limit?: number;
   /** The `nextCursor` of the previous page. */
   cursor?: string;
-  /** What `gate` accepts, each as `<namespace>/<name>=<outcome>` or `<namespace>/<name>=unhealthy`. */
+  /** What `gate` accepts, each as a finding begins, such as `shop/db=down` or `shop/db=unhealthy`. */
   accept?: string[];
 };
 
@@ -54,9 +54,9 @@ export interface ClusterForecastView extends ClusterCoverage {
   /** The number of apps by outcome, across all pages. */
   counts: Record<ForecastOutcome, number>;
   /** The impact on all apps together. Unlike `outcome`, it hides no harm behind `blocked` or `unknown`. */
-  impact?: ForecastImpact;
+  impact: ForecastImpact;
   /** The number of apps with each label, across all pages, worst harm first. An app can have several. */
-  labelCounts?: Array<{ label: ForecastLabel; count: number }>;
+  labelCounts: Array<{ label: ForecastLabel; count: number }>;
   /** The number of affected apps that are not healthy now. */
   unhealthy: number;
   total: number;
@@ -64,7 +64,13 @@ export interface ClusterForecastView extends ClusterCoverage {
   items: AppForecast[];
   nextCursor?: string;
   /** Whether a pipeline may go ahead, should ask again, or requires an operator. It covers all pages. */
-  gate?: { decision: 'proceed' | 'wait' | 'stop'; findings: string[] };
+  gate?: {
+    decision: 'proceed' | 'wait' | 'stop';
+    /** Why it may not. An app's finding begins with the entry that accepts it. */
+    findings: string[];
+    /** The lesser harms, which stop nothing. */
+    notes: string[];
+  };
 }
 
 /** A node with the replicas that it runs. @public */
@@ -84,7 +90,7 @@ export interface NodeSummary {
   /** The worst outcome of draining it. */
   drain: ForecastOutcome;
   /** What draining it does to all its apps together. */
-  impact?: ForecastImpact;
+  impact: ForecastImpact;
 }
 
 /** Response of `GET /nodes`. @public */

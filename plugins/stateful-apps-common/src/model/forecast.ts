@@ -12,7 +12,8 @@ import { QuorumView } from './view';
  * - `drain-node`: `kubectl drain`.
  * - `replace-nodes`: each node is drained as soon as the PodDisruptionBudgets
  *   allow, and replaced by a new one in its zone, without its local volumes.
- *   `nodeSelector` is as for `kubectl -l`, or a map of labels. Default: all nodes.
+ *   `nodeSelector` is as for `kubectl -l`, or a map of labels. `node` names one
+ *   node instead. Default: all nodes.
  * - `zone-outage`: a zone's nodes are unreachable, and return with their disks.
  * - `scale`: `kubectl scale`.
  * - `roll-out`: `kubectl rollout restart`.
@@ -26,7 +27,11 @@ export type ForecastQuestion =
   | { type: 'drain-node'; node: string }
   | { type: 'scale'; replicas: number }
   | { type: 'roll-out' }
-  | { type: 'replace-nodes'; nodeSelector?: string | Record<string, string> }
+  | {
+      type: 'replace-nodes';
+      nodeSelector?: string | Record<string, string>;
+      node?: string;
+    }
   | { type: 'zone-outage'; zone: string };
 
 /** A scenario that affects nodes, and so can be asked of a whole cluster. @public */
@@ -105,8 +110,8 @@ export interface ForecastStep {
 /** The predicted result of a scenario, based on the current state. @public */
 export interface Forecast {
   outcome: ForecastOutcome;
-  /** What the labels show. Absent in the answers of versions up to 0.8. */
-  impact?: ForecastImpact;
+  /** What the labels show, and what the gate decides on. */
+  impact: ForecastImpact;
   /** A summary of the result. */
   sentence: string;
   /** The reason code that the app would then have. Absent if unknown. @remarks `type: string` */
@@ -137,21 +142,9 @@ const IMPACTS: Record<ForecastOutcome, ForecastImpact> = {
   'data-lost': { harm: 'data-lost' },
 };
 
-/** A forecast's impact or, if it states none, what its other fields imply. @internal */
-export function impactOf(
-  forecast: Pick<
-    Forecast,
-    'outcome' | 'impact' | 'staysAvailable' | 'mayStayAvailable' | 'staysDown'
-  >,
-): ForecastImpact {
-  const { outcome, impact } = forecast;
-  if (impact) return impact;
-  if (forecast.staysDown) return { harm: 'down' };
-  if (outcome !== 'interrupted') return IMPACTS[outcome];
-  if (forecast.staysAvailable) return { harm: 'others-serve' };
-  return forecast.mayStayAvailable
-    ? { harm: 'some-pods-stop' }
-    : IMPACTS[outcome];
+/** The impact of an outcome that hides no other harm. @internal */
+export function impactOf(outcome: ForecastOutcome): ForecastImpact {
+  return IMPACTS[outcome];
 }
 
 /** Response of `POST /apps/{cluster}/{namespace}/{name}/forecast`. @public */

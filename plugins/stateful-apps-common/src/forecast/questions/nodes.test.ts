@@ -115,7 +115,10 @@ describe('replace-nodes', () => {
     ],
     [
       'the same without the leave hook',
-      () => paced(zonal(consul({ leave: { enabled: false } }))),
+      () =>
+        paced(
+          zonal(consul({ leave: { enabled: false }, tls: false, acls: false })),
+        ),
       'interrupted',
       'Writes pause',
     ],

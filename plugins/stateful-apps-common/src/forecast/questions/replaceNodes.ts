@@ -198,11 +198,13 @@ function describeService({
 /**
  * Drains and replaces nodes, as a node pool upgrade does.
  *
+ * @param isOneDrain - Whether a single node is named, so that no other drain overlaps.
  * @returns the causes of the outcome.
  */
 export function simulateReplacement(
   simulation: Simulation,
   nodes: ReadonlySet<string>,
+  isOneDrain: boolean,
 ): string[] {
   const { marks, waiting, stopped, set, subject } = simulation;
   if (subject.context.inputs.nodes.every(it => nodes.has(it.name)))
@@ -227,6 +229,7 @@ export function simulateReplacement(
     ),
   );
   const withOthers =
+    !isOneDrain &&
     stopped.size > 0 &&
     simulation.raft?.servers.some(isOutsideVoter) &&
     !simulation.assume(

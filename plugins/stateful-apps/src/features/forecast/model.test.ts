@@ -1,20 +1,16 @@
 import { outcomeAppearance } from './model';
 
 it.each<[Parameters<typeof outcomeAppearance>[0], string, string]>([
-  [{ outcome: 'interrupted', staysAvailable: true }, 'staysAvailable', 'good'],
+  [{ impact: { harm: 'others-serve' } }, 'staysAvailable', 'good'],
+  [{ impact: { harm: 'some-pods-stop' } }, 'mayStayAvailable', 'busy'],
   [
-    { outcome: 'interrupted', mayStayAvailable: true },
-    'mayStayAvailable',
+    { impact: { harm: 'temporarily-unavailable' } },
+    'outcome.interrupted',
     'busy',
   ],
-  [{ outcome: 'interrupted' }, 'outcome.interrupted', 'busy'],
+  [{ impact: { harm: 'data-lost' } }, 'outcome.data-lost', 'bad'],
   [
-    { outcome: 'data-lost', mayStayAvailable: true },
-    'outcome.data-lost',
-    'bad',
-  ],
-  [
-    { outcome: 'blocked', impact: { harm: 'others-serve', isBlocked: true } },
+    { impact: { harm: 'others-serve', isBlocked: true } },
     'staysAvailable. whatIf.outcome.blocked',
     'warn',
   ],

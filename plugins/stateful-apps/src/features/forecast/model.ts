@@ -6,10 +6,7 @@ import {
   ForecastQuestion,
   ForecastStep,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  impactOf,
-  labelsOf,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { labelsOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { Tone } from '../../model/appearance';
 import { visibleSentence, visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
@@ -90,10 +87,10 @@ export function labelAppearance(
 
 /** All labels of a forecast as one text, with the tone of the one that warns most. */
 export function outcomeAppearance(
-  forecast: Parameters<typeof impactOf>[0],
+  { impact }: Pick<Forecast, 'impact'>,
   t: Translate,
 ): { word: string; tone: Tone } {
-  const looks = labelsOf(impactOf(forecast)).map(it => labelAppearance(it, t));
+  const looks = labelsOf(impact).map(it => labelAppearance(it, t));
   const { tone } =
     looks.find(it => !['good', 'busy'].includes(it.tone)) ?? looks[0];
   return { word: looks.map(it => it.word).join('. '), tone };

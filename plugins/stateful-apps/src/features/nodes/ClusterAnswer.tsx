@@ -5,13 +5,8 @@ import Typography from '@material-ui/core/Typography';
 import {
   AppForecast,
   ClusterForecastView,
-  ForecastOutcome,
 } from '@stateful-apps/backstage-plugin-common';
-import {
-  countLabels,
-  impactOf,
-  labelsOf,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { labelsOf } from '@stateful-apps/backstage-plugin-common/internal';
 import { useEffect, useId, useRef, useState } from 'react';
 import { statefulAppsApiRef } from '../../api';
 import { AsyncContent } from '../../components/AsyncContent';
@@ -29,16 +24,8 @@ import { usePolled } from './usePolled';
 function Totals({ view }: { view: ClusterForecastView }) {
   const classes = useNodesStyles();
   const t = useText();
-  const counts =
-    view.labelCounts ??
-    countLabels(
-      Object.entries(view.counts).flatMap(([outcome, length]) =>
-        Array.from({ length }, () =>
-          impactOf({ outcome: outcome as ForecastOutcome }),
-        ),
-      ),
-    );
-  const uncounted = labelsOf(impactOf(view)).filter(label =>
+  const counts = view.labelCounts;
+  const uncounted = labelsOf(view.impact).filter(label =>
     counts.every(it => it.label !== label),
   );
   return (
@@ -49,7 +36,7 @@ function Totals({ view }: { view: ClusterForecastView }) {
         ))}
         {view.unhealthy > 0 && t('nodes.unhealthy', { count: view.unhealthy })}
       </div>
-      {impactOf(view).isBlocked && (
+      {view.impact.isBlocked && (
         <Typography variant="body2" gutterBottom>
           {t('nodes.evictedAnyway')}
         </Typography>
@@ -80,7 +67,7 @@ function AppTable({ label, apps }: { label: string; apps: AppForecast[] }) {
             <Link to={boardPath(app.id)}>{appName(app.id)}</Link>,
             <Owners owners={app.owners} />,
             <span className={classes.finding}>
-              {labelsOf(impactOf(app)).map(it => (
+              {labelsOf(app.impact).map(it => (
                 <Label key={it} label={it} />
               ))}
             </span>,

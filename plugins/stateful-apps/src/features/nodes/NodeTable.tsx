@@ -7,7 +7,7 @@ import { useState } from 'react';
 import { DataTable } from '../../components/DataTable';
 import { TextButton } from '../../components/TextButton';
 import { useText } from '../../hooks/useText';
-import { drainImpact, searchNodes, sortByRisk, UrlQuestion } from './model';
+import { searchNodes, sortByRisk, UrlQuestion } from './model';
 import { NodeRow } from './NodeRow';
 import { Label, useNodesStyles } from './parts';
 
@@ -43,7 +43,7 @@ export function NodeTable(props: {
         </Typography>
         {/* The other end of a long table is not on the page. */}
         {found.length > NODES_PER_PAGE &&
-          countLabels(found.map(drainImpact)).map(it => (
+          countLabels(found.map(it => it.impact)).map(it => (
             <Label key={it.label} {...it} />
           ))}
       </div>

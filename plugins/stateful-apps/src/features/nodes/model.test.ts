@@ -50,12 +50,6 @@ it.each<[Record<string, ForecastImpact>, string]>([
   ).toBe(text);
 });
 
-it('labels a node of an older backend by its outcome', () => {
-  expect(drainFindings({ name: 'a', drain: 'blocked', replicas: [] })).toEqual([
-    { label: 'blocked', apps: [] },
-  ]);
-});
-
 it('sorts a node that stops an app after those that stop none', () => {
   const nodes = [{ a: DOWN }, { b: UNKNOWN }, { z: REDUCED }].map(it =>
     node(it as Record<string, ForecastImpact>),

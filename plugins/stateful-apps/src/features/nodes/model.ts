@@ -1,5 +1,4 @@
 import {
-  ForecastImpact,
   ForecastLabel,
   NodeQuestion,
   NodeSummary,
@@ -7,7 +6,6 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   countLabels,
-  impactOf,
   impactRank,
   labelsOf,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -77,11 +75,6 @@ export function searchNodes(
   );
 }
 
-/** What draining a node does to all its apps together. */
-export function drainImpact({ drain, impact }: NodeSummary): ForecastImpact {
-  return impactOf({ outcome: drain, impact });
-}
-
 /** A lesser harm stays in view if it can stop an app: Reduced capacity does not tell of another app's outage. */
 const OUTAGES: readonly ForecastLabel[] = [
   'temporarily-unavailable',
@@ -94,7 +87,7 @@ const OUTAGES: readonly ForecastLabel[] = [
 export function drainFindings(
   node: NodeSummary,
 ): Array<{ label: ForecastLabel; apps: string[] }> {
-  const impact = drainImpact(node);
+  const { impact } = node;
   const own = labelsOf(impact);
   return countLabels([impact, ...node.replicas.flatMap(it => it.impact ?? [])])
     .filter(({ label }) => own.includes(label) || OUTAGES.includes(label))
@@ -145,8 +138,7 @@ export function sortByRisk(
   const leaders = (node: NodeSummary) =>
     node.replicas.filter(it => it.role).length;
   const byRisk = (a: NodeSummary, b: NodeSummary) =>
-    impactRank(drainImpact(a)) - impactRank(drainImpact(b)) ||
-    leaders(a) - leaders(b);
+    impactRank(a.impact) - impactRank(b.impact) || leaders(a) - leaders(b);
   return [...nodes].sort((a, b) =>
     isWorstFirst ? byRisk(b, a) : byRisk(a, b),
   );
