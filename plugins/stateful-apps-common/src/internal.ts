@@ -182,7 +182,18 @@ export {
   fitRequest,
   replicasOf,
   setOf,
+  spareFilledVolumes,
 } from './create/existing/fitToApp';
+/** @internal */
+export { keepOmitted, keepOmittedOfApp } from './create/existing/keepOmitted';
+/** @internal */
+export {
+  describeKeptApp,
+  filledClaims,
+  type KeptApp,
+  markClaims,
+  UNRECORDED_CONSUL_IMAGE,
+} from './create/existing/keptClaims';
 /** @internal */
 export { type ExistingApp, readOptions } from './create/existing/readOptions';
 /** @internal */
@@ -535,7 +546,7 @@ export { checkPages } from './create/input/checkPages';
 /** @internal */
 export { checkSize } from './create/input/checkPodSettings';
 /** @internal */
-export { enableGitLfs } from './create/nginx/htmlContainer';
+export { enableGitLfs, pullGitIfAbsent } from './create/nginx/htmlContainer';
 /** @internal */
 export { POD_OPTIONS } from './create/podOptions';
 /** @internal */

@@ -2693,6 +2693,17 @@ components:
             `statefulApps.create.defaultImages`.
           type: array
           items: { enum: [app, git] }
+        given:
+          description: >-
+            The options that the caller chose, such as `servers` or
+            `leave.enabled`. The others hold defaults, in whose place an existing
+            app keeps its own values. The default is all in `options`.
+          type: array
+          maxItems: 64
+          items: { type: string, maxLength: 64 }
+        overwritePages:
+          description: Consent to lose the pages on the volumes of an existing or deleted nginx.
+          type: boolean
         entity: { $ref: '#/components/schemas/EntityDescription' }
         options:
           oneOf:
