@@ -1,89 +1,18 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import ts from 'typescript';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import { documentedExports, readUserDocs } from './documentedExports.mjs';
+import {
+  configKeysOf,
+  createProgram,
+  describeExport,
+  resolveAlias,
+} from './readTypes.mjs';
 
-const OPTIONS = {
-  target: ts.ScriptTarget.ESNext,
-  module: ts.ModuleKind.ESNext,
-  moduleResolution: ts.ModuleResolutionKind.Bundler,
-  jsx: ts.JsxEmit.Preserve,
-  strict: true,
-  lib: ['lib.es2023.d.ts'],
-  types: [],
-};
+const OPENAPI =
+  'plugins/stateful-apps-backend/src/schema/generated/openapi.yaml';
 
 const readJson = file => JSON.parse(readFileSync(file, 'utf8'));
-
-/** Follows only the project's own imports, which takes seconds instead of minutes. */
-function createProgram(files) {
-  const host = ts.createCompilerHost(OPTIONS);
-  host.resolveModuleNameLiterals = (imports, from) =>
-    imports.map(({ text }) =>
-      /^(\.|@stateful-apps\/)/.test(text)
-        ? ts.resolveModuleName(text, from, OPTIONS, host)
-        : { resolvedModule: undefined },
-    );
-  return ts.createProgram(files, OPTIONS, host);
-}
-
-const variantsOf = type => (type.isUnion() ? type.types : [type]);
-
-const literalsOf = type =>
-  variantsOf(type).flatMap(it => (it.isStringLiteral() ? [it.value] : []));
-
-/** The public properties that the project declares, over all variants of a union. */
-function propertiesOf(type, program) {
-  return variantsOf(type)
-    .flatMap(variant => variant.getProperties())
-    .filter(({ declarations = [] }) =>
-      declarations.every(
-        it =>
-          !program.isSourceFileDefaultLibrary(it.getSourceFile()) &&
-          !it.name?.getText().startsWith('#') &&
-          !(ts.getCombinedModifierFlags(it) & ts.ModifierFlags.Private),
-      ),
-    );
-}
-
-/**
- * Describes an export by the words that callers may depend on: `=x` for a string
- * value, such as an annotation or a reason code, `.x` for a member, and `.x=y`
- * for a string value of a member.
- */
-function describeExport(exported, program) {
-  const checker = program.getTypeChecker();
-  const isAlias = exported.flags & ts.SymbolFlags.Alias;
-  const symbol = isAlias ? checker.getAliasedSymbol(exported) : exported;
-  const isValue = symbol.flags & ts.SymbolFlags.Value;
-  const isType = symbol.flags & ts.SymbolFlags.Type;
-  const type = isType
-    ? checker.getDeclaredTypeOfSymbol(symbol)
-    : checker.getTypeOfSymbol(symbol);
-  const members = propertiesOf(type, program).flatMap(member => [
-    `.${member.name}`,
-    // The values in a constant table are descriptions, which may be reworded.
-    ...(isType ? literalsOf(checker.getTypeOfSymbol(member)) : []).map(
-      value => `.${member.name}=${value}`,
-    ),
-  ]);
-  return [
-    ...(isValue ? ['value'] : []),
-    ...(isType ? ['type'] : []),
-    ...literalsOf(type).map(value => `=${value}`),
-    ...members,
-  ];
-}
-
-/** Lists the keys below a type of `config.d.ts` as dotted paths. */
-function configKeysOf(type, program, prefix = '') {
-  const checker = program.getTypeChecker();
-  return propertiesOf(type, program).flatMap(member => {
-    const value = checker.getNonNullableType(checker.getTypeOfSymbol(member));
-    const key = `${prefix}${member.name}`;
-    const inner = value.getNumberIndexType() ?? value;
-    return [key, ...configKeysOf(inner, program, `${key}.`)];
-  });
-}
 
 /** Timeline reasons have the type `string`, so they are read from the source, where they are the PascalCase literals. */
 function timelineReasonsOf(program) {
@@ -106,59 +35,133 @@ function metricsOf(root) {
   const rows = manual.matchAll(/^\| `(stateful_apps_\w+)` *\|(.*?)\|/gm);
   return Array.from(rows, ([, name, labels]) => [
     `metric ${name}`,
-    new Set(labels.match(/\w+/g)),
+    labels.match(/\w+/g) ?? [],
   ]);
 }
 
+/** The annotations and labels that the plugins' source has, and that the user docs show. */
+function annotationsOf(program, docs) {
+  return program
+    .getSourceFiles()
+    .flatMap(
+      ({ text }) => text.match(/(?<=')stateful-apps\.io\/[\w-]+(?=')/g) ?? [],
+    )
+    .filter(name => docs.includes(name));
+}
+
+/** Describes a JSON schema in the words of `describeExport`, without following references. */
+function wordsOf(schema, path = '') {
+  const { properties = {}, items, oneOf = [], anyOf = [], allOf = [] } = schema;
+  return [
+    ...(schema.enum ?? [schema.const ?? []].flat()).map(it => `${path}=${it}`),
+    ...Object.entries(properties).flatMap(([name, property]) => [
+      `${path}.${name}`,
+      ...wordsOf(property, `${path}.${name}`),
+    ]),
+    ...[items ?? [], oneOf, anyOf, allOf]
+      .flat()
+      .flatMap(it => wordsOf(it, path)),
+  ];
+}
+
+/** The operations of the OpenAPI document with their parameters, and its schemas. */
+function apiOf(root) {
+  const { paths, components } = parse(
+    readFileSync(join(root, OPENAPI), 'utf8'),
+  );
+  const parameters = list =>
+    list.flatMap(it => {
+      const { name, schema } = it.$ref
+        ? components.parameters[it.$ref.split('/').pop()]
+        : it;
+      return [name, ...wordsOf(schema, name)];
+    });
+  return [
+    ...Object.entries(paths).flatMap(
+      ([path, { parameters: shared = [], ...methods }]) =>
+        Object.entries(methods).map(([method, operation]) => [
+          `route ${method} ${path}`,
+          parameters([...shared, ...(operation.parameters ?? [])]),
+        ]),
+    ),
+    ...Object.entries(components.schemas).map(([name, schema]) => [
+      `schema ${name}`,
+      wordsOf(schema),
+    ]),
+  ];
+}
+
+function scriptsOf(root) {
+  const folder = join(root, 'scripts', 'commands');
+  const { scripts } = readJson(join(root, 'package.json'));
+  return Object.keys(scripts).map(script => {
+    const command = script.replace(/[:-](\w)/g, (_, it) => it.toUpperCase());
+    const file = readdirSync(folder).find(it => it === `${command}.mjs`);
+    return [`script ${script}`, file ? flagsOf(join(folder, file)) : []];
+  });
+}
+
+/** The files of the published packages' entry points, by import path, and their config schemas. */
+function packagesOf(root) {
+  const entries = new Map();
+  const configs = [];
+  for (const name of readdirSync(join(root, 'plugins')).sort()) {
+    const folder = join(root, 'plugins', name);
+    const manifest = readJson(join(folder, 'package.json'));
+    for (const [path, file] of Object.entries(
+      manifest.exports ?? { '.': manifest.main },
+    )) {
+      if (!/^\.\/(internal|testUtils|package\.json)$/.test(path))
+        entries.set(join(manifest.name, path), join(folder, file));
+    }
+    if (manifest.configSchema)
+      configs.push(join(folder, manifest.configSchema));
+  }
+  return { entries, configs };
+}
+
 /**
- * Lists the exports, config keys, reason codes, metrics, npm scripts and flags of a checkout.
+ * Lists the exports, config keys, annotations, API, reason codes, metrics, npm scripts and flags of a checkout.
  *
- * @returns a set of words for each subject.
+ * @param {string} root
+ * @returns {{ surface: Map<string, Set<string>>, undocumented: Set<string> }}
+ *   The words of each subject, and the subjects that a release does not promise.
  */
 export function readSurface(root) {
-  const entries = [];
-  const configs = [];
-  for (const folder of readdirSync(join(root, 'plugins')).sort()) {
-    const manifest = join(root, 'plugins', folder, 'package.json');
-    const { name, main, exports, configSchema } = readJson(manifest);
-    const inPackage = file => join(dirname(manifest), file);
-    for (const [path, file] of Object.entries(exports ?? { '.': main })) {
-      // `./internal` serves only this project's packages, and may change.
-      if (path !== './internal' && !file.endsWith('.json'))
-        entries.push([join(name, path), inPackage(file)]);
-    }
-    if (configSchema) configs.push(inPackage(configSchema));
-  }
-  const program = createProgram([...entries.map(([, it]) => it), ...configs]);
+  const { entries, configs } = packagesOf(root);
+  const program = createProgram([...entries.values(), ...configs]);
   const checker = program.getTypeChecker();
   const exportsOf = file =>
     checker.getExportsOfModule(
       checker.getSymbolAtLocation(program.getSourceFile(file)),
     );
 
-  const surface = new Map(metricsOf(root));
-  for (const [entry, file] of entries) {
-    const name = entry.replace('@stateful-apps/backstage-', '');
-    for (const symbol of exportsOf(file)) {
-      const words = describeExport(symbol, program);
-      surface.set(`export ${name} ${symbol.name}`, new Set(words));
-    }
-  }
-  for (const file of configs) {
+  const docs = readUserDocs(root);
+  const exports = [...entries].flatMap(([entry, file]) =>
+    exportsOf(file).map(it => ({
+      subject: `export ${entry.replace('@stateful-apps/backstage-', '')} ${it.name}`,
+      name: it.name,
+      symbol: resolveAlias(it, checker),
+    })),
+  );
+  const documented = documentedExports(exports, docs, checker);
+  const configKeys = configs.flatMap(file => {
     const config = exportsOf(file).find(({ name }) => name === 'Config');
-    const type = checker.getDeclaredTypeOfSymbol(config);
-    for (const key of configKeysOf(type, program)) {
-      surface.set(`config ${key}`, new Set());
-    }
-  }
-  surface.set('reason in the timeline', new Set(timelineReasonsOf(program)));
-  const { scripts } = readJson(join(root, 'package.json'));
-  for (const script of Object.keys(scripts)) {
-    const command = script.replace(/[:-](\w)/g, (_, it) => it.toUpperCase());
-    const folder = join(root, 'scripts', 'commands');
-    const file = readdirSync(folder).find(it => it === `${command}.mjs`);
-    const flags = file ? flagsOf(join(folder, file)) : [];
-    surface.set(`script ${script}`, new Set(flags));
-  }
-  return surface;
+    return configKeysOf(checker.getDeclaredTypeOfSymbol(config), program);
+  });
+  const subjects = [
+    ...exports.map(it => [it.subject, describeExport(it.symbol, program)]),
+    ...configKeys.map(key => [`config ${key}`, []]),
+    ...annotationsOf(program, docs).map(name => [`annotation ${name}`, []]),
+    ['reason in the timeline', timelineReasonsOf(program)],
+    ...apiOf(root),
+    ...metricsOf(root),
+    ...scriptsOf(root),
+  ];
+  return {
+    surface: new Map(subjects.map(([name, words]) => [name, new Set(words)])),
+    undocumented: new Set(
+      exports.filter(it => !documented.has(it.symbol)).map(it => it.subject),
+    ),
+  };
 }

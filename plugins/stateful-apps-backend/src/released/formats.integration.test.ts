@@ -6,7 +6,10 @@ import {
 import { ManualClock } from '../__testUtils__/ManualClock';
 import { eventually } from '../gateway/__testUtils__/gatewayUtils';
 import { ClaimRecords } from '../history/ClaimRecords';
+import { DatabaseHistoryStore } from '../history/DatabaseHistoryStore';
+import { KnownApps } from '../leftovers/KnownApps';
 import { openDatabase } from '../lib/database/openDatabase';
+import { IncidentRecipients } from '../notifications/IncidentRecipients';
 import { emptyDatabases } from './__testUtils__/emptyDatabases';
 import {
   loadSnapshot,
@@ -23,6 +26,7 @@ const FORMATS = [
   { format: 3, tables: 19 },
   { format: 4, tables: 20 },
   { format: 5, tables: 21 },
+  { format: 6, tables: 24 },
 ];
 
 it.each(
@@ -95,5 +99,32 @@ it.each(databases.eachSupportedId())(
       async () => (await knex('claim_records').first()).record !== record,
       'the new record in the database',
     );
+  },
+);
+
+it.each(databases.eachSupportedId())(
+  'remembers the deleted app, the lost majority and the open incident of a format 6 database, in %s',
+  async id => {
+    const knex = await databases.init(id);
+    const recording = readSnapshot(6);
+    await loadSnapshot(knex, recording);
+    await openDatabase(mockServices.database({ knex, migrations: {} }));
+
+    const logger = mockServices.logger.mock();
+    const apps = await KnownApps.load({ knex, logger, store: { get() {} } });
+    expect(apps.deleted()).toMatchObject([
+      {
+        ref: { name: 'gone' },
+        last: { owners: ['user:default/shop'] },
+        isSettled: true,
+      },
+    ]);
+
+    const [{ cluster, set_uid: uid }] = recording.tables.member_records;
+    const history = await new DatabaseHistoryStore(knex).load(cluster, uid);
+    expect(history.memberRecord.lost).toMatchObject({ emptied: [0, 1, 2] });
+
+    const recipients = new IncidentRecipients(knex, new ManualClock());
+    expect(await recipients.of('incident')).toEqual(['group:default/shop']);
   },
 );

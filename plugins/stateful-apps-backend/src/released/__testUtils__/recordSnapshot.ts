@@ -1,16 +1,24 @@
-// Writes format-5.json. Runs on the released code: see ../__fixtures__/README.md.
+// Writes format-6.json. Runs on the released code: see ../__fixtures__/README.md.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { mockServices } from '@backstage/backend-test-utils';
 import {
   ANNOTATION_BACKUP_SCHEDULE,
   ANNOTATION_ENTITY,
+  ANNOTATION_EXPECTED_OWNER,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   loadFixture,
+  memberInputs,
   withSnapshots,
 } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { BackupDriver } from '../../__testUtils__/BackupDriver';
+import { ManualClock } from '../../__testUtils__/ManualClock';
+import { eventually } from '../../gateway/__testUtils__/gatewayUtils';
+import { DatabaseHistoryStore } from '../../history/DatabaseHistoryStore';
+import { HistoryRecorder } from '../../history/HistoryRecorder';
+import { IncidentRecipients } from '../../notifications/IncidentRecipients';
 import { Recreations } from '../../state/Recreations';
 import {
   dumpTables,
@@ -21,7 +29,56 @@ import {
 
 jest.setTimeout(600_000);
 
-it('records a database of format 5 and its backup store', async () => {
+/** Creates an app, and deletes it once the backend knows it. */
+async function deleteAnApp(stage: BackupDriver) {
+  const labels = { app: 'gone' };
+  stage.world.store.create('statefulsets', {
+    apiVersion: 'apps/v1',
+    kind: 'StatefulSet',
+    metadata: {
+      name: 'gone',
+      namespace: 'course',
+      annotations: { [ANNOTATION_EXPECTED_OWNER]: 'user:default/shop' },
+    },
+    spec: {
+      replicas: 1,
+      selector: { matchLabels: labels },
+      template: {
+        metadata: { labels },
+        spec: { containers: [{ name: 'web', image: 'nginx:1.27' }] },
+      },
+    },
+  });
+  await stage.pass(20_000);
+  stage.world.store.delete('statefulsets', 'course', 'gone');
+  await stage.until(() =>
+    stage.knex('known_apps').whereNotNull('settled_at').first(),
+  );
+}
+
+/** Replaces all PVCs of an app that has a member health provider. */
+async function loseAMajority({ knex }: BackupDriver) {
+  const store = new DatabaseHistoryStore(knex);
+  const logger = mockServices.logger.mock();
+  const recorder = new HistoryRecorder({ store, logger });
+  const inputs = memberInputs();
+  const { uid } = inputs.statefulSet;
+  inputs.ref = { ...inputs.ref, name: 'members' };
+  await new Promise(resolve => recorder.open(inputs.ref, uid, resolve));
+  recorder.observe({ ...inputs, ...recorder.of(uid) });
+  for (const claim of inputs.claims) {
+    claim.uid += '-new';
+    claim.volumeName = `pvc-${claim.uid}`;
+    claim.creationTimestamp = inputs.now;
+  }
+  recorder.observe({ ...inputs, ...recorder.of(uid) });
+  await eventually(
+    async () => (await store.load(inputs.ref.cluster, uid)).memberRecord?.lost,
+    'the loss in the database',
+  );
+}
+
+it('records a database of format 6 and its backup store', async () => {
   const stage = await BackupDriver.start({
     data: 'claim',
     entities: [OWNED_ENTITY],
@@ -41,7 +98,7 @@ it('records a database of format 5 and its backup store', async () => {
   await stage.verdict('Healthy');
   await stage.repair({ repair: 'refresh-volume', ordinal: 1 });
   await stage.verdict('Healthy');
-  await stage.pass(20_000);
+  await deleteAnApp(stage);
 
   const answers = {};
   for (const path of ['/history', '/timeline', '/repairs', '/backups']) {
@@ -88,7 +145,11 @@ it('records a database of format 5 and its backup store', async () => {
     .knex('certificate_notices')
     .insert({ ...other, expires_at: '2027-01-15T00:00:00Z' });
 
-  // Nor has it VolumeSnapshots.
+  // Nor has it an open incident, a provider or VolumeSnapshots.
+  await new IncidentRecipients(stage.knex, new ManualClock()).add('incident', [
+    'group:default/shop',
+  ]);
+  await loseAMajority(stage);
   await seeSnapshots(
     stage.knex,
     withSnapshots(loadFixture('web-two-identities')),
@@ -118,7 +179,7 @@ it('records a database of format 5 and its backup store', async () => {
     downloads,
   };
   writeFileSync(
-    join(__dirname, '../__fixtures__/format-5.json'),
+    join(__dirname, '../__fixtures__/format-6.json'),
     `${JSON.stringify(recording)}\n`,
   );
   await stage.stop();

@@ -27,9 +27,14 @@ describe('the shipped manual', () => {
     );
   });
 
-  it.each(
-    read(`${ROOT}/scripts/released/manual.txt`).match(/(?<=^\?manual=)\S+/gm),
-  )('still opens ?manual=%s of a released version', name => {
+  it.each([
+    'advice',
+    'change',
+    'charts',
+    'forecast',
+    'operations-reference',
+    'repair-reference',
+  ])('still opens the page %s, which stored messages name', name => {
     const place = findPage(name);
     expect(place).toBeDefined();
     const page = read(`${__dirname}/${place.page}.md`);
