@@ -187,6 +187,7 @@ export class ChangedApp {
     return refusal;
   }
 
+  /** @param acceptsRisks - Default: all risks of the plan. */
   async approve(
     request: RepairRequest,
     acceptsRisks?: string[],
@@ -201,7 +202,7 @@ export class ChangedApp {
       acceptsStaleSurvivor: true,
       // An app without an owner does not inherit the backups of its predecessor.
       acceptsForeignBackup: this.isReinstalled,
-      acceptsRisks,
+      acceptsRisks: acceptsRisks ?? plan.risks?.map(it => it.code),
       reason: 'A test of changes',
     });
   }

@@ -171,11 +171,14 @@ export async function storageAdded(app: ChangedApp): Promise<void> {
         await app.findings(course({ gossipEncryption: true }), 'refusal'),
         /destroys all its data/,
       );
-      const { loss = '' } = await app.post<DeleteAppResult>(
-        'deletion?dryRun=true',
-        { deleteClaims: false, deleteSecrets: false },
+      const { failure } = await app.post<DeleteAppResult>('deletion', {
+        deleteClaims: false,
+        deleteSecrets: false,
+      });
+      assert.match(
+        `${failure?.message} ${failure?.next}`,
+        /destroys all its data.*deleteData/,
       );
-      assert.match(loss, /destroys all its data/);
     },
   );
   await app.step('a rerun accepts the StorageClass of the PVCs', async () => {

@@ -93,7 +93,7 @@ async function survivorsNodeLeaves(app: ChangedApp, node: string) {
           JSON.stringify(guards),
         );
       });
-      await assert.rejects(app.approve(QUORUM), /NodeBeingRemoved/);
+      await assert.rejects(app.approve(QUORUM, []), /NodeBeingRemoved/);
     },
     async () => {
       await kubectl.run(['taint', 'node', node, `${KARPENTER}-`]);

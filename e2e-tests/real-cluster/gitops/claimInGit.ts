@@ -67,7 +67,7 @@ export async function claimInGit(synced: SyncedApp): Promise<void> {
       assert.equal(await app.sh(0, 'cat /data/file'), 'kept');
     await app.changesNothing(() =>
       assert.rejects(
-        app.approve({ repair: 'expand-volumes', size: '96Mi' }),
+        app.approve({ repair: 'expand-volumes', size: '96Mi' }, []),
         /ClaimManaged.*Change the size to 96Mi.*forced sync can delete the PVC/,
       ),
     );

@@ -168,7 +168,7 @@ export async function orphansRejected(app: ChangedApp): Promise<void> {
     assert(isRequired);
     assert.match(sentence, new RegExp(RULES.owners.message));
     await app.changesNothing(() =>
-      assert.rejects(app.approve(request), new RegExp(risk)),
+      assert.rejects(app.approve(request, []), new RegExp(risk)),
     );
     return sentence;
   });

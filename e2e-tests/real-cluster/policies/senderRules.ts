@@ -49,7 +49,7 @@ export async function senderRuleAccepted(app: ChangedApp): Promise<void> {
     await app.rules({ sender: 'on' });
     const { risks } = await planWithRisk(app, RULES.sender);
     await app.changesNothing(() =>
-      assert.rejects(app.approve(RESTART), new RegExp(RISK)),
+      assert.rejects(app.approve(RESTART, []), new RegExp(RISK)),
     );
     return risks![0].sentence;
   });

@@ -69,7 +69,11 @@ export class RepairApiDriver {
 
   async approve(
     request: RepairRequest,
-    { id: planId, expiresAt }: Pick<RepairPlanView, 'id' | 'expiresAt'>,
+    {
+      id: planId,
+      expiresAt,
+      risks,
+    }: Pick<RepairPlanView, 'id' | 'expiresAt' | 'risks'>,
   ): Promise<RepairRun> {
     const api = await this.#run.api.forGuest();
     this.#approvedAt = performance.now();
@@ -80,6 +84,7 @@ export class RepairApiDriver {
       name: this.#path.split('/').pop(),
       acceptsLoss: true,
       acceptsStaleSurvivor: true,
+      acceptsRisks: risks?.map(it => it.code),
       reason: 'Test on a real cluster.',
     })) as RepairRun;
     this.#checks.set(run.id, watchStatuses(api, run.ref));

@@ -16,6 +16,17 @@ export const deleteAppExamples: TemplateExample[] = [
     name: 'Delete the web app',
     input: { cluster: 'practice', namespace: 'course', name: 'pages' },
   }),
+  createExample('Delete an app that has no PVCs, and so all its data', {
+    action: 'stateful-apps:delete',
+    id: 'delete',
+    name: 'Delete the Consul cluster of the course',
+    input: {
+      cluster: 'practice',
+      namespace: 'course',
+      name: 'registry',
+      deleteData: true,
+    },
+  }),
   createExample('Delete an app with its PVCs, data and Secrets', {
     action: 'stateful-apps:delete',
     id: 'delete',
@@ -38,6 +49,12 @@ const inputSchema = z
       .default(false)
       .describe(
         "Also deletes the app's PVCs and the data on them. Default: false",
+      ),
+    deleteData: z
+      .boolean()
+      .default(false)
+      .describe(
+        'Accepts the loss of data that no PVC keeps. Required for an app without PVCs, unless it serves generated pages. It deletes no PVC. Default: false',
       ),
     deleteSecrets: z
       .boolean()
@@ -63,7 +80,7 @@ const outputSchema = z.object({
 export const deleteAction = defineAction({
   id: 'stateful-apps:delete',
   description:
-    'Deletes a stateful app that this plugin created. Its PVCs and Secrets are kept by default, and are always listed',
+    'Deletes a stateful app that this plugin created. Its PVCs and Secrets are kept by default, and are always listed. An app without PVCs requires deleteData',
   examples: deleteAppExamples,
   target: 'existing',
   input: inputSchema,
@@ -71,7 +88,7 @@ export const deleteAction = defineAction({
   async handler(ctx, context) {
     const { apps, credentials } = context;
     const input = parseInput(inputSchema, ctx.input);
-    const { deleteClaims, deleteSecrets, ...ref } = input;
+    const { deleteClaims, deleteData, deleteSecrets, ...ref } = input;
     const appId = stringifyAppRef(ref);
     const dryRun = ctx.isDryRun === true;
     const result = await runOnce(ctx, `delete.${appId}`, async () => {
@@ -79,7 +96,7 @@ export const deleteAction = defineAction({
       // Without the signal: a user who may cancel the task must not leave the app half deleted.
       const answer = await apps
         .deleteApp(
-          { ref, deleteClaims, deleteSecrets },
+          { ref, deleteClaims, deleteData, deleteSecrets },
           { credentials, dryRun },
         )
         .catch(cause => {
@@ -94,8 +111,10 @@ export const deleteAction = defineAction({
       for (const task of answer.followUp ?? []) ctx.logger.warn(task);
       if (answer.failure) {
         const { object, message, next } = answer.failure;
+        const state =
+          countChanges(answer.changes) > 0 ? 'completely deleted' : 'deleted';
         throw new Error(
-          `${formatAppName(ref)} was not completely deleted: ${objectName(object)}: ${message} ${next}`,
+          `${formatAppName(ref)} was not ${state}: ${objectName(object)}: ${message} ${next}`,
         );
       }
       return answer;

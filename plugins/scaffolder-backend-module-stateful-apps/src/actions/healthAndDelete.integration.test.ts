@@ -74,6 +74,18 @@ describe('stateful-apps:delete', () => {
     expect(rig.outputs).toMatchObject({ changes: 2, kept: [] });
   });
 
+  it.each([{}, { deleteClaims: true }, { deleteData: true }])(
+    'accepts a loss of data only by name, with %j',
+    async choices => {
+      const rig = new ActionHarness();
+      const deleteApp = jest.spyOn(rig.apps, 'deleteApp');
+      await rig.run(DELETE, { ...input, ...choices });
+      expect(deleteApp.mock.calls[0][0].deleteData).toBe(
+        'deleteData' in choices,
+      );
+    },
+  );
+
   it('deletes nothing in a dry run, and once in a recovered task', async () => {
     const rig = new ActionHarness();
     await rig.run(DELETE, input, { isDryRun: true });

@@ -74,12 +74,14 @@ describe('stateful-apps:operation', () => {
   describe('with risks', () => {
     const scale = { ...app, reason, operation: 'scale', replicas: 1 };
 
-    it('requires all of them once the input lists any', async () => {
+    it('requires each by name', async () => {
       const { rig, inputs } = harness();
       inputs.statefulSet.fieldManagers = { replicas: 'kubectl' };
-      await expect(
-        rig.run(ACTION, { ...scale, acceptsRisks: [] }),
-      ).rejects.toThrow(/List FieldManaged in acceptsRisks/);
+      for (const none of [{}, { acceptsRisks: [] }]) {
+        await expect(rig.run(ACTION, { ...scale, ...none })).rejects.toThrow(
+          /List FieldManaged in acceptsRisks/,
+        );
+      }
       await expect(
         rig.run(ACTION, { ...scale, acceptsRisks: ['FieldManage'] }),
       ).rejects.toThrow(/Did you mean "FieldManaged"/);
@@ -89,21 +91,17 @@ describe('stateful-apps:operation', () => {
       ]);
     });
 
-    it('runs a released call without acceptsRisks', async () => {
-      const { rig, inputs } = harness();
-      inputs.statefulSet.app = { kind: 'other', settings: [] };
-      await rig.run(ACTION, scale);
-      expect(rig.apps.repairs.runs).toMatchObject([{ state: 'done' }]);
-      expect(String(rig.log)).toContain('Risk MajorityRemoved');
-    });
-
-    it.each([{}, { acceptsRisks: ['MajorityRemoved'] }])(
-      'never removes the majority of a peer list, with %j',
-      async input => {
+    it.each([
+      [{ peers: 2 }, {}],
+      [{ peers: 2 }, { acceptsRisks: ['MajorityRemoved', 'ShardRemoved'] }],
+      [{}, {}],
+    ])(
+      'never removes what may be the majority of %j, with %j',
+      async (workload, input) => {
         const { rig, inputs } = harness();
         Object.assign(inputs.statefulSet, {
           app: { kind: 'other', settings: [] },
-          workload: { peers: 2 },
+          workload,
         });
         await expect(rig.run(ACTION, { ...scale, ...input })).rejects.toThrow(
           /A template cannot accept/,

@@ -12,7 +12,6 @@ import {
   OPERATION_PARAMETERS,
   OperationParameter,
   OPERATIONS,
-  REPAIR_RISKS,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import {
@@ -20,6 +19,8 @@ import {
   changedField,
   parseInput,
   reasonShape,
+  riskCodesOf,
+  risksShape,
 } from '../lib/input';
 import { reportRun, summarize, summaryShape } from '../lib/operations/result';
 import { runLossless } from '../lib/operations/runLossless';
@@ -88,12 +89,12 @@ const inputSchema = z
     operation: text.toLowerCase().describe(`One of ${NAMES.join(', ')}`),
     ...parameters,
     snapshotName,
-    acceptsRisks: z
-      .array(text)
-      .max(32)
+    ...risksShape,
+    overwritePages: z
+      .boolean()
       .optional()
       .describe(
-        "The codes of the plan's risks that the template accepts, such as FieldManaged. It cannot accept a loss of data, the loss of a majority, or an outage that a PDB forbids",
+        "For update: accepts that nginx's pages, and edits to them, are overwritten. Default: false",
       ),
     ...reasonShape,
   })
@@ -142,17 +143,7 @@ function requestOf(
   return { repair, ...Object.fromEntries(given) } as RepairRequest;
 }
 
-/** @throws InputError if no risk has this code, in any case. */
-function riskCodeOf(given: string): string {
-  const codes = Object.keys(REPAIR_RISKS);
-  const code = codes.find(it => it.toLowerCase() === given.toLowerCase());
-  if (code) return code;
-  throw new InputError(
-    `The input is not valid. acceptsRisks: must list some of ${codes.join(', ')}.${didYouMean(given, codes)}`,
-  );
-}
-
-/** `stateful-apps:operation`: runs any maintenance operation that loses no data. */
+/** `stateful-apps:operation`: runs a maintenance operation, unless it has a loss that no input names. */
 export const operationAction = defineAction({
   id: 'stateful-apps:operation',
   description:
@@ -177,6 +168,7 @@ export const operationAction = defineAction({
       operation,
       reason,
       acceptsRisks,
+      overwritePages,
       snapshotName: setName,
       ...values
     } = input;
@@ -189,7 +181,8 @@ export const operationAction = defineAction({
       reason,
       {
         ...context,
-        acceptsRisks: acceptsRisks?.map(riskCodeOf),
+        acceptsRisks: riskCodesOf(acceptsRisks),
+        overwritePages,
       },
     );
     if (run?.why && !isOld) logger.info(run.why);

@@ -47,7 +47,6 @@ describe('stateful-apps:pod:restart', () => {
         planId: 'read',
         expiresAt: expect.any(String),
         name: 'consul',
-        acceptsLoss: true,
         reason,
       },
     ]);

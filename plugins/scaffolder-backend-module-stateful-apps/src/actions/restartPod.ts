@@ -6,6 +6,8 @@ import {
   changedField,
   parseInput,
   reasonShape,
+  riskCodesOf,
+  risksShape,
 } from '../lib/input';
 import { runLossless } from '../lib/operations/runLossless';
 import { defineAction } from './defineAction';
@@ -35,6 +37,7 @@ const inputSchema = z
       .min(0)
       .max(2_147_483_647)
       .describe("The pod's ordinal, such as 1 for consul-1"),
+    ...risksShape,
     ...reasonShape,
   })
   .strict();
@@ -61,13 +64,13 @@ export const restartPodAction = defineAction({
   async handler(ctx, context) {
     const { logger } = context;
     const input = parseInput(inputSchema, ctx.input);
-    const { ordinal, reason, ...ref } = input;
+    const { ordinal, reason, acceptsRisks, ...ref } = input;
     const appId = stringifyAppRef(ref);
     const { run, isOld } = await runLossless(
       { ref },
       { repair: 'restart-pod', ordinal },
       reason,
-      context,
+      { ...context, acceptsRisks: riskCodesOf(acceptsRisks) },
     );
     if (run && !isOld)
       logger.info(`${ref.name}-${ordinal} was restarted. ${run.why}`);

@@ -1,5 +1,9 @@
 import { InputError } from '@backstage/errors';
-import { convertInput } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  convertInput,
+  didYouMean,
+  REPAIR_RISKS,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 
 const DNS_LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
@@ -43,6 +47,29 @@ export const reasonShape = {
       'The reason for the operation, shown in the report and the audit log',
     ),
 };
+
+/** The field that accepts risks. Read it with `riskCodesOf`. */
+export const risksShape = {
+  acceptsRisks: z
+    .array(z.string().trim().max(512))
+    .max(32)
+    .optional()
+    .describe(
+      "The codes of the plan's risks that the template accepts, such as FieldManaged. It cannot accept a loss of data, the loss of a majority, or an outage that a PDB forbids. Default: none",
+    ),
+};
+
+/** @throws InputError if no risk has one of these codes, in any case. */
+export function riskCodesOf(given: string[] | undefined): string[] | undefined {
+  const codes = Object.keys(REPAIR_RISKS);
+  return given?.map(text => {
+    const code = codes.find(it => it.toLowerCase() === text.toLowerCase());
+    if (code) return code;
+    throw new InputError(
+      `The input is not valid. acceptsRisks: must list some of ${codes.join(', ')}.${didYouMean(text, codes)}`,
+    );
+  });
+}
 
 /** The inputs that split a repair or a restore into two steps, so that the task's page shows its phase. */
 export const phaseShape = {

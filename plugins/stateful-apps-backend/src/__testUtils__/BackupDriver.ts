@@ -336,6 +336,7 @@ export class BackupDriver extends PracticeClusterStage {
         name: this.set,
         acceptsLoss: true,
         acceptsStaleSurvivor: true,
+        acceptsRisks: plan.risks?.map(({ code }: { code: string }) => code),
         reason: 'A test.',
       });
       return status === 202 && body;

@@ -352,6 +352,7 @@ export class RepairDriver extends PracticeClusterStage {
       name: this.set,
       acceptsLoss: true,
       acceptsStaleSurvivor: true,
+      acceptsRisks: plan.risks?.map(({ code }: { code: string }) => code),
       reason: 'It has to be.',
     });
     if (status !== 202) throw new Error(JSON.stringify(body));

@@ -52,7 +52,11 @@ describe('AuditedAppCreationService', () => {
   it('records deletions, at a higher severity than dry runs', async () => {
     await creator.create(nginxRequest());
     creator.audited.length = 0;
-    const choices = { deleteClaims: true, deleteSecrets: false };
+    const choices = {
+      deleteClaims: true,
+      deleteData: true,
+      deleteSecrets: false,
+    };
     await creator.remove('web', choices, true);
     await creator.remove('web', choices);
     expect(creator.audited).toMatchObject([

@@ -82,13 +82,14 @@ export class AuditedAppCreationService implements AppCreationService {
     request: DeleteAppRequest & { dryRun: boolean },
     call: CreationCall,
   ): Promise<DeleteAppResult> {
-    const { ref, deleteClaims, deleteSecrets, dryRun } = request;
+    const { ref, deleteClaims, deleteData, deleteSecrets, dryRun } = request;
     return this.#calls.audit(
       { eventId: 'app-delete', severityLevel: dryRun ? 'medium' : 'high' },
       {
         actionType: actionType(request),
         app: { ...ref },
         deleteClaims,
+        ...(deleteData && { deleteData }),
         deleteSecrets,
       },
       call,

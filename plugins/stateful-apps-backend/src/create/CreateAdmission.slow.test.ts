@@ -142,6 +142,7 @@ describe('creating an app whose name is in use', () => {
     const { labels, annotations } = statefulSet().metadata;
     await creator.remove('consul', {
       deleteClaims: false,
+      deleteData: true,
       deleteSecrets: false,
     });
     const withoutSecrets = { ...nginxRequest(), ref: original.ref };
@@ -151,6 +152,7 @@ describe('creating an app whose name is in use', () => {
     claims = [TEAM];
     await creator.remove('consul', {
       deleteClaims: false,
+      deleteData: true,
       deleteSecrets: true,
     });
     creator.cluster.put('persistentvolumeclaims', {

@@ -32,7 +32,12 @@ describe('RecordedAppCreationService', () => {
     await creator.clock.advance(1000);
     // Nothing is left to change.
     await creator.create(nginxRequest());
-    const choices = { deleteClaims: true, deleteSecrets: true };
+    const choices = {
+      deleteClaims: true,
+      deleteData: true,
+      deleteSecrets: true,
+    };
+    await creator.remove('web', { ...choices, deleteData: false });
     await creator.remove('web', choices, true);
     await creator.remove('web', choices);
 

@@ -118,6 +118,7 @@ describe('creating apps', () => {
       await creator.create(consulRequest()),
       await creator.remove('consul', {
         deleteClaims: false,
+        deleteData: true,
         deleteSecrets: false,
       }),
     ];

@@ -6,10 +6,13 @@ import {
   ObjectChange,
 } from '@stateful-apps/backstage-plugin-common';
 import {
+  ExistingApp,
   formatAppName,
+  hasDataOnClaim,
   judgeDeletion,
   nameObject,
   projectObject,
+  readOptions,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   CreateGateway,
@@ -62,12 +65,20 @@ export async function deleteApp(options: {
     const failure = { object: foundSet!.ref, ...refusal };
     return { dryRun, outcome: 'failed', changes: [], failure, ...tasks };
   }
+  const loss = describeLoss(found, request, snapshots.length > 0);
   const changes: ObjectChange[] = [];
   for (const each of found) {
     const object = each.ref;
     try {
       requireNotAborted(object, signal);
       requireDeletable(each, request);
+      if (each === foundSet && loss && needsDeleteData(each, found, request)) {
+        throw new WriteProblem(
+          object,
+          loss,
+          'To accept that loss, set deleteData.',
+        );
+      }
       const kept = isKept(each, request);
       if (!kept) await deleteObject(gateway, ref.cluster, each, dryRun);
       if (!kept && !dryRun && each.resource === 'persistentvolumeclaims')
@@ -87,19 +98,39 @@ export async function deleteApp(options: {
     };
     changes.push({ object, change: 'kept', diff: [] });
   }
-  const loss = describeLoss(found, request, snapshots.length > 0);
   return { dryRun, outcome: 'done', changes, ...(loss && { loss }), ...tasks };
 }
 
+/** Whether the pod template keeps the app's data on a PVC. */
 function mountsClaims({ object }: FoundObject): boolean {
-  const { volumeClaimTemplates = [], template } = object.spec as {
-    volumeClaimTemplates?: object[];
-    template?: { spec?: { volumes?: object[] } };
-  };
-  const { volumes = [] } = template?.spec ?? {};
+  const set = projectObject('statefulsets', object);
+  return set !== undefined && hasDataOnClaim(set);
+}
+
+function servesGeneratedPages(set: FoundObject, found: FoundObject[]): boolean {
+  const pages = found.find(
+    ({ resource, ref }) =>
+      resource === 'configmaps' && ref.name === `${set.ref.name}-html`,
+  )?.object.data;
+  const options = readOptions({ set: set.object, pages } as ExistingApp);
+  return options?.kind === 'nginx' && options.html.source === 'generated';
+}
+
+/** Whether deleting the StatefulSet destroys data that no input of the request names. */
+function needsDeleteData(
+  set: FoundObject,
+  found: FoundObject[],
+  { deleteClaims, deleteData }: DeleteAppRequest,
+): boolean {
+  if (deleteData) return false;
+  if (!mountsClaims(set) && !servesGeneratedPages(set, found)) return true;
   return (
-    volumeClaimTemplates.length > 0 ||
-    volumes.some(it => 'persistentVolumeClaim' in it)
+    !deleteClaims &&
+    found.some(
+      ({ resource, object }) =>
+        resource === 'persistentvolumeclaims' &&
+        object.metadata.deletionTimestamp,
+    )
   );
 }
 

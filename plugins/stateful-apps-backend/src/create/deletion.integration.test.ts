@@ -1,5 +1,5 @@
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
-import { consulRequest } from '../__testUtils__/createRequests';
+import { consulRequest, nginxRequest } from '../__testUtils__/createRequests';
 import { startCreationService } from '../__testUtils__/startCreationService';
 import { deleteApp } from './deleteApp';
 
@@ -18,7 +18,12 @@ describe('deleting apps', () => {
 
   beforeEach(async () => {
     creator = await startCreationService();
-    await creator.create(consulRequest());
+    // The in-memory cluster has no StorageClass, so the PVC template is added afterwards.
+    await creator.create(consulRequest({ persistence: { type: 'emptyDir' } }));
+    const { spec } = creator.cluster.find('statefulsets', 'consul', 'course');
+    const pod = spec.template.spec;
+    pod.volumes = pod.volumes.filter(it => it.name !== 'data');
+    spec.volumeClaimTemplates = [{ metadata: { name: 'data' }, spec: {} }];
     for (const ordinal of [0, 1]) {
       creator.cluster.put('persistentvolumeclaims', {
         kind: 'PersistentVolumeClaim',
@@ -169,6 +174,74 @@ describe('deleting apps', () => {
     expect(creator.cluster.writes).toEqual([]);
     const all = await creator.remove('consul', ALL);
     expect(all.body.outcome).toBe('done');
+  });
+
+  describe('with data that no PVC keeps', () => {
+    async function expectConsent(name: string, choices: object) {
+      creator.cluster.writes.length = 0;
+      for (const dryRun of [true, false]) {
+        const { body } = await creator.remove(name, choices, dryRun);
+        expect(body).toMatchObject({
+          outcome: 'failed',
+          changes: [],
+          failure: {
+            message: expect.stringContaining(`Deleting ${name} destroys`),
+            next: expect.stringContaining('set deleteData'),
+          },
+        });
+      }
+      expect(creator.cluster.writes).toEqual([]);
+      const { body } = await creator.remove(name, {
+        ...choices,
+        deleteData: true,
+      });
+      expect(body.outcome).toBe('done');
+      return body;
+    }
+
+    it.each([
+      ['none', KEEP],
+      ['emptyDir', ALL],
+    ])(
+      'requires deleteData for persistence %s and %j',
+      async (type, choices) => {
+        const request = consulRequest({ persistence: { type } });
+        await creator.create({
+          ...request,
+          ref: { ...request.ref, name: 'other' },
+        });
+        await expectConsent('other', choices);
+      },
+    );
+
+    it('requires it for inline pages', async () => {
+      await creator.create(nginxRequest());
+      await expectConsent('web', KEEP);
+    });
+
+    it('requires it if the only PVC is for other files, and keeps the PVCs', async () => {
+      const { spec } = creator.cluster.find('statefulsets', 'consul', 'course');
+      spec.volumeClaimTemplates[0].metadata.name = 'logs';
+      spec.template.spec.volumes.push({ name: 'data', emptyDir: {} });
+      expect(changed(await expectConsent('consul', KEEP), 'kept')).toContain(
+        'PersistentVolumeClaim data-consul-0',
+      );
+    });
+
+    it('requires it for a Terminating PVC', async () => {
+      const { metadata } = creator.cluster.find(
+        'persistentvolumeclaims',
+        'data-consul-0',
+        'course',
+      );
+      metadata.deletionTimestamp = '2026-11-22T10:00:00Z';
+      await expectConsent('consul', KEEP);
+    });
+
+    it('needs none for generated pages', async () => {
+      await creator.create(nginxRequest({ html: { source: 'generated' } }));
+      expect((await creator.remove('web', KEEP)).body.outcome).toBe('done');
+    });
   });
 
   it('stops when the API server refuses, and continues on the next request', async () => {

@@ -242,6 +242,7 @@ describe('from the form to the cluster', () => {
     );
     const body = await remove('safe', {
       deleteClaims: false,
+      deleteData: true,
       deleteSecrets: false,
     });
     expect(body.outcome).toBe('done');

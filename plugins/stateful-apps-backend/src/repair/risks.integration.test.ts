@@ -28,9 +28,11 @@ it('refuses an approval that omits a risk, and audits the accepted ones', async 
       acceptsRisks,
       reason: 'A test.',
     });
-  const refused = await approve([]);
-  expect(refused.status).toBe(400);
-  expect(refused.body.error.message).toContain('FieldManaged');
+  for (const none of [undefined, []]) {
+    const refused = await approve(none);
+    expect(refused.status).toBe(400);
+    expect(refused.body.error.message).toContain('FieldManaged');
+  }
   const codes = plan.risks.map(({ code }) => code);
   expect((await approve(codes)).status).toBe(202);
   expect(stage.audited.findLast(it => it.actionType === 'start')).toMatchObject(

@@ -287,7 +287,7 @@ describe('scaling', () => {
     );
   });
 
-  it('down stops an earlier caller only if the replicas appear to vote', () => {
+  it('down requires VoterNotRemoved only if the replicas appear to vote', () => {
     const consent = (shape, acceptsRisks) =>
       whyNoConsent(
         'db',
@@ -295,7 +295,7 @@ describe('scaling', () => {
         { name: 'db', acceptsRisks },
       );
     expect(consent({}, ['ShardRemoved'])).toBeUndefined();
-    expect(consent({}, [])).toContain('ShardRemoved');
+    expect(consent({}, undefined)).toContain('ShardRemoved');
     expect(consent(MONGO, undefined)).toContain('VoterNotRemoved');
     expect(consent(MONGO, ['VoterNotRemoved'])).toBeUndefined();
   });
@@ -305,7 +305,7 @@ describe('scaling', () => {
     shape => {
       const others = [service('db', { selector: LABELS, clusterIP: 'None' })];
       const plan = planRepair(chartApp({ ...shape, others }), scale(2));
-      expect(weightOf(plan, 'EmptyReplica')).toBe('advisory');
+      expect(weightOf(plan, 'EmptyReplica')).toBe('required');
     },
   );
 

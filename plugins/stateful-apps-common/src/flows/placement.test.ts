@@ -106,8 +106,8 @@ describe('if no node fits', () => {
 
   it.each([
     ['500', true],
-    ['500m', undefined],
-  ])('a CPU request of %s is a required risk: %s', (cpu, isRequired) => {
+    ['500m', false],
+  ])('a CPU request of %s is a risk: %s', (cpu, isRisk) => {
     const template = {
       spec: { containers: [{ resources: { requests: { cpu } } }] },
     };
@@ -120,7 +120,7 @@ describe('if no node fits', () => {
       stopped: context.slots,
       revision: NEW_REVISION,
     };
-    expect(nodeFitRisk({ context }, [round])?.notOnlySpread).toBe(isRequired);
+    expect(Boolean(nodeFitRisk({ context }, [round]))).toBe(isRisk);
   });
 });
 

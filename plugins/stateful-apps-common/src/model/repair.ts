@@ -122,6 +122,8 @@ export interface LossStatement {
   replicas?: string[];
   /** Maintenance operations: whether other servers have a copy of the lost data. */
   hasOtherCopy?: boolean;
+  /** Set if only a web server's pages, or edits to them, are lost. */
+  isPagesOnly?: boolean;
   /** The most up-to-date log ever observed. */
   highest?: RaftMark;
   /**

@@ -1,7 +1,6 @@
 /**
  * The risks that a plan can have. With `isLoss`, data or a majority is at stake,
- * and a template cannot accept the risk. With `isAdvisory`, an approval must list
- * the risk only if the plan marks it as required.
+ * and neither a template nor a service token can accept the risk.
  *
  * @public
  */
@@ -35,11 +34,11 @@ export const REPAIR_RISKS = {
   EditOverwritten: { isLoss: false },
   NoNodeFits: { isLoss: false },
   NodeBeingRemoved: { isLoss: true },
-  VoterNotRemoved: { isLoss: false, isAdvisory: true },
-  ReplicasMayDiffer: { isLoss: false, isAdvisory: true },
-  ClaimManaged: { isLoss: false, isAdvisory: true },
-  OperatorBypassed: { isLoss: false, isAdvisory: true },
-  DataUnavailable: { isLoss: false, isAdvisory: true },
+  VoterNotRemoved: { isLoss: false },
+  ReplicasMayDiffer: { isLoss: false },
+  ClaimManaged: { isLoss: false },
+  OperatorBypassed: { isLoss: false },
+  DataUnavailable: { isLoss: false },
 } as const;
 
 /** The code of a risk, stable across versions. @public */
@@ -49,7 +48,7 @@ export type RepairRiskCode = keyof typeof REPAIR_RISKS;
 export interface RepairRisk {
   code: RepairRiskCode;
   sentence: string;
-  /** Set if even an approval without the field `acceptsRisks` is refused. */
+  /** Set if an approval must list the code in `acceptsRisks`. Any other risk is advice. */
   isRequired?: true;
   /** For `WriteMayBeRejected`: the API server's messages, without object names. Accepting the risk covers only these. */
   rejections?: string[];

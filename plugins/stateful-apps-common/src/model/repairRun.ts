@@ -148,8 +148,8 @@ export interface RepairApproval {
   expiresAt: string;
   /** Name of the StatefulSet, typed by the approver. */
   name: string;
-  /** Whether the approver accepts the data loss that the plan describes. */
-  acceptsLoss: boolean;
+  /** Whether the approver accepts the plan's `loss`, and its risks of a loss. Default: false. */
+  acceptsLoss?: boolean;
   /**
    * Accepts the loss of a later leader's entries. Required if the plan has
    * `loss.isSurvivorStale`.
@@ -157,7 +157,7 @@ export interface RepairApproval {
   acceptsStaleSurvivor?: boolean;
   /** Confirms the restore of a backup of another app or owner. Required if the plan has `loss.isForeignBackup`. */
   acceptsForeignBackup?: boolean;
-  /** The codes of all of the plan's `risks`. It can be omitted unless a risk has `isRequired`. */
+  /** The codes of the accepted `risks`, including all with `isRequired`. Default: none. */
   acceptsRisks?: string[];
   reason: string;
 }
@@ -216,8 +216,6 @@ export interface RepairBackupsView {
  * step then counts as failed and never started: `startedAt` is removed, and its
  * last note is `why`. If it did have an effect, nothing is removed.
  * - `end`: the repair is over.
- *
- * @public
  */
 export type RepairMove =
   | { move: 'do'; step: number; why?: string }

@@ -32,7 +32,9 @@ export function describeAction({
   const done = changes.filter(
     ({ change }) => change !== 'unchanged' && change !== 'kept',
   );
-  if (dryRun || (done.length === 0 && !failure)) return undefined;
+  // A deletion that is refused leaves the app as it is.
+  if (dryRun || (done.length === 0 && (!failure || type === 'delete')))
+    return undefined;
   const isNew = done.some(
     ({ change, object }) =>
       change === 'created' && object.kind === 'StatefulSet',

@@ -212,7 +212,12 @@ export interface StatefulAppsApi {
   /** Deletes an app that the plugin created. If an implementation omits this, the tab does not offer it. */
   deleteApp?(
     ref: AppRef,
-    choices: { deleteClaims: boolean; deleteSecrets: boolean; dryRun: boolean },
+    choices: {
+      deleteClaims: boolean;
+      deleteData?: boolean;
+      deleteSecrets: boolean;
+      dryRun: boolean;
+    },
     options?: RequestOptions,
   ): Promise<DeleteAppResult>;
 

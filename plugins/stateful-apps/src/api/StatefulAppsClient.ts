@@ -197,7 +197,12 @@ export class StatefulAppsClient implements StatefulAppsApi {
   /** {@inheritDoc StatefulAppsApi.deleteApp} */
   async deleteApp(
     ref: AppRef,
-    choices: { deleteClaims: boolean; deleteSecrets: boolean; dryRun: boolean },
+    choices: {
+      deleteClaims: boolean;
+      deleteData?: boolean;
+      deleteSecrets: boolean;
+      dryRun: boolean;
+    },
     options?: RequestOptions,
   ): Promise<DeleteAppResult> {
     const { dryRun, ...body } = choices;

@@ -10,7 +10,7 @@ import {
   formatAppName,
   escapeMarkdown,
   lossOfRun,
-  REPAIR_RISKS,
+  lossAtStake,
   undoOf,
   withoutStoredOutput,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -153,7 +153,7 @@ export function describeEnd(stored: RepairRun): string {
 
 function describeDone(run: RepairRun): string[] {
   const { loss, risks = [] } = run.plan;
-  const mayLose = loss || risks.some(it => REPAIR_RISKS[it.code].isLoss);
+  const mayLose = lossAtStake({ loss, risks });
   return [
     run.why ?? 'The operation is done.',
     ...(mayLose ? [] : ['It deleted no data on a PVC.']),

@@ -8,8 +8,8 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   formatAppName,
+  lossAtStake,
   nameRepair,
-  REPAIR_RISKS,
   unacceptedRisks,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { randomUUID } from 'node:crypto';
@@ -24,6 +24,8 @@ import { runOnce } from '../runOnce';
 interface LosslessContext extends TaskContext {
   /** The codes of the risks that the template accepts. */
   acceptsRisks?: string[];
+  /** Accepts a loss that consists only of a web server's pages. */
+  overwritePages?: boolean;
 }
 
 /**
@@ -32,8 +34,8 @@ interface LosslessContext extends TaskContext {
  *
  * @returns no run for a dry run, and if there is nothing to change. `isOld`
  * is set if the run had ended before this attempt began.
- * @throws Error if the repair is refused, does not complete, or would lose
- * data, which only an operator can accept on the app's page.
+ * @throws Error if the repair is refused, does not complete, or has a loss or
+ * a risk that the inputs do not accept.
  */
 export async function runLossless(
   { ref }: Pick<AppView, 'ref'>,
@@ -69,12 +71,12 @@ export async function runLossless(
       );
     }
     const page = `${context.appUrl}${repairPath(view, request)}`;
-    if (plan.loss) {
+    const missing = whyNotAccepted(request, plan, context);
+    if (missing) {
       throw new Error(
-        `${formatAppName(ref)} was not changed: a template cannot accept data loss. Review and approve the plan: ${page}`,
+        `${formatAppName(ref)} was not changed: ${missing} and approve the plan: ${page}`,
       );
     }
-    requireAcceptedRisks(view, page, plan, context.acceptsRisks);
     if (plan.missingAccess) {
       throw new Error(
         `${formatAppName(ref)} was not changed. ${plan.missingAccess}`,
@@ -90,7 +92,8 @@ export async function runLossless(
         planId: plan.id,
         expiresAt: plan.expiresAt,
         name: ref.name,
-        acceptsLoss: true,
+        ...(context.overwritePages &&
+          plan.loss?.isPagesOnly && { acceptsLoss: true }),
         ...(context.acceptsRisks && { acceptsRisks: context.acceptsRisks }),
         reason,
       },
@@ -108,24 +111,26 @@ export async function runLossless(
   return { changed: !isOld, run, isOld };
 }
 
-/** Without `acceptsRisks`, only the required risks stop a task. The others are in its log. */
-function requireAcceptedRisks(
-  view: AppView,
-  page: string,
-  { risks = [] }: RepairPlan,
-  accepted: string[] | undefined,
-): void {
-  const loss = risks.find(
-    ({ code, isRequired }) =>
-      REPAIR_RISKS[code].isLoss && (isRequired || accepted),
-  );
-  const open = loss ?? unacceptedRisks(risks, accepted).at(0);
-  if (!open) return;
-  const fix = loss
-    ? 'A template cannot accept a loss of data, the loss of a majority, or an outage that a PDB forbids. Review'
-    : `List ${risks.map(it => it.code).join(', ')} in acceptsRisks of stateful-apps:operation, or review`;
-  throw new Error(
-    `${formatAppName(view.ref)} was not changed: the plan has the risk ${open.code}. ${open.sentence} ${fix} and approve the plan: ${page}`,
+/** What the template's inputs do not accept. The text ends with the verb "review". */
+function whyNotAccepted(
+  { repair }: RepairRequest,
+  { loss, risks = [] }: RepairPlan,
+  { acceptsRisks, overwritePages }: LosslessContext,
+): string | undefined {
+  const mayOverwrite = repair === 'update' && loss?.isPagesOnly;
+  const stake = lossAtStake({ loss: mayOverwrite ? undefined : loss, risks });
+  if (stake) {
+    return 'code' in stake
+      ? `the plan has the risk ${stake.code}. ${stake.sentence} A template cannot accept a loss of data, the loss of a majority, or an outage that a PDB forbids. Review`
+      : `a template cannot accept data loss. ${stake.sentence} Review`;
+  }
+  if (loss && !overwritePages)
+    return `the plan loses pages. ${loss.sentence} Set overwritePages, or review`;
+  const [open] = unacceptedRisks(risks, acceptsRisks);
+  const codes = unacceptedRisks(risks).map(it => it.code);
+  return (
+    open &&
+    `the plan has the risk ${open.code}. ${open.sentence} List ${codes.join(', ')} in acceptsRisks, or review`
   );
 }
 

@@ -50,6 +50,7 @@ export class Owner {
     if (act === 'recreate') {
       const { outcome, error } = await stage.api('/deletion', {
         deleteClaims: false,
+        deleteData: true,
         deleteSecrets: false,
       });
       this.tell(`deletion: ${outcome ?? error.message}`);

@@ -110,7 +110,7 @@ export async function afterShrinking(
 /**
  * With `OrderedReady`, Kubernetes never replaces a broken pod
  * (kubernetes#67250). The create credential cannot delete pods, so this starts
- * `free-rollout` if the caller may run it.
+ * `free-rollout` if the caller may run it, and it has no loss or required risk.
  *
  * @returns the notes for the result.
  */
@@ -137,8 +137,7 @@ export async function freeRollout(
     } = await repairer.plan(ref, request, call);
     cause = guards.find(it => it.guard === refusedBy)?.sentence ?? '';
     if (refusedBy) return false;
-    // Without PVCs, the preflight has already named what a replaced pod loses.
-    if (loss && set.claimTemplates.length > 0) throw new Error(loss.sentence);
+    if (loss) throw new Error(loss.sentence);
     await repairer.start(
       ref,
       {
@@ -146,7 +145,6 @@ export async function freeRollout(
         planId,
         expiresAt,
         name: ref.name,
-        acceptsLoss: true,
         reason: 'A create request corrected the pod template.',
       },
       call,

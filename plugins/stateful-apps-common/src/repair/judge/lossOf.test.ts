@@ -1,4 +1,5 @@
 import { loadFixture } from '../../__fixtures__';
+import { chartApp } from '../../__testUtils__/chartApp';
 import { createOperationCase } from '../facts/OperationCase';
 import { lossOf } from './lossOf';
 
@@ -16,4 +17,31 @@ it('promises another copy only if Raft replicates every deleted PVC', () => {
   const [{ name }] = inputs.claims;
   expect(loss(name).hasOtherCopy).toBe(true);
   expect(loss(name, 'audit-consul-0').hasOtherCopy).toBeUndefined();
+});
+
+it('is of pages only while no PVC or other data is lost', () => {
+  const inputs = loadFixture('web-two-identities');
+  const pages = { sentence: 'Overwritten.', atLeast: 0, isPagesOnly: true };
+  const loss = (...deletedClaims) =>
+    lossOf(createOperationCase(inputs), [{ ...ROUND, deletedClaims }], pages);
+  expect(loss().isPagesOnly).toBe(true);
+  expect(loss('www-web-1').isPagesOnly).toBeUndefined();
+});
+
+it('has no edits of a web server that never started', () => {
+  const inputs = chartApp({ image: 'nginx', claims: {} });
+  const loss = () => {
+    const subject = createOperationCase(inputs);
+    return lossOf(subject, [{ ...ROUND, stopped: subject.context.slots }]);
+  };
+  expect(loss()).toMatchObject({ isPagesOnly: true });
+  const [pod] = inputs.pods;
+  pod.phase = 'Pending';
+  Object.assign(pod.containers[0], {
+    state: 'waiting',
+    containerId: undefined,
+  });
+  expect(loss()).toBeUndefined();
+  pod.containers[0].restartCount = 1;
+  expect(loss().sentence).toContain('Edits to the pages of db-0 are lost');
 });

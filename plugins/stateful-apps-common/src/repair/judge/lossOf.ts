@@ -3,7 +3,7 @@ import { terminatingClaimsOf } from '../../assess/volumes/deletionCost';
 import { outlivesClaim } from '../../assess/volumes/survival';
 import { describeLostEdits } from '../../forecast/replicaFacts';
 import { listNames } from '../../lib/format';
-import { LossStatement } from '../../model';
+import { LossStatement, PodFacts } from '../../model';
 import { OperationCase, StatedLoss } from '../facts/OperationCase';
 import { Round } from './Round';
 
@@ -18,6 +18,14 @@ function lostClaims({ context }: OperationCase, round: Round): string[] {
     ...[...round.releasedClaims].reverse(),
     ...terminating,
   ];
+}
+
+/** Nobody can have edited the pages of a pod whose containers never started. */
+function mayHaveRun({ phase, containers }: PodFacts): boolean {
+  return (
+    phase !== 'Pending' ||
+    containers.some(it => !it.init && (it.containerId || it.restartCount > 0))
+  );
 }
 
 /** The API's statement has no list of PVCs. */
@@ -44,6 +52,7 @@ export function lossOf(
   const edits = describeLostEdits(
     context,
     stopped
+      .filter(({ pod }) => pod && mayHaveRun(pod))
       .flatMap(({ ordinal }) => identities.get(ordinal) ?? [])
       .filter(
         ({ volumes }) =>
@@ -85,6 +94,8 @@ export function lossOf(
   return {
     sentence: sentences.filter(Boolean).join(' '),
     ...(hasOtherCopy && { hasOtherCopy }),
+    ...(claims.length === 0 &&
+      (!stated || stated.isPagesOnly) && { isPagesOnly: true }),
     ...(stated?.isForeignBackup && { isForeignBackup: true }),
     atLeast: 0,
     replicas: [...new Set(replicas)],

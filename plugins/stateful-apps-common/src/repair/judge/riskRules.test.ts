@@ -7,15 +7,11 @@ const DOCS = join(__dirname, '../../../../../docs');
 const PAGE = 'reference/plans.md';
 const TABLE = /^\| Code +\| The plan .*\n(?:\|.*\n)+/m;
 
-function describeRequired(required: RiskRule['required']): string {
-  if (typeof required === 'string')
-    return required === 'always' ? 'Always' : 'Never';
-  return `If ${required.map(it => RISK_CONDITIONS[it]).join(', or ')}`;
-}
-
-function kindOf(code: RepairRiskCode): string {
-  if ('isAdvisory' in REPAIR_RISKS[code]) return 'Advisory';
-  return REPAIR_RISKS[code].isLoss ? 'Loss' : '';
+function kindOf(code: RepairRiskCode, { advice }: RiskRule): string {
+  if (!advice) return REPAIR_RISKS[code].isLoss ? 'Loss' : 'Required';
+  return advice === 'always'
+    ? 'Advice'
+    : `Required if ${RISK_CONDITIONS[advice.unless]}, otherwise advice`;
 }
 
 /** The table, padded as Prettier pads it, with links that are relative to its page. */
@@ -24,13 +20,12 @@ function riskTable(): string {
     text.replace(/(?<=\]\()[\w/-]+\.md/g, page =>
       posix.relative(posix.dirname(PAGE), page),
     );
-  const header = ['Code', 'The plan', 'To avoid it', 'Required', 'Kind'];
+  const header = ['Code', 'The plan', 'To avoid it', 'Kind'];
   const rows = Object.entries(RISK_RULES).map(([code, rule]) => [
     `\`${code}\``,
     linked(rule.meaning),
     linked(rule.remedy),
-    describeRequired(rule.required),
-    kindOf(code as RepairRiskCode),
+    kindOf(code as RepairRiskCode, rule),
   ]);
   const widths = header.map((_, i) =>
     Math.max(...[header, ...rows].map(cells => cells[i].length)),
@@ -52,11 +47,10 @@ describe('the table of risks', () => {
 
   it.each([
     ['EmptyDirCleared', {}, true],
-    ['ShardRemoved', { unverifiable: true }, false],
-    ['MajorityRemoved', { votes: false }, false],
-    ['MajorityRemoved', { votes: true }, true],
-    ['MajorityRemoved', { unverifiable: true }, true],
-    ['VoterNotRemoved', { unverifiable: true }, false],
+    ['MajorityRemoved', {}, true],
+    ['DataUnavailable', { votes: true }, false],
+    ['VoterNotRemoved', { votes: false }, false],
+    ['VoterNotRemoved', { votes: true }, true],
   ] as const)('decides if %s with %j is required', (code, holds, required) => {
     expect(createRisk(code, { sentence: 'Harm.', ...holds })).toStrictEqual({
       code,

@@ -1,6 +1,8 @@
 import { loadFixture } from '../../__fixtures__';
 import { approvedRunsOf } from '../__testUtils__/everyOperation';
 import { planRepair } from '../planRepair';
+import { REPAIR_RISKS } from '../../model';
+import { createRisk } from '../judge/riskRules';
 import { typedConsent, whyNoConsent } from './consent';
 
 it.each([
@@ -41,7 +43,7 @@ it.each([{ risks: [{ code: 'Autoscaled' }] }, { wait: {} }])(
 describe('an approval', () => {
   const why = (plan, approval) =>
     whyNoConsent('db', plan, { name: 'db', ...approval });
-  const risk = code => ({ risks: [{ code }] });
+  const risk = code => ({ risks: [createRisk(code, { sentence: 'Harm.' })] });
 
   it('must name the StatefulSet', () => {
     expect(why({}, { name: 'other' })).toContain('Type db.');
@@ -50,8 +52,9 @@ describe('an approval', () => {
   it.each([{ loss: {} }, risk('EmptyDirCleared')])(
     'must accept the loss of %j',
     plan => {
-      expect(why(plan)).toContain('acceptsLoss');
-      expect(why(plan, { acceptsLoss: true })).toBeUndefined();
+      const acceptsRisks = ['EmptyDirCleared'];
+      expect(why(plan, { acceptsRisks })).toContain('acceptsLoss');
+      expect(why(plan, { acceptsRisks, acceptsLoss: true })).toBeUndefined();
     },
   );
 
@@ -65,9 +68,20 @@ describe('an approval', () => {
     ).toBeUndefined();
   });
 
-  it('may omit only an advisory risk from its list', () => {
-    const approval = { acceptsRisks: [] };
-    expect(why(risk('ReplicasMayDiffer'), approval)).toBeUndefined();
-    expect(why(risk('Autoscaled'), approval)).toContain('acceptsRisks');
-  });
+  it.each([undefined, []])(
+    'with acceptsRisks %j passes only advice',
+    acceptsRisks => {
+      const passing = Object.keys(REPAIR_RISKS).filter(
+        code => !why(risk(code), { acceptsLoss: true, acceptsRisks }),
+      );
+      expect(passing).toEqual([
+        'VoterNotRemoved',
+        'ReplicasMayDiffer',
+        'ClaimManaged',
+        'OperatorBypassed',
+        'DataUnavailable',
+      ]);
+      expect(passing.filter(code => REPAIR_RISKS[code].isLoss)).toEqual([]);
+    },
+  );
 });

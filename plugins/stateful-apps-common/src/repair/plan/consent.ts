@@ -1,4 +1,5 @@
 import {
+  LossStatement,
   RepairApproval,
   RepairPlan,
   RepairRequest,
@@ -22,16 +23,20 @@ export function typedConsent(
   return notes?.length ? 'name' : 'reason';
 }
 
-/** The risks that stop an approval. Without a list of codes, only the required ones do. */
+/** The risks that stop an approval with these codes. */
 export function unacceptedRisks(
   risks: readonly RepairRisk[],
-  accepted: readonly string[] | undefined,
+  accepted: readonly string[] = [],
 ): RepairRisk[] {
-  return risks.filter(
-    ({ code, isRequired }) =>
-      !accepted?.includes(code) &&
-      (isRequired || (accepted && !('isAdvisory' in REPAIR_RISKS[code]))),
-  );
+  return risks.filter(it => it.isRequired && !accepted.includes(it.code));
+}
+
+/** The loss that a plan states, or else its first risk of one. */
+export function lossAtStake({
+  loss,
+  risks = [],
+}: Pick<RepairPlan, 'loss' | 'risks'>): LossStatement | RepairRisk | undefined {
+  return loss ?? risks.find(it => REPAIR_RISKS[it.code].isLoss);
 }
 
 /**
@@ -39,8 +44,6 @@ export function unacceptedRisks(
  *
  * @param name - The name of the StatefulSet.
  * @returns why the approval is insufficient, or `undefined` if it is complete.
- *
- * @public
  */
 export function whyNoConsent(
   name: string,
@@ -57,10 +60,7 @@ export function whyNoConsent(
   if (approval.name !== name) {
     return `The name does not match the StatefulSet. Type ${name}.`;
   }
-  if (
-    (loss || risks.some(it => REPAIR_RISKS[it.code].isLoss)) &&
-    !approval.acceptsLoss
-  ) {
+  if (lossAtStake({ loss, risks }) && !approval.acceptsLoss) {
     return 'Accept the data loss that the plan describes, with `acceptsLoss`.';
   }
   if (loss?.isForeignBackup && !approval.acceptsForeignBackup) {
@@ -68,7 +68,11 @@ export function whyNoConsent(
   }
   const open = unacceptedRisks(risks, approval.acceptsRisks);
   if (open.length > 0) {
-    return `Accept the plan's risks by listing their codes in \`acceptsRisks\`: ${risks.map(it => it.code).join(', ')}. ${open.map(it => it.sentence).join(' ')}`;
+    return `Accept the plan's risks by listing their codes in \`acceptsRisks\`: ${unacceptedRisks(
+      risks,
+    )
+      .map(it => it.code)
+      .join(', ')}. ${open.map(it => it.sentence).join(' ')}`;
   }
   if (!loss?.isSurvivorStale || approval.acceptsStaleSurvivor) return undefined;
   const why = loss.highest

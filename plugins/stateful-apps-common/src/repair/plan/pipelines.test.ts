@@ -7,16 +7,15 @@ describe('whyNotForServices', () => {
   it.each([
     { loss: { sentence } },
     { risks: [{ code: 'EmptyDirCleared', sentence }] },
-    { risks: [{ code: 'ManualFailover', isRequired: true, sentence }] },
   ])('leaves a restart with %j to users', plan => {
     expect(whyNotForServices({ repair: 'restart' }, plan)).toContain(sentence);
   });
 
-  it('allows a restart with a warning', () => {
+  it('allows a restart with a risk that is no loss', () => {
     expect(
       whyNotForServices(
         { repair: 'restart' },
-        { risks: [{ code: 'FieldManaged', sentence }] },
+        { risks: [{ code: 'UnpacedRollout', isRequired: true, sentence }] },
       ),
     ).toBeUndefined();
   });

@@ -1,5 +1,5 @@
 import { RepairPlan, RepairRequest, RepairRun } from '../../model';
-import { REPAIR_RISKS } from '../../model/repairRisk';
+import { lossAtStake } from './consent';
 
 const ALLOWED: ReadonlyArray<RepairRequest['repair']> = [
   'snapshot-volumes',
@@ -8,16 +8,15 @@ const ALLOWED: ReadonlyArray<RepairRequest['repair']> = [
 ];
 
 /**
- * Why a service token cannot run an operation. No user reads its plan, so it may put nothing at stake.
+ * Why a service token cannot run an operation. No user reads its plan, so it cannot accept a loss.
  */
 export function whyNotForServices(
   { repair }: RepairRequest,
-  { loss, risks = [] }: Pick<RepairPlan, 'loss' | 'risks'> = {},
+  plan: Pick<RepairPlan, 'loss' | 'risks'> = {},
 ): string | undefined {
   if (!ALLOWED.includes(repair))
     return `Only users can approve ${repair}. A service token can run ${ALLOWED.join(', ')}.`;
-  const stake =
-    loss ?? risks.find(it => REPAIR_RISKS[it.code].isLoss || it.isRequired);
+  const stake = lossAtStake(plan);
   return (
     stake && `A user must approve this plan on the app's tab. ${stake.sentence}`
   );

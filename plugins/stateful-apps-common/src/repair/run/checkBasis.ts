@@ -10,9 +10,10 @@ import {
   RepairRun,
 } from '../../model';
 import { createOperationCase } from '../facts/OperationCase';
-import { risksOf } from '../judge/risks/risks';
+import { followsFromSteps, risksOf } from '../judge/risks/risks';
 import { roundsOf } from '../judge/Round';
 import { isPaced } from '../operations/shared/pacedRollout';
+import { unacceptedRisks } from '../plan/consent';
 import { planRepair } from '../planRepair';
 import { findChangedPin } from '../steps/pins';
 import { isForwardOnly, isRecovery, stepOf } from '../steps/progress';
@@ -36,8 +37,8 @@ function isLeftToDo(inputs: AppInputs, action: RepairAction): boolean {
 }
 
 /**
- * A required risk that arose after the approval. A new plan may order its pods
- * differently, so the run's own remaining steps are judged too.
+ * A required risk that arose after the approval. A new plan would also repeat
+ * the finished steps, so the run's own remaining steps are judged instead.
  */
 function findNewRisk(
   { plan, request }: RepairRun,
@@ -54,10 +55,11 @@ function findNewRisk(
     subject.context,
     plan.steps.slice(step).map(it => it.action),
   );
-  return [...(now?.risks ?? []), ...risksOf(subject, rounds)].find(
-    ({ code, isRequired }) =>
-      isRequired && !plan.risks?.some(it => it.code === code),
-  );
+  const others = now?.risks?.filter(it => !followsFromSteps(it)) ?? [];
+  return unacceptedRisks(
+    [...others, ...risksOf(subject, rounds)],
+    plan.risks?.map(it => it.code),
+  ).at(0);
 }
 
 /**

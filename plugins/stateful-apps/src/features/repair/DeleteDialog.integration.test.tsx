@@ -23,3 +23,25 @@ it('names the cluster, and counts the kept PVCs afterwards', async () => {
   await userEvent.click(screen.getByRole('button', { name: 'Delete web' }));
   expect(await screen.findByText('Deleted; 2 PVCs kept.')).toBeVisible();
 });
+
+it.each([undefined, 'Deleting web destroys all its data.'])(
+  'accepts only a loss that it shows: %s',
+  async loss => {
+    const deletions = [];
+    server.use(
+      http.all('*', async ({ request }) => {
+        const { deleteData } = await request.json();
+        if (!request.url.includes('dryRun=true')) deletions.push(deleteData);
+        else if (loss && !deleteData) return HttpResponse.error();
+        return HttpResponse.json({ changes: [], loss });
+      }),
+    );
+    const app = { cluster: 'prod', namespace: 'shop', name: 'web' };
+    renderWithBackend(<DeleteDialog app={app} onClose={() => {}} />);
+    await screen.findByRole('alert');
+    await userEvent.type(screen.getByLabelText('Type web to confirm'), 'web');
+    await userEvent.click(screen.getByRole('button', { name: 'Delete web' }));
+    await screen.findByText(/^Deleted/);
+    expect(deletions).toEqual([loss !== undefined]);
+  },
+);

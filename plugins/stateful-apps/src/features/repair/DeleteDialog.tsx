@@ -84,20 +84,25 @@ export function DeleteDialog(props: { app: AppRef; onClose: () => void }) {
   const [deleteSecrets, setDeleteSecrets] = useState(false);
   const [typed, setTyped] = useState('');
   const send = useCallback(
-    async (dryRun: boolean) => {
+    async (dryRun: boolean, deleteData: boolean) => {
       const result = await api.deleteApp!(
         { cluster, namespace, name },
-        { deleteClaims, deleteSecrets, dryRun },
+        { deleteClaims, deleteData, deleteSecrets, dryRun },
       );
       if (!result.failure) return result;
       throw new Error(`${result.failure.message} ${result.failure.next}`);
     },
     [api, cluster, namespace, name, deleteClaims, deleteSecrets],
   );
-  const dryRun = useAsync(() => send(true), [send]);
-  const [deletion, start] = useAsyncFn(() => send(false), [send]);
+  const dryRun = useAsync(() => send(true, true), [send]);
   // The result for other choices would show data as kept that is destroyed.
   const preview = dryRun.loading ? undefined : dryRun.value;
+  // The typed name accepts only a loss that the dialog shows.
+  const showsLoss = Boolean(preview?.loss);
+  const [deletion, start] = useAsyncFn(
+    () => send(false, showsLoss),
+    [send, showsLoss],
+  );
   const error = deletion.error ?? dryRun.error;
   const title = t('repair.deletion.name', {
     name: hasOtherClusters ? t('board.subtitle', { ...props.app }) : name,

@@ -34,7 +34,6 @@ export function SnapshotButton(
       planId: plan.id,
       expiresAt: plan.expiresAt,
       name: app.name,
-      acceptsLoss: true,
       reason: t('repair.snapshot.reason'),
     });
     return show({ id });

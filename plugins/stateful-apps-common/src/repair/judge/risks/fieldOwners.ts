@@ -53,12 +53,18 @@ export function fieldManagerRisk(
   rounds: readonly Round[],
 ): Risk {
   const { context, source } = subject;
-  const round = rounds.find(it => it.replicas !== undefined || it.revision);
+  const managerOf = ({ replicas }: Round) =>
+    context.set.fieldManagers?.[
+      replicas === undefined ? 'template' : 'replicas'
+    ];
+  const changing = rounds.filter(
+    it => it.replicas !== undefined || it.revision,
+  );
+  const round = changing.find(managerOf) ?? changing.at(0);
   if (!round || (source && source.tool !== 'Helm')) return undefined;
   const { replicas } = round;
   const isScale = replicas !== undefined;
-  const manager =
-    context.set.fieldManagers?.[isScale ? 'replicas' : 'template'];
+  const manager = managerOf(round);
   // A chart with an autoscaler omits the replica count.
   if (!manager && (!source || autoscalerRisk(subject, rounds)))
     return undefined;

@@ -59,13 +59,12 @@ export function majorityRisk(
   if (assessPatroni(subject.context)) return undefined;
   const quorum = apparentQuorum(set);
   const voters = quorum?.voters ?? set.replicas;
-  const counts = readyCounts(subject, rounds);
-  for (const { round, before, during } of counts) {
+  for (const { round, before, during } of readyCounts(subject, rounds)) {
     const shared =
       !round.isForced &&
       !whyNoSharedMajority(subject.context, before) &&
       whyNoSharedMajority(subject.context, during);
-    if (shared) return { sentence: shared, votes: true };
+    if (shared) return { sentence: shared };
     if (during >= majorityOf(voters) || round.isForced) continue;
     const { replicas } = round;
     const isScaleDown = replicas !== undefined && replicas < set.replicas;
@@ -83,7 +82,6 @@ export function majorityRisk(
           replicas === 0
             ? `${quorum.because}. All of them stop, and may need a manual recovery to form a majority again. ${orderedStartWarning(set) ?? ''}`.trim()
             : `${quorum.because}. Scaling removes the majority. ${left} ${fix}`,
-        votes: true,
       };
     }
     if (removesVoters && replicas > 0 && isMajorityUnknown(subject)) {
@@ -94,11 +92,7 @@ export function majorityRisk(
     // Two voters cannot restart with a majority, so that is only a note.
     if (quorum && voters > 2 && before >= majorityOf(voters)) {
       const remedy = restartRemedy(set, round, before, voters);
-      return {
-        sentence: `${quorum.because}. ${left} ${remedy}`,
-        // A majority that only the plan itself brings back is no service at stake.
-        votes: counts[0].before >= majorityOf(voters),
-      };
+      return { sentence: `${quorum.because}. ${left} ${remedy}` };
     }
   }
   return undefined;

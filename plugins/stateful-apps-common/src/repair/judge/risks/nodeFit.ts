@@ -54,20 +54,14 @@ export function nodeFitRisk(
   rounds: readonly Round[],
 ): RiskFinding | undefined {
   const oversized = rounds.map(it => oversizedRequest(app, it)).find(Boolean);
-  if (oversized) return { sentence: oversized, notOnlySpread: true };
+  if (oversized) return { sentence: oversized };
   const adding = rounds.filter(
     it => it.replicas !== undefined && it.stopped.length === 0,
   );
   const unplaced = doubtfulPlacements(app, adding).find(
     it => it.found === 'no',
   );
-  const hasSpread = app.context.set.separation?.rules.some(it => it.spread);
-  return (
-    unplaced && {
-      sentence: unplaced.blocker.sentence,
-      notOnlySpread: !hasSpread,
-    }
-  );
+  return unplaced && { sentence: unplaced.blocker.sentence };
 }
 
 /** The scheduling constraints that a plan passes without an answer. */

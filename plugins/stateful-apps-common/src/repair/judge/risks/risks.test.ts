@@ -24,7 +24,7 @@ const owning = (manager, operation, ...fields) => ({
   fieldsV1: { 'f:spec': Object.fromEntries(fields.map(it => [`f:${it}`, {}])) },
 });
 
-/** The codes of a plan that passes, with `!` if every caller must accept the risk. */
+/** The codes of a plan that passes, with `!` if a caller must accept the risk. */
 function risksIn(inputs, request) {
   const plan = planRepair(inputs, request);
   expect(refusalOf(plan)).toBe('');
@@ -52,13 +52,13 @@ describe('the risks of a plan', () => {
       'a database without a volume',
       { image: 'redis:8', claims: {} },
       RESTART,
-      'ContainerDataLost',
+      'ContainerDataLost!',
     ],
     [
       'a new replica behind a Service',
       { others: CLIENTS },
       scale(2),
-      'EmptyReplica',
+      'EmptyReplica!',
     ],
     [
       'a new follower',
@@ -75,19 +75,19 @@ describe('the risks of a plan', () => {
       'a peer list',
       { replicas: 3, env: PEERS },
       scale(1),
-      'MajorityRemoved! ShardRemoved',
+      'MajorityRemoved! ShardRemoved!',
     ],
     [
       'a minority of a peer list',
       { replicas: 3, env: PEERS },
       scale(2),
-      'VoterNotRemoved! ShardRemoved',
+      'VoterNotRemoved! ShardRemoved!',
     ],
     [
       'a peer list, in two steps',
       { replicas: 3, env: { PEERS: 'db-{0...4}.db' } },
       scale(2),
-      'MajorityRemoved! ShardRemoved',
+      'MajorityRemoved! ShardRemoved!',
     ],
     [
       'peers named by a variable',
@@ -97,7 +97,7 @@ describe('the risks of a plan', () => {
         container: { args: ['--join=$(SET)-0.db,$(SET)-1.db'] },
       },
       scale(1),
-      'MajorityRemoved! ShardRemoved',
+      'MajorityRemoved! ShardRemoved!',
     ],
     [
       "another app's peers",
@@ -106,7 +106,7 @@ describe('the risks of a plan', () => {
         env: { HOSTS: 'other-db-0.x,other-db-1.x,$(ZK)-0.zk,$(ZK)-1.zk' },
       },
       scale(1),
-      'MajorityRemoved ShardRemoved',
+      'MajorityRemoved! ShardRemoved!',
     ],
     [
       'an image with a quorum',
@@ -122,7 +122,7 @@ describe('the risks of a plan', () => {
       'an unknown app with scratch space',
       { replicas: 3, emptyDirs: { tmp: '/tmp' } },
       scale(1),
-      'MajorityRemoved! ShardRemoved',
+      'MajorityRemoved! ShardRemoved!',
     ],
     [
       'independent peers',
@@ -144,7 +144,7 @@ describe('the risks of a plan', () => {
       'no probe',
       { replicas: 3, container: NO_PROBE },
       RESTART,
-      'UnpacedRollout',
+      'UnpacedRollout!',
     ],
     [
       "only an exporter's probe",
@@ -154,7 +154,7 @@ describe('the risks of a plan', () => {
         sidecars: [{ name: 'metrics', readinessProbe: {} }],
       },
       RESTART,
-      'UnpacedRollout',
+      'UnpacedRollout!',
     ],
     [
       'minReadySeconds',
@@ -166,7 +166,7 @@ describe('the risks of a plan', () => {
       'server-side apply',
       { metadata: { managedFields: [owning('kubectl', 'Apply', 'replicas')] } },
       scale(2),
-      'FieldManaged',
+      'FieldManaged!',
     ],
     [
       'a second scale',
@@ -179,7 +179,7 @@ describe('the risks of a plan', () => {
         },
       },
       scale(2),
-      'FieldManaged',
+      'FieldManaged!',
     ],
     [
       'a created app',
@@ -197,7 +197,7 @@ describe('the risks of a plan', () => {
       'Helm',
       { metadata: { annotations: { 'meta.helm.sh/release-name': 'db' } } },
       scale(2),
-      'FieldManaged',
+      'FieldManaged!',
     ],
     [
       'an unreadable autoscaler',
@@ -209,13 +209,13 @@ describe('the risks of a plan', () => {
         },
       },
       scale(2),
-      'Autoscaled',
+      'Autoscaled!',
     ],
     [
       'seeds',
       { replicas: 4, env: { SEEDS: 'db-0.db,db-1.db' } },
       scale(2),
-      'MajorityRemoved ShardRemoved',
+      'MajorityRemoved! ShardRemoved!',
     ],
     [
       'Galera',
@@ -227,7 +227,7 @@ describe('the risks of a plan', () => {
       'a Redis that may be a cluster',
       { replicas: 6, image: 'redis' },
       scale(2),
-      'MajorityRemoved ShardRemoved',
+      'MajorityRemoved! ShardRemoved!',
     ],
     [
       'peers with a known sidecar',
@@ -237,7 +237,7 @@ describe('the risks of a plan', () => {
         sidecars: [{ name: 'p', image: 'prometheus' }],
       },
       scale(1),
-      'MajorityRemoved! ShardRemoved',
+      'MajorityRemoved! ShardRemoved!',
     ],
     [
       'a replica outside the peer list',
@@ -249,7 +249,7 @@ describe('the risks of a plan', () => {
       'two first replicas',
       { replicas: 0, others: CLIENTS },
       scale(2),
-      'EmptyReplica',
+      'EmptyReplica!',
     ],
   ])('follow from %s', (_, shape, request, codes) => {
     expect(risksIn(chartApp(shape), request)).toBe(codes);
@@ -326,6 +326,26 @@ describe('the risks of a plan', () => {
     expect(refusalOf(planRepair(inputs, RESTART))).toMatch(/is lost/);
   });
 
+  it('do not hold a restart for the pods that it has replaced already', () => {
+    const shape = { replicas: 3, container: NO_PROBE, spec: ON_DELETE };
+    const before = chartApp(shape);
+    makeUnready(before, 1, 2);
+    const run = approvedRun(planRepair(before, RESTART), {
+      request: RESTART,
+      setUid: 'db',
+    });
+    expect(run.plan.risks).toBeUndefined();
+    const after = chartApp(shape);
+    const { now } = after;
+    run.steps.fill(
+      { startedAt: now, endedAt: now, outcome: 'done', notes: [] },
+      0,
+      2,
+    );
+    expect(risksIn(after, RESTART)).toBe('UnpacedRollout!');
+    expect(nextMove(run, after)).toEqual({ move: 'do', step: 2 });
+  });
+
   it('hold a running restart if the template changes after the approval', () => {
     const inputs = chartApp({ replicas: 2, spec: ON_DELETE });
     const run = approvedRun(planRepair(inputs, RESTART), {
@@ -352,14 +372,14 @@ describe('the risks of a plan', () => {
 
   it.each([
     [false, undefined, true],
-    [false, [], false],
+    [false, [], true],
     [true, undefined, false],
     [true, ['Autoscaled'], false],
-    [true, ['MajorityRemoved'], true],
+    [true, ['VoterNotRemoved'], true],
   ])(
     'with isRequired %s and acceptsRisks %j allow an approval: %s',
     (isRequired, acceptsRisks, isAllowed) => {
-      const risks = [{ code: 'MajorityRemoved', sentence: '', isRequired }];
+      const risks = [{ code: 'VoterNotRemoved', sentence: '', isRequired }];
       expect(
         !whyNoConsent(
           'db',
@@ -416,7 +436,7 @@ describe('a changed gossip key', () => {
   });
 
   it('is a risk if it cannot be compared and its Secret has changed', () => {
-    expect(risksIn(consul(undefined), REFRESH)).toBe('GossipKeyUnverified');
+    expect(risksIn(consul(undefined), REFRESH)).toBe('GossipKeyUnverified!');
     expect(risksIn(consul(undefined, false), REFRESH)).toBe('');
     expect(risksIn(consul('matches'), REFRESH)).toBe('');
   });

@@ -9,10 +9,7 @@ import {
   nameVolumes,
 } from '../../../assess/volumes/dataSurvival';
 import { scratchHint } from '../../../assess/volumes/scratchHint';
-import {
-  isDataInferred,
-  volumeViews,
-} from '../../../assess/volumes/volumeViews';
+import { volumeViews } from '../../../assess/volumes/volumeViews';
 import { isDataOpaque, isUnpaced } from '../../../assess/workload';
 import { joinNames } from '../../../forecast/wording';
 import { RepairRisk, RepairRiskCode, VolumeView } from '../../../model';
@@ -92,7 +89,7 @@ const containerDataLost: RiskCheck = (subject, rounds) => {
   );
   return (
     volume && {
-      sentence: `The image keeps its data in ${volume.mountPath}, which is on no volume. Any data there is lost with ${namesOf(stoppedIn(rounds))}. If you do not need it, ${scratchHint(subject.context, [volume])}.`,
+      sentence: `The ${volume.isGuess ? 'image' : 'app'} keeps its data in ${volume.mountPath}, which is on no volume. Any data there is lost with ${namesOf(stoppedIn(rounds))}. If you do not need it, ${scratchHint(subject.context, [volume])}.`,
     }
   );
 };
@@ -226,21 +223,9 @@ const CHECKS: Record<JudgedRisk, RiskCheck> = {
   DisruptionBudgetExceeded: disruptionBudgetRisk,
 };
 
-/** Whether the plan clears an ephemeral volume of an app that is not queried, or restarts its pods in turn under `OnDelete`. */
-function isUnverifiable(
-  subject: OperationCase,
-  rounds: readonly Round[],
-): boolean {
-  const { set } = subject.context;
-  if (!isDataInferred(set)) return false;
-  const stopped = stoppedIn(rounds).filter(slot => isUp(subject, slot));
-  const isPaced =
-    set.updateStrategy === 'OnDelete' &&
-    rounds.filter(it => it.stopped.length > 0).length > 1;
-  return (
-    isPaced ||
-    volumesClearedWith(subject, stopped).some(it => it.source !== 'container')
-  );
+/** Whether `risksOf` derives this risk from a plan's steps. */
+export function followsFromSteps({ code }: RepairRisk): boolean {
+  return code in CHECKS;
 }
 
 /** The harm that a plan may do, and that no precheck can confirm or rule out. */
@@ -248,9 +233,8 @@ export function risksOf(
   subject: OperationCase,
   rounds: readonly Round[],
 ): RepairRisk[] {
-  const unverifiable = isUnverifiable(subject, rounds);
   return (Object.keys(CHECKS) as JudgedRisk[]).flatMap(code => {
     const found = CHECKS[code](subject, rounds);
-    return found ? createRisk(code, { ...found, unverifiable }) : [];
+    return found ? createRisk(code, found) : [];
   });
 }

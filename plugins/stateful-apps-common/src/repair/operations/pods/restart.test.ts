@@ -142,10 +142,18 @@ describe('a source adds no refusal and no required risk', () => {
   const required = plan =>
     (plan.risks ?? []).flatMap(it => (it.isRequired ? it.code : []));
 
+  it('except where it brings a majority back before it stops it', () => {
+    const app = managedApp('operator', { replicas: 2, env: PEERS });
+    expect(restart(app).refusedBy).toBeUndefined();
+    makeUnready(app, 0);
+    confirmPause(app);
+    expect(restart(app).refusedBy).toBeUndefined();
+    expect(required(restart(app))).toEqual(['MajorityRemoved']);
+  });
+
   it.each([
     {},
     { replicas: 1 },
-    { replicas: 2, env: PEERS },
     { env: PEERS },
     { replicas: 5, image: 'zookeeper' },
     { container: NO_PROBE },

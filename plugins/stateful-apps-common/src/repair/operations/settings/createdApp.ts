@@ -1,12 +1,13 @@
 import { ANNOTATION_UPDATE_STRATEGY } from '../../../annotations';
 import { isReady } from '../../../assess/identityState';
+import { replicaOfClaim } from '../../../assess/volumes/snapshots';
 import { reloadCommand } from '../../../create/consul/secrets';
 import { replicasOf } from '../../../create/existing/fitToApp';
 import { imagesOf } from '../../../create/manifests';
 import {
   describeOverwrite,
   overwrittenReplicas,
-} from '../../../create/preflight/rerun';
+} from '../../../create/preflight/pages';
 import { listNames } from '../../../lib/format';
 import {
   AppOptions,
@@ -171,7 +172,14 @@ function planUpdate(
   const down = downSlots(subject, slots);
   const image = prepareUpgrade(subject, current, wanted);
   const apply = applyStep(subject, settings, replacesPods);
-  const overwritten = overwrittenReplicas(set.name, current, wanted);
+  const overwritten = overwrittenReplicas(
+    set.name,
+    current,
+    wanted,
+    subject.context.inputs.claims
+      .map(({ name }) => replicaOfClaim(set, name))
+      .filter(ordinal => ordinal >= 0),
+  );
   // The waits after a scale-down count only the remaining replicas.
   const scaled = {
     ...subject,
@@ -206,6 +214,7 @@ function planUpdate(
         sentence: describeOverwrite(overwritten),
         atLeast: 0,
         replicas: overwritten,
+        isPagesOnly: true,
       },
     }),
     untouched: ['all other settings', 'the Services and Secrets'],
