@@ -1,69 +1,22 @@
-import { detectApp } from '@stateful-apps/backstage-plugin-common';
 import {
   advise,
-  AppInputs,
   assessApp,
   forecast,
-  parseMemberAnswers,
-  planRepair,
+  nextHistory,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import current from './__fixtures__/nats-2.15.3.json';
 import old from './__fixtures__/nats-2.9.10.json';
-import { detectNats } from './detectNats';
-import { parseNats, PATHS } from './parseNats';
-
-type Responses = Record<string, { status: number; body: any }>;
-type Recording = { writes?: boolean; servers: Record<string, Responses> };
-
-const nats = {
-  ...{ id: 'nats', lagLimit: 1000, paths: Object.values(PATHS) },
-  ...{ detect: detectNats, parse: parseNats },
-};
-
-const asIs = (path: string) => path;
-const withoutQuery = (path: string) => path.split('?')[0];
-
-/** @param sent - What reaches the server if the backend requests a path. */
-function probeOf(responses: Responses, sent = asIs) {
-  const answers = nats.paths.flatMap(path => {
-    const { status, body } = responses[sent(path)] ?? {};
-    const text = typeof body === 'string' ? body : JSON.stringify(body);
-    return status ? [[path, { status, body: text }] as const] : [];
-  });
-  return parseMemberAnswers(nats, new Map(answers));
-}
-
-/** Three replicas with PVCs. A server without responses has no pod. */
-function appOf({ servers }: Recording, sent = asIs): AppInputs {
-  const inputs = loadFixture('consul-persistent-healthy');
-  const containers = [{ name: 'consul', image: 'nats:2.15' }];
-  inputs.statefulSet.app = detectApp({ spec: { containers } }, {}, [nats]);
-  inputs.statefulSet.podManagementPolicy = 'Parallel';
-  inputs.pods = inputs.pods.filter(pod => servers[pod.ordinal!]);
-  const reports = inputs.pods.map(({ uid, ordinal }) => ({
-    ...{ kind: 'provider' as const, podUid: uid, at: inputs.now },
-    ...probeOf(servers[ordinal!], sent),
-  }));
-  return {
-    ...inputs,
-    raft: undefined,
-    probes: new Map(),
-    reports: new Map(reports.map(it => [it.podUid, it])),
-  };
-}
-
-function edited(recording: Recording, edit: (all: Responses) => void) {
-  const copy = structuredClone(recording);
-  Object.values(copy.servers).forEach(edit);
-  return copy;
-}
-
-const statusOf = (inputs: AppInputs) => assessApp(inputs, 0).verdict;
-const restart = (inputs: AppInputs) =>
-  planRepair(inputs, { repair: 'restart' });
-const refusals = (inputs: AppInputs) =>
-  restart(inputs).guards.filter(it => it.outcome !== 'pass');
+import {
+  appOf,
+  edited,
+  probeOf,
+  Recording,
+  refusals,
+  Responses,
+  restart,
+  statusOf,
+} from './__fixtures__/apps';
+import { PATHS } from './parseNats';
 
 describe('the status', () => {
   it.each<[keyof typeof current, string, RegExp]>([
@@ -117,7 +70,6 @@ describe('the status', () => {
   });
 
   it.each([
-    [appOf(current.healthy, withoutQuery), /Upgrade the module/],
     [appOf(edited(current.healthy, it => delete it[PATHS.streams])), /1 MiB/],
     [
       appOf(edited(current.healthy, it => (it[PATHS.streams].body.total = 2))),
@@ -132,13 +84,38 @@ describe('the status', () => {
     expect(refusals(inputs)).toEqual([]);
   });
 
-  it.each<[keyof typeof current, RegExp]>([
-    ['twoKilled', /^Writes are failing/],
-    ['full', /max_file_store/],
-    ['returningWithoutQueries', /has not caught up on stream orders/],
-  ])('reports %s through an older gateway', (key, sentence) => {
-    const inputs = appOf(current[key], withoutQuery);
-    expect(statusOf(inputs).sentence).toMatch(sentence);
+  it('is Unknown while a reported fault can no longer be checked', () => {
+    const { incarnations } = nextHistory({}, appOf(current.streamAtLimit));
+    const silent = edited(
+      current.streamAtLimit,
+      it => delete it[PATHS.streams],
+    );
+    const later = nextHistory(incarnations, appOf(silent));
+    expect(statusOf({ ...appOf(silent), ...later })).toMatchObject({
+      state: 'unknown',
+      sentence: expect.stringMatching(
+        /whether this fault has ended.*stream jobs/,
+      ),
+    });
+    const fixed = nextHistory(later.incarnations, appOf(current.healthy));
+    expect(statusOf({ ...appOf(silent), ...fixed }).state).toBe('healthy');
+  });
+
+  it('only warns of a stream that has room for small messages', () => {
+    const inputs = appOf(
+      edited(current.healthy, it => {
+        const [stream] =
+          it[PATHS.streams].body.account_details[0].stream_detail;
+        Object.assign(stream.config, { discard: 'new', max_bytes: 1_000_000 });
+        stream.state = { messages: 1, bytes: 600_000 };
+      }),
+    );
+    expect(statusOf(inputs)).toMatchObject({
+      state: 'healthy',
+      sentence: expect.stringContaining(
+        'average size would exceed the limit of stream orders',
+      ),
+    });
   });
 });
 
@@ -205,6 +182,7 @@ describe('a report', () => {
     expect(probeOf(responses).report).toEqual({
       role: 'unknown',
       problems: [],
+      dataDirectory: '',
     });
   });
 
@@ -276,5 +254,11 @@ describe('streams with few copies', () => {
       .filter(it => it.sentence.includes('Too few copies of stream logs'));
     expect(named.map(it => it.outcome)).toEqual(['interrupted']);
     expect(named[0].sentence).not.toContain('Writes continue');
+  });
+
+  it('do not only pause if their server is scaled away', () => {
+    const { sentence } = forecast(inputs, { type: 'scale', replicas: 0 });
+    expect(sentence).toContain('No remaining server has a copy of stream logs');
+    expect(sentence).not.toContain('stop meanwhile');
   });
 });

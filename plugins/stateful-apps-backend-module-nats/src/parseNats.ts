@@ -2,6 +2,7 @@ import {
   ListedMember,
   MemberHttpResponse,
   MemberProblem,
+  MemberReplica,
   MemberReport,
 } from '@stateful-apps/backstage-plugin-common';
 import {
@@ -10,13 +11,13 @@ import {
   findLeaderless,
   JetStreamInfo,
   listStreams,
+  readDataDirectory,
   readStreams,
   shorten,
   Stream,
   streamName,
 } from './streams';
 
-/** An older gateway drops the queries, so each response is also read without its own. */
 export const PATHS = {
   raft: '/raftz?group=_meta_',
   health: '/healthz?details=true',
@@ -159,6 +160,19 @@ function roleOf({ state, observer, leader }: RaftGroup): MemberReport['role'] {
 /** Reads one server's `/raftz`, `/healthz` and `/jsz`. */
 export function parseNats(
   responses: ReadonlyMap<string, MemberHttpResponse>,
+  replica?: MemberReplica,
+): MemberReport {
+  const info = readJson<JetStreamInfo>(responses.get(PATHS.streams));
+  return {
+    ...readMember(responses, info, replica?.pod),
+    dataDirectory: readDataDirectory(info),
+  };
+}
+
+function readMember(
+  responses: ReadonlyMap<string, MemberHttpResponse>,
+  info: JetStreamInfo | undefined,
+  pod: string | undefined,
 ): MemberReport {
   const raft = responses.get(PATHS.raft);
   const errors = readErrors(responses.get(PATHS.health));
@@ -178,7 +192,6 @@ export function parseNats(
       "Member health is not checked, because the servers' names show that JetStream spans several clusters.",
     );
   }
-  const info = readJson<JetStreamInfo>(responses.get(PATHS.streams));
   const found = readStreams(info);
   const streams = typeof found === 'string' ? [] : found;
   const members = readMembers(group);

@@ -35,20 +35,23 @@ interface AccountDetail {
 export interface JetStreamInfo {
   storage?: number;
   memory?: number;
-  config?: { max_storage?: number; max_memory?: number };
+  config?: { max_storage?: number; max_memory?: number; store_dir?: string };
   streams?: number;
   /** The number of accounts, of which `account_details` has one page. */
   total?: number;
   account_details?: AccountDetail[];
 }
 
+/** `little`: no room for a message of average size. `none`: nearly full as well. */
+type Room = 'enough' | 'little' | 'none';
+
 /** One server's copy of a stream. */
 export interface Stream extends MemberData {
   /** As `/healthz` writes it: `<account> > <stream>`. */
   id: string;
   hasMajority: boolean;
-  isAtLimit: boolean;
-  isAccountFull: boolean;
+  streamRoom: Room;
+  accountRoom: Room;
 }
 
 /** The account of a server that defines none. */
@@ -88,30 +91,37 @@ function hasMajority({ cluster }: StreamDetail, copies: number): boolean {
   return 1 + replicas.filter(it => it.current).length > copies / 2;
 }
 
-/** Whether a stream that discards new messages has no room for one of average size. A sealed stream is meant to take none. */
-function isAtLimit({ config, state }: StreamDetail): boolean {
-  if (config?.discard !== 'new' || config.sealed || !state?.messages)
-    return false;
-  const { max_msgs: maxMessages = -1, max_bytes: maxBytes = -1 } = config;
-  const { messages, bytes } = state;
-  return (
-    (maxMessages > 0 && messages >= maxMessages) ||
-    (maxBytes > 0 && bytes + bytes / messages > maxBytes)
-  );
+/** With more room than this, small messages still fit. */
+const NEARLY_FULL = 0.9;
+
+function roomFor(size: number, used: number, limit: number): Room {
+  if (limit <= 0 || used + size <= limit) return 'enough';
+  return used >= NEARLY_FULL * limit ? 'none' : 'little';
 }
 
-/** Whether the account has no room for the copies of an average message. It then rejects messages, whatever the discard policy. */
-function isAccountFull(
-  account: AccountDetail,
-  { config, state }: StreamDetail,
-): boolean {
-  if (!config || config.sealed) return false;
+const averageSize = ({ state }: StreamDetail): number =>
+  state?.messages ? state.bytes / state.messages : 1;
+
+/** Only a stream that discards new messages rejects any. A sealed stream is meant to take none. */
+function streamRoom(detail: StreamDetail): Room {
+  const { config, state } = detail;
+  if (config?.discard !== 'new' || config.sealed || !state?.messages)
+    return 'enough';
+  const { max_msgs: maxMessages = -1, max_bytes: maxBytes = -1 } = config;
+  return maxMessages > 0 && state.messages >= maxMessages
+    ? 'none'
+    : roomFor(averageSize(detail), state.bytes, maxBytes);
+}
+
+/** A full account rejects messages, whatever the discard policy. */
+function accountRoom(account: AccountDetail, detail: StreamDetail): Room {
+  const { config } = detail;
+  if (!config || config.sealed) return 'enough';
   const [used = 0, limit = 0] =
     config.storage === 'memory'
       ? [account.memory, account.reserved_memory]
       : [account.storage, account.reserved_storage];
-  const size = state?.messages ? state.bytes / state.messages : 1;
-  return limit > 0 && used + size * config.num_replicas > limit;
+  return roomFor(averageSize(detail) * config.num_replicas, used, limit);
 }
 
 /** The server's streams, or why they are unknown, as a clause. */
@@ -121,8 +131,6 @@ export function readStreams(
   if (info?.streams === undefined)
     return 'a server did not list them within 3 s and 1 MiB, which fits about 500 streams';
   const accounts = info.account_details ?? [];
-  if (info.streams > 0 && accounts.length === 0)
-    return 'the server did not get the query. Upgrade the module kubernetes-backend-module-stateful-apps';
   if (info.streams > 0 && accounts.length < (info.total ?? 0))
     return 'a server has more accounts than fit in one response';
   return accounts.flatMap(account =>
@@ -134,11 +142,19 @@ export function readStreams(
         copies,
         inMemory: detail.config?.storage === 'memory',
         hasMajority: hasMajority(detail, copies),
-        isAtLimit: isAtLimit(detail),
-        isAccountFull: isAccountFull(account, detail),
+        streamRoom: streamRoom(detail),
+        accountRoom: accountRoom(account, detail),
       };
     }),
   );
+}
+
+/** Where the server writes its streams. Empty if it has no file store; `undefined` if that is unknown. */
+export function readDataDirectory(info?: JetStreamInfo): string | undefined {
+  if (!info?.config) return undefined;
+  const { max_storage: limit, store_dir: path = '' } = info.config;
+  // A relative path depends on a working directory that no response shows.
+  return limit !== 0 && path.startsWith('/') ? path : '';
 }
 
 /** Streams that take no writes, and why. */
@@ -192,12 +208,12 @@ export function findLeaderless(all: readonly Stream[]): Fault | undefined {
 
 const LIMITS = [
   {
-    flag: 'isAccountFull',
+    room: 'accountRoom',
     cause: 'the account has reached its JetStream limit',
     fix: "Delete messages, or raise the account's max_file or max_mem and reload the configuration.",
   },
   {
-    flag: 'isAtLimit',
+    room: 'streamRoom',
     cause:
       'max_msgs or max_bytes is reached, and the policy is to discard new ones',
     fix: 'Consume or delete messages, or raise that limit with "nats stream edit".',
@@ -206,13 +222,22 @@ const LIMITS = [
 
 /** Streams that reject new messages by their own limits, or their account's. */
 export function findAtLimit(all: readonly Stream[]): MemberProblem | undefined {
-  const limit = LIMITS.find(({ flag }) => all.some(it => it[flag]));
-  if (!limit) return undefined;
-  const names = listStreams(all.filter(it => it[limit.flag]));
-  return {
-    severity: 'warning',
-    effect: 'writes-fail',
-    message: `New messages are rejected by ${names}: ${limit.cause}.`,
-    fix: limit.fix,
-  };
+  for (const level of ['none', 'little']) {
+    const limit = LIMITS.find(({ room }) => all.some(it => it[room] === level));
+    if (!limit) continue;
+    const names = listStreams(all.filter(it => it[limit.room] === level));
+    return {
+      severity: 'warning',
+      fix: limit.fix,
+      ...(level === 'none'
+        ? {
+            effect: 'writes-fail',
+            message: `New messages are rejected by ${names}: ${limit.cause}.`,
+          }
+        : {
+            message: `A message of average size would exceed the limit of ${names}, and be rejected.`,
+          }),
+    };
+  }
+  return undefined;
 }

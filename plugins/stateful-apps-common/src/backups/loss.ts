@@ -1,6 +1,7 @@
 import { totalLossOf } from '../assess/consul/history/losses';
 import { raftAnswersOf } from '../assess/consul/history/raftAnswers';
-import { isAhead, isLossAccepted } from '../assess/consul/history/raftMarks';
+import { isLossAccepted } from '../assess/acceptedLoss';
+import { isAhead } from '../assess/consul/history/raftMarks';
 import { appUidOf } from '../lib/appUid';
 import {
   AppInputs,
@@ -149,7 +150,7 @@ export function recoveryOffer(
 function isOfEmptiedCluster(
   backup: BackupManifest,
   older: readonly BackupManifest[],
-  inputs: Pick<AppInputs, 'statefulSet'>,
+  inputs: Pick<AppInputs, 'statefulSet' | 'now'>,
 ): boolean {
   const { afterLossAt: at } = backup;
   if (at === undefined) return false;

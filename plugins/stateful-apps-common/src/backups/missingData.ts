@@ -1,4 +1,4 @@
-import { isLossAccepted } from '../assess/consul/history/raftMarks';
+import { isLossAccepted } from '../assess/acceptedLoss';
 import { appUidOf } from '../lib/appUid';
 import { wholeSeconds } from '../lib/format';
 import { AppInputs, BackupManifest, BackupStatus } from '../model';

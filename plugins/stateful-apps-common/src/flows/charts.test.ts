@@ -154,7 +154,7 @@ describe('a forecast', () => {
       { emptyDirs: { tmp: '/tmp' } },
       ROLL_OUT,
       'interrupted',
-      /^db-0 is replaced. The app is down.*PVCs is kept.*tmp.*unknown\.$/,
+      /^db-0 is replaced. The app is down.*PVCs are kept.*tmp.*unknown\.$/,
     ],
     [
       { claims: {} },

@@ -39,7 +39,7 @@ describe('a drained pod whose successor stays Pending', () => {
       { claims: {}, emptyDirs: { data: '/data' } },
       'The data that db-0',
     ],
-    ['reduced', {}, 'The data on the PVCs is kept.'],
+    ['reduced', {}, 'The PVCs are kept.'],
   ])('is %s with %j', (outcome, volumes, text) => {
     const inputs = chartApp({ replicas: 3, pod: APART, ...volumes });
     const answer = drain(withoutFreeNode(inputs), 'node-0');

@@ -1,5 +1,5 @@
 import { MemberCase, memberInputs } from '../__fixtures__/memberInputs';
-import { findLosses } from '../advise/checks/volumeLost';
+import { findLosses } from '../advise/checks/findLosses';
 import { ANNOTATION_ACCEPTED_LOSS } from '../annotations';
 import { AppInputs, MemberRecord, RepairRequest } from '../model';
 import { planRepair } from '../repair/planRepair';

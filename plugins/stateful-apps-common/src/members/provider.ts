@@ -67,6 +67,11 @@ function reportSchema(): z.ZodType<MemberReport> {
         .optional(),
       membersComplete: flag,
       stopBlocker: sentence.optional(),
+      dataDirectory: z
+        .string()
+        .regex(/^(?:\/\P{Cc}{0,1023})?$/u)
+        .transform(detachString)
+        .optional(),
       fewCopies: z
         .array(
           z.object({

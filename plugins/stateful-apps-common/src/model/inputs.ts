@@ -35,7 +35,7 @@ export interface ObjectMetadata {
   annotations: Record<string, string>;
 }
 
-/** Disk use of one volume of one pod, from the kubelet or Prometheus. @public */
+/** Disk use of one volume of one pod, from the kubelet or Prometheus. */
 export interface VolumeUsageFacts {
   podUid: string;
   /** Name of the pod's volume. */
@@ -51,7 +51,7 @@ export interface VolumeUsageFacts {
   growth?: { bytesPerSecond: number; observedSeconds: number };
 }
 
-/** A known cause of failures that was seen in a log or a probe error. @public */
+/** A known cause of failures that was seen in a log or a probe error. */
 export interface CauseSighting {
   /** The name of the cause. The text that revealed it is not kept. */
   code: string;
@@ -68,7 +68,7 @@ export interface CauseSighting {
   since?: string;
 }
 
-/** The Lease that a node's kubelet renews as its heartbeat. @public */
+/** The Lease that a node's kubelet renews as its heartbeat. */
 export interface NodeLeaseFacts {
   node: string;
   /**
@@ -84,7 +84,7 @@ export interface NodeLeaseFacts {
   unknown?: string;
 }
 
-/** The replacement of a replica's pod. @public */
+/** The replacement of a replica's pod. */
 export interface IdentityChange {
   ordinal: number;
   /** When the new pod was first seen, ISO 8601. */
@@ -93,7 +93,7 @@ export interface IdentityChange {
   to: IdentityIncarnation;
 }
 
-/** The location of a server's data on a PVC. @public */
+/** The location of a server's data on a PVC. */
 export interface ClaimedData {
   /** Name of the PVC. */
   claim: string;
@@ -102,7 +102,7 @@ export interface ClaimedData {
   path: string;
 }
 
-/** What a Consul agent reported about itself. @public */
+/** What a Consul agent reported about itself. */
 export interface ObservedAgent {
   podUid: string;
   /** The revision of that pod. */
@@ -112,7 +112,6 @@ export interface ObservedAgent {
   config?: ConsulConfigFacts;
 }
 
-/** @public */
 export interface IdentityIncarnation {
   podUid: string;
   nodeName?: string;
@@ -145,6 +144,10 @@ export interface IdentityIncarnation {
   hadLeader?: boolean;
   /** With an optional provider: whether this or an earlier pod reported its role, and none has said since that the provider does not apply. */
   hasReported?: boolean;
+  /** The data directory that the member last reported, in this or an earlier pod. */
+  dataDirectory?: string;
+  /** The fault in a part of the data that the member reported when it last checked that data. Empty if there was none. */
+  dataFault?: string;
   /** Whether the replica was scaled away, and has not been ready since. */
   wasScaledAway?: boolean;
   /**
@@ -167,8 +170,6 @@ export interface IdentityIncarnation {
 /**
  * The last observed pod, PVCs and node ID of each replica, by ordinal. Plain
  * data, so it can be stored as JSON.
- *
- * @public
  */
 export type IdentityIncarnations = Readonly<
   Record<number, IdentityIncarnation>
@@ -177,8 +178,6 @@ export type IdentityIncarnations = Readonly<
 /**
  * The parts of the previous view that an assessment uses: each reason, and when
  * it began.
- *
- * @public
  */
 export interface SeenBefore {
   verdict: Pick<AppView['verdict'], 'reason' | 'since'> &
@@ -189,8 +188,6 @@ export interface SeenBefore {
 /**
  * All inputs of one assessment. `gatherInputs` collects them, and `assessApp`
  * evaluates them.
- *
- * @public
  */
 export interface AppInputs {
   ref: AppRef;
@@ -319,7 +316,12 @@ export interface AppInputs {
   /** The replicas whose data an approved operation gave up, with the time of the approval. */
   discarded?: ReadonlyArray<{ replica: string; at: string }>;
   /** The PVCs that took the place of a PVC of an earlier StatefulSet with this name and source. */
-  replacedClaims?: ReadonlyArray<{ uid: string; formerCreatedAt?: string }>;
+  replacedClaims?: ReadonlyArray<{
+    uid: string;
+    formerCreatedAt?: string;
+    /** Set if the earlier PVC had another name, and so may still exist. */
+    formerName?: string;
+  }>;
   /** Absent unless this plugin's backups are enabled for the app. */
   backups?: {
     /** Absent until it has been read from the database. */
@@ -346,7 +348,5 @@ export interface AppInputs {
  *
  * - `slow`: probes take longer and are less frequent, but succeed.
  * - `too-slow`: a response takes over 5 s, so probes and watches are unreliable.
- *
- * @public
  */
 export type ApiServerSpeed = 'slow' | 'too-slow';

@@ -1,6 +1,7 @@
+import { RecordedLoss } from './raftRecord';
 import { AppRef } from './ref';
 
-/** A Consul server that a replica of the app ran. @public */
+/** A Consul server that a replica of the app ran. */
 export interface LineageServer {
   nodeId: string;
   ordinal: number;
@@ -12,8 +13,6 @@ export interface LineageServer {
  * The origin of the Consul cluster that an app's servers belong to. It is
  * stored by the app's name, so it outlives the StatefulSet, as the PVCs do.
  * Plain data, so it can be stored as JSON.
- *
- * @public
  */
 export interface Lineage {
   /**
@@ -26,9 +25,7 @@ export interface Lineage {
   /** The app's own current and recent members, newest last. */
   servers: readonly LineageServer[];
   /** Set from a merge with another app's cluster until an operator accepts it. */
-  merge?: {
-    /** When it was first observed, ISO 8601. */
-    at: string;
+  merge?: RecordedLoss & {
     with: AppRef;
     /** Node ID of a server of that app. */
     nodeId: string;

@@ -87,10 +87,12 @@ export interface MemberReport {
   stopBlocker?: string;
   /** This member's data that has fewer copies on disk than there are members. Empty if there is none. */
   fewCopies?: MemberData[];
+  /** The absolute path of its data, in the endpoint's container. Empty if it writes none. It counts with any role. */
+  dataDirectory?: string;
   problems: MemberProblem[];
 }
 
-/** The result of querying one member for a member health provider. @public */
+/** The result of querying one member for a member health provider. */
 export interface ProviderProbe {
   kind: 'provider';
   podUid: string;

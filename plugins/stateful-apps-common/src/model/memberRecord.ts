@@ -1,3 +1,5 @@
+import { RecordedLoss } from './raftRecord';
+
 /** A position in an app's log. @public */
 export interface LogPosition {
   /** 0 if the provider reports no epoch. */
@@ -21,9 +23,7 @@ export interface RecordedMember {
 }
 
 /** The loss of a majority's data. @public */
-export interface MajorityLoss {
-  /** When the majority was lost, ISO 8601. */
-  at: string;
+export interface MajorityLoss extends RecordedLoss {
   /** The ordinals of the members that lost their data. */
   emptied: number[];
   /** The members that still have the storage from before the loss. */

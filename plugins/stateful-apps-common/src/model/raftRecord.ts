@@ -13,7 +13,7 @@ export interface RaftMark {
   at: string;
 }
 
-/** A Raft peer, as last reported by a server that had a leader. @public */
+/** A Raft peer, as last reported by a server that had a leader. */
 export interface RecordedServer {
   nodeId: string;
   node: string;
@@ -25,8 +25,6 @@ export interface RecordedServer {
 /**
  * The Raft state of an app that is remembered after its servers are gone. Plain
  * data, so it can be stored as JSON.
- *
- * @public
  */
 export interface RaftRecord {
   /** The most up-to-date log ever observed. */
@@ -65,9 +63,7 @@ export interface RaftRecord {
    * started with no data or older data. `highest` and `servers` then describe
    * those servers.
    */
-  lost?: {
-    /** When the new servers were first observed with a leader, ISO 8601. */
-    at: string;
+  lost?: RecordedLoss & {
     /**
      * The end of the lost log. After two consecutive losses, that of the larger
      * loss.
@@ -79,6 +75,14 @@ export interface RaftRecord {
      */
     outdated?: string;
     /** After consecutive losses, the first one that is unresolved. */
-    first?: { at: string; highest: RaftMark; outdated?: string };
+    first?: RecordedLoss & { highest: RaftMark; outdated?: string };
   };
+}
+
+/** A loss that an operator can accept with `stateful-apps.io/accepted-loss`. @public */
+export interface RecordedLoss {
+  /** When it happened or was first observed, ISO 8601. */
+  at: string;
+  /** The annotation's value from before the loss, if that was dated after it. */
+  earlierAcceptance?: string;
 }

@@ -1,5 +1,7 @@
 import { evidence } from '../assess/checks/check';
+import { isClaimOf } from '../assess/volumes/claimRecord';
 import { AppView, ClaimFacts } from '../model';
+import { parseAsideClaim } from '../model/snapshots';
 import { EntryDraft, isKnown, Track, TrackChange } from './Track';
 
 function valueOf({ uid, phase, volumeName = '' }: ClaimFacts): string {
@@ -57,7 +59,12 @@ export const claimTrack: Track = {
     return new Map(inputs.claims.map(claim => [claim.name, valueOf(claim)]));
   },
   describe(change, { inputs, view }) {
-    if (change.to === undefined) return describeDeletion(change);
+    // The PVCs of an earlier template are no longer observed, but may exist.
+    if (change.to === undefined)
+      return isClaimOf(inputs.statefulSet, change.subject) ||
+        parseAsideClaim(change.subject)
+        ? describeDeletion(change)
+        : undefined;
     const claim = inputs.claims.find(({ name }) => name === change.subject);
     const draft = claim && describePhase(claim, change.from);
     if (!draft) return undefined;

@@ -170,12 +170,73 @@ it('names a foreign snapshot and its origin, but does not offer it', () => {
   }
 });
 
-it('records neither Consul nor an app without PVCs', () => {
-  for (const inputs of [
-    loadFixture('consul-persistent-healthy'),
-    { ...app, claims: [] },
-  ])
-    expect(nextClaimRecord(undefined, inputs)).toBeUndefined();
+it('does not record an app without PVCs', () => {
+  expect(nextClaimRecord(undefined, { ...app, claims: [] })).toBeUndefined();
+});
+
+describe('with another name of the PVC template', () => {
+  const renamed = (...names) => {
+    const claims = Object.fromEntries(names.map(it => [it, `/${it}`]));
+    app = managedApp('operator', { claims });
+    for (const it of [app.statefulSet, ...app.claims])
+      Object.assign(it, { uid: `${it.uid}-new`, creationTimestamp: RETURNED });
+    for (const it of app.claims) it.volumeName = `pvc-${it.uid}`;
+  };
+
+  it('reports the loss, and names the earlier PVCs', () => {
+    renamed('data-v2');
+    loss();
+    const { sentence, remedy } = adviceOf(observe(app));
+    expect(sentence).toMatch(
+      /^PVCs data-v2-db-0, .* empty ones. PVCs data-db-0, data-db-1, data-db-2 are no longer used/,
+    );
+    expect(remedy).toMatch(/^If the earlier PVCs exist, keep them/);
+  });
+
+  it('ends once the earlier PVCs are back', () => {
+    renamed('data-v2');
+    loss();
+    app = managedApp('operator');
+    app.statefulSet.uid = 'third';
+    expect(loss()).toBeUndefined();
+  });
+
+  it('does not take an added template for a new name', () => {
+    renamed('data', 'wal');
+    const kept = managedApp('operator').claims;
+    app.claims = app.claims.map(
+      it => kept.find(({ name }) => name === it.name) ?? it,
+    );
+    expect(loss()).toBeUndefined();
+  });
+});
+
+describe('Consul', () => {
+  beforeEach(() => {
+    app = loadFixture('consul-persistent-healthy');
+    record = nextClaimRecord(undefined, structuredClone(app));
+    const creationTimestamp = app.now.replace(/\.\d+/, '');
+    app.statefulSet.uid = 'new';
+    for (const it of app.claims) {
+      const uid = `${it.uid}-new`;
+      Object.assign(it, { uid, creationTimestamp, volumeName: `pvc-${uid}` });
+    }
+  });
+
+  it('is reported until the loss is accepted, as a restore does', () => {
+    expect(adviceOf(observe(app))).toMatchObject({
+      sentence: expect.stringContaining('were replaced by empty ones'),
+      remedy: expect.stringMatching(/^Restore a backup/),
+      commands: [expect.stringContaining('accepted-loss')],
+    });
+    app.statefulSet.annotations['stateful-apps.io/accepted-loss'] = app.now;
+    expect(loss()).toBeUndefined();
+  });
+
+  it('is not reported if one server kept its PVC', () => {
+    app.claims[0] = loadFixture('consul-persistent-healthy').claims[0];
+    expect(loss()).toBeUndefined();
+  });
 });
 
 it('clears the record if another app without PVCs takes the name', () => {

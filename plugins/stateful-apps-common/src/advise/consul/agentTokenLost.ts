@@ -7,7 +7,7 @@ import { describeClaims } from '../../lib/format';
 import { shellCommand } from '../../lib/shell';
 import { keepsAgentTokenOnPvc } from '../../repair/judge/chartTasks';
 import { AdviceCheck } from '../AdviceCheck';
-import { replacements } from '../checks/volumeLost';
+import { replacements } from '../checks/findLosses';
 
 /** Consul does not report whether an agent has a token, so the recommendation ends by itself. */
 const REPORTED_MS = 24 * 3_600_000;

@@ -12,7 +12,7 @@ import { completeSet } from '../completeSet';
 import { observeAgent } from '../consul/observeAgent';
 import { buildSlots } from '../createContext';
 import { isReady, wasReady } from '../identityState';
-import { showsMember } from '../members/optionalProvider';
+import { mergeMemory, readMemory } from '../members/memberMemory';
 import { claimedDirectory } from '../volumes/dataLocation';
 
 /** Only a server with a leader knows the current voters. */
@@ -107,13 +107,10 @@ function incarnationOf(
     pod.terminationGracePeriodSeconds ?? 0,
     pod.deletionGracePeriodSeconds ?? 0,
   );
-  const hasReported = inputs.statefulSet.app.provider?.isOptional
-    ? showsMember(inputs.reports?.get(pod.uid))
-    : undefined;
   const node = inputs.nodes.find(({ name }) => name === pod.nodeName);
   return {
     podUid: pod.uid,
-    ...(hasReported !== undefined && { hasReported }),
+    ...readMemory(inputs, pod),
     ...(pod.nodeName && { nodeName: pod.nodeName }),
     ...(node?.providerId && { providerId: node.providerId }),
     claimUids: asTextMap(claimUids, { entries: 128, valueLength: 128 }),
@@ -149,7 +146,7 @@ function withOwnClaims(
   return { ...inputs, claims };
 }
 
-/** What one observation adds to the history. @public */
+/** What one observation adds to the history. */
 export interface NextHistory {
   /** Pass this to the next call. It is the same object if nothing changed. */
   incarnations: IdentityIncarnations;
@@ -177,9 +174,8 @@ function merge(
   seen: IdentityIncarnation,
 ): IdentityIncarnation {
   const agent = seen.agent ?? before?.agent;
-  const { hasReported = before?.hasReported } = seen;
   const lasting = {
-    ...(hasReported !== undefined && { hasReported }),
+    ...mergeMemory(seen, before),
     ...(agent && { agent }),
     ...((seen.wasReady || before?.wasReady) && { wasReady: true }),
     ...((seen.hadLeader || before?.hadLeader) && { hadLeader: true }),
@@ -232,7 +228,7 @@ function isSame(
     a.hasVoted === b.hasVoted &&
     a.wasReady === b.wasReady &&
     a.hadLeader === b.hadLeader &&
-    a.hasReported === b.hasReported &&
+    JSON.stringify(mergeMemory(a)) === JSON.stringify(mergeMemory(b)) &&
     a.wasScaledAway === b.wasScaledAway &&
     !a.wasTerminating === !b.wasTerminating &&
     a.gracePeriodSeconds === b.gracePeriodSeconds &&
@@ -311,8 +307,6 @@ function withScaleDown(
  *
  * @param previous - the result of the previous call; `{}` at first.
  * @param inputs - the observation, with the history so far.
- *
- * @public
  */
 export function nextHistory(
   previous: IdentityIncarnations,

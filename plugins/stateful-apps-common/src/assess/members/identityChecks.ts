@@ -18,6 +18,7 @@ import { seenSince, timeSince } from '../contextQueries';
 import { isReady } from '../identityState';
 import { THRESHOLDS } from '../thresholds';
 import { reportFacts } from './evidence';
+import { recallMemory } from './memberMemory';
 import { MemberState } from './memberStates';
 
 type Finding = Omit<IdentityVerdict, 'evidence'>;
@@ -111,6 +112,17 @@ function findProblem(
     const { message, fix } =
       report.problems.find(it => it.effect === effect) ?? {};
     if (message) return transient(item, reason, message, limitMs, fix);
+  }
+  const { dataFault } = recallMemory(item.context.inputs, state.slot);
+  const unchecked = report.problems.find(it => it.effect === 'unchecked');
+  if (dataFault && unchecked) {
+    return {
+      state: 'unknown',
+      mode: 'MemberUnknown',
+      reason: 'MemberUnknown',
+      sentence: `It is unknown whether this fault has ended: ${dataFault} ${unchecked.message}`,
+      next: operatorStep("Check the data with the app's own tools."),
+    };
   }
   if (report.serving === false) {
     const causes = report.problems.map(({ message }) => message);

@@ -4,7 +4,7 @@ import { AppCheck } from '../checks/app/AppCheck';
 import { evidence } from '../checks/check';
 import { operatorStep } from '../checks/nextStep';
 import { acceptLossCommand } from '../consul/checks/recreated';
-import { isLossAccepted } from '../consul/history/raftMarks';
+import { isLossAccepted } from '../acceptedLoss';
 import { AssessContext } from '../context';
 
 /** The loss of a majority's data, until an operator accepts it. */

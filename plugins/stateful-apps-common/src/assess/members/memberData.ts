@@ -84,20 +84,27 @@ export function limitTolerance<T extends QuorumView>(
 export interface StoppedData {
   /** Says which data is lost, because every copy is in the memory of a stopped pod. */
   lost?: string;
+  /** Says which data has no copy on a replica that returns with its volumes. */
+  stranded?: string;
   /** Says which data takes no writes meanwhile. */
   paused?: string;
   /** Says which other data loses a copy. */
   weakened?: string;
 }
 
-/** @param atOnce - How many of these replicas are down at the same time. */
+/**
+ * @param atOnce - How many of these replicas are down at the same time.
+ * @param gone - Those of them that do not return with their volumes.
+ */
 export function describeStoppedData(
   members: Members,
   ordinals: readonly number[],
   atOnce: number,
+  gone: readonly number[] = [],
 ): StoppedData {
   const found: Record<keyof StoppedData, HeldData[]> = {
     lost: [],
+    stranded: [],
     paused: [],
     weakened: [],
   };
@@ -107,6 +114,8 @@ export function describeStoppedData(
     if (stopped.length === 0) continue;
     const left = holders.length - Math.min(stopped.length, Math.max(atOnce, 1));
     if (inMemory && left === 0) found.lost.push(data);
+    else if (holders.every(it => gone.includes(it.slot.ordinal)))
+      found.stranded.push(data);
     else if (left < majorityOf(copies)) found.paused.push(data);
     else if (inMemory) found.weakened.push(data);
   }
@@ -116,6 +125,11 @@ export function describeStoppedData(
     lost: say(
       'lost',
       it => `The data of ${it} is only in memory, and is lost.`,
+    ),
+    stranded: say(
+      'stranded',
+      it =>
+        `No remaining server has a copy of ${it}. That data is unavailable until its server returns with its volume, and is lost if the volume is.`,
     ),
     paused: say(
       'paused',

@@ -7,7 +7,7 @@ import {
   MemberReport,
   RecordedMember,
 } from '../../model';
-import { isLossAccepted } from '../consul/history/raftMarks';
+import { isLossAccepted, withEarlierAcceptance } from '../acceptedLoss';
 import { AssessContext, IdentitySlot } from '../context';
 import { isLive } from '../contextQueries';
 import { createContext } from '../createContext';
@@ -264,10 +264,14 @@ export function nextMemberRecord(
     withPeriods(known, replicas, context, strangers),
     found,
   );
-  const loss = findLoss(record, replicas);
+  const seen = findLoss(record, replicas);
+  const loss = seen && withEarlierAcceptance(seen, inputs);
   const open = earlier && !isLossAccepted(earlier, inputs) && earlier;
   // The first loss knows which members have the oldest data.
-  const lost = open ? { ...open, at: loss?.at ?? open.at } : loss;
+  const lost =
+    open && loss
+      ? withEarlierAcceptance({ ...open, at: loss.at }, inputs)
+      : open || loss;
   return {
     ...(loss ? { members: {} } : withServing(record, replicas, strangers)),
     ...(lost && { lost: withSurvivors(lost, replicas) }),

@@ -2,7 +2,8 @@ import { LABEL_INSTANCE } from '../../annotations';
 import { AppInputs, IdentityChange, StatefulSetFacts } from '../../model';
 import { parseAsideClaim } from '../../model/snapshots';
 import { findSource, mayBeTracked } from '../source/findSource';
-import { replicaOfClaim } from './snapshots';
+import { namedClaims } from './sharedVolumes';
+import { ordinalOfClaim, replicaOfClaim } from './snapshots';
 
 /** A name that returns later than this belongs to a new app. */
 const RETURN_MS = 3_600_000;
@@ -16,8 +17,8 @@ interface SeenClaim {
 
 interface RecordedClaim extends SeenClaim {
   name: string;
-  /** The previous PVC of this name. */
-  former?: SeenClaim;
+  /** The replica's previous PVC. It has a `name` if that was another. */
+  former?: SeenClaim & { name?: string };
 }
 
 /** An app's bound PVCs. It is stored by the app's name, so it outlives the StatefulSet. @internal */
@@ -89,6 +90,32 @@ export function followsScaleDown(
   );
 }
 
+/** The PVC that an earlier StatefulSet gave this replica under a name that is no longer used. */
+function findRenamed(
+  set: StatefulSetFacts,
+  name: string,
+  known: readonly RecordedClaim[],
+): RecordedClaim | undefined {
+  const ordinalOf = (claim: string) =>
+    claim.includes(`-${set.name}-`) ? ordinalOfClaim(claim) : set.startOrdinal;
+  return known.findLast(
+    it =>
+      it.setUid !== set.uid &&
+      !isClaimOf(set, it.name) &&
+      known.every(({ former }) => former?.uid !== it.uid) &&
+      ordinalOf(it.name) === replicaOfClaim(set, name),
+  );
+}
+
+/** Whether the StatefulSet's templates give a replica a PVC of this name. */
+export function isClaimOf(set: StatefulSetFacts, claim: string): boolean {
+  const replica = `${set.name}-${ordinalOfClaim(claim)}`;
+  return (
+    namedClaims(set).includes(claim) ||
+    set.claimTemplates.some(({ name }) => claim === `${name}-${replica}`)
+  );
+}
+
 /** Adds an observation. A missing PVC stays recorded, because it can go before its StatefulSet does. @internal */
 export function nextClaimRecord(
   before: ClaimRecord | undefined,
@@ -102,19 +129,18 @@ export function nextClaimRecord(
       .map(it => [it.name, it]),
   );
   for (const { name, uid, phase, creationTimestamp: createdAt } of claims) {
-    const last = known.get(name);
-    if (phase !== 'Bound' || last?.uid === uid || parseAsideClaim(name))
-      continue;
+    if (phase !== 'Bound' || parseAsideClaim(name)) continue;
+    const last = known.get(name) ?? findRenamed(set, name, [...known.values()]);
+    if (last?.uid === uid) continue;
     const former = last && {
       uid: last.uid,
       createdAt: last.createdAt,
       setUid: last.setUid,
+      ...(last.name !== name && { name: last.name }),
     };
     known.set(name, { name, uid, createdAt, setUid: set.uid, former });
   }
-  // Consul's lineage and status report its losses.
-  if (!before && (known.size === 0 || set.app.kind === 'consul'))
-    return undefined;
+  if (!before && known.size === 0) return undefined;
   const instance = mayBeTracked(set, set.labels) && set.labels[LABEL_INSTANCE];
   return {
     setUid: set.uid,
@@ -136,7 +162,7 @@ export function findReplacedClaims(
 ): AppInputs['replacedClaims'] {
   return record.claims.flatMap(({ uid, former }) =>
     former && former.setUid !== record.setUid && !deleted.includes(former.uid)
-      ? { uid, formerCreatedAt: former.createdAt }
+      ? { uid, formerCreatedAt: former.createdAt, formerName: former.name }
       : [],
   );
 }

@@ -95,8 +95,10 @@ function mountOf(
 
 /**
  * Tells data from scratch space for an app that does not report its data
- * directory. A mounted PVC always counts as data. For other volumes, the
- * annotation decides, then the image, then their names and mount paths.
+ * directory. A PVC counts as data if the app's container mounts it. For other
+ * volumes, the annotation decides, then the image, then their names and mount paths.
+ *
+ * @param container - The container that runs the app, if that is known.
  */
 export function classifyVolumes(
   { workload }: StatefulSetFacts,
@@ -105,6 +107,7 @@ export function classifyVolumes(
     mounts: readonly VolumeMountFacts[];
   },
   ignoresImageVolumes = false,
+  container = workload?.image?.container,
 ): VolumeUses {
   const { image, dataVolumes, unmounted = [] } = workload ?? {};
   const volumes = pod.volumes.filter(
@@ -113,7 +116,11 @@ export function classifyVolumes(
   const mountsOf = (name: string) =>
     pod.mounts.filter(it => it.volume === name);
   const writable = (name: string) => mountsOf(name).filter(it => !it.readOnly);
-  const lasting = volumes.filter(volume => {
+  const isOfOtherContainer = (name: string) =>
+    container !== undefined &&
+    mountsOf(name).length > 0 &&
+    mountsOf(name).every(it => it.container !== container);
+  const outlivingPod = volumes.filter(volume => {
     const { name, source } = volume;
     if (source === 'hostPath')
       return writable(name).some(
@@ -124,6 +131,7 @@ export function classifyVolumes(
       (mountsOf(name).length > 0 || !unmounted.includes(name))
     );
   });
+  const lasting = outlivingPod.filter(it => !isOfOtherContainer(it.name));
   const directories = (image?.dataDirectories ?? []).map(path => {
     const mount = mountOf(image!, path, pod.mounts, lasting);
     const isHidden =
@@ -150,7 +158,11 @@ export function classifyVolumes(
   const useOf = (volume: PodVolumeFacts): VolumeUse => {
     const { name, source } = volume;
     const isLasting = lasting.includes(volume);
-    if (source === 'persistentVolumeClaim') return isLasting ? DATA : {};
+    const isAside = !isLasting && outlivingPod.includes(volume);
+    if (source === 'persistentVolumeClaim' && !isAside)
+      return isLasting ? DATA : {};
+    if (isAside && (!dataVolumes || source === 'persistentVolumeClaim'))
+      return { content: 'maybe-data' };
     if (dataVolumes) return dataVolumes.includes(name) ? DATA : SCRATCH;
     if (isLasting) return DATA;
     if (directories.some(it => it.mount?.volume === name)) {

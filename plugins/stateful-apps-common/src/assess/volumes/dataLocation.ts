@@ -2,10 +2,12 @@ import {
   ClaimedData,
   DataDirectory,
   PodVolumeFacts,
+  StatefulSetFacts,
   VolumeMountFacts,
 } from '../../model';
 import { observeAgent } from '../consul/observeAgent';
 import { AssessContext, IdentitySlot } from '../context';
+import { recallMemory } from '../members/memberMemory';
 
 function withSlash(path: string): string {
   return path.endsWith('/') ? path : `${path}/`;
@@ -79,6 +81,18 @@ export function claimedDirectory(
   return { claim: volume.claimName, path };
 }
 
+/** Whether the pod template mounts a PVC at the data directory, or anywhere if that is unknown. */
+export function hasDataOnClaim(set: StatefulSetFacts): boolean {
+  const { app, claimTemplates, templateMounts, templateVolumes } = set;
+  const claimed = [
+    ...claimTemplates,
+    ...templateVolumes.filter(it => it.claimName),
+  ];
+  if (!app.data) return claimed.length > 0;
+  const mount = coveringMount(templateMounts, app.data);
+  return claimed.some(({ name }) => name === mount?.volume);
+}
+
 /** The ServiceAccount token, which Kubernetes mounts automatically. */
 const TOKEN_VOLUME = /^kube-api-access-/;
 
@@ -124,6 +138,19 @@ export interface DataLocation {
   isCertain: boolean;
 }
 
+/** The directory that a member reports. It outranks every statement, except that the app has no data to keep. */
+export function reportedDirectory(
+  { set, inputs }: AssessContext,
+  slot: IdentitySlot,
+): DataDirectory | undefined {
+  // The completed app lacks the endpoint of a provider that does not apply.
+  const { provider, endpoint } = inputs.statefulSet.app;
+  if (!provider || !endpoint || set.workload?.dataVolumes?.length === 0)
+    return undefined;
+  const { dataDirectory: path } = recallMemory(inputs, slot);
+  return path ? { container: endpoint.container, path } : undefined;
+}
+
 /** The agent's own answer in this pod, because the template may have changed since the pod started. */
 function dataDirectoryOf(
   { set: { app }, inputs }: AssessContext,
@@ -145,7 +172,8 @@ export function locateData(
   context: AssessContext,
   slot: IdentitySlot,
 ): DataLocation {
-  const data = dataDirectoryOf(context, slot);
+  const data =
+    reportedDirectory(context, slot) ?? dataDirectoryOf(context, slot);
   const { volumes, mounts } = identityVolumes(context, slot);
   if (!data) {
     const volume =

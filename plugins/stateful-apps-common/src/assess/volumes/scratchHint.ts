@@ -1,6 +1,7 @@
 import { ANNOTATION_DATA_VOLUMES } from '../../annotations';
 import { VolumeView } from '../../model';
 import { AssessContext } from '../context';
+import { reportedDirectory } from './dataLocation';
 import { nameVolumes } from './dataSurvival';
 import { volumeViews } from './volumeViews';
 
@@ -13,6 +14,11 @@ export function scratchHint(
   scratch: readonly VolumeView[],
 ): string {
   const { name, startOrdinal: ordinal } = context.set;
+  const isReported =
+    scratch.some(it => it.holdsData && !it.isGuess) &&
+    context.slots.some(slot => reportedDirectory(context, slot));
+  if (isReported)
+    return `annotate the StatefulSet with ${ANNOTATION_DATA_VOLUMES}=none, but only if the app keeps no data at all`;
   // A replica without a pod has the volumes of the current template.
   const next = {
     ordinal,

@@ -3,7 +3,13 @@ import { StatefulSetFacts, VolumeMountFacts, VolumeView } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
 import { classifyVolumes, VolumeUse } from './classifyVolumes';
 import { containerDirectory } from './containerDirectory';
-import { DataLocation, identityVolumes, locateData } from './dataLocation';
+import {
+  DataLocation,
+  identityVolumes,
+  locateData,
+  reportedDirectory,
+} from './dataLocation';
+import { isClearedWithPod } from './dataSurvival';
 import { volumeView } from './volumeView';
 
 type Survival = Pick<VolumeView, 'survival' | 'sentence'>;
@@ -92,20 +98,43 @@ export function isDataInferred({ app, workload }: StatefulSetFacts): boolean {
   );
 }
 
+/** The data directory that a provider or its member states. It adds to what is inferred. */
+function statedLocation(
+  context: AssessContext,
+  slot: IdentitySlot,
+): DataLocation | undefined {
+  const { provider, data } = context.set.app;
+  return (provider && data) || reportedDirectory(context, slot)
+    ? locateData(context, slot)
+    : undefined;
+}
+
+/** Whether keeping a replica's volumes is known to keep its data. A mount alone does not show that the app writes there. */
+export function areVolumesTheData(
+  context: AssessContext,
+  slot: IdentitySlot,
+): boolean {
+  if (!isDataInferred(context.set)) return true;
+  const { volume } = statedLocation(context, slot) ?? {};
+  return volumeViews(context, slot).some(
+    it => it.name === volume?.name && !isClearedWithPod(it),
+  );
+}
+
 function inferredViews(
   context: AssessContext,
   slot: IdentitySlot,
 ): VolumeView[] {
   const { set } = context;
+  const { provider, endpoint } = context.inputs.statefulSet.app;
   const pod = identityVolumes(context, slot);
   const { byVolume, inContainer, isComplete } = classifyVolumes(
     set,
     pod,
     context.nodes.get(slot.pod?.nodeName ?? '')?.ignoresImageVolumes,
+    provider && endpoint?.container,
   );
-  // A provider's data directory adds to what is inferred.
-  const stated =
-    set.app.provider && set.app.data ? locateData(context, slot) : undefined;
+  const stated = statedLocation(context, slot);
   const views = pod.volumes.map(volume => {
     const isStated = stated?.mount?.volume === volume.name;
     const mount = isStated
@@ -134,7 +163,7 @@ function inferredViews(
     if (!views.some(it => it.content === 'maybe-data'))
       views.push({ ...CONTAINER_FILES });
     // A known database has its data somewhere, even if these volumes have none.
-    else if (set.workload?.image)
+    else if (set.workload?.image ?? provider)
       views.push({
         ...CONTAINER_FILES,
         sentence:

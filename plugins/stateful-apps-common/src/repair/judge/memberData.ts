@@ -25,6 +25,9 @@ function stoppedData(
         it.isRolling ? updatesAtOnce(context.set) : it.stopped.length,
       ),
     ),
+    stopping.flatMap(it =>
+      it.replicas === undefined ? [] : it.stopped.map(({ ordinal }) => ordinal),
+    ),
   );
 }
 
@@ -33,8 +36,8 @@ export function fewCopiesNotes(
   subject: OperationCase,
   rounds: readonly Round[],
 ): string[] {
-  const { paused, weakened } = stoppedData(subject, rounds);
-  return [paused, weakened].flatMap(it => it ?? []);
+  const { stranded, paused, weakened } = stoppedData(subject, rounds);
+  return [stranded, paused, weakened].flatMap(it => it ?? []);
 }
 
 /** Data that the members report to have only in memory. */

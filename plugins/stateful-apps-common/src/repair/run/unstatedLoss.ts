@@ -1,4 +1,4 @@
-import { findLosses } from '../../advise/checks/volumeLost';
+import { findLosses } from '../../advise/checks/findLosses';
 import { createContext } from '../../assess/createContext';
 import { describeClaims } from '../../lib/format';
 import { AppInputs, RepairRun } from '../../model';

@@ -1,7 +1,7 @@
 import { Assessment } from '../../assess/assessApp';
 import { IdentityVerdict } from '../../assess/checks/identity/IdentityCheck';
 import { totalLossOf } from '../../assess/consul/history/losses';
-import { isLossAccepted } from '../../assess/consul/history/raftMarks';
+import { isLossAccepted } from '../../assess/acceptedLoss';
 import { AssessContext, IdentitySlot } from '../../assess/context';
 import { isReady } from '../../assess/identityState';
 import { EXPECTED_DURATIONS } from '../../assess/thresholds';
@@ -189,13 +189,13 @@ function touches(
 /** The servers that join on their own once a recovered cluster has a leader. */
 function rejoining(
   run: RepairRun,
-  { inputs, slots, set }: AssessContext,
+  { inputs, slots }: AssessContext,
   replaced: ReadonlySet<number>,
 ): number[] | undefined {
   const hadLoss =
     inputs.raft?.lost ||
     hasTrait(inputs.previous?.verdict.reason, 'data-lost') ||
-    isLossAccepted({ at: run.approvedAt }, { statefulSet: set });
+    isLossAccepted({ at: run.approvedAt }, inputs);
   if (!isRecovery(run) && !(hadLoss && stepOf(run, 'restore-backup')))
     return undefined;
   const electedAt = stepOf(run, 'await')?.endedAt;

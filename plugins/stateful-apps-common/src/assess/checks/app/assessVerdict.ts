@@ -30,6 +30,7 @@ import {
   checkMemberQuorumKnown,
   checkOutsideMembers,
 } from '../../members/appChecks';
+import { describeFutureAcceptance } from '../../acceptedLoss';
 import { checkMajorityEmptied } from '../../members/majorityLoss';
 import { problemsWith } from '../../members/memberData';
 import { checkPrimary } from '../../replication/checks';
@@ -155,6 +156,7 @@ export function assessVerdict(item: AppCase): AppVerdict {
       ? ['Patroni is paused, so it does not fail over.']
       : []),
     ...(item.context.set.app.annotationErrors ?? []),
+    ...describeFutureAcceptance(item.context.inputs),
   ];
   if (notes.length === 0) return verdict;
   return { ...verdict, sentence: [verdict.sentence, ...notes].join(' ') };

@@ -2,7 +2,8 @@ import { appUidOf } from '../../../lib/appUid';
 import { AppInputs, RaftRecord } from '../../../model';
 import { compareClusterId } from './clusterId';
 import { raftAnswersOf } from './raftAnswers';
-import { isAhead, isLossAccepted } from './raftMarks';
+import { isLossAccepted, withEarlierAcceptance } from '../../acceptedLoss';
+import { isAhead } from './raftMarks';
 
 type Loss = NonNullable<RaftRecord['lost']>;
 
@@ -18,13 +19,13 @@ export function totalLossOf(raft: RaftRecord | undefined): Loss | undefined {
  */
 export function nextLoss(
   { lost, highest }: Pick<RaftRecord, 'lost' | 'highest'>,
-  at: string,
+  inputs: AppInputs,
   outdated?: string,
 ): Loss {
   // A loss of all data says more than the outdated data before it.
   const first = lost?.first?.outdated ? lost : (lost?.first ?? lost);
   return {
-    at,
+    ...withEarlierAcceptance({ at: inputs.now }, inputs),
     // Of two consecutive losses, report the larger.
     highest: lost && isAhead(lost.highest, highest) ? lost.highest : highest,
     ...(outdated && { outdated }),
@@ -33,6 +34,9 @@ export function nextLoss(
         at: first.at,
         highest: first.highest,
         ...(first.outdated && { outdated: first.outdated }),
+        ...(first.earlierAcceptance && {
+          earlierAcceptance: first.earlierAcceptance,
+        }),
       },
     }),
   };
@@ -66,7 +70,8 @@ function runningSince({ servers }: RaftRecord, inputs: AppInputs): string {
  * operator accepted a loss, which this backend has then only missed.
  */
 export function wasAccepted(record: RaftRecord, inputs: AppInputs): boolean {
-  return isLossAccepted({ at: runningSince(record, inputs) }, inputs);
+  const loss = { at: runningSince(record, inputs) };
+  return isLossAccepted(withEarlierAcceptance(loss, inputs), inputs);
 }
 
 /** Whether the latest loss is only the empty cluster that a verified rebuild passed through. */

@@ -5,7 +5,7 @@ import {
   LineageServer,
   stringifyAppRef,
 } from '../../../model';
-import { isLossAccepted } from './raftMarks';
+import { isLossAccepted, withEarlierAcceptance } from '../../acceptedLoss';
 
 /** Finds the app that ran a server. */
 export type LineageLookup = (
@@ -62,7 +62,8 @@ function withOthers(
       const founders = [...next.founders, shared].slice(0, MAX_FOUNDERS);
       next = { ...next, founders };
     } else if (!next.merge) {
-      next = { ...next, merge: { at: inputs.now, with: other.ref, nodeId } };
+      const found = { at: inputs.now, with: other.ref, nodeId };
+      next = { ...next, merge: withEarlierAcceptance(found, inputs) };
     }
   }
   return next;

@@ -349,6 +349,33 @@ describe('nextRaftRecord', () => {
     expect(nextRaftRecord(record, accepted)?.lost).toBeDefined();
   });
 
+  it.each([
+    '2026-11-22T15:00:30Z',
+    '2026-11-22T23:00:00Z',
+    '2099-01-01T00:00:00Z',
+  ])('never lets the earlier annotation %s cover a loss', value => {
+    const at = (now: string, accepted = value) => {
+      const inputs = { ...servers(23, 'new-'), now };
+      inputs.statefulSet.annotations = { [ANNOTATION_ACCEPTED_LOSS]: accepted };
+      return inputs;
+    };
+    const record = recorded(servers(812), at(LATER));
+    expect(record?.lost).toBeDefined();
+    expect(nextRaftRecord(record, at(value))?.lost).toBeDefined();
+    expect(nextRaftRecord(record, at(LATER, LATER))?.lost).toBeUndefined();
+  });
+
+  it('ignores an acceptance in the future, and reports that', () => {
+    const record = recorded(servers(812), servers(23, 'new-'));
+    const inputs = servers(24, 'new-');
+    inputs.statefulSet.annotations = { [ANNOTATION_ACCEPTED_LOSS]: '2099' };
+    const raft = nextRaftRecord(record, inputs);
+    expect(assessApp({ ...inputs, raft }, 1).verdict).toMatchObject({
+      reason: 'RecreatedEmpty',
+      sentence: expect.stringContaining('its time is in the future'),
+    });
+  });
+
   it('accepts the loss with the suggested command, whenever this backend saw the loss', () => {
     const inputs = loadFixture('consul-recreated-empty');
     const lost = { ...inputs.raft!.lost!, at: '2026-12-17T06:45:10.500Z' };

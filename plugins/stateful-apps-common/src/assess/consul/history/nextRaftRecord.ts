@@ -5,11 +5,11 @@ import {
   raftAnswersOf,
   ReportingServer,
 } from './raftAnswers';
+import { isLossAccepted } from '../../acceptedLoss';
 import {
   findFormerServer,
   hasDivergedLog,
   isAhead,
-  isLossAccepted,
   mostUpToDate,
 } from './raftMarks';
 import { withTotalLoss } from './totalLoss';
@@ -118,7 +118,7 @@ function withServers(
     if (isBack(lost.first ?? lost, servers)) return withLoss(replaced);
     if (isBack(lost, servers)) return withLoss(replaced, lost.first);
   }
-  return withLoss(replaced, nextLoss(before, inputs.now, outdated));
+  return withLoss(replaced, nextLoss(before, inputs, outdated));
 }
 
 /**
@@ -136,8 +136,6 @@ function asSeen(record: RaftRecord): RaftRecord {
  * @param previous - the result of the previous call.
  * @returns the same object if nothing changed; `undefined` while there is
  * nothing to record.
- *
- * @public
  */
 export function nextRaftRecord(
   previous: RaftRecord | undefined,

@@ -1,6 +1,4 @@
-import { ANNOTATION_ACCEPTED_LOSS } from '../../../annotations';
-import { wholeSeconds } from '../../../lib/format';
-import { AppInputs, RaftMark, RaftRecord } from '../../../model';
+import { RaftMark, RaftRecord } from '../../../model';
 
 /**
  * Whether log `a` is more up to date than `b`, by Raft's election rule: later
@@ -64,15 +62,4 @@ export function hasDivergedLog(
     end.lastIndex < before.highest.lastIndex ||
     end.lastTerm < before.highest.lastTerm
   );
-}
-
-/** Whether the StatefulSet's annotation accepts this loss. */
-export function isLossAccepted(
-  { at }: Pick<NonNullable<RaftRecord['lost']>, 'at'>,
-  { statefulSet }: Pick<AppInputs, 'statefulSet'>,
-): boolean {
-  const accepted = statefulSet.annotations[ANNOTATION_ACCEPTED_LOSS];
-  // The annotation has whole seconds, so compare at that precision.
-  const lostAt = Date.parse(wholeSeconds(at));
-  return accepted !== undefined && Date.parse(accepted) >= lostAt;
 }

@@ -1,7 +1,7 @@
 import { AppInputs, RaftMark, RaftRecord } from '../../../model';
 import { compareClusterId, idOfNewServers, isSecondary } from './clusterId';
 import { nextLoss, wasAccepted, withLoss } from './losses';
-import { isLossAccepted } from './raftMarks';
+import { isLossAccepted } from '../../acceptedLoss';
 
 /** Notes the ID that new servers show, beside the recorded one. */
 function withReplacement(record: RaftRecord, id?: string): RaftRecord {
@@ -35,7 +35,7 @@ export function withClusterId(
   const replaced = (): RaftRecord => ({
     ...withReplacement(record, present.id),
     highest: logs.now,
-    lost: nextLoss({ highest: logs.before }, now),
+    lost: nextLoss({ highest: logs.before }, inputs),
   });
   if (!lost) {
     if (change === 'restored') return { ...adopted, restoredAt: now };

@@ -2,7 +2,7 @@ import { ANNOTATION_UPDATE_STRATEGY, LABEL_HELD } from '../../../annotations';
 import { Assessment } from '../../../assess/assessApp';
 import { evidence } from '../../../assess/checks/check';
 import { acceptLossCommand } from '../../../assess/consul/checks/recreated';
-import { isLossAccepted } from '../../../assess/consul/history/raftMarks';
+import { isLossAccepted } from '../../../assess/acceptedLoss';
 import { listNames } from '../../../lib/format';
 import { AppVerdict, hasTrait, RepairRequest, RepairRun } from '../../../model';
 import { AppInputs } from '../../../model/inputs';
