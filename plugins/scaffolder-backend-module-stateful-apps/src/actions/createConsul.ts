@@ -91,12 +91,17 @@ export const createConsulAction = defineAction({
     const input = completeInput(ctx.input, consulInputSchema);
     const { mode, targetPath, useDefaults } = input;
     const request = parseConsulInput(input);
-    await createStep(ctx, {
+    const { security } = await createStep(ctx, {
       request,
       mode,
       targetPath,
       useDefaults,
       ...context,
     });
+    const commands = clientAccessScript(request.ref, security);
+    ctx.output('clientAccess', commands);
+    // A template need not show the output.
+    if (commands && mode !== 'render' && !ctx.isDryRun)
+      ctx.logger.info(`To connect a client:\n${commands}`);
   },
 });

@@ -248,6 +248,16 @@ describe('the templates that create apps', () => {
           title: 'Address',
           content: expect.stringMatching(/port-forward service\/\S+-client/),
         },
+        ...(text
+          ? [
+              {
+                title: 'Connect a client',
+                content: expect.stringMatching(
+                  /^```sh\n# .*-ca\.crt\n.*token create.*\n```\n$/s,
+                ),
+              },
+            ]
+          : []),
       ]);
     },
   );
@@ -331,7 +341,37 @@ describe('the templates that create apps', () => {
           },
         },
       ]);
-      expect(output.text[0].content).toContain('the Secret `guarded-acl`');
+      expect(output.text.at(-1).content).toContain('exec guarded-0');
+    },
+  );
+
+  it.each([
+    [{}, true, true],
+    [{ tls: undefined, acls: undefined, preset: undefined }, true, true],
+    [{ tls: false }, false, true],
+    [{ tls: false, acls: false }, false, false],
+    [{ preset: 'course' }, false, false],
+    [{ preset: 'course', acls: true }, true, true],
+  ])(
+    'gives Consul with %j TLS: %s and ACLs: %s, in a pull request too',
+    async (values, tls, acls) => {
+      const [output] = await Promise.all([
+        run('consul-cluster', values),
+        run('consul-cluster', {
+          ...values,
+          delivery: 'pullRequest',
+          pullRequest: 'acme/deploy',
+        }),
+      ]);
+      expect(requests).toMatchObject([{ options: { tls, acls } }]);
+      expect(output.text.at(-1).title).toBe(
+        tls || acls ? 'Connect a client' : 'Address',
+      );
+      const { files } = gitHub.pulls.at(-1);
+      const yaml =
+        files['apps/practice/course/registry/manifests/registry.yaml'];
+      expect(yaml.includes('registry-tls')).toBe(tls);
+      expect(yaml.includes('registry-acl')).toBe(acls);
     },
   );
 

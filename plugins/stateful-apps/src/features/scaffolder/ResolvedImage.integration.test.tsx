@@ -11,7 +11,7 @@ const server = mockServer();
 const MIRROR = { consul: 'example.com/consul:1.21' };
 
 it.each([
-  [undefined, undefined, 'hashicorp/consul:1.22'],
+  [undefined, undefined, 'hashicorp/consul:1.22.5'],
   [' ', MIRROR, 'example.com/consul:1.21'],
   ['1.20 ', MIRROR, 'example.com/consul:1.20'],
   ['other/consul:1', MIRROR, 'other/consul:1'],
