@@ -42,6 +42,7 @@ import { durationWarnings } from './lib/durationSettings';
 import { Teardown } from './lib/Teardown';
 import { AppLogs } from './logs/AppLogs';
 import { startMetrics } from './metrics/startMetrics';
+import { AdminAlerts } from './notifications/AdminAlerts';
 import { startCertificateNotifications } from './notifications/certificateNotifications';
 import { DatabaseNoticeStore } from './notifications/DatabaseNoticeStore';
 import { publishVerdicts } from './notifications/events';
@@ -204,6 +205,12 @@ export async function start(
   });
   settings.off = boundary.summaryOf('repair') ?? settings.off;
   const named = configuredClusters(given.config.getOptional('statefulApps'));
+  const adminAlerts = new AdminAlerts({
+    ...deps,
+    ...access,
+    apps: store,
+    knex,
+  });
   const backups = await createBackups({
     ...deps,
     ...access,
@@ -213,12 +220,14 @@ export async function start(
     isRetired: cluster => fleet.isUnlisted(cluster) && !named.has(cluster),
     backupStore,
     incidents,
+    adminAlerts,
     store,
     clusters,
     inputs: clusters,
     knex,
   });
   teardown.add(backups.stop);
+  createSettings.backupStoreError = backups.storage?.storeError;
   const repairs = createRepairs({
     ...deps,
     gateway: deps.repairGateway,
@@ -269,6 +278,7 @@ export async function start(
   teardown.add(deletions.stop);
   const memories = [
     deletions.known,
+    adminAlerts,
     incidents,
     history,
     lineages,
@@ -290,6 +300,7 @@ export async function start(
   };
   teardown.add(
     publishVerdicts(notifierOptions),
+    adminAlerts.start(),
     access.owners.watch(clock),
     timeline.correctUnknown(clock),
     startCertificateNotifications({

@@ -10,6 +10,12 @@ export function streamLimitMessage(error: Error): string | undefined {
   return statusCode === 429 ? errorMessage(error) : undefined;
 }
 
+/** The backend's message if the user lacks a permission, which a retry does not change. */
+export function refusalMessage(error: Error | undefined): string | undefined {
+  const { statusCode } = (error ?? {}) as { statusCode?: unknown };
+  return error && statusCode === 403 ? errorMessage(error) : undefined;
+}
+
 /** The ID of the running repair, if that is why the backend refused a new one. */
 export function conflictingRepairId(error: Error): string | undefined {
   const { cause } = error as { cause?: { repair?: { id?: unknown } } };

@@ -8,6 +8,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import { isAgeUnknown } from '@stateful-apps/backstage-plugin-common/internal';
 import { useId } from 'react';
+import { refusalMessage } from '../../api/errors';
 import { AsyncContent } from '../../components/AsyncContent';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
@@ -44,6 +45,7 @@ export function RestorePreview(props: {
     prefix: keys ? commonPrefix(keys) : prefix,
     keys,
   });
+  const refusal = refusalMessage(answer.error);
   return (
     <section aria-labelledby={id} className={classes.root}>
       {request.safetyBackup === 'skip' && (
@@ -73,20 +75,24 @@ export function RestorePreview(props: {
           )}
         </p>
       )}
-      <AsyncContent answer={answer} of="backups.diff">
-        {all => {
-          const diff = keys && !hasNoKeys(all) ? narrowDiff(all, keys) : all;
-          return diff ? (
-            <KeyChanges
-              diff={diff}
-              firstRows={FIRST_ROWS}
-              onRefresh={answer.retry}
-            />
-          ) : (
-            <p className={shared.text}>{t('backups.diff.incomplete')}</p>
-          );
-        }}
-      </AsyncContent>
+      {refusal ? (
+        <p className={shared.note}>{visibleText(refusal)}</p>
+      ) : (
+        <AsyncContent answer={answer} of="backups.diff">
+          {all => {
+            const diff = keys && !hasNoKeys(all) ? narrowDiff(all, keys) : all;
+            return diff ? (
+              <KeyChanges
+                diff={diff}
+                firstRows={FIRST_ROWS}
+                onRefresh={answer.retry}
+              />
+            ) : (
+              <p className={shared.text}>{t('backups.diff.incomplete')}</p>
+            );
+          }}
+        </AsyncContent>
+      )}
     </section>
   );
 }
