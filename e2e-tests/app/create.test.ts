@@ -82,8 +82,6 @@ test('a template creates a Consul cluster with three live servers @main', async 
   await form.nameApp('registry');
   await form.field('Show all settings').check();
   await expect(form.field('Encrypt gossip')).toBeChecked();
-  await form.field(/^TLS/).check();
-  await form.field('ACLs').check();
   await expectAccessible();
   await form.next();
 
@@ -102,9 +100,11 @@ test('a template creates a Consul cluster with three live servers @main', async 
   await form.ended();
   const result = page.getByTestId('text-output-box');
   await expect(result).toContainText(
-    /Created the Consul cluster lab\/registry.\s*Healthy.*registry-acl/s,
+    /Created the Consul cluster lab\/registry.\s*Healthy/,
   );
   expect((await result.innerText()).split(/\s+/).length).toBeLessThan(80);
+  await page.getByRole('button', { name: 'Connect a client' }).click();
+  await expect(result).toContainText(/registry-ca\.crt.*token create/s);
   await page.getByRole('button', { name: 'Members' }).click();
   for (const ordinal of [0, 1, 2]) {
     await expect(result).toContainText(

@@ -25,11 +25,11 @@ test('the Consul form has at most 8 fields and 200 words', async ({
   await form.pick(/^Namespace/, 'course');
   await count('Size of each volume');
   await form.next();
-  await count('hashicorp/consul:1.22 no longer gets fixes');
+  await count('hashicorp/consul:1.22.5 no longer gets fixes');
   await form.next('Review');
   await count('Encrypt gossip');
   await expect(content.getByRole('row').first()).toHaveText(/^Name\s*shop$/);
-  for (const name of ['Image hashicorp/consul:1.22', 'Storage type PVC']) {
+  for (const name of ['Image hashicorp/consul:1.22.5', 'Storage type PVC']) {
     await expect(page.getByRole('row', { name })).toBeVisible();
   }
   expect(fields).toBeLessThanOrEqual(8);
@@ -44,7 +44,7 @@ test('settings that are hidden again reach the preflight and the review', async 
   const form = new TemplateForm(page);
   await form.nameApp('shop');
   await form.field('Show all settings').check();
-  await form.field('ACLs').check();
+  await form.choose('tls', 'Off');
   await form.field('CPU request').fill('100');
   await form.field(/^Image$/).fill('1.22');
   await form.field('Show all settings').uncheck();
@@ -59,7 +59,7 @@ test('settings that are hidden again reach the preflight and the review', async 
   for (const name of [
     'CPU request 100',
     'Image hashicorp/consul:1.22',
-    'ACLs ✅',
+    'TLS between servers, HTTPS for clients Off',
   ]) {
     await expect(page.getByRole('row', { name })).toBeVisible();
   }

@@ -51,7 +51,7 @@ async function setUp(
   const volume = { type: 'claim', size: '1Gi' };
   const apps = Object.entries({
     nginx: { volume },
-    consul: { preset: 'recommended', persistence: volume },
+    consul: { persistence: volume, tls: false, acls: false },
   }).map(([name, input]) =>
     creation(name, `stateful-apps:${name}:create`, ref(name), {
       ifExists: 'update',

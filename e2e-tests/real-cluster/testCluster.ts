@@ -93,6 +93,7 @@ export async function testCluster(
   // The course preset has no probe.
   await setRules(kubectl, created, { probes: 'off' });
   await accounts.allowCreating(created);
+  await accounts.allowConnecting(created);
   await accounts.allowNarrowProbing(created);
   report.say('the backend');
   const creations = creationsOf(prefix);
@@ -123,7 +124,11 @@ export async function testCluster(
           KUBELET_RESTARTED,
         ].map(app => `${prefix}-${app.namespace}`),
       ],
-      guarded: [creations.smoke.consulSecured.ref, foreignConsul(prefix)],
+      guarded: [
+        creations.smoke.consulSecured.ref,
+        creations.full.consulCourseSecured.ref,
+        foreignConsul(prefix),
+      ],
       restored: [creations.backedUp.ref, ...rebuilt.guarded],
       ...options,
     });

@@ -84,7 +84,7 @@ export interface Config {
 
       /** The images of new apps whose request names none. Existing apps keep theirs. */
       defaultImages?: {
-        /** Default: `hashicorp/consul:1.22`. */
+        /** Default: `hashicorp/consul:1.22.5`. */
         consul?: string;
         /** Default: `nginx:stable`. */
         nginx?: string;

@@ -17,6 +17,14 @@ export class TemplateForm {
     await this.page.locator('.MuiPopover-root').waitFor({ state: 'detached' });
   }
 
+  /** Chooses in a radio group whose options are not unique on the page. */
+  async choose(field: string, option: string): Promise<void> {
+    await this.page
+      .locator(`[role=radiogroup][id$=_${field}]`)
+      .getByLabel(option, { exact: true })
+      .check();
+  }
+
   /** The first page of both templates. */
   async nameApp(name: string): Promise<void> {
     await this.field(/^Name/).fill(name);

@@ -26,8 +26,8 @@ export async function appSecrets(run: Run, namespace: string): Promise<void> {
     });
   const scheduled = { servers: 1, backupSchedule: '1h' };
   const singles = [
-    consul('acls-only', { ...scheduled, acls: true }),
-    consul('tls-only', { ...scheduled, tls: true }),
+    consul('acls-only', { ...scheduled, tls: false }),
+    consul('tls-only', { ...scheduled, acls: false }),
   ];
   const check = 'backups';
 
@@ -75,8 +75,6 @@ export async function appSecrets(run: Run, namespace: string): Promise<void> {
   );
 
   const request = consul('secured', {
-    tls: true,
-    acls: true,
     persistence: { type: 'none' },
   });
   const { ref } = request;

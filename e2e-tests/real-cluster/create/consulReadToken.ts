@@ -71,6 +71,10 @@ export async function consulReadToken(
     /Consul requires a token with operator:read/,
     NARROW_CLUSTER,
   );
+  await kubectl.run([
+    ...['--namespace', ref.namespace, 'delete', 'rolebinding'],
+    `${run.prefix}-probe-connect`,
+  ]);
   let good = '';
   await report.check(
     'read token: the documented commands make it',

@@ -96,6 +96,9 @@ const SECURED = {
   acls: true,
 };
 
+/** The backend of these templates has no `useAppSecrets`, so ACLs require an entry in its config. */
+const OPEN = { preset: 'recommended', tls: false, acls: false };
+
 export const PAGES = {
   '0': '<!doctype html><title>Morning</title><h1>Good morning</h1>',
   '1': '<!doctype html><title>Night</title><h1>Good night</h1>',
@@ -140,13 +143,13 @@ export function creationsOf(prefix: string) {
         volume: { type: 'emptyDir' },
       }),
       nginxGenerated: nginx('pages', { volume: { type: 'emptyDir' } }),
-      consulRecommended: consul('recommended', { preset: 'recommended' }),
+      consulRecommended: consul('recommended', OPEN),
       consulEmptyDir: consul('scratch', {
-        preset: 'recommended',
+        ...OPEN,
         persistence: { type: 'emptyDir' },
       }),
       consulWithoutVolume: consul('bare', {
-        preset: 'recommended',
+        ...OPEN,
         persistence: { type: 'none' },
       }),
       consulCourseClaims: consul('coursedisk', {
@@ -176,7 +179,7 @@ export function creationsOf(prefix: string) {
       },
       WAIT,
     ),
-    dryRun: creation('dryrun', CREATE_CONSUL, place('dryrun')),
+    dryRun: creation('dryrun', CREATE_CONSUL, place('dryrun'), OPEN),
     /** The manifests of two apps that are created, too. */
     rendered: {
       web: creation('renderedweb', CREATE_NGINX, place('web'), {
@@ -272,6 +275,10 @@ export function creationsOf(prefix: string) {
       "somebody else's Secret of the same name": refused(
         /foreign-gossip/,
         creation('foreign', CREATE_CONSUL, place('foreign')),
+      ),
+      'ACLs without a token for the backend': refused(
+        /no ACL token.*--app-secrets.*acls: false/s,
+        creation('tokenless', CREATE_CONSUL, place('tokenless')),
       ),
       'more servers than nodes': refused(
         /would stay Pending/,
