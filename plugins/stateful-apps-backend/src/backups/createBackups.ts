@@ -16,6 +16,7 @@ import { AppOwners } from '../auth/owners';
 import { BackupGateway } from '../gateway/BackupGatewayClient';
 import { Prunable } from '../history/retention';
 import { Clock } from '../lib/clock';
+import { AdminAlerts } from '../notifications/AdminAlerts';
 import { IncidentRecipients } from '../notifications/IncidentRecipients';
 import { readNotificationDelay } from '../notifications/OwnerNotifier';
 import { repairDisabledReason, RepairSettings } from '../repair/settings';
@@ -58,6 +59,7 @@ interface Options {
   inputs: InputsSource;
   owners: AppOwners;
   incidents?: IncidentRecipients;
+  adminAlerts: AdminAlerts;
   authorizer: AppAuthorizer;
   backupGateway: BackupGateway;
   repairGateway: RepairGateway;
@@ -101,7 +103,7 @@ export async function createBackups(options: Options): Promise<Backups> {
 async function startBackups(
   options: Options,
 ): Promise<Omit<Backups, 'service'> & { inner: BackupService }> {
-  const { settings, knex, clock, config, logger } = options;
+  const { settings, adminAlerts, knex, clock, config, logger } = options;
   const storage = await createBackupStorage({
     ...options,
     store: options.backupStore,
@@ -134,7 +136,7 @@ async function startBackups(
   const monitor = new BackupMonitor({
     ...parts,
     notifier,
-    isAlerted: () => false,
+    isAlerted: storeError !== undefined && adminAlerts.hasRecipients,
   });
   const runner = new BackupRunner({
     ...parts,
@@ -143,6 +145,14 @@ async function startBackups(
   });
   const scheduler = new BackupScheduler({ ...parts, runner, monitor });
 
+  if (storeError) {
+    const title = 'Consul backups need a persistent store';
+    adminAlerts.sendOnce(
+      'missing-backup-store',
+      { title, description: storeError, severity: 'high' },
+      'backup',
+    );
+  }
   for (const warning of scheduleWarnings(settings)) logger.warn(warning);
   await options.scheduler.scheduleTask({
     id: 'maintain-backup-store',

@@ -33,6 +33,8 @@ export interface CreateSettings {
   off?: string;
   /** Set if a mistake in the config disabled it. Which components the apps describe is then unknown. */
   fault?: string;
+  /** Why no app can be backed up, although backups are enabled. */
+  backupStoreError?: string;
   /** By the cluster's name in the Kubernetes plugin. */
   clusters: ReadonlyMap<string, CreateClusterSettings>;
   /** Image references and patterns. If absent, any image is allowed. */

@@ -12,7 +12,7 @@ const MAX_KEPT_DROPS = 10;
 /** Consul is upgraded in steps, so the way back can be several versions old. */
 const MAX_KEPT_VERSIONS = 5;
 
-/** Which backups of an app are kept. A backup is kept if any rule keeps it. @public */
+/** Which backups of an app are kept. A backup is kept if any rule keeps it. */
 export interface RetentionPolicy {
   /** Keeps this many of the newest backups. */
   last: number;
@@ -36,7 +36,6 @@ export interface RetentionPolicy {
  *
  * @param backups - The verified backups of one app name.
  * @param now - Milliseconds since the epoch.
- * @public
  */
 export function expiredBackups(
   backups: readonly BackupManifest[],

@@ -10,7 +10,7 @@ import { gatherPreflightFacts } from './gatherPreflightFacts';
 const NO_RBAC =
   'pods is forbidden: User "create" cannot create resource "pods" in API group "" in the namespace "shop"';
 
-async function findings(check, input, methods) {
+async function findings(check, input, methods, settings = {}) {
   const gateway = Object.assign(new FakeCreateGateway(), methods);
   const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
   gateway.put('namespaces', { metadata: { name: 'shop', labels } });
@@ -22,7 +22,10 @@ async function findings(check, input, methods) {
   });
   const facts = await gatherPreflightFacts(request, buildApp(request), {
     gateway,
-    settings: { clusters: new Map([['one', { namespaces: ['shop'] }]]) },
+    settings: {
+      clusters: new Map([['one', { namespaces: ['shop'] }]]),
+      ...settings,
+    },
     store: { get: () => undefined },
   });
   return assessPreflight(facts).findings.filter(it => it.check === check);
@@ -84,6 +87,18 @@ describe('admission', () => {
       persistentVolumeClaim: { claimName: 'data-kv-0' },
     });
   });
+});
+
+it('warns that a backup schedule needs a store', async () => {
+  const found = await findings(
+    'backups',
+    { backupSchedule: '6h' },
+    { checkBackups: async () => ({}) },
+    { backupStoreError: 'No store is set.' },
+  );
+  expect(found).toMatchObject([
+    { level: 'warning', sentence: expect.stringContaining('No store is set.') },
+  ]);
 });
 
 it.each([

@@ -5,13 +5,17 @@ import {
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { CreateGateway } from '@stateful-apps/backstage-plugin-node';
 import { CronTime } from 'cron';
+import { CreateSettings } from '../settings';
 import { clusterErrorMessage } from './clusterReads';
 
 /** Whether the requested backup schedule could run; `undefined` if none is requested. */
 export async function checkBackups(
-  gateway: CreateGateway,
+  {
+    gateway,
+    settings,
+    signal,
+  }: { gateway: CreateGateway; settings: CreateSettings; signal?: AbortSignal },
   { ref, options }: CreateAppRequest,
-  signal: AbortSignal | undefined,
 ): Promise<PreflightFacts['backups']> {
   if (options.kind !== 'consul' || !options.backupSchedule) return undefined;
   const schedule = parseBackupSchedule(options.backupSchedule);
@@ -22,6 +26,9 @@ export async function checkBackups(
     };
   }
   if (schedule.type === 'off' || !gateway.checkBackups) return undefined;
+  if (settings.backupStoreError) {
+    return { state: 'blocked', message: settings.backupStoreError };
+  }
   try {
     const { tls, acls } = options;
     const { problem } = await gateway.checkBackups(ref, { tls, acls, signal });
