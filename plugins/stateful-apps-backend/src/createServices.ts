@@ -19,7 +19,8 @@ import { AuthorizedStatefulAppsService } from './apps/AuthorizedStatefulAppsServ
 import { DefaultStatefulAppsService } from './apps/DefaultStatefulAppsService';
 import { StatefulAppsService } from './apps/StatefulAppsService';
 import { AccessControl } from './auth/AccessControl';
-import { AppAuthorizer, AppMatcher, registerApps } from './auth/AppAuthorizer';
+import { AppAuthorizer } from './auth/AppAuthorizer';
+import { AppMatcher, AppType } from './auth/AppType';
 import { DerivedOwners } from './auth/DerivedOwners';
 import { EntityLinks } from './auth/EntityLinks';
 import { EntityOwners } from './auth/EntityOwners';
@@ -67,8 +68,9 @@ export interface AppAccess {
   control: AccessControl;
 }
 
-/** Registers the resource type with the permission framework, so call it once. */
+/** Without `appType`, it registers the resource type with the permission framework. */
 export function createAppAccess(options: {
+  appType?: AppType;
   /** Set if the grace period is unreadable. A link is permanent, so none is decided by a guess. */
   holdsLinks?: boolean;
   store: AppStore;
@@ -98,7 +100,8 @@ export function createAppAccess(options: {
     ? new ParentGroups(options)
     : undefined;
   const control = new AccessControl({ ...options, parents });
-  const matches = registerApps({ ...options, owners });
+  const appType = options.appType ?? new AppType(options.permissionsRegistry);
+  const matches = appType.serve({ store: options.store, owners });
   const recreations = new Recreations(options.knex);
   const authorizer = new AppAuthorizer({
     ...options,

@@ -9,13 +9,14 @@ import {
   backupStoreExtensionPoint,
 } from '@stateful-apps/backstage-plugin-node';
 import { memberHealthExtensionPoint } from '@stateful-apps/backstage-plugin-node/alpha';
+import { AppType } from './auth/AppType';
 import { DEPENDENCIES } from './dependencies';
 import { systemClock } from './lib/clock';
+import { StartupRetry } from './lib/database/StartupRetry';
 import { Teardown } from './lib/Teardown';
-import { faultGauge, observeGauge } from './metrics/gauges';
 import { MemberHealthProviders } from './probe/MemberHealthProviders';
-import { createDisabledRouter } from './setup/router';
 import { start } from './start';
+import { superviseStartup } from './superviseStartup';
 
 /**
  * Watches the StatefulSets of every cluster of the Kubernetes plugin and
@@ -50,21 +51,12 @@ export const statefulAppsPlugin = createBackendPlugin({
         const config = preferOwnSettings(given.config, warn);
         const deps = { ...given, config };
         const boundary = new FaultBoundary(deps);
+        const retry = new StartupRetry(deps);
         const teardown = new Teardown(systemClock, deps.logger);
-        deps.lifecycle.addShutdownHook(() => teardown.run());
-        try {
-          await start(deps, { boundary, teardown, backupStore, memberHealth });
-        } catch (error) {
-          await teardown.run();
-          boundary.report('plugin', error);
-          deps.httpRouter.use(createDisabledRouter(deps, boundary.faults));
-          teardown.add(
-            observeGauge(
-              deps.metrics,
-              faultGauge(() => boundary.faults),
-            ),
-          );
-        }
+        const appType = new AppType(deps.permissionsRegistry);
+        const parts = { boundary, teardown, retry, appType };
+        const started = start(deps, { ...parts, backupStore, memberHealth });
+        await superviseStartup(deps, started, parts);
       },
     });
   },

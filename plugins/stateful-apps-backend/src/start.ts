@@ -11,6 +11,7 @@ import { registerActions } from './actions/registerActions';
 import { ActivityService } from './activity/ActivityService';
 import { createActivityRouter } from './activity/router';
 import { createRouter } from './apps/router';
+import { AppType } from './auth/AppType';
 import { createAccessRouter } from './auth/router';
 import { SnapshotOwners } from './auth/SnapshotOwners';
 import { createBackups } from './backups/createBackups';
@@ -33,11 +34,8 @@ import { startDeletedApps } from './leftovers/startDeletedApps';
 import { systemClock } from './lib/clock';
 import { discardSilentConnections } from './lib/database/discardSilentConnections';
 import { explainOutage } from './lib/database/explainOutage';
-import {
-  isInMemory,
-  openDatabase,
-  retryAtStartup,
-} from './lib/database/openDatabase';
+import { isInMemory, openDatabase } from './lib/database/openDatabase';
+import { StartupRetry } from './lib/database/StartupRetry';
 import { durationWarnings } from './lib/durationSettings';
 import { Teardown } from './lib/Teardown';
 import { AppLogs } from './logs/AppLogs';
@@ -86,25 +84,26 @@ export async function start(
   options: {
     boundary: FaultBoundary;
     teardown: Teardown;
+    retry: StartupRetry;
+    appType: AppType;
     backupStore?: BackupStore;
     memberHealth: MemberHealthProviders;
   },
 ): Promise<void> {
-  const { boundary, teardown, backupStore, memberHealth } = options;
+  const { boundary, teardown, retry, appType, backupStore, memberHealth } =
+    options;
   const deps = {
     ...given,
     config: await safeConfig(given.config, boundary, Boolean(backupStore)),
   };
   const { clock, gateway, logger } = deps;
   for (const warning of durationWarnings(deps.config)) logger.warn(warning);
-  const knex = await deps.database.getClient();
+  const knex = await retry.run(() => deps.database.getClient());
   teardown.add(discardSilentConnections(knex, systemClock));
-  await retryAtStartup(deps, () => openDatabase(deps.database));
+  await retry.run(() => openDatabase(deps.database));
   const history = new DatabaseHistoryStore(knex);
-  const lineages = await retryAtStartup(deps, () =>
-    Lineages.load({ knex, logger }),
-  );
-  const claimRecords = await retryAtStartup(deps, () =>
+  const lineages = await retry.run(() => Lineages.load({ knex, logger }));
+  const claimRecords = await retry.run(() =>
     ClaimRecords.load({ knex, clock, logger }),
   );
   const timelines = new DatabaseTimelineStore(knex);
@@ -155,6 +154,7 @@ export async function start(
   createSettings.off = createSettings.fault ?? createSettings.off;
   const access = createAppAccess({
     ...deps,
+    appType,
     holdsLinks: boundary.summaryOf('entity-links') !== undefined,
     store,
     knex,
@@ -201,7 +201,7 @@ export async function start(
   teardown.add(() => clusters.stop());
   teardown.add(claimRecords.start(ref => clusters.isGone(ref)));
   const settings = readRepairSettings(deps.config, {
-    isDatabaseInMemory: await isInMemory(knex),
+    isDatabaseInMemory: await retry.run(() => isInMemory(knex)),
   });
   settings.off = boundary.summaryOf('repair') ?? settings.off;
   const named = configuredClusters(given.config.getOptional('statefulApps'));
@@ -263,7 +263,7 @@ export async function start(
     repairs.executor.start();
     runs.start();
   }
-  const deletions = await retryAtStartup(deps, () =>
+  const deletions = await retry.run(() =>
     startDeletedApps({
       ...deps,
       owners: access.owners,
@@ -288,7 +288,7 @@ export async function start(
     ...repairs.memories,
     ...backups.memories,
   ];
-  await retryAtStartup(deps, () => scheduleRetention({ ...deps, memories }));
+  await retry.run(() => scheduleRetention({ ...deps, memories }));
 
   const notifierOptions = {
     ...deps,
@@ -311,7 +311,7 @@ export async function start(
     }),
   );
   teardown.add(
-    await retryAtStartup(deps, () =>
+    await retry.run(() =>
       startOwnerNotifications({ ...notifierOptions, owners: access.owners }),
     ),
   );

@@ -1,7 +1,6 @@
 import {
   BackstageCredentials,
   BackstageUserPrincipal,
-  PermissionsRegistryService,
   PermissionsService,
 } from '@backstage/backend-plugin-api';
 import { NotAllowedError } from '@backstage/errors';
@@ -10,7 +9,6 @@ import {
   PolicyDecision,
   ResourcePermission,
 } from '@backstage/plugin-permission-common';
-import { createConditionAuthorizer } from '@backstage/plugin-permission-node';
 import {
   AccessView,
   ANNOTATION_CREATED_BY,
@@ -19,62 +17,19 @@ import {
   statefulAppsAppCreatePermission,
   statefulAppsAppReadPermission,
   statefulAppsPermissions,
-  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
   formatAppName,
   StatefulSetFacts,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  AppResource,
-  statefulAppResourceRef,
-  statefulAppsPermissionRules,
-} from '@stateful-apps/backstage-plugin-node';
+import { AppResource } from '@stateful-apps/backstage-plugin-node';
 import { AppStore } from '../state/AppStore';
 import { Recreations } from '../state/Recreations';
-import { AccessControl, namespacePatternRule } from './AccessControl';
+import { AccessControl } from './AccessControl';
+import { AppMatcher } from './AppType';
 import { decide } from './decide';
 import { AppOwners, OwnedApp } from './owners';
-
-/** Applies a decision to one app. */
-export type AppMatcher = (
-  decision: PolicyDecision,
-  resource: AppResource | undefined,
-) => boolean;
-
-/** Registers apps as a resource type with the permission framework. */
-export function registerApps(options: {
-  store: AppStore;
-  owners: AppOwners;
-  permissionsRegistry: PermissionsRegistryService;
-}): AppMatcher {
-  const { store, owners, permissionsRegistry } = options;
-  permissionsRegistry.addResourceType({
-    resourceRef: statefulAppResourceRef,
-    permissions: statefulAppsPermissions,
-    rules: Object.values(statefulAppsPermissionRules),
-    getResources: async refs => {
-      const records = new Map(
-        [...store.records()].map(it => [stringifyAppRef(it.view.ref), it]),
-      );
-      const found = refs.map(ref => records.get(ref));
-      await owners.load(found);
-      return found.map<AppResource | undefined>(
-        it => it && { ref: it.view.ref, owners: owners.of(it) },
-      );
-    },
-  });
-  const ruleset = permissionsRegistry.getPermissionRuleset(
-    statefulAppResourceRef,
-  );
-  return createConditionAuthorizer({
-    getRuleByName: name =>
-      name === namespacePatternRule.name
-        ? namespacePatternRule
-        : ruleset.getRuleByName(name),
-  });
-}
 
 /** A permission that is evaluated per app. */
 export type AppPermission = ResourcePermission<

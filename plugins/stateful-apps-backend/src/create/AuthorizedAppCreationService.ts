@@ -24,11 +24,8 @@ import {
   matchesNamespace,
   Ownership,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  AppAuthorizer,
-  AppMatcher,
-  AppPermission,
-} from '../auth/AppAuthorizer';
+import { AppAuthorizer, AppPermission } from '../auth/AppAuthorizer';
+import { AppMatcher } from '../auth/AppType';
 import { AppOwners } from '../auth/owners';
 import { AppStore } from '../state/AppStore';
 import {

@@ -1,7 +1,12 @@
+import {
+  coreServices,
+  createServiceFactory,
+} from '@backstage/backend-plugin-api';
 import { mockServices } from '@backstage/backend-test-utils';
 import createKnex from 'knex';
 import { BackupDriver } from '../__testUtils__/BackupDriver';
 import { FakeGateway } from '../__testUtils__/FakeGateway';
+import { ManualClock } from '../__testUtils__/ManualClock';
 import { startPlugin } from '../__testUtils__/startPlugin';
 import { testKey } from '../backups/repository/__testUtils__/keys';
 import { startExporter } from '../metrics/__testUtils__/startExporter';
@@ -91,6 +96,91 @@ it('disables only itself on MySQL', async () => {
     /MySQL.*backend\.database\.plugin\.stateful-apps/,
   );
   expect(await failed()).toEqual(['plugin']);
+});
+
+describe('while its database is down', () => {
+  let clock;
+  let knex;
+  let getClient;
+
+  beforeEach(() => {
+    clock = new ManualClock();
+    knex = createKnex({
+      client: 'better-sqlite3',
+      connection: ':memory:',
+      useNullAsDefault: true,
+    });
+    getClient = jest.fn().mockRejectedValue(new Error('ECONNREFUSED db:5432'));
+  });
+  afterEach(async () => {
+    await running?.stop();
+    running = undefined;
+    await knex.destroy();
+  });
+
+  const startWithout = (config?) =>
+    clock.advanceUntil(
+      start({
+        clock,
+        config,
+        features: [
+          createServiceFactory({
+            service: coreServices.database,
+            deps: {},
+            factory: () => ({ getClient }),
+          }),
+        ],
+      }),
+      2_000,
+    );
+
+  it('answers 503, and starts once the database is back', async () => {
+    running = await startWithout();
+    await clock.advance(30 * 60_000);
+    const response = await fetch(`${running.url}/apps`);
+    expect(response.status).toBe(503);
+    expect(await response.text()).toMatch(/^(?!.*5432).*keeps trying/);
+    expect(await text(`${running.url}/setup/check`, 'POST')).toContain(
+      'db:5432',
+    );
+    expect(await failed()).toEqual(['plugin']);
+
+    getClient.mockResolvedValue(knex);
+    await clock.advanceUntil(running.ready('/apps'), 500);
+    expect(await text(`${running.url}/apps`)).not.toContain('disabled');
+    expect(await failed()).toEqual([]);
+    expect(
+      await text(`${running.url}/.well-known/backstage/permissions/metadata`),
+    ).toContain('stateful-apps.app.read');
+  });
+
+  it('stays disabled if the database turns out to be unsupported', async () => {
+    running = await startWithout();
+    getClient.mockResolvedValue(createKnex({ client: 'mysql2' }));
+    await clock.advance(10_000);
+
+    expect(await text(`${running.url}/setup/check`, 'POST')).toMatch(
+      /^(?!.*5432).*MySQL/,
+    );
+    expect(await failed()).toEqual(['plugin']);
+  });
+
+  it('stops retrying at shutdown', async () => {
+    await (await startWithout()).stop();
+    getClient.mockClear();
+    await clock.advance(60_000);
+    expect(getClient).not.toHaveBeenCalled();
+  });
+
+  it('fails the startup if the company asks for that', async () => {
+    const plugins = { 'stateful-apps': { onPluginBootFailure: 'abort' } };
+    await expect(
+      startWithout({ backend: { startup: { plugins } } }),
+    ).rejects.toThrow('db:5432');
+    getClient.mockClear();
+    await clock.advance(60_000);
+    expect(getClient).not.toHaveBeenCalled();
+  });
 });
 
 it.each([{ access: { adminGroups: ['platform'] } }, { acess: {} }])(

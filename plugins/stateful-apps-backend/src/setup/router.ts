@@ -77,20 +77,27 @@ export function createSetupRouter(options: {
   return router;
 }
 
-/** The only routes of a plugin that failed to start: the setup check gives the cause, and all others answer 503. */
+const WAITING =
+  "The Stateful apps plugin cannot use its database yet, and keeps trying. An administrator can find the cause in the setup check or the backend's log.";
+
+/** The only routes of a plugin that has not started: the setup check gives the cause, and all others answer 503. */
 export function createDisabledRouter(
   options: ConstructorParameters<typeof AccessControl>[0] & {
     httpAuth: HttpAuthService;
     clock: Clock;
   },
   faults: readonly StartupFault[],
+  isRetrying: boolean,
 ): express.Router {
   const { httpAuth, clock } = options;
   const router = Router();
   const json = jsonRoutes(router, request =>
     httpAuth.credentials(request, { allow: ['user', 'service'] }),
   );
-  const disabled = () => new ServiceUnavailableError(summarizeFault('plugin'));
+  const disabled = () =>
+    new ServiceUnavailableError(
+      isRetrying ? WAITING : summarizeFault('plugin'),
+    );
   json('POST /setup/check', async (_request, credentials) => {
     if (faults.some(it => it.feature === 'access')) throw disabled();
     const control = new AccessControl(options);
@@ -107,7 +114,9 @@ export function createDisabledRouter(
       title: 'Startup',
       status: 'failed',
       message: faults.map(it => it.message).join(' '),
-      fix: 'Correct the cause, and restart the backend.',
+      fix: isRetrying
+        ? 'Correct the cause. The plugin then starts by itself, unless Backstage could not create its database client. In that case, restart the backend.'
+        : 'Correct the cause, and restart the backend.',
     };
     return {
       asOf: isoTime(clock),

@@ -5,7 +5,8 @@ import { connect, createServer } from 'node:net';
 import { ManualClock } from '../../__testUtils__/ManualClock';
 import { Teardown } from '../Teardown';
 import { discardSilentConnections } from './discardSilentConnections';
-import { openDatabase, retryAtStartup } from './openDatabase';
+import { openDatabase } from './openDatabase';
+import { StartupRetry } from './StartupRetry';
 
 jest.setTimeout(60_000);
 
@@ -34,25 +35,26 @@ describe.each(databases.eachSupportedId())('the database on %s', id => {
       batch: 10,
     });
     await expect(
-      retryAtStartup({ clock: new ManualClock(), logger }, () => open(knex)),
+      new StartupRetry({ clock: new ManualClock(), logger }).run(() =>
+        open(knex),
+      ),
     ).rejects.toThrow('A later release has migrated');
   });
 
-  it('waits for the migration lock of another replica, for a limited time', async () => {
+  it('waits for the migration lock of another replica, also once that is overdue', async () => {
     const knex = await databases.init(id);
     await knex.migrate.currentVersion();
     await knex('knex_migrations_lock').update({ is_locked: 1 });
     knex.client.logger.warn = () => {};
     const clock = new ManualClock();
-    const start = () => retryAtStartup({ clock, logger }, () => open(knex));
-    expect(await clock.advanceUntil(start().catch(String), 1000)).toContain(
-      'already locked',
-    );
+    const retry = new StartupRetry({ clock, logger });
+    const opened = retry.run(() => open(knex));
+    expect(
+      await clock.advanceUntil(retry.overdue.then(String), 1000),
+    ).toContain('already locked');
 
-    logger.warn.mockImplementationOnce(() =>
-      knex.migrate.forceFreeMigrationsLock(),
-    );
-    await clock.advanceUntil(start());
+    await knex.migrate.forceFreeMigrationsLock();
+    await clock.advanceUntil(opened);
     expect(await knex('repairs')).toEqual([]);
   });
 });

@@ -1,12 +1,10 @@
 import {
   DatabaseService,
-  LoggerService,
   resolvePackagePath,
 } from '@backstage/backend-plugin-api';
-import { NotImplementedError, toError } from '@backstage/errors';
+import { NotImplementedError } from '@backstage/errors';
 import { Knex } from 'knex';
 import { readdir, statfs } from 'node:fs/promises';
-import { Clock } from '../clock';
 
 export function isSqlite(knex: Knex): boolean {
   return /sqlite/.test(knex.client.config.client);
@@ -76,28 +74,4 @@ export async function openDatabase(database: DatabaseService): Promise<Knex> {
       disableMigrationsListValidation: true,
     });
   return knex;
-}
-
-const RETRY_MS = 2_000;
-/** Backstage is not ready meanwhile, so the wait is limited. */
-const STARTUP_MS = 60_000;
-
-/** Repeats a step of the startup while the database is unreachable, or another replica migrates it. */
-export async function retryAtStartup<T>(
-  { clock, logger }: { clock: Clock; logger: LoggerService },
-  step: () => Promise<T>,
-): Promise<T> {
-  const end = clock.elapsed() + STARTUP_MS;
-  for (;;) {
-    try {
-      return await step();
-    } catch (error) {
-      if (error instanceof NotImplementedError || clock.elapsed() >= end)
-        throw error;
-      logger.warn(
-        `The database is not ready. Retrying. ${toError(error).message}`,
-      );
-      await new Promise<void>(resolve => clock.after(RETRY_MS, resolve));
-    }
-  }
 }
