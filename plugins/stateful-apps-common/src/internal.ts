@@ -161,7 +161,7 @@ export { clientAddress, describeAddress } from './create/address';
 export { buildSecret } from './create/buildObjects';
 /** @internal */
 export { clientAccessScript } from './create/consul/clientAccess';
-
+/** @internal */
 export { formatMembers } from './create/consul/formatMembers';
 /** @internal */
 export { reloadCommand } from './create/consul/secrets';
@@ -610,8 +610,6 @@ export { RESTARTED_AT } from './kubernetes/project/templateHash';
 export { isPullStuck } from './kubernetes/pullFailures';
 /** @internal */
 export { CONNECT } from './lib/connectCommand';
-/** @internal */
-export { GATEWAY_PHRASES } from './lib/gatewayPhrases';
 /** @internal */
 export { asRecord } from './lib/json';
 /** @internal */
