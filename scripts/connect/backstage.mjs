@@ -1,12 +1,17 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { mentions, withoutComments } from '../install/edits.mjs';
 import { readSources, readWorkspaces } from '../install/repository.mjs';
-import { readText } from '../install/system.mjs';
-import { clustersIn, readConfig } from './listedClusters.mjs';
+import {
+  BASE_FILE,
+  CONFIG_FILE,
+  isDeployed,
+  isLocal,
+  loadConfigFiles,
+  valueAt,
+} from './configFiles.mjs';
+import { clustersIn } from './listedClusters.mjs';
 import { fingerprint } from './secrets.mjs';
-
-export const CONFIG_FILE = 'app-config.stateful-apps.yaml';
 
 export const ALLOW_ALL =
   '@backstage/plugin-permission-backend-module-allow-all-policy';
@@ -26,102 +31,81 @@ export function findRoot(start) {
 /** Ignores what Git's line endings and a formatter may change. */
 export const configChecksum = text => fingerprint(text.replace(/[\s'"]/g, ''));
 
-/** The text of a top-level YAML key, without comments. */
-function sectionOf(text, key) {
-  const section = new RegExp(`^["']?${key}["']?\\s*:.*(\\n([ \\t].*)?$)*`, 'm');
-  const plain = text.replaceAll('\r', '').replace(/(^|[ \t])#.*/gm, '');
-  return section.exec(plain)?.[0] ?? '';
-}
+/** The lists and keys by which an installation is set up by hand. */
+const HANDWRITTEN = [
+  ...['', 'watch.', 'create.', 'repair.', 'backups.'].map(
+    it => `${it}clusters`,
+  ),
+  'repair.backupKey',
+  'backups.keys',
+].map(it => `statefulApps.${it}`);
 
-/** Drops the blocks `access` and `ownership`, whose lists `connect` does not write. */
-const withoutRules = section =>
-  section.replace(/^( +)(access|ownership):.*(\n(\1 .*| *)$)*/gm, '');
+/** The values of a key in some files, the one that wins first. */
+const valuesOf = (files, key) =>
+  files
+    .map(it => valueAt(it, key.split('.')))
+    .filter(it => it !== undefined && it !== null)
+    .reverse();
 
-/** Whether a section sets one of these keys to more than an empty list, or includes a file that may. */
-const sets = (section, keys) =>
-  new RegExp(`(\\b(${keys})|\\$include)["']?\\s*:(?!\\s*\\[\\s*\\])`).test(
-    section,
-  );
-
-/** The company's log overrides. `undefined` if they cannot be read, or if one list would be wrong for production. */
-function readLogOverrides(files) {
-  const setting = files.filter(
-    ({ name, text, config }) =>
-      name !== CONFIG_FILE &&
-      !name.includes('.local.') &&
-      (config?.backend?.logger?.overrides ||
-        sets(sectionOf(text, 'backend'), 'overrides')),
-  );
-  if (setting.length === 0) return [];
-  const [{ name, config }] = setting;
-  const list = config?.backend?.logger?.overrides;
-  return setting.length === 1 &&
-    /^app-config(\.production)?\.ya?ml$/.test(name) &&
-    Array.isArray(list)
-    ? list
-    : undefined;
-}
+/** The names of the files that set one of these keys to more than an empty list. */
+const filesWith = (files, ...keys) =>
+  files
+    .filter(file =>
+      keys.some(key => valuesOf([file], key).some(it => it.length !== 0)),
+    )
+    .map(it => it.name);
 
 /** What the config files that `connect` did not write already contain. */
-function readHandwritten(root, checksum) {
-  const files = readdirSync(root)
-    .sort()
-    .filter(name => /^app-config.*\.ya?ml$/.test(name))
-    .map(name => ({ name, text: readText(join(root, name)) ?? '' }))
-    .filter(
-      it => it.name !== CONFIG_FILE || configChecksum(it.text) !== checksum,
-    )
-    .map(it => ({ ...it, config: readConfig(join(root, it.name)) }));
-  const base = files.find(({ name }) => name === 'app-config.yaml');
-  const filesWith = (section, keys) =>
-    files
-      .filter(({ text }) => sets(withoutRules(sectionOf(text, section)), keys))
-      .map(({ name }) => name);
-  const has = (section, keys) => filesWith(section, keys).length > 0;
-  return {
-    isConfigEdited: files.some(({ name }) => name === CONFIG_FILE),
-    // Backstage replaces a list instead of merging it.
-    lists: {
-      kubernetes: filesWith('kubernetes', 'clusterLocatorMethods'),
-      statefulApps: filesWith('statefulApps', 'clusters|keys|backupKey'),
-    },
-    keys: {
-      repair: has('statefulApps', 'backupKey'),
-      backups: has('statefulApps', 'keys'),
-    },
-    listed: files.flatMap(clustersIn),
-    hasServiceLocator: has('kubernetes', 'serviceLocatorMethod'),
-    // A deployment does not load a local file, and would run without its rules.
-    hasAdmins: files.some(
-      ({ name, text }) =>
-        !name.includes('.local.') &&
-        /\badminGroups\b/.test(sectionOf(text, 'statefulApps')),
+function describeConfig(loaded, checksum) {
+  const generated = loaded.filter(it => it.name === CONFIG_FILE);
+  const edited = generated.filter(it => configChecksum(it.text) !== checksum);
+  const own = loaded.filter(it => it.name !== CONFIG_FILE);
+  const files = own.filter(it => !isLocal(it));
+  const lists = {
+    kubernetes: filesWith(
+      [...own, ...edited],
+      'kubernetes.clusterLocatorMethods',
     ),
-    hasLabelSetting: files.some(({ text }) =>
-      /\bfromKubernetesId\b/.test(sectionOf(text, 'statefulApps')),
+    statefulApps: filesWith([...files, ...edited], ...HANDWRITTEN),
+  };
+  // Once the generated file has the section, a later list replaces only its own key.
+  const isHandwritten =
+    filesWith(files, ...HANDWRITTEN).length > 0 &&
+    valuesOf(generated, 'statefulApps').length === 0;
+  const deployed = [...edited, ...own.filter(isDeployed)];
+  const relevant = isHandwritten ? [...edited, ...files] : deployed;
+  const valueOf = key => valuesOf(relevant, `statefulApps.${key}`)[0];
+  const has = key => valueOf(key) !== undefined;
+  const named = (...names) =>
+    names.flatMap(name => own.filter(it => it.name === name));
+  return {
+    ...{ files, lists, isHandwritten },
+    isConfigEdited: edited.length > 0,
+    problems: own.flatMap(it => it.problem ?? []),
+    keys: { repair: has('repair.backupKey'), backups: has('backups.keys') },
+    listed: [...own, ...edited].flatMap(clustersIn),
+    generatesKubernetes: valuesOf(generated, 'kubernetes').length > 0,
+    hasAdmins: has('access.adminGroups'),
+    hasCreateRules: has('access.create'),
+    leavesAllToPolicy: valueOf('access') === 'policy',
+    hasStore: has('backups.store.directory') || has('backups.store.bucketName'),
+    store: Object.assign(
+      {},
+      ...valuesOf(deployed, 'statefulApps.backups.store').reverse(),
     ),
     // Other files apply only to some environments.
-    hasPermissions: String(base?.config?.permission?.enabled) === 'true',
+    hasPermissions:
+      String(valuesOf(named(BASE_FILE), 'permission.enabled')[0]) === 'true',
     hasMemoryDatabase:
-      files
-        .filter(({ name }) => /^app-config(\.local)?\.yaml$/.test(name))
-        .map(({ config }) => config?.backend?.database?.connection)
-        .find(Boolean) === ':memory:',
-    hasCreateRules: files.some(({ text, config }) =>
-      config
-        ? config.statefulApps?.access?.create
-        : /\bgroups\b/.test(sectionOf(text, 'statefulApps')),
-    ),
-    logOverrides: readLogOverrides(files),
-    hasSchedule: has('statefulApps', 'schedule'),
-    hasStore: has('statefulApps', 'store'),
-    hasProvider: has('catalog', 'statefulApps'),
-    hasRequestTimeout: has('backend', 'requestTimeout'),
+      valuesOf(
+        named(BASE_FILE, 'app-config.local.yaml'),
+        'backend.database.connection',
+      )[0] === ':memory:',
   };
 }
 
-/** `allow-all`, `exported` for the policy of `-node`, or `unknown`. */
-function readPolicy(root) {
+/** The backend's policy: `allow-all`, `exported` for the one of `-node`, or `unknown`. And whether it calls `setStore`. */
+function describeCode(root) {
   const hasWorkspaces = existsSync(join(root, 'package.json'));
   const backends = (hasWorkspaces ? readWorkspaces(root) : []).filter(
     ({ role }) => role.startsWith('backend'),
@@ -132,11 +116,23 @@ function readPolicy(root) {
   const isDiscovered =
     /\bdiscoveryFeatureLoader\b/.test(code) &&
     backends.some(({ manifest }) => manifest.dependencies?.[ALLOW_ALL]);
-  if (isDiscovered || mentions(code, ALLOW_ALL)) return 'allow-all';
-  return /\bcreateStatefulAppsPolicy/.test(code) ? 'exported' : 'unknown';
+  const other = /\bcreateStatefulAppsPolicy/.test(code)
+    ? 'exported'
+    : 'unknown';
+  return {
+    policy: isDiscovered || mentions(code, ALLOW_ALL) ? 'allow-all' : other,
+    setsStore: /\bbackupStoreExtensionPoint\b/.test(code),
+  };
 }
 
 /** What `connect` must respect in a Backstage repository. */
-export function readBackstage(root, checksum) {
-  return { ...readHandwritten(root, checksum), policy: readPolicy(root) };
+export async function readBackstage(root, checksum) {
+  const config = describeConfig(await loadConfigFiles(root), checksum);
+  const { policy, setsStore } = describeCode(root);
+  return {
+    ...config,
+    policy,
+    hasStore: config.hasStore || setsStore,
+    isRepository: existsSync(join(root, 'backstage.json')),
+  };
 }

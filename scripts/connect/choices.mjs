@@ -199,7 +199,7 @@ export function chooseCluster(
     namespaces: [],
     features: [],
     serviceAccountNamespace: 'backstage',
-    // Choices saved without this key share their read token with the Kubernetes plugin.
+    // `migrateChoices` converts a cluster without this key.
     ...(previous ? pinCreators(previous) : { dedicated: true }),
     ...choices,
     ...(options.add && previous && addTo(pinCreators(previous), choices)),
@@ -219,5 +219,7 @@ export function chooseCluster(
   const clusters = previous
     ? saved.clusters.map(it => (it === previous ? cluster : it))
     : [...saved.clusters, cluster];
-  return { cluster, previous, all: { ...saved, backupStore, clusters } };
+  // `watch` would hide the other clusters, and limit nothing in these.
+  const watch = clusters.every(it => it.readAll) ? undefined : saved.watch;
+  return { cluster, previous, all: { ...saved, backupStore, watch, clusters } };
 }

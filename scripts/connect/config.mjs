@@ -1,3 +1,6 @@
+import { OWN_STORE } from './backupStore.mjs';
+import { merge } from './configFiles.mjs';
+import { usesAppSecrets } from './grants.mjs';
 import { probedNamespaces } from './namespaces.mjs';
 import { clusterVariable, tokenVariable } from './secrets.mjs';
 import { teamSections, templateSection } from './teams.mjs';
@@ -13,20 +16,9 @@ const QUIET_GATEWAY = {
 
 const variable = name => `\${${name}}`;
 
-const tokenOf = (cluster, account) => ({
+export const tokenOf = (cluster, account) => ({
   serviceAccountToken: variable(tokenVariable(cluster, account)),
 });
-
-const isObject = value => value?.constructor === Object;
-
-/** Merges as Backstage does: objects key by key, anything else as a whole. */
-function merge(base, override) {
-  if (!isObject(base) || !isObject(override)) return override ?? base;
-  const keys = Object.keys({ ...base, ...override });
-  return Object.fromEntries(
-    keys.map(key => [key, merge(base[key], override[key])]),
-  );
-}
 
 /** Whether the Kubernetes plugin has the cluster without `connect`. */
 export const isListed = (cluster, { listed }) =>
@@ -35,13 +27,13 @@ export const isListed = (cluster, { listed }) =>
 /** With the allow-all policy, only the access rules keep teams apart. */
 export const allowsFeatures = (
   { accessRules, adminGroups },
-  { policy, hasAdmins },
+  { policy, hasAdmins, leavesAllToPolicy },
 ) =>
   policy !== 'allow-all' ||
-  hasAdmins ||
-  Boolean(accessRules && adminGroups?.length);
+  (!leavesAllToPolicy &&
+    (hasAdmins || Boolean(accessRules && adminGroups?.length)));
 
-function addressOf(cluster) {
+export function addressOf(cluster) {
   const { url, caData, skipTLSVerify } = cluster;
   return {
     // The address is unknown if there is no kubeconfig.
@@ -51,34 +43,29 @@ function addressOf(cluster) {
   };
 }
 
-function kubernetesSection(clusters, backstage) {
-  const shared = clusters
-    .filter(it => !it.dedicated && !isListed(it, backstage))
-    .map(cluster => ({
-      name: cluster.name,
-      ...addressOf(cluster),
-      authProvider: 'serviceAccount',
-      ...tokenOf(cluster, 'read'),
-    }));
-  const serviceLocatorMethod = { type: 'multiTenant' };
-  if (shared.length > 0) {
-    return {
-      serviceLocatorMethod,
-      clusterLocatorMethods: [{ type: 'config', clusters: shared }],
-    };
-  }
-  if (backstage.lists.kubernetes.length > 0 || clusters.some(it => it.listed))
+/** Whether the host may have clusters in files that are not here, as Developer Hub has in `pluginConfig`. */
+export const mayHideClusters = ({ clusters }, backstage) =>
+  !backstage.isRepository &&
+  !backstage.generatesKubernetes &&
+  !clusters.some(it => it.listed === false);
+
+/** The Kubernetes plugin, which hosts the gateway, starts only with these keys. */
+function kubernetesSection(all, backstage) {
+  const { clusters, clusterLocatorMethods = [] } = all;
+  if (
+    clusterLocatorMethods.length === 0 &&
+    (clusters.some(it => it.listed) || mayHideClusters(all, backstage))
+  )
     return undefined;
-  // The Kubernetes plugin, which hosts the gateway, starts only with these keys.
   return {
-    ...(!backstage.hasServiceLocator && { serviceLocatorMethod }),
-    clusterLocatorMethods: [],
+    serviceLocatorMethod: { type: 'multiTenant' },
+    clusterLocatorMethods,
   };
 }
 
-/** `watch` hides every other cluster, so only choices that were saved with it keep it. */
-function watchSection(clusters) {
-  if (clusters.every(it => it.dedicated || it.readAll)) return undefined;
+/** `watch` hides every other cluster, so it lists all that are connected. */
+function watchSection({ watch, clusters }) {
+  if (!watch) return undefined;
   return {
     clusters: clusters.map(cluster => ({
       name: cluster.name,
@@ -88,12 +75,12 @@ function watchSection(clusters) {
 }
 
 function pluginCluster(cluster, backstage) {
-  const { name, dedicated, readAll, prometheus, settings } = cluster;
+  const { name, readAll, prometheus, settings } = cluster;
   const namespaces = probedNamespaces(cluster);
   const generated = {
     name,
-    ...(dedicated && !isListed(cluster, backstage) && addressOf(cluster)),
-    ...(dedicated && !readAll && { namespaces }),
+    ...(!isListed(cluster, backstage) && addressOf(cluster)),
+    ...(!readAll && { namespaces }),
     // Its own read token keeps the plugin working if the Kubernetes plugin
     // already has this cluster, with any authProvider.
     read: tokenOf(cluster, readAll ? 'read-all' : 'read'),
@@ -133,8 +120,8 @@ export function buildConfig(all, backstage) {
   const orNothing = list => (list.length > 0 ? list : undefined);
   const [backupKey, ...previousKeys] = keysOf('repair');
 
-  const create = section('create', 'create', {}, ({ appSecrets }) => ({
-    useAppSecrets: appSecrets || undefined,
+  const create = section('create', 'create', {}, cluster => ({
+    useAppSecrets: usesAppSecrets(cluster) || undefined,
   }));
   const repair = section('repair', 'repair', {
     backupKey,
@@ -142,60 +129,35 @@ export function buildConfig(all, backstage) {
   });
   const backups = section('backups', 'backup', {
     keys: orNothing(keysOf('backups')),
-    schedule: backstage.hasSchedule ? undefined : '6h',
-    store: backupStore ?? undefined,
+    store: backupStore === OWN_STORE ? undefined : (backupStore ?? undefined),
   });
   const schedule = { frequency: { seconds: 10 }, timeout: { seconds: 30 } };
-  const kubernetes = kubernetesSection(clusters, backstage);
-  // Node.js otherwise stops the upload of a restore after five minutes.
-  const server =
-    repair && !backstage.hasRequestTimeout
-      ? { requestTimeout: { minutes: 20 } }
-      : undefined;
-  // Backstage replaces lists, so the company's own overrides are repeated.
-  const logger = backstage.logOverrides && {
-    overrides: [QUIET_GATEWAY, ...backstage.logOverrides],
-  };
-  const isAlreadySet =
-    backstage.hasPermissions && clusters.every(it => it.dedicated);
   const setsPermissions =
-    all.enablePermissions ??
-    (enabled && (create || repair || backups) && !isAlreadySet);
+    all.enablePermissions ?? (enabled && (create || repair || backups));
   return {
-    ...(kubernetes && { kubernetes }),
+    kubernetes: kubernetesSection(all, backstage),
     statefulApps: {
       ...teamSections(all, backstage),
-      ...((create || repair || backups) && {
-        allowMissingTokens: all.allowMissingTokens,
-      }),
-      watch: watchSection(clusters),
+      watch: watchSection(all),
       clusters: clusters.map(it => pluginCluster(it, backstage)),
       create,
       repair,
       backups,
     },
     ...(setsPermissions && { permission: { enabled: true } }),
-    ...((server || logger) && { backend: { server, logger } }),
+    backend: {
+      // Node.js otherwise stops the upload of a restore after five minutes.
+      server: repair && { requestTimeout: { minutes: 20 } },
+      logger: { overrides: [QUIET_GATEWAY] },
+    },
     ...((create || all.templateOwner) && {
       catalog: {
         providers: {
           // Gives a created app its catalog page.
-          statefulApps:
-            backstage.hasProvider || !create ? undefined : { schedule },
+          statefulApps: create && { schedule },
           statefulAppsTemplates: templateSection(all),
         },
       },
     }),
   };
-}
-
-/** Separates the sections that `connect` may write from those to merge by hand. */
-export function splitConfig(config, { lists, isConfigEdited }) {
-  const part = isManual =>
-    Object.fromEntries(
-      Object.entries(config).filter(
-        ([key]) => (isConfigEdited || lists[key]?.length > 0) === isManual,
-      ),
-    );
-  return { generated: part(false), manual: part(true) };
 }

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { readText } from '../install/system.mjs';
-import { CONFIG_FILE } from './backstage.mjs';
+import { CONFIG_FILE } from './configFiles.mjs';
 
 const PATHS = ['Dockerfile', 'packages/backend/Dockerfile'];
 

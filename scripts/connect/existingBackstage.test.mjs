@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setUp } from './__testUtils__/setUp.mjs';
 import { readBackstage } from './backstage.mjs';
-import { CHOICES_FILE } from './choices.mjs';
 import { findExtraAccess } from './extraAccess.mjs';
 import { readOptions } from './options.mjs';
 import { askAboutBackstage, askAboutCluster, promptFor } from './questions.mjs';
@@ -13,21 +12,6 @@ const listing = (url, name = 'eu-1') => ({
   ...OWN_POLICY,
   'app-config.yaml': `kubernetes:\n  clusterLocatorMethods:\n    - type: config\n      clusters:\n        - { name: ${name}, url: '${url}' }\n`,
 });
-
-/** As version 0.2.0 saves them. */
-const RELEASED_CHOICES = {
-  [CHOICES_FILE]: JSON.stringify({
-    clusters: [
-      {
-        name: 'prod',
-        namespaces: ['shop'],
-        features: ['repair'],
-        serviceAccountNamespace: 'backstage',
-        url: 'https://prod.example.com',
-      },
-    ],
-  }),
-};
 
 const placesOf = (cluster, role) =>
   cluster
@@ -40,6 +24,7 @@ const placesOf = (cluster, role) =>
 for (const [how, files] of Object.entries({
   'its address': listing('https://PROD.example.com:443/'),
   'a variable': listing('${K8S_URL}'),
+  'a default': listing('${UNSET:-https://prod.example.com}'),
   'an included file': {
     ...OWN_POLICY,
     'app-config.yaml': 'kubernetes:\n  $include: k8s.yaml#kubernetes\n',
@@ -55,7 +40,6 @@ for (const [how, files] of Object.entries({
     assert.deepEqual(config(), {
       statefulApps: {
         access: { adminGroups: ['group:default/platform'] },
-        ownership: { fromKubernetesId: true },
         clusters: [
           {
             name: 'eu-1',
@@ -84,7 +68,9 @@ for (const [how, files] of Object.entries({
 
 test('an unattended run adds an unrecognized cluster safely, and it can be renamed', t => {
   const { config, connect } = setUp(t, listing('${UNSET}'));
-  const { status, stdout } = connect('-n shop --features backups --write');
+  const { status, stdout } = connect(
+    '-n shop --features backups --backup-store /b --write',
+  );
   assert.equal(status, 0);
   assert.match(
     stdout,
@@ -107,7 +93,7 @@ test('an unattended run adds an unrecognized cluster safely, and it can be renam
   );
   assert.deepEqual(
     [config().permission, config().statefulApps.access],
-    [undefined, undefined],
+    [undefined, 'policy'],
   );
 });
 
@@ -131,7 +117,9 @@ test('a new namespace that matches a pattern needs only RoleBindings', t => {
 test('--cluster never acts on another cluster, and --add removes nothing', t => {
   const { config, connect } = setUp(t);
   connect('--context lab --name test -n shop --features repair --write');
-  connect('--cluster test --add -n course --features backups --write');
+  connect(
+    '--cluster test --add -n course --features backups --backup-store /b --write',
+  );
   const { clusters, repair, backups } = config().statefulApps;
   assert.deepEqual(
     clusters.map(it => it.url),
@@ -144,25 +132,6 @@ test('--cluster never acts on another cluster, and --add removes nothing', t => 
     connect('--cluster test --context prod').stderr,
     /does not match/,
   );
-});
-
-test("released choices keep their config, and --read-all does not widen the Kubernetes plugin's token", t => {
-  const { cluster, config, connect } = setUp(t, {
-    ...OWN_POLICY,
-    ...RELEASED_CHOICES,
-  });
-  connect('--write');
-  const { kubernetes, statefulApps, permission } = config();
-  assert.deepEqual(Object.keys(statefulApps), ['watch', 'clusters', 'repair']);
-  assert.deepEqual(permission, { enabled: true });
-  assert.match(JSON.stringify(kubernetes), /PROD_READ_TOKEN/);
-
-  assert.equal(connect('--read-all --apply -y').status, 0);
-  assert.deepEqual(
-    [config().kubernetes, config().statefulApps.watch],
-    [kubernetes, undefined],
-  );
-  assert.deepEqual(placesOf(cluster, 'read'), ['shop']);
 });
 
 test("a message's command connects a listed cluster without hiding its other namespaces", t => {
@@ -207,12 +176,17 @@ test('edits the Dockerfile only on request, once, and if the image has the file'
 });
 
 test('asks each question only if its flag is absent', async t => {
-  const backstage = readBackstage(setUp(t, listing('${UNSET}')).repo.path);
+  const backstage = await readBackstage(
+    setUp(t, listing('${UNSET}')).repo.path,
+  );
   const run = async (args, answers) => {
     const facts = {
       backstage,
       saved: { clusters: [] },
-      all: { clusters: [{ features: ['repair'] }] },
+      all: {
+        clusters: [{ features: ['backups'] }],
+        backupStore: readOptions(args).backupStore,
+      },
       options: readOptions(args),
       connection: { context: 'prod', url: 'https://prod.example.com' },
       dockerfiles: [{ path: 'Dockerfile', text: 'CMD' }],
@@ -224,9 +198,9 @@ test('asks each question only if its flag is absent', async t => {
     ];
   };
   assert.deepEqual(
-    await run([], ['EU-1', 'y', 'ops', '', 'yes']),
+    await run([], ['EU-1', 'y', '/b', 'ops', '', 'yes']),
     await run(
-      '--name eu-1 --read-all --admin-groups ops --no-enable-permissions --dockerfile'.split(
+      '--name eu-1 --read-all --backup-store /b --admin-groups ops --no-enable-permissions --dockerfile'.split(
         ' ',
       ),
       [],
@@ -246,7 +220,7 @@ test('an unattended first run says what follows from having no administrators', 
   for (const mode of ['--write', '--apply -y']) {
     const { config, connect } = setUp(t, OWN_POLICY);
     assert.match(
-      connect(`-n shop --features backups ${mode}`).stdout,
+      connect(`-n shop --features backups --backup-store /b ${mode}`).stdout,
       /adminGroups is empty.*no user can download.*without an owner.*--admin-groups.*--no-access-rules/,
     );
     assert.deepEqual(config().statefulApps.access, { adminGroups: [] });
@@ -302,7 +276,9 @@ test('access rules in a local config file do not stand in for deployed ones', t 
     'app-config.local.yaml':
       'statefulApps:\n  access:\n    adminGroups: [guests]\n',
   });
-  connect('-n shop --features backups --admin-groups platform --write');
+  connect(
+    '-n shop --features backups --backup-store /b --admin-groups platform --write',
+  );
   assert.deepEqual(config().statefulApps.access, {
     adminGroups: ['group:default/platform'],
   });

@@ -16,7 +16,7 @@ const SOURCE = new URL(
 
 let grants;
 
-/** `GRANTS` of `-common`: packed as JSON, or read from the checkout, which may have no dependencies yet. */
+/** `GRANTS` of `-common`: packed as JSON, or read from the checkout. */
 export function loadGrants() {
   if (existsSync(PACKED)) return readJson(PACKED);
   grants ??= JSON.parse(
@@ -49,7 +49,13 @@ const ROLES = {
   'read-inspect': named,
   probe: always,
   'probe-connect': cluster =>
-    usesPortForward(cluster) ? always(cluster) : (cluster.chartSecrets ?? []),
+    cluster.portForward || cluster.appSecrets
+      ? always(cluster)
+      : // A token from an app's Secret travels through a port-forward.
+        [
+          ...(usesAppSecrets(cluster) ? cluster.namespaces : []),
+          ...(cluster.chartSecrets ?? []),
+        ],
   'probe-prometheus': ({ prometheus }) =>
     prometheus?.service ? [prometheus.service.namespace] : [],
   create: withFeature('create'),
@@ -63,9 +69,9 @@ const ROLES = {
   'create-namespaces': never,
 };
 
-/** A token from an app's Secret travels through a port-forward. */
-const usesPortForward = ({ portForward, appSecrets }) =>
-  portForward || appSecrets;
+/** A created Consul has ACLs, so creation includes its Secrets, unless they or port-forwards were declined. */
+export const usesAppSecrets = ({ appSecrets, portForward, features }) =>
+  appSecrets ?? (features.includes('create') && portForward !== false);
 
 /** One rule per API group, from verbs and resources as `GRANTS` writes them. */
 function policyRules([verbs, resources], resourceNames) {
@@ -119,7 +125,7 @@ export function selectRoles(allGrants, cluster, existing = []) {
   }
   return [...roles.values()].flatMap(role => {
     if (role.account !== 'read' || !cluster.readAll) return role;
-    return cluster.dedicated ? toReadAll(role) : [role, toReadAll(role)];
+    return cluster.keepsReadAccount ? [role, toReadAll(role)] : toReadAll(role);
   });
 }
 

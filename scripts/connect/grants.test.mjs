@@ -68,6 +68,13 @@ test('each option adds only its own roles', () => {
   ]);
   assert.deepEqual(added({ features: ['backups'] }), ['backup']);
   assert.deepEqual(added({ features: ['repair'] }), ['repair']);
+  const create = ['create', 'create-preflight'];
+  assert.deepEqual(added({ features: ['create'] }), [
+    'probe-connect',
+    ...create,
+  ]);
+  for (const declined of [{ appSecrets: false }, { portForward: false }])
+    assert.deepEqual(added({ features: ['create'], ...declined }), create);
   assert.deepEqual(added({ chartSecrets: ['shop'] }), ['probe-connect']);
   assert.deepEqual(added({ portForward: true }), ['probe-connect']);
   assert.deepEqual(added({ prometheus: { url: 'https://p.example.com' } }), []);

@@ -1,15 +1,18 @@
 import { join } from 'node:path';
 import { confirm, InstallError, readText } from '../install/system.mjs';
 import { applyChanges, planChanges, readTokens } from './applyObjects.mjs';
-import { CONFIG_FILE, findRoot, readBackstage } from './backstage.mjs';
+import { findRoot, readBackstage } from './backstage.mjs';
+import { requireStore } from './backupStore.mjs';
 import { checkAccess } from './checkAccess.mjs';
 import { chooseCluster, readSaved } from './choices.mjs';
-import { buildConfig, splitConfig } from './config.mjs';
+import { buildConfig } from './config.mjs';
+import { CONFIG_FILE } from './configFiles.mjs';
 import { findDockerfiles } from './dockerfiles.mjs';
 import { accountsOf, loadGrants, selectRoles } from './grants.mjs';
 import { Kubectl, NoClusterError } from './Kubectl.mjs';
 import { isSameServer } from './listedClusters.mjs';
 import { buildManifests } from './manifests.mjs';
+import { migrateChoices } from './migrateChoices.mjs';
 import { findNamespaces } from './namespaces.mjs';
 import { notesFor } from './notes.mjs';
 import { readOptions, USAGE } from './options.mjs';
@@ -21,6 +24,7 @@ import {
   SECRETS_FILE,
   tokenVariable,
 } from './secrets.mjs';
+import { splitConfig } from './splitConfig.mjs';
 import { toComment, toYaml } from './toYaml.mjs';
 
 /** The gateway runs only if the file with the Kubernetes plugin's clusters is loaded too. */
@@ -96,8 +100,9 @@ async function readNamedConnection(kubectl, options, { saved, backstage }) {
 /** Decides everything from the options, the repository and the user's answers. Changes nothing. */
 async function prepare(kubectl, options) {
   const root = findRoot(process.cwd());
-  const saved = readSaved(root);
-  const backstage = readBackstage(root, saved.configChecksum);
+  const stored = readSaved(root);
+  const backstage = await readBackstage(root, stored.configChecksum);
+  const saved = migrateChoices(stored, backstage);
   const dockerfiles = findDockerfiles(root);
   const read = options.cluster ? readNamedConnection : readConnection;
   const { connection, kubeconfig } = await read(kubectl, options, {
@@ -122,9 +127,11 @@ async function prepare(kubectl, options) {
   );
   const { cluster } = chosen;
   const all = await askAboutBackstage({ ...facts, ...chosen }, prompt);
+  const isOnlyChecking = options.check && !options.write && !options.apply;
+  if (!isOnlyChecking) requireStore(all, saved, backstage);
   const namespaces = await findNamespaces(kubeconfig && kubectl, cluster);
   const known = { ...process.env, ...readSecrets(root) };
-  const keys = planKeys(
+  const keys = await planKeys(
     known,
     saved.keys,
     all.clusters
@@ -137,23 +144,29 @@ async function prepare(kubectl, options) {
   const objects = buildManifests(cluster, roles);
   const header = `RBAC for the cluster ${cluster.name}, written by connect.mjs.
 Requires the namespace ${cluster.serviceAccountNamespace}.`;
-  const config = buildConfig(all, backstage);
+  const split = splitConfig(buildConfig(all, backstage), backstage);
   return {
-    ...{ config, namespaces, kubeconfig, dockerfiles },
+    ...{ split, namespaces, kubeconfig, dockerfiles },
     ...{ root, cluster, all, backstage, known, keys, roles, objects },
     manifests: toComment(header) + objects.map(toYaml).join('---\n'),
-    notes: notesFor({ ...facts, ...chosen, all, config, namespaces }),
+    notes: notesFor({ ...facts, ...chosen, all, split, namespaces }),
   };
 }
 
-function printYaml({ manifests, config, notes }) {
+const mergeStep = ({ manual }) =>
+  Object.keys(manual).length > 0 &&
+  `Config to merge by hand:\n\n${toYaml(manual).trimEnd()}`;
+
+function printYaml({ manifests, split, notes }) {
   const closing =
     'Nothing was changed. Add --write to save the files, or --apply to also apply them.';
   process.stdout.write(
     [
       `${manifests}---`,
-      toComment(CONFIG_FILE) + toYaml(config),
-      toComment([...notes, closing].join('\n\n')),
+      toComment(CONFIG_FILE) + toYaml(split.generated),
+      toComment(
+        [mergeStep(split), ...notes, closing].filter(Boolean).join('\n\n'),
+      ),
     ].join('\n'),
   );
 }
@@ -186,11 +199,10 @@ async function apply(kubectl, plan, { yes }) {
 
 /** Saves the files, and returns what remains to do. */
 function write(plan, tokens) {
-  const { root, backstage, keys, notes } = plan;
-  const { generated, manual } = splitConfig(plan.config, backstage);
+  const { root, backstage, keys, notes, split } = plan;
   const written = saveFiles(root, {
     ...plan,
-    config: backstage.isConfigEdited ? undefined : generated,
+    config: backstage.isConfigEdited ? undefined : split.generated,
     secrets: { ...keys.generated, ...tokens },
   });
   const lines = written.map(path => `write    ${path}`);
@@ -199,8 +211,7 @@ function write(plan, tokens) {
   return [
     newKeys &&
       `Warning: copy ${newKeys} from ${SECRETS_FILE} to your secret store now. A backup cannot be restored without its key.`,
-    Object.keys(manual).length > 0 &&
-      `Config to merge by hand:\n\n${toYaml(manual).trimEnd()}`,
+    mergeStep(split),
     ...notes,
     tokens
       ? startStep(plan)

@@ -5,11 +5,14 @@ import { test } from 'node:test';
 import { identityToRecipient } from 'age-encryption';
 import { parseAllDocuments } from 'yaml';
 import { setUp } from './__testUtils__/setUp.mjs';
-import { ALLOW_ALL, CONFIG_FILE } from './backstage.mjs';
+import { ALLOW_ALL } from './backstage.mjs';
+import { CONFIG_FILE } from './configFiles.mjs';
 import { fingerprint, readSecrets, SECRETS_FILE } from './secrets.mjs';
 
-const ALL = '--namespaces shop,course --features create,repair,backups,volumes';
-const BACKUPS = '--namespaces shop --features repair,backups';
+const ALL =
+  '--namespaces shop,course --features create,repair,backups,volumes --backup-store /backups';
+const BACKUPS =
+  '--namespaces shop --features repair,backups --backup-store /backups';
 
 test('by default prints YAML with read access, and changes nothing', t => {
   const { repo, cluster, connect } = setUp(t);
@@ -29,7 +32,7 @@ test('by default prints YAML with read access, and changes nothing', t => {
     ].sort(),
     ['get', 'list', 'watch'],
   );
-  assert.deepEqual(Object.keys(config.statefulApps), ['ownership', 'clusters']);
+  assert.deepEqual(Object.keys(config.statefulApps), ['clusters']);
   assert.deepEqual(config.statefulApps.clusters[0].namespaces, [
     '123',
     'no',

@@ -1,5 +1,6 @@
-import { CONFIG_FILE } from './backstage.mjs';
-import { allowsFeatures, isListed } from './config.mjs';
+import { COPY_BACKUPS, OWN_STORE } from './backupStore.mjs';
+import { allowsFeatures, isListed, mayHideClusters } from './config.mjs';
+import { BASE_FILE, CONFIG_FILE, isDeployed } from './configFiles.mjs';
 import { isSameServer } from './listedClusters.mjs';
 import { OWNER_LABEL } from './manifests.mjs';
 import {
@@ -11,12 +12,10 @@ import { teamNotes } from './teams.mjs';
 
 function accessNote(backstage, all) {
   const fix = 'Run connect with --admin-groups <group> --write.';
-  if (backstage.hasAdmins) {
-    return (
-      all.adminGroups &&
-      'Warning: your own config sets statefulApps.access.adminGroups, so --admin-groups has no effect.'
-    );
+  if (backstage.leavesAllToPolicy && !allowsFeatures(all, backstage)) {
+    return 'Warning: your backend has the allow-all policy, and your config sets statefulApps.access to policy. Creation, repairs and backups therefore stay disabled. Remove that key.';
   }
+  if (backstage.hasAdmins || backstage.leavesAllToPolicy) return undefined;
   if (!allowsFeatures(all, backstage)) {
     return `Warning: your backend has the allow-all policy, and no administrators are set. Creation, repairs and backups therefore stay disabled. ${fix}`;
   }
@@ -26,15 +25,16 @@ function accessNote(backstage, all) {
       `Warning: no administrators are set (statefulApps.access.adminGroups is empty). Owners can operate their apps. Whatever your permission policy allows, no user can download backups, create apps or operate an app without an owner. ${fix} If your permission policy decides all that, use --no-access-rules.`
     );
   }
-  return (
-    backstage.policy === 'unknown' &&
-    `Warning: if your permission policy allows by default, every user can operate every app and download its backups. ${fix}`
-  );
+  if (backstage.policy !== 'unknown') return undefined;
+  return all.accessRules === false
+    ? `Warning: --no-access-rules leaves all to your permission policy. If that allows by default, every user can operate every app and download its backups. ${fix}`
+    : `No administrators are set. If your permission policy allows by default, only owners can operate an app, and no user can download backups. ${fix} If your policy decides all that, use --no-access-rules.`;
 }
 
-function permissionNote({ hasPermissions }, { enablePermissions }, config) {
-  if (hasPermissions || enablePermissions) return undefined;
-  return config.permission
+function permissionNote({ hasPermissions }, { enablePermissions }, split) {
+  const isOwn = split.omitted.some(it => it.path[0] === 'permission');
+  if (hasPermissions || enablePermissions || isOwn) return undefined;
+  return split.generated.permission
     ? 'The config sets permission.enabled, so every plugin enforces your permission policy. To prevent that, use --no-enable-permissions.'
     : 'Logs, creation, repairs and backups require permission.enabled. Unless your config sets it, run connect with --enable-permissions.';
 }
@@ -49,7 +49,6 @@ function listingNote(cluster, backstage) {
   }
   if (!isListed(cluster, backstage)) {
     return (
-      cluster.dedicated &&
       lists.kubernetes.length > 0 &&
       `Your config files do not list "${name}", so it is added for this plugin only. If Backstage has the cluster under another name, run connect with that --name, or its apps appear twice.`
     );
@@ -62,20 +61,53 @@ function listingNote(cluster, backstage) {
   );
 }
 
-function mergeNote({ lists, keys, isConfigEdited }, config) {
-  const sections = Object.entries(lists)
-    .filter(([section, files]) => config[section] && files.length > 0)
-    .map(([section, files]) => `"${section}" in ${files.join(' and ')}`);
-  if (sections.length === 0 && !isConfigEdited) return undefined;
+/** The gateway starts only if the Kubernetes plugin has a config. */
+function kubernetesNote(all, backstage, { generated }) {
+  const { lists, files, isConfigEdited } = backstage;
+  if (generated.kubernetes || all.clusters.some(it => it.listed))
+    return undefined;
+  if (lists.kubernetes.length === 0) {
+    return (
+      mayHideClusters(all, backstage) &&
+      'Warning: this folder is no Backstage repository, so the clusters of the Kubernetes plugin are unknown. If it has this cluster, add --listed --name <cluster>. If it has no config at all, add --no-listed, or the gateway does not start.'
+    );
+  }
+  return (
+    !isConfigEdited &&
+    !files.some(it => isDeployed(it) && lists.kubernetes.includes(it.name)) &&
+    `The gateway starts only where the Kubernetes plugin's config in ${lists.kubernetes.join(' or ')} is loaded. For other environments, set kubernetes.serviceLocatorMethod and clusterLocatorMethods in ${BASE_FILE}.`
+  );
+}
+
+/** The choices that the user's files overrule. Defaults and the list of `mergeNote` need no note. */
+const overruledNotes = ({ omitted }) =>
+  omitted
+    .filter(({ path }) => /^(statefulApps|permission)$/.test(path[0]))
+    .filter(({ value }) => value.length !== 0)
+    .map(
+      ({ path, file }) =>
+        `Warning: ${file.name} sets ${path.join('.')}, so connect does not write its own value.${
+          file.name === BASE_FILE
+            ? ''
+            : ` For the environments without that file, set the key in ${BASE_FILE}.`
+        }`,
+    );
+
+function mergeNote(backstage, { manual, omitted }) {
+  const { lists, keys, isConfigEdited, isHandwritten } = backstage;
+  const places = Object.keys(manual).map(section => {
+    const files =
+      isHandwritten && section === 'statefulApps'
+        ? lists.statefulApps
+        : omitted.filter(it => it.path[0] === section).map(it => it.file.name);
+    return `"${section}" in ${[...new Set(files)].join(' and ')}`;
+  });
+  if (places.length === 0) return undefined;
   return [
     isConfigEdited
       ? `${CONFIG_FILE} was edited, so connect leaves it alone. Merge the printed config into it.`
-      : `Backstage does not merge lists, so merge the printed config by hand into ${sections.join(', and ')}.`,
-    config.kubernetes &&
-      lists.kubernetes.length > 0 &&
-      'If the Kubernetes plugin already has the cluster, keep its entry, and give connect the same --name.',
-    config.statefulApps.watch &&
-      lists.statefulApps.length > 0 &&
+      : `Backstage does not merge lists, so merge the printed config by hand into ${places.join(', and ')}.`,
+    manual.statefulApps?.watch &&
       'Warning: a cluster or namespace that statefulApps.watch.clusters omits is not shown or backed up.',
     (keys.repair || keys.backups) && 'Keep your existing backup keys.',
   ]
@@ -91,7 +123,7 @@ export function notesFor({
   all,
   backstage,
   kubeconfig,
-  config,
+  split,
   namespaces,
   dockerfiles,
 }) {
@@ -100,14 +132,15 @@ export function notesFor({
   return [
     has('volumes') &&
       "Warning: the feature volumes lets the repair ServiceAccount change every PersistentVolume. Its token's holder can take any tenant's volume.",
-    has('backups') &&
-      !all.backupStore &&
-      !backstage.hasStore &&
-      "Warning: backups go to the backend's working directory, which a container loses. Set --backup-store to a persistent directory or an S3 bucket.",
     saved.keys?.backups &&
+      all.backupStore !== OWN_STORE &&
       JSON.stringify(saved.backupStore ?? null) !==
         JSON.stringify(all.backupStore ?? null) &&
-      'Warning: the backup store changes. Existing backups are not listed until you copy their files to the new store.',
+      `Warning: the backup store changes. ${
+        saved.backupStore || backstage.hasStore
+          ? 'Existing backups are not listed until you copy their files to the new store.'
+          : COPY_BACKUPS
+      }`,
     cluster.features.length > 0 &&
       (cluster.skipTLSVerify || cluster.url?.startsWith('http:')) &&
       "Warning: the context does not verify the API server's certificate. Unless the server is on loopback, the gateway then refuses creation, repairs and backups.",
@@ -146,12 +179,13 @@ export function notesFor({
             : 'Copy that file into the image, and add it with --config.'
         }`,
     ),
-    backstage.logOverrides?.length > 0 &&
-      `${CONFIG_FILE} repeats your backend.logger.overrides, because Backstage does not merge lists. Run connect with --write after you change them.`,
+    ...backstage.problems.map(it => `Warning: ${it}, so it is ignored.`),
     ...teamNotes(cluster, all, backstage),
     listingNote(cluster, backstage),
-    mergeNote(backstage, config),
-    permissionNote(backstage, all, config),
+    kubernetesNote(all, backstage, split),
+    ...overruledNotes(split),
+    mergeNote(backstage, split),
+    permissionNote(backstage, all, split),
     accessNote(backstage, all),
   ].filter(Boolean);
 }

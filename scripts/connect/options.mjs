@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { InstallError } from '../install/system.mjs';
+import { parseStore } from './backupStore.mjs';
 
 export const USAGE = `Usage: node connect.mjs --namespaces <list> [options]
 
@@ -25,9 +26,11 @@ Options that you omit keep their saved values.
   --namespace-owners <list>    <namespace>=<group>, or none
                           Example: --namespace-owners shop=team-shop
   --prometheus <source>   a URL, <namespace>/<service>[:<port>], or none
-  --backup-store <store>  a directory, s3://<bucket>[/<path>], or none
+  --backup-store <store>  required for backups: an absolute directory,
+                          s3://<bucket>[/<path>], own (you set it), or none
   --[no-]port-forward     lets probes reach Consul with ACLs or mTLS
-  --[no-]app-secrets      uses the ACL token and CA of created Consul clusters
+  --[no-]app-secrets      uses the ACL token and CA of created Consul clusters;
+                          default with create
   --chart-secrets <list>  the namespaces in which the ACL token and CA of Consul's
                           Helm chart are used, or none; requires repair there
   --service-account-namespace <name>   default: backstage
@@ -37,7 +40,8 @@ For all clusters:
   --admin-groups <list>      who may do everything; owners operate their own apps
   --no-access-rules          leaves all decisions to your permission policy
   --template-owner <group>   owns the templates; default: the administrators
-  --[no-]owners-from-labels  derives owners from backstage.io/kubernetes-id
+  --[no-]owners-from-labels  derives owners from backstage.io/kubernetes-id, and
+                             so trusts everyone who can register an entity
   --[no-]enable-permissions  sets permission.enabled, which affects every plugin
   --[no-]dockerfile          adds the config file to the Dockerfile's CMD
 
@@ -254,24 +258,6 @@ function parsePrometheus(value) {
   }
   throw new InstallError(
     '--prometheus must be a URL that starts with https:// or http://, or a Service such as monitoring/prometheus:9090.',
-  );
-}
-
-/** The value of `backups.store`. */
-function parseStore(value) {
-  const [, bucketName, path] =
-    /^s3:\/\/([a-z0-9][\w.-]*)(?:\/([^$]*))?$/i.exec(value) ?? [];
-  if (bucketName) {
-    const bucketRootPath = path?.replace(/^\/+|\/+$/g, '') || undefined;
-    return { type: 'awsS3', bucketName, bucketRootPath };
-  }
-  // The backend has another working directory, often on another host.
-  if (/^\/[^$]*$/.test(value)) return { type: 'local', directory: value };
-  const google = /^gs:/i.test(value)
-    ? ' For Google Cloud Storage, write s3://, and add endpoint and credentials: see dist-packages/docs/production.md#gke.'
-    : '';
-  throw new InstallError(
-    `--backup-store must be an absolute directory on the backend's host, or s3://<bucket>[/<path>].${google}`,
   );
 }
 

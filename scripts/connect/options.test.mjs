@@ -29,7 +29,7 @@ test("accepts singular flags, and kubectl's -n", () => {
 });
 
 test("lists the namespaces of the chart's Secrets in the config", () => {
-  const backstage = { listed: [], keys: {}, lists: { kubernetes: [] } };
+  const backstage = { listed: [], keys: {} };
   const listed = value =>
     buildConfig(
       choose('--features=repair', '--chart-secrets', value).all,
@@ -92,6 +92,8 @@ for (const [args, message] of [
     /^(?!.*hunter2).*no credentials/,
   ],
   ['--backup-store=~/backups', /absolute directory/],
+  ['--backup-store=backups', /absolute directory/],
+  ['--backup-store=$HOME/backups', /absolute directory/],
   ['--context=', /--context is empty/],
   ['--name=${X}', /--name must/],
   ['--apply prod', /Unexpected argument/],

@@ -1,6 +1,12 @@
 import { ask, InstallError, isYes } from '../install/system.mjs';
-import { CONFIG_FILE } from './backstage.mjs';
+import {
+  COPY_BACKUPS,
+  lacksStore,
+  parseStore,
+  STORE_QUESTION,
+} from './backupStore.mjs';
 import { findSaved } from './choices.mjs';
+import { CONFIG_FILE } from './configFiles.mjs';
 import { isSameServer } from './listedClusters.mjs';
 import { isPattern } from './namespaces.mjs';
 import { parseCreators, parseGroups, parseName } from './options.mjs';
@@ -73,16 +79,17 @@ export async function askAboutBackstage(
   const isNew =
     saved.clusters.length === 0 && backstage.lists.statefulApps.length === 0;
   const chosen = {
-    ...(isNew && {
-      // The exported policy has administrators, whom rules without them would lock out.
-      accessRules: backstage.policy !== 'exported',
-      ownersFromLabels: true,
-      allowMissingTokens: true,
-    }),
     ...all,
     ...options.shared,
   };
+  // The exported policy has administrators, whom rules without them would lock out.
+  if (backstage.policy === 'exported') chosen.accessRules ||= undefined;
+  else if (isNew && !backstage.leavesAllToPolicy) chosen.accessRules ??= true;
   if (!prompt) return chosen;
+  if (lacksStore(chosen, backstage)) {
+    const copy = saved.keys?.backups ? `${COPY_BACKUPS}\n` : '';
+    chosen.backupStore = parseStore(await prompt(copy + STORE_QUESTION));
+  }
   if (isNew && chosen.accessRules && !backstage.hasAdmins) {
     chosen.adminGroups ??= parseGroups([
       await prompt(

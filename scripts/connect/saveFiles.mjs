@@ -10,14 +10,16 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { InstallError, readText } from '../install/system.mjs';
-import { CONFIG_FILE, configChecksum } from './backstage.mjs';
+import { configChecksum } from './backstage.mjs';
 import { CHOICES_FILE, FOLDER, slugOf } from './choices.mjs';
+import { CONFIG_FILE } from './configFiles.mjs';
 import { SECRETS_FILE, withSecrets } from './secrets.mjs';
 import { toComment, toYaml } from './toYaml.mjs';
 
 const CONFIG_HEADER = `Written by connect.mjs, from ${CHOICES_FILE}.
-If you edit this file, connect stops updating it. Put other settings in
-app-config.yaml. The variables are in ${SECRETS_FILE}.`;
+If you edit this file, connect stops updating it. Put your settings in
+app-config.yaml, whose statefulApps keys win over these.
+The variables are in ${SECRETS_FILE}.`;
 
 const SECRETS_HEADER =
   '# Tokens and backup keys. Keep a copy of the keys: backups are unreadable without them.\n';

@@ -1,17 +1,15 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
+import { parseEnv } from 'node:util';
+import { generateX25519Identity } from 'age-encryption';
 import { InstallError, readText } from '../install/system.mjs';
 import { CHOICES_FILE, FOLDER, slugOf } from './choices.mjs';
 
 export const SECRETS_FILE = `${FOLDER}/secrets.env`;
 
-/** A piece of a shell word: in single quotes, in double quotes, or bare. */
-const PIECE =
-  /'([^']*)'|"((?:\\.|[^"\\])*)"|((?:\\.|\$\([^)]*\)|[^\s'"\\;])+)/gs;
-const ASSIGNMENT = new RegExp(
-  String.raw`^([ \t\uFEFF]*(?:export[ \t]+)?)(\w+)[ \t]*=(?:[ \t]+(?=[^\s#]))?((?:${PIECE.source})*)`,
-  'gms',
-);
+/** An assignment that means the same to `parseEnv` and to the shell that starts the backend. */
+const ASSIGNMENT =
+  /^([ \t\uFEFF]*(?:export[ \t]+)?)(\w+)=('[^']*'|"[^"$`\\]*"|[\w+/=.,:@%-]*)(?=[ \t]+#|[ \t]*$)/gm;
 
 export const clusterVariable = (cluster, suffix) =>
   `STATEFUL_APPS_${slugOf(cluster)}_${suffix}`
@@ -21,55 +19,30 @@ export const clusterVariable = (cluster, suffix) =>
 export const tokenVariable = (cluster, account) =>
   clusterVariable(cluster, `${account}_token`);
 
-/** The value of a shell word. A command substitution stays text, because connect runs nothing from the file. */
-function valueOfWord(word, variables) {
-  return word.replace(
-    PIECE,
-    (_, single, double, bare) =>
-      single ??
-      (double ?? bare).replace(
-        /\\(.)|\$(\w+)|\$\{(\w+)\}/gs,
-        (all, escaped, name, braced) => {
-          if (!escaped) return variables[name ?? braced] ?? '';
-          if (escaped === '\n') return '';
-          return bare || '$`"\\'.includes(escaped) ? escaped : all;
-        },
-      ),
-  );
-}
-
-/** The variables that a shell has after it sources the text, because the backend is started that way. */
+/** Refuses any other form, because a key that goes unread would be generated, and replace the existing one. */
 function parseSecrets(text) {
-  const found = {};
-  for (const [, , name, word] of text.matchAll(ASSIGNMENT))
-    found[name] = valueOfWord(word, { ...process.env, ...found });
-  return found;
+  const lines = text
+    .replace(ASSIGNMENT, assignment => assignment.replace(/.+/g, ''))
+    .split('\n');
+  const at = lines.findIndex(line => !/^\s*(#|$)/.test(line));
+  if (at >= 0) {
+    // The rest of the line may be a secret.
+    const name = /\bSTATEFUL_APPS_[A-Z\d_]+(?=\s*=)/.exec(lines[at])?.[0];
+    throw new InstallError(
+      `Line ${at + 1} of ${SECRETS_FILE}${name ? `, with ${name},` : ''} must have the form NAME=value or NAME='value', without variables or commands. Nothing was changed. To take a value from elsewhere, remove the line and export the variable.`,
+    );
+  }
+  return Object.fromEntries(
+    [...text.matchAll(ASSIGNMENT)].map(([, , name, word]) => [
+      name,
+      parseEnv(`value=${word}\n`).value,
+    ]),
+  );
 }
 
 /** The variables in the secrets file that have a value. */
 export function readSecrets(root) {
-  const text = readText(join(root, SECRETS_FILE)) ?? '';
-  // A key that goes unread would be generated, and override the existing one.
-  const unread = text
-    .replace(ASSIGNMENT, '')
-    .match(/^[^#\n]*?\b(STATEFUL_APPS_\w+)=/m)?.[1];
-  if (unread)
-    throw new InstallError(
-      `${unread} in ${SECRETS_FILE} follows other text. Start a line with it, and run the command again.`,
-    );
-  const found = parseSecrets(text);
-  const words = new Map(
-    [...text.matchAll(ASSIGNMENT)].map(([, , name, word]) => [name, word]),
-  );
-  for (const [name, word] of words) {
-    // A key that reads as empty would be generated, and replace the reference.
-    const isKey = /^STATEFUL_APPS_(AGE|BACKUP)_KEY/.test(name);
-    const source = word.match(/\$\{?(\w+)/)?.[1];
-    if (isKey && source && !found[name] && !process.env[name])
-      throw new InstallError(
-        `${name} in ${SECRETS_FILE} refers to ${source}, which is not set. Export ${source}, and run the command again.`,
-      );
-  }
+  const found = parseSecrets(readText(join(root, SECRETS_FILE)) ?? '');
   return Object.fromEntries(Object.entries(found).filter(([, value]) => value));
 }
 
@@ -87,39 +60,16 @@ export function withSecrets(text, secrets) {
   return changed.replace(/(?<=[^\n])$/, '\n') + added.join('');
 }
 
-const BECH32 = 'qpzry9x8gf2tvdw0s3jn54khce6mua7l';
-const GENERATOR = [0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3];
-
-/** An age identity: 32 random bytes in Bech32 (BIP 173). */
-function newAgeKey() {
-  const prefix = 'age-secret-key-';
-  const bits = [...randomBytes(32)].map(it => it.toString(2).padStart(8, '0'));
-  const data = bits
-    .join('')
-    .match(/.{1,5}/g)
-    .map(group => parseInt(group.padEnd(5, '0'), 2));
-  const codes = [...Buffer.from(prefix)];
-  const expanded = [...codes.map(c => c >> 5), 0, ...codes.map(c => c & 31)];
-  let sum = 1;
-  for (const value of [...expanded, ...data, 0, 0, 0, 0, 0, 0]) {
-    const top = sum >> 25;
-    sum = ((sum & 0x1ffffff) << 5) ^ value;
-    for (const [bit, term] of GENERATOR.entries()) {
-      if ((top >> bit) & 1) sum ^= term;
-    }
-  }
-  const checksum = [25, 20, 15, 10, 5, 0].map(at => ((sum ^ 1) >> at) & 31);
-  const encoded = [...data, ...checksum].map(value => BECH32[value]).join('');
-  return `${prefix}1${encoded}`.toUpperCase();
-}
-
 /** The key of each feature. Variables with a further `_OLD…` only decrypt. */
 const KEYS = {
   repair: {
     variable: 'STATEFUL_APPS_BACKUP_KEY',
     generate: () => randomBytes(32).toString('base64'),
   },
-  backups: { variable: 'STATEFUL_APPS_AGE_KEY', generate: newAgeKey },
+  backups: {
+    variable: 'STATEFUL_APPS_AGE_KEY',
+    generate: generateX25519Identity,
+  },
 };
 
 export const fingerprint = text =>
@@ -144,7 +94,7 @@ function isOnLine(text, name, recorded) {
  * @param text - the secrets file.
  * @returns the new secrets, the new record, and an error if a recorded key is missing.
  */
-export function planKeys(known, recorded = {}, features, text = '') {
+export async function planKeys(known, recorded = {}, features, text = '') {
   const [generated, keys, missing] = [{}, {}, []];
   for (const [feature, { variable, generate }] of Object.entries(KEYS)) {
     const before = Object.entries(recorded[feature] ?? {});
@@ -156,7 +106,8 @@ export function planKeys(known, recorded = {}, features, text = '') {
     if (!valueOf(variable)) {
       // After a rotation, the old key is present under another name.
       const isRotating = older.length > 0;
-      if (before.length === 0 || isRotating) generated[variable] = generate();
+      if (before.length === 0 || isRotating)
+        generated[variable] = await generate();
     }
     const found = [variable, ...older]
       .filter(valueOf)

@@ -20,14 +20,12 @@ for (const text of [
   'KEY=a+b/c= # rotated in May',
   'export KEY="a # b"\t# the "old" one',
   "OTHER=x # Anna's\nKEY='$a\\' # Bob's",
-  'KEY=a#b',
-  'KEY=#a',
   'KEY= # to do',
   'KEY=a\nKEY=\nOTHER=b',
-  'KEY=a;\n# KEY=b',
-  'KEY=a\\ b"c\\"\\d"\\\ne',
+  'KEY=a\n# KEY=b',
   'KEY="a\nKEY=b"',
-  'OTHER=a\nKEY="$OTHER"-$OTHER',
+  "KEY=''",
+  "KEY='a\\nb'",
 ]) {
   test(`reads ${JSON.stringify(text)} as the shell does`, () => {
     const value = read(text) ?? '';
@@ -36,24 +34,28 @@ for (const text of [
   });
 }
 
-test('refuses a key that refers to an unset variable', () => {
-  assert.throws(
-    () => read('STATEFUL_APPS_AGE_KEY=$FROM_VAULT'),
-    /FROM_VAULT, which is not set/,
-  );
-});
+for (const line of [
+  ...['canary#b', '#canary', 'canary;', 'canary\\ b', '"canary', 'canary b'],
+  ...['$canary', '"${canary}"', '$(canary)', '`canary`', '~canary', ' canary'],
+]
+  .map(value => `STATEFUL_APPS_AGE_KEY=${value}`)
+  .concat(
+    ['A=1;', 'export A="#1"', 'readonly'].map(
+      start => `${start} STATEFUL_APPS_AGE_KEY=canary`,
+    ),
+  )) {
+  test(`refuses ${line}, and does not show the value`, () =>
+    assert.throws(() => read(`B='1\n2'\n${line}\n`), {
+      message: /^(?!.*canary)Line 3 .*STATEFUL_APPS_AGE_KEY.*NAME=value/,
+    }));
+}
 
-test('refuses a variable that does not start its line, except in a comment or a value', () => {
-  for (const start of ['A=1;', 'export A="#1"', 'readonly'])
-    assert.throws(
-      () => read(`${start} STATEFUL_APPS_AGE_KEY=a`),
-      /STATEFUL_APPS_AGE_KEY in .* follows other text/,
-    );
-  assert.equal(read('KEY=a # STATEFUL_APPS_A=b\nB=" STATEFUL_APPS_A=c"'), 'a');
+test('takes no assignment from a comment or a value', () => {
+  assert.equal(read('KEY=a # KEY=b\nB="\nKEY=c"'), 'a');
 });
 
 test('tolerates what an editor adds', () => {
-  assert.equal(read('\uFEFFKEY = a\r\n'), 'a');
+  assert.equal(read('\uFEFFKEY=a\r\n\r\n# b\r\n'), 'a');
 });
 
 test('keeps comments when it sets values', () => {

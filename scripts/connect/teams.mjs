@@ -12,8 +12,8 @@ const TEMPLATES = {
 /** A list from `connect` would replace the company's own, or enable access rules that it does not use. */
 export const writesCreateRules = (
   { accessRules },
-  { hasAdmins, hasCreateRules },
-) => Boolean(accessRules || hasAdmins) && !hasCreateRules;
+  { hasAdmins, hasCreateRules, leavesAllToPolicy },
+) => Boolean(accessRules || hasAdmins) && !hasCreateRules && !leavesAllToPolicy;
 
 const createRules = ({ name, namespaces, features, creators = [] }) =>
   features.includes('create')
@@ -39,15 +39,21 @@ export function teamSections(all, backstage) {
   for (const { name, owners = [] } of all.clusters)
     for (const { namespace, group } of owners)
       (namespaces[`${name}/${namespace}`] ??= []).push(group);
+  // Under the allow-all policy, that value would let every user do everything.
+  const isPolicyOnly =
+    all.accessRules === false &&
+    backstage.policy === 'unknown' &&
+    !backstage.hasAdmins &&
+    !backstage.hasCreateRules;
   const sections = {
-    access: {
-      ...(all.accessRules &&
-        !backstage.hasAdmins && { adminGroups: all.adminGroups ?? [] }),
-      ...(create.length > 0 && { create }),
-    },
+    access: isPolicyOnly
+      ? 'policy'
+      : {
+          ...(all.accessRules && { adminGroups: all.adminGroups ?? [] }),
+          ...(create.length > 0 && { create }),
+        },
     ownership: {
-      ...(all.ownersFromLabels &&
-        !backstage.hasLabelSetting && { fromKubernetesId: true }),
+      ...(all.ownersFromLabels && { fromKubernetesId: true }),
       ...(Object.keys(namespaces).length > 0 && { namespaces }),
     },
   };
@@ -103,7 +109,8 @@ export function teamNotes(cluster, all, backstage) {
       !backstage.hasAdmins &&
       'To give the templates an owner, add --template-owner <group>.',
     all.ownersFromLabels &&
-      !owners &&
-      "An entity's label selector gives no ownership. To give a team all apps of a namespace, add --namespace-owners <namespace>=<group>, such as --namespace-owners shop=team-shop.",
+      'Warning: --owners-from-labels trusts everyone who can register a catalog entity. If no entity has the backstage.io/kubernetes-id of a StatefulSet, the first team to register one can read its logs and delete its data. To stop that, use --no-owners-from-labels.',
+    !owners &&
+      'To give a team the alerts, logs and operations of all apps in a namespace, add --namespace-owners <namespace>=<group>, such as --namespace-owners shop=team-shop.',
   ];
 }

@@ -73,6 +73,14 @@ test('a health namespace gets no write role', t => {
     'stateful-apps-probe',
     'stateful-apps-read',
   ]);
+  const forwards = cluster
+    .objects()
+    .filter(it => it.roleRef?.name.includes('probe-connect'));
+  assert.deepEqual(
+    forwards.map(it => it.metadata.namespace),
+    ['shop'],
+  );
+  assert.equal(config().statefulApps.create.clusters[0].useAppSecrets, true);
   assert.deepEqual(config().statefulApps.clusters[0].namespaces, [
     'shop',
     'course',
@@ -82,21 +90,37 @@ test('a health namespace gets no write role', t => {
   ]);
 });
 
-test("only the gateway's requests are quiet, and the company's lists stay", t => {
-  const own = { matchers: { plugin: 'catalog' }, level: 'debug' };
-  const { connect, config } = setUp(t, {
-    'app-config.production.yaml': `backend:\n  logger:\n    overrides: [${JSON.stringify(own)}]\nstatefulApps:\n  access:\n    create: [{ groups: a, namespaces: b }]\n`,
-  });
-  assert.match(
-    connect(`${CONNECT} --creators shop`).stdout,
-    /--creators has no effect/,
-  );
-  assert.equal(config().statefulApps.access.create, undefined);
-  const [{ matchers }, ...others] = config().backend.logger.overrides;
-  assert.deepEqual(others, [own]);
+test("only the gateway's requests are quiet", t => {
+  const { connect, config } = setUp(t);
+  connect('-n shop --write');
+  const [{ matchers }] = config().backend.logger.overrides;
   const url = new RegExp(matchers.url.slice(1, -1));
   assert.match('/api/kubernetes/stateful-apps-gateway/v1/clusters', url);
   assert.doesNotMatch('/api/kubernetes/clusters', url);
+});
+
+test("the company's lists stay, and a missing entry is printed", t => {
+  const { connect, config } = setUp(t, {
+    'app-config.production.yaml': `backend:\n  logger:\n    overrides: [{ level: debug }]\nstatefulApps:\n  access:\n    create: [{ groups: a, namespaces: b }]\n`,
+  });
+  assert.match(
+    connect(`${CONNECT} --creators shop`).stdout,
+    /merge by hand:\n\nbackend:[^]*stateful-apps-gateway[^]*--creators has no effect/,
+  );
+  assert.equal(config().statefulApps.access.create, undefined);
+  assert.equal(config().backend.logger, undefined);
+});
+
+test('labels give owners only on request, with a word on what that trusts', t => {
+  const { connect, config } = setUp(t);
+  connect('-n shop --write');
+  assert.equal(config().statefulApps.ownership, undefined);
+  assert.match(
+    connect('--owners-from-labels --write').stdout,
+    /trusts everyone who can register a catalog entity/,
+  );
+  connect('--write');
+  assert.deepEqual(config().statefulApps.ownership, { fromKubernetesId: true });
 });
 
 test('a namespace that is added later has no creators', t => {

@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parse, stringify } from 'yaml';
-import { CONFIG_FILE } from '../connect/backstage.mjs';
 import { FOLDER } from '../connect/choices.mjs';
+import { CONFIG_FILE } from '../connect/configFiles.mjs';
 import { readSecrets } from '../connect/secrets.mjs';
 import { stopChild } from '../lib/children.mjs';
 import { freePort } from '../lib/ports.mjs';
@@ -236,6 +236,7 @@ async function connect(backstage, { url, kubeconfig, tokens }, folder) {
     ...[
       '--features=create,repair,backups',
       '--creators=shop',
+      '--owners-from-labels',
       `--backup-store=${folder}/backups`,
       '--write',
     ],

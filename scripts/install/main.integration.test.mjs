@@ -42,6 +42,7 @@ test('installs from a subfolder, and a second run changes nothing', t => {
   assert.match(stdout, /^1\. Connect each cluster/m);
   const [script] = /(?<=node )\S+(?= --context)/.exec(stdout);
   const connect = [script, '--context=prod', '--namespaces=shop'];
+  connect.push('--features=backups', '--backup-store=/backups');
   const env = { PATH: '' };
   const options = { cwd: repo.path, env, stdio: 'pipe' };
   assert.match(

@@ -1,14 +1,13 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadGrants } from '../connect/grants.mjs';
 import { listFiles, readJson } from '../install/system.mjs';
 import { root } from '../lib/paths.mjs';
+import { bundleConnect } from './bundleConnect.mjs';
 
 const COPIES = {
   'install.mjs': 'scripts/install.mjs',
   install: 'scripts/install',
   'connect.mjs': 'scripts/connect.mjs',
-  connect: 'scripts/connect',
   docs: 'docs',
   'CHANGELOG.md': 'CHANGELOG.md',
   rbac: 'docs/rbac',
@@ -26,10 +25,7 @@ export function addInstaller(target, packages) {
       filter: file => !/\.test\.mjs$|__testUtils__$|docs.images$/.test(file),
     });
   }
-  writeFileSync(
-    join(target, 'connect', 'grants.json'),
-    `${JSON.stringify(loadGrants(), null, 2)}\n`,
-  );
+  bundleConnect(join(target, 'connect'));
   const { devDependencies } = readJson(join(root, 'package.json'));
   const release = {
     packages: packages.map(({ manifest, file }) => ({

@@ -31,4 +31,8 @@ test('npx installs every packed file from the installer package', async t => {
     { cwd: repo.path, encoding: 'utf8' },
   );
   assert.match(help, /--context/);
+  assert.match(
+    repo.read('dist-packages/connect/LICENSES.txt'),
+    /^@backstage\/config-loader /m,
+  );
 });
