@@ -86,7 +86,7 @@ export { completedSet } from './assess/createContext';
 /** @internal */
 export { nextHistory } from './assess/history/history';
 /** @internal */
-export { isReady } from './assess/identityState';
+export { isReady, isReturning } from './assess/identityState';
 /** @internal */
 export { replacementView } from './assess/views/identityViews';
 /** @internal */
