@@ -783,8 +783,8 @@ export {
   hasEnded,
   type ProblemKind,
   seriousProblems,
-  UNOWNED_RECOVERY,
   unownedNotice,
+  unownedRecovery,
   type WaitingProblem,
 } from './adminNotices';
 /** @internal */
