@@ -135,7 +135,7 @@ export { backupBeforeDrop } from './backups/keyDrops';
 /** @internal */
 export { recoveryOffer, survivingServers } from './backups/loss';
 /** @internal */
-export { lossBeforeBackup } from './backups/lossBeforeBackup';
+export { isDuringLoss, lossBeforeBackup } from './backups/lossBeforeBackup';
 /** @internal */
 export { findMissingData } from './backups/missingData';
 /** @internal */
@@ -690,7 +690,7 @@ export { changedNoKey } from './repair/operations/restore/restoreLoss';
 /** @internal */
 export { undoOf } from './repair/run/undoOf';
 /** @internal */
-export { verifiedRebuild } from './repair/status/activity';
+export { emptiedByRestore, verifiedRebuild } from './repair/status/activity';
 /** @internal */
 export { VOLUME_ACCESS } from './repair/steps/definitions/permissions';
 /** @internal */

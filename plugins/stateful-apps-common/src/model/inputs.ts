@@ -313,6 +313,8 @@ export interface AppInputs {
     approvedAt: string;
     verifiedAt: string;
   };
+  /** Set if the newest run restored a backup of the emptied cluster. */
+  emptied?: { setUid: string; at: string };
   /** The replicas whose data an approved operation gave up, with the time of the approval. */
   discarded?: ReadonlyArray<{ replica: string; at: string }>;
   /** The PVCs that took the place of a PVC of an earlier StatefulSet with this name and source. */

@@ -46,6 +46,8 @@ export interface RaftRecord {
   restoredAt?: string;
   /** When such a restore last ended a loss, ISO 8601. */
   recoveredAt?: string;
+  /** When a backup of the emptied cluster was last restored, ISO 8601. */
+  emptiedAt?: string;
   /** The ID of the data. During a loss, that of the lost data. Absent if Consul has shown none. */
   clusterId?: {
     id: string;

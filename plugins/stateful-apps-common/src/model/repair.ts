@@ -220,6 +220,7 @@ export interface RepairPlan {
     | 'counts'
     | 'trigger'
     | 'afterLossAt'
+    | 'isDuringLoss'
     | 'isForeign'
   >;
   madeAt: string;

@@ -48,6 +48,21 @@ export function withLoss(record: RaftRecord, lost?: Loss): RaftRecord {
   return lost ? { ...rest, lost } : rest;
 }
 
+/** Records the loss that a restore has brought back, once. Neither the log nor the servers show it. */
+export function withRestoredLoss(
+  record: RaftRecord,
+  inputs: AppInputs,
+): RaftRecord {
+  const { setUid, at: emptiedAt } = inputs.emptied ?? {};
+  if (setUid !== appUidOf(inputs.statefulSet)) return record;
+  if (!emptiedAt || emptiedAt === record.emptiedAt) return record;
+  if (totalLossOf(record)) return { ...record, emptiedAt };
+  // The recorded ID can be that of either data, so it cannot confirm a later restore.
+  const { clusterId: _, ...rest } = record;
+  const lost = { ...nextLoss(record, inputs), at: emptiedAt };
+  return { ...rest, emptiedAt, lost };
+}
+
 /** Since when one of the recorded servers has run, so that no later loss can have happened. ISO 8601. */
 function runningSince({ servers }: RaftRecord, inputs: AppInputs): string {
   const { pods, now } = inputs;

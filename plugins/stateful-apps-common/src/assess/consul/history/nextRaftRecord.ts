@@ -1,5 +1,11 @@
 import { AppInputs, RaftRecord, RecordedServer } from '../../../model';
-import { nextLoss, remainingLoss, wasAccepted, withLoss } from './losses';
+import {
+  nextLoss,
+  remainingLoss,
+  wasAccepted,
+  withLoss,
+  withRestoredLoss,
+} from './losses';
 import {
   pickReportingServer,
   raftAnswersOf,
@@ -159,7 +165,7 @@ export function nextRaftRecord(
     next = { ...next, highest: best.mark };
   }
   const logs = { before: before.highest, now: best?.mark ?? next.highest };
-  next = withClusterId(next, logs, inputs);
+  next = withRestoredLoss(withClusterId(next, logs, inputs), inputs);
   const lost = remainingLoss(next, inputs);
   if (lost === next.lost) return next;
   if (!next.lost || !isLossAccepted(next.lost, inputs))
