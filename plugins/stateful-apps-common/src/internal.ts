@@ -471,11 +471,7 @@ export { revisionToStart } from './repair/plan/revisionToStart';
 /** @internal */
 export { type Activity, selectRuns } from './repair/status/activity';
 /** @internal */
-export {
-  suggestAfterRun,
-  suggestForStatus,
-  withWaysForward,
-} from './repair/status/suggestions';
+export { suggestAfterRun, withWaysForward } from './repair/status/suggestions';
 /** @internal */
 export { withOperation } from './repair/status/withOperation';
 /** @internal */
