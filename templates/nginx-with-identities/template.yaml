@@ -141,6 +141,10 @@ spec:
                   - Pod Security restricted
                   - Restricted, with a UID that the platform assigns (OpenShift)
                 ui:widget: radio
+              overwritePages:
+                title: Overwrite pages
+                description: Only if a deleted app of this name left its PVCs. The pages and edits on them are lost.
+                type: boolean
         # The steps go by these two fields, which API callers can send alone.
         - if:
             anyOf:
@@ -256,6 +260,7 @@ spec:
               image: '{image}'
               imagePullSecrets: ['{imagePullSecret}']
               ifExists: refuse
+              overwritePages: '{overwritePages}'
             # With a repository, its catalog-info.yaml describes the component.
             unless:
               entity: '{repository}'
@@ -284,6 +289,7 @@ spec:
             imagePullSecret: { ui:widget: hidden }
             podSecurity: { ui:widget: hidden }
             delivery: { ui:widget: hidden }
+            overwritePages: { ui:widget: hidden }
   steps:
     - id: create
       name: Create nginx
@@ -314,6 +320,7 @@ spec:
         image: ${{ parameters.image }}
         imagePullSecrets: ${{ [parameters.imagePullSecret] if (parameters.imagePullSecret or '') | trim else undefined }}
         ifExists: refuse
+        overwritePages: ${{ parameters.overwritePages }}
     # The repository is created after the app: a retry reuses an existing app,
     # but would fail on a leftover repository.
     - id: known
@@ -379,6 +386,8 @@ spec:
         namespace: ${{ steps.create.output.namespace }}
         name: ${{ steps.create.output.name }}
         entityRef: ${{ steps.create.output.entityRef }}
+        # The task's page shows an error, but hides the log.
+        failOnActionRequired: true
   output:
     links:
       - title: Open the pull request

@@ -1,9 +1,11 @@
 import { resolveSafeChildPath } from '@backstage/backend-plugin-api';
 import { parseEntityRef } from '@backstage/catalog-model';
+import { InputError } from '@backstage/errors';
 import { ActionContext } from '@backstage/plugin-scaffolder-node';
 import { JsonObject } from '@backstage/types';
 import {
   ANNOTATION_EXPECTED_OWNER,
+  AppManifests,
   buildApp,
   CreateAppRequest,
   CreateAppResult,
@@ -22,6 +24,7 @@ import {
   enableGitLfs,
   entityPaths,
   ObjectMetadata,
+  pullGitIfAbsent,
   recordDefaults,
   setOf,
   withDefaultImages,
@@ -106,19 +109,20 @@ type CreateOutput = z.infer<typeof createOutput>;
 /**
  * Creates the app on behalf of the task's user, and logs the result.
  *
- * @returns how many objects were created or changed, or would be in a dry run.
+ * @returns how many objects were created or changed, or would be in a dry run,
+ * and whether the app has TLS and ACLs.
  * @throws Error that states what exists and how to continue.
  */
 async function applyApp(
   ctx: CreateContext & { output(name: 'created', value: boolean): void },
   request: CreateAppRequest,
   apps: StatefulAppsService,
-): Promise<number> {
+): Promise<Pick<CreateAppResult, 'security'> & { changes: number }> {
   const app = formatAppName(request.ref);
   const dryRun = ctx.isDryRun === true;
   const credentials = await ctx.getInitiatorCredentials();
-  // The checkpoint stores only the count, because diffs are long.
-  return runOnce(ctx, `create.${stringifyAppRef(request.ref)}`, async () => {
+  // The checkpoint stores only a count of the changes, because diffs are long.
+  return runOnce(ctx, `apply.${stringifyAppRef(request.ref)}`, async () => {
     ctx.signal?.throwIfAborted();
     // Without the signal: a user who may cancel the task must not leave the app half changed.
     const answer = await apps
@@ -137,7 +141,11 @@ async function applyApp(
           it => it.object.kind === 'StatefulSet' && it.change === 'created',
         ),
       );
-    return countChanges(answer.changes);
+    const { security } = answer;
+    return {
+      changes: countChanges(answer.changes),
+      ...(security && { security }),
+    };
   });
 }
 
@@ -222,54 +230,92 @@ async function renderApp(
   return paths;
 }
 
+interface StepOptions {
+  /** From `parseConsulInput` or `parseNginxInput`. */
+  request: CreateAppRequest;
+  mode?: 'apply' | 'render';
+  targetPath?: string;
+  useDefaults?: boolean;
+  gitLfs?: boolean;
+  defaults?: unknown;
+  defaultImages?: DefaultImages;
+  defaultMetadata?: ObjectMetadata;
+  apps: StatefulAppsService;
+}
+
+/**
+ * A render cannot see the deployed app. Either value of these inputs would
+ * deprive a new app, or replace the pods of an existing one.
+ *
+ * @throws InputError that says what a new and an existing app need.
+ */
+function requireRenderChoices(options: StepOptions): void {
+  const { request, defaults, defaultMetadata, useDefaults, gitLfs } = options;
+  const hasDefaults = [
+    defaults,
+    defaultMetadata?.labels,
+    defaultMetadata?.annotations,
+  ].some(it => Object.keys(it ?? {}).length > 0);
+  const clones =
+    request.options.kind === 'nginx' && request.options.html.source === 'git';
+  const missing = [
+    ...(hasDefaults && useDefaults === undefined ? ['useDefaults'] : []),
+    ...(clones && gitLfs === undefined ? ['gitLfs'] : []),
+  ];
+  if (missing.length === 0) return;
+  throw new InputError(
+    `${missing.join(', ')}: required with \`mode: render\`, which cannot see whether the app exists. Set \`true\` for a new app, and \`false\` for an app that was rendered without it.`,
+  );
+}
+
+function buildRendered(options: StepOptions): AppManifests {
+  requireRenderChoices(options);
+  const { request, useDefaults } = options;
+  const defaults = useDefaults
+    ? defaultsFor(request.options, options.defaults)
+    : {};
+  const manifests = recordDefaults(
+    buildApp(
+      withDefaultImages(withDefaults(request, defaults), options.defaultImages),
+    ),
+    defaults,
+  );
+  const set = setOf(manifests);
+  if (useDefaults) {
+    addMetadata(manifests, options.defaultMetadata);
+    pullGitIfAbsent(set);
+  }
+  if (options.gitLfs) enableGitLfs(set);
+  // The entity may be registered long after the deployment, and would then give no ownership.
+  const owner = request.expectedOwner?.toLowerCase();
+  if (owner)
+    set.metadata.annotations = {
+      ...set.metadata.annotations,
+      [ANNOTATION_EXPECTED_OWNER]: owner,
+    };
+  return manifests;
+}
+
 /**
  * The shared body of the create actions: applies the app or renders its files,
  * and sets the outputs.
  *
- * @param request - from `parseConsulInput` or `parseNginxInput`.
+ * @returns whether the app has TLS and ACLs. An existing app keeps what the request omits.
  */
 export async function createStep(
   ctx: Omit<ActionContext<JsonObject, CreateOutput>, 'input'>,
-  options: {
-    request: CreateAppRequest;
-    mode?: 'apply' | 'render';
-    targetPath?: string;
-    useDefaults?: boolean;
-    gitLfs?: boolean;
-    defaults?: unknown;
-    defaultImages?: DefaultImages;
-    defaultMetadata?: ObjectMetadata;
-    apps: StatefulAppsService;
-  },
-): Promise<void> {
+  options: StepOptions,
+): Promise<{ security: { tls: boolean; acls: boolean } }> {
   const { request, mode = 'apply', targetPath = '.', apps } = options;
   const { ref, entityRef } = request;
+  const { tls = false, acls = false } =
+    request.options.kind === 'consul' ? request.options : {};
+  let security = { tls, acls };
   let changes = 0;
   let files: string[] = [];
   if (mode === 'render') {
+    const manifests = buildRendered(options);
     ctx.logger.info(`Rendering ${formatAppName(ref)}:`);
-    const defaults = options.useDefaults
-      ? defaultsFor(request.options, options.defaults)
-      : {};
-    const manifests = recordDefaults(
-      buildApp(
-        withDefaultImages(
-          withDefaults(request, defaults),
-          options.defaultImages,
-        ),
-      ),
-      defaults,
-    );
-    if (options.useDefaults) addMetadata(manifests, options.defaultMetadata);
-    if (options.gitLfs) enableGitLfs(setOf(manifests));
-    // The entity may be registered long after the deployment, and would then give no ownership.
-    const owner = request.expectedOwner?.toLowerCase();
-    const { metadata } = setOf(manifests);
-    if (owner)
-      metadata.annotations = {
-        ...metadata.annotations,
-        [ANNOTATION_EXPECTED_OWNER]: owner,
-      };
     files = await renderApp(ctx, renderYaml(manifests), targetPath);
     ctx.output(
       'folder',
@@ -277,7 +323,9 @@ export async function createStep(
     );
   } else {
     const retry = request.ifExists === 'refuse' && { taskId: ctx.task.id };
-    changes = await applyApp(ctx, { ...request, ...retry }, apps);
+    const applied = await applyApp(ctx, { ...request, ...retry }, apps);
+    changes = applied.changes;
+    security = applied.security ?? security;
   }
   ctx.output('cluster', ref.cluster);
   ctx.output('namespace', ref.namespace);
@@ -285,7 +333,7 @@ export async function createStep(
   ctx.output('appId', stringifyAppRef(ref));
   const { url, command } = describeAddress(
     ref,
-    clientAddress(ref.name, request.options),
+    clientAddress(ref.name, { ...request.options, ...security }),
   );
   ctx.output('address', url);
   ctx.output('portForward', command);
@@ -304,4 +352,5 @@ export async function createStep(
       ctx.logger.info(`Stateful tab: ${appLink(ref, tabPath)}`);
     }
   }
+  return { security };
 }

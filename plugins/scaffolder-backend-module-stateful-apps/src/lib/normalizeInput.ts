@@ -133,9 +133,6 @@ export function completeInput<T>(given: unknown, schema: z.ZodType<T>): T {
       ? undefined
       : { type: 'claim', ...(storageClass && { storageClass }), ...volume };
   }
-  if (typeof input.antiAffinity === 'object')
-    input.antiAffinity.type ??= 'required';
-  if (typeof input.leave === 'object') input.leave.enabled ??= true;
   completeRef(input, 'expectedOwner', 'group');
   completeRef(input.entity, 'owner', 'group');
   completeRef(input.entity, 'system', 'system');

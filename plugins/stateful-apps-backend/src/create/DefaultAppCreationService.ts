@@ -176,7 +176,14 @@ export class DefaultAppCreationService implements AppCreationService {
         dryRun,
         signal,
       });
-      const result = { ...written, preflight };
+      const { options } = facts.request;
+      const result = {
+        ...written,
+        preflight,
+        ...(options.kind === 'consul' && {
+          security: { tls: options.tls, acls: options.acls },
+        }),
+      };
       if (dryRun || written.outcome !== 'done') return result;
       const waiting = {
         store,

@@ -5,6 +5,7 @@ import { asRecord } from '../lib/json';
 import { AppOptions, CreateAppRequest, ResourceOptions } from '../model/create';
 import { fill } from './addedMetadata';
 import { setOf } from './existing/fitToApp';
+import { ANNOTATION_DEFAULTS } from './existing/keepMarks';
 import { SetObject } from './existing/readOptions';
 import { agentFields, podFields } from './input/companyFields';
 import { fields } from './input/fields';
@@ -20,9 +21,6 @@ const defaultsSchema = shared.extend(agentFields).strict();
 
 /** The settings of a new app whose request leaves them open. */
 export type AppDefaults = z.infer<typeof defaultsSchema>;
-
-/** Keeps the defaults that an app was created with, so that its rerun does not get today's. */
-export const ANNOTATION_DEFAULTS = 'stateful-apps.io/defaults';
 
 /** Small enough for most LimitRanges. A pod without requests is evicted first, and a quota rejects it. */
 const REQUESTS = {

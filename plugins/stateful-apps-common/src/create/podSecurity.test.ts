@@ -1,6 +1,7 @@
 import released from './__fixtures__/releasedPodTemplates.json';
 import { buildApp } from './buildApp';
 import { fitManifests, fitRequest, setOf } from './existing/fitToApp';
+import { keepOmittedOfApp } from './existing/keepOmitted';
 import {
   parseConsulInput,
   parseCreateAppRequest,
@@ -31,9 +32,9 @@ describe.each(released)('$kind with $input', ({ kind, input, template }) => {
     more => {
       const set = build(kind, input).at(-1);
       set.spec.template = template;
-      const request = fitRequest(requestOf(kind, { ...input, ...more }), {
-        set,
-      });
+      const asked = requestOf(kind, { ...input, ...more });
+      const app = { set };
+      const request = fitRequest(keepOmittedOfApp(asked, app), app);
       expect(setOf(fitManifests(request, { set })).spec.template).toEqual(
         template,
       );

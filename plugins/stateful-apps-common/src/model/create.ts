@@ -144,6 +144,13 @@ export interface CreateAppRequest {
    * app keeps its own, and a new app gets those of `statefulApps.create.defaultImages`.
    */
   defaultedImages?: Array<'app' | 'git'>;
+  /**
+   * The options that the caller chose, such as `servers` or `leave.enabled`. The others hold
+   * defaults, in whose place an existing app keeps its own values. Default: all in `options`.
+   */
+  given?: string[];
+  /** Consent to lose the pages on the volumes of an existing or deleted nginx. */
+  overwritePages?: boolean;
   options: AppOptions;
 }
 
@@ -206,6 +213,8 @@ export interface CreateAppResult {
    */
   outcome: 'done' | 'refused' | 'failed';
   preflight: PreflightReport;
+  /** For Consul, unless refused: what the app has. An existing app keeps what the request omits. */
+  security?: { tls: boolean; acls: boolean };
   /** In the order in which they are written. */
   changes: ObjectChange[];
   /**

@@ -13,14 +13,24 @@ import {
   ExistingApp,
   fitManifests,
   fitRequest,
+  keepOmitted,
+  keepOmittedOfApp,
+  KeptApp,
+  markClaims,
   matchesNamespace,
   PreflightFacts,
+  pullGitIfAbsent,
   readOptions,
   recordDefaults,
   recordedDefaults,
+  setOf,
+  spareFilledVolumes,
+  UNRECORDED_CONSUL_IMAGE,
   withDefaults,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { readExistingApp } from '../readExistingApp';
+import { readKeptApp } from '../readKeptApp';
+import { CreateSettings } from '../settings';
 import { clusterErrorMessage, knownObjects } from './clusterReads';
 import { gatherPreflightFacts, PreflightSources } from './gatherPreflightFacts';
 
@@ -28,6 +38,72 @@ export interface PreparedRequest {
   facts: PreflightFacts;
   manifests: AppManifests;
   app?: ExistingApp;
+}
+
+/** What a request meets in the cluster. */
+interface Predecessor {
+  app?: ExistingApp;
+  kept?: KeptApp;
+  filledOrdinals: number[];
+  /** Why the app's objects could not be read. */
+  unreadApp?: string;
+  /** Why its PVCs or Secrets could not be listed. */
+  unreadClaims?: string;
+}
+
+async function readPredecessor(
+  request: CreateAppRequest,
+  sources: PreflightSources,
+): Promise<Predecessor> {
+  const { gateway, settings, signal } = sources;
+  const { ref, options } = request;
+  const { namespaces = [] } = settings.clusters.get(ref.cluster) ?? {};
+  const found: Predecessor = { filledOrdinals: [] };
+  if (!matchesNamespace(namespaces, ref.namespace)) return found;
+  try {
+    found.app = await readExistingApp(gateway, ref, signal);
+  } catch (error) {
+    found.unreadApp = clusterErrorMessage(error);
+  }
+  if (found.app && options.kind === 'consul') return found;
+  try {
+    return { ...found, ...(await readKeptApp(request, !found.app, sources)) };
+  } catch (error) {
+    return { ...found, unreadClaims: clusterErrorMessage(error) };
+  }
+}
+
+/**
+ * Fills in what a request omits: from the running app, or else from the kept
+ * PVCs of a deleted one and from config.
+ */
+function completeRequest(
+  asked: CreateAppRequest,
+  { app, kept }: Predecessor,
+  { defaults: config, defaultImages }: CreateSettings,
+) {
+  if (app) {
+    const defaults = recordedDefaults(app.set);
+    // A list replaces the app's own, which includes its default tolerations.
+    const { tolerations } = asked.options.tolerations ? defaults : {};
+    const request = withDefaults(asked, { tolerations });
+    return {
+      defaults,
+      request: fitRequest(keepOmittedOfApp(request, app), app, defaultImages),
+    };
+  }
+  const request = kept ? keepOmitted(asked, kept.settings) : asked;
+  const defaults = defaultsFor(request.options, config);
+  if (kept?.isRecorded) delete defaults.datacenter;
+  const images = {
+    ...(kept && { consul: UNRECORDED_CONSUL_IMAGE }),
+    ...defaultImages,
+    ...(kept?.isRecorded && { [request.options.kind]: kept.settings.image }),
+  };
+  return {
+    defaults,
+    request: fitRequest(withDefaults(request, defaults), undefined, images),
+  };
 }
 
 /** Fits a request to the app that it would change, and gathers the facts for its preflight. */
@@ -39,57 +115,54 @@ export async function prepareRequest(
     hasShrunk: boolean;
   },
 ): Promise<PreparedRequest> {
-  const { gateway, settings, observed, hasShrunk, signal } = sources;
-  const { ref } = asked;
-  const { namespaces = [] } = settings.clusters.get(ref.cluster) ?? {};
-  let unread: string | undefined;
-  const found = matchesNamespace(namespaces, ref.namespace)
-    ? await readExistingApp(gateway, ref, signal).catch(error => {
-        unread = clusterErrorMessage(error);
-        return undefined;
-      })
-    : undefined;
-  const app = found && {
-    ...found,
+  const { settings, observed, hasShrunk } = sources;
+  const found = await readPredecessor(asked, sources);
+  const { kept, filledOrdinals } = found;
+  const app = found.app && {
+    ...found.app,
     storageClasses: observed?.claims.flatMap(it => it.storageClassName ?? []),
   };
-  const defaults = app
-    ? recordedDefaults(app.set)
-    : defaultsFor(asked.options, settings.defaults);
-  const request = fitRequest(
-    withDefaults(asked, defaults),
-    app,
-    settings.defaultImages,
+  const { request, defaults } = completeRequest(
+    asked,
+    { ...found, app },
+    settings,
   );
-  let manifests = recordDefaults(
-    fitManifests(request, app, hasShrunk || undefined),
-    defaults,
-  );
-  if (!app) addMetadata(manifests, settings.defaultMetadata);
+  const build = (replacesPods?: boolean): AppManifests => {
+    const built = fitManifests(request, app, replacesPods);
+    spareFilledVolumes(built, request, app, filledOrdinals);
+    if (app) return built;
+    addMetadata(recordDefaults(built, defaults), settings.defaultMetadata);
+    // PVCs without a record are from an app that had neither of these.
+    if (kept && !kept.isRecorded) return built;
+    markClaims(built, request.options);
+    pullGitIfAbsent(setOf(built));
+    return built;
+  };
+  let manifests = build(hasShrunk || undefined);
   let facts = await gatherPreflightFacts(request, manifests, sources);
-  // Only the dry run shows that a setting which the request omits stays anyway.
+  // Only the dry run shows that a setting which the request removes stays anyway.
   if (
     app &&
     !hasShrunk &&
     changesPods(request, app) &&
     !changesPods({ ...request, options: appliedOptions(facts) }, app)
   ) {
-    manifests = recordDefaults(fitManifests(request, app, false), defaults);
+    manifests = build(false);
     facts = await gatherPreflightFacts(request, manifests, sources);
   }
-  // Without the current settings, the request would replace the running image with the default.
-  if (
-    unread &&
-    facts.objects.some(
-      it => it.object.kind === 'StatefulSet' && it.state === 'present',
-    )
-  ) {
-    facts.cluster.unreachable = unread;
-  }
+  // Without the current settings, the request would replace them with defaults.
+  const hasSet = facts.objects.some(
+    it => it.object.kind === 'StatefulSet' && it.state === 'present',
+  );
+  if (hasSet && found.unreadApp) facts.cluster.unreachable = found.unreadApp;
+  if (facts.namespace.state !== 'missing' && found.unreadClaims)
+    facts.cluster.unreachable ??= found.unreadClaims;
   return {
     facts: {
       ...facts,
       current: app && readOptions(app),
+      kept,
+      filledOrdinals,
       observed,
       refusals: brokenRules(request, app, sources),
       hasOwnDefaultImage:

@@ -104,7 +104,7 @@ it.each(['update', 'rerun'])(
       way === 'update' &&
       (await stage.repair({ repair: 'update', settings: { servers: 3 } }));
     const kept = (await uids()).slice(0, 3);
-    const rerun = id || stage.create(consul());
+    const rerun = id || stage.create(consul({ servers: 3 }));
     const left = await stage.until(async () => {
       const pods = await stage.pods();
       return pods.some(
@@ -164,7 +164,7 @@ it('scales nginx, reruns it without a conflict, and corrects a broken image', as
   );
   await stage.pass(60_000);
   expect((await stage.create(nginx({ image: 'nginx:1.29' }))).notes).toEqual([
-    expect.stringMatching(/free-rollout is replacing app-1/),
+    expect.stringMatching(/free-rollout is replacing app-2/),
   ]);
   await stage.pass(60_000);
   expect(await containers()).toMatchObject(

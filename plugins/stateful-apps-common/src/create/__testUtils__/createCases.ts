@@ -76,7 +76,7 @@ const CONSUL = pairwise<Varied<ConsulInput>>({
   entity: ENTITIES,
 });
 
-const NGINX = pairwise<Varied<Omit<NginxInput, 'gitLfs'>>>({
+const NGINX = pairwise<Varied<Omit<NginxInput, 'gitLfs' | 'overwritePages'>>>({
   replicas: [1, 2, 3],
   image: ['nginx:stable', 'nginx'],
   html: [

@@ -9,6 +9,7 @@ import { parseConsulInput, parseNginxInput } from '../input/parse';
 import { AppManifests } from '../manifests';
 import { assessPreflight } from '../preflight/assessPreflight';
 import { fitManifests, fitRequest, setOf } from './fitToApp';
+import { keepOmittedOfApp } from './keepOmitted';
 import { ExistingApp, readOptions } from './readOptions';
 import { resolveUpdate } from './resolveUpdate';
 
@@ -34,7 +35,7 @@ function findings(
   const objects = existingObjects(before, set =>
     Object.assign(set.metadata, app.set.metadata),
   );
-  const facts = preflightFacts(fitRequest(asked, app), {
+  const facts = preflightFacts(fitRequest(keepOmittedOfApp(asked, app), app), {
     objects,
     current: readOptions(app),
     verdict: { state: 'healthy', sentence: '' },
@@ -64,32 +65,44 @@ describe('a rerun', () => {
     ).toBe('hashicorp/consul:1.22');
   });
 
-  it('warns of each setting that it resets, and of nothing else', () => {
+  it('warns of each setting that it changes, and of nothing else', () => {
+    const asked = consul({ backupSchedule: '1h', imagePullSecrets: [] });
     expect(
-      findings(consul(OWN), consul(), 'warning').match(
-        /(?<=This changes )\w+/g,
-      ),
-    ).toEqual(['resources', 'backupSchedule', 'imagePullSecrets']);
-    expect(findings(consul(OWN), consul(OWN), 'warning')).toBe('');
+      findings(consul(OWN), asked, 'warning').match(/(?<=This changes )\w+/g),
+    ).toEqual(['backupSchedule', 'imagePullSecrets']);
+    expect(findings(consul(OWN), consul(), 'warning')).toBe('');
   });
 
-  it('names the pages that it overwrites', () => {
-    expect(findings(nginx(inline({ 1: 'é' })), nginx(), 'warning')).toMatch(
-      /pages of web-1 are overwritten/,
+  it('overwrites pages only with consent', () => {
+    const before = nginx(inline({ 1: 'é' }));
+    const html = { source: 'generated' };
+    expect(findings(before, nginx({ html }), 'refusal')).toMatch(
+      /pages of web-1 are overwritten.*overwritePages/,
+    );
+    expect(
+      findings(before, nginx({ html, overwritePages: true }), 'warning'),
+    ).toMatch(/pages of web-1 are overwritten/);
+  });
+
+  it('checks a page against the replicas that the app has', () => {
+    const asked = nginx({ ...inline({ 2: 'a' }), overwritePages: true });
+    expect(findings(nginx(), asked, 'refusal')).toMatch(/no replica "2"/);
+    expect(findings(nginx({ replicas: 3 }), asked, 'refusal')).not.toMatch(
+      /no replica/,
     );
   });
 
   it.each([
     ['1.7', /downgrade.*backup/],
     ['2.1.0', /skips.*1.16 first/],
-  ])('warns of the step to %s', (tag, warning) => {
+  ])('refuses the step to %s', (tag, refusal) => {
     expect(
       findings(
         consul(OWN),
         consul({ image: `hashicorp/consul:${tag}` }),
-        'warning',
+        'refusal',
       ),
-    ).toMatch(warning);
+    ).toMatch(refusal);
   });
 
   it('is refused with ifExists, unless it retries the same task', () => {

@@ -1,6 +1,10 @@
 import { ANNOTATION_TASK } from '../../annotations';
 import { parseQuantity } from '../../kubernetes/parseQuantity';
 import { asRecord } from '../../lib/json';
+import {
+  serverCountOf,
+  withServerCount,
+} from '../../members/consul/serverCount';
 import { AppOptions, CreateAppRequest, PersistenceOptions } from '../../model';
 import { keepAddedMetadata } from '../addedMetadata';
 import { buildApp } from '../buildApp';
@@ -11,9 +15,12 @@ import {
   waitsForVote,
 } from '../consul/statefulSet';
 import { DefaultImages, withDefaultImages } from '../defaultImages';
+import { isGiven } from '../input/givenInputs';
+import { keepClaimTemplates } from '../keepClaimTemplates';
 import { AppManifests } from '../manifests';
-import { enableGitLfs } from '../nginx/htmlContainer';
+import { enableGitLfs, pullGitIfAbsent } from '../nginx/htmlContainer';
 import { typedPage } from '../nginx/pages';
+import { keepMarks } from './keepMarks';
 import {
   byName,
   ExistingApp,
@@ -164,6 +171,7 @@ export function changesPods(
   const before = setOf(buildApp({ ...request, options }));
   const after = setOf(buildApp(request));
   keepChecksum(before, app.set);
+  if (!isGiven(request, 'html')) keepChecksum(after, app.set);
   return canonical(before.spec?.template) !== canonical(after.spec?.template);
 }
 
@@ -191,24 +199,64 @@ export function fitManifests(
     };
   if (!app) return manifests;
   keepAddedMetadata(manifests, app.set);
+  Object.assign(set, keepClaimTemplates(set, app.set));
+  keepMarks(manifests, app.set);
+  pullGitIfAbsent(set, app.set);
+  // A stopped app has no servers, which must not become its `bootstrap-expect`.
+  const count = serverCountOf(app.set.spec!.template);
+  if (count !== undefined && !isGiven(request, 'servers'))
+    set.spec!.template = withServerCount(set.spec!.template, count);
   if (!replacesPods) keepHistory(set, app.set);
   // The app may have its owner's PDB, and Kubernetes evicts no pod that two PDBs cover.
   if (request.options.kind === 'nginx' && !app.hasBudget)
     manifests.objects = manifests.objects.filter(
       it => it.kind !== 'PodDisruptionBudget',
     );
-  for (const object of manifests.objects) {
+  const data = pagesIn(manifests, request);
+  // Any other entry would overwrite the edits on that replica's volume at its next start.
+  for (const [ordinal, page] of Object.entries(app.pages ?? {})) {
     if (
-      object.kind !== 'ConfigMap' ||
-      object.metadata.name !== `${request.ref.name}-html`
+      data &&
+      (!Object.hasOwn(data, ordinal) || typedPage(data[ordinal]) === page)
     )
-      continue;
-    const data = object.data!;
-    // Any other entry would overwrite the edits on that replica's volume at its next start.
-    for (const [ordinal, page] of Object.entries(app.pages ?? {})) {
-      if (!Object.hasOwn(data, ordinal) || typedPage(data[ordinal]) === page)
-        data[ordinal] = page;
-    }
+      data[ordinal] = page;
   }
   return manifests;
+}
+
+function pagesIn(
+  { objects }: AppManifests,
+  { ref }: CreateAppRequest,
+): Record<string, string> | undefined {
+  const found = objects.find(it => it.metadata.name === `${ref.name}-html`);
+  return found?.kind === 'ConfigMap' ? found.data : undefined;
+}
+
+/**
+ * Removes the generated pages that the ConfigMap would gain for replicas with a
+ * PVC. A replica without an entry keeps the pages on its volume.
+ *
+ * @internal
+ */
+export function spareFilledVolumes(
+  manifests: AppManifests,
+  request: CreateAppRequest,
+  app: ExistingApp | undefined,
+  filledOrdinals: readonly number[],
+): void {
+  const { options, overwritePages } = request;
+  const data = pagesIn(manifests, request);
+  if (!data || options.kind !== 'nginx' || overwritePages) return;
+  if (hasEarlierScript(setOf(manifests))) return;
+  const typed = options.html.source === 'inline' ? options.html.pages : {};
+  for (const ordinal of filledOrdinals)
+    if (!(ordinal in typed || ordinal in (app?.pages ?? {})))
+      delete data[ordinal];
+}
+
+/** Before replicas generated their own page, this script failed without one. */
+export function hasEarlierScript(set: SetObject): boolean {
+  return String(
+    byName(podSpecOf(set).initContainers, 'html')?.command,
+  ).includes('There is no page for');
 }

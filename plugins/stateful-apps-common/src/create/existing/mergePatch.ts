@@ -3,6 +3,13 @@ import { asRecord } from '../../lib/json';
 /** Deeper than any setting, so the validation refuses what is not merged. */
 const MAX_DEPTH = 4;
 
+/** The field that selects the variant of a setting. */
+const VARIANTS = new Map([
+  ['html', 'source'],
+  ['persistence', 'type'],
+  ['volume', 'type'],
+]);
+
 /** RFC 7386 for an app's settings. */
 export function mergePatch(
   before: unknown,
@@ -12,9 +19,10 @@ export function mergePatch(
   const changes = asRecord(patch);
   if (!changes || path.length > MAX_DEPTH) return patch ?? undefined;
   const old = asRecord(before) ?? {};
-  // The fields of one source of pages are invalid for another.
+  // The fields of one variant are invalid for another.
+  const selector = path.length === 1 ? VARIANTS.get(path[0]) : undefined;
   const isReplaced =
-    path[0] === 'html' && (changes.source ?? old.source) !== old.source;
+    selector && (changes[selector] ?? old[selector]) !== old[selector];
   const merged = new Map(Object.entries(isReplaced ? {} : old));
   for (const [key, value] of Object.entries(changes))
     merged.set(key, mergePatch(merged.get(key), value, [...path, key]));

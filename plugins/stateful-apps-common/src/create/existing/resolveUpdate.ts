@@ -1,14 +1,6 @@
 import { InputError } from '@backstage/errors';
 import { changeThere } from '../../advise/source';
-import {
-  ANNOTATION_CATALOG_INFO,
-  ANNOTATION_CREATED_BY,
-  ANNOTATION_ENTITY,
-  ANNOTATION_EXPECTED_OWNER,
-  ANNOTATION_OWNER,
-  KUBERNETES_ID_ANNOTATION,
-  LABEL_ENTITY,
-} from '../../annotations';
+import { ANNOTATION_ENTITY } from '../../annotations';
 import { markedSource } from '../../assess/source/findSource';
 import { didYouMean } from '../../input/text';
 import { asRecord } from '../../lib/json';
@@ -20,7 +12,6 @@ import {
   withServerCount,
 } from '../../members/consul/serverCount';
 import { AppOptions, AppRef, CreateAppRequest } from '../../model';
-import { ANNOTATION_DEFAULTS } from '../companyDefaults';
 import { resolveConsulOptions } from '../consul/options';
 import { DefaultImages } from '../defaultImages';
 import { describedEntity } from '../describedEntity';
@@ -30,12 +21,13 @@ import { parseWith } from '../input/parse';
 import { findOptionProblems } from '../input/requestSchema';
 import { AppManifests, KubernetesObject } from '../manifests';
 import { resolveNginxOptions } from '../nginx/options';
-import { generatePage } from '../nginx/pages';
+import { generatePage, withoutRemovedPages } from '../nginx/pages';
 import { POD_OPTIONS } from '../podOptions';
 import {
   canonical,
   fitManifests,
   fitRequest,
+  hasEarlierScript,
   keepChecksum,
   keepHistory,
   replicasOf,
@@ -136,19 +128,7 @@ function resolveOptions(
     image: parsed.image || current.image,
     replicas: parsed.replicas ?? current.replicas,
   });
-  if (options.html.source !== 'inline') return options;
-  // The pages of removed replicas stay in the ConfigMap, but are no longer settings.
-  const asked = asRecord(asRecord(settings.html)?.pages) ?? {};
-  const pages = Object.entries(options.html.pages).filter(
-    ([ordinal]) => Number(ordinal) < options.replicas || ordinal in asked,
-  );
-  return {
-    ...options,
-    html:
-      pages.length > 0
-        ? { source: 'inline', pages: Object.fromEntries(pages) }
-        : { source: 'generated' },
-  };
+  return withoutRemovedPages(options, settings.html);
 }
 
 /** The request that has these options, and the app's own link to the catalog. */
@@ -166,32 +146,7 @@ function requestOfApp(
   };
 }
 
-/** Ownership comes from the caller of a create request, and an update must leave it as it is. */
-const MARKS = {
-  labels: [KUBERNETES_ID_ANNOTATION],
-  annotations: [ANNOTATION_ENTITY, ANNOTATION_OWNER, ANNOTATION_CREATED_BY],
-};
-const SET_MARKS = {
-  labels: [LABEL_ENTITY],
-  annotations: [
-    ANNOTATION_CATALOG_INFO,
-    ANNOTATION_EXPECTED_OWNER,
-    ANNOTATION_DEFAULTS,
-  ],
-};
-
-type Marked = Partial<Record<keyof typeof MARKS, Record<string, string>>>;
-
-function keepMarks(target: Marked, live: Marked = {}, marks = MARKS): void {
-  for (const field of ['labels', 'annotations'] as const) {
-    for (const key of marks[field]) {
-      const value = live[field]?.[key];
-      if (value) target[field] = { ...target[field], [key]: value };
-    }
-  }
-}
-
-/** The objects that settings affect, with the app's own marks. */
+/** The objects that settings affect. */
 function manifestsOf(
   request: CreateAppRequest,
   app: ExistingApp,
@@ -203,17 +158,8 @@ function manifestsOf(
       ({ kind }) => kind === 'ConfigMap' || kind === 'StatefulSet',
     ),
   };
-  const set = setOf(manifests);
-  for (const target of [
-    ...manifests.objects.map(it => it.metadata),
-    ...secrets,
-  ]) {
-    keepMarks(target, app.set.metadata);
-  }
-  keepMarks(set.metadata, app.set.metadata, SET_MARKS);
-  keepMarks(set.spec!.template.metadata!, app.set.spec!.template.metadata);
   // The preset is inferred, so it must not change the pace of later rollouts.
-  set.spec!.minReadySeconds = app.set.spec!.minReadySeconds;
+  setOf(manifests).spec!.minReadySeconds = app.set.spec!.minReadySeconds;
   return manifests;
 }
 
@@ -254,13 +200,6 @@ function alignHistory(
   if (count === undefined) return;
   for (const { spec } of [before, after])
     spec!.template = withServerCount(spec!.template, count);
-}
-
-/** Before replicas generated their own page, this script failed without one. */
-function hasEarlierScript(set: SetObject): boolean {
-  return String(
-    byName(podSpecOf(set).initContainers, 'html')?.command,
-  ).includes('There is no page for');
 }
 
 /**

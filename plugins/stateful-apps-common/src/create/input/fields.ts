@@ -11,6 +11,8 @@ import {
 import { checkQuantity, checkSize, checkTopologyKey } from './checkPodSettings';
 import { podFields } from './companyFields';
 
+export const MAX_REPLICAS = 50;
+
 /** Turns a check that returns an error message into a Zod refinement. */
 function toRefinement(
   check: (value: string) => string | undefined,
@@ -177,7 +179,7 @@ export const fields = {
   ifExists: z
     .enum(['update', 'refuse'])
     .describe(
-      'What to do if the app exists. `update` changes it to match the input; `refuse` fails and writes nothing. Default: `update`.',
+      'What to do if the app exists. `update` changes the settings that the input names, and keeps the others; `refuse` fails and writes nothing. Default: `update`.',
     ),
   claim,
   emptyDir,
@@ -227,7 +229,7 @@ export const fields = {
     .number()
     .int()
     .min(1)
-    .max(50)
+    .max(MAX_REPLICAS)
     .describe('Number of replicas, for example 2.'),
 };
 
@@ -268,7 +270,7 @@ export const createFields = {
   useDefaults: z
     .boolean()
     .describe(
-      'Whether `render` adds `statefulApps.defaultLabels` and `statefulApps.defaultAnnotations`. Set it only for a new app. `apply` always adds them to a new app. Default: `false`.',
+      'Whether `render` adds the configured defaults, labels and annotations, and pulls Git’s image only if it is absent. Set it for a new app, and keep that value. Required if any are configured. `apply` always adds them to a new app.',
     )
     .optional(),
   ifExists: fields.ifExists.optional(),

@@ -17,6 +17,7 @@ describe('the input of an action', () => {
     expect(parseConsulInput(place)).toEqual({
       ref: place,
       defaultedImages: ['app'],
+      given: [],
       options: {
         kind: 'consul',
         preset: 'recommended',
@@ -139,7 +140,10 @@ describe('the input of an action', () => {
       { preset: 'course', leave: { enabled: true, gracePeriodSeconds: 11 } },
       /^leave\.gracePeriodSeconds: Must be 13 or more, or the preset’s default of 10/,
     ],
-    [{ minQuorum: 5 }, /^minQuorum: Must be at most the number of servers, 3/],
+    [
+      { servers: 3, minQuorum: 5 },
+      /^minQuorum: Must be at most the number of servers, 3/,
+    ],
     [
       { resources: { requests: { cpu: '2' }, limits: { cpu: '500m' } } },
       /^resources\.requests\.cpu: 2 exceeds the limit of 500m/,
@@ -177,7 +181,7 @@ describe('the input of an action', () => {
     [{ replicas: 51 }, /^replicas: /],
     [{ volume: { type: 'none' } }, /^volume\.type: /],
     [
-      { html: { source: 'inline', pages: { 2: 'x' } } },
+      { replicas: 2, html: { source: 'inline', pages: { 2: 'x' } } },
       /^html\.pages\.2: There is no replica "2": with 2 replicas/,
     ],
     [

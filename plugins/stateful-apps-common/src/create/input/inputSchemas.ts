@@ -7,7 +7,8 @@ const antiAffinity = z
   .object({
     type: z
       .enum(['required', 'preferred', 'off'])
-      .describe('`required`: no two servers ever share a node.'),
+      .describe('`required`: no two servers ever share a node.')
+      .optional(),
     topologyKey: fields.topologyKey.optional(),
   })
   .strict()
@@ -17,7 +18,8 @@ const leave = z
   .object({
     enabled: z
       .boolean()
-      .describe('Runs `consul leave` before a pod shuts down.'),
+      .describe('Runs `consul leave` before a pod shuts down.')
+      .optional(),
     gracePeriodSeconds: fields.gracePeriodSeconds.optional(),
   })
   .strict();
@@ -145,7 +147,13 @@ export const nginxInputSchema: z.ZodType<NginxInput> = z
     gitLfs: z
       .boolean()
       .describe(
-        'Whether `render` writes a clone script that supports Git LFS. Setting it for a deployed app replaces its pods. `apply` always gives a new app that script. Default: `false`.',
+        'Whether `render` writes a clone script that supports Git LFS. Setting it for a deployed app replaces its pods. Required to render pages from Git. `apply` always gives a new app that script.',
+      )
+      .optional(),
+    overwritePages: z
+      .boolean()
+      .describe(
+        'Consent to lose the pages and edits on the volumes of an existing app, or on the kept PVCs of a deleted one. Default: `false`.',
       )
       .optional(),
     volume: z

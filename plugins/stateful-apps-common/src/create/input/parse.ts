@@ -9,11 +9,18 @@ import { imagesOf } from '../manifests';
 import { resolveNginxOptions } from '../nginx/options';
 import { checkImageReference } from './checkPodSettings';
 import { convertInput } from './convertInput';
+import { pathsOf } from './givenInputs';
 import { consulInputSchema, nginxInputSchema } from './inputSchemas';
 import { createAppRequestSchema } from './requestSchema';
 import { CreateInput, NginxInput } from './types';
 
 const SHOWN = 20;
+
+const NO_SETTINGS = [
+  ...['cluster', 'namespace', 'name', 'entityRef', 'entity', 'expectedOwner'],
+  ...['mode', 'targetPath', 'useDefaults', 'gitLfs'],
+  ...['ifExists', 'overwritePages'],
+];
 
 /**
  * Parses external input with a schema.
@@ -58,7 +65,7 @@ const renderedRequestSchema = createAppRequestSchema.superRefine(
  * @throws InputError that lists the problems by field.
  */
 function toRequest(
-  input: CreateInput & Pick<NginxInput, 'image' | 'html'>,
+  input: CreateInput & Pick<NginxInput, 'image' | 'html' | 'overwritePages'>,
   options: AppOptions,
 ): CreateAppRequest {
   const defaultedImages = [
@@ -77,6 +84,11 @@ function toRequest(
     ...(input.expectedOwner && { expectedOwner: input.expectedOwner }),
     ...(input.ifExists && { ifExists: input.ifExists }),
     ...(defaultedImages.length > 0 && { defaultedImages }),
+    // A render has no app whose settings it could keep.
+    ...(mode !== 'render' && {
+      given: pathsOf(input).filter(it => !NO_SETTINGS.includes(it)),
+    }),
+    ...(input.overwritePages && { overwritePages: true }),
     options,
   };
   return parseWith(schema, request, 'options');

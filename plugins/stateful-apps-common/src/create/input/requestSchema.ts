@@ -12,7 +12,8 @@ import { COURSE_GRACE_SECONDS } from '../consul/layout';
 import { gossipSecret } from '../consul/secrets';
 import { checkPages } from './checkPages';
 import { agentFields, podFields } from './companyFields';
-import { expectedOwnerField, fields } from './fields';
+import { expectedOwnerField, fields, MAX_REPLICAS } from './fields';
+import { isGiven } from './givenInputs';
 
 interface OptionProblem {
   path: string[];
@@ -105,6 +106,26 @@ export function findOptionProblems({
       message: sentence,
     })),
   ];
+}
+
+/** An existing app may be larger than the default, so the preflight checks an omitted size. */
+function atAnySize(request: CreateAppRequest): CreateAppRequest {
+  const options = { ...request.options };
+  if (options.kind === 'consul') {
+    if (!isGiven(request, 'servers'))
+      options.servers = Math.max(options.servers, options.minQuorum);
+  } else if (
+    options.html.source === 'inline' &&
+    !isGiven(request, 'replicas')
+  ) {
+    const ordinals = Object.keys(options.html.pages).map(Number);
+    const needed = ordinals.filter(it => it < MAX_REPLICAS).map(it => it + 1);
+    options.replicas = needed.reduce(
+      (a, b) => Math.max(a, b),
+      options.replicas,
+    );
+  }
+  return { ...request, options };
 }
 
 const podSecurity = z.enum(['restricted', 'arbitrary-uid']).optional();
@@ -201,11 +222,13 @@ export const createAppRequestSchema: z.ZodType<CreateAppRequest> = z
       .array(z.enum(['app', 'git']))
       .max(2)
       .optional(),
+    given: z.array(z.string().max(64)).max(64).optional(),
+    overwritePages: z.boolean().optional(),
     options: z.discriminatedUnion('kind', [consulOptions, nginxOptions]),
   })
   .strict()
   .superRefine((request, context) => {
-    for (const { path, message } of findOptionProblems(request)) {
+    for (const { path, message } of findOptionProblems(atAnySize(request))) {
       context.addIssue({
         code: 'custom',
         path: ['options', ...path],

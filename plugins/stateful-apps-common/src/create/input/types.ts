@@ -27,7 +27,7 @@ export interface CreateInput extends PodOptions {
   mode?: 'apply' | 'render';
   /** Relative workspace folder for `render`. Default: the workspace root. */
   targetPath?: string;
-  /** Whether `render` adds the configured labels and annotations. Default: `false`. */
+  /** Whether `render` adds the configured defaults. Required if there are any. */
   useDefaults?: boolean;
   /** What to do if the StatefulSet exists. Default: `update`. */
   ifExists?: 'update' | 'refuse';
@@ -63,10 +63,10 @@ export interface ConsulInput
     > {
   persistence?: Exclude<PersistenceOptions, { type: 'claim' }> | ClaimInput;
   antiAffinity?: {
-    type: ConsulOptions['antiAffinity']['type'];
+    type?: ConsulOptions['antiAffinity']['type'];
     topologyKey?: string;
   };
-  leave?: { enabled: boolean; gracePeriodSeconds?: number };
+  leave?: { enabled?: boolean; gracePeriodSeconds?: number };
 }
 
 /** Input of `stateful-apps:nginx:create`. */
@@ -79,6 +79,8 @@ export interface NginxInput extends CreateInput {
         image?: string;
       });
   volume?: { type: 'emptyDir' } | ClaimInput;
-  /** Whether `render` writes a clone script that supports Git LFS. Default: `false`. */
+  /** Whether `render` writes a clone script that supports Git LFS. Required with pages from Git. */
   gitLfs?: boolean;
+  /** Consent to lose the pages on existing volumes. Default: `false`. */
+  overwritePages?: boolean;
 }

@@ -100,6 +100,9 @@ echo "$SOURCE" > /html/.source
 echo "The volume of $HOSTNAME has its pages."
 `;
 
+const htmlContainerOf = (set?: SetObject) =>
+  set?.spec?.template.spec?.initContainers?.find(({ name }) => name === 'html');
+
 const ADD_REMOTE = 'git remote add -- origin "$REPOSITORY"';
 
 /**
@@ -108,15 +111,25 @@ const ADD_REMOTE = 'git remote add -- origin "$REPOSITORY"';
  */
 export function enableGitLfs(set: SetObject, live?: SetObject): void {
   const [command, liveCommand] = [set, live].map(
-    it =>
-      it?.spec?.template.spec?.initContainers?.find(
-        ({ name }) => name === 'html',
-      )?.command ?? [],
+    it => htmlContainerOf(it)?.command ?? [],
   );
   const script = liveCommand.join();
   if (script.includes('git fetch') && !script.includes(ADD_REMOTE)) return;
   if (command[2] === CLONE_PAGES)
     command[2] = CLONE_PAGES.replace('git fetch', `${ADD_REMOTE}\ngit fetch`);
+}
+
+/**
+ * Lets a pod start during a registry outage, although Git's image is tagged
+ * `latest`. An existing app keeps its policy, because another would restart its pods.
+ */
+export function pullGitIfAbsent(set: SetObject, live?: SetObject): void {
+  const container = htmlContainerOf(set);
+  const clones = container?.env?.some(({ name }) => name === 'REPOSITORY');
+  const imagePullPolicy = 'IfNotPresent';
+  if (live && htmlContainerOf(live)?.imagePullPolicy !== imagePullPolicy)
+    return;
+  if (container && clones) container.imagePullPolicy = imagePullPolicy;
 }
 
 /**

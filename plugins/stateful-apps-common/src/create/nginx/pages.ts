@@ -1,3 +1,4 @@
+import { asRecord } from '../../lib/json';
 import { CreateAppRequest, NginxOptions } from '../../model';
 
 const ENTITIES: Readonly<Record<string, string>> = {
@@ -60,6 +61,29 @@ export function pagesOf(
       ),
     ]),
   );
+}
+
+/**
+ * The pages of removed replicas stay in the ConfigMap, but are no longer settings.
+ *
+ * @param html - What the caller asked for. Its pages stay, so that the validation reports them.
+ */
+export function withoutRemovedPages(
+  options: NginxOptions,
+  html: unknown,
+): NginxOptions {
+  if (options.html.source !== 'inline') return options;
+  const asked = asRecord(asRecord(html)?.pages) ?? {};
+  const pages = Object.entries(options.html.pages ?? {}).filter(
+    ([ordinal]) => Number(ordinal) < options.replicas || ordinal in asked,
+  );
+  return {
+    ...options,
+    html:
+      pages.length > 0
+        ? { source: 'inline', pages: Object.fromEntries(pages) }
+        : { source: 'generated' },
+  };
 }
 
 const CHARSET = '<meta charset="utf-8" data-added>';

@@ -10,6 +10,7 @@ import {
   Verdict,
 } from '../../model';
 import { PreflightFinding } from '../../model/create';
+import { KeptApp } from '../existing/keptClaims';
 
 /** The objects of one kind, or why they could not be listed. */
 export type Known<T> =
@@ -139,6 +140,10 @@ export interface PreflightFacts {
   verdict?: Pick<Verdict, 'state' | 'sentence'>;
   /** The settings of the existing app, if this plugin created it. */
   current?: AppOptions;
+  /** The deleted app whose PVCs the request would mount. */
+  kept?: KeptApp;
+  /** The replicas whose PVCs exist already. */
+  filledOrdinals?: number[];
   /** What the backend observes of the existing app, for the prechecks that operations have too. */
   observed?: AppInputs;
   /** Absent if the request names no entity. */

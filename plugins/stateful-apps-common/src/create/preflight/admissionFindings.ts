@@ -169,7 +169,7 @@ function allFindings(
       ? it.message
       : [],
   );
-  // The controller retries, and such a request has always been allowed.
+  // The controller retries, so a new app only starts late. An existing one would lose each pod that it replaces.
   if (
     outage &&
     (statefulSet.outcome !== 'rejected' ||
@@ -177,7 +177,7 @@ function allFindings(
   ) {
     return [
       finding(
-        'warning',
+        facts.current ? 'refusal' : 'warning',
         `The API server rejects new pods at the moment: ${outage}`,
         'Fix that first: a pod that is replaced does not return until then.',
       ),

@@ -158,15 +158,6 @@ describe('a preflight of a change', () => {
         { level: 'warning', sentence: expect.stringMatching(/Without a PVC/) },
       ]);
     }
-    const volume = { type: 'emptyDir' };
-    const web = factsOf(
-      nginx({ volume, image: 'nginx:1.29' }),
-      nginx({ volume }),
-      { ready: 1, verdict: undefined },
-    );
-    expect(found(web)).toMatchObject([
-      { level: 'warning', sentence: expect.stringMatching(/their pages/) },
-    ]);
     expect(found(factsOf(nginx({ replicas: 3 }), nginx()))).toEqual([]);
   });
 

@@ -8,6 +8,7 @@ import { ConsulOptions, PreflightFinding, StatefulSetFacts } from '../../model';
 import { judgeRerun, podsToCorrect } from '../../repair/judge/judgeRerun';
 import { diffObject } from '../diff';
 import { isOurs } from './existingObjects';
+import { pagesLossFinding } from './pages';
 import { PreflightFacts } from './PreflightFacts';
 
 /** Whether Consul servers leave the cluster on shutdown. */
@@ -205,23 +206,12 @@ function autopilotFindings(
   ];
 }
 
-/** Reports the data that a rollout destroys if the pods have no PVCs. */
+/** Reports the data that a rollout destroys if the servers have no PVCs. */
 function dataFindings(
-  { request }: PreflightFacts,
   set: StatefulSetFacts,
   { replaces }: SetChange,
 ): PreflightFinding[] {
   if (!replaces || set.claimTemplates.length > 0) return [];
-  if (request.options.kind === 'nginx') {
-    return [
-      {
-        check,
-        level: 'warning',
-        sentence:
-          'The pods are replaced one at a time. They have no PVCs, so changes to their pages are lost.',
-      },
-    ];
-  }
   if (set.replicas === 1 || !leavesOnShutdown(set)) {
     return [
       {
@@ -269,18 +259,21 @@ function judgedFindings(facts: PreflightFacts): PreflightFinding[] {
       ? [
           {
             check,
-            level: 'unknown',
+            level: 'refusal',
             sentence:
-              'The app has not been assessed yet, so the effect on its PVCs is unknown.',
+              'The app has not been assessed yet, so the effect on its data is unknown.',
             next: 'Retry once its Stateful tab shows a status.',
           },
         ]
       : [];
   }
-  const { refusals, warnings } = judgeRerun(facts.observed, {
-    after,
-    ...change,
-  });
+  const { refusals, unaccepted, lostPages, warnings } = judgeRerun(
+    facts.observed,
+    {
+      after,
+      ...change,
+    },
+  );
   if (change.replaces && set.updateStrategy === 'OnDelete') {
     warnings.push(
       "The update strategy is OnDelete, so the pods keep their settings until you restart them on the app's tab.",
@@ -293,6 +286,15 @@ function judgedFindings(facts: PreflightFacts): PreflightFinding[] {
       sentence,
       next: 'Resolve that, and repeat the request.',
     })),
+    ...unaccepted.map((sentence): PreflightFinding => ({
+      check,
+      level: 'refusal',
+      sentence,
+      next: "A create action cannot accept that. Use Change settings on the app's tab, or the operation `update`.",
+    })),
+    ...(lostPages
+      ? [pagesLossFinding(facts, lostPages, 'Copy the edited pages first')]
+      : []),
     ...warnings.map((sentence): PreflightFinding => ({
       check,
       level: 'warning',
@@ -329,9 +331,9 @@ export function changeFindings(facts: PreflightFacts): PreflightFinding[] {
             : healthFinding(facts, set, change),
           ...paceFindings(facts, set, change),
           ...autopilotFindings(options, set),
+          ...dataFindings(set, change),
         ]
       : []),
-    ...dataFindings(facts, set, change),
     ...judgedFindings(facts),
   ];
 }

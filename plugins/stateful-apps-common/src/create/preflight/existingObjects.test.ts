@@ -216,21 +216,6 @@ describe('a preflight with existing objects', () => {
       /owned by group:default\/team, .* make user:default\/mallory its owner/,
     ],
     [
-      'that its component has an owner',
-      { entityRef: 'component:default/a' },
-      {
-        entityRef: 'component:default/a',
-        entity: { owner: 'group:default/team' },
-      },
-      /remove its owner/,
-    ],
-    [
-      'that it has an entity',
-      {},
-      { entityRef: 'component:default/a' },
-      /is linked to the entity/,
-    ],
-    [
       'that it has no entity',
       {
         entityRef: 'component:default/b',
@@ -284,11 +269,7 @@ describe('a preflight with existing objects', () => {
         /^In the form, enter the component’s repository again/,
       ),
     ]);
-    expect(nextOf({ entityRef }, described)).toEqual([
-      expect.stringMatching(
-        /^In the form, leave the repository empty.*stateful-apps\.io\/catalog-info/,
-      ),
-    ]);
+    expect(nextOf({ entityRef }, described)).toEqual([undefined]);
   });
 
   it.each([

@@ -1,8 +1,4 @@
-import {
-  ANNOTATION_CATALOG_INFO,
-  ANNOTATION_ENTITY,
-  LABEL_ENTITY,
-} from '../../annotations';
+import { ANNOTATION_ENTITY, LABEL_ENTITY } from '../../annotations';
 import { withPrecautions } from '../../assess/source/adviseRecreation';
 import { sizeText } from '../../assess/volumes/wording';
 import { pointsBackAt } from '../../entities/entityLink';
@@ -174,10 +170,10 @@ function entityProblems(
   existing: StatefulSetFacts,
   { entityRef }: CreateAppRequest,
 ): SetProblem[] {
+  if (entityRef === undefined) return [];
   const entity =
     existing.annotations[ANNOTATION_ENTITY] ?? existing.labels[LABEL_ENTITY];
   if (entity === undefined) {
-    if (entityRef === undefined) return [];
     const { namespace, name } = existing;
     return [
       {
@@ -186,7 +182,7 @@ function entityProblems(
       },
     ];
   }
-  if (entityRef !== undefined && pointsBackAt(existing, entityRef)) return [];
+  if (pointsBackAt(existing, entityRef)) return [];
   return [
     {
       sentence: `StatefulSet ${existing.namespace}/${existing.name} is linked to the entity ${entity}.`,
@@ -203,9 +199,9 @@ function ownerProblems(
   existing: StatefulSetFacts,
   { entity }: CreateAppRequest,
 ): SetProblem[] {
+  if (!entity) return [];
   const described = describedEntity(existing);
   if (!described) {
-    if (!entity) return [];
     return [
       {
         sentence: `StatefulSet ${existing.namespace}/${existing.name} names no owner for its component, and a rerun cannot make ${entity.owner} the owner.`,
@@ -213,16 +209,12 @@ function ownerProblems(
       },
     ];
   }
-  if (described.description.owner === entity?.owner) return [];
+  if (described.description.owner === entity.owner) return [];
   const { owner } = described.description;
   return [
     {
-      sentence: `StatefulSet ${existing.namespace}/${existing.name} describes ${described.entityRef} as owned by ${owner}, and this would ${
-        entity ? `make ${entity.owner} its owner` : 'remove its owner'
-      }.`,
-      next: entity
-        ? `Keep ${owner} as the owner.`
-        : `In the form, leave the repository empty, as before. In a template, set the owner in \`entity\` to ${owner}. To move the component to a repository, first remove the annotation ${ANNOTATION_CATALOG_INFO} from the StatefulSet.`,
+      sentence: `StatefulSet ${existing.namespace}/${existing.name} describes ${described.entityRef} as owned by ${owner}, and this would make ${entity.owner} its owner.`,
+      next: `Keep ${owner} as the owner.`,
     },
   ];
 }

@@ -136,7 +136,7 @@ export function namesFindings({
       {
         check,
         level: 'pass',
-        sentence: `App ${app} was created by this plugin and will be updated to match the request.`,
+        sentence: `App ${app} was created by this plugin and will be updated. It keeps the settings that the request omits.`,
       },
       ...warnings,
     ];

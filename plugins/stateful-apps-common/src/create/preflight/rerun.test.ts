@@ -1,3 +1,4 @@
+import { ANNOTATION_SOURCE_PAUSED } from '../../annotations';
 import {
   existingObjects,
   preflightFacts,
@@ -14,19 +15,29 @@ const warning = text =>
     sentence: expect.stringContaining(text),
   });
 
-it('warns that a sync reverts a change', () => {
+it('refuses a change that a sync would revert, unless the sync is paused', () => {
   const request = parseNginxInput(ref);
-  const objects = existingObjects(request, set => {
-    set.metadata.annotations = {
-      'argocd.argoproj.io/tracking-id': 'shop:apps/StatefulSet:course/app',
-    };
-    set.spec.template.spec.containers[0].image = 'nginx:alpine';
-  });
-  expect(
+  const objects = pause =>
+    existingObjects(request, set => {
+      set.metadata.annotations = {
+        'argocd.argoproj.io/tracking-id': 'shop:apps/StatefulSet:course/app',
+        [ANNOTATION_SOURCE_PAUSED]: pause,
+      };
+      set.spec.template.spec.containers[0].image = 'nginx:alpine';
+    });
+  const now = '2026-01-01T12:00:00Z';
+  const findings = pause =>
     rerunFindings(
-      preflightFacts(request, { objects, current: request.options }),
-    ),
-  ).toContainEqual(warning('Argo CD'));
+      preflightFacts(request, {
+        objects: objects(pause),
+        current: request.options,
+        observed: { now },
+      }),
+    );
+  expect(findings('')).toMatchObject([
+    { level: 'refusal', sentence: expect.stringContaining('Argo CD') },
+  ]);
+  expect(findings(`shop@${now} by anna`)).toEqual([warning('Argo CD')]);
 });
 
 it('names the kept PVCs that a new app would not use', () => {
@@ -42,7 +53,7 @@ it('names the kept PVCs that a new app would not use', () => {
   ).toEqual([warning('html-app-0')]);
 });
 
-it('only warns of a broken webhook', () => {
+it('refuses to replace pods under a broken webhook, and only warns a new app', () => {
   const admission = {
     statefulSet: { outcome: 'admitted' },
     pod: { outcome: 'rejected', message: 'failed calling webhook' },
@@ -52,6 +63,17 @@ it('only warns of a broken webhook', () => {
   expect(
     admissionFindings(preflightFacts(parseNginxInput(ref), { admission })),
   ).toEqual([warning('webhook')]);
+  const before = parseNginxInput(ref);
+  const levels = input =>
+    admissionFindings(
+      preflightFacts(parseNginxInput({ ...ref, ...input }), {
+        admission,
+        objects: existingObjects(before),
+        current: before.options,
+      }),
+    ).map(it => it.level);
+  expect(levels({ image: 'nginx:alpine' })).toEqual(['refusal']);
+  expect(levels({})).toEqual(['warning']);
 });
 
 it('reads a number as a quantity, and text as a count', () => {

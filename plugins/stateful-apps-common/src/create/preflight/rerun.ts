@@ -9,14 +9,19 @@ import {
   whyNewLicense,
   whyNotVersionStep,
 } from '../../members/consul/versionStep';
-import { AppOptions, NginxOptions, PreflightFinding } from '../../model';
+import { AppOptions, PreflightFinding } from '../../model';
+import { missingPause } from '../../repair/facts/sourcePause';
 import { podsToCorrect } from '../../repair/judge/judgeRerun';
 import { isUnprivileged } from '../consul/layout';
 import { diffObject } from '../diff';
 import { canonical } from '../existing/fitToApp';
 import { readOptions, SetObject } from '../existing/readOptions';
+import { minQuorumWarnings } from '../existing/resolveUpdate';
+import { isGiven } from '../input/givenInputs';
+import { findOptionProblems } from '../input/requestSchema';
 import { LABEL_NAME } from '../manifests';
 import { isNotTerminating, isOurs, statefulSetExists } from './existingObjects';
+import { pagesFindings } from './pages';
 import { PreflightFacts } from './PreflightFacts';
 
 const check = 'change';
@@ -77,32 +82,8 @@ function settingFindings(
       check,
       level: 'warning',
       sentence: `This changes ${name} from ${show(before[name])} to ${show(after[name])}.`,
-      next: "To keep it, request the current value, or use Change settings on the app's tab.",
+      next: 'To keep it, omit that input.',
     }));
-}
-
-/** The running replicas whose files other settings would overwrite. */
-export function overwrittenReplicas(
-  name: string,
-  current: AppOptions,
-  wanted: AppOptions,
-): string[] {
-  if (current.kind !== 'nginx' || wanted.kind !== 'nginx') return [];
-  const sourceOf = ({ html }: NginxOptions, ordinal: number) => {
-    if (html.source === 'git')
-      return `${html.repository} ${html.ref ?? 'HEAD'}`;
-    return html.source === 'inline' ? html.pages[ordinal] : undefined;
-  };
-  return Array.from(
-    { length: Math.min(current.replicas, wanted.replicas) },
-    (_, ordinal) => ordinal,
-  )
-    .filter(ordinal => sourceOf(current, ordinal) !== sourceOf(wanted, ordinal))
-    .map(ordinal => `${name}-${ordinal}`);
-}
-
-export function describeOverwrite(replicas: string[]): string {
-  return `The pages of ${listFirst(replicas)} are overwritten, including any edits on their volumes.`;
 }
 
 function versionFindings(
@@ -129,12 +110,48 @@ function versionFindings(
         : 'A tag names no Consul version, so this may be a downgrade or skip releases.',
     )
     .find(Boolean);
+  // As for `update`, servers that never started have no version to leave.
+  const hasRun = observed?.pods.some(pod =>
+    pod.containers.some(it => !it.init && it.containerId),
+  );
+  const level = hasRun === false ? 'warning' : 'refusal';
   const next =
-    "Take a backup first, or use Upgrade Consul on the app's tab, which takes one and tests the image.";
-  return sentence ? [{ check: 'image', level: 'warning', sentence, next }] : [];
+    "Omit `image` to keep the running one, or use Upgrade Consul on the app's tab, which takes a backup and tests the image.";
+  return sentence ? [{ check: 'image', level, sentence, next }] : [];
 }
 
-/** A deleted app has no pods for the judge to count, but its PVCs still hold its voters or pages. */
+/** A deleted cluster's clients depend on these settings, and its data on the version. */
+function keptFindings({ request, kept }: PreflightFacts): PreflightFinding[] {
+  const { options } = request;
+  if (!kept || options.kind !== 'consul') return [];
+  const warning = (sentence: string, next: string): PreflightFinding => ({
+    check,
+    level: 'warning',
+    sentence,
+    next,
+  });
+  const findings = (['tls', 'acls'] as const)
+    .filter(name => options[name] !== kept.settings[name])
+    .map(name =>
+      warning(
+        `This changes ${name} from ${kept.settings[name]} to ${options[name]} for the deleted cluster's clients.`,
+        'To keep it, omit that input.',
+      ),
+    );
+  const assumed = (['image', 'servers', 'tls', 'acls'] as const)
+    .filter(name => !isGiven(request, name))
+    .map(name => `${name}: ${options[name]}`);
+  if (assumed.length > 0)
+    findings.push(
+      warning(
+        `The cluster is recreated over its PVCs, with ${assumed.join(', ')}.`,
+        'If it last had other values, such as after an upgrade, set them. An older Consul may not read the data.',
+      ),
+    );
+  return findings;
+}
+
+/** A deleted app has no pods for the judge to count, but its PVCs still hold its voters. */
 function reuseFindings({
   request: { ref, options },
   claims,
@@ -159,16 +176,7 @@ function reuseFindings({
       },
     ];
   }
-  if (options.kind === 'nginx') {
-    return [
-      {
-        check,
-        level: 'warning',
-        sentence:
-          "If these pages differ from the deleted app's, they overwrite the pages and edits on its PVCs.",
-      },
-    ];
-  }
+  if (options.kind === 'nginx') return [];
   if (options.servers >= majorityOf(left.length)) return [];
   // Some PVCs may be from a scale-down, which never goes below three servers.
   return [
@@ -181,8 +189,11 @@ function reuseFindings({
   ];
 }
 
-/** `update` refuses such a change. A rerun has always been able to make it. */
-function sourceFindings({ objects }: PreflightFacts): PreflightFinding[] {
+/** As for `update`, a sync must be paused first. Helm acts only when a user runs it. */
+function sourceFindings({
+  objects,
+  observed,
+}: PreflightFacts): PreflightFinding[] {
   const present = objects.flatMap(it => (it.state === 'present' ? it : []));
   const set = projectObject(
     'statefulsets',
@@ -197,6 +208,16 @@ function sourceFindings({ objects }: PreflightFacts): PreflightFinding[] {
     )
   )
     return [];
+  // Without an assessment there is no time at which a pause could be valid.
+  const refusal = missingPause(
+    { set, now: Date.parse(observed?.now ?? '') },
+    true,
+  );
+  if (refusal) {
+    const { sentence, command } = refusal;
+    const next = `To pause it, run \`${command}\`.`;
+    return [{ check, level: 'refusal', sentence, next }];
+  }
   return [
     {
       check,
@@ -207,23 +228,41 @@ function sourceFindings({ objects }: PreflightFacts): PreflightFinding[] {
   ];
 }
 
-/** What a request changes about an existing app, or about the data of a deleted one. */
-export function rerunFindings(facts: PreflightFacts): PreflightFinding[] {
-  const {
-    current,
-    request: { ref, options },
-  } = facts;
-  if (!statefulSetExists(facts)) return reuseFindings(facts);
-  if (current?.kind !== options.kind) return [];
-  const overwritten = overwrittenReplicas(ref.name, current, options);
-  const pages: PreflightFinding[] =
-    overwritten.length > 0
-      ? [{ check, level: 'warning', sentence: describeOverwrite(overwritten) }]
-      : [];
+/** The chosen values that conflict with those which the request left open. */
+function conflictFindings({ request }: PreflightFacts): PreflightFinding[] {
+  // `update` has validated its settings, and a request without `given` was validated as a whole.
+  if (!request.given) return [];
+  return findOptionProblems(request)
+    .filter(({ path }) => isGiven(request, path[0]))
+    .map(({ path, message }) => ({
+      check,
+      level: 'refusal',
+      sentence: `${path.join('.')}: ${message}`,
+      next: 'Correct the input.',
+    }));
+}
+
+function runningAppFindings(facts: PreflightFacts): PreflightFinding[] {
+  const { current, request } = facts;
+  if (current?.kind !== request.options.kind) return [];
+  const quorum = isGiven(request, 'minQuorum')
+    ? []
+    : minQuorumWarnings(current, request);
   return [
-    ...pages,
     ...sourceFindings(facts),
     ...settingFindings(current, appliedOptions(facts)),
+    ...quorum.map(sentence => ({ check, level: 'warning', sentence }) as const),
     ...versionFindings(facts, current),
+  ];
+}
+
+/** What a request changes about an existing app, or about the data of a deleted one. */
+export function rerunFindings(facts: PreflightFacts): PreflightFinding[] {
+  return [
+    ...conflictFindings(facts),
+    ...pagesFindings(facts),
+    ...(statefulSetExists(facts)
+      ? runningAppFindings(facts)
+      : [...reuseFindings(facts), ...keptFindings(facts)]),
   ];
 }

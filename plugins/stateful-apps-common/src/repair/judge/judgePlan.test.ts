@@ -71,7 +71,7 @@ it('restarts every healthy app without a hazard, and asks for no consent', () =>
   );
 });
 
-it('refuses a create request that loses a PVC, and names all its other harm', () => {
+it('refuses a create request that does any harm', () => {
   let allowed = 0;
   fc.assert(
     fc.property(
@@ -90,14 +90,14 @@ it('refuses a create request that loses a PVC, and names all its other harm', ()
           after: { ...inputs.statefulSet, replicas, minReadySeconds: 30 },
           replaces,
         };
-        const { refusals, warnings } = judgeRerun(inputs, rerun);
-        if (refusals.length > 0) return;
+        const { refusals, unaccepted } = judgeRerun(inputs, rerun);
+        if (refusals.length + unaccepted.length > 0) return;
         allowed += 1;
         const harm = findHarm(app, {
           steps: actionsOfRerun(inputs, rerun).map(action => ({ action })),
         });
-        const isNamed = warnings.length > 0 || podsToCorrect(inputs).length > 0;
-        expect(harm.filter(it => !isNamed || /data/.test(it))).toEqual([]);
+        const isCorrection = podsToCorrect(inputs).length > 0;
+        expect(harm.filter(it => !isCorrection || /data/.test(it))).toEqual([]);
       },
     ),
     { numRuns: 300 },

@@ -1,11 +1,11 @@
 import { IdentitySlot } from '../../assess/context';
 import { isLive } from '../../assess/contextQueries';
 import { isReady } from '../../assess/identityState';
-import { answerQuestion } from '../../forecast/forecast';
 import { createForecastCase } from '../../forecast/ForecastCase';
 import { AppInputs, RepairAction, StatefulSetFacts } from '../../model';
 import { createOperationCase } from '../facts/OperationCase';
-import { judgePlan, SHARED_CHECKS } from './judgePlan';
+import { NEW_REVISION } from '../steps/effects';
+import { judgePlan, SHARED_CHECKS, SharedCheck } from './judgePlan';
 import { noOtherActorGuard } from './prechecks/commonGuards';
 import { refuseEarlyRollout } from './prechecks/earlyRollout';
 import { roundsOf } from './Round';
@@ -76,15 +76,32 @@ export function podsToCorrect(inputs: AppInputs): string[] {
   return isCorrection ? pods.map(({ name }) => name) : [];
 }
 
-/**
- * Gives a create request the prechecks of an operation. Its callers cannot
- * accept a risk, so only the loss of a PVC or of the quorum, or a rollout that
- * would stop several working pods at once, refuses it.
- */
-export function judgeRerun(
-  inputs: AppInputs,
-  rerun: Rerun,
-): { refusals: string[]; warnings: string[] } {
+/** What the present template's pods cannot do says nothing about whether the new ones start. */
+function forNewTemplate({ guard, check }: SharedCheck): SharedCheck {
+  if (guard !== 'CanStart') return { guard, check };
+  return {
+    guard,
+    check: (subject, rounds) =>
+      check(
+        subject,
+        rounds.map(round => ({ ...round, revision: NEW_REVISION })),
+      ),
+  };
+}
+
+/** What stops a create request, and what it only has to know. */
+interface RerunJudgement {
+  /** The prechecks that do not pass. */
+  refusals: string[];
+  /** The risks and losses that only the approval of an operation can accept. */
+  unaccepted: string[];
+  /** The edits of pages that are lost with the pods. */
+  lostPages?: string;
+  warnings: string[];
+}
+
+/** Gives a create request the prechecks, risks and loss of an operation with the same effects. */
+export function judgeRerun(inputs: AppInputs, rerun: Rerun): RerunJudgement {
   const { statefulSet: set } = inputs;
   const { minReadySeconds, separation, replicas, app } = rerun.after;
   const subject = createOperationCase({
@@ -93,6 +110,8 @@ export function judgeRerun(
       ...set,
       minReadySeconds,
       separation,
+      placement: rerun.after.placement,
+      scheduling: rerun.after.scheduling,
       app: { ...set.app, bootstrapExpect: app.bootstrapExpect },
     },
   });
@@ -111,50 +130,34 @@ export function judgeRerun(
       action,
     })),
     undefined,
-    SHARED_CHECKS.filter(({ guard }) => !isCorrection || guard === 'DataKept'),
+    isCorrection
+      ? SHARED_CHECKS.filter(({ guard }) => guard === 'DataKept')
+      : SHARED_CHECKS.map(it => (rerun.replaces ? forNewTemplate(it) : it)),
   );
   const rounds = roundsOf(subject.context, actions);
-  const losesQuorum = () =>
-    subject.view.kind === 'consul' &&
-    rounds.some(({ stopped, isRolling }) => {
-      if (stopped.length === 0) return false;
-      const { outcome } = answerQuestion(
-        { ...subject, failedUpdates: [] },
-        isRolling ? { type: 'roll-out' } : { type: 'scale', replicas },
-      );
-      return outcome === 'quorum-lost' || outcome === 'data-lost';
-    });
-  const refusals: string[] = [];
-  // The request replaces any pending revision.
-  const warnings = risks
-    .filter(it => it.code !== 'PendingRevision')
-    .map(it => it.sentence);
-  warnings.push(...notes);
+  const isFix =
+    isCorrection ||
+    subject.view.verdict.reason === 'RolloutStuck' ||
+    subject.failedUpdates.length > 0;
   if (actions.length > 0 && !isCorrection)
-    guards.push(noOtherActorGuard(subject));
+    guards.push(noOtherActorGuard(subject, { expectsRollout: isFix }));
+  // `early` reports the precheck that only needs time.
+  const refusals = guards
+    .filter(it => it.outcome !== 'pass' && !it.passesAt)
+    .map(it => it.sentence);
+  // The request replaces any pending revision.
+  const taken = risks.filter(it => it.code !== 'PendingRevision');
+  const unaccepted = taken.filter(it => it.isRequired).map(it => it.sentence);
+  const warnings = taken.filter(it => !it.isRequired).map(it => it.sentence);
+  warnings.push(...notes);
   // Consul must also be healthy now, which the present minReadySeconds decides.
   const waiting =
     subject.consul && set.minReadySeconds > minReadySeconds
       ? createForecastCase(inputs)
       : subject;
   const early = refuseEarlyRollout(waiting, rounds)?.sentence;
-  const isFix =
-    isCorrection ||
-    subject.view.verdict.reason === 'RolloutStuck' ||
-    subject.failedUpdates.length > 0;
   if (early) (isFix ? warnings : refusals).push(early);
-  for (const { guard, outcome, sentence, passesAt } of guards) {
-    if (outcome === 'pass' || passesAt) continue;
-    const isLoss =
-      guard === 'DataKept' ||
-      guard === 'OthersHaveData' ||
-      (guard === 'QuorumKept' && losesQuorum());
-    (isLoss && outcome === 'fail' ? refusals : warnings).push(sentence);
-  }
-  if (loss && rounds.some(({ releasedClaims }) => releasedClaims.length > 0)) {
-    refusals.push(
-      `${loss.sentence} Approve that with Scale on the app's tab, or set persistentVolumeClaimRetentionPolicy.whenScaled to Retain.`,
-    );
-  }
-  return { refusals, warnings };
+  if (loss && !loss.isPagesOnly) unaccepted.push(loss.sentence);
+  const lostPages = loss?.isPagesOnly ? loss.sentence : undefined;
+  return { refusals, unaccepted, lostPages, warnings };
 }

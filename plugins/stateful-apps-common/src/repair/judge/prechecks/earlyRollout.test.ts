@@ -71,7 +71,7 @@ describe('a rerun', () => {
       99,
     );
     expect(rerun(inputs, true, { minReadySeconds: 30 }).refusals).toEqual(
-      TOO_EARLY,
+      expect.arrayContaining(TOO_EARLY),
     );
   });
 

@@ -1,0 +1,128 @@
+import type { PersistentVolumeClaim } from 'kubernetes-types/core/v1';
+import { LABEL_GOSSIP_KEY } from '../../annotations';
+import { NOT_PRUNED } from '../../kubernetes/argoCd';
+import { AppOptions, CreateAppRequest } from '../../model';
+import { fill } from '../addedMetadata';
+import { consulInputSchema, nginxInputSchema } from '../input/inputSchemas';
+import { ConsulInput } from '../input/types';
+import { AppManifests } from '../manifests';
+import { HTML_VOLUMES } from '../nginx/htmlContainer';
+import { POD_OPTIONS } from '../podOptions';
+import { setOf } from './fitToApp';
+
+/** On a PVC: the settings that its app was created with. They outlive the StatefulSet. */
+const ANNOTATION_CREATED_WITH = 'stateful-apps.io/created-with';
+
+/**
+ * PVC templates are immutable, so the record misses later changes. Outdated
+ * pages would overwrite newer ones, the PVCs show the size of the app, and
+ * company settings follow the present rules.
+ */
+const UNRECORDED: readonly string[] = [
+  ...['kind', 'html', 'persistence', 'volume'],
+  ...['servers', 'replicas', 'minQuorum'],
+  ...POD_OPTIONS,
+];
+
+/** The default of the releases that recorded no settings. Their data may be from any of its patches. */
+export const UNRECORDED_CONSUL_IMAGE = 'hashicorp/consul:1.22';
+
+/** What the PVCs and Secrets of a deleted app show of it. */
+export interface KeptApp {
+  /** In the form of a create action's input. */
+  settings: Partial<ConsulInput>;
+  /** False for a rendered app, and for one from a release that recorded no settings. */
+  isRecorded: boolean;
+}
+
+/** Gives a new app's PVCs their protection from Argo CD, and its settings. */
+export function markClaims(manifests: AppManifests, options: AppOptions): void {
+  const recorded = Object.entries(options).filter(
+    ([name]) => !UNRECORDED.includes(name),
+  );
+  const annotations = {
+    ...NOT_PRUNED,
+    [ANNOTATION_CREATED_WITH]: JSON.stringify(Object.fromEntries(recorded)),
+  };
+  for (const claim of setOf(manifests).spec!.volumeClaimTemplates ?? [])
+    fill(claim.metadata!, { annotations });
+}
+
+/** The PVCs that may hold the data of an app's replicas, by ordinal. */
+export function filledClaims(
+  { ref, options }: CreateAppRequest,
+  claims: PersistentVolumeClaim[],
+): Map<number, PersistentVolumeClaim> {
+  const prefix = `${options.kind === 'consul' ? 'data' : HTML_VOLUMES.html}-${ref.name}-`;
+  return new Map(
+    claims.flatMap(claim => {
+      const { name = '', deletionTimestamp } = claim.metadata ?? {};
+      const ordinal = name.startsWith(prefix) ? name.slice(prefix.length) : '';
+      const isUnused = deletionTimestamp || claim.status?.phase === 'Pending';
+      return /^\d+$/.test(ordinal) && !isUnused ? [[+ordinal, claim]] : [];
+    }),
+  );
+}
+
+function readRecord(
+  { ref, options }: CreateAppRequest,
+  { metadata }: PersistentVolumeClaim,
+): Partial<ConsulInput> | undefined {
+  const schema =
+    options.kind === 'consul' ? consulInputSchema : nginxInputSchema;
+  try {
+    const text = metadata?.annotations?.[ANNOTATION_CREATED_WITH] ?? '';
+    return schema.parse({ ...JSON.parse(text), ...ref });
+  } catch {
+    // The Secrets and labels still show the settings that clients depend on.
+    return undefined;
+  }
+}
+
+/**
+ * The deleted app whose PVCs a request would mount, if there is one.
+ *
+ * @param left - Its PVCs, from `filledClaims`, and the names of its Secrets.
+ * @param defaultClass - The cluster's default StorageClass, which a template need not name.
+ */
+export function describeKeptApp(
+  request: CreateAppRequest,
+  left: { claims: PersistentVolumeClaim[]; secrets: string[] },
+  defaultClass?: string,
+): KeptApp | undefined {
+  const { ref, options, given } = request;
+  const { claims, secrets } = left;
+  const isConsul = options.kind === 'consul';
+  const field = isConsul ? 'persistence' : 'volume';
+  const { type } = isConsul ? options.persistence : options.volume;
+  const declinesClaims =
+    type !== 'claim' && (given?.includes(`${field}.type`) ?? true);
+  if (claims.length === 0 || declinesClaims) return undefined;
+  const record = claims.map(it => readRecord(request, it)).find(Boolean);
+  const { storageClassName, resources, accessModes } = claims[0].spec ?? {};
+  const hasSecret = (suffix: string) =>
+    secrets.includes(`${ref.name}-${suffix}`);
+  const shown = isConsul && {
+    gossipEncryption:
+      hasSecret('gossip') ||
+      claims.some(it => it.metadata?.labels?.[LABEL_GOSSIP_KEY] !== undefined),
+    // A recreation may have enabled these after the PVCs got their record.
+    tls: hasSecret('tls') || hasSecret('ca') || record?.tls === true,
+    acls: hasSecret('acl') || record?.acls === true,
+  };
+  return {
+    isRecorded: record !== undefined,
+    settings: {
+      ...record,
+      ...shown,
+      [isConsul ? 'servers' : 'replicas']: claims.length,
+      [field]: {
+        type: 'claim',
+        storageClass:
+          storageClassName === defaultClass ? undefined : storageClassName,
+        size: resources?.requests?.storage,
+        accessMode: accessModes?.[0],
+      },
+    },
+  };
+}

@@ -1,0 +1,99 @@
+import { listFirst } from '../../lib/format';
+import { AppOptions, NginxOptions, PreflightFinding } from '../../model';
+import { statefulSetExists } from './existingObjects';
+import { PreflightFacts } from './PreflightFacts';
+
+/** Where a replica's pages come from. `undefined` for a generated page. */
+function sourceOf({ html }: NginxOptions, ordinal: number): string | undefined {
+  if (html.source === 'git') return `${html.repository} ${html.ref ?? 'HEAD'}`;
+  return html.source === 'inline' ? html.pages[ordinal] : undefined;
+}
+
+/**
+ * The replicas whose files other settings would overwrite.
+ *
+ * @param filled - The ordinals that have a PVC, including replicas that were scaled away.
+ */
+export function overwrittenReplicas(
+  name: string,
+  current: AppOptions,
+  wanted: AppOptions,
+  filled: readonly number[] = [],
+): string[] {
+  if (current.kind !== 'nginx' || wanted.kind !== 'nginx') return [];
+  const running = Array(Math.min(current.replicas, wanted.replicas)).keys();
+  // A removed replica keeps its entry in the ConfigMap, but clones like any other when it returns.
+  const returning = filled.filter(
+    ordinal => ordinal < wanted.replicas || wanted.html.source === 'git',
+  );
+  return [...new Set([...running, ...returning])]
+    .filter(ordinal => sourceOf(current, ordinal) !== sourceOf(wanted, ordinal))
+    .sort((a, b) => a - b)
+    .map(ordinal => `${name}-${ordinal}`);
+}
+
+export function describeOverwrite(replicas: string[]): string {
+  return `The pages of ${listFirst(replicas)} are overwritten, including any edits on their volumes.`;
+}
+
+/** A loss of pages, which is refused unless the request consents to it. */
+export function pagesLossFinding(
+  { request }: PreflightFacts,
+  sentence: string,
+  howToKeep = 'Omit `html` to keep them',
+): PreflightFinding {
+  return request.overwritePages
+    ? { check: 'change', level: 'warning', sentence }
+    : {
+        check: 'change',
+        level: 'refusal',
+        sentence,
+        next: `${howToKeep}, or accept the loss with \`overwritePages: true\` ("Overwrite pages" in the form).`,
+      };
+}
+
+/** Nothing shows which pages the PVCs of a deleted app hold, so any others may differ. */
+function keptPagesFindings(
+  facts: PreflightFacts,
+  options: NginxOptions,
+): PreflightFinding[] {
+  const { filledOrdinals = [], request } = facts;
+  if (options.volume.type !== 'claim') return [];
+  const isWritten = (ordinal: number) =>
+    sourceOf(options, ordinal) !== undefined ||
+    (request.overwritePages === true && ordinal < options.replicas);
+  const names = (ordinals: number[]) =>
+    listFirst(ordinals.map(it => `${request.ref.name}-${it}`));
+  const written = filledOrdinals.filter(isWritten);
+  if (written.length > 0)
+    return [
+      pagesLossFinding(
+        facts,
+        `The deleted app left the pages of ${names(written)} on its PVCs. Pages that differ overwrite them, including any edits.`,
+        'Choose generated pages to keep them',
+      ),
+    ];
+  if (filledOrdinals.length === 0) return [];
+  return [
+    {
+      check: 'change',
+      level: 'warning',
+      sentence: `The deleted app left the pages of ${names(filledOrdinals)} on its PVCs. They are served instead of generated pages.`,
+      next: 'To replace them, set `overwritePages: true` ("Overwrite pages" in the form).',
+    },
+  ];
+}
+
+/** What a request does to the pages on an app's volumes. */
+export function pagesFindings(facts: PreflightFacts): PreflightFinding[] {
+  const { current, filledOrdinals } = facts;
+  const { ref, options } = facts.request;
+  if (options.kind !== 'nginx') return [];
+  if (!statefulSetExists(facts)) return keptPagesFindings(facts, options);
+  const replicas = current
+    ? overwrittenReplicas(ref.name, current, options, filledOrdinals)
+    : [];
+  return replicas.length > 0
+    ? [pagesLossFinding(facts, describeOverwrite(replicas))]
+    : [];
+}
