@@ -443,8 +443,6 @@ spec:
         namespace: ${{ steps.create.output.namespace }}
         name: ${{ steps.create.output.name }}
         entityRef: ${{ steps.create.output.entityRef }}
-        # The task's page shows an error, but hides the log.
-        failOnActionRequired: true
   output:
     links:
       - title: Open the pull request
