@@ -136,7 +136,7 @@ async function startBackups(
   const monitor = new BackupMonitor({
     ...parts,
     notifier,
-    isAlerted: storeError !== undefined && adminAlerts.hasRecipients,
+    isAlerted: () => storeError !== undefined && adminAlerts.hasRecipients,
   });
   const runner = new BackupRunner({
     ...parts,

@@ -153,4 +153,62 @@ describe('backups around a loss', () => {
     expect((await withTrigger('safety'))[0].afterLossAt).toBeDefined();
     await stage.verdict('Healthy');
   });
+
+  it('reports the loss again after its restore is undone', async () => {
+    stage = await BackupDriver.start();
+    for (let i = 0; i < 30; i++) await stage.put(`key-${i}`, 'data');
+    const good = (await find((await stage.backUp()).backupId))!;
+    await stage.killPods(0, 1, 2);
+    await stage.verdict('RecreatedEmpty');
+    await stage.put('new', 'data');
+    await stage.backUp();
+    expect((await stage.list()).status.lastAt).toBe(good.createdAt);
+    const restore = async backup => {
+      const run = await stage.repair({ repair: 'restore', backup });
+      expect(run.state).toBe('done');
+      const after = await stage.until(async () =>
+        (await withTrigger('after-repair')).find(
+          it => it.createdAt >= run.endedAt,
+        ),
+      );
+      return { ...run, after };
+    };
+    const first = await restore(good.id);
+    await stage.verdict('Healthy');
+
+    const undo = await restore(first.safetyBackup);
+    expect(undo.plan.loss.sentence).toContain('is lost again');
+    expect(undo.why).toContain('the lost data is missing');
+    expect(undo.after.isDuringLoss).toBe(true);
+    await stage.backends[0].stop();
+    await stage.addBackend();
+    await stage.pass(30_000, 500);
+    const { verdict } = await stage.verdict('RecreatedEmpty');
+    expect(verdict.sentence).toContain('lost again');
+    const view = await stage.list();
+    expectDescribed('/apps/{cluster}/{namespace}/{name}/backups', 200, view);
+    expect(view.recovery?.backupId).toBe(undo.safetyBackup);
+    expect(view.status.lastAt).toBe((await find(undo.safetyBackup))?.createdAt);
+
+    const { after } = await restore(undo.safetyBackup);
+    expect(after).toMatchObject({ counts: { keys: 30 } });
+    expect(after.afterLossAt).toBeUndefined();
+    await stage.verdict('Healthy');
+  });
+
+  it('counts and restores the backups of a cluster whose loss was accepted', async () => {
+    stage = await BackupDriver.start();
+    await stage.put('key', 'data');
+    await stage.backUp();
+    await stage.killPods(0, 1, 2);
+    await stage.verdict('RecreatedEmpty');
+    const now = new Date(stage.now()).toISOString();
+    stage.annotate(ANNOTATION_ACCEPTED_LOSS, now);
+    await stage.verdict('Healthy');
+    const empty = (await find((await stage.backUp()).backupId))!;
+    expect((await stage.list()).status.lastAt).toBe(empty.createdAt);
+    await stage.repair({ repair: 'restore', backup: empty.id });
+    await stage.pass(15_000, 500);
+    expect((await stage.api('')).body.verdict.reason).toBe('Healthy');
+  });
 });

@@ -10,7 +10,13 @@ import {
 /** What the caller knows about a snapshot. The repository adds what it reads from the file. */
 export type NewBackup = Pick<
   BackupManifest,
-  'app' | 'setUid' | 'owners' | 'trigger' | 'createdBy' | 'afterLossAt'
+  | 'app'
+  | 'setUid'
+  | 'owners'
+  | 'trigger'
+  | 'createdBy'
+  | 'afterLossAt'
+  | 'isDuringLoss'
 > & {
   consul: Omit<BackupManifest['consul'], 'index' | 'term'>;
   /** Default: when saving starts. */

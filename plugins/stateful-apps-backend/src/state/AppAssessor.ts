@@ -7,6 +7,7 @@ import {
   overviewOf,
   PodFacts,
   StatefulSetFacts,
+  emptiedByRestore,
   verifiedRebuild,
   withGracePeriod,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -91,7 +92,9 @@ export class AppAssessor {
   ): AppInputs {
     const { watcher, clock, prober, usage, defaultMetadata } = this.sources;
     const backups = this.sources.backups?.of(ref, set);
-    const rebuild = verifiedRebuild(this.sources.runs?.of(ref) ?? {});
+    const activity = this.sources.runs?.of(ref) ?? {};
+    const rebuild = verifiedRebuild(activity);
+    const emptied = emptiedByRestore(activity);
     const inputs = gatherInputs(set, {
       ref,
       store: watcher.store,
@@ -119,6 +122,7 @@ export class AppAssessor {
         ...this.#clocks.get(uid),
         ...this.sources.repairs(ref),
         ...(rebuild && { rebuild }),
+        ...(emptied && { emptied }),
         ...(backups && { backups }),
       },
       previous: this.sources.publisher.previous(ref),

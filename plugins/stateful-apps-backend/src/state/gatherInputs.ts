@@ -60,6 +60,7 @@ export interface AppSources {
     | 'savedAt'
     | 'leftOut'
     | 'rebuild'
+    | 'emptied'
     | 'discarded'
     | 'memberRecord'
     | 'replacedClaims'

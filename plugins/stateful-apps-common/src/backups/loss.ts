@@ -8,6 +8,7 @@ import {
   AppVerdict,
   BackupManifest,
   BackupsView,
+  BackupView,
   hasTrait,
   RaftMark,
   RaftRecord,
@@ -23,7 +24,8 @@ export function sharesServer(
 /** The node IDs that only a backup of the emptied cluster can have. `-node-id` gives it the lost cluster's. */
 function serversSinceLoss(raft: RaftRecord | undefined): string[] {
   const ids = raft?.servers.map(it => it.nodeId) ?? [];
-  if (!raft?.lost) return [];
+  // A restore brings a loss back on the same servers.
+  if (!raft?.lost || raft.lost.at === raft.emptiedAt) return [];
   const lost = raft.clusterId?.holders ?? [raft.lost.highest];
   return lost.some(it => ids.includes(it.nodeId)) ? [] : ids;
 }
@@ -51,6 +53,13 @@ export function lacksLostData(
     (counts?.keys === 0 ||
       [createdAt, afterLossAt].some(at => Date.parse(at) >= lostAt))
   );
+}
+
+/** Whether a restore of this whole backup leaves the app with a data loss status. */
+export function bringsLossBack(
+  backup: Pick<BackupView, 'isDuringLoss' | 'isForeign'> | undefined,
+): boolean {
+  return Boolean(backup?.isDuringLoss && !backup.isForeign);
 }
 
 /**
@@ -154,7 +163,7 @@ function isOfEmptiedCluster(
 ): boolean {
   const { afterLossAt: at } = backup;
   if (at === undefined) return false;
-  if (backup.counts?.keys === 0) return true;
+  if (backup.isDuringLoss || backup.counts?.keys === 0) return true;
   const before = older.find(({ afterLossAt }) => afterLossAt !== at);
   return before?.setUid === backup.setUid && !isLossAccepted({ at }, inputs);
 }

@@ -1,3 +1,5 @@
+import { isLossAccepted } from '../assess/acceptedLoss';
+import { totalLossOf } from '../assess/consul/history/losses';
 import { appUidOf } from '../lib/appUid';
 import { AppInputs, BackupManifest } from '../model';
 import { sharesServer } from './loss';
@@ -13,6 +15,7 @@ interface BackupFacts {
     at: string;
     /** That of the backup whose data it restored or continued. */
     afterLossAt?: string;
+    isDuringLoss?: boolean;
     /** When it was approved, if it is a quorum repair, which ends no earlier loss. */
     repairedFrom?: string;
   };
@@ -105,4 +108,23 @@ export function lossBeforeBackup(facts: BackupFacts): string | undefined {
   if (endsBefore(facts, previous.consul.index) || isOfOtherSet(facts, previous))
     return inputs.now;
   return wasRestored ? undefined : previous.afterLossAt;
+}
+
+/**
+ * Whether a backup that is about to be saved is of a cluster whose loss of all
+ * data the status reports, or is about to report.
+ *
+ * @internal
+ */
+export function isDuringLoss(facts: BackupFacts): boolean {
+  const { inputs, restored } = facts;
+  if (lossBeforeBackup(facts) === undefined) return false;
+  if (totalLossOf(inputs.raft) || isOfUnseenCluster(facts)) return true;
+  // The backup after a restore can be faster than the status.
+  return Boolean(
+    restored?.isDuringLoss &&
+    !restored.repairedFrom &&
+    Date.parse(inputs.now) - Date.parse(restored.at) <= NOTICE_MS &&
+    !isLossAccepted(restored, inputs),
+  );
 }

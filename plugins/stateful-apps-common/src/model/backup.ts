@@ -70,6 +70,11 @@ export interface BackupManifest {
    * recover from the loss, and never displaces a backup from before it.
    */
   afterLossAt?: string;
+  /**
+   * Set if nobody had accepted that loss of all data yet. The backup does not
+   * count as the last backup, and restoring it brings the loss back.
+   */
+  isDuringLoss?: boolean;
   /** Set on the first backup after a sharp drop in keys: the last backup from before the drop. */
   beforeDrop?: { id: string; createdAt: string; keys: number };
 }

@@ -97,6 +97,7 @@ export class DefaultBackupRepository implements BackupRepository {
         file,
         counts: summary.counts,
         afterLossAt: backup.afterLossAt,
+        isDuringLoss: backup.isDuringLoss,
       });
       const earlier = await this.#withRenamed(app, backup.setUid);
       const beforeDrop = backupBeforeDrop(manifest, earlier, backup.restoredAt);

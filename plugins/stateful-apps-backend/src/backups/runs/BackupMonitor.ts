@@ -38,7 +38,7 @@ export class BackupMonitor {
       repository: BackupRepository;
       storeError?: string;
       /** Whether one alert to the administrators stands for those of all apps. */
-      isAlerted: boolean;
+      isAlerted: () => boolean;
       inputs: InputsSource;
       notifier: BackupNotifier;
       clock: Clock;
@@ -78,7 +78,7 @@ export class BackupMonitor {
     const status = forAnyViewer(this.#statusOf(record, state, backups));
     const oldestAt = ownBackups(record, backups).at(-1)?.createdAt;
     statuses.set(ref, uid, { status, oldestAt }, now);
-    if (this.options.isAlerted) return;
+    if (this.options.isAlerted()) return;
     const cause = { last_error: storeError ?? state.last_error };
     // A slow catalog must not delay the next app's backup.
     const sending = notifier.notify(
@@ -134,14 +134,14 @@ function keyOf({ view, statefulSet }: AppRecord): string {
   return `${view.ref.cluster} ${appUidOf(statefulSet)}`;
 }
 
-/** Uploads and backups of earlier StatefulSets do not protect the present data. */
+/** Uploads, and backups of an emptied cluster or an earlier StatefulSet, do not protect the app's data. */
 function ownBackups(
   { statefulSet }: AppRecord,
   backups: readonly BackupManifest[],
 ): BackupManifest[] {
   return backups.filter(
-    ({ setUid, trigger }) =>
-      setUid === appUidOf(statefulSet) && trigger !== 'upload',
+    ({ setUid, trigger, isDuringLoss }) =>
+      setUid === appUidOf(statefulSet) && trigger !== 'upload' && !isDuringLoss,
   );
 }
 

@@ -9,6 +9,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common';
 import {
   appUidOf,
+  isDuringLoss,
   lossBeforeBackup,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { SnapshotHead } from '@stateful-apps/backstage-plugin-node';
@@ -274,7 +275,9 @@ export class BackupRunner implements BackupTaker {
     { ref, setUid }: Pick<StoredRun, 'ref' | 'setUid'>,
     head: SnapshotHead & { isStale: boolean },
     backups: BackupManifest[],
-  ): Promise<Pick<NewBackup, 'consul' | 'afterLossAt' | 'restoredAt'>> {
+  ): Promise<
+    Pick<NewBackup, 'consul' | 'afterLossAt' | 'isDuringLoss' | 'restoredAt'>
+  > {
     const { apps, repairs, repository } = this.options;
     const inputs = apps.inputsOf(ref);
     if (appUidOf(inputs.statefulSet) !== setUid) {
@@ -288,7 +291,7 @@ export class BackupRunner implements BackupTaker {
       request?.repair === 'restore'
         ? await repository.find(request.backup)
         : backups.find(({ trigger }) => trigger !== 'upload');
-    const afterLossAt = lossBeforeBackup({
+    const facts = {
       inputs,
       snapshot: head,
       backups,
@@ -296,18 +299,20 @@ export class BackupRunner implements BackupTaker {
         ? {
             at: endedAt,
             afterLossAt: source?.afterLossAt,
+            isDuringLoss: source?.isDuringLoss && source.setUid === setUid,
             repairedFrom:
               request?.repair === 'restore' ? undefined : approvedAt,
           }
         : undefined,
-    });
+    };
     const { nodeId, version, edition, datacenter, acl } = head;
     const known = inputs.raft?.servers.map(server => server.nodeId) ?? [];
     // The remembered servers may be those of a cluster that was just lost.
     const nodeIds = !nodeId || known.includes(nodeId) ? known : [nodeId];
     return {
       consul: { version, edition, datacenter, acl, nodeIds },
-      afterLossAt,
+      afterLossAt: lossBeforeBackup(facts),
+      isDuringLoss: isDuringLoss(facts) || undefined,
       restoredAt: request?.repair === 'restore' ? endedAt : undefined,
     };
   }

@@ -303,7 +303,8 @@ export class BackupScheduler {
     );
     if (!isClaimed) return;
     const backup = (await repository.listWithRenamed(ref, set.setUid)).find(
-      it => it.setUid === set.setUid && it.trigger !== 'upload',
+      it =>
+        it.setUid === set.setUid && it.trigger !== 'upload' && !it.isDuringLoss,
     );
     if (!backup) return;
     const event = await this.options.auditor.createEvent({

@@ -1,4 +1,5 @@
 import { counted } from '../../backups/describeChanges';
+import { bringsLossBack } from '../../backups/loss';
 import {
   AUTH_METHOD_ADVICE,
   CA_ADVICE,
@@ -99,6 +100,9 @@ const OPENINGS = {
   },
 };
 
+const STILL_LOST =
+  'The backup is of the emptied cluster, so the lost data is missing. Restore a backup from before the loss, or accept the loss.';
+
 /** The result of a restore whose steps have all ended. It says "verified" only if it asks nothing of an operator. */
 export function describeResult(
   run: RepairRun,
@@ -112,6 +116,7 @@ export function describeResult(
     (run.changes?.warnings ?? []).map(({ code }) => texts[code]);
   const { followUp } = run.plan;
   const work = [
+    bringsLossBack(run.plan.backup) && !isPartial(request) && STILL_LOST,
     ...describeOomKills(run, inputs),
     noted('keys-held'),
     noted('token-rejected'),

@@ -1,3 +1,4 @@
+import { bringsLossBack } from '../../backups/loss';
 import { AppInputs, RepairRun } from '../../model';
 import { isPartial } from '../operations/restore/restoreSteps';
 import { isUnrestored, startedChanges, stepOf } from '../steps/progress';
@@ -55,6 +56,15 @@ export function selectRuns(runs: readonly RepairRun[]): Activity {
       .filter(it => stepOf(it, 'restore-snapshot'))
       .slice(0, MAX_REBUILDS),
   };
+}
+
+/** The newest run, if it replaced all data with a backup of the emptied cluster. @internal */
+export function emptiedByRestore({ latest }: Activity): AppInputs['emptied'] {
+  if (!latest || !bringsLossBack(latest.plan.backup)) return undefined;
+  const step = stepOf(latest, 'restore-backup');
+  return step?.outcome === 'done' && step.endedAt
+    ? { setUid: latest.setUid, at: step.endedAt }
+    : undefined;
 }
 
 /** The newest rebuild that has seen its data on every server. @internal */

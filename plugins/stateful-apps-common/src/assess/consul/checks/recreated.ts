@@ -92,7 +92,9 @@ export const checkRecreated: AppCheck = {
       ...shared,
       reason: 'RecreatedEmpty',
       sentence:
-        'All data was lost. New servers have formed an empty cluster that looks healthy.',
+        at === raft.emptiedAt
+          ? 'All data was lost again. A backup of the emptied cluster was restored.'
+          : 'All data was lost. New servers have formed an empty cluster that looks healthy.',
       next: operatorStep(
         `Restore a backup, or accept the loss.${byHand} ${describeBackups(context)}`,
         command,

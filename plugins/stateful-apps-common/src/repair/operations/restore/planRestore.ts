@@ -7,6 +7,7 @@ import { readRejection } from '../../../assess/consul/tokenRejection';
 import { AssessContext } from '../../../assess/context';
 import { isLive, unknownReason } from '../../../assess/contextQueries';
 import { describeBackupTime } from '../../../backups/backupTime';
+import { bringsLossBack } from '../../../backups/loss';
 import {
   createForecastCase,
   ForecastCase,
@@ -55,6 +56,7 @@ export function planRestore(
     counts,
     trigger,
     afterLossAt,
+    isDuringLoss,
     isForeign,
   } = source;
   const backup = {
@@ -66,6 +68,7 @@ export function planRestore(
     counts,
     trigger,
     afterLossAt,
+    isDuringLoss,
     isForeign,
   };
   const { views } = subject.consul;
@@ -96,7 +99,9 @@ export function planRestore(
     why: `The backup was taken at ${describeBackupTime(backup)}, at Raft index ${consul.index}.`,
     loss: describeLoss(request, backup, probes, followUp.length > 0),
     ...(followUp.length > 0 && { followUp }),
-    steps: restoreSteps(subject.context, request),
+    steps: restoreSteps(subject.context, request).filter(
+      ({ action }) => action?.type !== 'accept-loss' || !bringsLossBack(backup),
+    ),
     untouched: [
       'the pods and their PVCs',
       isPartial(request)

@@ -1,4 +1,5 @@
 import { describeBackupTime } from '../../../backups/backupTime';
+import { bringsLossBack } from '../../../backups/loss';
 import { AUTH_METHOD_ADVICE } from '../../../backups/restoreWarnings';
 import {
   ConsulProbe,
@@ -54,6 +55,11 @@ const WORDS = {
     after: AUTH_METHOD_ADVICE,
     isCompared: true,
   },
+  lossReturns: {
+    before:
+      'Any data that was restored since that loss is lost again, and the status will report the loss.',
+    after: 'Any data that was restored since that loss was lost again.',
+  },
   undo: {
     before:
       'A safety backup lets you undo the restore, except for writes that arrive between that backup and the restore.',
@@ -96,6 +102,7 @@ export function describeLoss(
       'The backup was taken without a leader and can lack the last writes.',
     backup.afterLossAt !== undefined &&
       `The backup was taken after the data loss of ${backup.afterLossAt} and lacks the lost data.`,
+    bringsLossBack(backup) && !isPartial(request) && WORDS.lossReturns.before,
     backup.isForeign &&
       `The backup belongs to another app or owner: ${formatAppName(backup.app)}.`,
     (request.safetyBackup === 'skip' ? WORDS.noUndo : WORDS.undo).before,
