@@ -33,7 +33,7 @@ export const STORE_QUESTION = `Where are backups stored? It must outlive the bac
 
 /** What to do with the backups of an installation that has had no store. */
 export const COPY_BACKUPS =
-  'Existing backups are in the backend\'s working directory. Copy them to the new store before you redeploy: see the upgrade step "Name a backup store" in CHANGELOG.md.';
+  "Existing backups are in stateful-apps-backups, in the backend's working directory. Copy them to the new store before you redeploy: see the upgrade step for statefulApps.backups.store in CHANGELOG.md.";
 
 /** Refuses backups without a store that the backend accepts. */
 export function requireStore(all, saved, backstage) {

@@ -9,7 +9,7 @@ import { ALLOW_ALL } from './backstage.mjs';
 const INDEX = 'packages/backend/src/index.ts';
 const ALLOWING = { [INDEX]: `backend.add(import('${ALLOW_ALL}'));\n` };
 const BACKUPS = '-n shop --features repair,backups --write';
-const ALL = `${BACKUPS} --admin-groups ops,former --owners-from-labels --backup-store s3://bucket/path`;
+const ALL = `${BACKUPS} --admin-groups ops,former --owners-from-labels --namespace-owners shop=former --backup-store s3://bucket/path`;
 
 const OWN = `
 kubernetes: { clusterLocatorMethods: [{ type: catalog }] }
@@ -17,7 +17,7 @@ permission: { enabled: false }
 backend: { server: { requestTimeout: { hours: 1 } } }
 statefulApps:
   access: { adminGroups: [ops] }
-  ownership: { fromKubernetesId: { $env: UNSET } }
+  ownership: { fromKubernetesId: { $env: UNSET }, namespaces: { shop: new } }
   repair: { enabled: '\${UNSET}', clusters: [] }
   backups: { store: { directory: { $file: missing.txt } } }
 `;

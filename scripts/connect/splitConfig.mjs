@@ -17,6 +17,12 @@ const DURATION = /^(requestTimeout|frequency|timeout)$/;
 const isSame = (own, value) =>
   isDeepStrictEqual(own, value) || own === String(value);
 
+/** The generated owner of `prod/shop` would also outrank the user's owner of `shop`. */
+function ownValue(file, path) {
+  const anyCluster = path.map(key => key.replace(/.*\//, ''));
+  return valueAt(file, path) ?? valueAt(file, anyCluster);
+}
+
 /** Whether the user's value takes the place of the generated one, instead of adding keys to it. */
 function replaces(own, value, path) {
   if (own === undefined) return false;
@@ -38,12 +44,12 @@ function replaces(own, value, path) {
 function withoutOwn(value, files, omitted, path = []) {
   const key = path.join('.');
   const file = files.findLast(it => {
-    const own = valueAt(it, path);
+    const own = ownValue(it, path);
     const isOverridden = !OURS.test(key) && !isSame(own, value);
     return replaces(own, value, path) && (isDeployed(it) || isOverridden);
   });
   if (file) {
-    const own = valueAt(file, path);
+    const own = ownValue(file, path);
     if (file.name !== BASE_FILE || !isSame(own, value))
       omitted.push({ path, value, own, file });
     return undefined;
@@ -83,9 +89,10 @@ export function splitConfig(
   config,
   { files, lists, isHandwritten, isConfigEdited },
 ) {
-  const { statefulApps, ...others } = JSON.parse(JSON.stringify(config));
+  const all = JSON.parse(JSON.stringify(config));
+  const { statefulApps, ...others } = all;
   const omitted = [];
-  const wanted = isHandwritten ? others : { statefulApps, ...others };
+  const wanted = isHandwritten ? others : all;
   const generated = withoutOwn(wanted, files, omitted) ?? {};
   // The Kubernetes plugin fails on half a section where the user's list is not loaded.
   if (files.some(it => lists.kubernetes.includes(it.name)))

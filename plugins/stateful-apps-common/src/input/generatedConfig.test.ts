@@ -7,7 +7,7 @@ kubernetes: { clusterLocatorMethods: [] }
 permission: { enabled: true }
 statefulApps:
   access: { adminGroups: [ops, former] }
-  ownership: { fromKubernetesId: true }
+  ownership: { fromKubernetesId: true, namespaces: { prod/shop: [former] } }
   repair: { enabled: true, backupKey: key }
   backups:
     schedule: 6h
@@ -30,7 +30,10 @@ it.each([
   ['access: { adminGroups: [] }', { adminGroups: [] }],
   ['access: { adminGroups: null }', {}],
   ['access: policy', 'policy'],
-  ['ownership: { fromKubernetesId: false }', { fromKubernetesId: false }],
+  [
+    'ownership: { fromKubernetesId: false, namespaces: { shop: new } }',
+    { fromKubernetesId: false, namespaces: { shop: 'new' } },
+  ],
   [
     'backups: { schedule: 1h, store: { directory: /a } }',
     { schedule: '1h', store: { directory: '/a' } },

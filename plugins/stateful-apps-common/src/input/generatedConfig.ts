@@ -31,6 +31,12 @@ function filesOf(reader: Reader | undefined): AppConfig[] {
 const valueAt = (data: unknown, path: string[]): unknown =>
   path.reduce((value, key) => asRecord(value)?.[key], data);
 
+/** The generated owner of `prod/shop` would also outrank the user's owner of `shop`. */
+function ownValue({ data }: AppConfig, path: string[]): unknown {
+  const anyCluster = path.map(key => key.replace(/.*\//, ''));
+  return valueAt(data, path) ?? valueAt(data, anyCluster);
+}
+
 /** A variable gives `'true'` for `true`. */
 const textOf = (value: unknown): string =>
   typeof value === 'object' ? JSON.stringify(value) : String(value);
@@ -40,9 +46,9 @@ function conflictsIn(
   earlier: AppConfig[],
   path: string[] = [],
 ): Conflict[] {
-  const file = earlier.filter(it => valueAt(it.data, path) !== undefined).pop();
+  const file = earlier.filter(it => ownValue(it, path) !== undefined).pop();
   if (!file) return [];
-  const own = valueAt(file.data, path);
+  const own = ownValue(file, path);
   const conflict = { path, file: file.context };
   const section = asRecord(value);
   // A section with only comments is null, and sets nothing.
