@@ -6,4 +6,9 @@
  *
  * @type {Array<{ step: string, removes: string[] }>}
  */
-export const BREAKS = [];
+export const BREAKS = [
+  {
+    step: 'If you set `statefulApps.allowMissingTokens`',
+    removes: ['config statefulApps.allowMissingTokens'],
+  },
+];
