@@ -6,6 +6,7 @@ import { certificateNotice, Notice } from './notices';
 const TITLES = {
   data: 'Lost data',
   quorum: 'Lost quorum',
+  volume: 'An unavailable or deleted volume',
   keys: 'A sharp drop in keys',
   backup: 'Failing backups',
   certificate: 'An expiring certificate',
@@ -31,6 +32,9 @@ const SHOWN = 20;
 
 function kindOf(reason: FailureMode): ProblemKind | undefined {
   if (hasTrait(reason, 'tells-loss')) return 'data';
+  // This is how the loss of a disk shows in an app without a quorum.
+  if (reason === 'VolumeUnavailable' || reason === 'VolumeTerminating')
+    return 'volume';
   const stopsQuorum =
     hasTrait(reason, 'too-few-voters') ||
     hasTrait(reason, 'election-fails') ||
@@ -114,8 +118,10 @@ export function unownedNotice(problems: readonly WaitingProblem[]): Notice {
 }
 
 /** Replaces that notification once all its problems have ended. */
-export const UNOWNED_RECOVERY: Notice = {
-  title: 'The reported problems of apps without an owner have ended',
-  description: "Data may have been lost meanwhile. Check each app's history.",
-  severity: 'low',
-};
+export function unownedRecovery(kinds: readonly string[]): Notice {
+  const title = 'The reported problems of apps without an owner have ended';
+  const description = "Each app's history shows whether it lost data.";
+  return kinds.includes('data')
+    ? { title: `${title}, but data was lost`, description, severity: 'normal' }
+    : { title, description, severity: 'low' };
+}

@@ -154,6 +154,10 @@ describe.each(databases.eachSupportedId())(
         ['Lost quorum', status('needs-person', 'QuorumAway')],
         ['Lost quorum', status('needs-person', 'NoLeader')],
         ['Lost data', status('needs-person', 'RecreatedEmpty')],
+        [
+          'An unavailable or deleted volume',
+          status('needs-person', 'VolumeUnavailable'),
+        ],
         ['Failing backups', { backup: { state: 'overdue' } }],
         [
           'A sharp drop in keys',
@@ -247,6 +251,14 @@ describe.each(databases.eachSupportedId())(
         expect(send).toHaveBeenCalledTimes(3);
         expect(recovery).toMatchObject({ scope: alert.scope, severity: 'low' });
         expect(next.scope).not.toBe(alert.scope);
+      });
+
+      it('still say after a recovery that data was lost', async () => {
+        show('a', status('needs-person', 'AllLost'));
+        await wait(2);
+        show('a');
+        await wait(2);
+        expect(payloads()[1].title).toMatch(/but data was lost$/);
       });
 
       it('wait for the catalog, a member and the inbox', async () => {

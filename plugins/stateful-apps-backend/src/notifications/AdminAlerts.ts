@@ -15,8 +15,8 @@ import {
   parseAccessRules,
   ProblemKind,
   seriousProblems,
-  UNOWNED_RECOVERY,
   unownedNotice,
+  unownedRecovery,
   WaitingProblem,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { Knex } from 'knex';
@@ -234,7 +234,7 @@ export class AdminAlerts implements Prunable {
       if (over.length < subjects.length) continue;
       const kinds = over.map(it => parseSubject(it).kind);
       await this.#send({
-        ...UNOWNED_RECOVERY,
+        ...unownedRecovery(kinds),
         ...envelopeOf(kinds, at),
       }).catch(async error => {
         await this.#sent.claim(over, at);

@@ -44,7 +44,7 @@ export function assessOwners({
   if (unowned.length > 0) {
     const apps = unowned.map(({ app, why }) => (why ? `${app} (${why})` : app));
     messages.push(
-      `These apps have no owner, so only administrators get alerts, and only about their quorum, data, backups and certificates: ${list(apps)}.`,
+      `These apps have no owner, so at most administrators get their alerts, and only the serious ones: ${list(apps)}.`,
     );
     fixes.push(
       'For apps without an owner, map their namespaces to groups in statefulApps.ownership.namespaces (connect has --namespace-owners), or enable statefulApps.ownership.fromKubernetesId for labelled StatefulSets.',

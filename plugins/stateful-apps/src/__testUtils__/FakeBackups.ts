@@ -96,6 +96,15 @@ export class FakeBackups {
   #route(name, method, path, answer) {
     return method(`${BASE}${path}`, info => {
       this.requests.push(info.request.url.slice(BASE.length));
+      const { restore, download } = this.view.denied;
+      if (name === 'diff' && restore && download)
+        return HttpResponse.json(
+          {
+            error: { name: 'NotAllowedError', message: 'You cannot compare.' },
+            response: { statusCode: 403 },
+          },
+          { status: 403 },
+        );
       const message = this.failures[name];
       if (!message) return HttpResponse.json(answer(info));
       return HttpResponse.json(

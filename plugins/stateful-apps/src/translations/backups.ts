@@ -198,7 +198,6 @@ export const backupsMessages = {
     removed: 'A restore removes',
     more: 'Show more ({{left}} left)',
     unlisted: 'and {{left}} more',
-    hidden: 'Names require the permission to restore or to download backups.',
   },
   restore: {
     all: 'Restore the backup',

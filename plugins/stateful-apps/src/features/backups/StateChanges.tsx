@@ -58,9 +58,8 @@ export function RestoreWarnings({ warnings }: { warnings: RestoreWarning[] }) {
 
 /** The records besides keys that a restore adds, changes and removes. */
 export function RecordTable({ changes }: { changes: RestoreChanges }) {
-  const { records, warnings, areNamesHidden } = changes;
+  const { records } = changes;
   const classes = useStyles();
-  const shared = useBackupStyles();
   const t = useText();
   const cellsOf = ({ title, totals, items = [] }: RecordChanges) => [
     <span key="type" className={classes.type}>
@@ -75,22 +74,16 @@ export function RecordTable({ changes }: { changes: RestoreChanges }) {
       );
     }),
   ];
+  if (records.length === 0) return null;
   return (
-    <>
-      {records.length > 0 && (
-        <SmallTable
-          label={t('backups.records.label')}
-          columns={[
-            t('backups.records.label'),
-            ...KINDS.map(kind => t(`backups.records.${kind}`)),
-          ]}
-          rows={records.map(it => ({ key: it.type, cells: cellsOf(it) }))}
-        />
-      )}
-      {areNamesHidden && records.length + warnings.length > 0 && (
-        <p className={shared.note}>{t('backups.records.hidden')}</p>
-      )}
-    </>
+    <SmallTable
+      label={t('backups.records.label')}
+      columns={[
+        t('backups.records.label'),
+        ...KINDS.map(kind => t(`backups.records.${kind}`)),
+      ]}
+      rows={records.map(it => ({ key: it.type, cells: cellsOf(it) }))}
+    />
   );
 }
 

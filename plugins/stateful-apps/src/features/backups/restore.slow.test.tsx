@@ -115,15 +115,11 @@ describe('a restore', () => {
     );
   });
 
-  it('says why it shows only counts', async () => {
-    const [records] = backups.stateChanges.records;
-    delete records.items;
-    backups.stateChanges.areNamesHidden = true;
+  it('says why a viewer gets no comparison, and offers no retry', async () => {
+    backups.view.denied = { restore: 'Denied.', download: 'Denied.' };
     show('/?repair=restore&backup=old');
-    await screen.findByText(/^Names require the permission/);
-    expect(screen.getByText(records.title).closest('tr')).toHaveTextContent(
-      'Service instances001',
-    );
+    const note = await screen.findByText('You cannot compare.');
+    expect(within(note.closest('section')).queryByRole('button')).toBeNull();
   });
 
   it('of a foreign backup needs its own confirmation, and no comparison', async () => {
