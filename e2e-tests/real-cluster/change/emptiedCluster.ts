@@ -153,4 +153,23 @@ export async function lossOutlastsRepair(
       await hasKey(app);
     },
   );
+  await app.step('undoing a restore brings the loss back', async () => {
+    /** Returns the safety backup. */
+    const restore = async (from: string) => {
+      const request = { repair: 'restore', backup: from } as const;
+      const { id } = await eventually(120_000, () => app.approve(request));
+      const { state, why, safetyBackup } = await app.ended(id);
+      assert.equal(state, 'done', why);
+      return safetyBackup!;
+    };
+    await loseAll();
+    const emptied = await restore(backup);
+    await hasKey(app);
+    const restored = await restore(emptied);
+    await reaches(app, 'RecreatedEmpty');
+    const { sentence } = await keepsLoss(app, async () => {});
+    assert.match(sentence, /lost again/);
+    await restore(restored);
+    await hasKey(app);
+  });
 }
