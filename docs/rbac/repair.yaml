@@ -49,8 +49,7 @@ rules:
   - apiGroups: ['']
     resources: [pods]
     verbs: [get, create, delete]
-  # Optional. Restarts evict pods, so that the API server enforces
-  # PodDisruptionBudgets. Without it, only the plan's precheck does.
+  # Restarts evict pods, so that the API server enforces PodDisruptionBudgets.
   - apiGroups: ['']
     resources: [pods/eviction]
     verbs: [create]

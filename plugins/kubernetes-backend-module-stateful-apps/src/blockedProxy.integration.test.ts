@@ -150,6 +150,7 @@ describe('a pod that pods/proxy cannot reach', () => {
       failure: {
         reason: 'unreachable',
         message: expect.stringMatching(/connection reset.*pods\/proxy/),
+        isForwardDenied: true,
       },
     });
     const { error } = await (await snapshot('denied')).json();

@@ -47,6 +47,7 @@ export {
 export {
   type KeyWrite,
   NO_TOKEN,
+  WEAK_TOKEN,
   type RegisteredAgent,
   type RepairGateway,
   type RepairObjectRef,

@@ -1,8 +1,5 @@
 import { ClusterDetails } from '@backstage/plugin-kubernetes-node';
-import {
-  GATEWAY_PHRASES,
-  grantFix,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { grantFix } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   ContainerResult,
   GatewayError,
@@ -80,7 +77,7 @@ export function errorFromStatus(
   if (status === 403 && context.use === 'probe' && probeProblem) {
     return new GatewayError(
       'forbidden',
-      `${probeProblem} ${GATEWAY_PHRASES.clusterSetting} has no probe token for this cluster, and the API server refused the read credential: ${message}`,
+      `${probeProblem} statefulApps.clusters has no probe token for this cluster, and the API server refused the read credential: ${message}`,
       { status },
     );
   }

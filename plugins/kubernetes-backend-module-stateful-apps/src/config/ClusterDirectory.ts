@@ -10,7 +10,6 @@ import {
   connectCommand,
   describeConfigProblems,
   findConfigProblems,
-  GATEWAY_PHRASES,
   shellCommand,
   StartupFault,
   summarizeFault,
@@ -50,7 +49,7 @@ function findTwin(
 /** Providers whose credential is a token that the user's browser sends along. */
 const CLIENT_SIDE: ReadonlySet<string> = new Set(['aks', 'google', 'oidc']);
 
-export const READ_TOKEN_ADVICE = `Run "${connectCommand({}, '--read-all')}", or set ${GATEWAY_PHRASES.clusterSetting}[].read.serviceAccountToken for this cluster. Keep its authProvider.`;
+export const READ_TOKEN_ADVICE = `Run "${connectCommand({}, '--read-all')}", or set statefulApps.clusters[].read.serviceAccountToken for this cluster. Keep its authProvider.`;
 
 /**
  * Why the cluster with one name cannot be watched, and the fix; `undefined` if
@@ -236,10 +235,10 @@ export class ClusterDirectory {
       details &&
       !(/^https?:\/\//i.test(details.url) && URL.canParse(details.url))
     ) {
-      return `This cluster's url in ${GATEWAY_PHRASES.clusterSetting} is invalid. Set a URL that begins with https://.`;
+      return "This cluster's url in statefulApps.clusters is invalid. Set a URL that begins with https://.";
     }
     if (details && !read) {
-      return `This cluster has a url in ${GATEWAY_PHRASES.clusterSetting}, but no read.serviceAccountToken. If the token comes from an environment variable, set the variable.`;
+      return 'This cluster has a url in statefulApps.clusters, but no read.serviceAccountToken. If the token comes from an environment variable, set the variable.';
     }
     const { authStrategyMap } = this.options;
     return unwatchableReason(named, authStrategyMap, read !== undefined);

@@ -1,7 +1,4 @@
-import {
-  GATEWAY_PHRASES,
-  grantFix,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { grantFix } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ApiServerClient, UpstreamRequest } from '../apiServer/ApiServerClient';
 import { readDecodedBody } from '../apiServer/body';
@@ -65,7 +62,7 @@ export class MemberClient {
       throw withHint(
         error,
         route,
-        `The request used pods/proxy; ${GATEWAY_PHRASES.forwardDenied}.`,
+        'The request used pods/proxy; port-forward is not permitted.',
       );
     }
   }
@@ -176,5 +173,9 @@ function withHint(error: unknown, route: PodRoute, hint: string): unknown {
   if (isConnectionRefused(error)) return error;
   const { reason, status, cause } = error;
   const message = `${error.message.replace(/[.]?$/, '.')} ${hint}`;
-  return new GatewayError(reason, message, { status, cause });
+  return new GatewayError(reason, message, {
+    status,
+    cause,
+    isForwardDenied: true,
+  });
 }

@@ -1,7 +1,7 @@
-import { GATEWAY_PHRASES } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   ContainerResult,
   GatewayError,
+  WEAK_TOKEN,
 } from '@stateful-apps/backstage-plugin-node';
 import { z } from 'zod';
 import { parseJson, readBody } from '../apiServer/body';
@@ -37,9 +37,9 @@ export async function checkAclPermissions(
   return missing.length === 0
     ? { exitCode: 0, stdout: '', stderr: '' }
     : {
-        exitCode: 1,
-        stdout: '',
-        stderr: `${GATEWAY_PHRASES.tokenLacks}${missing.join(', ')}`,
+        exitCode: WEAK_TOKEN,
+        stdout: missing.join(),
+        stderr: `lacks ${missing.join(', ')}`,
       };
 }
 

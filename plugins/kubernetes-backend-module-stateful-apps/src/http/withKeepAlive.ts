@@ -23,9 +23,8 @@ export async function withKeepAlive(
   });
   let isWaiting = false;
   const timer = setInterval(() => {
-    // An older backend would take the early status for success. A proxy stops
-    // forwarding a request once it sees the response.
-    if (request.query.keepAlive !== 'true' || !request.complete) return;
+    // A proxy stops forwarding a request once it sees the response.
+    if (!request.complete) return;
     if (!isWaiting) response.set(KEEP_ALIVE_HEADER, 'true');
     isWaiting = true;
     response.write(' ');

@@ -126,7 +126,7 @@ describe('a server with ACLs and HTTPS only', () => {
     expect(consul.bodies.at(-1) === content).toBe(true);
   });
 
-  it('keeps a slow transfer alive, if the backend asks for that', async () => {
+  it('keeps a slow transfer alive', async () => {
     const { answer } = consul;
     const timers = jest.spyOn(global, 'setInterval');
     // Consul answers after the gateway's timer has fired twice.
@@ -140,7 +140,7 @@ describe('a server with ACLs and HTTPS only', () => {
       });
       answer(request, response);
     };
-    const path = `${CONTAINER}/content/snapshot?${pins()}&keepAlive=true`;
+    const path = `${CONTAINER}/content/snapshot?${pins()}`;
     const put = async () =>
       stack.send('PUT', path, {
         body: await seal('state'),
@@ -157,7 +157,6 @@ describe('a server with ACLs and HTTPS only', () => {
       expect(await (await put()).text()).toMatch(
         /^ {2}\{"error".*no space.*\n$/,
       );
-      expect((await load(await seal('state'))).status).toBe(422);
     } finally {
       consul.answer = answer;
       timers.mockRestore();

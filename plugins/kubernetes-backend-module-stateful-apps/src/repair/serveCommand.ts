@@ -1,8 +1,8 @@
-import { GATEWAY_PHRASES } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   ContainerResult,
   GatewayError,
   ServerCommand,
+  WEAK_TOKEN,
 } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { requirePod } from '../apiServer/objects';
@@ -75,11 +75,11 @@ async function run(
     const result = await tunnels.run(end, access, token, consul =>
       api(consul, command),
     );
-    // Without a token, "lacks" means that ACLs are on and no token is
+    // Without a token, this code means that ACLs are on and no token is
     // configured, which is not the same as a token that is too weak.
     return command.command === 'check-rights' &&
       !token &&
-      result.stderr.startsWith(GATEWAY_PHRASES.tokenLacks)
+      result.exitCode === WEAK_TOKEN
       ? noToken(call, command.rights)
       : result;
   }

@@ -1,9 +1,9 @@
 import {
   CONSUL_RIGHTS,
-  GATEWAY_PHRASES,
   SetupConsulToken,
   SetupConsulTokens,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { WEAK_TOKEN } from '@stateful-apps/backstage-plugin-node';
 import { Request, Response } from 'express';
 import { z } from 'zod';
 import { consulAccessFor } from '../config/clusterSettings';
@@ -82,11 +82,8 @@ async function testToken(
   token: string,
   needed: readonly string[],
 ): Promise<Omit<SetupConsulToken, 'setting'>> {
-  const { exitCode, stderr } = await checkAclPermissions(api, needed);
-  if (stderr.startsWith(GATEWAY_PHRASES.tokenLacks)) {
-    const missing = stderr.slice(GATEWAY_PHRASES.tokenLacks.length).split(', ');
-    return { missing: needed.filter(it => missing.includes(it)) };
-  }
+  const { exitCode, stdout, stderr } = await checkAclPermissions(api, needed);
+  if (exitCode === WEAK_TOKEN) return { missing: stdout.split(',') };
   // Without ACLs, Consul ignores a token.
   if (/ACL support disabled/i.test(stderr)) return {};
   if (exitCode !== 0) return { refusal: stderr.replaceAll(token, '<hidden>') };

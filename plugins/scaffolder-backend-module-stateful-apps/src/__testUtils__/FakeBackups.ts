@@ -41,6 +41,10 @@ export class FakeBackups {
     return seen;
   }
 
+  async diff() {
+    return { items: [] };
+  }
+
   async rehearse(_ref, backupId) {
     const backup = this.view.items.find(({ id }) => id === backupId);
     backup.rehearsal = this.#start({

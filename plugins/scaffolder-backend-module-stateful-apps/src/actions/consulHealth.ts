@@ -230,7 +230,7 @@ async function checkData(
 ): Promise<string | undefined> {
   // The list is newer than the app's status, but not every user may read it.
   const listed = await apps.backups
-    ?.list(view.ref, { credentials, signal })
+    .list(view.ref, { credentials, signal })
     .catch(() => undefined);
   const missing = (listed?.status ?? view.backup)?.missingData;
   if (missing?.reason !== 'Recreated') return missing?.message;

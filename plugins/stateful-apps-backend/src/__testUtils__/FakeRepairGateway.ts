@@ -27,6 +27,8 @@ interface FakeServer {
 
 const OK: ContainerResult = { exitCode: 0, stdout: '', stderr: '' };
 
+const denied = () => Promise.reject(new GatewayError('forbidden', 'Denied.'));
+
 /**
  * An in-memory cluster for repairs. It rejects what an API server would, and
  * commands with an outdated fencing token.
@@ -52,6 +54,11 @@ export class FakeRepairGateway implements RepairGateway {
     command: ServerCommand['command'],
     pod: string,
   ) => ContainerResult | undefined = () => undefined;
+  /** Admits every write. A test can add admission rules in the middle of a run. */
+  dryRun: RepairGateway['dryRun'] = async () => ({});
+  checkPodStart = denied;
+  listAutoscalers = denied;
+  listQuotas = denied;
   #version = 1;
 
   constructor({ pods, ref, probes }: AppInputs) {

@@ -48,13 +48,7 @@ export function startExecutor(options: {
       inputsOf: () => (isSeen() ? inputs : undefined),
       probeInFull: options.probeInFull,
     },
-    // A test can add admission rules to its gateway in the middle of a run.
-    get dryRunner() {
-      return (
-        options.gateway.dryRun &&
-        new DryRunner(life.use(options.gateway), clock)
-      );
-    },
+    dryRunner: new DryRunner(life.use(options.gateway), clock),
     leases: { addTo: async known => known },
     viewers: new ViewerTracker(clock),
     timeline: { record: async (_, entry) => void told.push(entry) },

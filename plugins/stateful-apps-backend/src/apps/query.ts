@@ -135,8 +135,6 @@ type Position = [
   cluster: string,
 ];
 
-const DEFAULT_SORTING = 'state asc';
-
 /**
  * One page of apps. The cursor names the last row, so added or removed rows do
  * not shift later pages.
@@ -164,22 +162,18 @@ export function pageOfRows(
   const page = shown.map(({ record }) => record);
   if (rest.length <= limit) return { page };
   const { position } = shown[shown.length - 1];
-  // Cursors of the default order omit it, so that older backend replicas can read them.
-  const suffix = sorting === DEFAULT_SORTING ? [] : [sorting];
-  return { page, nextCursor: encodeCursor([...position, ...suffix]) };
+  return { page, nextCursor: encodeCursor([...position, sorting]) };
 }
 
 /** Refuses the cursor of another order, which would skip or repeat rows. */
 function readCursor(cursor: string, sorting: string): Position {
-  const schema = z
-    .tuple([
-      z.union([z.number(), z.string()]),
-      z.string(),
-      z.string(),
-      z.string(),
-    ])
-    .rest(z.string())
-    .refine(parts => (parts[4] ?? DEFAULT_SORTING) === sorting);
+  const schema = z.tuple([
+    z.union([z.number(), z.string()]),
+    z.string(),
+    z.string(),
+    z.string(),
+    z.literal(sorting),
+  ]);
   const [value, name, namespace, cluster] = decodeCursor(schema, cursor);
   return [value, name, namespace, cluster];
 }

@@ -113,14 +113,12 @@ describe('MemberBatcher', () => {
     },
   );
 
-  it('sends single requests to a gateway that has no route for batches', async () => {
+  it('fails every member if the gateway is not installed', async () => {
     onBatch = response => response.writeHead(404).end();
-    for (let round = 0; round < 2; round++) {
-      expect(await Promise.all(askAll('a', 'b'))).toEqual(
-        ['a', 'b'].map(outcomes),
-      );
-    }
-    expect(seen.sort()).toEqual(['a', 'a', 'b', 'b', 'batch of 2']);
+    expect(await Promise.allSettled(askAll('a', 'b'))).toMatchObject(
+      Array(2).fill({ reason: { reason: 'gateway-missing' } }),
+    );
+    expect(seen).toEqual(['batch of 2']);
   });
 
   it('retries singly after a connection reset, and keeps batching', async () => {

@@ -19,8 +19,6 @@ const MAX_HEAD_BYTES = 256 * 1024;
 const WINDOW_MS = 5;
 /** The gateway's limit. */
 const MAX_BATCH = 64;
-/** How long requests are sent singly after the gateway refused a batch. */
-const UNBATCHED_MS = 5 * 60_000;
 
 interface Pending {
   request: MemberRequest;
@@ -37,14 +35,12 @@ export class MemberBatcher {
   readonly #connection: GatewayConnection;
   /** The batches that are being collected, by timeout. */
   readonly #open = new Map<number, Pending[]>();
-  #unbatchedUntil = 0;
 
   constructor(connection: GatewayConnection) {
     this.#connection = connection;
   }
 
   ask(request: MemberRequest): Promise<MemberOutcome[]> {
-    if (performance.now() < this.#unbatchedUntil) return this.#sendOne(request);
     return new Promise((resolve, reject) => {
       this.#batchFor(request.timeoutMs).push({ request, resolve, reject });
     });
@@ -113,11 +109,12 @@ export class MemberBatcher {
         throw malformedResponseError('returned no result for the member');
       }
     } catch (error) {
-      // An older gateway has no route for batches.
-      if (error instanceof GatewayError && error.reason === 'gateway-missing') {
-        // A connection error, which has a cause, says nothing about the route.
-        if (!error.cause)
-          this.#unbatchedUntil = performance.now() + UNBATCHED_MS;
+      // The connection failed, perhaps because it was idle. Only a GET is retried.
+      if (
+        error instanceof GatewayError &&
+        error.reason === 'gateway-missing' &&
+        error.cause
+      ) {
         this.#sendSingly(batch);
         return;
       }

@@ -101,7 +101,7 @@ export class RepairGatewayClient implements RepairGateway {
     const { body } = await this.#connection
       .request({
         ...gatewayRoute('repairSave', { ...target, content }),
-        query: { ...queryOf(target), keepAlive: true },
+        query: queryOf(target),
         signal: withTimeout(options?.signal, CONTENT_TIMEOUT_MS),
       })
       .catch(error => Promise.reject(explain(error)));
@@ -124,7 +124,7 @@ export class RepairGatewayClient implements RepairGateway {
       await this.#connection.requestObject(
         {
           ...gatewayRoute('repairLoad', { ...target, content }),
-          query: { ...queryOf(target), keepAlive: true },
+          query: queryOf(target),
           content: sealed(source),
           signal: withTimeout(options?.signal, CONTENT_TIMEOUT_MS),
         },

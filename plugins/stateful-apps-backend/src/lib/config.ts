@@ -3,7 +3,6 @@ import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   describeConfigProblems,
   findConfigProblems,
-  GATEWAY_PHRASES,
   parseNamespaceList,
 } from '@stateful-apps/backstage-plugin-common/internal';
 
@@ -49,5 +48,5 @@ export function describeNearMiss(
 
 /** Whether a gateway error names a setting. That is more exact than general advice on RBAC. */
 export function namesSetting(message: string): boolean {
-  return message.includes(GATEWAY_PHRASES.clusterSetting);
+  return message.includes('statefulApps.clusters');
 }

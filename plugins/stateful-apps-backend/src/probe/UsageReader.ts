@@ -220,9 +220,7 @@ export class UsageReader {
     const { gateway, cluster, clock } = this.options;
     const stats = await this.#request(source, async signal =>
       parseVolumeStats(
-        await gateway.volumeStats?.(cluster.name, {
-          signal,
-        }),
+        await gateway.volumeStats(cluster.name, { signal }),
         clock.now(),
       ),
     ).catch(error => {

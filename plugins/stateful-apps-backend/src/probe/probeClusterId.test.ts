@@ -84,10 +84,7 @@ it.each([
     'a disabled service mesh',
     respond(500, 'Connect must be enabled in order to use this endpoint'),
   ],
-  [
-    'a gateway that lacks the operation',
-    () => Promise.reject(new GatewayError('malformed', 'unknown operation')),
-  ],
+  ['a Consul without the endpoint', respond(404, '')],
 ])('does not repeat the request to %s', async (_, members) => {
   gateway.members = members;
   expect(await requestsInAnHour()).toBe(1);

@@ -2,11 +2,7 @@ import {
   ConsulProbe,
   parseConsulAnswer,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import {
-  Gateway,
-  GatewayError,
-  MemberOutcome,
-} from '@stateful-apps/backstage-plugin-node';
+import { Gateway, MemberOutcome } from '@stateful-apps/backstage-plugin-node';
 import { ProbeTarget } from './probeTargets';
 import { requestOperations } from './requestOperations';
 
@@ -23,10 +19,9 @@ function stateOf({ nodeId, leader, peers, raft }: ConsulProbe): string {
   return [nodeId, leader, raft?.term, raft?.snapshotIndex, servers].join(' ');
 }
 
-/** Whether the service mesh is disabled, or the gateway is too old for this operation. */
+/** Whether the service mesh is disabled, or Consul denies or lacks the endpoint. */
 function isRefusal(outcome: MemberOutcome | Error): boolean {
-  if (outcome instanceof Error)
-    return outcome instanceof GatewayError && outcome.reason === 'malformed';
+  if (outcome instanceof Error) return false;
   return (
     [403, 404].includes(outcome.status) ||
     /must be enabled/.test(Buffer.from(outcome.body).toString())

@@ -236,6 +236,16 @@ describe('probeMember', () => {
     }
   });
 
+  it('keeps that RBAC denied the port-forward', async () => {
+    gateway.members = async () => {
+      throw new GatewayError('timeout', 'No response.', {
+        isForwardDenied: true,
+      });
+    };
+    const { errors } = await ask<ConsulProbe>(SERVER);
+    expect(errors[0]).toMatchObject({ kind: 'timeout', isForwardDenied: true });
+  });
+
   it("requests a web server's page, and keeps its hash and title", async () => {
     answers['web-page'] = answer('<title>Hello</title>', 404);
     const probe = await ask<WebProbe>(WEB);

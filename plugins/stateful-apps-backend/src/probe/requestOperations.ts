@@ -80,7 +80,14 @@ export function toProbeError(
       message: `The API server of cluster ${ref.cluster} is throttling requests (429), so ${pod} was not queried.`,
     };
   }
-  return { kind, endpoint, message: `Cannot reach ${pod}: ${message}` };
+  const isForwardDenied =
+    error instanceof GatewayError && error.isForwardDenied;
+  return {
+    kind,
+    endpoint,
+    message: `Cannot reach ${pod}: ${message}`,
+    ...(isForwardDenied && { isForwardDenied }),
+  };
 }
 
 function kindOf(error: unknown, message: string): ProbeErrorKind {

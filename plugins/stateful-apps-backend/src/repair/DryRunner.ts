@@ -93,7 +93,7 @@ export class DryRunner {
       const counts = new Map<string, number>();
       const [quotas, answers] = await Promise.all([
         needsQuotas(writes)
-          ? this.gateway.listQuotas?.(ref, { signal }).catch(() => undefined)
+          ? this.gateway.listQuotas(ref, { signal }).catch(() => undefined)
           : undefined,
         mapLimited(writes, CONCURRENT_WRITES, async write => {
           const kind = [
@@ -155,10 +155,7 @@ export class DryRunner {
   ): Promise<DryRunResult> {
     if (isLater) return {};
     const result = await this.#send(ref, request, signal);
-    const { reason, message = '' } = result.error ?? {};
-    const isUnavailable =
-      reason === 'not-found' || /cannot \w+ resource/.test(message);
-    return fallback && isUnavailable
+    return fallback && result.error?.reason === 'not-found'
       ? this.#send(ref, fallback, signal)
       : result;
   }
@@ -168,7 +165,6 @@ export class DryRunner {
     request: DryRunRequest,
     signal: AbortSignal,
   ): Promise<DryRunResult> {
-    if (!this.gateway.dryRun) throw new Error('The gateway has no dry runs.');
     const result: DryRunResult = await this.gateway
       .dryRun(ref, request, { signal })
       .catch(error => ({ error: errorOf(error, signal) }));

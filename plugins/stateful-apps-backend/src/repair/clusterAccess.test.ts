@@ -46,10 +46,12 @@ it('requires exactly the permissions that the repair roles grant', async () => {
       (resources ?? []).map(resource => `${verb} ${resource}`),
     ),
   );
-  const steps = TYPES.map(type => ({ action: { type } }));
+  const steps = [
+    ...TYPES.map(type => ({ action: { type } })),
+    { action: { type: 'delete-pods', evict: true } },
+  ];
   // A plan runs without these, and only checks less.
   const optional = [
-    'create pods/eviction',
     'get configmaps',
     'get secrets',
     'list horizontalpodautoscalers',
@@ -79,6 +81,24 @@ describe('the RBAC check', () => {
     };
     expect(await without('other-0')).toBeUndefined();
     expect(await without(inputs.pods[0].name)).toMatch('pods/exec');
+  });
+
+  it.each([
+    [{ type: 'delete-pods', evict: true }, 'create pods/eviction'],
+    [{ type: 'grow-claims' }, 'patch persistentvolumeclaims'],
+  ])('refuses %j without %s, and names connect', async (action, right) => {
+    const reviewAccess = async (_, { verb, resource, subresource }) => ({
+      allowed:
+        right !==
+        `${verb} ${[resource, subresource].filter(Boolean).join('/')}`,
+    });
+    await expect(
+      assertClusterAccess({ reviewAccess }, inputs.ref, inputs, {
+        steps: [{ action }],
+      }),
+    ).rejects.toThrow(
+      new RegExp(`cannot ${right} .*connect.* --features repair`),
+    );
   });
 
   it('refuses if the access review fails', async () => {

@@ -7,7 +7,6 @@ import {
   consulRightsOf,
   defersTokenCheck,
   formatAppName,
-  GATEWAY_PHRASES,
   grantFix,
   rbacOf,
   usesAcls,
@@ -19,6 +18,7 @@ import {
   REPAIR_RESOURCES,
   RepairGateway,
   RepairResource,
+  WEAK_TOKEN,
 } from '@stateful-apps/backstage-plugin-node';
 import { currentServers } from './actions/servers';
 import { checkRebuildPath } from './actions/verifyCopy';
@@ -121,6 +121,7 @@ function namesOf(
   inputs: AppInputs,
   { steps }: RepairPlan,
 ): string[] {
+  if (subresource === 'eviction') return inputs.pods.map(({ name }) => name);
   const servers = currentServers({ run: { ref }, inputs: () => inputs });
   if (subresource === 'proxy') {
     return servers.map(
@@ -162,8 +163,7 @@ export async function findMissingAclPermission(
   if (exitCode === NO_TOKEN && canGoWithoutToken(plan)) return undefined;
   // The gateway's own messages continue the sentence. Any other text is
   // Consul's, such as for an unknown token.
-  const { tokenLacks, tokenMissing } = GATEWAY_PHRASES;
-  const isOurs = [tokenLacks, tokenMissing].some(it => stderr.startsWith(it));
+  const isOurs = exitCode === NO_TOKEN || exitCode === WEAK_TOKEN;
   const detail = cleanText(stderr, MAX_MESSAGE_LENGTH);
   return `The ACL token for repairs of ${formatAppName(ref)} ${isOurs ? detail : `was refused: ${detail}`}`;
 }

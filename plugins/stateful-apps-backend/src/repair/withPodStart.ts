@@ -45,7 +45,7 @@ export function withPodStart(
       if (run && isWaiting(run)) return inputs;
       if (findOperation(request.repair)?.facts.includes('autoscalers')) {
         const autoscalers = await gateway
-          .listAutoscalers?.(inputs.ref)
+          .listAutoscalers(inputs.ref)
           .catch(() => undefined);
         inputs = { ...inputs, autoscalers };
       }
@@ -59,7 +59,7 @@ export function withPodStart(
       if (!revision) return inputs;
       // Repairs may be disabled here. The plan then lists the start as not checked.
       const podStart = await gateway
-        .checkPodStart?.(inputs.ref, revision, {
+        .checkPodStart(inputs.ref, revision, {
           keyring: keyringOf(inputs),
           skipAdmission: true,
         })

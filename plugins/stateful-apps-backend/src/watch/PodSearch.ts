@@ -47,11 +47,7 @@ export class PodSearch {
     const { items } = readPage(
       await gateway.list(cluster, 'pods', { namespace, fieldSelector, signal }),
     );
-    // An older gateway ignores the selector.
-    const raw = items.find(item => {
-      const { metadata } = (item ?? {}) as { metadata?: Partial<PodFacts> };
-      return metadata?.name === name && metadata.namespace === namespace;
-    });
+    const [raw] = items;
     const pod = raw ? project('pods', raw) : undefined;
     if (raw && !pod) throw new Error('required fields are missing');
     return pod;

@@ -25,6 +25,8 @@ export interface ProbeError {
   message: string;
   /** Set if Consul itself does not know the token: the setting or Secret that the token came from. */
   rejectedTokenSource?: string;
+  /** Set if `pods/proxy` failed, and RBAC denied the port-forward that replaces it. */
+  isForwardDenied?: true;
 }
 
 /** One line of `consul members`, as one agent sees it. */

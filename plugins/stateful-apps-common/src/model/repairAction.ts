@@ -176,12 +176,7 @@ export type RepairAction =
       claims: Array<{ claim: string; claimUid: string }>;
       size: string;
     }
-  | {
-      type: 'grow-claims';
-      claims: Array<{ claim: string; size: string }>;
-      /** Set if the measured data does not fit the template's size. */
-      isRequired?: true;
-    }
+  | { type: 'grow-claims'; claims: Array<{ claim: string; size: string }> }
   | { type: 'take-backup' }
   | {
       type: 'create-claims';

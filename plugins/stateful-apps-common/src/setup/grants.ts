@@ -159,6 +159,7 @@ export const GRANTS: Readonly<Record<SetupGrantName, Grant>> = {
     rules: [
       ['get create', 'pods/exec'],
       ['get create delete', 'pods'],
+      ['create', 'pods/eviction'],
       ['get update', 'pods/proxy'],
       ['patch', 'services'],
       ['get create patch', 'leases.coordination.k8s.io'],
@@ -193,7 +194,6 @@ export const GRANTS: Readonly<Record<SetupGrantName, Grant>> = {
     kind: 'ClusterRole',
     role: 'stateful-apps-repair',
     rules: [
-      ['create', 'pods/eviction'],
       ['get', 'configmaps secrets'],
       ['list', 'horizontalpodautoscalers.autoscaling resourcequotas'],
     ],

@@ -50,8 +50,7 @@ export interface ExpiringToken {
 }
 
 /**
- * Kubernetes selectors that the API server applies. An older gateway ignores
- * them, so check the objects too.
+ * Kubernetes selectors that the API server applies.
  *
  * @public
  */
@@ -113,7 +112,7 @@ export interface MemberRequest {
   serverName?: string;
   /** The path that `web-page` requests. Default: `/`. */
   path?: string;
-  /** The query of that path, without `?`, from a provider's `paths`. Gateways up to 0.8.0 ignore it. */
+  /** The query of that path, without `?`, from a provider's `paths`. */
   query?: string;
   /** Requested concurrently. */
   operations: readonly MemberOperation[];
@@ -384,7 +383,7 @@ export interface Gateway {
    * The usage of all PVCs of a cluster, as the series of one Prometheus query.
    * Parsed from JSON but not validated.
    */
-  volumeStats?(
+  volumeStats(
     cluster: string,
     options?: { signal?: AbortSignal },
   ): Promise<unknown>;

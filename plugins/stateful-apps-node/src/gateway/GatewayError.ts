@@ -41,17 +41,25 @@ export class GatewayError extends Error {
   /** HTTP status from the API server, if it responded. */
   readonly status?: number;
   readonly retryAfterMs?: number;
+  /** Set if `pods/proxy` failed, and RBAC denied the port-forward that replaces it. */
+  readonly isForwardDenied?: boolean;
 
   constructor(
     reason: GatewayErrorReason,
     message: string,
-    options?: { status?: number; retryAfterMs?: number; cause?: unknown },
+    options?: {
+      status?: number;
+      retryAfterMs?: number;
+      isForwardDenied?: boolean;
+      cause?: unknown;
+    },
   ) {
     super(message, { cause: options?.cause });
     this.name = 'GatewayError';
     this.reason = reason;
     this.status = options?.status;
     this.retryAfterMs = options?.retryAfterMs;
+    this.isForwardDenied = options?.isForwardDenied;
   }
 }
 

@@ -92,6 +92,13 @@ export interface RestoreFacts {
 export const NO_TOKEN = 2;
 
 /**
+ * Exit code of `check-rights` if the token lacks permissions, which `stdout` lists.
+ *
+ * @public
+ */
+export const WEAK_TOKEN = 3;
+
+/**
  * The allowed repair commands in a Consul server's container. The gateway
  * validates their values, and no shell interprets them.
  *
@@ -129,7 +136,7 @@ export const NO_TOKEN = 2;
  *   does not exist.
  * - `check-rights`: fails, and prints what is missing, unless the token that is
  *   configured for this server has these ACL permissions. Exits with
- *   {@link NO_TOKEN} if no token is configured.
+ *   {@link WEAK_TOKEN}, or with {@link NO_TOKEN} if no token is configured.
  * - `read-version`: prints the output of `consul version`.
  * - `reload-certificate`: in a Consul that this plugin created, reloads the
  *   configuration. Fails unless the mounted certificate has this `line`.
@@ -294,7 +301,7 @@ export interface RepairGateway {
    * Checks whether a pod of this revision of the StatefulSet could start now,
    * with a dry run and a look at its ConfigMaps and Secrets. Changes nothing.
    */
-  checkPodStart?(
+  checkPodStart(
     app: AppRef,
     revision: string,
     options?: {
@@ -312,17 +319,17 @@ export interface RepairGateway {
   ): Promise<PodStartFacts>;
 
   /** The HorizontalPodAutoscalers that target the StatefulSet. */
-  listAutoscalers?(app: AppRef): Promise<AutoscalerFacts[]>;
+  listAutoscalers(app: AppRef): Promise<AutoscalerFacts[]>;
 
   /** Asks the API server whether it admits a write in the app's namespace. Changes nothing. */
-  dryRun?(
+  dryRun(
     app: AppRef,
     write: DryRunRequest,
     options?: { signal?: AbortSignal },
   ): Promise<DryRunResult>;
 
   /** The limits of the ResourceQuotas in the app's namespace that have no scope. */
-  listQuotas?(
+  listQuotas(
     app: AppRef,
     options?: { signal?: AbortSignal },
   ): Promise<QuotaFacts[]>;

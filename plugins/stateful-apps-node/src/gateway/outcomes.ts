@@ -4,8 +4,8 @@ import { GatewayErrorBody } from './protocol';
 
 /** The response body for a failure. `gatewayErrorOf` parses it. @internal */
 export function gatewayErrorBody(failure: GatewayError): GatewayErrorBody {
-  const { reason, message, status, retryAfterMs } = failure;
-  return { error: { reason, message, status, retryAfterMs } };
+  const { reason, message, status, retryAfterMs, isForwardDenied } = failure;
+  return { error: { reason, message, status, retryAfterMs, isForwardDenied } };
 }
 
 const REASONS: Readonly<Record<GatewayErrorReason, true>> = {
@@ -29,14 +29,13 @@ const REASONS: Readonly<Record<GatewayErrorReason, true>> = {
 /** Parses the `error` of a `GatewayErrorBody`; `undefined` for any other value. @internal */
 export function gatewayErrorOf(error: unknown): GatewayError | undefined {
   if (typeof error !== 'object' || !error) return undefined;
-  const { reason, message, status, retryAfterMs } = error as Record<
-    string,
-    unknown
-  >;
+  const { reason, message, status, retryAfterMs, isForwardDenied } =
+    error as Record<string, unknown>;
   return isReason(reason)
     ? new GatewayError(reason, String(message ?? ''), {
         status: numberOrUndefined(status),
         retryAfterMs: numberOrUndefined(retryAfterMs),
+        ...(isForwardDenied === true && { isForwardDenied }),
       })
     : undefined;
 }

@@ -24,6 +24,7 @@ export interface GatewayErrorBody {
     message: string;
     status?: number;
     retryAfterMs?: number;
+    isForwardDenied?: boolean;
   };
 }
 
@@ -39,9 +40,9 @@ export interface SnapshotHead {
 }
 
 /**
- * Marks a response that began before its outcome was known. With
- * `keepAlive=true`, a content route that waits for Consul sends spaces, one line
- * with `{}` or a {@link GatewayErrorBody}, and then the usual body.
+ * Marks a response that began before its outcome was known. A content route
+ * that waits for Consul sends spaces, one line with `{}` or a
+ * {@link GatewayErrorBody}, and then the usual body.
  *
  * @internal
  */

@@ -31,7 +31,7 @@ export const GATEWAY_ROUTES = {
   /**
    * Takes `{ members }`: at most 64 sets of the parameters of `member`. Returns
    * one line of JSON per member, in order of completion, with `index` and
-   * either `packed` (Base64) or `error`. Older gateways lack this route.
+   * either `packed` (Base64) or `error`.
    */
   members: ['POST', '/members'],
   /** Passes lines with timestamps through, never compressed. */

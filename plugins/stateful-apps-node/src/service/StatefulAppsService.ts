@@ -52,8 +52,8 @@ export interface BackupsService {
     options: { credentials: BackstageCredentials; signal?: AbortSignal },
   ): Promise<BackupRun>;
 
-  /** What a restore of the backup, or of a prefix or some keys, would change. Absent in an older implementation. */
-  diff?(
+  /** What a restore of the backup, or of a prefix or some keys, would change. */
+  diff(
     ref: AppRef,
     backupId: string,
     selection: KeySelection,
@@ -91,8 +91,8 @@ export interface ListAppsQuery {
  * @public
  */
 export interface StatefulAppsService {
-  /** Backups of Consul apps. The default service has them; another implementation may omit them. */
-  readonly backups?: BackupsService;
+  /** Backups of Consul apps. */
+  readonly backups: BackupsService;
 
   /** One page of apps, worst first. */
   listApps(

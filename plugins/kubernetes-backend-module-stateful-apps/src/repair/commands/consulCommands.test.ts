@@ -1,4 +1,4 @@
-import { GatewayError } from '@stateful-apps/backstage-plugin-node';
+import { GatewayError, WEAK_TOKEN } from '@stateful-apps/backstage-plugin-node';
 import { Readable } from 'node:stream';
 import { runConsulCommand } from '../../__testUtils__/commands';
 import { ConsulRequest } from '../../consul/api';
@@ -30,8 +30,8 @@ describe("commands through Consul's API", () => {
     expect(
       await runConsulCommand(ask, { command: 'check-rights', rights }),
     ).toEqual({
-      exitCode: 1,
-      stdout: '',
+      exitCode: WEAK_TOKEN,
+      stdout: 'operator:write,node:write',
       stderr: 'lacks operator:write, node:write',
     });
     expect(JSON.parse(asked[0].body as string)).toEqual([

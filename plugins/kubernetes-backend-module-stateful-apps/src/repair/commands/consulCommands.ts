@@ -1,7 +1,4 @@
-import {
-  CONSUL_RIGHTS,
-  GATEWAY_PHRASES,
-} from '@stateful-apps/backstage-plugin-common/internal';
+import { CONSUL_RIGHTS } from '@stateful-apps/backstage-plugin-common/internal';
 import {
   ContainerResult,
   NO_TOKEN,
@@ -162,10 +159,9 @@ export function noToken(
   const detail =
     upstream.secretProblem?.message ??
     `set repairToken of ${at} to a token with ${rights.join(', ')}`;
-  // The backend recognizes the prefix, so never reword it.
   return {
     exitCode: NO_TOKEN,
     stdout: '',
-    stderr: `${GATEWAY_PHRASES.tokenMissing}: ${detail}`,
+    stderr: `is missing: ${detail}`,
   };
 }

@@ -57,13 +57,6 @@ describe.each([BACKUP, RESTORE, REHEARSE])('%s', action => {
       'Backups of course/consul on practice are disabled. Set statefulApps.backups.enabled.',
     );
   });
-
-  it('explains a service without backup support', async () => {
-    rig.apps.backups = undefined;
-    await expect(rig.run(action, ref)).rejects.toThrow(
-      'does not support backups',
-    );
-  });
 });
 
 describe.each([

@@ -213,13 +213,13 @@ async function logChanges(
 ): Promise<void> {
   try {
     const options = { credentials, signal };
-    const diff = await apps.backups?.diff?.(
+    const diff = await apps.backups.diff(
       ref,
       backup,
       { keys, prefix },
       options,
     );
-    if (!diff?.changes) return;
+    if (!diff.changes) return;
     const { warnings, records } = describeChanges(diff.changes);
     // One message each, because the scaffolder can reorder separate lines.
     if (warnings.length > 0)

@@ -55,11 +55,6 @@ export async function loadBackups(
   operation?: BackupOperation,
 ): Promise<{ view: AppView; service: BackupsService; backups: BackupsView }> {
   const service = apps.backups;
-  if (!service) {
-    throw new Error(
-      'The installed implementation of statefulAppsServiceRef does not support backups. Use the default service, or implement its `backups` property.',
-    );
-  }
   const view = await callApps(`${formatAppName(ref)} could not be read`, () =>
     apps.getApp(ref, { credentials, signal }),
   );

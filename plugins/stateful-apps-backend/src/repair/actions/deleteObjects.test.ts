@@ -39,10 +39,12 @@ describe('the eviction of a pod', () => {
     expect(gateway.changes).toEqual([`delete pods ${pod}`]);
   });
 
-  it('falls back to a deletion if RBAC denies it', async () => {
-    gateway.forbidden.add('create pods/eviction');
-    expect(await evict(forbidden)).toMatch(/^Deleted: .* pods\/eviction/);
-    expect(gateway.changes).toEqual([`delete pods ${pod}`]);
+  it('deletes nothing if RBAC denies it, and names the fix', async () => {
+    const message = 'User "repair" cannot create resource "pods/eviction"';
+    await expect(
+      evict(new GatewayError('forbidden', message, { status: 403 })),
+    ).rejects.toThrow(/connect.* --features repair.*No pod was deleted/);
+    expect(gateway.changes).toEqual([]);
   });
 
   it('does not bypass an admission webhook', async () => {

@@ -1,4 +1,5 @@
 import { PodPin } from '@stateful-apps/backstage-plugin-common';
+import { grantFix } from '@stateful-apps/backstage-plugin-common/internal';
 import { GatewayError } from '@stateful-apps/backstage-plugin-node';
 import { ActionContext, ActionHandler } from './ActionContext';
 import { ActionUndoneError, isOutcomeUnknown } from './errors';
@@ -13,32 +14,13 @@ export const deleteClaim: ActionHandler<'delete-claim'> = async (
   return `PVC ${claim} is marked for deletion. Kubernetes deletes it once its pod is gone.`;
 };
 
-/** An admission webhook answers 403 too, and its refusal must not be bypassed. */
-async function isDeniedByRbac(
-  { gateway, run, signal }: ActionContext,
-  name: string,
-  error: unknown,
-): Promise<boolean> {
-  if (!(error instanceof GatewayError) || error.status !== 403) return false;
-  const { allowed } = await gateway.reviewAccess(
-    run.ref,
-    {
-      verb: 'create',
-      group: '',
-      resource: 'pods',
-      subresource: 'eviction',
-      name,
-    },
-    { signal },
-  );
-  return !allowed;
-}
+/** The API server's words if RBAC denies a request. An admission webhook answers 403 too. */
+const RBAC_DENIAL = /cannot create resource "pods\/eviction"/;
 
-/** @returns false if RBAC denies evictions, as the role of earlier versions does. */
 async function evictPod(
   context: ActionContext,
   { pod: name, podUid: uid }: PodPin,
-): Promise<boolean> {
+): Promise<void> {
   try {
     await deleteIfExists(
       context,
@@ -46,12 +28,17 @@ async function evictPod(
       { uid, evict: true },
     );
   } catch (error) {
-    if (await isDeniedByRbac(context, name, error)) return false;
-    throw error;
+    // The approval checks the role, but it can change during a run.
+    if (!(error instanceof GatewayError && RBAC_DENIAL.test(error.message)))
+      throw error;
+    const fix = grantFix('repair', context.run.ref);
+    throw new GatewayError(error.reason, `${error.message}. ${fix}.`, {
+      status: error.status,
+    });
   }
   // A conflict need not mean that the pod is gone: it can be about the PDB's status.
   const { metadata } = (await readPod(context, name)) ?? {};
-  if (metadata?.uid !== uid || metadata.deletionTimestamp) return true;
+  if (metadata?.uid !== uid || metadata.deletionTimestamp) return;
   throw new GatewayError('throttled', `The eviction of ${name} had no effect.`);
 }
 
@@ -63,17 +50,16 @@ export const deletePods: ActionHandler<'delete-pods'> = async (
   { pods, gracePeriodSeconds, evict },
   context,
 ) => {
-  let isEvicted = evict === true;
   for (const [index, pin] of pods.entries()) {
     const { pod: name, podUid: uid } = pin;
     try {
-      isEvicted &&= await evictPod(context, pin);
-      if (isEvicted) continue;
-      await deleteIfExists(
-        context,
-        { resource: 'pods', name },
-        { uid, gracePeriodSeconds },
-      );
+      if (evict) await evictPod(context, pin);
+      else
+        await deleteIfExists(
+          context,
+          { resource: 'pods', name },
+          { uid, gracePeriodSeconds },
+        );
     } catch (error) {
       context.signal.throwIfAborted();
       const isFirst = index === 0 && !context.isRepeated;
@@ -84,8 +70,5 @@ export const deletePods: ActionHandler<'delete-pods'> = async (
     }
   }
   const names = pods.map(({ pod }) => pod).join(', ');
-  if (isEvicted) return `Evicted: ${names}.`;
-  return evict
-    ? `Deleted: ${names}. The repair ServiceAccount cannot create pods/eviction, so only the precheck enforced PodDisruptionBudgets.`
-    : `Deleted: ${names}.`;
+  return `${evict ? 'Evicted' : 'Deleted'}: ${names}.`;
 };

@@ -94,7 +94,7 @@ async function query<T>(
     const { stdout } = await gateway.run(server, { command }, { signal });
     return JSON.parse(stdout) ?? undefined;
   } catch (error) {
-    // The server may be down, or the gateway too old for this command.
+    // The server may be down.
     if (
       signal.aborted ||
       error instanceof GatewayError ||

@@ -144,8 +144,7 @@ async function readFacts(
   if (exitCode === 0) return JSON.parse(stdout);
   const reason = cleanText(stderr.trim(), MAX_MESSAGE_LENGTH);
   const message = `A snapshot cannot be restored through ${server.pod}. ${reason}`;
-  // Gateways up to 0.5.0 send no code.
-  const isSilent =
-    stdout === 'no-response' || reason.includes('does not respond');
-  throw isSilent ? new NoResponseError(message) : new Error(message);
+  throw stdout === 'no-response'
+    ? new NoResponseError(message)
+    : new Error(message);
 }

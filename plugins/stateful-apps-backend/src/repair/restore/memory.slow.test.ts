@@ -64,10 +64,10 @@ describe('the memory for a restore', () => {
     ).toContain('Keys to write: 1');
   });
 
-  it('is reported as not checked by an older gateway', async () => {
+  it('is reported as not checked if a server is down', async () => {
     const restore = restoreWith(195);
     restore.answers['read-memory'] = () => {
-      throw new GatewayError('malformed', 'Unknown command.');
+      throw new GatewayError('unreachable', 'Connection refused.');
     };
     await restore.perform(CHECK);
     expect(restore.report).toContain('could not be checked');

@@ -1,7 +1,6 @@
 import { ANNOTATION_KIND, ANNOTATION_PORT } from '../../annotations';
 import { connectCommand } from '../../lib/connectCommand';
 import { wholeSeconds } from '../../lib/format';
-import { GATEWAY_PHRASES } from '../../lib/gatewayPhrases';
 import { shellCommand } from '../../lib/shell';
 import { DetectedApp, NextStep, RepairRequest } from '../../model';
 import { AssessContext, IdentitySlot } from '../context';
@@ -119,14 +118,12 @@ export function unreachableStep(
     return operatorStep(whyRefused(set.app, port), logs);
   if (error?.kind !== 'timeout' && error?.kind !== 'unreachable')
     return undefined;
-  if (error.message.includes(GATEWAY_PHRASES.forwardDenied)) {
+  if (error.isForwardDenied) {
     const cause = `a firewall, NetworkPolicy or service mesh blocks pods/proxy from the API server to port ${port}`;
     const fix = `Allow that traffic, or bind the Role stateful-apps-probe-connect in namespace ${set.namespace} to use port-forward: run "${connectCommand(inputs.ref, '--port-forward')}".`;
     // One silent member among members that answer is more likely down than blocked.
     const isAllSilent = [...inputs.probes.values()].every(({ errors }) =>
-      errors.some(({ message }) =>
-        message.includes(GATEWAY_PHRASES.forwardDenied),
-      ),
+      errors.some(it => it.isForwardDenied),
     );
     return isAllSilent && pod && isReady(pod)
       ? operatorStep(`${name} is Ready, so probably ${cause}. ${fix}`)

@@ -2,13 +2,13 @@ import { loadFixture } from '../../__fixtures__';
 import { parseConsulAnswer } from '../../members/consul/parseConsulAnswer';
 import { assessApp } from '../assessApp';
 
-function adviceWhen(message: string, ready = true) {
+function adviceWhen(cause: object, ready = true) {
   const inputs = loadFixture('consul-all-hang');
   for (const pod of inputs.pods) {
     pod.conditions = [{ type: 'Ready', status: ready ? 'True' : 'False' }];
   }
   for (const probe of inputs.probes.values()) {
-    probe.errors = probe.errors.map(error => ({ ...error, message }));
+    probe.errors = probe.errors.map(error => ({ ...error, ...cause }));
   }
   const { verdict } = assessApp(inputs, 1);
   expect(verdict.state).toBe('unknown');
@@ -16,7 +16,7 @@ function adviceWhen(message: string, ready = true) {
 }
 
 describe('members that pods/proxy does not reach', () => {
-  const denied = 'The request used pods/proxy; port-forward is not permitted.';
+  const denied = { isForwardDenied: true };
 
   it('names the blocked path and both fixes', () => {
     expect(adviceWhen(denied)).toMatch(
@@ -29,7 +29,7 @@ describe('members that pods/proxy does not reach', () => {
   });
 
   it('does not recommend port-forward if that failed too', () => {
-    expect(adviceWhen('No answer.')).not.toMatch(/port-forward/);
+    expect(adviceWhen({})).not.toMatch(/port-forward/);
   });
 });
 

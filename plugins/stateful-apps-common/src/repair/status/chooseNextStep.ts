@@ -60,7 +60,6 @@ export function chooseNextStep(
     return {
       sentence:
         'The volumes were just expanded, and their usage is reported up to four minutes late. Wait before you expand them again.',
-      // Without a list, the page assumes an earlier backend and derives its own buttons.
       requests: [],
     };
   const requests = next

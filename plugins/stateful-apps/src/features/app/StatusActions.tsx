@@ -5,7 +5,6 @@ import {
   RepairRequest,
   RepairsView,
 } from '@stateful-apps/backstage-plugin-common';
-import { suggestForStatus } from '@stateful-apps/backstage-plugin-common/internal';
 import { Collapsible } from '../../components/Collapsible';
 import { CopyBlock } from '../../components/Copy';
 import { useText } from '../../hooks/useText';
@@ -28,8 +27,7 @@ export function StatusActions(props: {
   const { linkTo } = useOpenRepair(view.ref);
   if (operation?.state === 'running' || runningRepair(repairs)) return null;
   const repairButton = <RepairButton view={view} repairs={repairs} />;
-  // An earlier backend sends no requests.
-  const requests = verdict.next?.requests ?? suggestForStatus(view);
+  const requests = verdict.next?.requests ?? [];
   const labelOf = (request: RepairRequest) => {
     if (request.repair !== operation?.repair) return undefined;
     if (request.repair !== 'restore') return t('diagnosis.finish');

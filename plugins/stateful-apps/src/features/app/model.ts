@@ -9,7 +9,6 @@ import { visibleText } from '../../model/text';
 import { Translate } from '../../translations/Translate';
 
 const MAX_NAMED = 3;
-const READ_ALL = '--read-all';
 
 /** One thing that could not be read, and why. */
 export interface Notice {
@@ -46,12 +45,9 @@ export function noticesModel(
   });
   const { ref, probingOff } = view;
   // A cluster that is read as a whole must not shrink to this app's namespace.
-  // Backends up to 0.5.0 report that only in their message.
-  const isClusterWide = denials.some(
-    it => it.isClusterWide ?? it.message?.includes(READ_ALL),
-  );
+  const isClusterWide = denials.some(it => it.isClusterWide);
   const command =
-    ref && connectCommand(ref, ...(isClusterWide ? [READ_ALL] : []));
+    ref && connectCommand(ref, ...(isClusterWide ? ['--read-all'] : []));
   const fixesProbes =
     denials.length > 0 && ref && probingOff?.includes(connectCommand(ref));
   if (denials.length > 0) {

@@ -167,7 +167,7 @@ function refusalOf(answer: Answer, plan: JudgedPlan): GuardResult {
       'Or select Move Consul onto PVCs while the app is healthy: a repair on PVCs needs no rescue pod, and changes no Service.',
   ];
   return {
-    // Callers know a rejected replica by this released code.
+    // A rejected replica is a pod that would not start, and gets that precheck's remedies.
     guard: isReplicaPod(write) ? 'CanStart' : 'Admitted',
     outcome: 'fail',
     sentence: sentences.filter(Boolean).join(' '),

@@ -103,7 +103,6 @@ export function findUndersized(
 export function growClaimsSteps(
   undersized: readonly UndersizedClaim[],
   { namespace }: StatefulSetFacts,
-  isRequired = false,
 ): RepairStep[] {
   const claims = undersized
     .filter(it => it.canGrow)
@@ -118,11 +117,7 @@ export function growClaimsSteps(
         return `until [ "$(${state})" = Bound ]; do sleep 2; done; ${expand}`;
       }),
       expects: 'Each volume has that size within about two minutes.',
-      action: {
-        type: 'grow-claims',
-        claims,
-        ...(isRequired && { isRequired }),
-      },
+      action: { type: 'grow-claims', claims },
     },
   ];
 }
@@ -153,6 +148,6 @@ export function planClaimSizes(
         ),
       ),
     notes: fixed.slice(0, 1).map(describe),
-    steps: growClaimsSteps(undersized, context.set, undersized.some(overflows)),
+    steps: growClaimsSteps(undersized, context.set),
   };
 }

@@ -22,11 +22,8 @@ const deletionWrites: WritesOf<'delete-pods'> = (action, { context }) =>
     if (!context.inputs.pods.some(it => it.uid === podUid))
       return incidental('delete', 'pods', name);
     const { gracePeriodSeconds, evict } = action;
-    const pod = { resource: 'pods', name, gracePeriodSeconds } as const;
-    const request = { ...pod, verb: 'delete' } as const;
-    return evict
-      ? { request: { ...pod, verb: 'evict' }, fallback: request }
-      : { request };
+    const verb = evict ? 'evict' : 'delete';
+    return { request: { verb, resource: 'pods', name, gracePeriodSeconds } };
   });
 
 const waitEffects: EffectsOf<'await'> = ({ until, except }, context) => {
@@ -67,7 +64,7 @@ const temporaryPod: WritesOf<'prove-copy' | 'prove-image' | 'check-image'> = (
 export const POD_STEPS = {
   'delete-pods': {
     change: 'observed',
-    rbac: ['delete pods'],
+    rbac: ({ evict }) => [evict ? 'create pods/eviction' : 'delete pods'],
     effects: deletionEffects,
     writes: deletionWrites,
   },

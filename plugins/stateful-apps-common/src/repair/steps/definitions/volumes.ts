@@ -82,9 +82,7 @@ export const VOLUME_STEPS = {
       'VolumeFilling',
       'VolumeFull',
     ],
-    // An older role cannot patch PVCs, and must still scale an app whose data fits.
-    rbac: ({ isRequired }) =>
-      isRequired ? ['patch persistentvolumeclaims'] : [],
+    rbac: ['patch persistentvolumeclaims'],
     effects: none,
     // The PVCs do not exist yet. If a quota rejects their growth, the step is left to an operator.
     writes: ({ claims }) =>

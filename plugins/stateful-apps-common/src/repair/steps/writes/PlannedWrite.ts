@@ -26,7 +26,7 @@ export interface DeclaredWrite {
 /** A write that a plan causes, and that can be dry-run. */
 export interface PlannedWrite extends DeclaredWrite {
   request: DryRunRequest;
-  /** What the run sends instead if RBAC denies `request`, or if its object does not exist. */
+  /** What the run sends instead if the object of `request` does not exist. */
   fallback?: DryRunRequest;
   /** Set if a controller of Kubernetes sends it, under another identity than the dry run's. */
   isByController?: true;
