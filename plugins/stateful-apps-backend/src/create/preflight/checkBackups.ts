@@ -25,7 +25,7 @@ export async function checkBackups(
       message: `The cron expression "${schedule.expression}" matches no date. Its fields are minute, hour, day of month, month and day of week.`,
     };
   }
-  if (schedule.type === 'off' || !gateway.checkBackups) return undefined;
+  if (schedule.type === 'off') return undefined;
   if (settings.backupStoreError) {
     return { state: 'blocked', message: settings.backupStoreError };
   }
