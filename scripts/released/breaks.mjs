@@ -8,6 +8,10 @@
  */
 export const BREAKS = [
   {
+    step: '`grow-claims` has no `isRequired`',
+    removes: ['export plugin-common RepairAction .isRequired'],
+  },
+  {
     step: 'If you set `statefulApps.allowMissingTokens`',
     removes: ['config statefulApps.allowMissingTokens'],
   },
