@@ -6,21 +6,16 @@ import {
   projectObject,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { BackupStore } from '@stateful-apps/backstage-plugin-node';
-import { Handler } from 'express';
 import { registerActions } from './actions/registerActions';
 import { ActivityService } from './activity/ActivityService';
-import { createActivityRouter } from './activity/router';
-import { createRouter } from './apps/router';
+import { addRoutes } from './addRoutes';
 import { AppType } from './auth/AppType';
-import { createAccessRouter } from './auth/router';
 import { SnapshotOwners } from './auth/SnapshotOwners';
 import { createBackups } from './backups/createBackups';
-import { createBackupRouter } from './backups/router';
 import { BackupRuns } from './backups/runs/BackupRuns';
 import { BackupStatuses } from './backups/runs/BackupStatuses';
 import { readBackupSettings, readIntendedBackups } from './backups/settings';
 import { CreatedApps } from './create/CreatedApps';
-import { createCreationRouter } from './create/router';
 import { readCreateSettings } from './create/settings';
 import { createAppAccess, createService } from './createServices';
 import { Dependencies } from './dependencies';
@@ -29,11 +24,9 @@ import { DatabaseHistoryStore } from './history/DatabaseHistoryStore';
 import { Lineages } from './history/Lineages';
 import { scheduleRetention } from './history/retention';
 import { LeftoversService } from './leftovers/LeftoversService';
-import { createLeftoversRouter } from './leftovers/router';
 import { startDeletedApps } from './leftovers/startDeletedApps';
 import { systemClock } from './lib/clock';
 import { discardSilentConnections } from './lib/database/discardSilentConnections';
-import { explainOutage } from './lib/database/explainOutage';
 import { isInMemory, openDatabase } from './lib/database/openDatabase';
 import { StartupRetry } from './lib/database/StartupRetry';
 import { durationWarnings } from './lib/durationSettings';
@@ -54,16 +47,11 @@ import { CurrentRuns } from './repair/CurrentRuns';
 import { NodeLeases } from './repair/NodeLeases';
 import { RecoveryChecks } from './repair/recovery/RecoveryChecks';
 import { RecoveryResults } from './repair/recovery/RecoveryResults';
-import { createRecoveryRouter } from './repair/recovery/router';
 import { RepairTraces } from './repair/RepairTraces';
-import { createHostRouter } from './repair/hosts/router';
-import { createRepairRouter } from './repair/router';
 import { readRepairSettings } from './repair/settings';
 import { withVolumeFacts } from './repair/volumes/withVolumeFacts';
 import { withPodStart } from './repair/withPodStart';
 import { withSnapshotToken } from './repair/withSnapshotToken';
-import { createSchemaRouter } from './schema/router';
-import { createSetupRouter } from './setup/router';
 import { safeConfig } from './setup/safeConfig';
 import { SetupChecker } from './setup/SetupChecker';
 import { AppLookup } from './state/AppLookup';
@@ -72,7 +60,6 @@ import { FleetController } from './state/FleetController';
 import { Recreations } from './state/Recreations';
 import { DatabaseTimelineStore } from './timeline/DatabaseTimelineStore';
 import { TimelineRecorder } from './timeline/TimelineRecorder';
-import { createTrendsRouter } from './trends/router';
 import { TrendRecorder } from './trends/TrendRecorder';
 import { TrendsService } from './trends/TrendsService';
 import { TrendTable } from './trends/TrendTable';
@@ -383,28 +370,22 @@ export async function start(
     clusters,
     knex,
   });
-  const { httpAuth, httpRouter } = deps;
+  const activity = new ActivityService({ ...deps, ...access, knex, store });
   registerActions(deps.actions, service);
-  httpRouter.use(
-    createRouter({ httpAuth, service, shutdown: shutdown.signal }),
-  );
-  httpRouter.use(createSchemaRouter());
-  httpRouter.use(createTrendsRouter({ httpAuth, trends }));
-  httpRouter.use(createLeftoversRouter({ httpAuth, leftovers }));
-  const activity = new ActivityService({
+  addRoutes({
     ...deps,
     ...access,
+    service,
+    creator,
+    repairer,
+    hostConfirmer,
+    trends,
+    leftovers,
+    activity,
+    checker,
+    recoveryChecks,
+    backups: backups.service,
+    shutdown: shutdown.signal,
     knex,
-    store,
   });
-  httpRouter.use(createActivityRouter({ httpAuth, activity }));
-  httpRouter.use(createAccessRouter({ httpAuth, ...access }));
-  httpRouter.use(createSetupRouter({ ...deps, ...access, checker }));
-  httpRouter.use(createCreationRouter({ httpAuth, creator }));
-  httpRouter.use(createRepairRouter({ httpAuth, repairer }));
-  httpRouter.use(createHostRouter({ httpAuth, hostConfirmer }));
-  httpRouter.use(createRecoveryRouter({ ...deps, ...access, recoveryChecks }));
-  httpRouter.use(createBackupRouter({ httpAuth, service: backups.service }));
-  // Express tells an error handler by its four parameters, whatever its type.
-  httpRouter.use(explainOutage(knex, logger) as unknown as Handler);
 }

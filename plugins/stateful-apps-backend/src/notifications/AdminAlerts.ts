@@ -100,6 +100,7 @@ export class AdminAlerts implements Prunable {
     if (delayMs === undefined || !this.hasRecipients) return () => {};
     let isStopped = false;
     let failures = 0;
+    let cancel: () => void;
     const run = async () => {
       try {
         await this.#check(delayMs);
@@ -114,7 +115,7 @@ export class AdminAlerts implements Prunable {
       const waitMs = Math.max(CHECK_MS, retryDelayMs(failures));
       if (!isStopped) cancel = clock.after(waitMs, run);
     };
-    let cancel = clock.after(CHECK_MS, run);
+    cancel = clock.after(CHECK_MS, run);
     return () => {
       isStopped = true;
       cancel();
