@@ -65,6 +65,7 @@ export const createConsulExamples: TemplateExample[] = [
       name: 'registry',
       mode: 'render',
       targetPath: 'manifests',
+      useDefaults: true,
       tls: true,
       acls: true,
       entityRef: 'component:default/registry',

@@ -20,7 +20,16 @@ describe('actions on the practice cluster', () => {
     // Real-time speed: a pod with a start time in the future would count as not
     // having responded yet.
     cluster = await startPracticeCluster();
-    backend = await startRealApps(cluster);
+    // With a token that Consul rejects, only a server's own CLI knows the voters.
+    const consul = [
+      {
+        namespace: 'course',
+        name: 'guarded',
+        token: 'a',
+        allowPlainHttp: true,
+      },
+    ];
+    backend = await startRealApps(cluster, { consul });
     rig = new ActionHarness(backend.apps, systemClock);
     await rig.run('stateful-apps:wait-ready', ref);
   });
@@ -108,7 +117,7 @@ describe('actions on the practice cluster', () => {
 
   it('lists the voters of a new cluster with ACLs', async () => {
     const guarded = { ...ref, name: 'guarded' };
-    const choices = { preset: 'course', acls: true };
+    const choices = { preset: 'course', acls: true, tls: false };
     await rig.run('stateful-apps:consul:create', { ...guarded, ...choices });
     await rig.run('stateful-apps:wait-ready', guarded);
     for (const ordinal of [0, 1, 2]) {

@@ -1,7 +1,12 @@
 import { FixtureName, loadFixture } from '../../../__fixtures__';
 import { AppObjects } from '../../../advise/__testUtils__/AppObjects';
-import { ANNOTATION_UPDATE_STRATEGY } from '../../../annotations';
+import {
+  ANNOTATION_UPDATE_STRATEGY,
+  LABEL_MANAGED_BY,
+  MANAGED_BY,
+} from '../../../annotations';
 import { withTemplate } from '../../../forecast/__testUtils__/withTemplate';
+import { NOT_PRUNED } from '../../../kubernetes/argoCd';
 import { AppInputs, ClaimFacts, RepairPlan } from '../../../model';
 import { planRepair } from '../../planRepair';
 
@@ -49,6 +54,18 @@ describe('add-storage', () => {
     ]);
     expect(plan.loss).toBeUndefined();
   });
+
+  it.each([[NOT_PRUNED], [undefined]])(
+    "gives a created app's PVCs its protection from pruning: %j",
+    annotations => {
+      const inputs = consul();
+      Object.assign(inputs.statefulSet, {
+        labels: { [LABEL_MANAGED_BY]: MANAGED_BY },
+        annotations: { ...annotations },
+      });
+      expect(storageOf(inputs)!.annotations).toEqual(annotations);
+    },
+  );
 
   it('says once what happens to writes', () => {
     const inputs = withTemplate(consul(), AppObjects.load('course-2'));

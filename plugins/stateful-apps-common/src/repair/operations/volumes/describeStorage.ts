@@ -9,6 +9,7 @@ import {
 import { locateData } from '../../../assess/volumes/dataLocation';
 import { gossipSecret } from '../../../create/consul/secrets';
 import { LABEL_NAME } from '../../../create/manifests';
+import { isProtected, NOT_PRUNED } from '../../../kubernetes/argoCd';
 import { AddedStorage, AppInputs, StatefulSetFacts } from '../../../model';
 import { OperationCase } from '../../facts/OperationCase';
 import { ownMetadata } from '../../steps/objects/ownMetadata';
@@ -40,7 +41,11 @@ function ownershipOf(
       ]),
       ...(hasGossipKey && { [LABEL_GOSSIP_KEY]: gossipSecret(set.name) }),
     },
-    annotations: pick(set.annotations, [ANNOTATION_ENTITY, ANNOTATION_OWNER]),
+    annotations: {
+      ...pick(set.annotations, [ANNOTATION_ENTITY, ANNOTATION_OWNER]),
+      // The instance label would otherwise let Argo CD prune the data.
+      ...(isProtected(set.annotations) && NOT_PRUNED),
+    },
   };
 }
 
