@@ -188,7 +188,7 @@ describe('the actions that create apps', () => {
     [
       'an ill-formed image in what is rendered',
       CONSUL,
-      { mode: 'render', image: 'Not An Image' },
+      { mode: 'render', preset: 'course', image: 'Not An Image' },
       'image: "Not An Image" is not a valid image reference',
     ],
   ])(

@@ -38,9 +38,7 @@ describe('creating apps', () => {
     const { body } = await creator.create(consulRequest());
     expect(body.failure).toBeUndefined();
     expect(body).toMatchObject({ dryRun: false, outcome: 'done' });
-    expect(body.notes).toEqual([
-      expect.stringMatching(/server certificate expires at 2027-11-22/),
-    ]);
+    expect(body.notes).toEqual([]);
     expect(changes(body)).toEqual([
       'created Secret consul-gossip',
       'created Secret consul-ca',
