@@ -21,11 +21,28 @@ const REPOSITORY = {
   'package.json': '{ "workspaces": ["packages/*"] }',
 };
 
-/** Runs the README's `connect` command, and returns the secrets that it saves. */
+/** The options of the README's `connect` command, with these tests' names. */
+async function readmeOptions(namespaces: string[]): Promise<string[]> {
+  const readme = await readFile(join(checkout, 'README.md'), 'utf8');
+  const [, options] = /connect\.mjs --context \S+ ([^`]+)/.exec(readme)!;
+  const names: Record<string, string> = {
+    platform: 'guests',
+    shop: namespaces.join(),
+    'shop=team-shop': namespaces.map(it => `${it}=guests`).join(),
+  };
+  return options.match(/[^\s\\]+/g)!.map(it => names[it] ?? it);
+}
+
+/**
+ * Runs the README's `connect` command, and returns the secrets that it saves.
+ *
+ * @param home - The namespace of the ServiceAccounts.
+ */
 export async function connect(
   kubectl: Kubectl,
   directory: string,
   namespaces: string[],
+  home = 'backstage',
 ): Promise<NodeJS.ProcessEnv> {
   for (const [name, text] of Object.entries(REPOSITORY))
     await writeFile(join(directory, name), text);
@@ -33,11 +50,10 @@ export async function connect(
     process.execPath,
     [
       join(checkout, 'scripts', 'connect.mjs'),
+      ...(await readmeOptions(namespaces)),
       ...['--kubeconfig', kubectl.kubeconfig, '--name', CLUSTER],
-      ...['--admin-groups', 'guests', '--read-all'],
-      ...['--namespaces', namespaces.join()],
-      ...['--features', 'create,repair,backups', '--apply', '--yes'],
-      ...['--backup-store', join(directory, 'backups')],
+      ...['--service-account-namespace', home],
+      ...['--yes', '--backup-store', join(directory, 'backups')],
     ],
     { cwd: directory, timeoutMs: 180_000 },
   );

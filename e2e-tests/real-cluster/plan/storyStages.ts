@@ -7,6 +7,7 @@ import {
 } from '../change/totalLoss';
 import { chartOperated } from '../chart/chartOperated';
 import { cloudsImitated } from '../clouds/cloudsImitated';
+import { readmeFollowed } from '../create/readmeFollowed';
 import { appsDeleted } from '../disasters/appsDeleted';
 import { disastersSurvived, playAsOwner } from '../disasters/disastersSurvived';
 import { syncedWithFlux } from '../gitops/syncedWithFlux';
@@ -35,6 +36,7 @@ export function stories(
 
 /** The stories of a full run. */
 export const LONG_STORIES = [
+  stories('readme', readmeFollowed),
   stories('changes', appsChanged),
   stories('evictions', serversEvicted),
   stories('total-loss', totalLossReported),
