@@ -13,6 +13,8 @@ interface Options {
   image?: string;
   replicas?: number;
   maxFileStore?: string;
+  /** Omits `store_dir`, so that JetStream writes below /tmp. */
+  hasNoStoreDir?: boolean;
   /** The monitoring address. On loopback, the API server cannot reach it. */
   http?: string;
 }
@@ -32,11 +34,12 @@ export class NatsApp {
     image = process.env.CURRENT_NATS_IMAGE ?? 'nats:2.15.3-alpine',
     replicas = 3,
     maxFileStore = '8MB',
+    hasNoStoreDir,
     http,
   }: Options = {}): Promise<void> {
     const config = `server_name: $NAME
 http: ${http ?? 8222}
-jetstream { store_dir: /data, max_file_store: ${maxFileStore}, max_memory_store: 8MB }
+jetstream { ${hasNoStoreDir ? '' : 'store_dir: /data, '}max_file_store: ${maxFileStore}, max_memory_store: 8MB }
 cluster {
   name: db
   listen: 0.0.0.0:6222

@@ -215,8 +215,7 @@ const majorityEmptied = (app: OwnedApp) =>
       );
       const lost = await recommendation(app, 'VolumeLost');
       await app.ready();
-      await app.run.kubectl.script((await app.view()).verdict.next!.command!);
-      return `${summary}; ${lost} Once that is accepted: ${await db.recovered()}`;
+      return `${summary}; ${lost} Once they have resynced: ${await db.recovered()}`;
     });
   });
 
@@ -255,6 +254,30 @@ async function alone(app: OwnedApp): Promise<void> {
     const { verdict } = await nats.shows(/no leader/, 180_000);
     assert.notEqual(verdict.state, 'healthy');
     return verdict.sentence;
+  });
+}
+
+async function storeBesidePvc(app: OwnedApp): Promise<void> {
+  const nats = new NatsApp(app);
+  const risks = async () => (await app.plan(RESTART)).risks ?? [];
+  await app.step('a store beside the PVC stops a restart', async () => {
+    await nats.apply({ hasNoStoreDir: true });
+    await app.ready();
+    await nats.shows(/^Healthy/);
+    const [{ code, isRequired, sentence }] = await risks();
+    assert.deepEqual([code, isRequired], ['ContainerDataLost', true]);
+    assert.doesNotMatch(
+      JSON.stringify(await app.plan(RESTART)),
+      /data on the PVCs is kept/,
+    );
+    return `${sentence} ${await recommendation(app, 'NoPersistence')}`;
+  });
+  await app.step('with store_dir, the risk ends', async () => {
+    await nats.apply();
+    await app.kubectl('delete', 'pod', ...PODS);
+    await app.ready();
+    await nats.shows(/^Healthy/, RECOVERY_MS);
+    assert.deepEqual(await risks(), []);
   });
 }
 
@@ -315,6 +338,7 @@ export function natsQueried(run: Run): Promise<void> {
       'majority-emptied': majorityEmptied,
       'store-full': storeFull,
       alone,
+      'store-beside-pvc': storeBesidePvc,
       'no-raftz': unqueried({ image: 'nats:2.9' }, /raftz/),
       'port-blocked': unqueried({ http: '127.0.0.1:8222' }, /port 8222/),
     },

@@ -1,10 +1,17 @@
 import {
-  ListedMember,
   MemberHttpResponse,
   MemberProblem,
   MemberReplica,
   MemberReport,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  explainElection,
+  isOutsider,
+  RaftGroup,
+  readMembers,
+  roleOf,
+  spansClusters,
+} from './raftGroup';
 import {
   findAtLimit,
   findFullStore,
@@ -24,17 +31,8 @@ export const PATHS = {
   streams: '/jsz?accounts=true&streams=true&config=true',
 };
 
-/** The metadata group in `/raftz`. */
-interface RaftGroup {
-  id: string;
-  state: string;
-  size: number;
-  observer?: boolean;
-  leader?: string;
-  committed: number;
-  applied: number;
-  peers?: Record<string, { name: string; last_seen?: string }>;
-}
+/** From NATS 2.12, the votes of empty servers count only if all servers vote. */
+const API_LEVEL_OF_2_12 = 2;
 
 interface Health {
   status?: string;
@@ -62,29 +60,6 @@ function readErrors(response?: MemberHttpResponse): string[] | undefined {
 const ABOUT_DATA = /^JetStream (?:stream|consumer|account|can not lookup)\b/;
 const ABOUT_STREAM = /^JetStream (?:stream|consumer) '(.+?) > (\S+?)(?:' | > )/;
 const ABOUT_ACCOUNT = /^JetStream (?:can not lookup )?account (["'])(.*?)\1/;
-
-/** A Go duration below ten seconds, after which NATS counts a peer as lost. */
-const RECENT = /^(?:[\d.]+[mµn]s|\d(?:\.\d+)?s)$/;
-
-function readMembers({ id, state, peers = {} }: RaftGroup): ListedMember[] {
-  // Only the leader hears from every peer.
-  const others = Object.entries(peers).map(([peer, { last_seen: age }]) => ({
-    id: peer,
-    ...(state === 'LEADER' && { connected: RECENT.test(age ?? '') }),
-  }));
-  return [{ id }, ...others];
-}
-
-/** Whether the group spans StatefulSets, as in a supercluster. The servers of one differ only in one number. */
-function spansClusters({ peers = {} }: RaftGroup): boolean {
-  const names = Object.values(peers).flatMap(({ name }) => name || []);
-  if (new Set(names.map(it => it.replace(/\d+/g, '0'))).size > 1) return true;
-  const [first = [], ...others] = names.map(it => it.match(/\d+/g) ?? []);
-  const differing = first.filter((number, index) =>
-    others.some(it => it[index] !== number),
-  );
-  return differing.length > 1;
-}
 
 function notApplicable(message: string): MemberReport {
   return {
@@ -151,12 +126,6 @@ function findProblems(
   ];
 }
 
-function roleOf({ state, observer, leader }: RaftGroup): MemberReport['role'] {
-  if (state === 'LEADER') return 'leader';
-  if (!leader) return 'electing';
-  return observer ? 'learner' : 'follower';
-}
-
 /** Reads one server's `/raftz`, `/healthz` and `/jsz`. */
 export function parseNats(
   responses: ReadonlyMap<string, MemberHttpResponse>,
@@ -187,7 +156,15 @@ function readMember(
         )
       : { role: 'unknown', problems: [] };
   }
-  if (spansClusters(group)) {
+  const isSpanning = spansClusters(group, pod);
+  // Renamed servers look like several clusters, and their voters are no replicas to count.
+  if (!group.leader && (isSpanning || isOutsider(group)))
+    return {
+      role: 'electing',
+      serving: false,
+      problems: explainElection(group),
+    };
+  if (isSpanning) {
     return notApplicable(
       "Member health is not checked, because the servers' names show that JetStream spans several clusters.",
     );
@@ -196,10 +173,9 @@ function readMember(
   const streams = typeof found === 'string' ? [] : found;
   const members = readMembers(group);
   const hasLeader = Boolean(group.leader);
-  // Without the metadata quorum, the status has the cause already.
   const problems = hasLeader
     ? findProblems(info ?? {}, streams, errors ?? [])
-    : [];
+    : explainElection(group);
   if (typeof found === 'string') {
     const message = `The streams are not checked, because ${found}.`;
     problems.push({ severity: 'warning', effect: 'unchecked', message });
@@ -215,6 +191,7 @@ function readMember(
     members,
     // A new server expects its configured peers before it knows their IDs.
     membersComplete: members.length === group.size,
+    defersToData: (info?.api?.level ?? 0) >= API_LEVEL_OF_2_12,
     ...(typeof found !== 'string' && {
       fewCopies: streams
         .filter(it => it.copies < Math.max(group.size, 3) || it.inMemory)

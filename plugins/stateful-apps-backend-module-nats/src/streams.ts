@@ -36,6 +36,7 @@ export interface JetStreamInfo {
   storage?: number;
   memory?: number;
   config?: { max_storage?: number; max_memory?: number; store_dir?: string };
+  api?: { level?: number };
   streams?: number;
   /** The number of accounts, of which `account_details` has one page. */
   total?: number;

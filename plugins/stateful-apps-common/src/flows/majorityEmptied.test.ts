@@ -120,6 +120,26 @@ describe.each<Storage>(['pvc', 'emptyDir', 'container'])(
       expect(app.see(92 * 86_400)).toBe('Healthy');
     });
 
+    it('resync from a survivor, if empty members cannot outvote it', () => {
+      const app = lost(storage);
+      const defers = { defersToData: true };
+      expect(app.see(110, ['silent', EMPTY, EMPTY], {}, defers)).toBe(
+        'MajorityEmptied',
+      );
+      expect(app.verdict.next?.sentence).toContain('get every member running');
+      expect(app.see(115, [{ applied: 0 }], {}, defers)).toBe(
+        'MajorityEmptied',
+      );
+      expect(app.see(120, [], {}, defers)).toBe('Healthy');
+    });
+
+    it('do not resync without a survivor', () => {
+      const app = lost(storage).empty(0, 104);
+      expect(app.see(120, [], {}, { defersToData: true })).toBe(
+        'MajorityEmptied',
+      );
+    });
+
     it('are quiet when each catches up before the next is emptied', () => {
       const app = seen(storage);
       for (const ordinal of [2, 1, 0]) {

@@ -67,6 +67,7 @@ function reportSchema(): z.ZodType<MemberReport> {
         .optional(),
       membersComplete: flag,
       stopBlocker: sentence.optional(),
+      defersToData: flag,
       dataDirectory: z
         .string()
         .regex(/^(?:\/\P{Cc}{0,1023})?$/u)

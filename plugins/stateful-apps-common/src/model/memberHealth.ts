@@ -87,6 +87,8 @@ export interface MemberReport {
   stopBlocker?: string;
   /** This member's data that has fewer copies on disk than there are members. Empty if there is none. */
   fewCopies?: MemberData[];
+  /** Whether members without data cannot elect a leader unless every member votes. An emptied majority then resyncs from a survivor. */
+  defersToData?: boolean;
   /** The absolute path of its data, in the endpoint's container. Empty if it writes none. It counts with any role. */
   dataDirectory?: string;
   problems: MemberProblem[];

@@ -65,6 +65,15 @@ const TABLE = {
     kinds: ['consul'],
     isExitOnly: true,
   },
+  EtcdMemberEmptied: {
+    pattern: /member \w+ has already been bootstrapped/,
+    cause:
+      'The member has lost its data, and etcd still lists it with its earlier ID.',
+    remedy:
+      'If the other members have a leader, run "etcdctl member remove <id>" and "etcdctl member add <name> --peer-urls=<url>". Then start it with --initial-cluster-state=existing.',
+    kinds: ['other'],
+    isExitOnly: true,
+  },
   ReadOnlyFileSystem: {
     // The nginx image logs the same words, as a question, at a normal start.
     pattern: /read-only file system(?!\?)/i,

@@ -75,6 +75,12 @@ describe('the table of causes', () => {
     expect(matchCause(line, 'consul')).toBe(code);
   });
 
+  it('knows an etcd member that has lost its data', () => {
+    const line =
+      '{"level":"fatal","msg":"discovery failed","error":"member 8e9e05c52164694d has already been bootstrapped"}';
+    expect(matchCause(line, 'other')).toBe('EtcdMemberEmptied');
+  });
+
   it.each([
     [['==> data_dir cannot be empty'], 1, ['StartupRefused']],
     [

@@ -106,12 +106,15 @@ export const checkMemberQuorum: AppCheck = memberCheck(
           verdict.reason === WITHOUT_LEADER && verdict.state === 'needs-person',
       );
     if (!isStuck) return undefined;
+    // A member's own explanation outranks a count that assumes the membership.
+    const [cause] = problemsWith(members, 'writes-fail');
     return {
       state: 'needs-person',
       reason: 'NoLeader',
-      sentence: `The members do not elect a leader. ${quorum.sentence}`,
+      sentence: `The members do not elect a leader. ${cause?.message ?? quorum.sentence}`,
       next: operatorStep(
-        "Check the members' logs, and that they can reach each other.",
+        cause?.fix ??
+          "Check the members' logs, and that they can reach each other.",
       ),
     };
   },

@@ -6,6 +6,7 @@ import { operatorStep } from '../checks/nextStep';
 import { acceptLossCommand } from '../consul/checks/recreated';
 import { isLossAccepted } from '../acceptedLoss';
 import { AssessContext } from '../context';
+import { MembersFinding } from './assessMembers';
 
 /** The loss of a majority's data, until an operator accepts it. */
 export function majorityLoss({
@@ -15,10 +16,39 @@ export function majorityLoss({
   return lost && !isLossAccepted(lost, inputs) ? lost : undefined;
 }
 
+/** Whether the emptied members can only follow a survivor. */
+function followsSurvivor(
+  lost: MajorityLoss,
+  members?: MembersFinding,
+): boolean {
+  const reports = members?.states.flatMap(it => it.report ?? []) ?? [];
+  return (
+    lost.survivors.length > 0 &&
+    reports.length > 0 &&
+    reports.every(it => it.defersToData)
+  );
+}
+
+/** Whether the emptied members have copied a survivor's data. `VolumeLost` still reports what only they had. */
+export function hasResynced(
+  lost: MajorityLoss,
+  members?: MembersFinding,
+): boolean {
+  return (
+    followsSurvivor(lost, members) &&
+    members!.states.every(
+      ({ isAvailable, report }) =>
+        isAvailable &&
+        report?.serving &&
+        !report.problems.some(it => it.effect),
+    )
+  );
+}
+
 /** The members can report a healthy cluster although they hold different data. */
 export const checkMajorityEmptied: AppCheck = {
   modes: ['MajorityEmptied'],
-  check({ context }) {
+  check({ context, members }) {
     const lost = majorityLoss(context);
     if (!lost) return undefined;
     const { set } = context;
@@ -40,10 +70,14 @@ export const checkMajorityEmptied: AppCheck = {
       reason: 'MajorityEmptied',
       since: wholeSeconds(lost.at),
       sentence: `The data of ${emptied} was lost, so no majority kept it. ${found}`,
-      next: operatorStep(
-        `${save} After the restore, or to continue without one, accept the loss with this command.`,
-        acceptLossCommand(set),
-      ),
+      next: followsSurvivor(lost, members)
+        ? operatorStep(
+            `Keep the data of ${survivors}, and get every member running. The emptied members then copy that data, and this status ends.`,
+          )
+        : operatorStep(
+            `${save} After the restore, or to continue without one, accept the loss with this command.`,
+            acceptLossCommand(set),
+          ),
       evidence: lost.emptied
         .slice(0, 5)
         .map(ordinal =>

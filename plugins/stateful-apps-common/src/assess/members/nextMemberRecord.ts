@@ -13,6 +13,7 @@ import { isLive } from '../contextQueries';
 import { createContext } from '../createContext';
 import { isReady, wasReady } from '../identityState';
 import { assessMembers, MembersFinding } from './assessMembers';
+import { hasResynced } from './majorityLoss';
 import { MemberState } from './memberStates';
 import { FoundStorage, storageOf } from './memberStorage';
 
@@ -266,7 +267,11 @@ export function nextMemberRecord(
   );
   const seen = findLoss(record, replicas);
   const loss = seen && withEarlierAcceptance(seen, inputs);
-  const open = earlier && !isLossAccepted(earlier, inputs) && earlier;
+  const open =
+    earlier &&
+    !isLossAccepted(earlier, inputs) &&
+    !hasResynced(withSurvivors(earlier, replicas), found) &&
+    earlier;
   // The first loss knows which members have the oldest data.
   const lost =
     open && loss
