@@ -64,12 +64,14 @@ export async function fromEarlierRelease(
     await app.operate({ repair: 'scale', replicas: 3 });
     assert.match(await app.sh(2, PAGE), /<h1>app-2</);
   });
-  await app.step('a rerun names the scale that it undoes', async () => {
+  await app.step('a rerun undoes a scale only on request', async () => {
+    await app.keepsPods(() => app.create(request));
+    const smaller = app.nginx({ resources: undefined, replicas: 2 });
     assert.match(
-      await app.findings(request, 'warning'),
+      await app.findings(smaller, 'warning'),
       /replicas from 3 to 2/,
     );
-    await app.create(request);
+    await app.create(smaller);
   });
   await app.step('a Terminating PVC refuses a new image', async () => {
     await app.kubectl('delete', 'pvc/html-app-0', '--wait=false');
@@ -86,6 +88,7 @@ export async function repositoryCorrected(app: ChangedApp): Promise<void> {
   const from = (repository: string) =>
     app.nginx({
       html: { source: 'git', repository },
+      overwritePages: true,
     });
   await app.step('a rerun replaces the pod that cannot clone', async () => {
     const repository = requireSitesRepository();
@@ -153,7 +156,9 @@ export async function rotatedAndShrunk(app: ChangedApp): Promise<void> {
       return app.underWrites(async () => {
         const [pods] = await Promise.all([
           watch(),
-          app.create(app.consul({ image: 'hashicorp/consul:1.14' })),
+          app.create(
+            app.consul({ servers: 3, image: 'hashicorp/consul:1.14' }),
+          ),
         ]);
         assert.equal(pods, 3);
       });
@@ -186,7 +191,7 @@ export async function storageAdded(app: ChangedApp): Promise<void> {
     await app.rules({ owners: 'off' });
     await app.operate({ repair: 'add-storage', size: '1Gi' });
     assert.match(
-      await app.findings(course(), 'refusal'),
+      await app.findings(course({ persistence: { type: 'none' } }), 'refusal'),
       /PVCs of 1.*ReadWriteOnce/,
     );
     const storageClass = await app.kubectl(
