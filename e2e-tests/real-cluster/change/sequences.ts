@@ -89,27 +89,25 @@ export async function changedInTurn(
       assert.equal(await app.field('.metadata.annotations'), annotations);
     });
   }
-  await app.step('a rerun with defaults names what it resets', async () => {
-    const reset = isConsul
-      ? { backupSchedule: undefined }
-      : { html: { source: 'generated' as const } };
-    const { options, ...rest } = request({ resources: {} });
-    const warnings = await app.findings(
-      { ...rest, options: { ...options, ...reset } },
-      'warning',
+  await app.step('a rerun keeps what it omits', async () => {
+    const omitted = { resources: undefined, antiAffinity: undefined };
+    await app.keepsPods(() =>
+      app.create(
+        isConsul
+          ? app.consul({ ...omitted, tls: undefined, acls: undefined })
+          : app.nginx({ resources: undefined }),
+      ),
     );
-    assert.match(
-      warnings,
-      isConsul
-        ? /resources from .* to {"requests":{"cpu":"50m","memory":"64Mi"}}/
-        : /resources from .* to {"requests":{"cpu":"10m","memory":"16Mi"}}/,
-    );
-    assert.match(
-      warnings,
-      isConsul
-        ? /backupSchedule from 6h to none/
-        : /pages of app-0 are overwritten/,
-    );
+    assert.equal((await app.pods()).length, replicas);
+    assert.equal(await app.field('.metadata.annotations'), annotations);
+    if (!isConsul)
+      assert.match(
+        await app.findings(
+          app.nginx({ html: { source: 'generated' } }),
+          'refusal',
+        ),
+        /pages of app-0 are overwritten/,
+      );
     assert.match(
       await app.findings(request({ ifExists: 'refuse' }), 'refusal'),
       /exists already/,

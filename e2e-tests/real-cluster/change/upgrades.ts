@@ -32,13 +32,13 @@ export async function upgraded(app: ChangedApp, input: object): Promise<void> {
     }),
   );
   await app.step(
-    'a rerun keeps the image, and a downgrade is named',
+    'a rerun keeps the image, and a downgrade is refused',
     async () => {
       await app.keepsPods(() => app.create(app.consul(input)));
       assert.match(
         await app.findings(
           app.consul({ ...input, image: 'hashicorp/consul:1.7' }),
-          'warning',
+          'refusal',
         ),
         /downgrade.*backup/,
       );
