@@ -31,8 +31,6 @@ export { USAGE_LAG_MS } from './assess/volumes/usage';
 /** @internal */
 export { isDataQueried } from './assess/checked';
 /** @internal */
-export { changes as recordChanges } from './backups/diff';
-/** @internal */
 export { withGracePeriod } from './backups/gracePeriod';
 /** @internal */
 export { hasSlot, SNAPSHOT_SLOTS } from './backups/slots';
