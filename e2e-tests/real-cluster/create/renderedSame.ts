@@ -100,6 +100,12 @@ async function objectsIn(
 function decided({ metadata, ...object }: KubernetesObject): object {
   const { clusterIP, clusterIPs, ...spec } = object.spec ?? {};
   // kubectl and the backend add annotations that are in no manifest.
+  for (const claim of spec.volumeClaimTemplates ?? [])
+    claim.metadata.annotations = Object.fromEntries(
+      Object.entries(claim.metadata.annotations ?? {}).filter(
+        ([key]) => !/^argocd\.argoproj\.io\/|\/created-with$/.test(key),
+      ),
+    );
   const {
     [LAST_APPLIED]: _applied,
     [ANNOTATION_CREATED_BY]: _creator,
