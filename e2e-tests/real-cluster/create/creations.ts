@@ -185,10 +185,12 @@ export function creationsOf(prefix: string) {
       web: creation('renderedweb', CREATE_NGINX, place('web'), {
         ...WEB,
         mode: 'render',
+        useDefaults: true,
       }),
       secured: creation('renderedsecured', CREATE_CONSUL, place('secured'), {
         ...SECURED,
         mode: 'render',
+        useDefaults: true,
       }),
     },
     /** Changes to the `course` cluster while it runs. */
