@@ -35,6 +35,11 @@ export class FakeCreateGateway implements CreateGateway {
     stdout: '',
     stderr: '',
   });
+  dryRunAdmission: CreateGateway['dryRunAdmission'] = async (_, object) => ({
+    object,
+    warnings: [],
+  });
+  checkBackups: CreateGateway['checkBackups'] = async () => ({});
   #uids = 0;
   /** The first object gets resource version 2, as in Kubernetes. */
   #version = 1;

@@ -299,14 +299,14 @@ export interface CreateGateway {
    *
    * @returns the object as it would be stored, and the API server's warnings.
    */
-  dryRunAdmission?(
+  dryRunAdmission(
     where: Pick<AppRef, 'cluster' | 'namespace'>,
     object: object,
     options?: { signal?: AbortSignal },
   ): Promise<{ object: unknown; warnings: string[] }>;
 
   /** Checks the configuration and RBAC permissions that backups of a new Consul cluster require. */
-  checkBackups?(
+  checkBackups(
     ref: AppRef,
     options: { tls: boolean; acls: boolean; signal?: AbortSignal },
   ): Promise<{ problem?: string }>;

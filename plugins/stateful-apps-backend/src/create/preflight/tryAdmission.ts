@@ -56,7 +56,7 @@ export async function tryAdmission(
   const set = manifests.objects.find(
     (object): object is StatefulSet => object.kind === 'StatefulSet',
   );
-  if (!set || !gateway.dryRunAdmission) return undefined;
+  if (!set) return undefined;
   const existing = (kind: string) => {
     const match = objects.find(({ object }) => object.kind === kind);
     return match?.state === 'present' ? match.found : undefined;
@@ -66,7 +66,7 @@ export async function tryAdmission(
     exempting?: readonly string[],
   ): Promise<AdmissionResult> => {
     try {
-      const answer = await gateway.dryRunAdmission!(ref, build(), { signal });
+      const answer = await gateway.dryRunAdmission(ref, build(), { signal });
       const { warnings, object } = answer;
       return { outcome: 'admitted', warnings, hasUid: hasUid(object) };
     } catch (error) {
