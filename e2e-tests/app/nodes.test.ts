@@ -153,6 +153,23 @@ test('follows an upgrade without a click', async ({
   browserErrors.splice(0, Infinity, ...others);
 });
 
+test('links a node that is down to its procedure', async ({ open, page }) => {
+  await page.route('**/api/stateful-apps/nodes?*', async route => {
+    const response = await route.fetch();
+    const view = await response.json();
+    const items = [{ ...view.items[0], condition: 'NotReady' }];
+    await route.fulfill({ response, json: { ...view, items } });
+  });
+  await open('/stateful-apps/nodes');
+  await expect(page.getByText(/a drain cannot finish/)).toBeVisible();
+  await page.getByRole('link', { name: 'What to do if a node died' }).click();
+  await expect(
+    page.getByRole('heading', {
+      name: /A node died and its pod is Terminating/,
+    }),
+  ).toBeVisible();
+});
+
 test('sorts 500 nodes by risk, and finds one', async ({ open, page }) => {
   await page.route('**/api/stateful-apps/nodes?*', async route => {
     const response = await route.fetch();

@@ -1,4 +1,5 @@
 import {
+  ClusterForecastView,
   ForecastHarm,
   NodeSummary,
   NodesView,
@@ -9,6 +10,7 @@ import assert from 'node:assert/strict';
 import { CLUSTER } from '../backend/settings';
 import { playStories } from '../change/appsChanged';
 import { ChangedApp } from '../change/ChangedApp';
+import { untilHealthy } from '../create/directCreation';
 import { Run } from '../Run';
 import { eventually } from '../settle';
 
@@ -46,7 +48,7 @@ async function drainAsForecast(
     },
     2_000,
   );
-  const { isBlocked = false } = row.impact!;
+  const { isBlocked = false } = row.impact;
   const wasBlocked = await run.kubectl
     .run(
       [
@@ -74,7 +76,7 @@ async function drainAsForecast(
     if (!own) continue;
     const harm = await observeHarm(app);
     const result = `${app.ref.name}: ${harm}, forecast ${JSON.stringify(own)}`;
-    assert(compareHarms(harm, row.impact!.harm) <= 0, result);
+    assert(compareHarms(harm, row.impact.harm) <= 0, result);
     // The pod that a PDB holds is unharmed; what the app lacks is from the earlier drain.
     const isHeld = own.isBlocked && harm === 'reduced-capacity';
     assert(isHeld || compareHarms(harm, own.harm) <= 0, result);
@@ -147,7 +149,72 @@ async function rowsMatchDrains(consul: ChangedApp): Promise<void> {
   }
 }
 
+/** Reads the row of the second node while the first drain's pod is newly Pending, and drains that node too. */
+async function secondDrainMatches(web: ChangedApp): Promise<void> {
+  const { run } = web;
+  const set = `statefulset/${web.ref.name}`;
+  let nodes: string[] = [];
+  try {
+    await web.step('a first drain leaves one of two pods Pending', async () => {
+      await web.create(web.nginx({ replicas: 1, volume: { type: 'claim' } }));
+      nodes = await web.pods('.spec.nodeName');
+      // The cordon sends the second replica to another node.
+      await run.kubectl.run(['cordon', nodes[0]]);
+      await web.kubectl('scale', set, '--replicas=2');
+      await web.kubectl('rollout', 'status', set, '--timeout=100s');
+      await untilHealthy(run, web.ref);
+      nodes = await web.pods('.spec.nodeName');
+      return drainAsForecast(
+        [web],
+        nodes[0],
+        it => it.impact.harm === 'reduced-capacity',
+      );
+    });
+    await web.step(
+      'the next row says at once that the app goes down',
+      async () => {
+        const { gate, impact } = await eventually(
+          20_000,
+          async () => {
+            const answer = (await run.api.post('/api/stateful-apps/forecast', {
+              cluster: CLUSTER,
+              type: 'drain-node',
+              node: nodes[1],
+            })) as ClusterForecastView;
+            // Once the app no longer reads as recovering, the case is over.
+            assert.equal(answer.items[0].state, 'healing');
+            return answer;
+          },
+          500,
+        );
+        assert.deepEqual([impact.harm, gate?.decision], ['down', 'wait']);
+        const result = await drainAsForecast(
+          [web],
+          nodes[1],
+          it => it.impact.harm === 'down',
+        );
+        assert.equal(await observeHarm(web), 'down');
+        return result;
+      },
+    );
+  } finally {
+    for (const node of nodes) await run.kubectl.run(['uncordon', node]);
+    await web.kubectl(
+      'delete',
+      set,
+      '--ignore-not-found',
+      '--cascade=foreground',
+    );
+  }
+}
+
 /** Compares real drains with the rows of the Nodes page. */
 export function drainsCompared(run: Run): Promise<void> {
-  return playStories(run, 'drains', { rows: rowsMatchDrains });
+  return playStories(run, 'drains', {
+    // One story, because drains cannot overlap.
+    rows: async consul => {
+      await secondDrainMatches(new ChangedApp(consul.run, 'rows', 'pair'));
+      await rowsMatchDrains(consul);
+    },
+  });
 }

@@ -66,7 +66,11 @@ it('gathers no inputs while nothing changes', async () => {
 it('keeps its results from a gate', async () => {
   computations.mockReturnValueOnce({
     nodes: [
-      { node: 'busy', identities: [], forecast: { outcome: 'unaffected' } },
+      {
+        node: 'busy',
+        identities: [],
+        forecast: { outcome: 'unaffected', impact: { harm: 'none' } },
+      },
     ],
   });
   await change('nodes', rawNode('third'));

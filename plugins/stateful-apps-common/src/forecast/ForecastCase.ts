@@ -23,8 +23,23 @@ export interface ForecastCase {
   outside: readonly OutsideServer[];
   /** The replicas that fail with the newest template. Empty if any pod works with it. */
   failedUpdates: readonly IdentitySlot[];
+  /** Assumes that no replica returns whose pod is not ready now. */
+  onlyReadyPods?: true;
   /** For plans: a new pod gets a node unless a modeled constraint excludes all, or even then. */
   assumesNode?: 'unless-excluded' | 'always';
+}
+
+/** Whether a replica's pod is ready, and is not being deleted. */
+export function isServing({ pod }: IdentityView): boolean {
+  return Boolean(pod?.ready && !pod.deletionAt);
+}
+
+/** Whether a case allows for a replica that is on its way back. */
+export function mayCountOn(
+  { onlyReadyPods }: ForecastCase,
+  identity: IdentityView | undefined,
+): boolean {
+  return identity !== undefined && (!onlyReadyPods || isServing(identity));
 }
 
 export function createForecastCase(inputs: AppInputs): ForecastCase {

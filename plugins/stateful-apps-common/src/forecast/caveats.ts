@@ -96,7 +96,11 @@ export function summarizeAnswer(
     sentences[0],
     ...steps.flatMap(it => it.lost).slice(0, 1),
     ...blockers
-      .filter(it => marks.has('held') && it.reason === 'DisruptionBudget')
+      .filter(
+        it =>
+          marks.has('held') &&
+          ['DisruptionBudget', 'NodeLost'].includes(it.reason),
+      )
       .map(it => it.sentence),
     ...caveats,
     describeDoubtfulFiles(simulation) ?? '',

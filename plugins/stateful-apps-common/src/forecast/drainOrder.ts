@@ -6,7 +6,7 @@ import {
   compareHarms,
   impactRank,
 } from '../model';
-import { answerQuestion, forecast as forecastApp } from './forecast';
+import { answerForNow, forecast as forecastApp } from './forecast';
 import { createForecastCase, ForecastCase } from './ForecastCase';
 import { joinNames } from './wording';
 
@@ -33,7 +33,7 @@ function stepOf(subject: ForecastCase, node: string): DrainStep {
     // The pods of siblings stop too, so each node needs its own case.
     forecast: context.inputs.siblings
       ? forecastApp(context.inputs, question)
-      : answerQuestion(subject, question),
+      : answerForNow(subject, question),
   };
 }
 

@@ -21,7 +21,7 @@ import {
   describeOutcome,
 } from './describeOutcome';
 import { describeInterruption, staysDown } from './describePods';
-import { createForecastCase, ForecastCase } from './ForecastCase';
+import { createForecastCase, ForecastCase, isServing } from './ForecastCase';
 import {
   asUnknown,
   classifyImpact,
@@ -34,6 +34,7 @@ import { simulateReplacement } from './questions/replaceNodes';
 import { simulateRollout } from './questions/rollOut';
 import { simulateScale } from './questions/scale';
 import { simulateZoneOutage } from './questions/zoneOutage';
+import { withReturningPods } from './returningPods';
 import { withUnmountedClaims } from './unmountedClaims';
 import { selectNodes } from './selectNodes';
 import { Simulation } from './simulation/Simulation';
@@ -211,6 +212,18 @@ export function answerQuestion(
   };
 }
 
+/** Answers a scenario without counting on any pod that is not ready now. */
+export function answerForNow(
+  subject: ForecastCase,
+  question: ForecastQuestion,
+): Forecast {
+  const now = answerQuestion({ ...subject, onlyReadyPods: true }, question);
+  const absent = subject.view.identities.filter(it => !isServing(it));
+  return absent.length === 0 || now.outcome === 'unaffected'
+    ? now
+    : withReturningPods(now, answerQuestion(subject, question), absent);
+}
+
 /** The pods of siblings on the same nodes stop too, unless a shared PDB holds their eviction. */
 function withoutLostSiblings(
   inputs: AppInputs,
@@ -258,7 +271,7 @@ export function forecast(
   const answer = withUnmountedClaims(
     subject,
     question,
-    answerQuestion(subject, question),
+    answerForNow(subject, question),
   );
   const budget =
     question.type === 'roll-out' &&

@@ -37,6 +37,11 @@ it.each([
   [{ state: 'healing', mayRecover: true }, ['shop/db=unhealthy'], 'wait'],
   [{ state: 'healing', isWaiting: true }, ['shop/db=unhealthy'], 'proceed'],
   [{ state: 'healing', isWaiting: true, mayRecover: true }, [], 'wait'],
+  [
+    { state: 'needs-person', hasReturningPod: true },
+    ['shop/db=unhealthy'],
+    'wait',
+  ],
   [BLOCKED, [' prod/shop/db = Blocked'], 'proceed'],
   [harm('data-lost'), ['shop/db=blocked', 'shop/db=unknown'], 'stop'],
   [UNKNOWN, ['shop/db=quorum-lost'], 'stop'],

@@ -42,6 +42,8 @@ interface GateApp extends Omit<AppForecast, 'owners'> {
   mayRecover: boolean;
   /** Set during an announced wait, which can outlast a pipeline. */
   isWaiting?: boolean;
+  /** Whether a replica is about to serve again. No acceptance ends the wait for it. */
+  hasReturningPod?: boolean;
   /** For a blocked drain: the forecast if no PDB held it. */
   unblocked?: Pick<Forecast, 'impact' | 'sentence'>;
 }
@@ -93,11 +95,11 @@ function harmsOf({ impact, sentence, unblocked }: GateApp): string[][] {
 
 /** What stops the drain for an app, each beginning with the entry that accepts it. */
 function findingsOf(app: GateApp, accepted: readonly string[]): string[] {
-  const { state, status, isDeleted, isWaiting } = app;
+  const { state, status, isDeleted, isWaiting, hasReturningPod } = app;
   const isUnhealthy =
-    state !== 'healthy' &&
-    !isDeleted &&
-    ((state === 'healing' && !isWaiting) || !accepted.includes(UNHEALTHY));
+    hasReturningPod ||
+    (state === 'healing' && !isWaiting) ||
+    (state !== 'healthy' && !isDeleted && !accepted.includes(UNHEALTHY));
   // The harms differ in kind, so each is accepted by its own name, unless the data is given up.
   const harms = harmsOf(app).filter(
     ([label]) => !accepted.includes(label) && !accepted.includes('data-lost'),
@@ -135,7 +137,7 @@ export function decideGate(
       .map(it => it.accepts);
     return findingsOf(app, accepted).map(text => ({
       text,
-      mayRecover: app.mayRecover,
+      mayRecover: app.mayRecover || app.hasReturningPod,
     }));
   });
   const notes = affected.flatMap(noteOf).slice(0, MAX_FINDINGS);

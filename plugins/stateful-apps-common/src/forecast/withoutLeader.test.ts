@@ -81,13 +81,14 @@ describe('the forecast for a Consul without a leader', () => {
     );
   });
 
-  it('predicts that writes resume only with quorum', () => {
+  it('expects a quorum only once the absent servers are ready', () => {
     const inputs = loadFixture('consul-quorum-away');
     const result = forecast(inputs, simulateNodeLoss('node-1'));
-    expect(result.outcome).toBe('reduced');
+    expect(result.outcome).toBe('quorum-lost');
     expect(result.sentence).toMatch(
-      /^Writes stop temporarily and resume automatically\. consul-0 stays down/,
+      /consul-0 stays down.*Once consul-2 is ready, the forecast is "Reduced capacity"/,
     );
+    expect(result.steps.flatMap(({ lost }) => lost)).toEqual([]);
   });
 
   it('counts no quorum before one has formed', () => {

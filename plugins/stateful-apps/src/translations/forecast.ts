@@ -146,6 +146,8 @@ export const nodesMessages = {
   moreReplicas: 'and {{number}} more',
   role: { leader: 'leader', primary: 'primary' },
   ifDrained: 'If drained',
+  isDown: 'The node is down, so a drain cannot finish.',
+  deadNode: 'What to do if a node died',
   question: {
     'drain-node': 'If {{name}} is drained',
     'lose-node': 'If {{name}} is lost',

@@ -3,7 +3,7 @@ import { matchesNodeName } from '../../assess/consul/addresses';
 import { ConsulFinding } from '../../assess/consul/assessConsul';
 import { isReadReplica } from '../../assess/consul/outsideServers';
 import { countQuorum, QuorumCount } from '../../assess/consul/quorum';
-import { ForecastCase } from '../ForecastCase';
+import { ForecastCase, mayCountOn } from '../ForecastCase';
 import { keepsData } from '../replicaFacts';
 import { TYPICAL_DURATIONS } from '../typicalDurations';
 
@@ -25,6 +25,8 @@ export interface RaftServer {
    * When it becomes a live voter, provided that there is a quorum to admit it.
    */
   votesAt?: number;
+  /** Has its data, but its return is not counted on. */
+  isAway?: true;
   /** When it was lost, if it never comes back. */
   lostAt?: number;
 }
@@ -68,8 +70,8 @@ export function hasQuorum(raft: RaftState): boolean {
  */
 export function hasNoData({ servers }: RaftState): boolean {
   return !servers.some(
-    ({ voter, alive, votesAt }) =>
-      voter && (alive !== false || votesAt !== undefined),
+    ({ voter, alive, votesAt, isAway }) =>
+      voter && (alive !== false || votesAt !== undefined || isAway),
   );
 }
 
@@ -101,7 +103,9 @@ export function currentRaftState(subject: ForecastCase): RaftState | undefined {
   const voters = [...consul.voters].map(([entry, alive]): RaftServer => {
     const { slot } = entry;
     if (consul.cutOff.has(entry)) {
-      const heals = slot && identities.get(slot.ordinal)?.state === 'healing';
+      const identity = slot && identities.get(slot.ordinal);
+      const heals =
+        identity?.state === 'healing' && mayCountOn(subject, identity);
       return {
         ordinal: slot?.ordinal,
         voter: true,
@@ -118,15 +122,21 @@ export function currentRaftState(subject: ForecastCase): RaftState | undefined {
     // The server outlived its pod, and stops once the kubelet learns of the
     // deletion.
     if (owner && alive) return { voter: true, alive: undefined };
-    return owner && alive === false && keepsData(set, owner, 'pod') === 'yes'
-      ? { ordinal: owner.ordinal, voter: true, alive, votesAt: RETURN }
-      : { voter: true, alive, ...(alive === false && { lostAt: 0 }) };
+    if (!owner || alive !== false || keepsData(set, owner, 'pod') !== 'yes')
+      return { voter: true, alive, ...(alive === false && { lostAt: 0 }) };
+    return {
+      ordinal: owner.ordinal,
+      voter: true,
+      alive,
+      ...(mayCountOn(subject, owner) ? { votesAt: RETURN } : { isAway: true }),
+    };
   });
   const voting = new Set(voters.map(({ ordinal }) => ordinal));
   const comes = [...identities.values()].filter(
     ({ ordinal, role, state, wait }) =>
       role === 'replica' &&
       isReturning({ state, wait }) &&
+      mayCountOn(subject, identities.get(ordinal)) &&
       !voting.has(ordinal) &&
       !isReadReplica(context, ordinal),
   );

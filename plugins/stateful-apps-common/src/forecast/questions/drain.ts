@@ -1,5 +1,6 @@
 import { ForecastBlocker } from '../../model';
 import { isReadyWhenRecovered } from '../replicaFacts';
+import { blockOnDeadNode } from '../simulation/deadNodes';
 import { terminatePods } from '../simulation/endPods';
 import { blockDrain, evictable } from '../simulation/evictions';
 import { settle, Simulation } from '../simulation/Simulation';
@@ -26,11 +27,11 @@ function needsFlag(simulation: Simulation, ordinals: readonly number[]) {
  * PodDisruptionBudget allows.
  */
 export function simulateDrain(simulation: Simulation, node: string): void {
-  let left = podsOn(simulation, node);
-  if (left.length === 0) return;
+  const ordinals = podsOn(simulation, node);
+  if (ordinals.length === 0) return;
   simulation.closed.add(node);
-  simulation.drained = node;
-  const flags = needsFlag(simulation, left);
+  const flags = needsFlag(simulation, ordinals);
+  let left = ordinals;
   while (left.length > 0) {
     const evicted = evictable(simulation, left, [...simulation.waiting.keys()]);
     if (evicted.length === 0) {
@@ -43,6 +44,7 @@ export function simulateDrain(simulation: Simulation, node: string): void {
     if (left.length > 0 && isReadyWhenRecovered(simulation.set))
       settle(simulation);
   }
+  if (!blockOnDeadNode(simulation, ordinals)) simulation.drained = node;
   simulation.steps[0].blockers.push(...flags);
   settle(simulation);
 }

@@ -1,12 +1,14 @@
 import { isReturning } from '../../assess/identityState';
 import { isOutsideVoter } from '../consul/raftState';
 import { describeFiles, describeReactions } from '../describePods';
+import { mayCountOn } from '../ForecastCase';
 import { mayRunReplica } from '../placement';
 import {
   describeDataDoubt,
   isReadyWhenRecovered,
   keepsData,
 } from '../replicaFacts';
+import { blockOnDeadNode } from '../simulation/deadNodes';
 import { terminatePods } from '../simulation/endPods';
 import { blockDrain, budgetsOf, evictable } from '../simulation/evictions';
 import { settle, Simulation } from '../simulation/Simulation';
@@ -63,7 +65,7 @@ function drainInTurn(
   const { set, waiting, closed, returned, subject } = simulation;
   const isPaced = !whyReadyEarly(simulation);
   const recovered = subject.view.identities
-    .filter(it => isReturning(it) && !it.pod?.ready)
+    .filter(it => isReturning(it) && !it.pod?.ready && mayCountOn(subject, it))
     .map(it => it.ordinal);
   let down: number[] = [];
   let overlaps = false;
@@ -98,10 +100,10 @@ function drainInTurn(
       } else if (down.length > 0) restart();
       else break;
     }
-    if (left.length > 0) {
-      if (!simulation.marks.has('held')) blockDrain(simulation, left);
-      continue;
-    }
+    if (left.length > 0 && !simulation.marks.has('held'))
+      blockDrain(simulation, left);
+    blockOnDeadNode(simulation, ordinals);
+    if (left.length > 0) continue;
 
     closed.delete(node);
     returned.add(node);
@@ -261,7 +263,7 @@ export function simulateReplacement(
     ...[...waiting.values()].slice(0, 1).map(it => it.sentence),
     ...simulation.steps
       .flatMap(it => it.blockers)
-      .filter(it => it.reason === 'DisruptionBudget')
+      .filter(it => ['DisruptionBudget', 'NodeLost'].includes(it.reason))
       .map(it => it.sentence),
     marks.has('hurried') &&
       !unpaced &&

@@ -12,6 +12,7 @@ import { ForecastBlocker } from '../../model';
 import { advance } from '../consul/raftEvents';
 import { findPlacement } from '../placement';
 import { isReadyWhenRecovered } from '../replicaFacts';
+import { deadNodeBlocker } from '../simulation/deadNodes';
 import { terminatePods } from '../simulation/endPods';
 import { templateBlocker } from '../simulation/placePods';
 import { settle, Simulation } from '../simulation/Simulation';
@@ -128,6 +129,7 @@ function replacePods(simulation: Simulation, ordinals: number[]): void {
     together.some(it => it.ordinal === ordinal);
   const stuck = ordinals.findIndex(
     it =>
+      deadNodeBlocker(simulation, it) ||
       templateBlocker(simulation, it) ||
       findPlacement(subject.context, it, simulation).found === 'no',
   );

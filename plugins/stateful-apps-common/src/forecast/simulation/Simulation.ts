@@ -18,7 +18,7 @@ import {
   quorumOf,
   RaftState,
 } from '../consul/raftState';
-import { ForecastCase } from '../ForecastCase';
+import { ForecastCase, mayCountOn } from '../ForecastCase';
 import { describeLostEdits, Tristate } from '../replicaFacts';
 import { SimulatedMembers } from '../SimulatedMembers';
 import { TYPICAL_DURATIONS } from '../typicalDurations';
@@ -89,7 +89,8 @@ export class Simulation {
     for (const identity of subject.identities.values()) {
       const { ordinal, pod, place, state } = identity;
       const comes = pod?.ready || state === 'healthy' || isReturning(identity);
-      if (pod && comes) this.pods.set(ordinal, place?.node ?? '');
+      if (pod && comes && mayCountOn(subject, identity))
+        this.pods.set(ordinal, place?.node ?? '');
     }
     this.replicas = subject.view.set.replicas;
     this.raft = currentRaftState(subject);

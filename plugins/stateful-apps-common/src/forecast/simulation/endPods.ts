@@ -6,6 +6,7 @@ import { hasQuorum } from '../consul/raftState';
 import { keepsData, leavesGracefully } from '../replicaFacts';
 import { TYPICAL_DURATIONS } from '../typicalDurations';
 import { joinNames, pluralizeVerb } from '../wording';
+import { deadNodeBlocker } from './deadNodes';
 import { Simulation } from './Simulation';
 
 /** Whether a server's next pod keeps its data, and so its vote. */
@@ -50,6 +51,7 @@ const LEAVING_NOT_KNOWN =
 function leave(simulation: Simulation, ordinals: number[], how: How): boolean {
   const leaves =
     how === 'deleted' &&
+    !ordinals.some(it => deadNodeBlocker(simulation, it)) &&
     simulation.assume(leavesGracefully(simulation.set), LEAVING_NOT_KNOWN);
   if (!simulation.raft) return leaves;
   if (!leaves) {

@@ -1,6 +1,7 @@
 import { getsNewestTemplate } from '../../assess/rollout/replacement';
 import { ForecastBlocker } from '../../model';
 import { findPlacement } from '../placement';
+import { deadNodeBlocker } from './deadNodes';
 import { Simulation } from './Simulation';
 
 /**
@@ -78,6 +79,7 @@ export function placePods(
 ): number[] {
   return ordinals.filter(ordinal => {
     const blocker =
+      deadNodeBlocker(simulation, ordinal) ??
       orderingBlocker(simulation, ordinal) ??
       templateBlocker(simulation, ordinal) ??
       schedulingBlocker(simulation, ordinal);

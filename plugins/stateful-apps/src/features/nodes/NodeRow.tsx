@@ -4,6 +4,7 @@ import { MouseEvent } from 'react';
 import { MenuButton } from '../../components/MenuButton';
 import { useText } from '../../hooks/useText';
 import { visibleText } from '../../model/text';
+import { useManualLink } from '../manual/ReasonLink';
 import {
   appName,
   boardPath,
@@ -56,6 +57,22 @@ function Findings({ cluster, node, onAsk }: RowProps) {
     >
       {findings}
     </Link>
+  );
+}
+
+function DeadNode() {
+  const t = useText();
+  const linkTo = useManualLink();
+  return (
+    <div>
+      {t('nodes.isDown')}{' '}
+      <Link
+        to={`${linkTo('operations')}#a-node-died-and-its-pod-is-terminating`}
+        underline="always"
+      >
+        {t('nodes.deadNode')}
+      </Link>
+    </div>
   );
 }
 
@@ -129,6 +146,7 @@ export function NodeRow(props: RowProps) {
       <th scope="row">{condition ? `${name} (${condition})` : name}</th>
       <td>
         <Findings {...props} />
+        {condition === 'NotReady' && <DeadNode />}
       </td>
       <td>{zone ? visibleText(zone) : t('nodes.noZone')}</td>
       <td>

@@ -11,6 +11,7 @@ import { AsyncContent } from '../../components/AsyncContent';
 import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { FleetViews } from '../fleet/FleetViews';
+import { OpenManual } from '../manual/ReasonLink';
 import { ClusterAnswer } from './ClusterAnswer';
 import {
   appName,
@@ -166,6 +167,7 @@ export function NodesPage() {
           );
         }}
       </AsyncContent>
+      <OpenManual />
     </Content>
   );
 }

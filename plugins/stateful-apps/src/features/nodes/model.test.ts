@@ -57,6 +57,14 @@ it('sorts a node that stops an app after those that stop none', () => {
   expect(sortByRisk(nodes, false).map(it => it.name)).toEqual(['z', 'b', 'a']);
 });
 
+it('does not rank a node that is down as the safest', () => {
+  const nodes = [
+    { ...node({}), name: 'dead', condition: 'NotReady' as const },
+    node({ a: REDUCED }),
+  ];
+  expect(sortByRisk(nodes, false).map(it => it.name)).toEqual(['a', 'dead']);
+});
+
 it('marks the replica that causes the harm, and lists it before a leader', () => {
   expect(
     sortReplicas(

@@ -137,8 +137,13 @@ export function sortByRisk(
 ): NodeSummary[] {
   const leaders = (node: NodeSummary) =>
     node.replicas.filter(it => it.role).length;
+  // A node that is down blocks a drain even without replicas.
+  const rankOf = ({ impact, condition }: NodeSummary) =>
+    impactRank(
+      condition === 'NotReady' ? { ...impact, isBlocked: true } : impact,
+    );
   const byRisk = (a: NodeSummary, b: NodeSummary) =>
-    impactRank(a.impact) - impactRank(b.impact) || leaders(a) - leaders(b);
+    rankOf(a) - rankOf(b) || leaders(a) - leaders(b);
   return [...nodes].sort((a, b) =>
     isWorstFirst ? byRisk(b, a) : byRisk(a, b),
   );
