@@ -58,6 +58,13 @@ const TEMPLATES = {
   ],
 };
 
+const CLIENT_TEXT = {
+  title: 'Connect a client',
+  content: expect.stringMatching(
+    /^```sh\n# .*-ca\.crt\n.*token create.*\n```\n$/s,
+  ),
+};
+
 const FOLDER = resolve(__dirname, '../../../../templates');
 const owner = 'group:default/guests';
 const description = 'Says "hello": to all';
@@ -248,16 +255,7 @@ describe('the templates that create apps', () => {
           title: 'Address',
           content: expect.stringMatching(/port-forward service\/\S+-client/),
         },
-        ...(text
-          ? [
-              {
-                title: 'Connect a client',
-                content: expect.stringMatching(
-                  /^```sh\n# .*-ca\.crt\n.*token create.*\n```\n$/s,
-                ),
-              },
-            ]
-          : []),
+        ...(text ? [CLIENT_TEXT] : []),
       ]);
     },
   );
