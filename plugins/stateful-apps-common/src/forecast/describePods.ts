@@ -1,4 +1,5 @@
 import { ANNOTATION_REPLICATION } from '../annotations';
+import { areVolumesTheData } from '../assess/volumes/volumeViews';
 import { IdentitySlot } from '../assess/context';
 import { drainOf } from '../assess/placement/nodeDrain';
 import {
@@ -184,7 +185,7 @@ function describeFailover(simulation: Simulation): string | undefined {
 /** What every scenario says about the app's own reaction to stopped pods. */
 export function describeReactions(simulation: Simulation): string[] {
   const { set, replicas, stopped, subject } = simulation;
-  const { paused, weakened } = stoppedData(simulation);
+  const { stranded, paused, weakened } = stoppedData(simulation);
   const startsPods =
     replicas > 0 && (stopped.size > 0 || replicas > set.replicas);
   return [
@@ -192,6 +193,7 @@ export function describeReactions(simulation: Simulation): string[] {
     ...describeLostServices(subject.context, stoppedSlots(simulation)),
     missingShards(simulation),
     weakened,
+    stranded,
     paused,
     lostMajority(simulation) ?? doubtfulMajority(simulation),
     startsPods && set.workload?.image?.restartNote,
@@ -290,7 +292,11 @@ export function describeFiles(simulation: Simulation): string[] {
       hasClaims &&
       !mayMove &&
       !lostWrites(simulation) &&
-      'The data on the PVCs is kept.',
+      (stoppedSlots(simulation).every(it =>
+        areVolumesTheData(simulation.subject.context, it),
+      )
+        ? 'The data on the PVCs is kept.'
+        : 'The PVCs are kept.'),
     describeDoubtfulFiles(simulation),
     scratch.length > 0 && describeScratch(scratch),
   ].flatMap(sentence => sentence || []);

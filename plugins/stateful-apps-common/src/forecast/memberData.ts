@@ -7,12 +7,15 @@ export function stoppedData({
   subject,
   stopped,
   fewestReady,
+  pods,
+  withoutDisk,
 }: Simulation): StoppedData {
   const ready = subject.view.identities.filter(it => it.pod?.ready).length;
   return describeStoppedData(
     subject.members,
     [...stopped],
     ready - fewestReady,
+    [...stopped].filter(it => withoutDisk.has(it) || !pods.has(it)),
   );
 }
 
@@ -32,6 +35,6 @@ export function stopsUnlistedData({
 
 /** Whether a part of the data may take no writes, although the members keep their quorum. */
 export function mayStopData(simulation: Simulation): boolean {
-  const { lost, paused } = stoppedData(simulation);
-  return Boolean(lost ?? paused) || stopsUnlistedData(simulation);
+  const { lost, stranded, paused } = stoppedData(simulation);
+  return Boolean(lost ?? stranded ?? paused) || stopsUnlistedData(simulation);
 }

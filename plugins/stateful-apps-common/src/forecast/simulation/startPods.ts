@@ -6,6 +6,8 @@ import { isDataOpaque } from '../../assess/workload';
 import { IdentityView } from '../../model';
 import { advance, startServers } from '../consul/raftEvents';
 import { hasNoData, hasQuorum, quorumOf } from '../consul/raftState';
+import { identityAt } from '../../assess/contextQueries';
+import { areVolumesTheData } from '../../assess/volumes/volumeViews';
 import { describeDataDoubt, keepsData } from '../replicaFacts';
 import { TYPICAL_DURATIONS } from '../typicalDurations';
 import { describeDataLoss, joinNames, pluralizeVerb } from '../wording';
@@ -82,7 +84,9 @@ function describeStart(
   }
   const { volumes = [] } = simulation.identity(ordinals[0]) ?? {};
   if (keep && !volumes.some(it => it.holdsData)) return `${come}.`;
-  if (keep && volumes.some(it => it.content === 'maybe-data'))
+  const { context } = simulation.subject;
+  const isKnown = areVolumesTheData(context, identityAt(context, ordinals[0]));
+  if (keep && (!isKnown || volumes.some(it => it.content === 'maybe-data')))
     return `${come} with ${their} persistent volumes.`;
   if (keep) return `${come} with ${their} data.`;
   if (!isConsul) return `${come} without ${their} data.`;
