@@ -5,6 +5,7 @@ import { makePending, NO_ROOM, report } from '../__testUtils__/waits';
 import { loadFixture } from '../__fixtures__';
 import { assessApp } from '../assess/assessApp';
 import { forecast } from '../forecast/forecast';
+import { projectObject } from '../kubernetes/projectObject';
 import { onEmptyDir, quorumLostInputs } from '../repair/__testUtils__';
 import { planRepair } from '../repair/planRepair';
 
@@ -80,12 +81,48 @@ describe.each([
     );
   });
 
+  it.each([
+    [{ operator: 'Exists' }, false],
+    [{ operator: 'Exists', key: 'karpenter.sh/disrupted' }, false],
+    [{ operator: 'Exists', effect: 'NoExecute' }, true],
+  ])('that tolerates %j can delay Karpenter: %s', (toleration, canDelay) => {
+    const pod = { tolerations: [toleration] };
+    const app = under(lost, KARPENTER, pod);
+    for (const advice of [statusOf(app), planRepair(app).guards])
+      expect(JSON.stringify(advice).includes('do-not-disrupt')).toBe(canDelay);
+    expect(
+      planRepair(under(lost, KARPENTER, { ...pod, ...ANNOTATED })).refusedBy,
+    ).toBe(canDelay ? undefined : 'NobodyElseActs');
+  });
+
   it('is repaired on a node that is only a candidate for removal', () => {
     const key = 'DeletionCandidateOfClusterAutoscaler';
     const app = under(lost, { taints: [{ key, effect: 'PreferNoSchedule' }] });
     expect(planRepair(app).refusedBy).toBeUndefined();
     expect(statusOf(app)).toEqual(statusOf(lost));
   });
+});
+
+it.each([
+  ['true', /do-not-disrupt\./],
+  ['1h30m', /do-not-disrupt, before 2026-11-22T10:30:00Z/],
+  ['30m', /^(?!.*Karpenter)/],
+  ['1d', /^(?!.*Karpenter)/],
+])('forecasts a drain with do-not-disrupt: %s', (value, sentence) => {
+  const { isDoNotDisrupt, doNotDisruptUntil } = projectObject('pods', {
+    metadata: {
+      name: 'db-0',
+      namespace: 'course',
+      uid: 'a',
+      annotations: { 'karpenter.sh/do-not-disrupt': value },
+    },
+    spec: {},
+    status: { startTime: '2026-11-22T09:00:00Z' },
+  });
+  const app = under(chartApp(), {}, { isDoNotDisrupt, doNotDisruptUntil });
+  expect(
+    forecast(app, { type: 'drain-node', node: 'node-0' }).sentence,
+  ).toMatch(sentence);
 });
 
 it('does not rebuild while the node of an empty server is being removed', () => {

@@ -1,3 +1,4 @@
+import { canDelayKarpenter } from '../assess/placement/nodeDrain';
 import { boundVolumes } from '../assess/placement/scheduler';
 import { isOperatorBudget } from '../assess/replication/selectors';
 import { awaitingUpdate } from '../assess/rollout/replacement';
@@ -54,7 +55,13 @@ export function describeCaveats(
   const moved = slots.find(it =>
     budgetsOf(simulation, it.ordinal).some(isOperatorBudget),
   );
-  const kept = slots.find(it => it.pod?.isDoNotDisrupt);
+  const kept = slots.find(
+    ({ pod }) =>
+      (pod?.isDoNotDisrupt ||
+        Date.parse(pod?.doNotDisruptUntil ?? '') > context.now) &&
+      canDelayKarpenter(pod),
+  );
+  const until = kept?.pod?.doNotDisruptUntil;
   const isPinned = slots.some(
     it =>
       waiting.has(it.ordinal) &&
@@ -71,7 +78,7 @@ export function describeCaveats(
         set.replicas > 1 ? 'switches over from' : 'recreates'
       } ${moved.name} once its node is cordoned.`,
     kept &&
-      `Karpenter does not evict ${kept.name}, which has the annotation karpenter.sh/do-not-disrupt.`,
+      `Karpenter does not evict ${kept.name}, which has the annotation karpenter.sh/do-not-disrupt${until ? `, before ${until}` : ''}.`,
     type === 'replace-nodes' &&
       marks.has('held') &&
       waiting.size > 0 &&

@@ -228,6 +228,8 @@ export interface PodFacts extends ObjectFacts {
   patroni?: PatroniFacts;
   /** Set if it has the annotation `karpenter.sh/do-not-disrupt`. */
   isDoNotDisrupt?: true;
+  /** Set instead if that annotation is a duration: when it ends. */
+  doNotDisruptUntil?: string;
   /** Tolerations without a time limit. Absent if there are none. */
   tolerations?: TolerationFacts[];
   conditions: Array<{

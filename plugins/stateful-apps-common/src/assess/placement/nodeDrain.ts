@@ -1,6 +1,7 @@
-import { Evidence, NodeFacts } from '../../model';
+import { Evidence, NodeFacts, PodFacts } from '../../model';
 import { evidence } from '../checks/check';
 import { AssessContext, IdentitySlot } from '../context';
+import { tolerates } from './placement';
 
 const KARPENTER = 'Karpenter';
 
@@ -17,6 +18,18 @@ const REMOVAL_TAINTS: ReadonlyArray<[key: RegExp, by: string]> = [
 ];
 
 export const DO_NOT_DISRUPT = 'karpenter.sh/do-not-disrupt=true';
+
+const KARPENTER_TAINTS = [
+  { key: 'karpenter.sh/disrupted', effect: 'NoSchedule' },
+  { key: 'karpenter.sh/disruption', value: 'disrupting', effect: 'NoSchedule' },
+];
+
+/** Whether `DO_NOT_DISRUPT` can hold a pod's node. Karpenter's drain waits for no pod that tolerates its taint. */
+export function canDelayKarpenter(pod: PodFacts | undefined): boolean {
+  return !pod?.tolerations?.some(toleration =>
+    KARPENTER_TAINTS.some(taint => tolerates(toleration, taint)),
+  );
+}
 
 /** A node whose pods may be evicted at any time. */
 export interface NodeDrain {

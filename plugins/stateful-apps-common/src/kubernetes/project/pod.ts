@@ -1,3 +1,5 @@
+import { parseDuration } from '../../input/duration';
+import { wholeSeconds } from '../../lib/format';
 import {
   asCount,
   asInteger,
@@ -63,6 +65,25 @@ export function projectTolerations(value: unknown): TolerationFacts[] {
     });
   }
   return tolerations;
+}
+
+/** The durations that Go parses. Karpenter ignores any other value. */
+const GO_DURATION = /^(?:\d{1,6}(?:\.\d{1,6})?(?:ms|s|m|h)){1,4}$/;
+
+/** Karpenter's annotation is `true`, or a duration since the pod's start. */
+function projectDoNotDisrupt(
+  annotations: unknown,
+  status: Record<string, unknown> | undefined,
+): Pick<PodFacts, 'isDoNotDisrupt' | 'doNotDisruptUntil'> {
+  const value = asRecord(annotations)?.['karpenter.sh/do-not-disrupt'];
+  if (value === 'true') return { isDoNotDisrupt: true };
+  if (typeof value !== 'string' || !GO_DURATION.test(value)) return {};
+  const end =
+    Date.parse(asTimestamp(status?.startTime) ?? '') +
+    (parseDuration(value)?.ms ?? NaN);
+  return end
+    ? { doNotDisruptUntil: wholeSeconds(new Date(end).toISOString()) }
+    : {};
 }
 
 const PHASES = ['Pending', 'Running', 'Succeeded', 'Failed'] as const;
@@ -153,11 +174,7 @@ export function projectPod(raw: unknown): PodFacts | undefined {
   };
   const owner = projectOwner(meta.metadata);
   if (owner) facts.owner = owner;
-  if (
-    asRecord(meta.metadata.annotations)?.['karpenter.sh/do-not-disrupt'] ===
-    'true'
-  )
-    facts.isDoNotDisrupt = true;
+  Object.assign(facts, projectDoNotDisrupt(meta.metadata.annotations, status));
   const patroni = projectPatroni(meta.metadata.annotations);
   if (patroni) facts.patroni = patroni;
   const finalizers = projectFinalizers(meta.metadata);

@@ -3,6 +3,7 @@ import { shellCommand } from '../../../lib/shell';
 import { AppVerdict } from '../../../model';
 import { AssessContext, IdentitySlot } from '../../context';
 import {
+  canDelayKarpenter,
   DO_NOT_DISRUPT,
   drainOf,
   drainUnder,
@@ -70,7 +71,10 @@ export function withOnlyCopy(item: AppCase, verdict: AppVerdict): AppVerdict {
   const placed = here.filter(({ pod }) => pod?.nodeName);
   const names = listNames(here.map(({ name }) => name));
   const unprotected = placed
-    .filter(({ pod }) => drain.isKarpenter && !pod?.isDoNotDisrupt)
+    .filter(
+      ({ pod }) =>
+        drain.isKarpenter && !pod?.isDoNotDisrupt && canDelayKarpenter(pod),
+    )
     .map(({ name }) => name);
   const delay =
     unprotected.length > 0

@@ -1,5 +1,6 @@
 import { IdentitySlot } from '../../../../assess/context';
 import {
+  canDelayKarpenter,
   DO_NOT_DISRUPT,
   drainUnder,
   NodeDrain,
@@ -36,7 +37,8 @@ export function drainedPods({ context, survivors }: RepairFacts): DrainedPod[] {
       isHeld:
         drain.isKarpenter &&
         !drain.isCordoned &&
-        slot.pod?.isDoNotDisrupt === true,
+        slot.pod?.isDoNotDisrupt === true &&
+        canDelayKarpenter(slot.pod),
       losesSurvivor: isSurvivor && losesDataTo(drain, context, slot),
     };
   });
@@ -46,7 +48,7 @@ function describeDelay(
   { context: { set } }: RepairFacts,
   { slot, isKarpenter, isCordoned }: DrainedPod,
 ): string {
-  if (!isKarpenter || slot.pod?.isDoNotDisrupt)
+  if (!isKarpenter || slot.pod?.isDoNotDisrupt || !canDelayKarpenter(slot.pod))
     return 'Then plan again if the node stays, or restore the saved file: dist-packages/docs/reference/plans.md#a-survivors-node-is-being-removed.';
   const annotate = shellCommand`kubectl -n ${set.namespace} annotate --overwrite pod ${slot.name} ${DO_NOT_DISRUPT}`;
   return `To delay the eviction${isCordoned ? '' : ' and allow the repair'}, run “${annotate}”.`;
