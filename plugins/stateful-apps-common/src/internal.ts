@@ -23,6 +23,7 @@ export { fittingNodes } from './assess/placement/scheduler';
 /** @internal */
 export { detailsOf } from './assess/views/summarizeApp';
 /** @internal */
+export { nominatedNode } from './assess/waits/findWait';
 export { judgePodStart } from './assess/waits/temporaryPod';
 /** @internal */
 export { asSentence } from './lib/json';

@@ -9,6 +9,7 @@ import {
   matchesLabels,
   MemberProbe,
   NodeFacts,
+  nominatedNode,
   parseAsideClaim,
   PersistentVolumeFacts,
   PodFacts,
@@ -103,6 +104,7 @@ export function gatherInputs(
   );
   const clientPods = clientPodsOf(statefulSet, pods, sources);
   const formerClaims = store.formerClaimsOf(statefulSet);
+  const events = eventsOf(statefulSet, pods, claims, store);
   const now = isoTime(sources.clock);
   const knownAt = knownAsOf(sources.freshness, now, sources.answeredAt);
   const isProbePending =
@@ -122,7 +124,7 @@ export function gatherInputs(
     ...(formerClaims.length > 0 && { formerClaims }),
     claims,
     persistentVolumes,
-    nodes: nodesOf(pods, persistentVolumes, store),
+    nodes: nodesOf(pods, persistentVolumes, events, store),
     storageClasses: [...store.all('storageclasses')],
     volumeAttachments: persistentVolumes.flatMap(volume =>
       store.attachmentsOf(volume.name),
@@ -133,7 +135,7 @@ export function gatherInputs(
     ...(siblings.length > 0 && { siblings }),
     ...(service && { service }),
     endpointSlices: store.slicesOf(namespace, statefulSet.serviceName),
-    events: eventsOf(statefulSet, pods, claims, store),
+    events,
     freshness: freshnessFor(sources.freshness, {
       set: statefulSet,
       pods,
@@ -144,7 +146,9 @@ export function gatherInputs(
     ...(sources.apiServerSpeed && { apiServerSpeed: sources.apiServerSpeed }),
     ...(sources.probingOff && { probingOff: sources.probingOff }),
     ...(sources.causes && { causes: sources.causes }),
-    ...(sources.snapshots && { snapshots: sources.snapshots }),
+    ...(sources.snapshots && {
+      snapshots: withSources(sources.snapshots, claims, store),
+    }),
     usage: sources.usageOf({ pods, claims }),
     ...(sources.usageUnknown && { usageUnknown: sources.usageUnknown }),
     ...(sources.isUsagePending && { isUsagePending: true }),
@@ -264,10 +268,26 @@ function volumesOf(
   );
 }
 
-/** The nodes that pods are on, or that volumes are pinned to. */
+/** Adds the snapshots that pending PVCs wait for, which can be another app's. */
+function withSources(
+  snapshots: NonNullable<AppInputs['snapshots']>,
+  claims: ClaimFacts[],
+  store: ClusterStore,
+): AppInputs['snapshots'] {
+  const sources = claims.flatMap(
+    ({ sourceSnapshot, namespace }) =>
+      (sourceSnapshot &&
+        store.find('volumesnapshots', sourceSnapshot, namespace)) ||
+      [],
+  );
+  return sources.length > 0 ? { ...snapshots, sources } : snapshots;
+}
+
+/** The nodes that pods are on or are nominated for, or that volumes are pinned to. */
 function nodesOf(
   pods: PodFacts[],
   volumes: PersistentVolumeFacts[],
+  events: EventFacts[],
   store: ClusterStore,
 ): NodeFacts[] {
   const nodes = new Map<string, NodeFacts>();
@@ -278,6 +298,9 @@ function nodesOf(
   for (const { nodeName } of pods) {
     if (nodeName) add(store.find('nodes', nodeName));
   }
+  if (pods.some(it => !it.nodeName))
+    for (const name of events.flatMap(it => nominatedNode(it) ?? []))
+      add(store.find('nodes', name));
   for (const host of new Set(volumes.flatMap(it => it.pinnedToNodes ?? []))) {
     // A node's name is nearly always its hostname, which avoids a full scan.
     if (add(store.find('nodes', host))) continue;
