@@ -114,6 +114,7 @@ export {
   type DataDirectory,
   type DeleteAppRequest,
   type DeleteAppResult,
+  type AppRemains,
   type DeletedAppView,
   type DeletedSetView,
   type DescribedEntitiesView,

@@ -771,7 +771,14 @@ export {
 /** @internal */
 export { groupBy } from './lib/groupBy';
 /** @internal */
-export { deletionNotice } from './notices';
+export {
+  deletionNotice,
+  endedByDeletion,
+  isShortLived,
+  nextDigestAt,
+  returnNotice,
+} from './deletionNotices';
+export { describeUnknown, listKept, listRemains } from './remains';
 /** @internal */
 export {
   dueProblems,

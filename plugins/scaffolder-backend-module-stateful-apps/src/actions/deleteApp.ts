@@ -1,6 +1,10 @@
 import { TemplateExample } from '@backstage/plugin-scaffolder-node';
 import { stringifyAppRef } from '@stateful-apps/backstage-plugin-common';
-import { formatAppName } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  describeUnknown,
+  formatAppName,
+  listKept,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod/v3';
 import { explainError, isTransient } from '../lib/errors';
 import { appRefShape, changedField, parseInput } from '../lib/input';
@@ -72,7 +76,7 @@ const outputSchema = z.object({
   kept: z
     .array(z.string())
     .describe(
-      'PVCs and Secrets that were kept, for example Secret course/consul-gossip',
+      'What remains: PVCs, retained PersistentVolumes, Secrets, pods, VolumeSnapshots and backups, for example Secret course/consul-gossip',
     ),
 });
 
@@ -120,13 +124,16 @@ export const deleteAction = defineAction({
       return answer;
     });
     const deleted = countChanges(result.changes);
-    const kept = result.changes
-      .filter(({ change }) => change === 'kept')
-      .map(({ object }) => objectName(object));
+    const kept = listKept(ref.namespace, result);
+    const listed = listKept(ref.namespace, { changes: result.changes });
+    for (const line of kept.slice(listed.length))
+      ctx.logger.info(`  kept      ${line}`);
+    const unknown = describeUnknown(result.remains?.unknown);
+    if (unknown) ctx.logger.warn(unknown);
     ctx.logger.info(
       `${formatAppName(ref)}: ${deleted} ${deleted === 1 ? 'object' : 'objects'} ${dryRun ? 'would be deleted' : 'deleted'}, ${kept.length} kept.`,
     );
-    if (kept.length > 0) {
+    if (listed.length > 0) {
       ctx.logger.info(
         'A new app with the same name and owner reuses the kept objects.',
       );

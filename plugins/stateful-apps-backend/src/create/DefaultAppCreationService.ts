@@ -33,6 +33,7 @@ import {
   GatewayError,
 } from '@stateful-apps/backstage-plugin-node';
 import { ClaimRecords } from '../history/ClaimRecords';
+import { DeletedApps } from '../leftovers/DeletedApps';
 import { Clock } from '../lib/clock';
 import { AppStore } from '../state/AppStore';
 import { InputsSource } from '../state/sources';
@@ -90,6 +91,7 @@ export class DefaultAppCreationService implements AppCreationService {
       repairer: RolloutRepairs;
       operations?: RunningOperations;
       claimRecords?: ClaimRecords;
+      deleted?: Pick<DeletedApps, 'remainsAfter'>;
     },
   ) {}
 
@@ -206,7 +208,7 @@ export class DefaultAppCreationService implements AppCreationService {
 
   async delete(
     { dryRun, ...request }: DeleteAppRequest & { dryRun: boolean },
-    { signal }: CreationCall,
+    { signal, credentials }: CreationCall,
   ): Promise<DeleteAppResult> {
     const { operations, gateway, clock, claimRecords } = this.options;
     this.#requireEnabledNamespace(request.ref);
@@ -214,7 +216,7 @@ export class DefaultAppCreationService implements AppCreationService {
     const now = clock.now();
     const store = this.#watched(request.ref.cluster)?.watcher?.store;
     const snapshots = store && snapshotsNamedAfter(store, request.ref);
-    return this.#exclusively(request.ref, dryRun, () =>
+    const result = await this.#exclusively(request.ref, dryRun, () =>
       deleteApp({
         gateway,
         claimRecords,
@@ -227,6 +229,13 @@ export class DefaultAppCreationService implements AppCreationService {
         throw toReadError(error, request.ref);
       }),
     );
+    if (result.failure) return result;
+    const remains = await this.options.deleted?.remainsAfter(
+      request.ref,
+      result.changes,
+      credentials,
+    );
+    return { ...result, ...(remains && { remains }) };
   }
 
   async consulMembers(

@@ -1,4 +1,5 @@
 import { ClusterStatusView } from './fleet';
+import { AppRemains } from './leftovers';
 import { AppRef, ObjectRef } from './ref';
 
 /**
@@ -247,6 +248,8 @@ export interface DeleteAppResult {
   loss?: string;
   /** What to do afterwards in the tool that deploys the app, in order. */
   followUp?: string[];
+  /** What outlasts the deletion. Absent if it failed. */
+  remains?: AppRemains;
   /** Deleted and kept objects, always including PVCs and Secrets. */
   changes: ObjectChange[];
   /** @remarks `$ref: WriteFailure` */
