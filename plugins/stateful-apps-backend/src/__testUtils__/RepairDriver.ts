@@ -60,6 +60,7 @@ export class RepairDriver extends PracticeClusterStage {
 
   #consul?: JsonObject[];
   #repairUser?: 'admin';
+  #access?: JsonObject;
 
   static async start(
     data: DataPlace,
@@ -73,11 +74,14 @@ export class RepairDriver extends PracticeClusterStage {
       create?: CreateAppRequest;
       /** The repair role alone cannot change PersistentVolumes. */
       repairUser?: 'admin';
+      /** `statefulApps.access`. */
+      access?: JsonObject;
     } = {},
   ): Promise<RepairDriver> {
     const stage = new RepairDriver(1, data, set);
     stage.#consul = options.consul;
     stage.#repairUser = options.repairUser;
+    stage.#access = options.access;
     if (options.container) {
       const containers = [{ name: 'consul', ...options.container }];
       const patch = { spec: { template: { spec: { containers } } } };
@@ -113,6 +117,7 @@ export class RepairDriver extends PracticeClusterStage {
     this.#chain = await startChain(this.#cluster, {
       consul: this.#consul,
       repair: this.#repairUser,
+      access: this.#access,
       features: [
         mockServices.database.factory({ knex, migrations: { skip: false } }),
         ...this.#output.services(meta => this.#dieAt(meta)),

@@ -145,6 +145,12 @@ export type RepairAction =
   | { type: 'transfer-leader'; server: ServerPin; toPod: string }
   | { type: 'delete-claim'; claim: string; claimUid: string }
   | {
+      type: 'give-up-hosts';
+      claims: Array<{ claim: string; claimUid: string }>;
+      /** The pods to force-delete after the PVCs. */
+      heldPods: PodPin[];
+    }
+  | {
       type: 'change-set';
       setUid: string;
       change:

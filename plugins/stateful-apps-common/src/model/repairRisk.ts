@@ -34,6 +34,7 @@ export const REPAIR_RISKS = {
   EditOverwritten: { isLoss: false },
   NoNodeFits: { isLoss: false },
   NodeBeingRemoved: { isLoss: true },
+  HostDataGivenUp: { isLoss: true },
   VoterNotRemoved: { isLoss: false },
   ReplicasMayDiffer: { isLoss: false },
   ClaimManaged: { isLoss: false },

@@ -14,6 +14,21 @@ export const deleteClaim: ActionHandler<'delete-claim'> = async (
   return `PVC ${claim} is marked for deletion. Kubernetes deletes it once its pod is gone.`;
 };
 
+/** The PVCs go first: a pod that is recreated earlier would get its old PVC. */
+export const giveUpHosts: ActionHandler<'give-up-hosts'> = async (
+  { claims, heldPods },
+  context,
+) => {
+  for (const claim of claims)
+    await deleteClaim({ type: 'delete-claim', ...claim }, context);
+  for (const { pod: name, podUid: uid } of heldPods) {
+    const options = { uid, gracePeriodSeconds: 0 };
+    await deleteIfExists(context, { resource: 'pods', name }, options);
+  }
+  const names = [...claims.map(it => it.claim), ...heldPods.map(it => it.pod)];
+  return `Deleted: ${names.join(', ')}.`;
+};
+
 /** The API server's words if RBAC denies a request. An admission webhook answers 403 too. */
 const RBAC_DENIAL = /cannot create resource "pods\/eviction"/;
 

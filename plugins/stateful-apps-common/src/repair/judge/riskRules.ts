@@ -185,6 +185,11 @@ export const RISK_RULES: Record<RepairRiskCode, RiskRule> = {
       'Repairs a quorum on a node whose removal only an annotation delays',
     remedy: '[Save the data](repair.md#prepare) first.',
   },
+  HostDataGivenUp: {
+    meaning:
+      'Repairs a quorum by deleting the node-local PVCs of hosts that are confirmed off',
+    remedy: 'Bring a host back instead, which loses nothing.',
+  },
   NoNodeFits: {
     meaning:
       "Adds a pod that no present node fits, or raises a request above every allowed node's size",

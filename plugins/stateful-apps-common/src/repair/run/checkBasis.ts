@@ -18,6 +18,7 @@ import { planRepair } from '../planRepair';
 import { findChangedPin } from '../steps/pins';
 import { isForwardOnly, isRecovery, stepOf } from '../steps/progress';
 import { pendingChange, pendingEffect } from './effects';
+import { checkGivenUp } from './givenUpHosts';
 import { staleReports } from './members';
 import { holdFor, PlanDrift } from './obstacles';
 import { checkPacedStep } from './paced';
@@ -190,5 +191,5 @@ export function checkPlanDrift(
       stop: 'The state of the app has changed, and requires a new plan.',
     };
   }
-  return {};
+  return checkGivenUp(run, now);
 }

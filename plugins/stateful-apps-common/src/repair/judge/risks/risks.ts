@@ -186,6 +186,7 @@ type JudgedRisk = Exclude<
   | 'OperatorBypassed'
   | 'LowMemory'
   | 'NodeBeingRemoved'
+  | 'HostDataGivenUp'
   | 'LicenseUnverified'
   | 'PartialRestore'
   | 'ReplicasMayDiffer'

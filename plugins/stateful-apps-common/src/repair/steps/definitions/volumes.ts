@@ -66,6 +66,19 @@ export const VOLUME_STEPS = {
       },
     ],
   },
+  'give-up-hosts': {
+    change: 'confirmed',
+    disturbs: ['VolumeTerminating'],
+    rbac: ['delete persistentvolumeclaims', 'delete pods'],
+    effects: ({ claims }) =>
+      claims.map(({ claim }) => ({ type: 'deletes-claim', claim })),
+    writes: ({ claims, heldPods }) => [
+      ...claims.map(({ claim }) => ({ request: deletionOf(CLAIMS, claim) })),
+      ...heldPods.map(({ pod }) => ({
+        request: { ...deletionOf('pods', pod), gracePeriodSeconds: 0 },
+      })),
+    ],
+  },
   'expand-claims': {
     change: 'confirmed',
     disturbs: ['VolumeResizing'],
