@@ -180,6 +180,8 @@ export class Owner {
   #account(run: RepairRun): void {
     const { request, plan, approvedAt } = run;
     this.runs.push(run);
+    if (plan.loss?.isPagesOnly)
+      this.ledger.discard((plan.loss.replicas ?? []).map(ordinalOf));
     if (plan.backup)
       this.ledger.restore(Date.parse(plan.backup.createdAt), run);
     for (const { action } of plan.steps) {
