@@ -146,6 +146,18 @@ export function permanentLimit(
     : undefined;
 }
 
+/** Why a PDB allows no disruption however many pods are ready, and the fix, if Kubernetes cannot count them. */
+export function describeFailedCount({
+  name,
+  syncError,
+}: DisruptionBudgetFacts): { sentence: string; remedy: string } | undefined {
+  if (!syncError) return undefined;
+  return {
+    sentence: `PodDisruptionBudget ${name} allows no disruption, because Kubernetes cannot count its pods: “${syncError}”.`,
+    remedy: 'Narrow its selector to the pods of this StatefulSet.',
+  };
+}
+
 /** Warns of kubernetes/kubernetes#130909, unless a kubelet shows that the control plane has the fix. */
 export function whyPauseIsIgnored(
   set: StatefulSetFacts,

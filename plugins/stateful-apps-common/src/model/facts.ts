@@ -256,6 +256,8 @@ export interface ClaimFacts extends ObjectFacts {
   copiedAnnotations?: Readonly<Record<string, string>>;
   /** Set if its volume was filled from a snapshot or another source. */
   hasDataSource?: true;
+  /** Until it is bound: the VolumeSnapshot in its namespace that fills it. */
+  sourceSnapshot?: string;
   /** Absent for a file system. */
   volumeMode?: 'Block';
   owner?: OwnerFacts;
@@ -374,6 +376,8 @@ export interface DisruptionBudgetFacts extends ObjectFacts {
   holdsUnreadyPods?: true;
   /** Set if it allows no disruption on purpose: during an eviction, or after a failed count. */
   isHeld?: true;
+  /** Why Kubernetes cannot count its pods: the message of the condition `SyncFailed`. */
+  syncError?: string;
   /** Set while `status.disruptedPods` lists a pod. */
   countsEviction?: true;
 }

@@ -1,7 +1,7 @@
 import { hasData, unknownReason } from '../../assess/contextQueries';
 import { whyRoleIsProtected } from '../../assess/replication/roles';
 import { isOperatorBudget } from '../../assess/replication/selectors';
-import { permanentLimit } from '../../assess/workload';
+import { describeFailedCount, permanentLimit } from '../../assess/workload';
 import { matchesLabels } from '../../lib/labels';
 import { DisruptionBudgetFacts, ForecastBlocker } from '../../model';
 import { findPlacement } from '../placement';
@@ -16,6 +16,7 @@ function refusal(
   const [first] = budgets;
   const object = `PodDisruptionBudget/${first.name}`;
   const limit = permanentLimit(first, set);
+  const failed = describeFailedCount(first);
   const unmet = limit
     ? `${object} never allows a disruption (${limit}). ${names} cannot be evicted until you change or delete it.`
     : `${object} allows no further disruption. The eviction of ${names} is retried until it does.`;
@@ -25,7 +26,9 @@ function refusal(
     sentence:
       budgets.length > 1
         ? `${names}: Kubernetes cannot evict a pod that several PodDisruptionBudgets cover (${joinNames(budgets.map(each => each.name))}). Keep only one.`
-        : (whyRoleIsProtected(subject.context, first) ?? unmet),
+        : ((failed && `${failed.sentence} ${failed.remedy}`) ??
+          whyRoleIsProtected(subject.context, first) ??
+          unmet),
   };
 }
 
@@ -130,7 +133,9 @@ export function evictable(
         shares(it) &&
         (simulation.identity(it)?.pod?.ready || recovered?.includes(it)),
     );
-    const isLimited = budgets.some(it => permanentLimit(it, simulation.set));
+    const isLimited = budgets.some(
+      it => it.syncError ?? permanentLimit(it, simulation.set),
+    );
     const regained =
       recovered &&
       !isLimited &&

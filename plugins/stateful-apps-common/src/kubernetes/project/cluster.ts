@@ -147,13 +147,13 @@ export function projectDisruptionBudget(
   if (expectedPods > 0) facts.expectedPods = expectedPods;
   if (Object.keys(asRecord(status?.disruptedPods) ?? {}).length > 0)
     facts.countsEviction = true;
-  const isHeld =
-    facts.disruptionsAllowed === 0 &&
-    (facts.countsEviction ||
-      asList(status?.conditions, 16).some(
-        it => asRecord(it)?.reason === 'SyncFailed',
-      ));
-  if (isHeld) facts.isHeld = true;
+  const failure = asList(status?.conditions, 16)
+    .map(asRecord)
+    .find(it => it?.reason === 'SyncFailed');
+  if (facts.disruptionsAllowed === 0) {
+    if (facts.countsEviction || failure) facts.isHeld = true;
+    if (failure) facts.syncError = asText(failure.message, 256) ?? 'SyncFailed';
+  }
   const desired = asCount(status?.desiredHealthy);
   const isMet = desired > 0 && asCount(status?.currentHealthy) >= desired;
   if (

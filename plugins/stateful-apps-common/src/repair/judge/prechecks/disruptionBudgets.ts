@@ -6,7 +6,11 @@ import { assessPatroni, patronictl } from '../../../assess/replication/patroni';
 import { whyRoleIsProtected } from '../../../assess/replication/roles';
 import { successorsOf } from '../../../assess/replication/succession';
 import { updatesAtOnce } from '../../../assess/rollout/rollout';
-import { isUnpaced, permanentLimit } from '../../../assess/workload';
+import {
+  describeFailedCount,
+  isUnpaced,
+  permanentLimit,
+} from '../../../assess/workload';
 import { listFirst, listNames } from '../../../lib/format';
 import { matchesLabels } from '../../../lib/labels';
 import { shellCommand } from '../../../lib/shell';
@@ -84,6 +88,8 @@ function whyRefused(app: JudgedApp, round: Round): string | undefined {
       ? recountBudget(app.context, budget)
       : budget.disruptionsAllowed;
     if (needed <= allowed) continue;
+    const failed = describeFailedCount(budget);
+    if (failed) return `${failed.sentence} ${failed.remedy}`;
     const role = whyRoleIsProtected(app.context, budget);
     if (role)
       return `${role} To restart all pods, restart each from its menu while it lacks that role.`;

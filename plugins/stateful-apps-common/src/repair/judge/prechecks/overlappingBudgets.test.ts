@@ -73,7 +73,10 @@ it('prints the whole selector', () => {
 
 it.each([
   [{}, /^$/],
-  [{ conditions: [{ reason: 'SyncFailed' }] }, /pdb-1 allows 0/],
+  [
+    { conditions: [{ reason: 'SyncFailed' }] },
+    /pdb-1 allows no disruption, because Kubernetes cannot count/,
+  ],
   [{ disruptedPods: { 'db-0': '2026-11-22T09:00:00Z' } }, /pdb-1 allows no/],
 ])('overrides a zero only if it is not deliberate: %j', (status, refusal) => {
   const others = budgets(1, 0);
