@@ -20,8 +20,13 @@ const name = z
   .max(253)
   .regex(DNS_SUBDOMAIN, 'must be a DNS-1123 subdomain, for example "consul-0"');
 
+/** Text that reaches the database, where PostgreSQL rejects NUL. */
+export const storedText = z
+  .string()
+  .refine(it => !it.includes('\0'), 'must not contain NUL');
+
 /** The Kubernetes plugin does not restrict cluster names. */
-const cluster = z.string().min(1).max(253);
+const cluster = storedText.min(1).max(253);
 
 /** `kubectl get nodes -o name` prints the prefix. */
 const node = z

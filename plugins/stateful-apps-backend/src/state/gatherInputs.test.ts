@@ -17,6 +17,8 @@ function gatheredOf(recorded: AppInputs): AppInputs {
   ) => facts.forEach(each => store.put(resource, each, undefined));
   put('statefulsets', [recorded.statefulSet]);
   put('pods', recorded.pods);
+  put('nodes', recorded.nodes);
+  put('volumesnapshots', recorded.snapshots?.items ?? []);
   put('persistentvolumes', recorded.persistentVolumes);
   put('persistentvolumeclaims', recorded.claims);
   recorded.events.forEach(it => store.events.add(it));
@@ -26,6 +28,7 @@ function gatheredOf(recorded: AppInputs): AppInputs {
     freshness: recorded.freshness,
     clock: { now: () => Date.parse(recorded.now) },
     probes: recorded.probes,
+    snapshots: recorded.snapshots && { items: [] },
     usageOf: () => [],
     memory: { history: [] },
     entityRefs: [],
@@ -65,6 +68,44 @@ describe('gatherInputs', () => {
     const event = { uid: 'event', namespace, involved, reason: 'Nominated' };
     const inputs = gatheredOf({ ...recorded, events: [event] });
     expect(inputs.events).toEqual([event]);
+  });
+
+  it('includes the node that a pending pod is nominated for', () => {
+    const [pod, ...others] = recorded.pods;
+    const { name, uid, namespace } = pod;
+    const spare = {
+      ...recorded.nodes[0],
+      name: 'spare',
+      hostname: 'spare',
+      uid: 'spare',
+    };
+    const involved = { kind: 'Pod', name, uid };
+    const message = 'Pod should schedule on: nodeclaim/pool-a, node/spare';
+    const inputs = gatheredOf({
+      ...recorded,
+      pods: [{ ...pod, nodeName: undefined }, ...others],
+      nodes: [...recorded.nodes, spare],
+      events: [
+        { uid: 'event', namespace, involved, reason: 'Nominated', message },
+      ],
+    });
+    expect(inputs.nodes).toContain(spare);
+  });
+
+  it("includes another app's snapshot that a PVC waits for", () => {
+    const { namespace } = recorded.ref;
+    const seed = {
+      name: 'seed',
+      namespace,
+      uid: 'seed',
+      claim: 'data-origin-0',
+    };
+    const inputs = gatheredOf({
+      ...recorded,
+      claims: [{ ...claims[0], phase: 'Pending', sourceSnapshot: 'seed' }],
+      snapshots: { items: [seed, { ...seed, name: 'other', uid: 'other' }] },
+    });
+    expect(inputs.snapshots).toEqual({ items: [], sources: [seed] });
   });
 
   it('includes a shared PVC while there is no pod', () => {

@@ -34,6 +34,8 @@ export interface VolumeSnapshotClassFacts extends ObjectFacts {
 /** The VolumeSnapshots of an app's PVCs. */
 export interface SnapshotInputs {
   items: VolumeSnapshotFacts[];
+  /** The snapshots, of any app, that its pending PVCs are filled from. */
+  sources?: VolumeSnapshotFacts[];
   /** Absent if they cannot be read. */
   classes?: VolumeSnapshotClassFacts[];
   /** Why the VolumeSnapshots cannot be read, in one sentence with its fix. */

@@ -77,6 +77,14 @@ function explainWait(
 ): Omit<ClaimExplanation, 'evidence'> {
   const { reason, message } = wait.event;
   const stuck = !isLasting(wait, now);
+  if (wait.failedSource) {
+    const { name, error = '' } = wait.failedSource;
+    return {
+      reason: 'ProvisioningFailed',
+      why: `Its source, VolumeSnapshot ${name}, has failed: ${quoteDriver(error)}`,
+      stuck,
+    };
+  }
   if (reason !== 'ExternalProvisioning') {
     const isLate = stuck && !wait.isAbandoned;
     return {
@@ -97,10 +105,11 @@ function explainWait(
 }
 
 function explainByEvent(
-  { inputs: { events }, now }: AssessContext,
+  { inputs, now }: AssessContext,
   claim: ClaimFacts,
 ): ClaimExplanation | undefined {
-  const wait = findClaimWait(claim, events, now);
+  const { events } = inputs;
+  const wait = findClaimWait(claim, inputs, now);
   const event =
     wait?.event ??
     newest(

@@ -1,4 +1,4 @@
-import { EventFacts, WaitView } from '../../model';
+import { EventFacts, VolumeSnapshotFacts, WaitView } from '../../model';
 
 const MINUTE_MS = 60_000;
 
@@ -54,6 +54,8 @@ export interface Wait {
   event: EventFacts;
   /** Set if that event gives up, or if the source has stayed silent. */
   isAbandoned?: boolean;
+  /** The snapshot that should fill the volume, if it has an error. */
+  failedSource?: VolumeSnapshotFacts;
 }
 
 /** Whether waiting still helps. */

@@ -6,8 +6,9 @@ import { isLasting, Wait, WAITS } from './WAITS';
 
 type Facts = Pick<
   AppInputs,
-  'events' | 'claims' | 'persistentVolumes' | 'pods'
->;
+  'events' | 'claims' | 'persistentVolumes' | 'pods' | 'snapshots'
+> &
+  Partial<Pick<AppInputs, 'nodes'>>;
 
 /** A cluster can run both, so each ends only its own wait. */
 const AUTOSCALERS = [
@@ -21,7 +22,7 @@ const AUTOSCALERS = [
     announces: 'Nominated',
     givesUp: ({ reason, message }: EventFacts) =>
       reason === 'FailedScheduling' &&
-      message.startsWith('Failed to schedule pod'),
+      message.includes('Failed to schedule pod'),
   },
 ];
 
@@ -36,6 +37,30 @@ function nodeWaits(events: readonly EventFacts[]): Wait[] {
       ? { for: 'node', since, event, isAbandoned: givesUp(event) }
       : [];
   });
+}
+
+/** The node that Karpenter has nominated, once that node is registered. @internal */
+export function nominatedNode({
+  reason,
+  message,
+}: EventFacts): string | undefined {
+  return reason === 'Nominated'
+    ? /\bnode\/([\w.-]+)/.exec(message)?.[1]
+    : undefined;
+}
+
+/** Karpenter also nominates a node that has long been there, and then adds none. */
+function namesExistingNode(
+  { event }: Wait,
+  { nodes = [] }: Facts,
+  now: number,
+): boolean {
+  const name = nominatedNode(event);
+  const node = nodes.find(it => it.name === name);
+  return (
+    node?.ready === 'True' &&
+    now - Date.parse(node.readySince ?? '') > WAITS.node.usualMs!
+  );
 }
 
 /** The events of a PVC, without those of an earlier one with its name. */
@@ -57,10 +82,13 @@ const ANSWERS = ['Provisioning', 'ProvisioningFailed', 'ProvisioningSucceeded'];
 const STILL_COPYING =
   /code = (?:Aborted|DeadlineExceeded)|in progress|is pending|not ready/i;
 
+/** The provisioner says this of a failed snapshot too, before it calls the driver. */
+const SNAPSHOT_NOT_READY = /snapshot.* not ready/i;
+
 /** What a pending PVC waits for. `undefined` before a provisioner is asked. */
 export function findClaimWait(
   claim: ClaimFacts,
-  all: readonly EventFacts[],
+  { events: all, snapshots }: Pick<Facts, 'events' | 'snapshots'>,
   now: number,
 ): Wait | undefined {
   if (claim.phase !== 'Pending') return undefined;
@@ -73,11 +101,26 @@ export function findClaimWait(
   const since =
     firstSeen([...requests, ...answers]) ||
     Date.parse(claim.creationTimestamp ?? '');
+  const source = [
+    ...(snapshots?.items ?? []),
+    ...(snapshots?.sources ?? []),
+  ].find(it => it.name === claim.sourceSnapshot);
+  if (source?.error && !source.isReady)
+    return {
+      for: 'restore',
+      since,
+      event,
+      isAbandoned: true,
+      failedSource: source,
+    };
   if (answers.length === 0) {
     const isAbandoned = now - since > THRESHOLDS.pending;
     return { for: 'provisioner', since, event, isAbandoned };
   }
-  const isCopying = claim.hasDataSource && STILL_COPYING.test(event.message);
+  const isCopying =
+    claim.hasDataSource &&
+    STILL_COPYING.test(event.message) &&
+    (source !== undefined || !SNAPSHOT_NOT_READY.test(event.message));
   return {
     for: claim.hasDataSource ? 'restore' : 'provisioner',
     since,
@@ -147,16 +190,19 @@ export function findWait(
   if (pod?.phase !== 'Pending' || pod.deletionTimestamp) return undefined;
   const events = facts.events.filter(it => it.involved.uid === pod.uid);
   const claims = claimsOf(pod, facts);
-  const ofClaims = claims.flatMap(
-    it => findClaimWait(it, facts.events, now) ?? [],
-  );
+  const ofClaims = claims.flatMap(it => findClaimWait(it, facts, now) ?? []);
   // Karpenter nominates a new node even for a pod that its volume keeps off it.
   const isPinned = facts.persistentVolumes.some(
     it => isPinnedToHost(it) && claims.some(by => by.volumeName === it.name),
   );
   const waits = pod.nodeName
     ? claims.flatMap(it => attachmentWait(pod, it, events, facts.pods) ?? [])
-    : [...ofClaims, ...(isPinned ? [] : nodeWaits(events))];
+    : [
+        ...ofClaims,
+        ...(isPinned
+          ? []
+          : nodeWaits(events).filter(it => !namesExistingNode(it, facts, now))),
+      ];
   return waits.find(it => isLasting(it, now)) ?? waits[0];
 }
 

@@ -76,6 +76,21 @@ export function projectCopiedAnnotations(
 
 const PHASES = ['Pending', 'Bound', 'Lost'] as const;
 
+function projectDataSource(
+  spec: Record<string, unknown> | undefined,
+  phase: ClaimFacts['phase'],
+): Pick<ClaimFacts, 'hasDataSource' | 'sourceSnapshot'> {
+  const source = spec?.dataSourceRef ?? spec?.dataSource;
+  if (!source) return {};
+  const { kind, name, namespace } = asRecord(source) ?? {};
+  const isAwaited =
+    phase !== 'Bound' && kind === 'VolumeSnapshot' && !namespace;
+  return {
+    hasDataSource: true,
+    ...(isAwaited && { sourceSnapshot: asName(name, 253) }),
+  };
+}
+
 /** Projects a PersistentVolumeClaim. */
 export function projectClaim(raw: unknown): ClaimFacts | undefined {
   const meta = projectMeta(raw, true);
@@ -102,7 +117,7 @@ export function projectClaim(raw: unknown): ClaimFacts | undefined {
   if (Object.keys(ofOwner).length > 0) facts.ownerAnnotations = ofOwner;
   const copied = projectCopiedAnnotations(meta.metadata.annotations);
   if (copied) facts.copiedAnnotations = copied;
-  if (spec?.dataSourceRef ?? spec?.dataSource) facts.hasDataSource = true;
+  Object.assign(facts, projectDataSource(spec, facts.phase));
   if (spec?.volumeMode === 'Block') facts.volumeMode = 'Block';
   const owner = projectOwner(meta.metadata);
   if (owner) facts.owner = owner;

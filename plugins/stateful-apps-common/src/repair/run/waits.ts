@@ -73,7 +73,7 @@ export function timeNotCopied(
     .filter(it => it.phase === 'Pending')
     .filter(({ name }) => swaps.some(it => it.source === name))
     .flatMap(claim => {
-      const wait = findClaimWait(claim, events, now);
+      const wait = findClaimWait(claim, inputs, now);
       if (!wait) return claimEvents(events, claim);
       return wait.isAbandoned ? wait.event : [];
     });
