@@ -170,7 +170,9 @@ describe('nextTimeline', () => {
       ({ pods }) => {
         pods.pop();
       },
-      ['PodGone: Pod web-1 was deleted without a graceful termination.'],
+      [
+        'PodGone: Pod web-1 was found missing. Its termination was not observed.',
+      ],
     ],
     [
       'a pod on another node',
