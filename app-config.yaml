@@ -79,6 +79,11 @@ statefulApps:
     # Everyone signs in to this demo as a guest. Never trust guests in production.
     adminGroups: [group:default/guests]
 
+scaffolder:
+  # Resumes a task after a restart. All templates here can repeat their steps.
+  taskRecovery:
+    enabled: true
+
 catalog:
   rules:
     - allow: [Component, System, Resource, Location]

@@ -150,6 +150,8 @@ export function buildConfig(all, backstage) {
       server: repair && { requestTimeout: { minutes: 20 } },
       logger: { overrides: [QUIET_GATEWAY] },
     },
+    // Backstage would show a task of a crashed backend as running for a day.
+    ...((create || repair) && { scaffolder: { taskTimeout: { minutes: 2 } } }),
     ...((create || all.templateOwner) && {
       catalog: {
         providers: {

@@ -288,7 +288,11 @@ test('prints additions instead of shadowing handwritten lists and keys', t => {
       'statefulApps:\r\n\r\n  repair:\r\n    backupKey: ${MINE}\r\nkubernetes: { clusterLocatorMethods: [{ type: catalog }] }\r\n',
   });
   const { stdout } = connect(`${BACKUPS} --write`);
-  assert.deepEqual(Object.keys(config()), ['permission', 'backend']);
+  assert.deepEqual(Object.keys(config()), [
+    'permission',
+    'backend',
+    'scaffolder',
+  ]);
   assert.match(
     stdout,
     /merge by hand:\n\nstatefulApps:[^]*in app-config\.production\.yaml/m,

@@ -46,6 +46,27 @@ describe('StatefulAppsClient', () => {
     expect(query).toBe('?namespace=a+b');
   });
 
+  it.each<[string, (it: StatefulAppsClient) => Promise<unknown>]>([
+    ['a list', it => it.listApps({})],
+    ['an app', it => it.getApp(ref)],
+    ['the nodes', it => it.listNodes('east')],
+  ])('stops waiting for %s if the backend hangs', async (_, request) => {
+    jest.useFakeTimers();
+    const hanging = new StatefulAppsClient({
+      discoveryApi: mockApis.discovery(),
+      fetchApi: {
+        fetch: (__, init) =>
+          new Promise((___, reject) =>
+            init!.signal!.addEventListener('abort', reject),
+          ),
+      },
+    });
+    const failure = request(hanging).catch(error => error.message);
+    await jest.advanceTimersByTimeAsync(20_000);
+    jest.useRealTimers();
+    expect(await failure).toBe('The backend did not respond within 20 s.');
+  });
+
   it('encodes the cluster name in the path', async () => {
     const view = appView(1);
     server.use(

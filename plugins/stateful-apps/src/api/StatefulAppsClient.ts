@@ -47,6 +47,7 @@ import {
   repairPlanQuery,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { createBackupsApi } from './createBackupsApi';
+import { withDeadline } from './deadline';
 import {
   AppListQuery,
   BackupsApi,
@@ -86,16 +87,16 @@ export class StatefulAppsClient implements StatefulAppsApi {
     query: AppListQuery,
     options?: RequestOptions,
   ): Promise<AppListView> {
-    return this.#json('GET /apps', { query: withoutEmpty(query) }, options);
+    return withDeadline(options, it =>
+      this.#json('GET /apps', { query: withoutEmpty(query) }, it),
+    );
   }
 
   /** {@inheritDoc StatefulAppsApi.getApp} */
   async getApp(ref: AppRef, options?: RequestOptions): Promise<AppView> {
-    const { signal } = options ?? {};
-    const response = await this.#api.send(`GET ${APP_PATH}`, {
-      path: ref,
-      signal,
-    });
+    const response = await withDeadline(options, it =>
+      this.#api.send(`GET ${APP_PATH}`, { path: ref, ...it }),
+    );
     const view = wholeView(await response.json());
     // After a 304 the body comes from the browser's cache; only the headers are new.
     return {
@@ -157,7 +158,9 @@ export class StatefulAppsClient implements StatefulAppsApi {
     cluster: string,
     options?: RequestOptions,
   ): Promise<NodesView> {
-    return this.#json('GET /nodes', { query: { cluster } }, options);
+    return withDeadline(options, it =>
+      this.#json('GET /nodes', { query: { cluster } }, it),
+    );
   }
 
   /** {@inheritDoc StatefulAppsApi.getClusterForecast} */
@@ -165,7 +168,9 @@ export class StatefulAppsClient implements StatefulAppsApi {
     body: ClusterForecastRequest,
     options?: RequestOptions,
   ): Promise<ClusterForecastView> {
-    return this.#json('POST /forecast', { body }, options);
+    return withDeadline(options, it =>
+      this.#json('POST /forecast', { body }, it),
+    );
   }
 
   /** {@inheritDoc StatefulAppsApi.getAdvice} */

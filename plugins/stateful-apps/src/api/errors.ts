@@ -22,3 +22,11 @@ export function conflictingRepairId(error: Error): string | undefined {
   const id = cause?.repair?.id;
   return typeof id === 'string' ? id : undefined;
 }
+
+/** Whether a request may have taken effect although it failed: the connection broke, or a proxy answered for the backend. */
+export function isUnanswered(error: Error): boolean {
+  const { statusCode } = error as { statusCode?: number };
+  return statusCode === undefined
+    ? error.name === 'TypeError'
+    : statusCode === 408 || statusCode >= 500;
+}

@@ -2,6 +2,7 @@
 export const fleetMessages = {
   caption: 'Stateful apps',
   loading: 'Loading the stateful apps',
+  noPage: 'This page does not exist.',
   search: 'Search',
   searchHint: 'App, pod, PVC, node or owner',
   sortBy: 'Sort by',

@@ -201,6 +201,8 @@ export const repairMessages = {
     otherName: 'The name does not match “{{name}}”.',
     missingReason: 'a reason',
     refused: 'The operation did not start: {{message}}',
+    unanswered:
+      'The outcome is unknown: {{message}} This page keeps checking, and you can safely try again.',
   },
   run: {
     title: 'Operation',

@@ -144,6 +144,7 @@ function CardBody(props: { entity: Entity }) {
           />
         );
       })}
+      {isOutdated && items.length > MAX_LIVE_LINES && <LiveAge state={state} />}
     </>
   );
 }

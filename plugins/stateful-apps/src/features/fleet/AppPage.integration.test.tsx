@@ -23,6 +23,16 @@ describe('AppPage', () => {
     return { backend, container };
   }
 
+  it('leads from an unknown path to the list', async () => {
+    show('/foo');
+    const alert = await screen.findByRole('alert');
+    expect(alert).toHaveTextContent('This page does not exist.');
+    await userEvent.click(within(alert).getByRole('link'));
+    expect(
+      await screen.findByRole('table', { name: 'Stateful apps' }),
+    ).toBeVisible();
+  });
+
   it('opens from the row of an app without an entity, and links back', async () => {
     const { container } = show('/');
     const name = await screen.findByRole('rowheader', { name: /^orphan / });

@@ -52,7 +52,7 @@ export function useFleetFilters(): [
   const filters = useMemo(
     (): FleetFilters => ({
       cluster: parameters.get('cluster') || undefined,
-      namespace: parameters.get('namespace') || undefined,
+      namespace: parameters.get('namespace')?.trim().toLowerCase() || undefined,
       kind: APP_KINDS.find(kind => kind === parameters.get('kind')),
       state: HEALTH_STATES.find(state => state === parameters.get('state')) as
         HealthState | undefined,

@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react';
+import { screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';
 import { mockServer } from '../../__testUtils__/mockServer';
@@ -24,6 +24,24 @@ it('names the cluster, and counts the kept PVCs afterwards', async () => {
   expect(await screen.findByText('Deleted; 2 PVCs kept.')).toBeVisible();
 });
 
+it('lists the backups and volumes that outlast the PVCs', async () => {
+  const remains = {
+    claims: [],
+    volumes: ['pv-0'],
+    secrets: [],
+    pods: [],
+    snapshots: [],
+    backups: [{ id: 'a', createdAt: '2026-11-22T09:00:00Z' }],
+    unknown: ['snapshots'],
+  };
+  server.use(http.all('*', () => HttpResponse.json({ changes: [], remains })));
+  const app = { cluster: 'prod', namespace: 'shop', name: 'web' };
+  renderWithBackend(<DeleteDialog app={app} onClose={() => {}} />);
+  expect(await screen.findByRole('list', { name: 'Kept' })).toHaveTextContent(
+    /^PersistentVolume pv-0.*1 backup.*may remain: VolumeSnapshots/,
+  );
+});
+
 it.each([undefined, 'Deleting web destroys all its data.'])(
   'accepts only a loss that it shows: %s',
   async loss => {
@@ -45,3 +63,23 @@ it.each([undefined, 'Deleting web destroys all its data.'])(
     expect(deletions).toEqual([loss !== undefined]);
   },
 );
+
+it('closes once a deletion whose response was lost has taken effect', async () => {
+  server.use(
+    http.all('*', ({ request: { method, url } }) => {
+      if (url.includes('dryRun=true'))
+        return HttpResponse.json({ changes: [] });
+      return method === 'GET'
+        ? HttpResponse.json({}, { status: 404 })
+        : HttpResponse.error();
+    }),
+  );
+  const onClose = jest.fn();
+  const app = { cluster: 'prod', namespace: 'shop', name: 'web' };
+  renderWithBackend(<DeleteDialog app={app} onClose={onClose} />);
+  await screen.findByRole('alert');
+  await userEvent.type(screen.getByLabelText('Type web to confirm'), 'web');
+  await userEvent.click(screen.getByRole('button', { name: 'Delete web' }));
+  await screen.findByText(/^The outcome is unknown/);
+  await waitFor(() => expect(onClose).toHaveBeenCalled());
+});

@@ -11,8 +11,15 @@ import LinearProgress from '@material-ui/core/LinearProgress';
 import TextField from '@material-ui/core/TextField';
 import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
-import { AppRef, ObjectChange } from '@stateful-apps/backstage-plugin-common';
-import { nameObject } from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  AppRef,
+  DeleteAppResult,
+} from '@stateful-apps/backstage-plugin-common';
+import {
+  describeUnknown,
+  listKept,
+  nameObject,
+} from '@stateful-apps/backstage-plugin-common/internal';
 import { useCallback, useContext, useId, useState } from 'react';
 import useAsync from 'react-use/esm/useAsync';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
@@ -24,16 +31,25 @@ import { InlineCode } from '../../components/InlineCode';
 import { useText } from '../../hooks/useText';
 import { visibleSentence } from '../../model/text';
 import { FollowUp } from './PlanRisks';
+import { useLostResponse } from './useLostResponse';
 
-function ObjectList(props: {
-  of: 'deleted' | 'kept';
-  changes: ObjectChange[];
-}) {
+interface Outcome {
+  namespace: string;
+  result: DeleteAppResult;
+}
+
+function ObjectList(props: Outcome & { of: 'deleted' | 'kept' }) {
+  const { namespace, result } = props;
   const t = useText();
   const title = t(`repair.deletion.${props.of}`);
-  const names = props.changes
-    .filter(({ change }) => change === props.of)
-    .map(({ object }) => nameObject(object));
+  const names =
+    props.of === 'kept'
+      ? listKept(namespace, result).concat(
+          describeUnknown(result.remains?.unknown) ?? [],
+        )
+      : result.changes
+          .filter(({ change }) => change === 'deleted')
+          .map(({ object }) => nameObject(object));
   return (
     <>
       <Typography component="h3" variant="subtitle2">
@@ -50,9 +66,9 @@ function ObjectList(props: {
   );
 }
 
-function Deleted({ changes }: { changes: ObjectChange[] }) {
+function Deleted(props: Outcome) {
   const t = useText();
-  const count = changes.filter(
+  const count = props.result.changes.filter(
     ({ change, object }) =>
       change === 'kept' && object.kind === 'PersistentVolumeClaim',
   ).length;
@@ -65,7 +81,7 @@ function Deleted({ changes }: { changes: ObjectChange[] }) {
             : t('repair.deletion.done')}
         </Alert>
       </Box>
-      <ObjectList of="kept" changes={changes} />
+      <ObjectList of="kept" {...props} />
     </>
   );
 }
@@ -104,6 +120,12 @@ export function DeleteDialog(props: { app: AppRef; onClose: () => void }) {
     [send, showsLoss],
   );
   const error = deletion.error ?? dryRun.error;
+  // The page behind the dialog lists what remains of a deleted app.
+  const unknown = useLostResponse(deletion.error, () =>
+    api.getApp({ cluster, namespace, name }).catch(failure => {
+      if (failure.statusCode === 404) onClose();
+    }),
+  );
   const title = t('repair.deletion.name', {
     name: hasOtherClusters ? t('board.subtitle', { ...props.app }) : name,
   });
@@ -122,7 +144,7 @@ export function DeleteDialog(props: { app: AppRef; onClose: () => void }) {
         {heading}
         <DialogContent dividers>
           <FollowUp tasks={deletion.value.followUp} />
-          <Deleted changes={deletion.value.changes} />
+          <Deleted namespace={namespace} result={deletion.value} />
         </DialogContent>
         <DialogActions>{close}</DialogActions>
       </Dialog>
@@ -133,8 +155,10 @@ export function DeleteDialog(props: { app: AppRef; onClose: () => void }) {
       {heading}
       <DialogContent dividers>
         {error && (
-          <Alert severity="error">
-            <InlineCode text={visibleSentence(errorMessage(error))} />
+          <Alert severity={unknown ? 'warning' : 'error'}>
+            <InlineCode
+              text={unknown ?? visibleSentence(errorMessage(error))}
+            />
           </Alert>
         )}
         {preview && (
@@ -170,8 +194,8 @@ export function DeleteDialog(props: { app: AppRef; onClose: () => void }) {
         )}
         {preview && (
           <>
-            <ObjectList of="deleted" changes={preview.changes} />
-            <ObjectList of="kept" changes={preview.changes} />
+            <ObjectList of="deleted" namespace={namespace} result={preview} />
+            <ObjectList of="kept" namespace={namespace} result={preview} />
           </>
         )}
         <TextField

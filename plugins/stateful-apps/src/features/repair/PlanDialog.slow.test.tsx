@@ -11,6 +11,7 @@ import {
 } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { act, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
+import { http, HttpResponse } from 'msw';
 import { consulView } from '../../__testUtils__/appView';
 import { consulEntity } from '../../__testUtils__/entity';
 import { expectNoViolations } from '../../__testUtils__/expectNoViolations';
@@ -216,11 +217,31 @@ describe('the plan of a repair', () => {
     await type(/^Name of the/, 'consul');
     await type(/^Reason/, 'x');
     await user.click(approveButton(dialog));
-    await within(dialog).findByText(/The operation did not start/);
+    await within(dialog).findByText(/The outcome is unknown: Bad gateway/);
     await user.click(approveButton(dialog));
     await waitFor(() => expect(backend.approvals).toHaveLength(2));
     const [first, second] = backend.approvals;
     expect(second).toEqual(first);
+  });
+
+  it('shows the run that started although its response was lost', async () => {
+    const { backend, dialog } = await open();
+    server.use(
+      http.post('*/repairs', async ({ request }) => {
+        const { id } = await request.json();
+        const run = approvedRun(planOf(quorumLostInputs()), { id });
+        backend.repairs = { repairs: [run] };
+        return HttpResponse.error();
+      }),
+    );
+    await user.click(within(dialog).getByRole('checkbox'));
+    await type(/^Name of the/, 'consul');
+    await type(/^Reason/, 'x');
+    await user.click(approveButton(dialog));
+    const panel = await screen.findByRole('region', { name: 'Operation' });
+    expect(
+      await within(panel).findByText('Recover from quorum loss'),
+    ).toBeVisible();
   });
 
   it('reports a changed plan, whose data loss must be accepted again', async () => {

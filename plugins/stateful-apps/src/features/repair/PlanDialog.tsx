@@ -324,7 +324,11 @@ export function PlanDialog(props: {
           }
         </AsyncContent>
       </DialogContent>
-      {approval.error && <ApprovalError view={view} error={approval.error} />}
+      {approval.unknown ? (
+        <Alert severity="warning">{approval.unknown}</Alert>
+      ) : (
+        approval.error && <ApprovalError view={view} error={approval.error} />
+      )}
       <PlanActions
         label={name}
         form={hasForm ? `${id}-consent` : undefined}

@@ -3,11 +3,14 @@ import Button, { ButtonProps } from '@material-ui/core/Button';
 import Alert from '@material-ui/lab/Alert';
 import { AppRef, RepairRequest } from '@stateful-apps/backstage-plugin-common';
 import { typedConsent } from '@stateful-apps/backstage-plugin-common/internal';
+import { useRef, useState } from 'react';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api';
 import { errorMessage } from '../../api/errors';
 import { useText } from '../../hooks/useText';
 import { visibleSentence } from '../../model/text';
+import { randomUuid } from './useApproval';
+import { useLostResponse } from './useLostResponse';
 import { useOpenRepair } from './useOpenRepair';
 
 /** Takes a snapshot with one click. If it cannot start, its plan opens and says why. */
@@ -21,7 +24,9 @@ export function SnapshotButton(
   const t = useText();
   const api = useApi(statefulAppsApiRef);
   const { show } = useOpenRepair(app);
+  const sentId = useRef<string>();
   const [{ error, loading }, start] = useAsyncFn(async () => {
+    sentId.current = undefined;
     const [plan, { off }] = await Promise.all([
       api.getRepairPlan(app, request),
       api.getRepairs(app),
@@ -29,7 +34,9 @@ export function SnapshotButton(
     const obstacle = off ?? plan.missingAccess ?? plan.refusedBy;
     if (obstacle || typedConsent(request, plan) !== 'none')
       return show({ request });
+    sentId.current = randomUuid();
     const { id } = await api.approveRepair(app, {
+      id: sentId.current,
       request,
       planId: plan.id,
       expiresAt: plan.expiresAt,
@@ -38,16 +45,27 @@ export function SnapshotButton(
     });
     return show({ id });
   }, [api, app, request, show, t]);
+  const [found, setFound] = useState<Error>();
+  const isFound = found === error;
+  const unknown = useLostResponse(
+    sentId.current && !isFound ? error : undefined,
+    async () => {
+      const { id } = await api.getRepair(app, sentId.current!);
+      setFound(error);
+      show({ id });
+    },
+  );
   return (
     <>
       <Button {...look} disabled={loading} onClick={start}>
         {t('repair.snapshot.now')}
       </Button>
-      {error && !loading && (
-        <Alert severity="error">
-          {t('repair.consent.refused', {
-            message: visibleSentence(errorMessage(error)),
-          })}
+      {error && !loading && !isFound && (
+        <Alert severity={unknown ? 'warning' : 'error'}>
+          {unknown ??
+            t('repair.consent.refused', {
+              message: visibleSentence(errorMessage(error)),
+            })}
         </Alert>
       )}
     </>

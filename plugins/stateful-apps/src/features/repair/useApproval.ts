@@ -6,16 +6,17 @@ import {
   RepairRun,
 } from '@stateful-apps/backstage-plugin-common';
 import { typedConsent } from '@stateful-apps/backstage-plugin-common/internal';
-import { useContext, useMemo, useState } from 'react';
+import { useContext, useMemo, useRef, useState } from 'react';
 import useAsyncFn from 'react-use/esm/useAsyncFn';
 import { statefulAppsApiRef } from '../../api';
 import { ServerClock, useNow } from '../../hooks/useNow';
 import { useText } from '../../hooks/useText';
 import { missingConsent } from './model/plan';
+import { useLostResponse } from './useLostResponse';
 import { DisplayedPlan } from './usePlan';
 
 /** A random UUID. `crypto.randomUUID` is unavailable on pages served without TLS. */
-function randomUuid(): string {
+export function randomUuid(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(30));
   const digits = Array.from(bytes, byte => (byte % 16).toString(16));
   // Version 4, in the variant of RFC 9562.
@@ -40,6 +41,8 @@ export interface Approval extends ConsentState {
   isSending: boolean;
   /** Why the backend did not start the repair. */
   error?: Error;
+  /** Replaces `error` while it is unknown whether the repair started. */
+  unknown?: string;
   approve: () => void;
 }
 
@@ -102,10 +105,17 @@ export function useApproval(
   const api = useApi(statefulAppsApiRef);
   const consent = useConsent(view, request, displayed);
   const { given } = consent;
+  // A started run changes the plan, and with it the ID of `given`.
+  const sentId = useRef('');
   const [{ error, loading }, approve] = useAsyncFn(async () => {
-    if (given) onApproved(await api.approveRepair(view.ref, given));
+    if (!given) return;
+    sentId.current = given.id;
+    onApproved(await api.approveRepair(view.ref, given));
   }, [api, view.ref, given, onApproved]);
-  return { ...consent, isSending: loading, error, approve };
+  const unknown = useLostResponse(error, async () =>
+    onApproved(await api.getRepair(view.ref, sentId.current)),
+  );
+  return { ...consent, isSending: loading, error, unknown, approve };
 }
 
 /** The input that the user must give to approve a plan. */
