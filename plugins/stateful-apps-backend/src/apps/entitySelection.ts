@@ -4,7 +4,11 @@ import {
   parseEntityRef,
   stringifyEntityRef,
 } from '@backstage/catalog-model';
-import { InputError, NotFoundError } from '@backstage/errors';
+import {
+  InputError,
+  NotFoundError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
 import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   AppRef,
@@ -98,7 +102,14 @@ export async function selectForEntity(
 }> {
   const { all, fleet, clusters } = among;
   const ref = normalize(entityRef);
-  const entity = await catalog.getEntityByRef(ref, { credentials });
+  const entity = await catalog
+    .getEntityByRef(ref, { credentials })
+    .catch(error => {
+      if (error.statusCode < 500) throw error;
+      throw new ServiceUnavailableError(
+        `The catalog did not return ${ref}. Try again later.`,
+      );
+    });
   if (!entity) {
     throw new NotFoundError(
       `Entity ${ref} is not in the catalog, or you do not have permission to read it.`,

@@ -12,6 +12,7 @@ import {
   isDataAtRisk,
 } from '@stateful-apps/backstage-plugin-common/internal';
 import { z } from 'zod';
+import { storedText } from '../lib/schemas';
 import { AppRecord } from '../state/AppStore';
 import { ClusterDirectory } from '../state/sources';
 import { ClusterFilter, ListAppsRequest } from './StatefulAppsService';
@@ -29,7 +30,9 @@ export function encodeCursor(position: readonly unknown[]): string {
 export function decodeCursor<T>(schema: z.ZodType<T>, cursor: string): T {
   try {
     const text = Buffer.from(cursor, 'base64url').toString('utf8');
-    return schema.parse(JSON.parse(text));
+    const position: unknown[] = JSON.parse(text);
+    storedText.parse(position.join());
+    return schema.parse(position);
   } catch {
     throw new InputError(
       'The cursor is not valid for this list. Request the first page again, without a cursor.',
@@ -68,11 +71,7 @@ export function matchesQuery(
   if (query.unknownCopies && !summary.hasUnknownCopies) return false;
   if (query.dataAtRisk && !isDataAtRisk(summary)) return false;
   if (query.noRecentBackup && !hasNoRecentBackup(summary, nowMs)) return false;
-  if (
-    query.owners &&
-    !owners.flatMap(spellingsOf).some(it => isOneOf(it, query.owners))
-  )
-    return false;
+  if (!matchesOwners(owners, query)) return false;
   if (!query.search && !query.nodes) return true;
   const nodes = view.identities.flatMap(it => it.place?.node ?? []);
   if (query.nodes && !nodes.some(it => isOneOf(it, query.nodes))) return false;
@@ -201,4 +200,14 @@ export function visibleClusters(
       'Cannot list clusters at the moment. Your Backstage administrator can see the cause.',
     ],
   };
+}
+
+export function matchesOwners(
+  owners: readonly string[],
+  query: { owners?: string[] },
+): boolean {
+  return (
+    !query.owners ||
+    owners.flatMap(spellingsOf).some(it => isOneOf(it, query.owners))
+  );
 }

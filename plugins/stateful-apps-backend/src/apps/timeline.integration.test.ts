@@ -5,6 +5,7 @@ import { expectDescribed } from '../__testUtils__/openApi';
 import { rawPod, rawStatefulSet } from '../__testUtils__/rawObjects';
 import { startPlugin } from '../__testUtils__/startPlugin';
 import { eventually } from '../gateway/__testUtils__/gatewayUtils';
+import { encodeCursor } from './query';
 
 const TIMELINE = '/apps/{cluster}/{namespace}/{name}/timeline';
 const PATH = '/apps/one/course/web';
@@ -82,7 +83,17 @@ describe('the timeline', () => {
   });
 
   it('says what is wrong with a request', async () => {
-    for (const query of ['?limit=0', '?cursor=e30', '?cursor=%00', '?x=1']) {
+    const cursors = [
+      ['\0', 1],
+      ['2026-01-01T00:00:00Z', 99_999_999_999_999],
+    ].map(it => `?cursor=${encodeCursor(it)}`);
+    for (const query of [
+      '?limit=0',
+      '?cursor=e30',
+      '?cursor=%00',
+      '?x=1',
+      ...cursors,
+    ]) {
       expect((await get(query)).status).toBe(400);
     }
     const { status, body } = await get('', '/apps/one/course/nothing');

@@ -4,9 +4,10 @@ import Router from 'express-promise-router';
 import { z } from 'zod';
 import { jsonRoutes } from '../lib/apiRoutes';
 import { readQuery } from '../lib/http';
+import { storedText } from '../lib/schemas';
 import { LeftoversService } from './LeftoversService';
 
-const name = z.string().trim().min(1).max(253);
+const name = storedText.trim().min(1).max(253);
 
 const querySchema = z
   .object({

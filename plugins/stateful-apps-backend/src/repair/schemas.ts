@@ -47,6 +47,14 @@ const image = z
     if (message) context.addIssue({ code: 'custom', message });
   });
 
+/** Deeper nesting than any setting has would overflow the stack of the code that compares requests. */
+function isShallow(value: unknown, levels = 32): boolean {
+  if (typeof value !== 'object' || value === null) return true;
+  return (
+    levels > 0 && Object.values(value).every(it => isShallow(it, levels - 1))
+  );
+}
+
 /** JSON text in a query. The plan validates each setting, because they depend on the kind of app. */
 const settings = z.preprocess(
   value => {
@@ -59,7 +67,7 @@ const settings = z.preprocess(
   z
     .record(
       z.string().max(64),
-      z.unknown(),
+      z.unknown().refine(it => isShallow(it), 'is nested too deeply'),
       'must be a JSON object of the settings that change',
     )
     .transform(convertSettings),
