@@ -22,10 +22,9 @@ export function overwrittenReplicas(
 ): string[] {
   if (current.kind !== 'nginx' || wanted.kind !== 'nginx') return [];
   const running = Array(Math.min(current.replicas, wanted.replicas)).keys();
-  // A removed replica keeps its entry in the ConfigMap, but clones like any other when it returns.
-  const returning = filled.filter(
-    ordinal => ordinal < wanted.replicas || wanted.html.source === 'git',
-  );
+  // A removed replica keeps its entry in the ConfigMap, so only a change to or from a repository reaches it.
+  const clones = [current, wanted].some(it => it.html.source === 'git');
+  const returning = filled.filter(it => it < wanted.replicas || clones);
   return [...new Set([...running, ...returning])]
     .filter(ordinal => sourceOf(current, ordinal) !== sourceOf(wanted, ordinal))
     .sort((a, b) => a - b)

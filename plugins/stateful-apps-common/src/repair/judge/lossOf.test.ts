@@ -5,6 +5,7 @@ import { lossOf } from './lossOf';
 
 const ROUND = {
   stopped: [],
+  started: [],
   deletedClaims: [],
   releasedClaims: [],
   keptClaims: [],
@@ -20,12 +21,13 @@ it('promises another copy only if Raft replicates every deleted PVC', () => {
 });
 
 it('is of pages only while no PVC or other data is lost', () => {
-  const inputs = loadFixture('web-two-identities');
-  const pages = { sentence: 'Overwritten.', atLeast: 0, isPagesOnly: true };
-  const loss = (...deletedClaims) =>
-    lossOf(createOperationCase(inputs), [{ ...ROUND, deletedClaims }], pages);
-  expect(loss().isPagesOnly).toBe(true);
-  expect(loss('www-web-1').isPagesOnly).toBeUndefined();
+  const subject = createOperationCase(chartApp({ image: 'nginx', claims: {} }));
+  const round = { ...ROUND, stopped: subject.context.slots };
+  const loss = (change, stated?) =>
+    lossOf(subject, [{ ...round, ...change }], stated);
+  expect(loss({}).isPagesOnly).toBe(true);
+  expect(loss({ deletedClaims: ['www-db-0'] }).isPagesOnly).toBeUndefined();
+  expect(loss({}, { sentence: 'Lost.' }).isPagesOnly).toBeUndefined();
 });
 
 it('has no edits of a web server that never started', () => {

@@ -1,10 +1,12 @@
 import { locateData } from '../../assess/volumes/dataLocation';
 import { terminatingClaimsOf } from '../../assess/volumes/deletionCost';
 import { outlivesClaim } from '../../assess/volumes/survival';
+import { describeOverwrite } from '../../create/preflight/pages';
 import { describeLostEdits } from '../../forecast/replicaFacts';
 import { listNames } from '../../lib/format';
 import { LossStatement, PodFacts } from '../../model';
 import { OperationCase, StatedLoss } from '../facts/OperationCase';
+import { overwrittenPages } from './overwrittenPages';
 import { Round } from './Round';
 
 /** The PVCs that the plan deletes, or lets Kubernetes delete. */
@@ -61,7 +63,10 @@ export function lossOf(
           ),
       ),
   );
-  if (claims.length === 0 && !edits) return stated && withoutClaims(stated);
+  const overwritten = overwrittenPages(context, rounds);
+  const losesVolumes = claims.length > 0 || edits;
+  if (!losesVolumes && overwritten.length === 0)
+    return stated && withoutClaims(stated);
   // Raft replicates only the data directory, not the server's other PVCs.
   const replicated = context.slots.flatMap(slot => {
     const { isCertain, volume } = locateData(context, slot);
@@ -80,6 +85,7 @@ export function lossOf(
   const destroyed = claims.filter(name => !retained.includes(name));
   const sentences = [
     stated?.sentence,
+    overwritten.length > 0 && describeOverwrite(overwritten),
     destroyed.length > 0 &&
       `The data on ${destroyed.length > 1 ? 'PVCs' : 'PVC'} ${listNames(destroyed)} is deleted.`,
     retained.length > 0 &&
@@ -89,13 +95,13 @@ export function lossOf(
   ];
   const replicas = [
     ...(stated?.replicas ?? []),
-    ...stopped.map(({ name }) => name),
+    ...overwritten,
+    ...(losesVolumes ? stopped.map(({ name }) => name) : []),
   ];
   return {
     sentence: sentences.filter(Boolean).join(' '),
     ...(hasOtherCopy && { hasOtherCopy }),
-    ...(claims.length === 0 &&
-      (!stated || stated.isPagesOnly) && { isPagesOnly: true }),
+    ...(claims.length === 0 && !stated && { isPagesOnly: true }),
     ...(stated?.isForeignBackup && { isForeignBackup: true }),
     atLeast: 0,
     replicas: [...new Set(replicas)],

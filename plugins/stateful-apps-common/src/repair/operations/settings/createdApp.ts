@@ -1,13 +1,8 @@
 import { ANNOTATION_UPDATE_STRATEGY } from '../../../annotations';
 import { isReady } from '../../../assess/identityState';
-import { replicaOfClaim } from '../../../assess/volumes/snapshots';
 import { reloadCommand } from '../../../create/consul/secrets';
 import { replicasOf } from '../../../create/existing/fitToApp';
 import { imagesOf } from '../../../create/manifests';
-import {
-  describeOverwrite,
-  overwrittenReplicas,
-} from '../../../create/preflight/pages';
 import { listNames } from '../../../lib/format';
 import {
   AppOptions,
@@ -172,14 +167,6 @@ function planUpdate(
   const down = downSlots(subject, slots);
   const image = prepareUpgrade(subject, current, wanted);
   const apply = applyStep(subject, settings, replacesPods);
-  const overwritten = overwrittenReplicas(
-    set.name,
-    current,
-    wanted,
-    subject.context.inputs.claims
-      .map(({ name }) => replicaOfClaim(set, name))
-      .filter(ordinal => ordinal >= 0),
-  );
   // The waits after a scale-down count only the remaining replicas.
   const scaled = {
     ...subject,
@@ -209,14 +196,6 @@ function planUpdate(
         ? 'The pods get the new settings one at a time. If one does not recover, the others keep running as they are.'
         : 'No running pod is replaced.',
     ),
-    ...(overwritten.length > 0 && {
-      loss: {
-        sentence: describeOverwrite(overwritten),
-        atLeast: 0,
-        replicas: overwritten,
-        isPagesOnly: true,
-      },
-    }),
     untouched: ['all other settings', 'the Services and Secrets'],
     steps: () => [
       ...(image?.steps ?? pullSteps(subject, current, wanted)),
