@@ -147,7 +147,7 @@ export function gatherInputs(
     ...(sources.probingOff && { probingOff: sources.probingOff }),
     ...(sources.causes && { causes: sources.causes }),
     ...(sources.snapshots && {
-      snapshots: withSources(sources.snapshots, claims, store),
+      snapshots: withSources(sources.snapshots, statefulSet, claims, store),
     }),
     usage: sources.usageOf({ pods, claims }),
     ...(sources.usageUnknown && { usageUnknown: sources.usageUnknown }),
@@ -268,14 +268,15 @@ function volumesOf(
   );
 }
 
-/** Adds the snapshots that pending PVCs wait for, which can be another app's. */
+/** Adds the snapshots that pending and future PVCs are filled from, which can be another app's. */
 function withSources(
   snapshots: NonNullable<AppInputs['snapshots']>,
+  { claimTemplates, namespace }: StatefulSetFacts,
   claims: ClaimFacts[],
   store: ClusterStore,
 ): AppInputs['snapshots'] {
-  const sources = claims.flatMap(
-    ({ sourceSnapshot, namespace }) =>
+  const sources = [...claims, ...claimTemplates].flatMap(
+    ({ sourceSnapshot }) =>
       (sourceSnapshot &&
         store.find('volumesnapshots', sourceSnapshot, namespace)) ||
       [],
