@@ -11,7 +11,7 @@ import {
   refusalOf,
   service,
 } from '../__testUtils__/chartApp';
-import { advise, countAdvice } from '../advise/advise';
+import { advise, overviewOf } from '../advise/advise';
 import { assessApp } from '../assess/assessApp';
 import { summarizeApp } from '../assess/views/summarizeApp';
 import { forecast } from '../forecast/forecast';
@@ -280,7 +280,7 @@ describe('a recommendation', () => {
       ],
       annotationError: expect.stringContaining('NoSuchCode'),
     });
-    expect(countAdvice(inputs)).toEqual({ high: 0, medium: 0, low: 0 });
+    expect(overviewOf(inputs).advice).toEqual({ high: 0, medium: 0, low: 0 });
     expect(assessApp(inputs, 1).verdict).toEqual(
       assessApp(chartApp(ON_EMPTY_DIR), 1).verdict,
     );
