@@ -287,6 +287,17 @@ it.each([
   },
 );
 
+it('holds a run for a lower memory limit, unless the run has set that limit', async () => {
+  const { cluster, inputs, runner, plan } = open(WEB, RESTART);
+  const approved = await plan();
+  cluster.answer = () => ({ memoryLimitBytes: GI });
+  const dryRuns = await runner.ask(inputs, { steps: approved.steps });
+  expect(whyNotAdmitted(approved, 0, inputs, dryRuns)).toContain(
+    'lower memory limit',
+  );
+  expect(whyNotAdmitted(approved, 0, inputs, dryRuns, true)).toBeUndefined();
+});
+
 it.each([
   [GI / 4, [expect.stringMatching(/pod \S+ from 1024Mi to 256Mi/)]],
   [GI, []],

@@ -191,14 +191,9 @@ function runChecks(subject: AdviceCase): {
 }
 
 /**
- * Counts the recommendations of `advise` by severity, without building their
- * patches. `ManagedBySource` and dismissed ones do not count. Pure; does not throw.
+ * What the board and the fleet show beside an app's status. `ManagedBySource`
+ * and dismissed recommendations do not count.
  */
-export function countAdvice(inputs: AppInputs): AdviceCounts {
-  return overviewOf(inputs).advice;
-}
-
-/** What the board and the fleet show beside an app's status. */
 export function overviewOf(
   inputs: AppInputs,
   context = createContext(inputs),

@@ -1,6 +1,7 @@
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import {
   AppInputs,
+  isPaced,
   scopeToRecheck,
   whyNotAdmitted,
 } from '@stateful-apps/backstage-plugin-common/internal';
@@ -36,6 +37,7 @@ export class WriteRecheck {
       step,
       inputs,
       await dryRunner.ask(inputs, scope),
+      isPaced(run),
     );
     const until = clock.elapsed() + (refusal ? REFUSAL_MS : ADMISSION_MS);
     this.#last = { step, refusal, until };

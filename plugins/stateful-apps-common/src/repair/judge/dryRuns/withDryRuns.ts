@@ -115,12 +115,17 @@ export function withDryRuns(
   };
 }
 
-/** Why a run must not start its next step, after it has dry-run its writes again. */
+/**
+ * Why a run must not start its next step, after it has dry-run its writes again.
+ *
+ * @param isPaced - Whether the run has written the pod template, so that its limits are approved.
+ */
 export function whyNotAdmitted(
   plan: RepairPlan,
   step: number,
   { ref }: AppInputs,
   dryRuns: DryRuns,
+  isPaced = false,
 ): string | undefined {
   const { guard, risks, warning } = judgeWrites(ref, dryRuns, plan);
   if (guard?.outcome === 'fail') return guard.sentence;
@@ -140,6 +145,7 @@ export function whyNotAdmitted(
   if (doubt)
     return `The API server cannot check the next writes: ${asSentence(doubt)}`;
   return risks.find(({ code, isRequired, rejections = [] }) => {
+    if (isPaced && code === 'MemoryReduced') return false;
     const accepted = plan.risks?.find(it => it.code === code);
     // A plan of release 0.5.0 lists no rejections, and had this risk only for stand-ins.
     const covered = accepted?.rejections ?? (warning ? [] : rejections);
