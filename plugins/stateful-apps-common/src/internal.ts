@@ -3,44 +3,17 @@
 
 /* eslint max-lines: off -- This file only lists exports. */
 /** @internal */
-export { overviewOf } from './advise/advise';
+export {
+  dueProblems,
+  hasEnded,
+  type ProblemKind,
+  seriousProblems,
+  unownedNotice,
+  unownedRecovery,
+  type WaitingProblem,
+} from './adminNotices';
 /** @internal */
-export { createContext } from './assess/createContext';
-/** @internal */
-export { describeStopping } from './assess/rollout/describeStopping';
-/** @internal */
-export { markedSource } from './assess/source/findSource';
-/** @internal */
-export { lacksLostData } from './backups/loss';
-/** @internal */
-export { NOT_PRUNED } from './kubernetes/argoCd';
-/** @internal */
-export { selects } from './assess/replication/selectors';
-/** @internal */
-export { GROUP_LABELS } from './assess/replication/siblings';
-/** @internal */
-export { fittingNodes } from './assess/placement/scheduler';
-/** @internal */
-export { detailsOf } from './assess/views/summarizeApp';
-/** @internal */
-export { nominatedNode } from './assess/waits/findWait';
-export { judgePodStart } from './assess/waits/temporaryPod';
-/** @internal */
-export { asSentence } from './lib/json';
-/** @internal */
-export { USAGE_LAG_MS } from './assess/volumes/usage';
-/** @internal */
-export { isDataQueried } from './assess/checked';
-/** @internal */
-export { withGracePeriod } from './backups/gracePeriod';
-/** @internal */
-export { hasSlot, SNAPSHOT_SLOTS } from './backups/slots';
-/** @internal */
-export { configuredClusters } from './input/configuredClusters';
-/** @internal */
-export { clustersOfEntity } from './entities/selectAppsForEntity';
-/** @internal */
-export { advise } from './advise/advise';
+export { advise, overviewOf } from './advise/advise';
 /** @internal */
 export {
   ANNOTATION_FIELD_MANAGERS,
@@ -73,7 +46,17 @@ export {
   suspectLogs,
 } from './assess/causes/sightings';
 /** @internal */
+export { isDataQueried } from './assess/checked';
+/** @internal */
 export { RENEWAL_MS } from './assess/consul/certificates';
+/** @internal */
+export {
+  chartAccessFix,
+  emptyClusterFix,
+  lastRecoveryCheck,
+} from './assess/consul/chartAccess';
+/** @internal */
+export { isConsulChart } from './assess/consul/helmChart';
 /** @internal */
 export { nextLineage } from './assess/consul/history/nextLineage';
 /** @internal */
@@ -81,29 +64,55 @@ export { nextRaftRecord } from './assess/consul/history/nextRaftRecord';
 /** @internal */
 export { compareServerViews } from './assess/consul/serverViews/compareServerViews';
 /** @internal */
-export { completedSet } from './assess/createContext';
+export { completedSet, createContext } from './assess/createContext';
 /** @internal */
 export { nextHistory } from './assess/history/history';
 /** @internal */
+export { knownAsOf } from './assess/history/knownAsOf';
+/** @internal */
 export { isReady, isReturning } from './assess/identityState';
 /** @internal */
-export { replacementView } from './assess/views/identityViews';
-/** @internal */
-export { knownAsOf } from './assess/history/knownAsOf';
+export { nextMemberRecord } from './assess/members/nextMemberRecord';
 /** @internal */
 export { needsNormalEvents } from './assess/needsNormalEvents';
 /** @internal */
 export { takesPods } from './assess/placement/placement';
 /** @internal */
-export { maySelect } from './assess/replication/selectors';
+export { fittingNodes } from './assess/placement/scheduler';
 /** @internal */
-export { canMove, findSiblings } from './assess/replication/siblings';
+export { maySelect, selects } from './assess/replication/selectors';
+/** @internal */
+export {
+  canMove,
+  findSiblings,
+  GROUP_LABELS,
+} from './assess/replication/siblings';
+/** @internal */
+export { describeStopping } from './assess/rollout/describeStopping';
+/** @internal */
+export { markedSource } from './assess/source/findSource';
+/** @internal */
+export { THRESHOLDS } from './assess/thresholds';
+/** @internal */
+export { replacementView } from './assess/views/identityViews';
 /** @internal */
 export { sentView } from './assess/views/sentView';
 /** @internal */
-export { summarizeApp } from './assess/views/summarizeApp';
+export { detailsOf, summarizeApp } from './assess/views/summarizeApp';
 /** @internal */
-export { THRESHOLDS } from './assess/thresholds';
+export {
+  type ClaimRecord,
+  findReplacedClaims,
+  isRecordExpired,
+  nextClaimRecord,
+} from './assess/volumes/claimRecord';
+/** @internal */
+export { hasDataOnClaim } from './assess/volumes/dataLocation';
+/** @internal */
+export {
+  hasUnlocatedData,
+  outlivesItsPod,
+} from './assess/volumes/dataSurvival';
 /** @internal */
 export {
   describeDeletedSet,
@@ -114,25 +123,35 @@ export { namedClaims } from './assess/volumes/sharedVolumes';
 /** @internal */
 export { isOfEarlierApp, setNameOf } from './assess/volumes/snapshots';
 /** @internal */
-export { aboutText } from './assess/volumes/wording';
+export { USAGE_LAG_MS } from './assess/volumes/usage';
+/** @internal */
+export { aboutText, isWithinHour } from './assess/volumes/wording';
+/** @internal */
+export { nominatedNode } from './assess/waits/findWait';
+/** @internal */
+export { judgePodStart } from './assess/waits/temporaryPod';
 /** @internal */
 export { isAgeUnknown } from './backups/backupTime';
 /** @internal */
 export { compareState, withoutNames } from './backups/compareState';
 /** @internal */
+export { backupToRestore, defaultBackup } from './backups/defaultBackup';
+/** @internal */
 export { describeChanges, listSome } from './backups/describeChanges';
 /** @internal */
 export {
+  changes as recordChanges,
   compareRestored,
   diffKeys,
   type RecordDigest,
   type SnapshotDigest,
-  changes as recordChanges,
 } from './backups/diff';
+/** @internal */
+export { withGracePeriod } from './backups/gracePeriod';
 /** @internal */
 export { backupBeforeDrop } from './backups/keyDrops';
 /** @internal */
-export { recoveryOffer, survivingServers } from './backups/loss';
+export { lacksLostData, recoveryOffer, survivingServers } from './backups/loss';
 /** @internal */
 export { isDuringLoss, lossBeforeBackup } from './backups/lossBeforeBackup';
 /** @internal */
@@ -144,20 +163,31 @@ export { expiredBackups, type RetentionPolicy } from './backups/retention';
 /** @internal */
 export {
   type BackupSchedule,
-  parseBackupSchedule,
   backupStatusOf,
   nextBackupAttempt,
+  parseBackupSchedule,
 } from './backups/schedule';
 /** @internal */
-export {
-  type CatalogEntry,
-  type NamedDigest,
-  type SnapshotState,
+export { hasSlot, SNAPSHOT_SLOTS } from './backups/slots';
+/** @internal */
+export type {
+  CatalogEntry,
+  NamedDigest,
+  SnapshotState,
 } from './backups/SnapshotState';
+/** @internal */
+export { addMetadata } from './create/addedMetadata';
 /** @internal */
 export { clientAddress, describeAddress } from './create/address';
 /** @internal */
 export { buildSecret } from './create/buildObjects';
+/** @internal */
+export {
+  defaultsFor,
+  recordDefaults,
+  recordedDefaults,
+  withDefaults,
+} from './create/companyDefaults';
 /** @internal */
 export { clientAccessScript } from './create/consul/clientAccess';
 /** @internal */
@@ -166,6 +196,7 @@ export { formatMembers } from './create/consul/formatMembers';
 export { reloadCommand } from './create/consul/secrets';
 /** @internal */
 export {
+  DEFAULT_IMAGES,
   type DefaultImages,
   readDefaultImages,
   withDefaultImages,
@@ -200,6 +231,7 @@ export {
   minQuorumWarnings,
   missingPages,
   resolveUpdate,
+  whyNotApplied,
 } from './create/existing/resolveUpdate';
 /** @internal */
 export { checkGitRef, checkGitRepository } from './create/input/checkGit';
@@ -210,10 +242,19 @@ export {
   checkObjectName,
 } from './create/input/checkNames';
 /** @internal */
+export { checkPages } from './create/input/checkPages';
+/** @internal */
 export {
   checkImageReference,
   checkQuantity,
+  checkSize,
 } from './create/input/checkPodSettings';
+/** @internal */
+export {
+  convertInput,
+  convertSettings,
+  isBlank,
+} from './create/input/convertInput';
 /** @internal */
 export {
   consulInputSchema,
@@ -228,6 +269,8 @@ export { keepClaimTemplates } from './create/keepClaimTemplates';
 /** @internal */
 export { LABEL_NAME, type SecretObject } from './create/manifests';
 /** @internal */
+export { enableGitLfs, pullGitIfAbsent } from './create/nginx/htmlContainer';
+/** @internal */
 export {
   commonOwnership,
   ORIGIN_PREFIX,
@@ -235,13 +278,22 @@ export {
   readOwnership,
 } from './create/ownership';
 /** @internal */
+export { POD_OPTIONS } from './create/podOptions';
+/** @internal */
+export { fixForPolicy } from './create/preflight/admissionFindings';
+/** @internal */
 export { assessPreflight } from './create/preflight/assessPreflight';
 /** @internal */
 export {
-  judgedVersion,
   correctedPods,
+  judgedVersion,
   shrinksFirst,
 } from './create/preflight/changes';
+/** @internal */
+export {
+  type AllowedSettings,
+  checkCompanyRules,
+} from './create/preflight/companyRules';
 /** @internal */
 export {
   afterRefusal,
@@ -254,15 +306,15 @@ export {
   listNeededRights,
 } from './create/preflight/permissions';
 /** @internal */
-export {
-  type AdmissionFacts,
-  type AdmissionResult,
-  type CatalogFacts,
-  type Known,
-  type NeededRight,
-  type PreflightFacts,
-  type StandingObject,
-  type TriedChange,
+export type {
+  AdmissionFacts,
+  AdmissionResult,
+  CatalogFacts,
+  Known,
+  NeededRight,
+  PreflightFacts,
+  StandingObject,
+  TriedChange,
 } from './create/preflight/PreflightFacts';
 /** @internal */
 export { appliedOptions } from './create/preflight/rerun';
@@ -274,19 +326,30 @@ export {
   type ProgressStep,
 } from './create/progress';
 /** @internal */
+export { escapeForYaml } from './create/toYaml';
+/** @internal */
+export {
+  deletionNotice,
+  endedByDeletion,
+  isShortLived,
+  nextDigestAt,
+  returnNotice,
+} from './deletionNotices';
+/** @internal */
 export {
   pointBackCommand,
   pointsBackAt,
   splitEntityRefs,
 } from './entities/entityLink';
 /** @internal */
-export { appPagePath, entityPaths } from './entities/paths';
+export { appLink, appPagePath, entityPaths } from './entities/paths';
 /** @internal */
 export { barePodQueries, type PodQuery } from './entities/podQueries';
 /** @internal */
 export { findAnnotationErrors } from './entities/readAnnotations';
 /** @internal */
 export {
+  clustersOfEntity,
   explainMissingApps,
   selectAppsForEntity,
   type StatefulSetCandidate,
@@ -311,18 +374,23 @@ export {
 /** @internal */
 export { drainOrder } from './forecast/drainOrder';
 /** @internal */
-export { forecast } from './forecast/forecast';
+export { forecast, notCheckedByForecast } from './forecast/forecast';
+/** @internal */
+export { decideGate, isRecovering, parseAcceptance } from './forecast/gate';
 /** @internal */
 export { describeUnaffected, selectNodes } from './forecast/selectNodes';
 /** @internal */
 export {
   type AccessRules,
   accessScope,
+  limitsLogsOf,
   type NamespaceOwners,
   ownersOfNamespace,
   parseAccessRules,
   parseNamespaceOwners,
 } from './input/accessRules';
+/** @internal */
+export { CONFIG_KEYS } from './input/configKeys';
 /** @internal */
 export {
   type ConfigProblem,
@@ -330,33 +398,81 @@ export {
   findConfigProblems,
 } from './input/configProblems';
 /** @internal */
+export { configuredClusters } from './input/configuredClusters';
+/** @internal */
 export { isCredentialContent, parseCredential } from './input/credentialText';
 /** @internal */
+export { parseDefaultMetadata } from './input/defaultMetadata';
+/** @internal */
 export { parseDuration } from './input/duration';
+/** @internal */
+export {
+  FAULT_EFFECTS,
+  FaultBoundary,
+  type Feature,
+  type StartupFault,
+  summarizeFault,
+} from './input/FaultBoundary';
+/** @internal */
+export { overriddenSettings, preferOwnSettings } from './input/generatedConfig';
+/** @internal */
+export { findMisplacedKeys } from './input/misplacedKeys';
 /** @internal */
 export {
   matchesNamespace,
   namespaceEntryType,
   parseNamespaceList,
+  requireNamespaceList,
 } from './input/namespaces';
 /** @internal */
 export { didYouMean, normalizeQuantity, splitList } from './input/text';
 /** @internal */
-export { classifyAdmission } from './kubernetes/admission';
+export {
+  classifyAdmission,
+  isAdmissionOutage,
+  isDeniedBy,
+  isQuotaExceeded,
+} from './kubernetes/admission';
+/** @internal */
+export { annotateCommand } from './kubernetes/annotateCommand';
+/** @internal */
+export { NOT_PRUNED } from './kubernetes/argoCd';
+/** @internal */
+export { parseImageDefaults } from './kubernetes/detect/imageDefaults';
+/** @internal */
+export {
+  auxiliaryValue,
+  namesApp,
+  requestsInjection,
+} from './kubernetes/metadataKeys';
+/** @internal */
+export { canMount } from './kubernetes/nodeTerms';
 /** @internal */
 export { parseQuantity } from './kubernetes/parseQuantity';
 /** @internal */
+export { POD_FIELDS } from './kubernetes/project/podSettings';
+/** @internal */
+export { RESTARTED_AT } from './kubernetes/project/templateHash';
+/** @internal */
 export { projectObject } from './kubernetes/projectObject';
+/** @internal */
+export { isPullStuck } from './kubernetes/pullFailures';
 /** @internal */
 export { resolveNodeAffinity } from './kubernetes/resolveNodeAffinity';
 /** @internal */
 export { appUidOf } from './lib/appUid';
 /** @internal */
-export { connectCommand } from './lib/connectCommand';
+export { CONNECT, connectCommand } from './lib/connectCommand';
 /** @internal */
 export { withoutStoredOutput } from './lib/containerOutput';
 /** @internal */
+export { groupBy } from './lib/groupBy';
+/** @internal */
+export { asRecord, asSentence } from './lib/json';
+/** @internal */
 export { matchesLabels } from './lib/labels';
+/** @internal */
+export { memoizeFrozen } from './lib/memoize';
 /** @internal */
 export { shellCommand } from './lib/shell';
 /** @internal */
@@ -372,6 +488,8 @@ export {
   whyContainerEnded,
 } from './logs';
 /** @internal */
+export { isTokenRejection } from './members/consul/aclError';
+/** @internal */
 export { CONSUL_ENDPOINTS } from './members/consul/CONSUL_ENDPOINTS';
 /** @internal */
 export {
@@ -385,54 +503,58 @@ export {
   whyNotVersionStep,
 } from './members/consul/versionStep';
 /** @internal */
-export { parseMemberAnswers } from './members/provider';
+export { isMemberQuery, parseMemberAnswers } from './members/provider';
 /** @internal */
 export { isWebPath, parseWebPage } from './members/web';
 /** @internal */
-export { nextNotice, type Notice, certificateNotice } from './notices';
+export * from './model';
+/** @internal */
+export { SERVICE_PREFIX } from './model/callers';
+/** @internal */
+export type { DescriptionSource } from './model/replication';
+/** @internal */
+export { certificateNotice, nextNotice, type Notice } from './notices';
+/** @internal */
+export { describeUnknown, listKept, listRemains } from './remains';
+/** @internal */
+export { showPodsCommand } from './repair/facts/commands';
 /** @internal */
 export {
-  configCheckSpec,
-  readConfigCheck,
-} from './repair/steps/objects/configCheck';
-/** @internal */
-export { whyNoConsent } from './repair/plan/consent';
-/** @internal */
-export {
-  canGoWithoutToken,
-  consulRightsOf,
-  usesAcls,
-} from './repair/steps/aclPermissions';
-/** @internal */
-export { CONSUL_RIGHTS } from './repair/steps/definitions/permissions';
+  addHostConfirmations,
+  NO_ROOM_TO_CONFIRM,
+} from './repair/facts/confirmations';
 /** @internal */
 export { nodesToHear } from './repair/facts/gatherRepairFacts';
 /** @internal */
 export { RECOVERY_GUIDE_URL } from './repair/facts/recoveryGuide';
 /** @internal */
-export { lossOfRun } from './repair/operations/quorum/dataLoss';
-/** @internal */
-export { describeRun, nameRepair } from './repair/run/describeRun';
+export {
+  leaseNameOf,
+  planWrites,
+  revisionsToRead,
+  scopeToRecheck,
+  type WriteScope,
+} from './repair/judge/dryRuns/planWrites';
 /** @internal */
 export {
-  type BorrowedField,
-  type ManagedMeta,
-  recordManagers,
-  returnField,
-  returnTemplate,
-} from './repair/steps/writes/fieldManagers';
+  whyNotAdmitted,
+  withDryRuns,
+} from './repair/judge/dryRuns/withDryRuns';
+/** @internal */
+export { judgeDeletion } from './repair/judge/judgeDeletion';
+/** @internal */
+export { planWithoutSteps } from './repair/judge/planWithoutSteps';
 /** @internal */
 export { consulImage } from './repair/judge/risks/downgrade';
 /** @internal */
 export { nextMove } from './repair/nextMove';
 /** @internal */
-export { NO_SIDECARS } from './repair/steps/objects/noSidecars';
+export { lossOfRun } from './repair/operations/quorum/dataLoss';
 /** @internal */
-export { offerRepairs } from './repair/plan/offerRepairs';
-/** @internal */
-export { isPaced } from './repair/operations/shared/pacedRollout';
-/** @internal */
-export { planRepair } from './repair/planRepair';
+export {
+  blockedServices,
+  reopenedServices,
+} from './repair/operations/quorum/steps/clients';
 /** @internal */
 export {
   type DeadNode,
@@ -466,199 +588,26 @@ export {
 /** @internal */
 export { planRestore } from './repair/operations/restore/planRestore';
 /** @internal */
-export { revisionToStart } from './repair/plan/revisionToStart';
-/** @internal */
-export { type Activity, selectRuns } from './repair/status/activity';
-/** @internal */
-export { suggestAfterRun, withWaysForward } from './repair/status/suggestions';
-/** @internal */
-export { withOperation } from './repair/status/withOperation';
-/** @internal */
-export { isForwardOnly } from './repair/steps/progress';
-/** @internal */
-export {
-  preparedClaim,
-  recreatedManifest,
-  type SetManifest,
-} from './repair/steps/objects/manifests';
-/** @internal */
-export { offerVolumeOperations } from './repair/plan/offerVolumeOperations';
-/** @internal */
-export { awaitsHandBack } from './repair/operations/shared/storageSteps';
-/** @internal */
-export { assessSetup } from './setup/assessSetup';
-/** @internal */
-export {
-  type SetupAppFacts,
-  type SetupClusterFacts,
-  type SetupConsulToken,
-  type SetupConsulTokens,
-  type SetupCredentialFacts,
-  type SetupFacts,
-  type SetupFailure,
-  type SetupPodRequest,
-  type SetupTrial,
-} from './setup/facts';
-/** @internal */
-export { grantFix } from './setup/grantFix';
-/** @internal */
-export { type SetupCredential } from './setup/grants';
-/** @internal */
-export { planSetupAccess, type SetupScope } from './setup/planAccess';
-/** @internal */
-export { describeExpiry } from './setup/tokenExpiry';
-/** @internal */
-export {
-  type Action,
-  describeAction,
-  describeRepair,
-} from './timeline/describeAction';
-/** @internal */
-export { nextTimeline } from './timeline/nextTimeline';
-/** @internal */
-export { type TimelineChange, type TimelineMarks } from './timeline/Track';
-/** @internal */
-export { addMetadata } from './create/addedMetadata';
-/** @internal */
-export {
-  defaultsFor,
-  recordDefaults,
-  withDefaults,
-  recordedDefaults,
-} from './create/companyDefaults';
-/** @internal */
-export { DEFAULT_IMAGES } from './create/defaultImages';
-/** @internal */
-export { whyNotApplied } from './create/existing/resolveUpdate';
-/** @internal */
-export {
-  convertInput,
-  convertSettings,
-  isBlank,
-} from './create/input/convertInput';
-/** @internal */
-export { checkPages } from './create/input/checkPages';
-/** @internal */
-export { checkSize } from './create/input/checkPodSettings';
-/** @internal */
-export { enableGitLfs, pullGitIfAbsent } from './create/nginx/htmlContainer';
-/** @internal */
-export { POD_OPTIONS } from './create/podOptions';
-/** @internal */
-export { fixForPolicy } from './create/preflight/admissionFindings';
-/** @internal */
-export {
-  checkCompanyRules,
-  type AllowedSettings,
-} from './create/preflight/companyRules';
-/** @internal */
-export { escapeForYaml } from './create/toYaml';
-/** @internal */
-export { appLink } from './entities/paths';
-/** @internal */
-export { notCheckedByForecast } from './forecast/forecast';
-/** @internal */
-export { decideGate, isRecovering, parseAcceptance } from './forecast/gate';
-/** @internal */
-export { limitsLogsOf } from './input/accessRules';
-/** @internal */
-export { CONFIG_KEYS } from './input/configKeys';
-/** @internal */
-export { overriddenSettings, preferOwnSettings } from './input/generatedConfig';
-/** @internal */
-export { parseDefaultMetadata } from './input/defaultMetadata';
-/** @internal */
-export {
-  FAULT_EFFECTS,
-  FaultBoundary,
-  summarizeFault,
-  type Feature,
-  type StartupFault,
-} from './input/FaultBoundary';
-/** @internal */
-export { findMisplacedKeys } from './input/misplacedKeys';
-/** @internal */
-export { requireNamespaceList } from './input/namespaces';
-/** @internal */
-export {
-  isAdmissionOutage,
-  isDeniedBy,
-  isQuotaExceeded,
-} from './kubernetes/admission';
-/** @internal */
-export { annotateCommand } from './kubernetes/annotateCommand';
-/** @internal */
-export { parseImageDefaults } from './kubernetes/detect/imageDefaults';
-/** @internal */
-export {
-  auxiliaryValue,
-  namesApp,
-  requestsInjection,
-} from './kubernetes/metadataKeys';
-/** @internal */
-export { canMount } from './kubernetes/nodeTerms';
-/** @internal */
-export { POD_FIELDS } from './kubernetes/project/podSettings';
-/** @internal */
-export { RESTARTED_AT } from './kubernetes/project/templateHash';
-/** @internal */
-export { isPullStuck } from './kubernetes/pullFailures';
-/** @internal */
-export { CONNECT } from './lib/connectCommand';
-/** @internal */
-export { asRecord } from './lib/json';
-/** @internal */
-export { memoizeFrozen } from './lib/memoize';
-/** @internal */
-export * from './model';
-/** @internal */
-export { SERVICE_PREFIX } from './model/callers';
-/** @internal */
-export { type DescriptionSource } from './model/replication';
-/** @internal */
-export {
-  leaseNameOf,
-  planWrites,
-  revisionsToRead,
-  scopeToRecheck,
-  type WriteScope,
-} from './repair/judge/dryRuns/planWrites';
-/** @internal */
-export {
-  whyNotAdmitted,
-  withDryRuns,
-} from './repair/judge/dryRuns/withDryRuns';
-/** @internal */
-export { judgeDeletion } from './repair/judge/judgeDeletion';
-/** @internal */
-export {
-  blockedServices,
-  reopenedServices,
-} from './repair/operations/quorum/steps/clients';
+export { changedNoKey } from './repair/operations/restore/restoreLoss';
 /** @internal */
 export { checkPodOf } from './repair/operations/settings/upgrade';
 /** @internal */
+export { isPaced } from './repair/operations/shared/pacedRollout';
+/** @internal */
+export { awaitsHandBack } from './repair/operations/shared/storageSteps';
+/** @internal */
 export { withAppResources } from './repair/operations/snapshots/staging';
-/** @internal */
-export { backupToRestore, defaultBackup } from './backups/defaultBackup';
-/** @internal */
-export {
-  awaitedForService,
-  cleanPrefix,
-  CONSENT_SECRET,
-  isRootPrefix,
-  neededRecovery,
-  restoreRequest,
-  type FormConsent,
-} from './repair/plan/templates';
-/** @internal */
-export { hasDataOnClaim } from './assess/volumes/dataLocation';
 /** @internal */
 export {
   lossAtStake,
   typedConsent,
   unacceptedRisks,
+  whyNoConsent,
 } from './repair/plan/consent';
+/** @internal */
+export { offerRepairs } from './repair/plan/offerRepairs';
+/** @internal */
+export { offerVolumeOperations } from './repair/plan/offerVolumeOperations';
 /** @internal */
 export { progressOf, whyNotForServices } from './repair/plan/pipelines';
 /** @internal */
@@ -673,23 +622,67 @@ export {
   type RecoveryPlan,
 } from './repair/plan/recovery/planRecoveries';
 /** @internal */
+export { revisionToStart } from './repair/plan/revisionToStart';
+/** @internal */
+export {
+  awaitedForService,
+  cleanPrefix,
+  CONSENT_SECRET,
+  type FormConsent,
+  isRootPrefix,
+  neededRecovery,
+  restoreRequest,
+} from './repair/plan/templates';
+/** @internal */
+export { planRepair } from './repair/planRepair';
+/** @internal */
 export { canRun } from './repair/run/awaitNext';
 /** @internal */
 export { caveatsOfRun } from './repair/run/describeResult';
 /** @internal */
-export { titleOfRun } from './repair/run/describeRun';
+export { describeRun, nameRepair, titleOfRun } from './repair/run/describeRun';
 /** @internal */
 export { limitRetries } from './repair/run/limitRetries';
 /** @internal */
-export { changedNoKey } from './repair/operations/restore/restoreLoss';
-/** @internal */
 export { undoOf } from './repair/run/undoOf';
 /** @internal */
-export { emptiedByRestore, verifiedRebuild } from './repair/status/activity';
+export {
+  type Activity,
+  emptiedByRestore,
+  selectRuns,
+  verifiedRebuild,
+} from './repair/status/activity';
 /** @internal */
-export { VOLUME_ACCESS } from './repair/steps/definitions/permissions';
+export { suggestAfterRun, withWaysForward } from './repair/status/suggestions';
 /** @internal */
-export { type KnownApp } from './repair/steps/objects/ownMetadata';
+export { withOperation } from './repair/status/withOperation';
+/** @internal */
+export {
+  canGoWithoutToken,
+  consulRightsOf,
+  defersTokenCheck,
+  usesAcls,
+} from './repair/steps/aclPermissions';
+/** @internal */
+export {
+  CONSUL_RIGHTS,
+  VOLUME_ACCESS,
+} from './repair/steps/definitions/permissions';
+/** @internal */
+export {
+  configCheckSpec,
+  readConfigCheck,
+} from './repair/steps/objects/configCheck';
+/** @internal */
+export {
+  preparedClaim,
+  recreatedManifest,
+  type SetManifest,
+} from './repair/steps/objects/manifests';
+/** @internal */
+export { NO_SIDECARS } from './repair/steps/objects/noSidecars';
+/** @internal */
+export type { KnownApp } from './repair/steps/objects/ownMetadata';
 /** @internal */
 export {
   LABEL_RESCUE,
@@ -711,16 +704,21 @@ export {
   type TemporaryPod,
 } from './repair/steps/objects/temporaryPod';
 /** @internal */
-export { canStopWaiting, stepOf } from './repair/steps/progress';
+export { canStopWaiting, isForwardOnly, stepOf } from './repair/steps/progress';
 /** @internal */
 export { rbacOf } from './repair/steps/STEPS';
 /** @internal */
+export {
+  type BorrowedField,
+  type ManagedMeta,
+  recordManagers,
+  returnField,
+  returnTemplate,
+} from './repair/steps/writes/fieldManagers';
+/** @internal */
 export { handOver } from './repair/steps/writes/handOver';
 /** @internal */
-export {
-  type DryRuns,
-  type PlannedWrite,
-} from './repair/steps/writes/PlannedWrite';
+export type { DryRuns, PlannedWrite } from './repair/steps/writes/PlannedWrite';
 /** @internal */
 export { needsQuotas } from './repair/steps/writes/quotas';
 /** @internal */
@@ -740,74 +738,46 @@ export {
 } from './repair/steps/writes/requests';
 /** @internal */
 export {
+  changedSpec,
   type RawSet,
   type RawTemplate,
   replicaClaimManifests,
   replicaPod,
   templateOfRevision,
-  changedSpec,
 } from './repair/steps/writes/setChanges';
+/** @internal */
+export { assessSetup } from './setup/assessSetup';
+/** @internal */
+export type {
+  SetupAppFacts,
+  SetupClusterFacts,
+  SetupConsulToken,
+  SetupConsulTokens,
+  SetupCredentialFacts,
+  SetupFacts,
+  SetupFailure,
+  SetupPodRequest,
+  SetupTrial,
+} from './setup/facts';
+/** @internal */
+export { grantFix } from './setup/grantFix';
+/** @internal */
+export type { SetupCredential } from './setup/grants';
+/** @internal */
+export { planSetupAccess, type SetupScope } from './setup/planAccess';
+/** @internal */
+export { describeExpiry } from './setup/tokenExpiry';
 /** @internal */
 export { STATUS_MARK, UNKNOWN_SINCE_MARK } from './timeline/appTracks';
 /** @internal */
 export {
-  chartAccessFix,
-  emptyClusterFix,
-  lastRecoveryCheck,
-} from './assess/consul/chartAccess';
+  type Action,
+  describeAction,
+  describeRepair,
+} from './timeline/describeAction';
 /** @internal */
-export { isConsulChart } from './assess/consul/helmChart';
-/** @internal */
-export { showPodsCommand } from './repair/facts/commands';
-/** @internal */
-export { planWithoutSteps } from './repair/judge/planWithoutSteps';
-/** @internal */
-export {
-  type ClaimRecord,
-  findReplacedClaims,
-  isRecordExpired,
-  nextClaimRecord,
-} from './assess/volumes/claimRecord';
-/** @internal */
-export { groupBy } from './lib/groupBy';
-/** @internal */
-export {
-  deletionNotice,
-  endedByDeletion,
-  isShortLived,
-  nextDigestAt,
-  returnNotice,
-} from './deletionNotices';
-export { describeUnknown, listKept, listRemains } from './remains';
-/** @internal */
-export {
-  dueProblems,
-  hasEnded,
-  type ProblemKind,
-  seriousProblems,
-  unownedNotice,
-  unownedRecovery,
-  type WaitingProblem,
-} from './adminNotices';
+export { nextTimeline } from './timeline/nextTimeline';
 /** @internal */
 export { recoveryNotice } from './timeline/recoveryNotice';
 /** @internal */
-export { nextMemberRecord } from './assess/members/nextMemberRecord';
-/** @internal */
-export { isWithinHour } from './assess/volumes/wording';
-/** @internal */
-export {
-  hasUnlocatedData,
-  outlivesItsPod,
-} from './assess/volumes/dataSurvival';
-/** @internal */
-export { isTokenRejection } from './members/consul/aclError';
-/** @internal */
-export { defersTokenCheck } from './repair/steps/aclPermissions';
-/** @internal */
-export { isMemberQuery } from './members/provider';
-/** @internal */
-export {
-  addHostConfirmations,
-  NO_ROOM_TO_CONFIRM,
-} from './repair/facts/confirmations';
+export type { TimelineChange, TimelineMarks } from './timeline/Track';
