@@ -253,7 +253,10 @@ export async function start(
   const deletions = await retry.run(() =>
     startDeletedApps({
       ...deps,
-      owners: access.owners,
+      ...access,
+      snapshotOwners,
+      notices,
+      incidents,
       backups: backups.storage?.repository,
       knex,
       store,
@@ -264,7 +267,7 @@ export async function start(
   );
   teardown.add(deletions.stop);
   const memories = [
-    deletions.known,
+    ...deletions.memories,
     adminAlerts,
     incidents,
     history,

@@ -1,14 +1,7 @@
 import { describePodsOnly } from './assess/checked';
 import { RENEWAL_MS } from './assess/consul/certificates';
 import { hasRoom } from './assess/volumes/usage';
-import { listFirst, wholeSeconds } from './lib/format';
-import {
-  AppView,
-  DeletedAppView,
-  formatAppName,
-  HealthState,
-  isWorse,
-} from './model';
+import { AppView, formatAppName, HealthState, isWorse } from './model';
 
 /** A notification for the owners of an app. */
 export interface Notice {
@@ -156,38 +149,5 @@ export function certificateNotice(
         : 'Renew the certificate, then reload the servers.'
     }`,
     severity: 'normal',
-  };
-}
-
-const DELETED_SHOWN = 5;
-
-function describeRemains({ ref, claims, backups }: DeletedAppView): string {
-  const remains = [
-    ...(claims.length > 0 ? [`PVCs: ${listFirst(claims)}.`] : []),
-    ...(backups.length > 0
-      ? [
-          `Backups: ${backups.length}, the newest from ${wholeSeconds(backups[0].createdAt)}.`,
-        ]
-      : []),
-  ];
-  return remains.length > 0
-    ? `What remains of ${ref.name} may be the last copy of its data. ${remains.join(' ')}`
-    : `No remaining PVC or backup of ${ref.name} was found.`;
-}
-
-/** The one notification about the deleted apps of a namespace. @internal */
-export function deletionNotice(apps: readonly DeletedAppView[]): Notice {
-  const [{ ref, deletedAt }] = apps;
-  const names = listFirst(apps.map(it => it.ref.name));
-  return {
-    title:
-      apps.length === 1
-        ? `${formatAppName(ref)} was deleted`
-        : `${apps.length} apps in ${ref.namespace} on ${ref.cluster} were deleted`,
-    description: [
-      `Missing since ${wholeSeconds(deletedAt)}: ${names}.`,
-      ...apps.slice(0, DELETED_SHOWN).map(describeRemains),
-    ].join(' '),
-    severity: 'high',
   };
 }

@@ -22,6 +22,7 @@ import {
   NodesView,
   ServerViewsView,
   statefulAppsAppReadPermission,
+  stringifyAppRef,
   TimelineView,
 } from '@stateful-apps/backstage-plugin-common';
 import { AppResource } from '@stateful-apps/backstage-plugin-node';
@@ -29,6 +30,7 @@ import { AppAuthorizer, EARLIER_APP } from '../auth/AppAuthorizer';
 import { LogsAccess } from '../auth/LogsAccess';
 import { AppOwners } from '../auth/owners';
 import { Clock } from '../lib/clock';
+import { DeletedApps } from '../leftovers/DeletedApps';
 import { AppStore } from '../state/AppStore';
 import { guardAppStream, guardFleetStream, ReadableApps } from './guardStreams';
 import {
@@ -79,6 +81,7 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
       ) => boolean;
       owners: AppOwners;
       store: AppStore;
+      deleted?: Pick<DeletedApps, 'readable'>;
       clock: Clock;
       auth: AuthService;
     },
@@ -114,7 +117,18 @@ export class AuthorizedStatefulAppsService implements StatefulAppsService {
     request: TimelineRequest,
     options: CallOptions,
   ): Promise<TimelineView> {
-    await this.#require(request.ref, options);
+    await this.#require(request.ref, options).catch(async refusal => {
+      // A deleted app has no owners, so its last known ones count.
+      const couldRead = await this.options.authorizer.matcher(
+        statefulAppsAppReadPermission,
+        options.credentials,
+      );
+      const id = stringifyAppRef(request.ref);
+      const found = this.options.deleted?.readable(
+        app => stringifyAppRef(app.ref) === id && couldRead(app),
+      );
+      if (!found?.length) throw refusal;
+    });
     const view = await this.options.inner.getTimeline(request, options);
     const { readsEarlier, present } =
       await this.options.authorizer.readableSets(

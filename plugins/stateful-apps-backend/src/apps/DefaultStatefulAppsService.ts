@@ -57,6 +57,7 @@ import {
   countStates,
   decodeCursor,
   encodeCursor,
+  matchesOwners,
   matchesQuery,
   pageOfRows,
   visibleClusters,
@@ -77,7 +78,7 @@ import {
 import { streamApp, streamFleet, streamLogs } from './streams';
 
 /** A timeline cursor: the timestamp and ID of the page's last entry. */
-const entrySchema = z.tuple([z.string().max(32), z.number().int()]);
+const entrySchema = z.tuple([z.string().max(32), z.int32()]);
 
 /**
  * Serves requests from the store. Decorators handle authorization and auditing.
@@ -140,7 +141,9 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       clusters.problems.length === 0;
     const among = {
       all,
-      deleted: this.options.deleted?.readable(request.couldRead),
+      deleted: entityRef
+        ? this.options.deleted?.readable(request.couldRead)
+        : undefined,
       fleet,
       progress: ofEach,
       ...(isListed && { clusters: clusters.statuses }),
@@ -176,6 +179,15 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       usesOwners || this.options.owners.load(page),
     ]);
     const owners = page.map(it => [...new Set(this.options.owners.of(it))]);
+    const recent =
+      !entityRef && (request.mine || request.owners)
+        ? await this.options.deleted?.recent(
+            app =>
+              (!claims || app.owners.some(it => claims.includes(it))) &&
+              matchesOwners(app.owners, request) &&
+              (request.couldRead?.(app) ?? true),
+          )
+        : undefined;
     const allProblems = [
       ...clusters.problems,
       ...problems,
@@ -199,7 +211,10 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       ...(progress.isLoading && { loading: true }),
       sentAt: isoTime(clock),
       ...(allProblems.length > 0 && { problems: allProblems }),
-      ...(await this.options.deleted?.describeAll(deleted)),
+      ...(await this.options.deleted?.describeAll(
+        recent ?? deleted,
+        credentials,
+      )),
     };
   }
 

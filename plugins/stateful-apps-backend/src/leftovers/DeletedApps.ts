@@ -1,20 +1,66 @@
 import {
+  AuthService,
+  BackstageCredentials,
+} from '@backstage/backend-plugin-api';
+import {
   AppListView,
+  AppRef,
+  AppRemains,
   DeletedAppView,
+  LABEL_INSTANCE,
+  LABEL_MANAGED_BY,
+  MANAGED_BY,
+  ObjectChange,
+  statefulAppsAppReadPermission,
+  statefulAppsSnapshotDownloadPermission,
 } from '@stateful-apps/backstage-plugin-common';
-import { AppResource } from '@stateful-apps/backstage-plugin-node';
+import {
+  isForeignBackup,
+  VolumeSnapshotFacts,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import {
+  AppResource,
+  CreateGateway,
+} from '@stateful-apps/backstage-plugin-node';
+import { AppAuthorizer } from '../auth/AppAuthorizer';
+import { SnapshotOwners } from '../auth/SnapshotOwners';
 import { BackupRepository } from '../backups/types';
+import { readKubeObject } from '../create/write/objects';
+import { Clock } from '../lib/clock';
+import { TimelineStore } from '../timeline/TimelineStore';
 import { FleetWatcher } from '../watch/types';
 import { KnownApp, KnownApps } from './KnownApps';
+import { watchedRemains } from './watchedRemains';
+
+/** The page does not wait longer for the names of Secrets. */
+const SECRETS_TIMEOUT_MS = 3_000;
+/** Pages poll, and each list of Secrets is a request. */
+const SECRETS_CACHE_MS = 15_000;
+/** The end of a deleted app's timeline. */
+const LAST_ENTRIES = 50;
+/** How long an owner's list shows a deletion. It spans a weekend. */
+const RECENT_MS = 3 * 24 * 3_600_000;
+const MAX_RECENT = 5;
 
 /** Describes deleted apps, with what remains of their data. */
 export class DeletedApps {
+  readonly #secretLists = new Map<
+    string,
+    { at: number; names: Promise<string[]> }
+  >();
+
   constructor(
     private readonly options: {
-      known: Pick<KnownApps, 'deleted'>;
+      known: Pick<KnownApps, 'deleted' | 'lastSeen'>;
       fleet: Pick<FleetWatcher, 'clusters'>;
       /** Absent if backups are disabled. */
       backups?: Pick<BackupRepository, 'list'>;
+      snapshotOwners: Pick<SnapshotOwners, 'recordsIn'>;
+      createGateway: Pick<CreateGateway, 'listObjects'>;
+      authorizer: Pick<AppAuthorizer, 'matcher'>;
+      auth: AuthService;
+      timelines: Pick<TimelineStore, 'list'>;
+      clock: Clock;
     },
   ) {}
 
@@ -25,37 +71,166 @@ export class DeletedApps {
       .filter(({ ref, last }) => mayRead({ ref, owners: last.owners }));
   }
 
-  /** The field of an app list, which is absent without deleted apps. */
-  async describeAll(
-    apps: KnownApp[] = [],
-  ): Promise<Pick<AppListView, 'deleted'>> {
-    if (apps.length === 0) return {};
-    return { deleted: await Promise.all(apps.map(it => this.describe(it))) };
+  /** Some of the recent deletions of apps with data that bypassed this plugin, the oldest apps first. */
+  async recent(isWanted: (app: AppResource) => boolean): Promise<KnownApp[]> {
+    const since = new Date(this.options.clock.now() - RECENT_MS).toISOString();
+    const startOf = ({ last }: KnownApp) =>
+      last.claimsSince ?? last.createdAt ?? '';
+    const candidates = this.options.known
+      .deleted()
+      .filter(it => it.last.hadData && it.deletedAt! > since)
+      .filter(({ ref, last }) => isWanted({ ref, owners: last.owners }))
+      .sort((a, b) => (startOf(a) < startOf(b) ? -1 : 1))
+      .slice(0, 2 * MAX_RECENT);
+    const isExpected = await Promise.all(
+      candidates.map(it => this.wasDeletedHere(it).catch(() => false)),
+    );
+    return candidates.filter((_, i) => !isExpected[i]).slice(0, MAX_RECENT);
   }
 
-  /** Lists only what belonged to this StatefulSet, because others of its name can have other owners. */
-  async describe({
-    ref,
-    uid,
-    last,
-    deletedAt = '',
-  }: KnownApp): Promise<DeletedAppView> {
-    const { fleet, backups } = this.options;
-    const store = fleet.clusters().get(ref.cluster)?.watcher?.store;
+  async wasDeletedHere({ ref, last }: KnownApp): Promise<boolean> {
+    const { items } = await this.options.timelines.list(ref, {
+      limit: LAST_ENTRIES,
+    });
+    const latest = items.find(it => it.reason.startsWith('App'));
+    return (
+      latest?.reason === 'AppDeleted' &&
+      Date.parse(latest.at) >= Date.parse(last.createdAt ?? '')
+    );
+  }
+
+  /** The field of an app list, which is absent without deleted apps. */
+  async describeAll(
+    apps: KnownApp[] | undefined,
+    credentials: BackstageCredentials,
+  ): Promise<Pick<AppListView, 'deleted'>> {
+    if (!apps?.length) return {};
     return {
-      ref,
-      deletedAt,
-      claims: last.claims.filter(name => {
-        const claim = store?.find(
-          'persistentvolumeclaims',
-          name,
-          ref.namespace,
-        );
-        return claim && !claim.deletionTimestamp;
-      }),
-      backups: ((await backups?.list(ref)) ?? [])
-        .filter(it => it.setUid === uid)
-        .map(({ id, createdAt }) => ({ id, createdAt })),
+      deleted: await Promise.all(
+        apps.map(it => this.describe(it, credentials)),
+      ),
     };
+  }
+
+  /** Without credentials, it has what the app's owners may see, and no Secrets: those cost a request. */
+  async describe(
+    app: KnownApp,
+    credentials?: BackstageCredentials,
+  ): Promise<DeletedAppView> {
+    const { ref, deletedAt = '' } = app;
+    return { ref, deletedAt, ...(await this.#remains(app, credentials)) };
+  }
+
+  /** What outlasts a deletion through this plugin, or its dry run. */
+  async remainsAfter(
+    ref: AppRef,
+    changes: ObjectChange[],
+    credentials: BackstageCredentials,
+  ): Promise<AppRemains | undefined> {
+    const app = this.options.known.lastSeen(ref);
+    return app && this.#remains(app, credentials, changes);
+  }
+
+  async #remains(
+    app: KnownApp,
+    credentials: BackstageCredentials | undefined,
+    changes?: ObjectChange[],
+  ): Promise<AppRemains> {
+    const named = (kind: string, change: ObjectChange['change']) =>
+      changes
+        ?.filter(it => it.object.kind === kind && it.change === change)
+        .map(it => it.object.name);
+    const watched = watchedRemains(
+      this.options.fleet.clusters().get(app.ref.cluster)?.watcher,
+      app,
+      named('PersistentVolumeClaim', 'deleted') ?? [],
+    );
+    const unknown = new Set(watched.unknown);
+    const orUnknown = <T>(key: AppRemains['unknown'][0], list: Promise<T[]>) =>
+      list.catch((): T[] => {
+        unknown.add(key);
+        return [];
+      });
+    const [secrets, snapshots, backups] = await Promise.all([
+      named('Secret', 'kept') ??
+        (credentials ? orUnknown('secrets', this.#secrets(app)) : []),
+      orUnknown(
+        'snapshots',
+        this.#snapshots(app, watched.snapshots, credentials),
+      ),
+      orUnknown('backups', this.#backups(app, credentials)),
+    ]);
+    return { ...watched, secrets, snapshots, backups, unknown: [...unknown] };
+  }
+
+  async #secrets({ ref, uid, last }: KnownApp): Promise<string[]> {
+    if (last.labels[LABEL_MANAGED_BY] !== MANAGED_BY) return [];
+    const { cluster, namespace, name } = ref;
+    const labels = { [LABEL_MANAGED_BY]: MANAGED_BY, [LABEL_INSTANCE]: name };
+    const now = this.options.clock.elapsed();
+    for (const [key, { at }] of this.#secretLists)
+      if (now - at >= SECRETS_CACHE_MS) this.#secretLists.delete(key);
+    const key = `${cluster}/${uid}`;
+    const entry = this.#secretLists.get(key) ?? {
+      at: now,
+      names: this.options.createGateway
+        .listObjects(
+          { cluster, resource: 'secrets', namespace, labels },
+          { signal: AbortSignal.timeout(SECRETS_TIMEOUT_MS) },
+        )
+        .then(all => all.map(it => readKubeObject(it).metadata.name).sort()),
+    };
+    this.#secretLists.set(key, entry);
+    return entry.names;
+  }
+
+  /** A snapshot from before the app belongs to its recorded owners. */
+  async #snapshots(
+    { ref, last }: KnownApp,
+    all: VolumeSnapshotFacts[],
+    credentials: BackstageCredentials | undefined,
+  ): Promise<string[]> {
+    const { snapshotOwners, authorizer } = this.options;
+    const isOwn = ({ creationTimestamp = '' }: VolumeSnapshotFacts) =>
+      Date.parse(creationTimestamp) >= Date.parse(last.createdAt ?? '');
+    if (all.every(isOwn)) return all.map(it => it.name).sort();
+    const records = await snapshotOwners.recordsIn(ref.cluster, ref.namespace);
+    const mayRead = credentials
+      ? await authorizer.matcher(statefulAppsAppReadPermission, credentials)
+      : ({ owners }: AppResource) =>
+          last.owners.every(it => owners.includes(it));
+    return all
+      .filter(
+        it =>
+          isOwn(it) ||
+          mayRead({ ref, owners: records.get(it.uid)?.owners ?? [] }),
+      )
+      .map(it => it.name)
+      .sort();
+  }
+
+  /** Follows the rule of `BackupAccess`, with the app's last known owners. */
+  async #backups(
+    { ref, uid, last }: KnownApp,
+    credentials: BackstageCredentials | undefined,
+  ): Promise<AppRemains['backups']> {
+    const { backups, authorizer, auth } = this.options;
+    const all = (await backups?.list(ref)) ?? [];
+    const app = { ref, setUid: uid, owners: last.owners };
+    const mayDownload =
+      credentials &&
+      auth.isPrincipal(credentials, 'user') &&
+      all.some(it => isForeignBackup(it, app))
+        ? await authorizer.matcher(
+            statefulAppsSnapshotDownloadPermission,
+            credentials,
+          )
+        : () => false;
+    return all
+      .filter(
+        it =>
+          !isForeignBackup(it, app) || mayDownload({ ref, owners: it.owners }),
+      )
+      .map(({ id, createdAt }) => ({ id, createdAt }));
   }
 }

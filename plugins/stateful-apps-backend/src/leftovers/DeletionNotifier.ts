@@ -1,47 +1,59 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
-import { NotificationService } from '@backstage/plugin-notifications-node';
-import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
-  deletionNotice,
   groupBy,
-  projectObject,
+  isShortLived,
+  nextDigestAt,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { Gateway } from '@stateful-apps/backstage-plugin-node';
-import { AppOwners } from '../auth/owners';
 import { Clock } from '../lib/clock';
 import { adviceAfter, retryDelayMs } from '../notifications/failures';
-import { toPayload } from '../notifications/notifyOwners';
 import { FleetController } from '../state/FleetController';
 import { Recreations } from '../state/Recreations';
-import { TimelineStore } from '../timeline/TimelineStore';
-import { PageReader } from '../watch/PageReader';
+import { FleetWatcher } from '../watch/types';
 import { DeletedApps } from './DeletedApps';
+import { DeletionSender } from './DeletionSender';
 import { KnownApp, KnownApps } from './KnownApps';
+import { Telling, ToldDeletions } from './ToldDeletions';
+import { watchedRemains } from './watchedRemains';
 
-const LIST_TIMEOUT_MS = 15_000;
-/** Each check for orphaned pods lists a namespace. */
-const ORPHANS_MS = 60_000;
-/** Deletions that keep coming hold back the first for at most this many delays. */
+/** Sweeps follow each other faster while apps come and go. */
+const PAUSE_MS = 10_000;
+/** Further deletions, and watches that are not live, hold back a notification for at most this many delays. */
 const MAX_DELAYS = 5;
-/** The end of a deleted app's timeline. */
-const LAST_ENTRIES = 50;
 
-/** Notifies the last known owners of deleted apps, once per namespace and across all backend replicas. */
+/** A deleted app whose owners are to be told. */
+interface Due {
+  app: KnownApp;
+  isShortLived: boolean;
+  untold: string[];
+}
+
+const namespaceOf = ({ ref }: KnownApp) => `${ref.cluster}/${ref.namespace}`;
+const keyOf = (app: KnownApp) =>
+  `${app.ref.cluster}/${app.uid}/${app.deletedAt}`;
+const tellingsOf = ({ app, untold }: Due): Telling[] =>
+  untold.map(recipient => ({ app, recipient }));
+
+/**
+ * Decides when the last known owners hear of deleted apps. Long-lived apps get
+ * one notification per namespace. Short-lived apps go into each owner's digest.
+ */
 export class DeletionNotifier {
-  /** By namespace: when it is next checked, by `Clock.elapsed`. */
-  readonly #waits = new Map<string, { at: number; failures: number }>();
+  /** Thousands of apps can wait for a digest, so each is examined once. */
+  #due = new Map<string, Due>();
+  /** A `Clock.elapsed` value. */
+  #nextAt = -Infinity;
+  #failures = 0;
 
   constructor(
     private readonly options: {
-      known: KnownApps;
-      deleted: DeletedApps;
+      known: Pick<KnownApps, 'deleted' | 'settle'>;
+      deleted: Pick<DeletedApps, 'describe' | 'wasDeletedHere'>;
+      told: ToldDeletions;
+      sender: DeletionSender;
+      fleet: Pick<FleetWatcher, 'clusters'>;
       clusters: Pick<FleetController, 'isDeleted'>;
-      owners: Pick<AppOwners, 'recipientsFor'>;
       recreations: Pick<Recreations, 'absentApp'>;
-      timelines: Pick<TimelineStore, 'list'>;
-      gateway: Gateway;
-      notifications: NotificationService;
       /** How long an app must stay away. Absent if notifications are disabled. */
       delayMs?: number;
       clock: Clock;
@@ -51,127 +63,102 @@ export class DeletionNotifier {
 
   /** Never rejects. */
   async notify(): Promise<void> {
-    const { known, clusters, delayMs, clock, logger } = this.options;
-    const open = known
-      .deleted()
-      .filter(it => !it.isSettled && clusters.isDeleted(it.ref));
-    const keyOf = ({ ref }: KnownApp) => `${ref.cluster}/${ref.namespace}`;
-    for (const apps of groupBy(open, keyOf)) {
-      const key = keyOf(apps[0]);
-      const wait = this.#waits.get(key);
-      const ages = apps.map(it => clock.now() - Date.parse(it.deletedAt ?? ''));
-      const due = apps.filter((_, index) => ages[index] >= (delayMs ?? 0));
-      // The apps of a namespace are deleted one after another.
-      const isComplete =
-        due.length === apps.length ||
-        Math.max(...ages) >= MAX_DELAYS * (delayMs ?? 0);
-      if (!isComplete || (wait && clock.elapsed() < wait.at)) continue;
-      try {
-        await this.#settle(due);
-        if (due.every(it => it.isSettled)) this.#waits.delete(key);
-        else
-          this.#waits.set(key, {
-            at: clock.elapsed() + ORPHANS_MS,
-            failures: 0,
-          });
-      } catch (error) {
-        const failures = (wait?.failures ?? 0) + 1;
-        const at = clock.elapsed() + retryDelayMs(failures);
-        this.#waits.set(key, { at, failures });
-        if (failures === 1)
-          logger.warn(
-            `Cannot notify the owners of the deleted apps in ${key}. ${adviceAfter(error)}`,
-            toError(error),
-          );
+    const { known, sender, delayMs, clock, logger } = this.options;
+    if (clock.elapsed() < this.#nextAt) return;
+    const errors: unknown[] = [];
+    // One notification that fails must not hold back the others.
+    const attempt = (work: Promise<void>) =>
+      work.catch(error => void errors.push(error));
+    const open = known.deleted().filter(it => !it.isSettled);
+    if (delayMs === undefined) await attempt(known.settle(open));
+    else {
+      const before = this.#due;
+      this.#due = new Map();
+      for (const app of open) {
+        const due = before.get(keyOf(app));
+        if (due) this.#due.set(keyOf(app), { ...due, app });
       }
+      const fresh = open.filter(it => !this.#due.has(keyOf(it)));
+      for (const app of this.#missingLongEnough(fresh, delayMs))
+        await attempt(this.#examine(app, delayMs));
+      const all = [...this.#due.values()];
+      const old = all.filter(it => !it.isShortLived);
+      for (const group of groupBy(old, it => namespaceOf(it.app)))
+        await attempt(this.#tell(group.flatMap(tellingsOf), false));
+      await attempt(this.#sendDigests(all.filter(it => it.isShortLived)));
+      await attempt(sender.tellReturns());
     }
-  }
-
-  async #settle(apps: KnownApp[]): Promise<void> {
-    const { known, recreations, delayMs } = this.options;
-    const silent: KnownApp[] = [];
-    const missed: KnownApp[] = [];
-    for (const app of apps) {
-      const { hadData, owners } = app.last;
-      if (
-        delayMs === undefined ||
-        !hadData ||
-        owners.length === 0 ||
-        (await this.#wasDeletedHere(app))
-      )
-        silent.push(app);
-      else if (!(await recreations.absentApp(app.ref))) missed.push(app);
-    }
-    if (silent.length > 0) await known.settle(silent);
-    if (missed.length === 0) return;
-    const orphaned = await this.#appsWithOrphans(missed[0].ref);
-    const stopped = missed.filter(it => !orphaned.has(it.ref.name));
-    const claimed = stopped.length > 0 ? await known.settle(stopped) : [];
-    const told = new Set<string>();
-    try {
-      await this.#send(claimed, told);
-    } catch (error) {
-      await known.reopen(
-        claimed.filter(it => it.last.owners.some(owner => !told.has(owner))),
+    this.#failures = errors.length > 0 ? this.#failures + 1 : 0;
+    this.#nextAt =
+      clock.elapsed() +
+      (this.#failures > 0 ? retryDelayMs(this.#failures) : PAUSE_MS);
+    if (this.#failures === 1)
+      logger.warn(
+        `Cannot notify the owners of deleted apps. ${adviceAfter(errors[0])}`,
+        toError(errors[0]),
       );
-      throw error;
-    }
   }
 
-  async #wasDeletedHere({ ref, last }: KnownApp): Promise<boolean> {
-    const { items } = await this.options.timelines.list(ref, {
-      limit: LAST_ENTRIES,
+  #ageOf({ deletedAt = '' }: KnownApp): number {
+    return this.options.clock.now() - Date.parse(deletedAt);
+  }
+
+  /** The apps of a namespace are deleted one after another, so the first waits for the last. */
+  #missingLongEnough(apps: KnownApp[], delayMs: number): KnownApp[] {
+    const gone = apps.filter(it => this.options.clusters.isDeleted(it.ref));
+    return groupBy(gone, namespaceOf).flatMap(group => {
+      const due = group.filter(it => this.#ageOf(it) >= delayMs);
+      const isComplete =
+        due.length === group.length ||
+        due.some(it => this.#ageOf(it) >= MAX_DELAYS * delayMs);
+      return isComplete ? due : [];
     });
-    const latest = items.find(it => it.reason.startsWith('App'));
-    return (
-      latest?.reason === 'AppDeleted' &&
-      Date.parse(latest.at) >= Date.parse(last.createdAt ?? '')
-    );
   }
 
-  /** The watch has only the pods of StatefulSets, so this lists the namespace. */
-  async #appsWithOrphans({ cluster, namespace }: AppRef): Promise<Set<string>> {
-    const { gateway } = this.options;
-    const reader = new PageReader(gateway, cluster, 'pods', namespace);
-    const names = new Set<string>();
-    for await (const { items } of reader.pages(
-      AbortSignal.timeout(LIST_TIMEOUT_MS),
-    )) {
-      for (const item of items) {
-        const pod = projectObject('pods', item);
-        if (pod?.phase === 'Running' && !pod.owner && !pod.deletionTimestamp)
-          names.add(pod.name.replace(/-\d+$/, ''));
-      }
+  /** Settles the app, makes it due, or leaves it for the next round. */
+  async #examine(app: KnownApp, delayMs: number): Promise<void> {
+    const { known, deleted, told, sender, fleet, recreations } = this.options;
+    const { hadData, owners, createdAt, claimsSince } = app.last;
+    const watcher = fleet.clusters().get(app.ref.cluster)?.watcher;
+    const { pods, unknown } = watchedRemains(watcher, app, []);
+    const isBlind = unknown.includes('pods') || unknown.includes('claims');
+    if (pods.length > 0) return;
+    if (isBlind && this.#ageOf(app) < MAX_DELAYS * delayMs) return;
+    if (await recreations.absentApp(app.ref)) return;
+    await sender.endAlert(app);
+    const isSilent =
+      !hadData || owners.length === 0 || (await deleted.wasDeletedHere(app));
+    const untold = isSilent ? [] : await told.untold(app);
+    if (untold.length === 0) {
+      await known.settle([app]);
+      return;
     }
-    return names;
+    const view = await deleted.describe(app);
+    this.#due.set(keyOf(app), {
+      app,
+      untold,
+      isShortLived: isShortLived(view, claimsSince ?? createdAt),
+    });
   }
 
-  /** Each owner hears only of its own apps. Owners of the same apps share a notification. */
-  async #send(apps: KnownApp[], told: Set<string>): Promise<void> {
-    const { deleted, owners, notifications } = this.options;
-    const appsOf = (owner: string) =>
-      apps.filter(it => it.last.owners.includes(owner));
-    const audiences = groupBy(
-      [...new Set(apps.flatMap(it => it.last.owners))],
-      owner => String(appsOf(owner).map(it => it.uid)),
-    );
-    for (const audience of audiences) {
-      const own = appsOf(audience[0]);
-      const views = await Promise.all(own.map(it => deleted.describe(it)));
-      const { entityRefs } = await owners.recipientsFor(audience);
-      await notifications.send({
-        recipients: { type: 'entity', entityRef: entityRefs },
-        // The link goes to the app's page, because its entity can go with it.
-        payload: toPayload(
-          { ref: own[0].ref, entityRefs: [] },
-          {
-            notice: deletionNotice(views),
-            topic: 'deletion',
-            incident: `${own[0].deletedAt}:${own.length}`,
-          },
-        ),
-      });
-      for (const owner of audience) told.add(owner);
+  async #sendDigests(apps: Due[]): Promise<void> {
+    const { told, clock } = this.options;
+    const ready: Telling[][] = [];
+    for (const own of groupBy(apps.flatMap(tellingsOf), it => it.recipient)) {
+      const sentAt = await told.digestTimes(own[0].recipient);
+      if (nextDigestAt(sentAt) <= clock.now()) ready.push(own);
+    }
+    await this.#tell(ready.flat(), true);
+  }
+
+  /** Another backend replica may send a part, so the database says who is left. */
+  async #tell(tellings: Telling[], isDigest: boolean): Promise<void> {
+    const { known, told, sender } = this.options;
+    await sender.tell(tellings, isDigest);
+    for (const app of new Set(tellings.map(it => it.app))) {
+      const untold = await told.untold(app);
+      this.#due.get(keyOf(app))!.untold = untold;
+      if (untold.length === 0) await known.settle([app]);
     }
   }
 }

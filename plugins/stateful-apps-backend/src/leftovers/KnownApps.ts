@@ -13,6 +13,7 @@ import { OutageLog } from '../lib/database/OutageLog';
 import { appColumns, chunkRows } from '../lib/database/queries';
 import { AppRecord, AppStore } from '../state/AppStore';
 import { FleetController } from '../state/FleetController';
+import { ClusterStore, FleetWatcher } from '../watch/types';
 
 const TABLE = 'known_apps';
 const KEY = ['cluster', 'namespace', 'name'];
@@ -22,6 +23,8 @@ const SWEEP_MS = 15_000;
 const SOON_MS = 1_000;
 /** Owners change without a change of the app, and are cached this long. */
 const REFRESH_MS = 60_000;
+/** Only another backend replica's work changes a deleted app's row. */
+const RELOAD_MS = 600_000;
 const MAX_CLAIMS = 100;
 
 /** An app as it was last seen. */
@@ -31,6 +34,10 @@ export interface KnownApp {
   uid: string;
   last: {
     createdAt?: string;
+    /** When its oldest PVC was created, if that was before the StatefulSet. */
+    claimsSince?: string;
+    /** The UID of the StatefulSet, if an operation has recreated it. */
+    setUid?: string;
     /** With `templateLabels`, they decide which entities select the app. */
     labels: Record<string, string>;
     templateLabels: Record<string, string>;
@@ -55,9 +62,12 @@ interface Options {
   knex: Knex;
   store: AppStore;
   clusters: Pick<FleetController, 'isGone' | 'isDeleted'>;
+  fleet: Pick<FleetWatcher, 'clusters'>;
   owners: Pick<AppOwners, 'load' | 'of'>;
   clock: Clock;
   logger: LoggerService;
+  /** Called on the one backend replica that first finds an app missing. */
+  onDeleted(ref: AppRef, at: string): Promise<void>;
 }
 
 function claimsOf({ identities, leftoverClaims }: AppView): string[] {
@@ -83,6 +93,7 @@ export class KnownApps {
   readonly #unsaved = new Map<string, AppRecord>();
   readonly #outage: OutageLog;
   #refreshAt = -Infinity;
+  #reloadAt = -Infinity;
 
   private constructor(private readonly options: Options) {
     this.#outage = new OutageLog('Records of deleted apps', options.logger);
@@ -100,6 +111,17 @@ export class KnownApps {
     return [...this.#apps.values()].filter(
       it => it.deletedAt && !store.get(it.ref),
     );
+  }
+
+  /** An app as it is now or, if it was deleted, as it was last seen. */
+  lastSeen(ref: AppRef): KnownApp | undefined {
+    const { store, owners } = this.options;
+    const key = stringifyAppRef(ref);
+    const known = this.#apps.get(key);
+    const record = store.get(ref) ?? this.#unsaved.get(key);
+    if (!record) return known;
+    const row = rowOf(record, owners.of(record), known);
+    return { ref, uid: row.uid, last: JSON.parse(row.record) };
   }
 
   /**
@@ -141,40 +163,22 @@ export class KnownApps {
     };
   }
 
-  /**
-   * Settles the notification of deleted apps of one namespace, in one statement.
-   *
-   * @returns those that no other backend replica had settled.
-   */
-  async settle(apps: readonly KnownApp[]): Promise<KnownApp[]> {
-    const rows: Array<{ uid: string }> = await this.#rows(apps)
-      .whereNotNull('deleted_at')
-      .whereNull('settled_at')
-      .update({ settled_at: isoTime(this.options.clock) })
-      .returning('uid');
-    for (const app of apps) app.isSettled = true;
-    return apps.filter(app => rows.some(it => it.uid === app.uid));
-  }
-
-  /** Reverts `settle`, so that the notification is retried. */
-  async reopen(apps: readonly KnownApp[]): Promise<void> {
-    await this.#rows(apps).update({ settled_at: null });
-    for (const app of apps) app.isSettled = false;
+  /** Records that the notification of deleted apps was sent, or ruled out. */
+  async settle(apps: readonly KnownApp[]): Promise<void> {
+    for (const app of apps) {
+      await this.#row(app)
+        .whereNotNull('deleted_at')
+        .update({ settled_at: isoTime(this.options.clock) });
+      app.isSettled = true;
+    }
   }
 
   async prune(before: string): Promise<void> {
     await this.options.knex(TABLE).where('deleted_at', '<', before).delete();
   }
 
-  #rows(apps: readonly KnownApp[]) {
-    const [{ ref }] = apps;
-    return this.options
-      .knex<Row>(TABLE)
-      .where({ cluster: ref.cluster, namespace: ref.namespace })
-      .whereIn(
-        'uid',
-        apps.map(it => it.uid),
-      );
+  #row({ ref, uid }: KnownApp) {
+    return this.options.knex<Row>(TABLE).where({ ...appColumns(ref), uid });
   }
 
   #take(rows: readonly Row[]): void {
@@ -218,18 +222,15 @@ export class KnownApps {
       if (app.deletedAt || store.get(app.ref) || !clusters.isGone(app.ref))
         continue;
       if (clusters.isDeleted(app.ref)) {
-        const at = isoTime(clock);
-        await this.#rows([app])
-          .whereNull('deleted_at')
-          .update({ deleted_at: at });
-        app.deletedAt = at;
+        await this.#markDeleted(app);
       } else {
         // What happens to an app that is not watched is unknown.
-        await this.#rows([app]).delete();
+        await this.#row(app).delete();
         this.#apps.delete(key);
       }
     }
-    // Another backend replica may have seen a deletion first, settled it or pruned it.
+    if (clock.elapsed() < this.#reloadAt) return;
+    this.#reloadAt = clock.elapsed() + RELOAD_MS;
     const deleted = this.deleted();
     if (deleted.length === 0) return;
     const rows = await knex<Row>(TABLE).whereNotNull('deleted_at');
@@ -237,8 +238,20 @@ export class KnownApps {
     this.#take(rows.filter(it => !this.#apps.has(stringifyAppRef(it))));
   }
 
+  async #markDeleted(app: KnownApp): Promise<void> {
+    const at = isoTime(this.options.clock);
+    const isFirst = await this.#row(app)
+      .whereNull('deleted_at')
+      .update({ deleted_at: at });
+    // Another backend replica may have seen the deletion first.
+    const row = isFirst ? undefined : await this.#row(app).first();
+    app.deletedAt = row?.deleted_at ?? at;
+    app.isSettled = Boolean(row?.settled_at);
+    if (isFirst) await this.options.onDeleted(app.ref, at);
+  }
+
   async #save(): Promise<void> {
-    const { knex, owners, store } = this.options;
+    const { knex, owners, store, fleet } = this.options;
     const records = [...this.#unsaved];
     if (records.length === 0) return;
     await owners.load(records.map(([, record]) => record));
@@ -248,7 +261,12 @@ export class KnownApps {
       // Whatever gave a deleted app its owners can have gone with it.
       const isOwnerless = present.length === 0 && !store.get(record.view.ref);
       const kept = isOwnerless && before?.uid === appUidOf(record.statefulSet);
-      const row = rowOf(record, kept ? before.last.owners : present, before);
+      const row = rowOf(
+        record,
+        kept ? before.last.owners : present,
+        before,
+        fleet.clusters().get(record.view.ref.cluster)?.watcher?.store,
+      );
       const isSame =
         before?.uid === row.uid &&
         !before.deletedAt &&
@@ -269,6 +287,7 @@ function rowOf(
   { view, statefulSet }: AppRecord,
   owners: string[],
   before: KnownApp | undefined,
+  objects?: ClusterStore,
 ): Row {
   const uid = appUidOf(statefulSet);
   const earlier = before?.uid === uid ? before.last : undefined;
@@ -276,8 +295,17 @@ function rowOf(
   const isLinked =
     view.entityRefs.length > 0 ||
     KUBERNETES_ID_ANNOTATION in statefulSet.labels;
+  const { creationTimestamp: createdAt = '', namespace } = statefulSet;
+  const [claimsSince] = [...claims]
+    .map(it => objects?.find('persistentvolumeclaims', it, namespace))
+    .map(it => it?.creationTimestamp)
+    .concat(earlier?.claimsSince)
+    .filter(at => at && Date.parse(at) < Date.parse(createdAt))
+    .sort();
   const last: KnownApp['last'] = {
     createdAt: statefulSet.creationTimestamp,
+    claimsSince,
+    ...(statefulSet.uid !== uid && { setUid: statefulSet.uid }),
     labels: statefulSet.labels,
     templateLabels: statefulSet.templateLabels,
     // The catalog can be down, or lose the entity before its StatefulSet goes.

@@ -120,13 +120,19 @@ export class LeftoversService {
         }
       }
     }
-    const deleted = await this.#deleted(filter, mayRead);
+    const deleted = await this.#deleted(filter, mayRead, credentials);
+    // Without a list of PVCs, the loop above finds no group to report a problem for.
+    if (deleted?.unknown.includes('claims') && problems.size === 0)
+      problems.add(
+        `${filter.cluster}/${filter.namespace} was not checked: its persistentvolumeclaims are not current.`,
+      );
     return { ...view, problems: [...problems], ...(deleted && { deleted }) };
   }
 
   async #deleted(
     { cluster, namespace, name }: Filter,
     mayRead: Matcher,
+    credentials: CallOptions['credentials'],
   ): Promise<LeftoverClaimsView['deleted']> {
     const { deleted } = this.options;
     const app = deleted
@@ -137,7 +143,7 @@ export class LeftoversService {
           ref.namespace === namespace &&
           ref.name === name,
       );
-    return app && deleted?.describe(app);
+    return app && deleted?.describe(app, credentials);
   }
 
   /** The PVCs of a cluster's deleted apps, from memory. A pod that the watch leaves out may still mount them. */

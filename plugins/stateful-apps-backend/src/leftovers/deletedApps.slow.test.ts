@@ -67,10 +67,8 @@ async function call(path: string, body?: object) {
   return stage.during(response.then(it => it.json()));
 }
 const ofEntity = () => call('/apps?entityRef=component:default/kv');
-const ofPage = () =>
-  call(
-    '/leftover-claims?cluster=practice&namespace=course&name=consul-persistent',
-  );
+const ofPage = (name = 'consul-persistent') =>
+  call(`/leftover-claims?cluster=practice&namespace=course&name=${name}`);
 
 function readsAsOwner(owner: string): void {
   stage.policy = () => ({
@@ -116,10 +114,17 @@ it('reports a deleted app to those who could read it, and notifies its owners on
     { claims: { length: 3 }, backups: [{ id: backupId }] },
   ]);
   expect((await ofPage()).deleted).toEqual(deleted[0]);
+  const ofOwner = () => call(`/apps?owner=${SHOP}`);
+  expect((await ofOwner()).deleted).toEqual(deleted);
+  const { items } = (await stage.api('/timeline')).body;
+  expect(items.filter((it: any) => it.reason === 'SetDeleted')).toMatchObject([
+    { at: deleted[0].deletedAt },
+  ]);
   readsAsOwner('user:default/other');
-  expect(JSON.stringify([await ofEntity(), await ofPage()])).not.toMatch(
-    /deleted|data-consul/,
-  );
+  expect((await stage.api('/timeline')).status).toBe(403);
+  expect(
+    JSON.stringify([await ofEntity(), await ofPage(), await ofOwner()]),
+  ).not.toMatch(/deleted|data-consul/);
 });
 
 it('notifies of Consul data without a PVC, also if it was deleted while no backend ran', async () => {
@@ -162,10 +167,11 @@ it('sends nothing for an app that returns in time', async () => {
   expect([told(), (await ofEntity()).deleted]).toEqual([[], undefined]);
 });
 
-it('waits while orphaned pods run', async () => {
+it('lists orphaned pods, and waits while they run', async () => {
   await start();
   remove({ propagationPolicy: 'Orphan' });
   await stage.pass(LONG_MS);
+  expect((await ofPage()).deleted.pods).toHaveLength(3);
   expect(told()).toEqual([]);
   for (const ordinal of [0, 1, 2])
     stage.world.store.delete('pods', 'course', `${stage.set}-${ordinal}`);
@@ -196,7 +202,7 @@ it('tells each owner of a deleted namespace once, and only of its own apps with 
   ]);
 });
 
-it('sends nothing for an app that this plugin deleted', async () => {
+it('lists the same remains before and after it deletes an app, and sends nothing', async () => {
   await start();
   const request = parseNginxInput({
     cluster: 'practice',
@@ -210,16 +216,101 @@ it('sends nothing for an app that this plugin deleted', async () => {
     set.metadata.annotations[OWNER] = SHOP;
   });
   await stage.pass(70_000);
-  const { body } = await stage.api(
-    '/deletion',
-    { deleteClaims: true, deleteSecrets: true },
-    { app: 'app' },
-  );
-  expect(body).toMatchObject({ outcome: 'done' });
+  const { store } = stage.world;
+  const volume = store
+    .list('persistentvolumes')
+    .find((it: any) => /-app-0$/.test(it.spec.claimRef?.name))!.metadata.name;
+  store.update('persistentvolumes', undefined, volume, (it: any) => {
+    it.spec.persistentVolumeReclaimPolicy = 'Retain';
+  });
+  await stage.pass(2_000);
+  const all = { deleteClaims: true, deleteSecrets: true };
+  const preview = await stage.api('/deletion?dryRun=true', all, { app: 'app' });
+  const { body } = await stage.api('/deletion', all, { app: 'app' });
+  expect(body).toMatchObject({
+    outcome: 'done',
+    remains: { claims: [], volumes: [volume], pods: [], unknown: [] },
+  });
+  expect(preview.body.remains).toEqual(body.remains);
   await stage.pass(LONG_MS);
+  expect((await ofPage('app')).deleted).toMatchObject(body.remains);
+  expect((await call(`/apps?owner=${SHOP}`)).deleted).toBeUndefined();
   expect(told()).toEqual([]);
   const row = await stage.knex('known_apps').where({ name: 'app' }).first();
   expect(row.record).toMatch(/shop.*"hadData":true/);
+});
+
+it('lists the backups of an earlier app of its name only to those who may see them', async () => {
+  await start();
+  const { backupId } = await stage.backUp();
+  remove();
+  await stage.pass(40_000);
+  copy(stage.set, SHOP);
+  await stage.pass(10_000);
+  remove();
+  await stage.pass(5_000);
+  readsAsOwner(SHOP);
+  expect((await ofPage()).deleted.backups).toMatchObject([{ id: backupId }]);
+
+  copy(stage.set, 'user:default/other');
+  await stage.pass(10_000);
+  remove();
+  await stage.pass(5_000);
+  readsAsOwner('user:default/other');
+  expect((await ofPage()).deleted.backups).toEqual([]);
+  stage.policy = () => ({ result: AuthorizeResult.ALLOW });
+  expect((await ofPage()).deleted.backups).toMatchObject([{ id: backupId }]);
+});
+
+it('says that PVCs are unknown while they cannot be listed', async () => {
+  await start();
+  await stage.backends[0].stop();
+  remove();
+  const list = GatewayClient.prototype.list;
+  jest
+    .spyOn(GatewayClient.prototype, 'list')
+    .mockImplementation(function failClaims(this: GatewayClient, ...request) {
+      return request[1] === 'persistentvolumeclaims'
+        ? Promise.reject(new Error('Too many requests.'))
+        : list.apply(this, request);
+    });
+  await stage.addBackend();
+  await stage.pass(LONG_MS);
+  expect(told()).toEqual([]);
+  expect(await ofPage()).toMatchObject({
+    deleted: { unknown: ['claims'] },
+    problems: [expect.stringContaining('was not checked')],
+  });
+  await stage.until(() => told().length);
+  expect(told()[0].payload.description).toMatch(/may remain: PVCs/);
+  expect(told()[0].payload.description).not.toMatch(/No remaining/);
+});
+
+it('replaces the open alert of a deleted app, and the notice of an app that returns', async () => {
+  await start();
+  const ofTopic = (topic: string) =>
+    stage.notifications.map(it => it.payload).filter(it => it.topic === topic);
+  stage.world.store.delete(
+    'persistentvolumeclaims',
+    'course',
+    `data-${stage.set}-0`,
+  );
+  await stage.until(() => ofTopic('verdict').length);
+  remove();
+  await stage.pass(LONG_MS);
+  expect(ofTopic('verdict').at(-1)).toMatchObject({
+    title: expect.stringContaining('ended: the app was deleted'),
+    scope: ofTopic('verdict')[0].scope,
+  });
+  copy(stage.set, SHOP);
+  await stage.pass(40_000);
+  expect(ofTopic('deletion')).toMatchObject([
+    { severity: 'high' },
+    {
+      title: 'course/consul-persistent on practice exists again',
+      scope: ofTopic('deletion')[0].scope,
+    },
+  ]);
 });
 
 it('forgets an app that only left the watched namespaces', async () => {

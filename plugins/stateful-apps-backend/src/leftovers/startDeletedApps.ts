@@ -1,31 +1,55 @@
 import { RootConfigService } from '@backstage/backend-plugin-api';
+import { Prunable } from '../history/retention';
 import { readNotificationDelay } from '../notifications/OwnerNotifier';
 import { Recreations } from '../state/Recreations';
+import { TimelineStore } from '../timeline/TimelineStore';
 import { DeletedApps } from './DeletedApps';
 import { DeletionNotifier } from './DeletionNotifier';
+import { DeletionSender } from './DeletionSender';
 import { KnownApps } from './KnownApps';
+import { ToldDeletions } from './ToldDeletions';
 
-type Options = { config: RootConfigService } & Parameters<
-  typeof KnownApps.load
->[0] &
-  Omit<ConstructorParameters<typeof DeletedApps>[0], 'known'> &
-  Omit<
+type Options = {
+  config: RootConfigService;
+  timelines: Pick<TimelineStore, 'add'>;
+} & Omit<
+  Parameters<typeof KnownApps.load>[0] &
+    ConstructorParameters<typeof DeletedApps>[0] &
+    ConstructorParameters<typeof DeletionSender>[0] &
     ConstructorParameters<typeof DeletionNotifier>[0],
-    'known' | 'deleted' | 'recreations'
-  >;
+  'known' | 'deleted' | 'told' | 'sender' | 'recreations' | 'onDeleted'
+>;
 
 /** Starts to record apps, and to notify the owners of deleted ones. */
 export async function startDeletedApps(
   options: Options,
-): Promise<{ known: KnownApps; deleted: DeletedApps; stop(): void }> {
-  const known = await KnownApps.load(options);
+): Promise<{ memories: Prunable[]; deleted: DeletedApps; stop(): void }> {
+  const recreations = new Recreations(options.knex);
+  const known = await KnownApps.load({
+    ...options,
+    async onDeleted(ref, at) {
+      if (await recreations.absentApp(ref)) return;
+      await options.timelines.add(ref, {
+        at,
+        lane: 'cluster',
+        reason: 'SetDeleted',
+        sentence:
+          'The StatefulSet was first found missing. It was deleted at or before this time.',
+        evidence: [],
+      });
+    },
+  });
   const deleted = new DeletedApps({ ...options, known });
+  const told = new ToldDeletions(options.knex, options.clock);
   const notifier = new DeletionNotifier({
     ...options,
     known,
     deleted,
-    recreations: new Recreations(options.knex),
+    told,
+    sender: new DeletionSender({ ...options, deleted, told }),
+    recreations,
     delayMs: readNotificationDelay(options.config),
   });
-  return { known, deleted, stop: known.start(() => notifier.notify()) };
+  const stop = known.start(() => notifier.notify());
+  return { memories: [known, told], deleted, stop };
 }

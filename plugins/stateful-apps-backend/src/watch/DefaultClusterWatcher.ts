@@ -203,6 +203,10 @@ export class DefaultClusterWatcher implements ClusterWatcher {
     this.#snapshots.start();
   }
 
+  knowsSnapshots(namespace: string): boolean {
+    return this.#snapshots.isKnown(namespace);
+  }
+
   answeredAt(): string {
     return toInstant(this.#healthCheck.answeredAt);
   }
@@ -298,9 +302,12 @@ export class DefaultClusterWatcher implements ClusterWatcher {
       freshness => freshness.resource === resource,
     )!;
     const text = `${shown.state} ${shown.message ?? ''}`.trim();
-    if (text === (this.#shown.get(resource) ?? 'loading')) return;
+    const before = this.#shown.get(resource) ?? 'loading';
+    if (text === before) return;
     this.#shown.set(resource, text);
-    this.#toLog.push(shown);
+    // The message of a partial resource changes with each object.
+    if (shown.state !== 'partial' || !before.startsWith('partial'))
+      this.#toLog.push(shown);
     this.#hasNewStates = true;
   }
 

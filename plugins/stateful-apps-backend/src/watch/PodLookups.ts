@@ -21,7 +21,7 @@ const LAST_RECHECK_MS = 300_000;
 /** A failed lookup is retried after `POLL_MS`, then less and less often. */
 const LAST_RETRY_MS = 30_000;
 
-/** A lookup that takes longer than this makes the app's pods unknown. */
+/** A lookup that takes longer than this, or waits this long while no other is answered, makes the app's pods unknown. */
 const OVERDUE_MS = 5_000;
 
 /** Missing replicas that are looked up per StatefulSet, lowest ordinals first. */
@@ -30,6 +30,10 @@ const MAX_MISSING = 16;
 interface Lookup {
   namespace: string;
   name: string;
+  /** The StatefulSet that the name points to. */
+  setName: string;
+  /** When the running request began. */
+  startedAt?: number;
   /** A `Clock.elapsed` value. */
   dueAt: number;
   recheckMs: number;
@@ -60,7 +64,7 @@ export interface PodLookupsOptions {
  *
  * - A pod that loses the label looks deleted, although it still runs. Fencing
  *   relies on pods having ended, so a pod leaves the store only after a lookup,
- *   or when another pod has its name.
+ *   when another pod has its name, or when its StatefulSet is gone too.
  * - A pod without the label can take a replica's name.
  */
 export class PodLookups {
@@ -69,6 +73,7 @@ export class PodLookups {
   readonly #unconfirmed = new Set<Lookup>();
   readonly #knownSets = new Set<string>();
   #running = 0;
+  #answeredAt = -Infinity;
   #isStopped = false;
   #cancelTimer?: () => void;
 
@@ -107,10 +112,13 @@ export class PodLookups {
           !event.uids.has(uid) && namespace === (event.namespace ?? namespace),
       );
     }
+    let hasNew = false;
     for (const { namespace = '', name } of pods) {
-      this.#add(namespace, name, { doubtedAt: clock.elapsed() });
+      const lookup = this.#add(namespace, name, { doubtedAt: clock.elapsed() });
+      if (this.#setOf(lookup)) hasNew = true;
+      else this.#drop(lookup);
     }
-    if (pods.length > 0) this.#run();
+    if (hasNew) this.#run();
   }
 
   /**
@@ -163,12 +171,13 @@ export class PodLookups {
     namespace: string,
     name: string,
     doubt: Pick<Lookup, 'doubtedAt' | 'isFirst'>,
-  ): void {
+  ): Lookup {
     const key = objectKey(namespace, name);
     const earlier = this.#lookups.get(key);
     const lookup: Lookup = {
       namespace,
       name,
+      setName: name.replace(/-\d+$/, ''),
       dueAt: this.#options.clock.elapsed(),
       recheckMs: FIRST_RECHECK_MS,
       failures: 0,
@@ -180,6 +189,19 @@ export class PodLookups {
     if (earlier) this.#unconfirmed.delete(earlier);
     this.#lookups.set(key, lookup);
     if (lookup.isFirst || lookup.problem) this.#unconfirmed.add(lookup);
+    return lookup;
+  }
+
+  /** No app depends on this name any more. A new StatefulSet has its replicas looked up again. */
+  #drop(lookup: Lookup): void {
+    const stored = this.#stored(lookup);
+    this.#remove(lookup);
+    if (stored)
+      this.#options.apply({
+        type: 'delete',
+        resource: 'pods',
+        uid: stored.uid,
+      });
   }
 
   #remove(lookup: Lookup): void {
@@ -219,7 +241,8 @@ export class PodLookups {
         lookup.doubtedAt ??= now;
       }
       if (lookup.doubtedAt === undefined || lookup.problem) continue;
-      const overdueAt = lookup.doubtedAt + OVERDUE_MS;
+      const since = lookup.isRunning ? lookup.startedAt! : this.#answeredAt;
+      const overdueAt = Math.max(lookup.doubtedAt, since) + OVERDUE_MS;
       if (overdueAt > now) next = Math.min(next, overdueAt);
       else this.#report(lookup, 'the API server has not answered');
     }
@@ -230,16 +253,14 @@ export class PodLookups {
   }
 
   #start(lookup: Lookup): void {
-    const { store, clock, apply } = this.#options;
+    const { clock } = this.#options;
     const stored = this.#stored(lookup);
-    const [, setName, ordinal] = /^(.*)-(\d+)$/.exec(lookup.name) ?? [];
-    const set = store.find('statefulsets', setName ?? '', lookup.namespace);
+    const set = this.#setOf(lookup);
+    const ordinal = lookup.name.slice(lookup.setName.length + 1);
     const index = set ? Number(ordinal) - set.startOrdinal : -1;
     const isReplica = set && index >= 0 && index < set.replicas;
-    if (lookup.doubtedAt === undefined && !(stored ? set : isReplica)) {
-      // No app depends on this name any more.
-      this.#remove(lookup);
-      if (stored) apply({ type: 'delete', resource: 'pods', uid: stored.uid });
+    if (!set || (lookup.doubtedAt === undefined && !stored && !isReplica)) {
+      this.#drop(lookup);
       return;
     }
     if (stored) lookup.doubtedAt ??= clock.elapsed();
@@ -254,9 +275,11 @@ export class PodLookups {
       this.#lookups.get(objectKey(namespace, name)) === lookup;
     this.#running += 1;
     lookup.isRunning = true;
+    lookup.startedAt = clock.elapsed();
     let waitMs = POLL_MS;
     try {
       const facts = await read(namespace, name);
+      this.#answeredAt = clock.elapsed();
       if (!isCurrent()) return;
       const stored = this.#stored(lookup);
       lookup.failures = 0;
@@ -282,6 +305,10 @@ export class PodLookups {
       lookup.dueAt = clock.elapsed() + waitMs;
       this.#run();
     }
+  }
+
+  #setOf({ namespace, setName }: Lookup): StatefulSetFacts | undefined {
+    return this.#options.store.find('statefulsets', setName, namespace);
   }
 
   #stored({ namespace, name }: Lookup): PodFacts | undefined {

@@ -54,6 +54,11 @@ export class SnapshotWatches {
     this.#stateOf('volumesnapshots');
   }
 
+  isKnown(namespace: string): boolean {
+    const state = this.#stateOf('volumesnapshots', namespace);
+    return Boolean(state?.isAbsent || state?.state === 'live');
+  }
+
   /** Resolves once the watches have ended. */
   ended(): Promise<unknown> {
     return Promise.all(this.#running.values());

@@ -152,6 +152,38 @@ describe('a pod that leaves the watch', () => {
     expect(hasLabels()).toBe(false);
   });
 
+  it('is not looked up once its StatefulSet is deleted', async () => {
+    rig.api.remove('statefulsets', statefulSet('web'));
+    await eventually(
+      () => rig.watcher.store.count('statefulsets') === 0,
+      'the deletion',
+    );
+    for (const ordinal of [0, 1, 2])
+      rig.api.remove('pods', pod('web', ordinal));
+    await rig.hasPods();
+    expect(lookups()).toEqual([]);
+  });
+
+  it('keeps its StatefulSet, and causes a relist, if a list lacks that', async () => {
+    const { api, watcher } = rig;
+    await api.kill();
+    await rig.becomes('statefulsets', 'stale');
+    api.remove('statefulsets', statefulSet('web'));
+    api.compactedTo = Number(api.version);
+    await api.listen();
+    await until(() => api.count('list', 'statefulsets') >= 3, 'relists', 500);
+    expect(watcher.store.count('statefulsets')).toBe(1);
+    expect(rig.freshness('statefulsets').state).toBe('stale');
+
+    api.put('statefulsets', statefulSet('web'));
+    await until(
+      () => rig.freshness('statefulsets').state === 'live',
+      'live',
+      500,
+    );
+    expect(watcher.store.count('statefulsets')).toBe(1);
+  });
+
   it('is no longer polled once it has the label again', async () => {
     rig.api.put('pods', unlabelled(pod('web', 1)));
     await eventually(() => !hasLabels(), 'the lookup');

@@ -2,6 +2,7 @@ import {
   FreshnessState,
   ResourceName,
 } from '@stateful-apps/backstage-plugin-common';
+import { distrustMissingSets } from './distrustMissingSets';
 import { keepOtherEvents, NormalEventWatcher } from './NormalEventWatcher';
 import { PodLookups } from './PodLookups';
 import { PodSearch } from './PodSearch';
@@ -76,6 +77,8 @@ export class TargetedReads {
           apply: event => this.#lookups.apply(event),
           confirm: event => this.#lookups.confirm(event),
         };
+      case 'statefulsets':
+        return { confirm: distrustMissingSets(store, apply) };
       case 'events':
         return {
           selectors: { fieldSelector: 'type=Warning' },

@@ -79,6 +79,11 @@ export interface ClusterStore {
   volumesNamedAfter(set: StatefulSetFacts): PersistentVolumeFacts[];
   /** The VolumeSnapshots of such PVCs. */
   snapshotsOf(set: StatefulSetFacts): VolumeSnapshotFacts[];
+  /** The PersistentVolumes and VolumeSnapshots of every PVC that had this name. */
+  copiesOfClaim(
+    namespace: string,
+    name: string,
+  ): { volumes: PersistentVolumeFacts[]; snapshots: VolumeSnapshotFacts[] };
   attachmentsOf(persistentVolumeName: string): VolumeAttachmentFacts[];
   budgetsIn(namespace: string, labels?: Labels): DisruptionBudgetFacts[];
   /** Here and for Services and PDBs, labels narrow the search, but the result can have objects that do not match. */
@@ -169,6 +174,8 @@ export interface ClusterWatcher {
   snapshots(set: StatefulSetFacts): SnapshotInputs | undefined;
   /** Fills the store with VolumeSnapshots even if no app has a PVC. */
   watchSnapshots(): void;
+  /** Whether the store has all VolumeSnapshots of the namespace. Starts their watch. */
+  knowsSnapshots(namespace: string): boolean;
   /** When the API server was last known to respond, ISO 8601. */
   answeredAt(): string;
   counters(resource: ResourceName): Readonly<WatchCounters>;

@@ -158,7 +158,7 @@ export interface AppListView {
    * complete.
    */
   problems?: string[];
-  /** With `entityRef=`: the entity's deleted apps that the caller could read. Absent if there are none. */
+  /** Deleted apps that the caller could read. With `entityRef=`: the entity's. With `mine=` or `owner=`: up to five with data, deleted outside this plugin in the last three days. Absent if there are none. */
   deleted?: DeletedAppView[];
 }
 

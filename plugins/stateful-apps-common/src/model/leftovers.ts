@@ -28,13 +28,29 @@ export interface LeftoverClaimsView {
   deleted?: DeletedAppView;
 }
 
+/** What outlasts an app's StatefulSet, as far as the caller may see it. @public */
+export interface AppRemains {
+  /** The names of its PVCs. */
+  claims: string[];
+  /** The PersistentVolumes that are retained without their PVC. */
+  volumes: string[];
+  /** The Secrets that this plugin created for it. */
+  secrets: string[];
+  /** Its pods that still run. */
+  pods: string[];
+  /** The VolumeSnapshots of its PVCs. */
+  snapshots: string[];
+  /** The backups of every app of its name, newest first. */
+  backups: Array<{ id: string; createdAt: string }>;
+  /** The lists that may be incomplete, because their source could not be read. */
+  unknown: Array<
+    'claims' | 'volumes' | 'secrets' | 'pods' | 'snapshots' | 'backups'
+  >;
+}
+
 /** An app whose StatefulSet was deleted after the backend had seen it. @public */
-export interface DeletedAppView {
+export interface DeletedAppView extends AppRemains {
   ref: AppRef;
   /** When the backend first found it missing, ISO 8601. */
   deletedAt: string;
-  /** The names of its PVCs that remain. */
-  claims: string[];
-  /** Its backups that remain, newest first. */
-  backups: Array<{ id: string; createdAt: string }>;
 }

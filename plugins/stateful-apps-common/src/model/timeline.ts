@@ -29,7 +29,7 @@ export interface TimelineEntry {
    * - Pod: `PodCreated`, `PodEnding`, `PodGone`, `PodReplaced`, `PodMoved`, `ContainerRestarted`
    * - Member: `MemberJoined`, `MemberLeft`, `MemberFailed`, `BecameVoter`, `LostVote`, `StartedWithoutData`, `LeaderElected`, `LeaderLost`, `DataRestored`
    * - PVC: `ClaimCreated`, `ClaimBound`, `ClaimLost`, `ClaimDeleted`
-   * - Cluster: `Scaled`, `RevisionChanged`, `SetMadeAnew`, `NodeReady`, `NodeNotReady`, `NodeCordoned`, `NodeUncordoned`
+   * - Cluster: `Scaled`, `RevisionChanged`, `SetDeleted`, `SetMadeAnew`, `NodeReady`, `NodeNotReady`, `NodeCordoned`, `NodeUncordoned`
    * - Action: `AppCreated`, `AppChanged`, `AppDeleted`, `RepairStarted`, `RepairDone`, `RepairStopped`, `RepairNeedsPerson`
    */
   reason: string;

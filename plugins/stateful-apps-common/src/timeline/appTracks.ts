@@ -8,7 +8,7 @@ const FIELDS: Record<
 > = {
   'metadata.uid': () => ({
     reason: 'SetMadeAnew',
-    sentence: 'The StatefulSet was deleted and recreated.',
+    sentence: 'The StatefulSet was created again, after an earlier deletion.',
   }),
   'spec.replicas': ({ from, to }) => ({
     reason: 'Scaled',
@@ -32,10 +32,15 @@ export const setTrack: Track = {
       ['status.updateRevision', status.updateRevision],
     ]);
   },
-  describe(change, { view }) {
+  describe(change, { inputs, view }) {
     const { subject, from, to } = change;
     if (from === undefined || to === undefined) return undefined;
+    // A StatefulSet that an operation has recreated carries the first one's timestamp.
+    const { firstUid, creationTimestamp } = inputs.statefulSet;
+    const createdAt =
+      subject === 'metadata.uid' && !firstUid && creationTimestamp;
     return {
+      ...(createdAt && { at: new Date(createdAt).toISOString() }),
       lane: 'cluster',
       ...FIELDS[subject](change),
       evidence: [evidence(`StatefulSet/${view.ref.name}`, subject, to)],

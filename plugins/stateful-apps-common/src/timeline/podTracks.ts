@@ -81,7 +81,7 @@ export const podTrack: Track = {
       lane: 'identity',
       ordinal,
       reason: 'PodGone',
-      sentence: `Pod ${name} was deleted without a graceful termination.`,
+      sentence: `Pod ${name} was found missing. Its termination was not observed.`,
       evidence: [evidence(`Pod/${name}`, 'metadata.name', 'not found')],
     };
   },

@@ -135,6 +135,16 @@ export class DefaultClusterStore implements ClusterStore {
     return ofClaims(set, this.indexes.snapshotsByClaimStem, it => it.claim);
   }
 
+  copiesOfClaim(namespace: string, name: string) {
+    const key = stemKey(namespace, name);
+    const isIt = (claim = '') => originOfClaim(claim) === name;
+    const { volumesByClaimStem, snapshotsByClaimStem } = this.indexes;
+    return {
+      volumes: volumesByClaimStem.get(key).filter(it => isIt(it.claim?.name)),
+      snapshots: snapshotsByClaimStem.get(key).filter(it => isIt(it.claim)),
+    };
+  }
+
   attachmentsOf(persistentVolumeName: string) {
     return this.indexes.attachmentsByVolume.get(persistentVolumeName);
   }

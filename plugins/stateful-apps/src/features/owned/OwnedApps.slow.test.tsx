@@ -55,6 +55,26 @@ it.each([
   expect(screen.getByText(title)).toBeInTheDocument();
 });
 
+it('lists a deleted app instead of the all-clear', async () => {
+  const backend = new FakeBackend([appView(2)]);
+  backend.list.deleted = [
+    {
+      ref: { cluster: 'east', namespace: 'shop', name: 'db' },
+      deletedAt: '2026-11-22T10:00:00Z',
+      claims: ['data-db-0'],
+      volumes: [],
+      secrets: [],
+      pods: [],
+      snapshots: [],
+      backups: [],
+      unknown: [],
+    },
+  ];
+  showGroup(backend);
+  await screen.findByText('shop/db on east was deleted');
+  expect(screen.queryByText(/No failure found/)).toBeNull();
+});
+
 it('says if more apps need attention than fit', async () => {
   const backend = new FakeBackend([consulQuorumLost()]);
   const [row] = backend.list.items;

@@ -1,12 +1,14 @@
 import { Link } from '@backstage/core-components';
 import { useApi, useApiHolder } from '@backstage/core-plugin-api';
 import { routeResolutionApiRef } from '@backstage/frontend-plugin-api';
+import Box from '@material-ui/core/Box';
 import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import Skeleton from '@material-ui/lab/Skeleton';
 import {
   AppListView,
   statefulAppsAppReadPermission,
+  stringifyAppRef,
 } from '@stateful-apps/backstage-plugin-common';
 import { useSyncExternalStore } from 'react';
 import { statefulAppsApiRef } from '../../api';
@@ -24,6 +26,7 @@ import { troublesOf } from '../../model/troubles';
 import { rootRouteRef } from '../../routes';
 import { AppLine } from '../entity/AppLine';
 import { ClusterProblems } from '../fleet/ClusterProblems';
+import { DeletedAppAlert } from '../volumes/DeletedApp';
 
 const MAX_LINES = 5;
 const POLL_MS = 10_000;
@@ -72,7 +75,14 @@ function OwnedAppList({ owner }: { owner?: string }) {
       </div>
     );
 
-  const { items, total, clusters, problems, loading } = state.data;
+  const {
+    items,
+    total,
+    clusters,
+    problems,
+    loading,
+    deleted = [],
+  } = state.data;
   const troubled = items.filter(it => it.state !== 'healthy' || it.isFilling);
   const totals = troublesOf(state.data, t)
     .map(it => `${it.word} ${it.count}`)
@@ -89,6 +99,11 @@ function OwnedAppList({ owner }: { owner?: string }) {
         </Alert>
       )}
       <ClusterProblems clusters={clusters} problems={problems} />
+      {deleted.map(app => (
+        <Box key={stringifyAppRef(app.ref)} mb={1}>
+          <DeletedAppAlert app={app} hasLink />
+        </Box>
+      ))}
       {troubled.slice(0, MAX_LINES).map(summary => (
         <AppLine key={summary.id} summary={summary} isOutdated={isOutdated} />
       ))}
@@ -97,7 +112,7 @@ function OwnedAppList({ owner }: { owner?: string }) {
         component="div"
         style={{ marginTop: troubled.length && 16 }}
       >
-        {troubled.length === 0 &&
+        {troubled.length + deleted.length === 0 &&
           (total > 0 ? t('owned.fine', { count: total }) : t('owned.none'))}
         {troubled.length > MAX_LINES && t('owned.more', { totals })}{' '}
         {mayLackAccess && t('owned.onlyReadable')}{' '}

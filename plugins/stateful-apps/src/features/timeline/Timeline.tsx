@@ -50,10 +50,10 @@ function SaveTimeline({ app, checked }: { app: AppRef; checked: Checked }) {
 }
 
 /** The entries, with a note if some may be missing. */
-function TimelineList({ view }: { view: AppView }) {
+function TimelineList({ app, view }: { app: AppRef; view?: AppView }) {
   const t = useText();
-  const { ref, notLive, timeline } = view;
-  const { showOlder, ...answer } = useTimeline(ref, timeline);
+  const notLive = view?.notLive ?? [];
+  const { showOlder, ...answer } = useTimeline(app, view?.timeline);
   return (
     <AsyncContent answer={answer} of="timeline">
       {found => (
@@ -65,7 +65,7 @@ function TimelineList({ view }: { view: AppView }) {
               })}
             </Typography>
           )}
-          <Entries view={view} timeline={found} />
+          <Entries app={app} checked={view?.verdict.checked} timeline={found} />
           {found.nextCursor && (
             <TextButton disabled={answer.isLoading} onClick={showOlder}>
               {t('timeline.older')}
@@ -77,9 +77,12 @@ function TimelineList({ view }: { view: AppView }) {
   );
 }
 
-function Entries(props: { view: AppView; timeline: TimelineView }) {
-  const { ref } = props.view;
-  const { checked } = props.view.verdict;
+function Entries(props: {
+  app: AppRef;
+  checked: Checked;
+  timeline: TimelineView;
+}) {
+  const { app: ref, checked } = props;
   const { items } = props.timeline;
   const t = useText();
   const rows = useMemo(
@@ -102,7 +105,17 @@ export function Timeline({ view }: { view: AppView }) {
   const t = useText();
   return (
     <Section title={t('timeline.title')}>
-      <TimelineList view={view} />
+      <TimelineList app={view.ref} view={view} />
+    </Section>
+  );
+}
+
+/** What happened to an app that no longer exists. */
+export function PastTimeline({ app }: { app: AppRef }) {
+  const t = useText();
+  return (
+    <Section heading="h2" title={t('timeline.title')}>
+      <TimelineList app={app} />
     </Section>
   );
 }

@@ -13,6 +13,11 @@ const deleted: DeletedAppView = {
   ref: { cluster: 'east', namespace: 'course', name: 'consul' },
   deletedAt: '2026-11-22T10:00:00Z',
   claims: ['data-consul-0', 'data-consul-1'],
+  volumes: ['pv-2'],
+  secrets: ['consul-gossip'],
+  pods: ['consul-0'],
+  snapshots: [],
+  unknown: ['snapshots'],
   backups: [{ id: 'newest', createdAt: '2026-11-22T09:00:00Z' }],
 };
 const TITLE = 'course/consul on east was deleted';
@@ -33,6 +38,20 @@ describe('a deleted app', () => {
           { status: 403 },
         ),
       ),
+      http.get('*/timeline', () =>
+        HttpResponse.json({
+          asOf: deleted.deletedAt,
+          items: [
+            {
+              at: deleted.deletedAt,
+              lane: 'cluster',
+              reason: 'SetDeleted',
+              sentence: 'The StatefulSet was first found missing.',
+              evidence: [],
+            },
+          ],
+        }),
+      ),
       ...backend.handlers,
     );
     renderWithBackend(element, { entity: consulEntity });
@@ -42,7 +61,7 @@ describe('a deleted app', () => {
     show(<StatefulCard />);
     await screen.findByText(TITLE);
     expect(screen.getByRole('alert')).toHaveTextContent(
-      '2 PVCs remain. 1 backup remains.',
+      '2 PVCs remain. 1 retained PersistentVolume remains. 1 pod still runs. 1 backup remains. These could not be checked, and may remain: VolumeSnapshots.',
     );
     expect(screen.getByRole('link', { name: /what remains/ })).toHaveAttribute(
       'href',
@@ -53,10 +72,16 @@ describe('a deleted app', () => {
   it.each([
     ['the tab', <EntityStateful />],
     ['its page, also for a former owner', <AppBoard app={deleted.ref} />],
-  ])('is on %s, with its backups', async (_, element) => {
+  ])('is on %s, with its remains and its timeline', async (_, element) => {
     show(element);
     await screen.findByText(TITLE);
+    expect(
+      screen.getByRole('list', { name: 'What remains' }),
+    ).toHaveTextContent(
+      /PersistentVolume pv-2.*Secret course\/consul-gossip.*Pod course\/consul-0/,
+    );
     expect(screen.getByText('newest')).toBeInTheDocument();
+    await screen.findByText(/first found missing/);
     expect(screen.queryByText(/No StatefulSet found/)).toBeNull();
   });
 });

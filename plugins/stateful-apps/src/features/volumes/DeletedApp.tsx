@@ -7,9 +7,11 @@ import AlertTitle from '@material-ui/lab/AlertTitle';
 import { AppRef, DeletedAppView } from '@stateful-apps/backstage-plugin-common';
 import {
   appPagePath,
+  describeUnknown,
   formatAppName,
+  listRemains,
 } from '@stateful-apps/backstage-plugin-common/internal';
-import { useReducer } from 'react';
+import { lazy, Suspense, useReducer } from 'react';
 import useAsync from 'react-use/esm/useAsync';
 import { statefulAppsApiRef } from '../../api';
 import { Section } from '../../components/Section';
@@ -19,6 +21,10 @@ import { useText } from '../../hooks/useText';
 import { formatTime } from '../../model/format';
 import { visibleText } from '../../model/text';
 import { DeletedSets } from './DeletedSets';
+
+const PastTimeline = lazy(() =>
+  import('../timeline/Timeline').then(it => ({ default: it.PastTimeline })),
+);
 
 const REFRESH_MS = 10_000;
 const BACKUPS_SHOWN = 5;
@@ -47,9 +53,10 @@ export function DeletedAppAlert(props: {
   /** Adds a link to the app's page, which lists what remains. */
   hasLink?: boolean;
 }) {
-  const { ref, deletedAt, claims, backups } = props.app;
+  const { ref, deletedAt, claims, volumes, pods, backups, unknown } = props.app;
   const t = useText();
   const hasRemains = claims.length + backups.length > 0;
+  const isSure = !unknown.includes('claims') && !unknown.includes('backups');
   return (
     <Alert severity="warning">
       <AlertTitle>
@@ -58,9 +65,13 @@ export function DeletedAppAlert(props: {
       {[
         t('deletedApp.since', { time: formatTime(deletedAt) }),
         claims.length > 0 && t('deletedApp.claims', { count: claims.length }),
+        volumes.length > 0 &&
+          t('deletedApp.volumes', { count: volumes.length }),
+        pods.length > 0 && t('deletedApp.pods', { count: pods.length }),
         backups.length > 0 &&
           t('deletedApp.backups', { count: backups.length }),
-        !hasRemains && t('deletedApp.nothing'),
+        !hasRemains && isSure && t('deletedApp.nothing'),
+        describeUnknown(unknown),
       ]
         .filter(Boolean)
         .join(' ')}{' '}
@@ -73,12 +84,26 @@ export function DeletedAppAlert(props: {
   );
 }
 
-/** A deleted app, with its remaining PVCs, VolumeSnapshots and backups. */
+/** A deleted app, with everything that remains of it. */
 export function DeletedApp({ app }: { app: DeletedAppView }) {
   const t = useText();
+  const remains = listRemains(app.ref.namespace, app);
   return (
     <Box mb={2}>
       <DeletedAppAlert app={app} />
+      {remains.length > 0 && (
+        <Section heading="h2" title={t('deletedApp.remains')}>
+          <Typography
+            component="ul"
+            variant="body2"
+            aria-label={t('deletedApp.remains')}
+          >
+            {remains.map(line => (
+              <li key={line}>{visibleText(line)}</li>
+            ))}
+          </Typography>
+        </Section>
+      )}
       <DeletedSets filter={app.ref} />
       {app.backups.length > 0 && (
         <Section heading="h2" title={t('deletedApp.backupsTitle')}>
@@ -97,6 +122,9 @@ export function DeletedApp({ app }: { app: DeletedAppView }) {
           </Box>
         </Section>
       )}
+      <Suspense fallback={null}>
+        <PastTimeline app={app.ref} />
+      </Suspense>
     </Box>
   );
 }

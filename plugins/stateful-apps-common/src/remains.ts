@@ -1,0 +1,59 @@
+import { wholeSeconds } from './lib/format';
+import { AppRemains, DeleteAppResult } from './model';
+
+const KINDS = {
+  claims: 'PersistentVolumeClaim',
+  volumes: 'PersistentVolume',
+  secrets: 'Secret',
+  pods: 'Pod',
+  snapshots: 'VolumeSnapshot',
+} as const;
+
+const PLURALS: Record<AppRemains['unknown'][number], string> = {
+  claims: 'PVCs',
+  volumes: 'retained PersistentVolumes',
+  secrets: 'Secrets',
+  pods: 'running pods',
+  snapshots: 'VolumeSnapshots',
+  backups: 'backups',
+};
+
+/** One line for each remaining object, and one for all backups. */
+export function listRemains(namespace: string, remains: AppRemains): string[] {
+  const { backups } = remains;
+  const lines = (Object.keys(KINDS) as Array<keyof typeof KINDS>).flatMap(key =>
+    remains[key].map(
+      name =>
+        `${KINDS[key]} ${key === 'volumes' ? '' : `${namespace}/`}${name}`,
+    ),
+  );
+  if (backups.length === 0) return lines;
+  const at = wholeSeconds(backups[0].createdAt);
+  return [
+    ...lines,
+    backups.length === 1
+      ? `1 backup, from ${at}`
+      : `${backups.length} backups, the newest from ${at}`,
+  ];
+}
+
+/** What outlasts a deletion. `changes` was read directly, so it can have objects that the watch lacks. */
+export function listKept(
+  namespace: string,
+  { changes, remains }: Pick<DeleteAppResult, 'changes' | 'remains'>,
+): string[] {
+  const kept = changes
+    .filter(it => it.change === 'kept')
+    .map(({ object }) => `${object.kind} ${namespace}/${object.name}`);
+  return [
+    ...new Set([...kept, ...(remains ? listRemains(namespace, remains) : [])]),
+  ];
+}
+
+/** The sentence about what could not be read, if anything. */
+export function describeUnknown(
+  unknown: AppRemains['unknown'] = [],
+): string | undefined {
+  if (unknown.length === 0) return undefined;
+  return `These could not be checked, and may remain: ${unknown.map(it => PLURALS[it]).join(', ')}.`;
+}
