@@ -94,6 +94,18 @@ it('rolls back the change before a restart', async () => {
   expect(await images()).toEqual(['nginx:stable']);
 });
 
+it('does not roll back to an image that could not be pulled', async () => {
+  const { template } = structuredClone(set().spec);
+  template.spec.containers[0].image = 'nowhere/nothing:1';
+  await stage.write('kubectl', { spec: { template } });
+  await stage.pass(30_000);
+  expect((await run({ repair: 'roll-back' })).plan.loss).toBeUndefined();
+  const { body } = await stage.api('/repair-plan?repair=roll-back');
+  expect(body.guards[0].sentence).toContain(
+    'nowhere/nothing:1 could not be pulled',
+  );
+});
+
 it('states no loss for a rescued PVC', async () => {
   stage.world.store.delete('persistentvolumeclaims', 'course', 'html-app-0');
   const plan = await stage.until(async () => {

@@ -32,6 +32,8 @@ export interface Round {
   replicas?: number;
   /** The revision that the pod template is set to. */
   revision?: string;
+  /** The revision that a paced change sets, even if no pod starts from it. */
+  template?: string;
   /** The PVCs that a step deletes with their data. */
   deletedClaims: string[];
   /** The PVCs that Kubernetes deletes because of the retention policy. */
@@ -103,6 +105,7 @@ export function roundsOf(
         break;
       case 'sets-template':
         template = effect.revision;
+        round.template = template;
         break;
       case 'scales':
         round.replicas = effect.replicas;

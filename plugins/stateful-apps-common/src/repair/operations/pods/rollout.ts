@@ -5,7 +5,7 @@ import { assessPatroni } from '../../../assess/replication/patroni';
 import { WAITS } from '../../../assess/waits/WAITS';
 import { listNames } from '../../../lib/format';
 import { shellCommand } from '../../../lib/shell';
-import { ControllerRevisionFacts, RepairStep } from '../../../model';
+import { AppInputs, ControllerRevisionFacts, RepairStep } from '../../../model';
 import {
   failedGuard,
   OperationCase,
@@ -100,6 +100,30 @@ function planFreeRollout(subject: OperationCase): OperationResult {
   };
 }
 
+/** The image of a revision that a rollback has left, and that a pod failed to pull. */
+function failedImage(
+  { events, pods }: AppInputs,
+  revision: ControllerRevisionFacts,
+  current: ControllerRevisionFacts | undefined,
+): string | undefined {
+  if ((revision.creationTimestamp ?? '') < (current?.creationTimestamp ?? ''))
+    return undefined;
+  const running = pods.filter(isReady).flatMap(it => it.containers);
+  return revision.containers?.find(
+    ({ image }) =>
+      !running.some(it => it.image === image) &&
+      events.some(it => it.message.includes(`Failed to pull image "${image}"`)),
+  )?.image;
+}
+
+/** A revision holds only the checksum of inline pages. */
+function differsInConfigMap(
+  ...revisions: Array<ControllerRevisionFacts | undefined>
+): boolean {
+  const [from, to] = revisions.map(it => it?.pageSource);
+  return from !== to && [from, to].every(it => it?.startsWith('configMap:'));
+}
+
 /**
  * Restores the pod template of the previous revision, like
  * `kubectl rollout undo`.
@@ -126,7 +150,7 @@ function planRollBack(subject: OperationCase): OperationResult {
   // A finished restart is no change to take back. An unfinished one is.
   const differs = ({ templateHash }: ControllerRevisionFacts) =>
     Number(isStrategyBorrowed(set) || templateHash !== current?.templateHash);
-  const [before] = inputs.controllerRevisions
+  const earlier = inputs.controllerRevisions
     .filter(({ name }) => name !== set.status.updateRevision)
     .sort(
       (a, b) =>
@@ -134,8 +158,25 @@ function planRollBack(subject: OperationCase): OperationResult {
         differs(b) - differs(a) ||
         b.revision - a.revision,
     );
-  if (!before) {
+  if (earlier.length === 0) {
     return failedGuard('Applies', `${set.name} has no previous revision.`);
+  }
+  const before = earlier.find(it => !failedImage(inputs, it, current));
+  if (!before) {
+    return failedGuard(
+      'Applies',
+      `${set.name} has no previous revision that works: the image ${failedImage(inputs, earlier[0], current)} could not be pulled.`,
+    );
+  }
+  if (differsInConfigMap(current, before)) {
+    return failedGuard(
+      'Applies',
+      `Revision ${before.revision} had other pages, which ConfigMap ${set.name}-html no longer holds. ${
+        subject.source
+          ? 'Revert the change in the source.'
+          : 'Select Change settings, and enter the earlier values.'
+      }`,
+    );
   }
   if ((before.creationTimestamp ?? '') < (set.recreatedAt ?? '')) {
     return failedGuard(
