@@ -1,7 +1,8 @@
 import { RepairRun } from '@stateful-apps/backstage-plugin-common';
 import { LifetimeStage } from './LifetimeStage';
 
-const HTML = '/usr/share/nginx/html';
+/** Another page source replaces this file, and keeps files that it did not write. */
+const PAGE = '/usr/share/nginx/html/index.html';
 
 /** The acknowledged writes that an app must still have. Each nginx replica has only its own. */
 export class Ledger {
@@ -23,7 +24,7 @@ export class Ledger {
     const key = `write-${++this.#attempts}-end`;
     const script = this.isConsul
       ? `consul kv put ledger/${key} 1`
-      : `echo 1 > ${HTML}/${key}`;
+      : `echo ${key} >> ${PAGE}`;
     if ((await this.stage.sh(ordinal, script)) === undefined) return false;
     this.writes++;
     this.#set([...this.#due, { key, ordinal }]);
@@ -34,7 +35,7 @@ export class Ledger {
   async missing(ordinal: number): Promise<string[] | undefined> {
     const found = await this.stage.sh(
       ordinal,
-      this.isConsul ? 'consul kv export -stale ledger/' : `ls ${HTML}`,
+      this.isConsul ? 'consul kv export -stale ledger/' : `cat ${PAGE}`,
     );
     return found === undefined
       ? undefined

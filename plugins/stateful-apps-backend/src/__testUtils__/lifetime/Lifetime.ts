@@ -31,6 +31,7 @@ export class Lifetime {
     private readonly stage: LifetimeStage,
     private readonly shape: Shape,
     private readonly seed = 0,
+    private readonly pick = pickStep,
   ) {
     this.owner = new Owner(stage, requestOf(shape, stage));
   }
@@ -52,7 +53,7 @@ export class Lifetime {
 
   /** Default: a step that the seed picks. */
   play(
-    step = pickStep(() => this.#random(), this.#view, this.stage.storageClass),
+    step = this.pick(() => this.#random(), this.#view, this.stage.storageClass),
   ): Promise<void> {
     const { during, ...what } = step;
     this.#steps.push(step);
