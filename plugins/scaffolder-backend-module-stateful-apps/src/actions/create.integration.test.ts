@@ -56,6 +56,15 @@ describe('the actions that create apps', () => {
     expect(rig.log).toContain('nothing to change');
   });
 
+  it('gives the address that an existing app has, not that of a new one', async () => {
+    rig.apps.createAnswer = { security: { tls: false, acls: false } };
+    await rig.run(CONSUL, { ...place, name: 'registry' });
+    expect(rig.outputs).toMatchObject({
+      address: 'http://registry-client.course.svc:8500',
+      clientAccess: '',
+    });
+  });
+
   it('does not write again in a task that is recovered', async () => {
     await rig.run(CONSUL, consul);
     const { changes } = rig.outputs;
@@ -210,12 +219,19 @@ describe('the actions that create apps', () => {
       const render = async more => {
         await rig.run(
           id,
-          { ...place, name: 'app', mode: 'render', ...more },
+          {
+            ...place,
+            name: 'app',
+            mode: 'render',
+            ...(id === CONSUL && { tls: true, acls: true }),
+            ...more,
+          },
           { workspacePath: workspace.path },
         );
         return workspace.content({ shouldReadAsText: true })['app.yaml'];
       };
-      expect(await render({})).not.toContain('cost-center');
+      await expect(render({})).rejects.toThrow('useDefaults: required');
+      expect(await render({ useDefaults: false })).not.toContain('cost-center');
       expect(await render({ useDefaults: true })).toContain(
         'cost-center: shop',
       );
@@ -225,7 +241,12 @@ describe('the actions that create apps', () => {
   it('renders files into the workspace without calling the backend', async () => {
     await rig.run(
       CONSUL,
-      { ...consul, mode: 'render', targetPath: 'manifests' },
+      {
+        ...consul,
+        mode: 'render',
+        targetPath: 'manifests',
+        useDefaults: false,
+      },
       { workspacePath: workspace.path },
     );
     expect(rig.apps.calls).toEqual([]);

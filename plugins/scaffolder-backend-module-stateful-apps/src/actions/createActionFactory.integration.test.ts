@@ -166,7 +166,7 @@ describe('rendering', () => {
   async function render(input) {
     await rig.run(
       'stateful-apps:nginx:create',
-      { ...ref, mode: 'render', ...input },
+      { ...ref, mode: 'render', useDefaults: false, ...input },
       { workspacePath: workspace.path },
     );
     return parseAllDocuments(
@@ -190,9 +190,21 @@ describe('rendering', () => {
     const html = { source: 'git', repository: 'https://a.example/b' };
     const text = async input =>
       JSON.stringify(await render({ html, ...input }));
-    expect(await text({ useDefaults: true })).not.toContain('git remote');
+    await expect(text({})).rejects.toThrow('gitLfs: required');
     expect(await text({ gitLfs: 'false' })).not.toContain('git remote');
     expect(await text({ gitLfs: true })).toContain('git remote');
+  });
+
+  it('pulls Git only if absent in a new app, and leaves the PVC template unmarked', async () => {
+    const html = { source: 'git', repository: 'https://a.example/b' };
+    const specOf = async useDefaults =>
+      (await render({ html, gitLfs: true, useDefaults })).spec;
+    const policyOf = ({ template }) =>
+      template.spec.initContainers[0].imagePullPolicy;
+    const spec = await specOf(true);
+    expect(policyOf(spec)).toBe('IfNotPresent');
+    expect(spec.volumeClaimTemplates[0].metadata.annotations).toBeUndefined();
+    expect(policyOf(await specOf(false))).toBeUndefined();
   });
 
   it('keeps Flux from substituting the variables of scripts', async () => {

@@ -62,6 +62,7 @@ export const createNginxExamples: TemplateExample[] = [
       replicas: 3,
       mode: 'render',
       targetPath: 'manifests',
+      useDefaults: true,
     },
   }),
 ];

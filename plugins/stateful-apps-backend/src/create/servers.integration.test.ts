@@ -1,10 +1,16 @@
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import {
+  buildApp,
   ConsulOptions,
   CreateAppResult,
   HealthState,
 } from '@stateful-apps/backstage-plugin-common';
+import {
+  projectObject,
+  setOf,
+} from '@stateful-apps/backstage-plugin-common/internal';
+import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { webcrypto } from 'crypto';
 import { consulRequest } from '../__testUtils__/createRequests';
 import { FakeCreateGateway } from '../__testUtils__/FakeCreateGateway';
@@ -12,11 +18,20 @@ import { makeView } from '../__testUtils__/makeView';
 import { AppRecord } from '../state/AppStore';
 import { DefaultAppCreationService } from './DefaultAppCreationService';
 
-const NEWER = { image: 'hashicorp/consul:1.23' };
+const NEWER = { resources: { limits: { memory: '1Gi' } } };
+const HEALTHY = loadFixture('consul-persistent-healthy');
+// The recording does not show that its servers leave on shutdown, as created ones do.
+const { app, terminationGracePeriodSeconds } = projectObject('statefulsets', {
+  ...setOf(buildApp(consulRequest())),
+  metadata: { name: 'consul', namespace: 'course', uid: 'created' },
+});
+HEALTHY.statefulSet.app.consul = app.consul;
+Object.assign(HEALTHY.statefulSet, { terminationGracePeriodSeconds });
 
 describe('changing an existing Consul cluster', () => {
   let cluster: FakeCreateGateway;
   let state: HealthState;
+  let observed: typeof HEALTHY | undefined;
   let creator: DefaultAppCreationService;
   /** The resource whose watch has just broken. */
   let reconnecting: string | undefined;
@@ -45,9 +60,10 @@ describe('changing an existing Consul cluster', () => {
   beforeEach(() => {
     cluster = new FakeCreateGateway('course');
     state = 'healthy';
+    observed = HEALTHY;
     reconnecting = undefined;
     creator = new DefaultAppCreationService({
-      inputs: { inputsOf: () => undefined },
+      inputs: { inputsOf: () => observed },
       gateway: cluster,
       fleet: {
         clusters: () =>
@@ -98,7 +114,7 @@ describe('changing an existing Consul cluster', () => {
     const { resourceVersion, ...kept } = metadata;
     cluster.put('statefulsets', {
       ...set,
-      metadata: kept,
+      metadata: { ...kept, uid: HEALTHY.statefulSet.uid },
       status: { readyReplicas },
     });
   }
@@ -117,6 +133,9 @@ describe('changing an existing Consul cluster', () => {
     setReady(2);
     expect((await create(NEWER)).outcome).toBe('refused');
     setReady(3);
+    observed = undefined;
+    expect((await create(NEWER)).outcome).toBe('refused');
+    observed = HEALTHY;
     state = 'unknown';
     expect((await create(NEWER)).outcome).toBe('refused');
     expect((await create({})).outcome).toBe('done');
@@ -182,8 +201,8 @@ describe('changing an existing Consul cluster', () => {
         /has changed since the preflight.* may have gone down/,
       ),
     });
-    expect(existingSet().spec.template.spec.containers[0].image).toBe(
-      'hashicorp/consul:1.22',
-    );
+    expect(
+      existingSet().spec.template.spec.containers[0].resources,
+    ).not.toHaveProperty('limits');
   });
 });

@@ -129,9 +129,10 @@ export async function prepareRequest(
   );
   const build = (replacesPods?: boolean): AppManifests => {
     const built = fitManifests(request, app, replacesPods);
+    recordDefaults(built, defaults);
     spareFilledVolumes(built, request, app, filledOrdinals);
     if (app) return built;
-    addMetadata(recordDefaults(built, defaults), settings.defaultMetadata);
+    addMetadata(built, settings.defaultMetadata);
     // PVCs without a record are from an app that had neither of these.
     if (kept && !kept.isRecorded) return built;
     markClaims(built, request.options);

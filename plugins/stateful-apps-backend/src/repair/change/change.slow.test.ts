@@ -168,6 +168,6 @@ it('scales nginx, reruns it without a conflict, and corrects a broken image', as
   ]);
   await stage.pass(60_000);
   expect(await containers()).toMatchObject(
-    Array(2).fill({ image: 'nginx:1.29' }),
+    Array(3).fill({ image: 'nginx:1.29' }),
   );
 });

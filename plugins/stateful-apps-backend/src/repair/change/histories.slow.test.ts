@@ -127,10 +127,10 @@ it('lists and deletes the PVCs of a predecessor with another template', () =>
 it('checks the admission of a rerun after a scale', () =>
   story('nginx', {}, async ({ app, stage }) => {
     await app.play({ repair: 'scale', replicas: 1 });
-    const { findings } = await stage.api(
-      '/../../../../create/preflight',
-      app.owner.request,
-    );
+    const { findings } = await stage.api('/../../../../create/preflight', {
+      ...app.owner.request,
+      given: ['replicas'],
+    });
     expect(JSON.stringify(findings)).toContain('replicas from 1 to');
     expect(JSON.stringify(findings)).not.toMatch(/conflict/i);
   }));

@@ -284,7 +284,7 @@ function judgedFindings(facts: PreflightFacts): PreflightFinding[] {
       check,
       level: 'refusal',
       sentence,
-      next: 'Resolve that, and repeat the request.',
+      next: 'Resolve that and repeat the request, or use Change settings, which waits for each pod.',
     })),
     ...unaccepted.map((sentence): PreflightFinding => ({
       check,
