@@ -4,6 +4,7 @@ import {
   isDataOpaque,
   whyPauseIsIgnored,
 } from '../../assess/workload';
+import { answerQuestion } from '../../forecast/forecast';
 import { describeScratch, joinNames } from '../../forecast/wording';
 import { listFirst } from '../../lib/format';
 import { OperationCase } from '../facts/OperationCase';
@@ -70,6 +71,22 @@ function absentPeers(
   }. A new pod may wait for each listed peer, and not start until you shorten that list.`;
 }
 
+/** The failure tolerance before and after a scale-down of Consul that lowers it. */
+function lostTolerance(
+  subject: OperationCase,
+  rounds: readonly Round[],
+): string | undefined {
+  const { consul, context, view } = subject;
+  const before = view.quorum?.canLose;
+  const replicas = rounds.find(it => it.replicas !== undefined)?.replicas;
+  if (!consul || !before || !replicas || replicas >= context.set.replicas)
+    return undefined;
+  const { steps } = answerQuestion(subject, { type: 'scale', replicas });
+  const after = steps.at(-1)?.quorum?.canLose;
+  if (after === undefined || after >= before) return undefined;
+  return `Consul tolerates ${before} server ${before === 1 ? 'failure' : 'failures'} now, and ${after || 'none'} afterwards.`;
+}
+
 /** The expected effects of a plan that need no consent. */
 export function notesOf(
   subject: OperationCase,
@@ -90,6 +107,7 @@ export function notesOf(
   );
   return [
     downtime(subject, rounds),
+    lostTolerance(subject, rounds),
     rounds.some(it => it.isRolling) &&
       whyPauseIsIgnored(set, subject.context.inputs.nodes),
     scratch.length > 0 && describeScratch(scratch),
