@@ -20,6 +20,7 @@ spec:
           title: App
           type: object
           ui:field: StatefulAppPicker
+          ui:options: { sizeField: size, templateField: template }
           properties:
             cluster: { title: Cluster, type: string }
             namespace: { title: Namespace, type: string }

@@ -14,6 +14,7 @@ export const createMessages = {
     help: 'Sorted by status, worst first.',
     choice: '{{namespace}}/{{name}} on {{cluster}}: {{state}}',
     choose: 'Choose an app.',
+    size: 'New size: {{problem}}',
     none: 'There is no matching app that you have permission to see.',
     failed: 'The apps could not be listed: {{message}}',
   },

@@ -47,7 +47,7 @@ export function checkQuantity(
   }
   if (!(value > 0)) return `${shown} must be greater than zero.`;
   if (unit === 'bytes' && value < 1) {
-    return `${shown} is less than one byte: \`m\` means a thousandth. Did you mean \`Mi\`?`;
+    return `${shown} is less than one byte: \`m\` means a thousandth. Did you mean \`${parseFloat(text)}Mi\`?`;
   }
   return undefined;
 }

@@ -115,7 +115,7 @@ describe('checks of inputs', () => {
     ['words', bytes('plenty'), /Examples are/],
     ['nothing', bytes('0'), /greater than zero/],
     ['less than nothing', bytes('-1Gi'), /greater than zero/],
-    ['thousandths of a byte', bytes('100m'), /Did you mean `Mi`\?$/],
+    ['thousandths of a byte', bytes('100m'), /Did you mean `100Mi`\?$/],
     [
       'an image with capitals',
       checkImageReference('Nginx'),

@@ -12,7 +12,9 @@ export function asPlainText(message: string): string {
 }
 
 /** What the create actions would say about the size of a PVC. */
-export function sizeProblem({ size = '' }: StorageValue): string | undefined {
+export function sizeProblem({
+  size = '',
+}: Pick<StorageValue, 'size'>): string | undefined {
   const problem = checkSize(normalizeQuantity(size));
   return problem && asPlainText(problem);
 }

@@ -20,6 +20,18 @@ export const appSchema = makeFieldSchema({
         .describe(
           'What the template does. The field says if the app needs the other',
         ),
+      sizeField: z
+        .string()
+        .optional()
+        .describe(
+          "Path of a new size for the app's PVCs in the form data. The field refuses a size that expands none",
+        ),
+      templateField: z
+        .string()
+        .optional()
+        .describe(
+          'Path of the name of the PVC template that sizeField concerns',
+        ),
     }),
 });
 

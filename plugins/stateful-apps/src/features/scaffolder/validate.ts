@@ -5,12 +5,15 @@ import { AppRef } from '@stateful-apps/backstage-plugin-common';
 import {
   checkNamespaceName,
   checkObjectName,
+  normalizeQuantity,
 } from '@stateful-apps/backstage-plugin-common/internal';
+import { statefulAppsApiRef } from '../../api/StatefulAppsApi';
 import { asTranslate, Translate } from '../../translations/Translate';
 import { statefulAppsTranslationRef } from '../../translations/translationRef';
 import { gitProblem, sizeProblem } from './problems';
 import { readPath } from './readPath';
 import {
+  AppPickerOptions,
   PagesOptions,
   PagesValue,
   Place,
@@ -48,14 +51,44 @@ export const validatePlace: CustomFieldValidator<Place> = (
   if (problem) field.addError(problem);
 };
 
-/** Whether an app is chosen. */
-export const validateApp: CustomFieldValidator<Partial<AppRef>> = (
-  value,
-  field,
-  { apiHolder },
-) => {
-  if (!value?.name)
-    field.addError(translatorOf(apiHolder)('create.app.choose'));
+/** Why a size expands no PVC of an app. Without a plan, the task reports any problem. */
+async function expansionProblem(
+  apis: ApiHolder,
+  app: AppRef,
+  typed: { size: string; template: string },
+): Promise<string | undefined> {
+  const invalid = sizeProblem(typed);
+  if (invalid) return invalid;
+  const { size, template } = typed;
+  const plan = await apis
+    .get(statefulAppsApiRef)
+    ?.getRepairPlan(app, {
+      repair: 'expand-volumes',
+      size: normalizeQuantity(size),
+      ...(template && { template }),
+    })
+    .catch(() => undefined);
+  return plan?.guards.find(it => it.isUnchanged)?.sentence;
+}
+
+/** Whether an app is chosen, and the size at `sizeField` would expand its PVCs. */
+export const validateApp: CustomFieldValidator<
+  Partial<AppRef>,
+  AppPickerOptions
+> = async (value, field, { apiHolder, formData, uiSchema }) => {
+  const t = translatorOf(apiHolder);
+  if (!value?.name) {
+    field.addError(t('create.app.choose'));
+    return;
+  }
+  const { sizeField, templateField } = uiSchema?.['ui:options'] ?? {};
+  const [size, template] = [sizeField, templateField].map(path =>
+    String((path && readPath(formData, path)) ?? '').trim(),
+  );
+  const problem =
+    size &&
+    (await expansionProblem(apiHolder, value as AppRef, { size, template }));
+  if (problem) field.addError(t('create.app.size', { problem }));
 };
 
 /** Whether a storage type is chosen, and the PVC size is valid. */

@@ -48,6 +48,14 @@ export interface StorageOptions extends RenderOptions {
   size?: string;
 }
 
+/** `ui:options` of the field StatefulAppPicker. */
+export interface AppPickerOptions {
+  /** Path of a new size for the app's PVCs in the form data. The field then refuses a size that expands none. */
+  sizeField?: string;
+  /** Path of the name of the PVC template that `sizeField` concerns. */
+  templateField?: string;
+}
+
 /** `ui:options` of the field StatefulAppImage. */
 export interface ImageOptions {
   /** Whose default image applies. Default: `consul`. */
