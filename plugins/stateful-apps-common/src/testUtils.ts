@@ -5,6 +5,5 @@
  * @packageDocumentation
  */
 export * from './__fixtures__';
-export { chartApp } from './__testUtils__/chartApp';
 export * from './create/__testUtils__';
 export * from './repair/__testUtils__';

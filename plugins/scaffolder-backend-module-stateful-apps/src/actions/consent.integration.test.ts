@@ -1,12 +1,14 @@
-import {
-  chartApp,
-  loadFixture,
-} from '@stateful-apps/backstage-plugin-common/testUtils';
+import { loadFixture } from '@stateful-apps/backstage-plugin-common/testUtils';
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { ActionHarness } from '../__testUtils__/ActionHarness';
 import { findExamples, ROOT } from '../__testUtils__/findExamples';
 import { fixtureView } from '../__testUtils__/fixtureView';
+
+// This builder has no types, so the package does not export it.
+const { chartApp } = jest.requireActual(
+  `${ROOT}/plugins/stateful-apps-common/src/__testUtils__/chartApp`,
+);
 
 const OPERATION = 'stateful-apps:operation';
 const app = {

@@ -112,7 +112,10 @@ function servesGeneratedPages(set: FoundObject, found: FoundObject[]): boolean {
     ({ resource, ref }) =>
       resource === 'configmaps' && ref.name === `${set.ref.name}-html`,
   )?.object.data;
-  const options = readOptions({ set: set.object, pages } as ExistingApp);
+  const options = readOptions({
+    set: set.object as unknown,
+    pages,
+  } as ExistingApp);
   return options?.kind === 'nginx' && options.html.source === 'generated';
 }
 

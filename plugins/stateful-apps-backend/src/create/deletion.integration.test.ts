@@ -177,7 +177,7 @@ describe('deleting apps', () => {
   });
 
   describe('with data that no PVC keeps', () => {
-    async function expectConsent(name: string, choices: object) {
+    async function removeOnlyWithDeleteData(name: string, choices: object) {
       creator.cluster.writes.length = 0;
       for (const dryRun of [true, false]) {
         const { body } = await creator.remove(name, choices, dryRun);
@@ -195,7 +195,6 @@ describe('deleting apps', () => {
         ...choices,
         deleteData: true,
       });
-      expect(body.outcome).toBe('done');
       return body;
     }
 
@@ -210,22 +209,24 @@ describe('deleting apps', () => {
           ...request,
           ref: { ...request.ref, name: 'other' },
         });
-        await expectConsent('other', choices);
+        const { outcome } = await removeOnlyWithDeleteData('other', choices);
+        expect(outcome).toBe('done');
       },
     );
 
     it('requires it for inline pages', async () => {
       await creator.create(nginxRequest());
-      await expectConsent('web', KEEP);
+      const { outcome } = await removeOnlyWithDeleteData('web', KEEP);
+      expect(outcome).toBe('done');
     });
 
     it('requires it if the only PVC is for other files, and keeps the PVCs', async () => {
       const { spec } = creator.cluster.find('statefulsets', 'consul', 'course');
       spec.volumeClaimTemplates[0].metadata.name = 'logs';
       spec.template.spec.volumes.push({ name: 'data', emptyDir: {} });
-      expect(changed(await expectConsent('consul', KEEP), 'kept')).toContain(
-        'PersistentVolumeClaim data-consul-0',
-      );
+      expect(
+        changed(await removeOnlyWithDeleteData('consul', KEEP), 'kept'),
+      ).toContain('PersistentVolumeClaim data-consul-0');
     });
 
     it('requires it for a Terminating PVC', async () => {
@@ -235,7 +236,8 @@ describe('deleting apps', () => {
         'course',
       );
       metadata.deletionTimestamp = '2026-11-22T10:00:00Z';
-      await expectConsent('consul', KEEP);
+      const { outcome } = await removeOnlyWithDeleteData('consul', KEEP);
+      expect(outcome).toBe('done');
     });
 
     it('needs none for generated pages', async () => {

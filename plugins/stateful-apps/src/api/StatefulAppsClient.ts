@@ -202,15 +202,9 @@ export class StatefulAppsClient implements StatefulAppsApi {
   /** {@inheritDoc StatefulAppsApi.deleteApp} */
   async deleteApp(
     ref: AppRef,
-    choices: {
-      deleteClaims: boolean;
-      deleteData?: boolean;
-      deleteSecrets: boolean;
-      dryRun: boolean;
-    },
+    { dryRun, ...body }: Parameters<Required<StatefulAppsApi>['deleteApp']>[1],
     options?: RequestOptions,
   ): Promise<DeleteAppResult> {
-    const { dryRun, ...body } = choices;
     return this.#json(
       `POST ${APP_PATH}/deletion`,
       { path: ref, query: { dryRun }, body },

@@ -110,7 +110,7 @@ export async function afterShrinking(
 /**
  * With `OrderedReady`, Kubernetes never replaces a broken pod
  * (kubernetes#67250). The create credential cannot delete pods, so this starts
- * `free-rollout` if the caller may run it, and it has no loss or required risk.
+ * `free-rollout` if the caller may run it, and the request accepts its loss.
  *
  * @returns the notes for the result.
  */
@@ -123,7 +123,7 @@ export async function freeRollout(
   const set = facts.observed?.statefulSet;
   if (pods.length === 0 || set?.podManagementPolicy !== 'OrderedReady')
     return [];
-  const { ref } = facts.request;
+  const { ref, overwritePages } = facts.request;
   const { call } = waiting;
   const request = { repair: 'free-rollout' } as const;
   let cause = '';
@@ -137,7 +137,8 @@ export async function freeRollout(
     } = await repairer.plan(ref, request, call);
     cause = guards.find(it => it.guard === refusedBy)?.sentence ?? '';
     if (refusedBy) return false;
-    if (loss) throw new Error(loss.sentence);
+    const acceptsLoss = loss?.isPagesOnly && overwritePages;
+    if (loss && !acceptsLoss) throw new Error(loss.sentence);
     await repairer.start(
       ref,
       {
@@ -145,6 +146,7 @@ export async function freeRollout(
         planId,
         expiresAt,
         name: ref.name,
+        acceptsLoss,
         reason: 'A create request corrected the pod template.',
       },
       call,
