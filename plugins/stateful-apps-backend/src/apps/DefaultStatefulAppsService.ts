@@ -57,7 +57,6 @@ import {
   countStates,
   decodeCursor,
   encodeCursor,
-  matchesOwners,
   matchesQuery,
   pageOfRows,
   visibleClusters,
@@ -114,10 +113,10 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
     { credentials }: CallOptions,
   ): Promise<AppListView> {
     const { store, catalog, clock, control, entities } = this.options;
+    const past = this.options.deleted;
     const { entityRef, states, readable, mayKnow } = request;
     const all = [...store.records()].filter(it => readable?.(it) ?? true);
-    // Taken before the catalog call, because the rows lack changes made during
-    // it.
+    // Taken first, because the rows lack changes made during the catalog call.
     const { revision } = store;
     const directory = this.options.clusters;
     const ofFleet = progressOf(directory);
@@ -133,17 +132,14 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
             isLoading: asked.some(it => it.isLoading),
           };
     const clusters = visibleClusters(directory, mayKnow);
-    // Bare pods are not apps, so they are hidden from callers with limited
-    // access.
+    // Bare pods are not apps, so callers with limited access do not see them.
     const fleet = (mayKnow?.() ?? true) ? this.options.fleet : undefined;
     const isListed =
       (ofEach.length > 0 || !ofFleet.isLoading) &&
       clusters.problems.length === 0;
     const among = {
       all,
-      deleted: entityRef
-        ? this.options.deleted?.readable(request.couldRead)
-        : undefined,
+      deleted: entityRef ? past?.readable(request.couldRead) : undefined,
       fleet,
       progress: ofEach,
       ...(isListed && { clusters: clusters.statuses }),
@@ -179,15 +175,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       usesOwners || this.options.owners.load(page),
     ]);
     const owners = page.map(it => [...new Set(this.options.owners.of(it))]);
-    const recent =
-      !entityRef && (request.mine || request.owners)
-        ? await this.options.deleted?.recent(
-            app =>
-              (!claims || app.owners.some(it => claims.includes(it))) &&
-              matchesOwners(app.owners, request) &&
-              (request.couldRead?.(app) ?? true),
-          )
-        : undefined;
+    const gone = deleted ?? (await past?.recent(request, claims));
     const allProblems = [
       ...clusters.problems,
       ...problems,
@@ -211,10 +199,7 @@ export class DefaultStatefulAppsService implements StatefulAppsService {
       ...(progress.isLoading && { loading: true }),
       sentAt: isoTime(clock),
       ...(allProblems.length > 0 && { problems: allProblems }),
-      ...(await this.options.deleted?.describeAll(
-        recent ?? deleted,
-        credentials,
-      )),
+      ...(await past?.describeAll(gone, credentials)),
     };
   }
 

@@ -22,6 +22,8 @@ import {
   AppResource,
   CreateGateway,
 } from '@stateful-apps/backstage-plugin-node';
+import { matchesOwners } from '../apps/query';
+import { ListAppsRequest } from '../apps/StatefulAppsService';
 import { AppAuthorizer } from '../auth/AppAuthorizer';
 import { SnapshotOwners } from '../auth/SnapshotOwners';
 import { BackupRepository } from '../backups/types';
@@ -71,8 +73,21 @@ export class DeletedApps {
       .filter(({ ref, last }) => mayRead({ ref, owners: last.owners }));
   }
 
-  /** Some of the recent deletions of apps with data that bypassed this plugin, the oldest apps first. */
-  async recent(isWanted: (app: AppResource) => boolean): Promise<KnownApp[]> {
+  /**
+   * For a list by owner: some apps with data that were recently deleted outside
+   * this plugin, the oldest apps first.
+   *
+   * @param claims - The caller's ownership claims, if it asks for its own apps.
+   */
+  async recent(
+    request: Pick<ListAppsRequest, 'owners' | 'couldRead'>,
+    claims: readonly string[] | false | undefined,
+  ): Promise<KnownApp[]> {
+    if (!claims && !request.owners) return [];
+    const isWanted = (app: AppResource) =>
+      (!claims || app.owners.some(it => claims.includes(it))) &&
+      matchesOwners(app.owners, request) &&
+      (request.couldRead?.(app) ?? true);
     const since = new Date(this.options.clock.now() - RECENT_MS).toISOString();
     const startOf = ({ last }: KnownApp) =>
       last.claimsSince ?? last.createdAt ?? '';

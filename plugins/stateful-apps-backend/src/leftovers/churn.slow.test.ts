@@ -1,7 +1,9 @@
+import { projectObject } from '@stateful-apps/backstage-plugin-common/internal';
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import { Knex } from 'knex';
 import { ManualClock } from '../__testUtils__/ManualClock';
+import { pod } from '../gateway/__testUtils__/objects';
 import { isoTime } from '../lib/clock';
 import { openDatabase } from '../lib/database/openDatabase';
 import { DatabaseNoticeStore } from '../notifications/DatabaseNoticeStore';
@@ -21,6 +23,7 @@ const databases = TestDatabases.create({ disableDocker: true });
 describe.each(databases.eachSupportedId())('deleted apps in %s', id => {
   let knex: Knex;
   let clock: ManualClock;
+  let store: DefaultClusterStore;
   let sent: NotificationSendOptions[];
   const titles = () => sent.map(it => it.payload.title);
 
@@ -31,6 +34,7 @@ describe.each(databases.eachSupportedId())('deleted apps in %s', id => {
     );
     clock = new ManualClock();
     sent = [];
+    store = new DefaultClusterStore();
   });
 
   async function recordDeletions(names: string[], last: object = {}) {
@@ -60,7 +64,7 @@ describe.each(databases.eachSupportedId())('deleted apps in %s', id => {
   ) {
     await clock.advance(2 * MINUTE_MS);
     const watcher = {
-      store: new DefaultClusterStore(),
+      store,
       freshness: () => [{ resource: 'pods', state: 'live' }],
     };
     const options: any = {
@@ -127,6 +131,17 @@ describe.each(databases.eachSupportedId())('deleted apps in %s', id => {
     await round();
     await round();
     expect(titles()).toEqual(['a/db on east was deleted']);
+  });
+
+  it('are not reported while a pod that they own runs', async () => {
+    await recordDeletions(['a'], { setUid: 'db-uid' });
+    const running = projectObject('pods', pod('db', 0, { namespace: 'a' }))!;
+    store.put('pods', running, undefined);
+    await round();
+    expect(sent).toEqual([]);
+    store.drop('pods', running);
+    await round();
+    expect(sent).toHaveLength(1);
   });
 
   it('are reported after a notification has failed', async () => {

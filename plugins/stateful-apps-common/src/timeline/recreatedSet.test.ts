@@ -27,6 +27,18 @@ describe('a StatefulSet that is recreated around its pods', () => {
     expect(reasons).toEqual(['Healthy', 'Healing', 'Healthy']);
   });
 
+  it('is dated by its creation, not by when it is first seen', () => {
+    const inputs = readRecording('template-larger');
+    const { marks } = nextTimeline(new Map(), inputs, assessApp(inputs, 1));
+    const creationTimestamp = '2026-01-02T03:04:05Z';
+    Object.assign(inputs.statefulSet, { uid: 'later', creationTimestamp });
+    const { changes } = nextTimeline(marks, inputs, assessApp(inputs, 2));
+    expect(changes[0].entry).toMatchObject({
+      reason: 'SetMadeAnew',
+      at: '2026-01-02T03:04:05.000Z',
+    });
+  });
+
   it('explains the missing pod if a lower one lacks its new PVC', () => {
     const inputs = readRecording('failed-update');
     const expected = {
