@@ -1,4 +1,4 @@
-import { chartApp } from '../__testUtils__/chartApp';
+import { chartApp, refusalOf } from '../__testUtils__/chartApp';
 import {
   ago,
   makePending,
@@ -8,6 +8,7 @@ import {
 } from '../__testUtils__/waits';
 import { assessApp } from '../assess/assessApp';
 import { projectObject } from '../kubernetes/projectObject';
+import { planRepair } from '../repair/planRepair';
 
 function statusOf(inputs) {
   const { state, sentence, next } = assessApp(inputs, 1).verdict;
@@ -89,3 +90,27 @@ describe('a PVC that is filled from a snapshot', () => {
     expect(statusOf(restoring(message, source))).toMatch(status);
   });
 });
+
+it.each([
+  [{ sources: [] }, /VolumeSnapshot seed, does not exist/],
+  [{ sources: [{ name: 'seed', error: 'No class' }] }, /has failed .*No class/],
+  [{ sources: [{ name: 'seed', isReady: true }] }, /^$/],
+  [{ unreadable: 'Permission denied.' }, /^$/],
+])(
+  'judges a scale-up whose new PVC needs a snapshot: %j',
+  (snapshots, refusal) => {
+    const dataSource = { kind: 'VolumeSnapshot', name: 'seed' };
+    const inputs = chartApp({
+      spec: {
+        volumeClaimTemplates: [
+          { metadata: { name: 'data' }, spec: { dataSource, resources: {} } },
+        ],
+      },
+    });
+    inputs.snapshots = { items: [], ...snapshots };
+    expect(
+      refusalOf(planRepair(inputs, { repair: 'scale', replicas: 2 })),
+    ).toMatch(refusal);
+    expect(refusalOf(planRepair(inputs, { repair: 'restart' }))).toBe('');
+  },
+);

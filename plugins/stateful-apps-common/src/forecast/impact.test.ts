@@ -74,6 +74,7 @@ describe('a summary', () => {
     fc.assert(
       fc.property(fc.constantFrom(...FIXTURE_NAMES), question, (name, ask) => {
         const answer = forecast(loadFixture(name), ask);
+        expect(answer.impact).toBeDefined();
         const harm =
           (answer.staysAvailable && 'others-serve') ??
           (answer.mayStayAvailable && 'some-pods-stop') ??

@@ -74,6 +74,8 @@ export interface ClaimTemplateFacts {
   /** Absent for a file system. */
   volumeMode?: 'Block';
   volumeName?: string;
+  /** The VolumeSnapshot that fills each new PVC. */
+  sourceSnapshot?: string;
 }
 
 export interface StatefulSetFacts extends ObjectFacts {
@@ -333,6 +335,8 @@ export interface ControllerRevisionFacts extends ObjectFacts {
   containers?: Array<{ name: string; image: string }>;
   owner?: OwnerFacts;
   revision: number;
+  /** For a created nginx: `git:` or `configMap:`, and the checksum of its repository or inline pages. */
+  pageSource?: string;
   /** Equal for revisions that differ only by a restart. */
   templateHash?: number;
   /** For a template with `bootstrap-expect`: the same hash, but without the number of servers. */

@@ -34,7 +34,7 @@ export interface VolumeSnapshotClassFacts extends ObjectFacts {
 /** The VolumeSnapshots of an app's PVCs. */
 export interface SnapshotInputs {
   items: VolumeSnapshotFacts[];
-  /** The snapshots, of any app, that its pending PVCs are filled from. */
+  /** The snapshots, of any app, that its pending and future PVCs are filled from. */
   sources?: VolumeSnapshotFacts[];
   /** Absent if they cannot be read. */
   classes?: VolumeSnapshotClassFacts[];

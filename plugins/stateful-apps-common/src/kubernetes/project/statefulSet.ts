@@ -44,7 +44,11 @@ import {
   projectScheduling,
   projectSeparation,
 } from './separation';
-import { projectBytes, projectCopiedAnnotations } from './storage';
+import {
+  projectBytes,
+  projectCopiedAnnotations,
+  projectSourceSnapshot,
+} from './storage';
 import { projectStrategyOwner } from './strategyOwner';
 import { hashTemplate } from './templateHash';
 
@@ -69,6 +73,8 @@ function projectClaimTemplate(raw: unknown): ClaimTemplateFacts | undefined {
   if (spec?.volumeMode === 'Block') facts.volumeMode = 'Block';
   const volumeName = asName(spec?.volumeName, 253);
   if (volumeName) facts.volumeName = volumeName;
+  const source = projectSourceSnapshot(spec);
+  if (source) facts.sourceSnapshot = source;
   const requested = projectBytes(asRecord(spec?.resources)?.requests);
   if (requested !== undefined) facts.requestedBytes = requested;
   return facts;
@@ -275,6 +281,23 @@ export function projectStatefulSet(
   };
 }
 
+/** What the init container of a created nginx writes onto a volume. */
+function projectPageSource(initContainers: unknown): string | undefined {
+  const named = (list: unknown, name: string) =>
+    asList(list, 64)
+      .map(asRecord)
+      .find(it => it?.name === name);
+  const html = named(initContainers, 'html');
+  const script = asList(html?.command, 3).at(-1);
+  if (typeof script !== 'string' || !script.includes('/html/.source'))
+    return undefined;
+  const checksum = (name: string) => asName(named(html?.env, name)?.value, 64);
+  const repository = checksum('SOURCE');
+  return repository
+    ? `git:${repository}`
+    : `configMap:${checksum('PAGES') ?? ''}`;
+}
+
 /** Projects a ControllerRevision; of its pod template, only what a rollback checks is kept. */
 export function projectControllerRevision(
   raw: unknown,
@@ -300,6 +323,8 @@ export function projectControllerRevision(
     facts.separation = projectSeparation(podSpec, own);
     facts.placement = projectPlacement(podSpec, own);
     facts.hasReadinessCheck = hasReadinessCheck(podSpec);
+    const pageSource = projectPageSource(podSpec.initContainers);
+    if (pageSource) facts.pageSource = pageSource;
     facts.templateHash = hashTemplate(template);
     if (serverCountOf(template) !== undefined)
       facts.hashWithoutCount = hashTemplate(withServerCount(template, 0));

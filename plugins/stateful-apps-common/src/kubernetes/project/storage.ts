@@ -76,19 +76,15 @@ export function projectCopiedAnnotations(
 
 const PHASES = ['Pending', 'Bound', 'Lost'] as const;
 
-function projectDataSource(
+/** The VolumeSnapshot in its own namespace that a PVC or its template is filled from. */
+export function projectSourceSnapshot(
   spec: Record<string, unknown> | undefined,
-  phase: ClaimFacts['phase'],
-): Pick<ClaimFacts, 'hasDataSource' | 'sourceSnapshot'> {
-  const source = spec?.dataSourceRef ?? spec?.dataSource;
-  if (!source) return {};
-  const { kind, name, namespace } = asRecord(source) ?? {};
-  const isAwaited =
-    phase !== 'Bound' && kind === 'VolumeSnapshot' && !namespace;
-  return {
-    hasDataSource: true,
-    ...(isAwaited && { sourceSnapshot: asName(name, 253) }),
-  };
+): string | undefined {
+  const { kind, name, namespace } =
+    asRecord(spec?.dataSourceRef ?? spec?.dataSource) ?? {};
+  return kind === 'VolumeSnapshot' && !namespace
+    ? asName(name, 253)
+    : undefined;
 }
 
 /** Projects a PersistentVolumeClaim. */
@@ -117,7 +113,9 @@ export function projectClaim(raw: unknown): ClaimFacts | undefined {
   if (Object.keys(ofOwner).length > 0) facts.ownerAnnotations = ofOwner;
   const copied = projectCopiedAnnotations(meta.metadata.annotations);
   if (copied) facts.copiedAnnotations = copied;
-  Object.assign(facts, projectDataSource(spec, facts.phase));
+  if (spec?.dataSourceRef ?? spec?.dataSource) facts.hasDataSource = true;
+  const source = facts.phase !== 'Bound' && projectSourceSnapshot(spec);
+  if (source) facts.sourceSnapshot = source;
   if (spec?.volumeMode === 'Block') facts.volumeMode = 'Block';
   const owner = projectOwner(meta.metadata);
   if (owner) facts.owner = owner;

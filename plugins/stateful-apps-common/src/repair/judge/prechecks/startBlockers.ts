@@ -227,6 +227,29 @@ function missingStorageClass(
   };
 }
 
+function unusableSource(
+  context: AssessContext,
+  round: Round,
+): Blocker | undefined {
+  const { snapshots } = context.inputs;
+  // A restore brings its own volumes.
+  if (!snapshots || snapshots.unreadable || round.isRestore) return undefined;
+  const known = [...snapshots.items, ...(snapshots.sources ?? [])];
+  for (const { sourceSnapshot: name } of templatesOfNewClaims(context, round)) {
+    const source = known.find(it => it.name === name);
+    if (!name || (source && (source.isReady || !source.error))) continue;
+    const problem = source
+      ? `has failed (“${source.error}”)`
+      : 'does not exist';
+    return {
+      sentence: `A new PVC would get no volume, because its source, VolumeSnapshot ${name}, ${problem}. Fix that first.`,
+      evidence: [evidence(`VolumeSnapshot/${name}`, 'status', problem)],
+      command: shellCommand`kubectl -n ${context.set.namespace} describe volumesnapshot ${name}`,
+    };
+  }
+  return undefined;
+}
+
 /** The first reason why Kubernetes would not start a round's new pods. */
 export function findStartBlocker(
   context: AssessContext,
@@ -238,6 +261,7 @@ export function findStartBlocker(
     failedMount(context, round) ??
     rejectedPod(context, round) ??
     failingSibling(context, round) ??
-    missingStorageClass(context, round)
+    missingStorageClass(context, round) ??
+    unusableSource(context, round)
   );
 }
