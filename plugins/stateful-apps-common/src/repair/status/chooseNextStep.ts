@@ -41,6 +41,15 @@ function wasJustExpanded(
   );
 }
 
+/** A member can keep failing after its volume has room again. */
+function failedMembers({ identities }: Assessment['view']): string[] {
+  return identities.flatMap(({ name, health }) =>
+    (health?.problems ?? []).flatMap(({ severity, message, fix }) =>
+      severity === 'critical' && fix ? `${name}: ${message} ${fix}` : [],
+    ),
+  );
+}
+
 /**
  * Chooses the next step of an app that no operation is changing. The first rule that applies wins.
  *
@@ -58,8 +67,10 @@ export function chooseNextStep(
   // An expansion cannot be undone, so usage from before it suggests no further one.
   if (latest && wasJustExpanded(assessment, latest))
     return {
-      sentence:
+      sentence: [
+        ...failedMembers(view).slice(0, 1),
         'The volumes were just expanded, and their usage is reported up to four minutes late. Wait before you expand them again.',
+      ].join(' '),
       requests: [],
     };
   const requests = next

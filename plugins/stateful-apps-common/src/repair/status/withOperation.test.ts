@@ -10,6 +10,7 @@ import { APPS, HAZARDS } from '../judge/__testUtils__/hazards';
 import { nextMove } from '../nextMove';
 import { planRepair } from '../planRepair';
 import { selectRuns } from './activity';
+import { chooseNextStep } from './chooseNextStep';
 import { withOperation } from './withOperation';
 
 const status = (inputs, activity = {}) =>
@@ -56,6 +57,26 @@ describe.each(['expand-claims', 'grow-claims'])('after the step %s', type => {
       expect(reason).toBe('VolumeFull');
       expect(next.requests[0]?.repair).toBe(repair);
     },
+  );
+});
+
+it("keeps a failed member's fix as the next step after an expansion", () => {
+  const inputs = readRecording('volume-full');
+  const { view } = assessWithClock(inputs, 1);
+  const problem = {
+    severity: 'critical',
+    message: 'It cannot write.',
+    fix: 'Restart it.',
+  };
+  view.identities[1].health = { role: 'follower', problems: [problem] };
+  const action = { type: 'expand-claims', claims: [{ claim: 'data-store-1' }] };
+  const latest = {
+    state: 'done',
+    endedAt: inputs.now,
+    plan: { steps: [{ action }] },
+  };
+  expect(chooseNextStep({ view, inputs }, latest).sentence).toMatch(
+    /^store-1: It cannot write. Restart it. The volumes were just expanded/,
   );
 });
 
