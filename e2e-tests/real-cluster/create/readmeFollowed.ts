@@ -8,6 +8,7 @@ import { stopAll } from '../../../scripts/lib/children.mjs';
 import { connect, startBackend } from '../../control-plane/backstage';
 import { appPath } from '../backend/appPath';
 import { ChangedApp } from '../change/ChangedApp';
+import { NO_RULES } from '../cluster/admissionRules';
 import { loseTwoAndRepair } from '../nodes/voterProbe';
 import { Run } from '../Run';
 import { eventually } from '../settle';
@@ -111,6 +112,7 @@ async function play(app: ChangedApp, directory: string): Promise<void> {
   await app.step(
     'two servers are lost, and repaired with all keys',
     async () => {
+      await app.sh(0, 'consul kv put kept yes');
       const result = await loseTwoAndRepair(app);
       for (const ordinal of [0, 1, 2])
         await eventually(60_000, async () =>
@@ -139,6 +141,7 @@ export async function readmeFollowed(run: Run): Promise<void> {
   try {
     for (const name of [home, namespace])
       await kubectl.run(['create', 'namespace', name]);
+    await planned.rules(NO_RULES);
     const secrets = await connect(kubectl, directory, [namespace], home);
     const api = await startBackend(directory, STORY, secrets, [
       await readmeTemplate(planned),
